@@ -51,9 +51,9 @@ function renderVerdict(model: DesignModel, setUp: DesignConfig): readonly Design
   const page = { ...readDesignText(model), records: [], lessons: {} };
   const design = { model, page, sources: [] } as unknown as LoadedDesign;
   const answers = computeDesignAnswers(model, setUp);
-  const words = buildVerdictText(design.page, setUp, answers.answers);
+  const verdict = buildVerdictText(design.page, setUp, answers.answers);
   const report = { answers, singles: null, combinations: null, hasFailed: false };
-  const panelProps = { words, headline: words.headline, kicker: '', cause: '', headingRef: null };
+  const panelProps = { verdict, headline: verdict.headline, kicker: '', cause: '', headingRef: null };
   render(
     <DesignVerdict
       {...{ design, report, ...panelProps }}

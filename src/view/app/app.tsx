@@ -15,7 +15,7 @@ interface AppProps {
   readonly services: Services;
   readonly navigation: AppNavigation;
   /** The page for the URL that the app was opened at. */
-  readonly first: Page;
+  readonly firstPage: Page;
 }
 
 export function App(props: AppProps) {
@@ -27,10 +27,10 @@ export function App(props: AppProps) {
 }
 
 /** Shows the page for the current URL. The old page stays on screen until the new one has loaded. */
-function CurrentPage({ services, navigation, first }: AppProps) {
+function CurrentPage({ services, navigation, firstPage }: AppProps) {
   const lastMove = navigation.lastMove.value;
-  const path = lastMove?.path ?? first.path;
-  const [page, setPage] = useState(first);
+  const path = lastMove?.path ?? firstPage.path;
+  const [page, setPage] = useState(firstPage);
   const displayedPath = useRef('');
   /** The element that had the focus when the navigation started. */
   const focusOnLeaving = useRef<Element>(null);

@@ -15,8 +15,8 @@ import { ScreenHeader } from '#view/ui/layout/screen-header.tsx';
 export function ErrorScreen({ error }: { readonly error: Error }) {
   const services = useServices();
   const model = useMemo(() => createBackupModel(services), []);
-  useEffect(() => void model.loadCopies(), []);
-  const { copies, isBusy } = model.state.value;
+  useEffect(() => void model.loadSnapshots(), []);
+  const { snapshots, isBusy } = model.state.value;
   return (
     <>
       <ScreenHeader title="Something went wrong" />
@@ -29,7 +29,7 @@ export function ErrorScreen({ error }: { readonly error: Error }) {
         Save a backup
       </Button>
       <BackupOutcome model={model} />
-      {copies.length > 0 && (
+      {snapshots.length > 0 && (
         <Disclosure summary="Is something missing?">
           <p>Quorum copies your progress from time to time. Restoring a copy only adds what’s missing.</p>
           <SnapshotList model={model} />

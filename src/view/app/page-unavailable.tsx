@@ -9,7 +9,7 @@ export function PageUnavailable({ error }: { readonly error: unknown }) {
     <>
       <ScreenHeader title="Not on this device" />
       <p>
-        <DownloadFailureText offlineWords="This page hasn’t been downloaded yet, and the network didn’t respond. Your progress is safe. Try again once you’re online." />
+        <DownloadFailureText offlineMessage="This page hasn’t been downloaded yet, and the network didn’t respond. Your progress is safe. Try again once you’re online." />
       </p>
       <p>
         <small>{error instanceof Error ? error.message : String(error)}</small>

@@ -56,7 +56,7 @@ function recordPosition(scroller: Element): void {
   const { scrollTop } = scroller;
   const recorded = positions.get(scroller);
   // If this scroll came from `restorePositions`, keep the anchor, so that rotating back returns to the same line.
-  if (recorded?.scrollTop === scrollTop && recorded.anchor[0]?.part.isConnected) return;
+  if (recorded?.scrollTop === scrollTop && recorded.anchor[0]?.node.isConnected) return;
   if (scroller.matches(SELF_SCROLLING_SELECTOR)) return;
   positions.delete(scroller);
   if (scrollTop > 0) positions.set(scroller, { anchor: findScrollAnchor(scroller), scrollTop });

@@ -70,7 +70,7 @@ export async function render(path: string, content: ContentService): Promise<Ren
   const page = await openPage(path, content);
   if (page.screen === null) throw new Error(`${path} has no page: ${page.title}`);
   const screenFile = findScreenSourceFile(page.screen);
-  const html = await renderToStringAsync(<App services={services} navigation={navigation} first={page} />);
+  const html = await renderToStringAsync(<App services={services} navigation={navigation} firstPage={page} />);
   return {
     html,
     title: path === '/' ? `Quorum: ${(await content.track()).subject}, offline` : formatDocumentTitle(page.title),

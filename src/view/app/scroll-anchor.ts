@@ -3,7 +3,7 @@
 type AnchorNode = Element | Text;
 
 interface AnchorPoint {
-  readonly part: AnchorNode;
+  readonly node: AnchorNode;
   /** How much of the node's height had been scrolled past, from 0 to 1. */
   readonly fraction: number;
   /** How far below the reading edge (see `getReadingEdge`) the node started. */
@@ -20,11 +20,11 @@ export function findScrollAnchor(scroller: Element): ScrollAnchor {
 
 /** Scrolls back to the anchor. Returns the element that was scrolled, which can differ after crossing a breakpoint. */
 export function scrollToAnchor(anchor: ScrollAnchor): Element | undefined {
-  const point = anchor.find(({ part }) => isVisible(part));
-  const scroller = point && findScroller(point.part);
+  const point = anchor.find(({ node }) => isVisible(node));
+  const scroller = point && findScroller(point.node);
   if (!point || !scroller) return undefined;
-  const { top, height } = getBounds(point.part);
-  const targetTopPx = getReadingEdge(point.part, scroller) + Math.min(point.gapPx, scroller.clientHeight / 4);
+  const { top, height } = getBounds(point.node);
+  const targetTopPx = getReadingEdge(point.node, scroller) + Math.min(point.gapPx, scroller.clientHeight / 4);
   scroller.scrollBy({ top: top + point.fraction * height - targetTopPx, behavior: 'instant' });
   return scroller;
 }
@@ -40,7 +40,7 @@ function findFirstVisible(parent: Element, scroller: Element): ScrollAnchor | un
     const descendantPoints =
       child instanceof HTMLElement && !isScrollable(child) ? findFirstVisible(child, scroller) : isVisible(child) && [];
     const fraction = height > 0 ? Math.max(0, edge - top) / height : 0;
-    if (descendantPoints) return [...descendantPoints, { part: child, fraction, gapPx: Math.max(0, top - edge) }];
+    if (descendantPoints) return [...descendantPoints, { node: child, fraction, gapPx: Math.max(0, top - edge) }];
   }
   return undefined;
 }

@@ -38,7 +38,7 @@ export async function startApp(): Promise<void> {
   if (firstPage.path !== currentPath()) {
     [firstPage] = await Promise.all([openPage(currentPath(), services.content), loadPageStyles(currentPath())]);
   }
-  const app = <App services={services} navigation={navigation} first={firstPage} />;
+  const app = <App services={services} navigation={navigation} firstPage={firstPage} />;
   await mountAndReplayInput(root, () => {
     // A prerendered page records its path, but the shell, which is served for any URL, doesn't. A page that the browser
     // has already translated can't be hydrated, because it no longer has the nodes that Preact expects.

@@ -123,7 +123,7 @@ test('an interrupted deletion reports the interruption after Back, and leaves th
   const pendingDeletion = deleteEverything({ ...fakeServices(), progress }, false);
   expect(await transactionOutcome).toBe('abort');
   returnToPage();
-  expect(await pendingDeletion).toEqual({ isGood: false, words: expect.stringContaining('interrupted') });
+  expect(await pendingDeletion).toEqual({ isSuccess: false, message: expect.stringContaining('interrupted') });
   expect(await unwrapValue(progress.events())).toHaveLength(1);
   await unwrapValue(writeEvent(progress));
 });
@@ -133,7 +133,7 @@ test('if the page is left during the final snapshot, the deletion does not start
   await unwrapValue(writeEvent(services.progress));
   const take = async () => leavePage() && returnToPage();
   const outcome = await deleteEverything({ ...services, snapshots: { ...services.snapshots, take } }, false);
-  expect(outcome.words).toContain('interrupted');
+  expect(outcome.message).toContain('interrupted');
   expect(await unwrapValue(services.progress.events())).toHaveLength(1);
 });
 

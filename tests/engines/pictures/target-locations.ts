@@ -49,7 +49,12 @@ function locateOnCanvas(
   targets: readonly PointTarget[],
   target: PointTarget,
 ): TargetLocation {
-  const { areaOf, reach: minTargetSize } = layOutPicture(openingPicture, states, targets, DEFAULT_PICTURE_WIDTH_PX);
+  const { areaOf, minTapSize: minTargetSize } = layOutPicture(
+    openingPicture,
+    states,
+    targets,
+    DEFAULT_PICTURE_WIDTH_PX,
+  );
   const area = areaOf(target);
   if (!area) throw new Error(`The picture has no part for “${target.name}”.`);
   // A small part's target is enlarged to the minimum size for a finger.

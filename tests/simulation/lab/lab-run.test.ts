@@ -124,8 +124,8 @@ test('the diagram ends at the chosen moment, and tapping its last event leads to
   for (let moveCount = 0; moveCount < 120; moveCount++) run.step();
   for (const cursor of [0, 30, 119]) {
     const diagram = buildDiagramWindow(getLabMoment({ setUp: labConfig, run }, cursor));
-    const latestEventIndex = diagram.latest ?? diagram.run.events.length - 1;
-    expect(Math.abs(diagram.indexOf(latestEventIndex) - cursor)).toBeLessThanOrEqual(1);
+    const latestEventIndex = diagram.lastMoveEventIndex ?? diagram.run.events.length - 1;
+    expect(Math.abs(diagram.toHistoryIndex(latestEventIndex) - cursor)).toBeLessThanOrEqual(1);
     expect(diagram.run.nodes).toHaveLength(labConfig.config.size);
   }
 });
@@ -138,6 +138,6 @@ test('the highlighted event is the message that the caption describes', async ()
     if (move.kind !== 'deliver') continue;
     const diagram = buildDiagramWindow(getLabMoment({ setUp: labConfig, run }, cursor));
     const { from, to } = move.packet;
-    expect(diagram.run.events[diagram.latest ?? -1]).toMatchObject({ from: `n${from}`, to: `n${to}` });
+    expect(diagram.run.events[diagram.lastMoveEventIndex ?? -1]).toMatchObject({ from: `n${from}`, to: `n${to}` });
   }
 });

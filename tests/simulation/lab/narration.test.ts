@@ -11,7 +11,7 @@ import { initialLabSettings, type LabSettings } from '#simulation/lab/lab-settin
 import { advanceRunTo, type StartedRun } from '#simulation/lab/start-run.ts';
 import { protocolCatalog } from '#simulation/protocols/catalog.ts';
 import { buildDiagramWindow } from '#view/screens/lab/diagram-window.ts';
-import { layOutStageMessages, pillSize } from '#view/screens/lab/stage/drawn-messages.ts';
+import { layOutStageMessages, estimateMessagePillSize } from '#view/screens/lab/stage/drawn-messages.ts';
 import { getNodeBoundingBoxes, computeNodeAppearances } from '#view/screens/lab/stage/node-appearance.ts';
 import { boxesOverlap } from '#view/figures/stage/stage-geometry.ts';
 import { loadTestLabConfig } from '#tests/view/screens/lab/open-lab.ts';
@@ -109,7 +109,7 @@ test.each(Object.keys(protocolCatalog))('on a phone, no two nodes or labels of %
     const moment = getLabMoment(startedRun, index);
     const appearances = computeNodeAppearances(moment, stageSize);
     const pills = layOutStageMessages(moment, appearances, stageSize, true).flatMap(({ at, label }) =>
-      label === null ? [] : [[at, pillSize(label)] as const],
+      label === null ? [] : [[at, estimateMessagePillSize(label)] as const],
     );
     const boxes = [...appearances.flatMap(getNodeBoundingBoxes), ...pills];
     const overlappingBoxes = boxes.filter((box, boxIndex) =>

@@ -37,7 +37,7 @@ const startApp = async (path: string, overrides: Partial<Services> = {}) => {
   return renderApp(await openPage(path, appServices.content), appServices);
 };
 const renderApp = (firstPage: Page, appServices: Services = { ...services, navigation }) =>
-  render(<App services={appServices} navigation={navigation} first={firstPage} />);
+  render(<App services={appServices} navigation={navigation} firstPage={firstPage} />);
 const findHeading = (name: string) => screen.findByRole('heading', { level: 1, name });
 const followLink = (name: string) => fireEvent.click(screen.getByRole('link', { name }));
 const expectFocusOn = async (pendingElement: Promise<HTMLElement>) => {

@@ -97,7 +97,7 @@ test('the card list treats an extra step’s card as optional', async () => {
 test('a key concept’s page only offers the main cards that it lists, and only counts the check’s questions', async () => {
   const model = createConceptModel(services, validFixture().concepts[0]!);
   const stop = model.watch();
-  await waitFor(() => expect(model.items.value).toBe(1));
+  await waitFor(() => expect(model.checkItemCount.value).toBe(1));
   await waitFor(() => expect(model.state.value?.untaughtCardCount).toBe(model.state.value!.cards.length));
   await appendEvents(...sectionReadEvents);
   await waitFor(() => expect(model.state.value?.untaughtCardCount).toBe(0));
@@ -108,7 +108,7 @@ test('Mixed five only asks an extra step’s questions and drills once the step 
   const sampleTaughtSteps = async (): Promise<ReadonlySet<string>> => {
     const model = createMixedModel(services, (await services.content.track()).modules);
     await model.load();
-    const rounds = Array.from({ length: 10 }, () => (model.begin(), model.state.value.questions ?? []));
+    const rounds = Array.from({ length: 10 }, () => (model.startRound(), model.state.value.questions ?? []));
     return new Set(rounds.flat().map(({ item }) => item.teaches));
   };
   await appendEvents(...sectionReadEvents);

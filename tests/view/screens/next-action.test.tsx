@@ -288,7 +288,7 @@ test('a review that runs out of time says that a missed card is left, and can co
   expect(getPageText()).toContain('You have 1 card to retry.');
   await showScreen(todayScreen);
   expect((await screen.findByRole('link', { name: /1 card to retry/ })).getAttribute('href')).toBe('/review/#retry');
-  for (const load of [model.loadRetries, model.goOn]) {
+  for (const load of [model.loadRetries, model.loadMore]) {
     await load();
     expect(model.state.value.session.waiting).toHaveLength(1);
   }

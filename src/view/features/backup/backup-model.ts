@@ -37,7 +37,7 @@ interface ChosenFile extends BackupSummary {
 interface BackupState {
   readonly chosen: ChosenFile | null;
   /** The snapshots that the app took automatically, newest first. */
-  readonly copies: readonly Snapshot[];
+  readonly snapshots: readonly Snapshot[];
   readonly isBusy: boolean;
   /** How much of the restore is done, from 0 to 1, or `null` if no restore is running. */
   readonly progress: number | null;
@@ -55,8 +55,8 @@ const ALREADY_SYNCED_MESSAGE =
   'This restore has already been synced, so it can no longer be undone. Nothing was changed.';
 
 const noOutcome = { outcome: null, addedIds: [], addedImages: [], leftOut: [] };
-const toFailure = (message: string) => ({ outcome: { isGood: false, words: message } });
-const toSuccess = (message: string) => ({ outcome: { isGood: true, words: message } });
+const toFailure = (message: string) => ({ outcome: { isSuccess: false, message } });
+const toSuccess = (message: string) => ({ outcome: { isSuccess: true, message } });
 
 /**
  * The state and commands for backups: saving progress to a file, sending it to another device, and restoring it from a
@@ -73,12 +73,12 @@ export function createBackupModel({
 }: Pick<Services, 'backup' | 'content' | 'images' | 'snapshots' | 'progress' | 'device' | 'sync'>) {
   const { state, set } = createModelState<BackupState>({
     chosen: null,
-    copies: [],
+    snapshots: [],
     isBusy: false,
     progress: null,
     ...noOutcome,
   });
-  const loadCopies = async () => set({ copies: await snapshots.list() });
+  const loadSnapshots = async () => set({ snapshots: await snapshots.list() });
 
   /**
    * The tail of the command queue. Commands run one at a time, because the learner may choose a file while another is
@@ -101,7 +101,7 @@ export function createBackupModel({
   const restoreFile = async (file: File | string): Promise<Partial<BackupState>> => {
     set({ progress: 0 });
     const result = await restoreBackupFile({ backup, images }, file, (fraction) => set({ progress: fraction }));
-    await loadCopies();
+    await loadSnapshots();
     if (!result.ok) return toFailure(describeRestoreError(result.error));
     const { added, alreadyInLog, addedIds, leftOut, images: restoredImages, absent } = result.value;
     if (added + alreadyInLog > 0) {
@@ -114,9 +114,9 @@ export function createBackupModel({
       describeUnrestoredImages(absent);
     return {
       outcome: {
-        isGood: added + alreadyInLog > 0,
+        isSuccess: added + alreadyInLog > 0,
         isPartial: absent.count + restoredImages.damaged > 0,
-        words: message,
+        message,
       },
       addedIds,
       addedImages: restoredImages.added,
@@ -131,7 +131,7 @@ export function createBackupModel({
       missingCount > 0
         ? ` The backup is missing ${formatCount(missingCount, 'image')} that this device doesn’t have.`
         : '';
-    return { outcome: { isGood: true, isPartial: missingCount > 0, words: message + missingNote } };
+    return { outcome: { isSuccess: true, isPartial: missingCount > 0, message: message + missingNote } };
   };
 
   /** Reads what a file contains, so that the learner can confirm before anything is added. */
@@ -144,7 +144,7 @@ export function createBackupModel({
 
   return {
     state,
-    loadCopies,
+    loadSnapshots,
     /** Clears the last outcome, so that the dialog for deleting everything doesn't show a stale one. */
     forgetOutcome: () => set(noOutcome),
     save: () =>
@@ -176,13 +176,13 @@ export function createBackupModel({
     },
     cancel: () => set({ chosen: null }),
     /** Restores the chosen file, once the learner has confirmed. */
-    addChosen: () => {
+    restoreChosen: () => {
       const { chosen } = state.value;
       set({ chosen: null });
       return enqueue(async () => (chosen ? restoreFile(chosen.file) : {}));
     },
     /** Restores a snapshot. It only asks for confirmation if the snapshot is from another course. */
-    bringBack: (snapshot: Snapshot) =>
+    restoreSnapshot: (snapshot: Snapshot) =>
       enqueue(async () => {
         const text = await snapshots.read(snapshot);
         if (text === null) return toFailure('This copy can no longer be read. Nothing was changed.');

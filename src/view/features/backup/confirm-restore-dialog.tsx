@@ -21,7 +21,7 @@ export function ConfirmRestoreDialog({ model }: { readonly model: BackupModel })
       actions={
         <>
           <Button onClick={model.cancel}>Cancel</Button>
-          <Button {...(!chosen?.warning && { variant: 'go' })} onClick={() => void model.addChosen()}>
+          <Button {...(!chosen?.warning && { variant: 'go' })} onClick={() => void model.restoreChosen()}>
             {chosen?.warning ? 'Restore anyway' : 'Restore progress'}
           </Button>
         </>

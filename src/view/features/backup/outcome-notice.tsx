@@ -5,11 +5,11 @@ import { Notice } from '#view/ui/layout/notice.tsx';
 
 /** The outcome of a command, as a sentence for the learner. */
 export interface CommandOutcome {
-  readonly isGood: boolean;
+  readonly isSuccess: boolean;
   /** True if the command succeeded, but the message also warns that something is missing. */
   readonly isPartial?: boolean;
   /** The message to show and announce. */
-  readonly words: string;
+  readonly message: string;
 }
 
 interface OutcomeNoticeProps {
@@ -24,12 +24,12 @@ interface OutcomeNoticeProps {
 /** Shows the outcome of a command, and announces it to screen readers. */
 export function OutcomeNotice({ outcome, children, actions, onDismiss }: OutcomeNoticeProps) {
   useEffect(() => {
-    if (outcome) announce(outcome.words);
+    if (outcome) announce(outcome.message);
   }, [outcome]);
   return (
     outcome && (
-      <Notice tone={outcome.isGood && !outcome.isPartial ? 'good' : 'bad'} actions={actions} onDismiss={onDismiss}>
-        {outcome.words}
+      <Notice tone={outcome.isSuccess && !outcome.isPartial ? 'good' : 'bad'} actions={actions} onDismiss={onDismiss}>
+        {outcome.message}
         {children}
       </Notice>
     )

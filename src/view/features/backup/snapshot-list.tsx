@@ -8,12 +8,12 @@ import styles from './backup.module.css';
 /** Lists the snapshots that the app took automatically, each with a button to restore it. */
 export function SnapshotList({ model }: { readonly model: BackupModel }) {
   const { clock } = useServices();
-  const { copies, isBusy } = model.state.value;
+  const { snapshots, isBusy } = model.state.value;
   return (
     <>
       <SyncWarning />
       <ul class={`lines ${styles.copies}`}>
-        {copies.map((snapshot) => (
+        {snapshots.map((snapshot) => (
           <li key={snapshot.at}>
             <div>
               <span class={styles.moment} id={`copy-${snapshot.at}`}>
@@ -26,7 +26,7 @@ export function SnapshotList({ model }: { readonly model: BackupModel }) {
             <Button
               isDisabled={isBusy}
               describedBy={`copy-${snapshot.at}`}
-              onClick={() => void model.bringBack(snapshot)}
+              onClick={() => void model.restoreSnapshot(snapshot)}
             >
               Restore this copy
             </Button>

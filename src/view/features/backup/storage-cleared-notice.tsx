@@ -20,15 +20,15 @@ export function StorageClearedNotice({ onClose }: { readonly onClose: () => void
   const model = useMemo(() => createBackupModel(services), []);
   useEffect(() => {
     announce(MESSAGE);
-    void model.loadCopies();
+    void model.loadSnapshots();
   }, []);
-  const { copies, outcome, isBusy } = model.state.value;
-  const largestSnapshot = copies.toSorted((a, b) => b.events - a.events)[0];
+  const { snapshots, outcome, isBusy } = model.state.value;
+  const largestSnapshot = snapshots.toSorted((a, b) => b.events - a.events)[0];
   const close = () => {
     services.device.acceptLog();
     onClose();
   };
-  if (outcome?.isGood) return <BackupOutcome model={model} onDismiss={close} />;
+  if (outcome?.isSuccess) return <BackupOutcome model={model} onDismiss={close} />;
   return (
     <>
       <Notice
@@ -36,7 +36,7 @@ export function StorageClearedNotice({ onClose }: { readonly onClose: () => void
         actions={
           <div class="ways">
             {largestSnapshot && (
-              <Button isDisabled={isBusy} onClick={() => void model.bringBack(largestSnapshot)}>
+              <Button isDisabled={isBusy} onClick={() => void model.restoreSnapshot(largestSnapshot)}>
                 Restore {formatEventCount(largestSnapshot.events)}
               </Button>
             )}

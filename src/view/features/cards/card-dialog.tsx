@@ -32,31 +32,31 @@ export type CardDialogRequest =
   | { readonly kind: 'report'; readonly what: 'card' | 'question'; readonly reported: ReportSubject };
 
 export interface CardDialogProps {
-  readonly task: CardDialogRequest;
+  readonly request: CardDialogRequest;
   /** `savedMessage` tells the learner what was saved. It's `null` if nothing was. */
   readonly onClose: (savedMessage: string | null) => void;
 }
 
 type CourseCards = Pick<Deck, 'cards' | 'concepts'>;
 
-export function CardDialog({ task, onClose }: CardDialogProps) {
+export function CardDialog({ request, onClose }: CardDialogProps) {
   const course = useCourseCards();
-  if (task.kind === 'report') {
+  if (request.kind === 'report') {
     return (
-      <Dialog title={`Report this ${task.what}`} isOpen onClose={() => onClose(null)}>
+      <Dialog title={`Report this ${request.what}`} isOpen onClose={() => onClose(null)}>
         <p class="quiet">
-          Your report includes the {task.what} <code>{task.reported.id}</code> and its revision.
+          Your report includes the {request.what} <code>{request.reported.id}</code> and its revision.
         </p>
-        <ReportForm subject={task.reported.id} place={formatReportSubject(task.what, task.reported)} />
+        <ReportForm subject={request.reported.id} place={formatReportSubject(request.what, request.reported)} />
       </Dialog>
     );
   }
-  if (task.kind !== 'edit') {
+  if (request.kind !== 'edit') {
     return (
-      course && <OwnCardEditor start={getInitialText(task, course)} concepts={course.concepts} onClose={onClose} />
+      course && <OwnCardEditor start={getInitialText(request, course)} concepts={course.concepts} onClose={onClose} />
     );
   }
-  const { card, row } = task;
+  const { card, row } = request;
   if (!('text' in card)) return <RewordDialog card={card} row={row} onClose={onClose} />;
   return (
     course && <OwnCardEditor start={card.text} writing={card.writing} concepts={course.concepts} onClose={onClose} />

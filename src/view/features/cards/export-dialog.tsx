@@ -85,7 +85,7 @@ async function saveCards(
   rows: ReadonlyMap<string, CardRow>,
 ): Promise<CommandOutcome | null> {
   const exporter = await import('#device/services/cards/card-export.ts').catch(() => null);
-  if (!exporter) return { isGood: false, words: await describeDownloadFailure(device, LOAD_FAILED_MESSAGE) };
+  if (!exporter) return { isSuccess: false, message: await describeDownloadFailure(device, LOAD_FAILED_MESSAGE) };
   const cardExport = exporter.exportCards(cards, rows);
   let text = '';
   const file = await buildFileWithImages(
@@ -94,7 +94,7 @@ async function saveCards(
     'quorum-cards.txt',
     (imageNames) => (text = cardExport.buildText(imageNames)),
   );
-  if (!file.ok) return { isGood: false, words: describeBackupError(file.error) };
+  if (!file.ok) return { isSuccess: false, message: describeBackupError(file.error) };
   const { name, content, images: imageCount, missing: missingImageCount } = file.value;
   if (!(await saveFile(device, name, 'text/plain', content))) return null;
   const canBeReimported = exporter.isWithinImportLimits(cardExport.count, text);
@@ -104,5 +104,5 @@ async function saveCards(
     'In Anki, choose File, Import.',
     !canBeReimported && 'The file is too large for Quorum, so export fewer cards at a time for a colleague.',
   ];
-  return { isGood: true, isPartial: missingImageCount > 0, words: sentences.filter(Boolean).join(' ') };
+  return { isSuccess: true, isPartial: missingImageCount > 0, message: sentences.filter(Boolean).join(' ') };
 }

@@ -5,7 +5,7 @@ interface Mistake {
   /** Where the mistake is: either a description of the card or question, or the learner's own text. It may be empty. */
   readonly place: string;
   /** The learner's description of the mistake. */
-  readonly words: string;
+  readonly description: string;
   /** The version of the app in which the learner saw the mistake. */
   readonly build: string;
   /** Where the app is served from. */
@@ -15,14 +15,14 @@ interface Mistake {
 const REPORT_TITLE = 'A mistake in Quorum';
 
 /** Formats a report that says where the mistake is, and which version it was found in. */
-export function formatMistakeReport({ place, words, build, origin }: Mistake): string {
+export function formatMistakeReport({ place, description, build, origin }: Mistake): string {
   const lines = [
     REPORT_TITLE,
     '',
     `Where: ${place.trim() || 'not said'}`,
     `Version: ${build}, at ${origin}`,
     '',
-    words.trim(),
+    description.trim(),
   ];
   return lines.map((line) => `${line}\n`).join('');
 }

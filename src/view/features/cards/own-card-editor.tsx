@@ -64,8 +64,8 @@ export function OwnCardEditor({ start, writing, concepts, onClose }: OwnCardEdit
     form.change({ ...form.latest(), fields: { ...form.latest().fields, ...change } });
     setStatusMessage('');
   };
-  const resumeDraft: typeof form.goOnWith = (chosenDraft) => {
-    form.goOnWith(chosenDraft);
+  const resumeDraft: typeof form.switchTo = (chosenDraft) => {
+    form.switchTo(chosenDraft);
     setStatusMessage('');
     questionRef.current?.focus();
   };

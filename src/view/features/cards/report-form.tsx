@@ -35,7 +35,7 @@ export function ReportForm({ place, subject, onSubmitted }: ReportFormProps) {
   }, []);
   const isEmpty = description.trim() === '';
   const buildReport = () =>
-    formatMistakeReport({ place, words: description, build: import.meta.env.BUILD_ID, origin: siteOrigin() });
+    formatMistakeReport({ place, description, build: import.meta.env.BUILD_ID, origin: siteOrigin() });
   const finishWithMessage = (message: string) => {
     draft.remove();
     onSubmitted?.();

@@ -15,5 +15,5 @@ export function useCardDialog(onSaved: (message: string) => void = announce) {
     setRequest(null);
     if (savedMessage !== null) onSaved(savedMessage);
   };
-  return { open: setRequest, dialog: request && <Deferred load={loadCardDialog} props={{ task: request, onClose }} /> };
+  return { open: setRequest, dialog: request && <Deferred load={loadCardDialog} props={{ request, onClose }} /> };
 }

@@ -64,15 +64,15 @@ function createStepAction(step: CourseStep, { rows }: DayOverview): NextAction {
   return { label: title, path, step, minutes: estimateStepMinutes(step) };
 }
 
-/** A link back to Today, unless the main button (`way`) already leads there. */
+/** A link back to Today, unless the main button (`action`) already leads there. */
 export function StopStudyingButton({
   day,
-  way,
+  action,
 }: {
   readonly day: DayOverview | null | undefined;
-  readonly way?: ActionLink | undefined;
+  readonly action?: ActionLink | undefined;
 }): VNode | null {
-  if (way?.path === DONE.path) return null;
+  if (action?.path === DONE.path) return null;
   return <FooterAction href={href('/')}>{day?.isDone ? DONE_FOR_TODAY.label : 'Stop here'}</FooterAction>;
 }
 
@@ -82,16 +82,16 @@ export function getShortActionLabel({ label, step }: NextAction): string {
   return step.section.isClosing ? 'Final section' : 'Next section';
 }
 
-export const StudyAheadButton = ({ way: { ahead } }: { readonly way: NextAction }): VNode | null =>
+export const StudyAheadButton = ({ action: { ahead } }: { readonly action: NextAction }): VNode | null =>
   ahead ? <Button href={href(ahead.path)}>{getShortActionLabel(ahead)}</Button> : null;
 
 interface NextActionButtonProps {
-  readonly way: NextAction;
+  readonly action: NextAction;
   /** Replaces the link when the action happens on the page that's already open. */
   readonly onClick?: (() => void) | undefined;
 }
 
-export const NextActionButton = ({ way: { label, path, step, minutes }, onClick }: NextActionButtonProps): VNode => (
+export const NextActionButton = ({ action: { label, path, step, minutes }, onClick }: NextActionButtonProps): VNode => (
   <Button variant="go" href={onClick ? undefined : href(path)} onClick={onClick}>
     <span class={styles.words}>
       {label}{' '}
@@ -106,8 +106,8 @@ export const NextActionButton = ({ way: { label, path, step, minutes }, onClick 
 );
 
 export const NextActionFooter = ({ day, ...props }: NextActionButtonProps & { readonly day: DayOverview }): VNode => (
-  <StudyFooter secondary={<StopStudyingButton day={day} way={props.way} />} isCentred={props.way === DONE}>
-    <StudyAheadButton way={props.way} />
+  <StudyFooter secondary={<StopStudyingButton day={day} action={props.action} />} isCentred={props.action === DONE}>
+    <StudyAheadButton action={props.action} />
     <NextActionButton {...props} />
   </StudyFooter>
 );

@@ -4,7 +4,7 @@ import { Notice } from '#view/ui/layout/notice.tsx';
 export function DrillsUnavailable() {
   return (
     <Notice>
-      <DownloadFailureText offlineWords="Some questions haven’t been downloaded yet. Reload when you’re back online." />
+      <DownloadFailureText offlineMessage="Some questions haven’t been downloaded yet. Reload when you’re back online." />
     </Notice>
   );
 }

@@ -175,10 +175,10 @@ function Verdict({ item, draft, given, comesBack, id, hintId, elementRef }: Verd
 }
 
 function describeWrongAnswer(item: Item, draft: OpenItem['draft']): string {
-  const { rightAnswer, reasons } = getItemRenderer(item);
+  const { getCorrectAnswer, reasons } = getItemRenderer(item);
   const { mistakes = [], corrections = [] } = reasons?.(item, draft) ?? {};
   // If there's a solution, it's read out with the verdict and already explains the correct answer.
-  return describeCorrection(rightAnswer?.(item) ?? [], {
+  return describeCorrection(getCorrectAnswer?.(item) ?? [], {
     mistakes,
     corrections: item.solution?.text ? [] : corrections,
   });

@@ -31,9 +31,9 @@ export interface ItemRenderer<KindOfItem extends Item, Answer extends AnswerForm
   /** Lets the learner answer the question, and explains the answer afterwards. */
   readonly Answer: (props: AnswerProps<KindOfItem>) => VNode;
   /** Converts the draft to an answer, or returns `undefined` if it's incomplete. */
-  readonly answerIn: (draft: AnswerDraft, item: KindOfItem) => Answer | undefined;
+  readonly draftToAnswer: (draft: AnswerDraft, item: KindOfItem) => Answer | undefined;
   /** The parts of the correct answer, as markup. A screen reader reads them with the verdict on a wrong answer. */
-  readonly rightAnswer?: (item: KindOfItem) => readonly string[];
+  readonly getCorrectAnswer?: (item: KindOfItem) => readonly string[];
   /** Explains a wrong answer. A screen reader reads this with the verdict too. */
   readonly reasons?: (item: KindOfItem, draft: AnswerDraft) => WrongAnswerReasons;
   /** Updates the draft when the learner taps a row in the diagram. Only kinds whose options can be rows need this. */

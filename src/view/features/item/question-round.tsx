@@ -4,22 +4,20 @@ import { ProgressDots } from '#view/ui/drawing/progress-dots.tsx';
 import { Milestone } from '#view/ui/layout/milestone.tsx';
 import styles from './item.module.css';
 
-interface QuestionBeadsProps {
+interface QuestionProgressDotsProps {
   readonly count: number;
   /** Whether each answer so far was correct. */
   readonly answers: readonly boolean[];
-  /** The index of the current question. */
-  readonly at: number;
+  readonly currentIndex: number;
   readonly label: string;
 }
 
-/** A row of progress dots, one for each question. */
-export function QuestionBeads({ count, answers, at, label }: QuestionBeadsProps) {
+export function QuestionProgressDots({ count, answers, currentIndex, label }: QuestionProgressDotsProps) {
   const dots = Array.from({ length: count }, (_, index) => ({
     isLit: answers[index] === true,
     isMissed: answers[index] === false,
   }));
-  return <ProgressDots dots={dots} currentIndex={at} label={label} />;
+  return <ProgressDots dots={dots} currentIndex={currentIndex} label={label} />;
 }
 
 /** The progress ring and text that appear before the first question or after the last. */

@@ -29,6 +29,6 @@ export const getItemRenderer = ({ kind }: Item) => renderersByKind[kind] as Item
 
 /** Converts a draft to a response, or returns `undefined` if it's incomplete. */
 export function draftToResponse(item: Item, draft: AnswerDraft): ItemResponse | undefined {
-  const answer = getItemRenderer(item).answerIn(draft, item);
+  const answer = getItemRenderer(item).draftToAnswer(draft, item);
   return answer && ({ kind: item.kind, ...answer } as ItemResponse);
 }

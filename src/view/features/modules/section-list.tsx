@@ -14,7 +14,7 @@ import { isSectionDone, type SectionStatuses } from './section-status.ts';
 
 interface SectionListProps {
   readonly module: ModuleSummary;
-  readonly marks: SectionStatuses;
+  readonly statuses: SectionStatuses;
   readonly extras: ExtraStepOffers;
   readonly drawings: Drawings;
 }
@@ -88,9 +88,9 @@ interface Entry {
 
 function createSectionEntry(
   { id, title, minutes }: SectionSummary,
-  { module, marks, extras, drawings }: SectionListProps,
+  { module, statuses, extras, drawings }: SectionListProps,
 ): Entry {
-  const status = marks.get(id) ?? 'new';
+  const status = statuses.get(id) ?? 'new';
   const extraSteps = extras.get(id);
   const statusLabel = { new: `${minutes} min`, open: 'in progress', read: 'read', known: 'known' }[status];
   return {

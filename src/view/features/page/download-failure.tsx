@@ -13,10 +13,10 @@ const VERSION_REPLACED_MESSAGE =
 export const describeDownloadFailure = async (device: DeviceService, offlineMessage: string): Promise<string> =>
   (await device.isVersionReplaced()) ? VERSION_REPLACED_MESSAGE : offlineMessage;
 
-/** The component version of `describeDownloadFailure`. It shows `offlineWords` until the host has responded. */
-export function DownloadFailureText({ offlineWords }: { readonly offlineWords: string }) {
+/** The component version of `describeDownloadFailure`. It shows `offlineMessage` until the host has responded. */
+export function DownloadFailureText({ offlineMessage }: { readonly offlineMessage: string }) {
   const { device } = useServices();
-  const [message, setMessage] = useState(offlineWords);
-  useEffect(() => void describeDownloadFailure(device, offlineWords).then(setMessage), [offlineWords]);
+  const [message, setMessage] = useState(offlineMessage);
+  useEffect(() => void describeDownloadFailure(device, offlineMessage).then(setMessage), [offlineMessage]);
   return <>{message}</>;
 }

@@ -6,11 +6,11 @@ import styles from './questions-table.module.css';
 interface QuestionsTableProps {
   readonly questions: readonly QuestionSummary[];
   /** Adds an empty column for writing answers on paper. */
-  readonly hasRoom?: boolean;
+  readonly hasAnswerColumn?: boolean;
 }
 
 /** An overview of the course's "questions to ask". Each question links to its examples and traps. */
-export function QuestionsTable({ questions, hasRoom: hasAnswerColumn = false }: QuestionsTableProps) {
+export function QuestionsTable({ questions, hasAnswerColumn = false }: QuestionsTableProps) {
   return (
     <table class={styles.table}>
       <thead>

@@ -8,11 +8,11 @@ import { Sheet } from '#view/ui/layout/sheet.tsx';
 
 interface ReferenceLinksProps {
   /** The section, concept or protocol to list reference pages for. */
-  readonly of: { readonly section: string } | { readonly concept: string } | { readonly protocol: string };
+  readonly subject: { readonly section: string } | { readonly concept: string } | { readonly protocol: string };
 }
 
 /** Links to the protocol reference pages for a section, a concept or a lab. Renders nothing if there are none. */
-export function ReferenceLinks({ of: subject }: ReferenceLinksProps) {
+export function ReferenceLinks({ subject }: ReferenceLinksProps) {
   const pages = useReferencePages(subject);
   return pages.length === 0 ? null : <Sheet tone="list">{pages.map(renderReferenceRow)}</Sheet>;
 }
@@ -23,7 +23,7 @@ export const renderReferenceRow = ({ protocol, name }: ReferencePage) => (
   </LinkRow>
 );
 
-export function useReferencePages(subject: ReferenceLinksProps['of']): readonly ReferencePage[] {
+export function useReferencePages(subject: ReferenceLinksProps['subject']): readonly ReferencePage[] {
   const { content } = useServices();
   const [pages, setPages] = useState<readonly ReferencePage[]>([]);
   useEffect(() => {

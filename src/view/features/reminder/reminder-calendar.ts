@@ -49,7 +49,7 @@ export function buildReminderCalendar(reminder: Reminder): string {
 interface EventSeries {
   readonly name: string;
   /** The study day of its first alarm. */
-  readonly first: StudyDay;
+  readonly firstDay: StudyDay;
   /** The event's `RRULE` value. */
   readonly rule: string;
 }
@@ -60,12 +60,16 @@ interface EventSeries {
  */
 function buildSeries({ day, hour, settings }: Reminder): readonly EventSeries[] {
   const firstDay = getAlarmStudyDay(day, hour);
-  if (settings.reviewOn === 'everyDay') return [{ name: 'review', first: firstDay, rule: 'FREQ=DAILY' }];
+  if (settings.reviewOn === 'everyDay') return [{ name: 'review', firstDay, rule: 'FREQ=DAILY' }];
   const dailyDays = Math.max(0, settings.readyBy + 1 - firstDay);
-  const weeklySeries = { name: 'review', first: getNextReviewDay(settings, firstDay + dailyDays), rule: 'FREQ=WEEKLY' };
+  const weeklySeries = {
+    name: 'review',
+    firstDay: getNextReviewDay(settings, firstDay + dailyDays),
+    rule: 'FREQ=WEEKLY',
+  };
   return dailyDays === 0
     ? [weeklySeries]
-    : [weeklySeries, { name: 'deadline', first: firstDay, rule: `FREQ=DAILY;COUNT=${dailyDays}` }];
+    : [weeklySeries, { name: 'deadline', firstDay, rule: `FREQ=DAILY;COUNT=${dailyDays}` }];
 }
 
 /** An alarm before 04:00 belongs to the previous date's study day. */
@@ -73,7 +77,7 @@ const getAlarmStudyDay = (day: number, hour: number): StudyDay =>
   toStudyDay({ at: day * DAY_MS + hour * 3_600_000, offset: 0 });
 
 function buildEventLines(
-  { name, first: firstDay, rule }: EventSeries,
+  { name, firstDay, rule }: EventSeries,
   { day, hour, settings, at, device, url }: Reminder,
 ): string[] {
   // Convert the first alarm's study day back to a calendar date.

@@ -50,12 +50,12 @@ function createConflictsModel({ progress, content }: Services) {
       ...buildReviewFieldLabels(questions),
     };
   };
-  return { open: conflicts, labels, watch: () => loadAndWatch(progress, load, writingKinds) };
+  return { conflicts, labels, watch: () => loadAndWatch(progress, load, writingKinds) };
 }
 
 /** Lists every writing that has an unresolved conflict, so that the learner doesn't have to stumble on each one. */
 export function ConflictList() {
-  const { open: conflicts, labels } = useScreenModel(createConflictsModel);
+  const { conflicts, labels } = useScreenModel(createConflictsModel);
   if (conflicts.value.length === 0) return null;
   return (
     <Disclosure summary={`${formatCount(conflicts.value.length, 'item')} with conflicting edits`} isOpen>

@@ -100,9 +100,9 @@ export function ConflictResolver({ kind, row, labels }: ConflictResolverProps) {
               ? (labels[field] ?? field)
               : field.replace(/^(accepted|set-up|trap):.*/, 'A part of the review')
           }
-          rivals={listConflictingVersions(row, field)}
+          versions={listConflictingVersions(row, field)}
           card={kind === 'ownCard' && isProseField(kind, field) ? row : undefined}
-          inWords={(text) => describeVersion(field, text)}
+          describeVersion={(text) => describeVersion(field, text)}
           canJoin={(joinedText) => isProseField(kind, field) && fitsLengthLimit(kind, joinedText)}
           onKeep={(text) => keepVersion(field, text)}
         />
@@ -114,22 +114,15 @@ export function ConflictResolver({ kind, row, labels }: ConflictResolverProps) {
 interface ConflictingVersionsProps {
   readonly label: string;
   /** The conflicting versions of the field, newest first. */
-  readonly rivals: readonly TextVersion[];
+  readonly versions: readonly TextVersion[];
   /** Set if the field is a side of one of the learner's own cards, so that the versions can be shown as a diff. */
   readonly card: WritingRow | undefined;
-  readonly inWords: (text: string) => string;
+  readonly describeVersion: (text: string) => string;
   readonly canJoin: (joinedText: string) => boolean;
   readonly onKeep: (text: string) => void;
 }
 
-function ConflictingVersions({
-  label,
-  rivals: versions,
-  card,
-  inWords: describeVersion,
-  canJoin,
-  onKeep,
-}: ConflictingVersionsProps) {
+function ConflictingVersions({ label, versions, card, describeVersion, canJoin, onKeep }: ConflictingVersionsProps) {
   const texts = versions.map(({ text }) => text).filter((text) => text !== '');
   // Join the versions oldest first.
   const joinedText = texts.reverse().join('\n\n');

@@ -24,9 +24,7 @@ export type FormDraft<Value> = ReturnType<typeof useFormDraft<Value>>;
  */
 export function useFormDraft<Value>(subject: string, savedValue: Value, options: DraftOptions<Value> = {}) {
   const [initialValue] = useState(savedValue);
-  const [{ draft, opened: restoredValue, offered: offeredDrafts }, setDrafts] = useState(() =>
-    openDrafts(subject, options),
-  );
+  const [{ draft, restoredValue, offered: offeredDrafts }, setDrafts] = useState(() => openDrafts(subject, options));
   const [state, setState] = useState<DraftState<Value>>({ value: restoredValue ?? initialValue, isStored: true });
   const latestValueRef = useRef(state.value);
   // Adding an image is asynchronous, so the change has to go to whichever draft is open when it finishes.
@@ -51,12 +49,12 @@ export function useFormDraft<Value>(subject: string, savedValue: Value, options:
     /**
      * Switches to one of the offered drafts. Anything typed so far stays a separate draft, and is added to the offers.
      */
-    goOnWith: (chosenDraft: Draft<Value>): void => {
+    switchTo: (chosenDraft: Draft<Value>): void => {
       const typedDrafts = isChanged(latestValueRef.current) ? [{ ...draft, restored: latestValueRef.current }] : [];
       latestValueRef.current = chosenDraft.restored ?? initialValue;
       setDrafts({
         draft: chosenDraft,
-        opened: latestValueRef.current,
+        restoredValue: latestValueRef.current,
         offered: [...typedDrafts, ...offeredDrafts.filter((offeredDraft) => offeredDraft !== chosenDraft)],
       });
       setState({ value: latestValueRef.current, isStored: true });
@@ -75,7 +73,7 @@ interface OpenDrafts<Value> {
   /** The draft that the form writes to. */
   readonly draft: Draft<Value>;
   /** The value that the draft had when it was opened. */
-  readonly opened: Value | undefined;
+  readonly restoredValue: Value | undefined;
   /** Other unsaved drafts that the learner can switch to. */
   readonly offered: readonly Draft<Value>[];
 }
@@ -87,6 +85,6 @@ function openDrafts<Value>(
   const draft = openDraft<Value>(subject);
   const legacyValue = draft.restored === undefined ? readLegacyDraft?.() : undefined;
   if (legacyValue !== undefined) draft.save(legacyValue);
-  if (offerSubjectPrefix === undefined) return { draft, opened: draft.restored ?? legacyValue, offered: [] };
-  return { draft: createDraft(subject), opened: undefined, offered: findDraftsByPrefix(offerSubjectPrefix) };
+  if (offerSubjectPrefix === undefined) return { draft, restoredValue: draft.restored ?? legacyValue, offered: [] };
+  return { draft: createDraft(subject), restoredValue: undefined, offered: findDraftsByPrefix(offerSubjectPrefix) };
 }

@@ -44,7 +44,7 @@ interface TypingState {
    * The row on screen when typing started. The learner hasn't seen versions that arrive later, so those aren't
    * replaced.
    */
-  readonly shown: WritingRow;
+  readonly baseRow: WritingRow;
   readonly texts: FieldTexts;
   readonly version: string;
   readonly entry: JournalEntry;
@@ -130,7 +130,7 @@ export function createWritingModel(services: Services, kind: WritingKind, key: s
       void commit(previousTyping.entry);
     }
     const { typing, row } = state.value;
-    const baseRow = typing?.shown ?? row ?? createEmptyWriting(key);
+    const baseRow = typing?.baseRow ?? row ?? createEmptyWriting(key);
     const texts = { ...typing?.texts, [field]: text };
     const edit = buildWritingEdit(key, baseRow, texts);
     if (edit === null) set({ typing: null });
@@ -141,7 +141,7 @@ export function createWritingModel(services: Services, kind: WritingKind, key: s
         : [];
       const version = createVersionId(services);
       const entry = addToJournal({ ...edit, replaces: [...(edit.replaces ?? []), ...previousVersions] }, version);
-      set({ typing: { shown: baseRow, texts, version, entry } });
+      set({ typing: { baseRow, texts, version, entry } });
     }
     if (typing) journal.remove(typing.entry);
   };

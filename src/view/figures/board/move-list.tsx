@@ -110,11 +110,11 @@ export function appendFocusedMove(announcement: string): string {
 /** Returns a function that announces the result of a move, once the list has rendered the next set of moves. */
 export function useMoveAnnouncer(): (text: string) => void {
   // The text is wrapped in an object, so that repeating the same announcement still triggers the effect.
-  const [announcement, setAnnouncement] = useState<{ readonly words: string }>();
+  const [announcement, setAnnouncement] = useState<{ readonly text: string }>();
   useEffect(() => {
-    if (announcement) announce(appendFocusedMove(announcement.words));
+    if (announcement) announce(appendFocusedMove(announcement.text));
   }, [announcement]);
-  return (words) => setAnnouncement({ words });
+  return (text) => setAnnouncement({ text });
 }
 
 /**

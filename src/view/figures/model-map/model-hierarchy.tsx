@@ -22,10 +22,10 @@ interface ModelHierarchyProps {
 export function ModelHierarchy({ models, chosen, judgedHistory, onChoose }: ModelHierarchyProps) {
   const layers = groupModelsIntoLayers(models);
   const impliedIds = chosen ? findImpliedModels(models, chosen.id) : new Set<string>();
-  const isInCone = (id: string) => id === chosen?.id || impliedIds.has(id);
+  const isChosenOrImplied = (id: string) => id === chosen?.id || impliedIds.has(id);
   return (
     <div class={styles.map} onKeyDown={(event) => handleArrowKey(event, models, layers)}>
-      <ImplicationLines models={models} layers={layers} isInCone={isInCone} />
+      <ImplicationLines models={models} layers={layers} isChosenOrImplied={isChosenOrImplied} />
       {layers.map((layer) => (
         <ul key={layer[0]?.id} class={styles.layer}>
           {layer.map((model) => (
@@ -90,11 +90,11 @@ interface ImplicationLinesProps {
   readonly models: readonly ConsistencyModel[];
   readonly layers: Layers;
   /** Whether a model is the chosen one or is implied by it. The lines below these models are highlighted. */
-  readonly isInCone: (id: string) => boolean;
+  readonly isChosenOrImplied: (id: string) => boolean;
 }
 
 /** The SVG is stretched to the size of the map. It's 100 units wide, and each row is one unit tall. */
-function ImplicationLines({ models, layers, isInCone }: ImplicationLinesProps) {
+function ImplicationLines({ models, layers, isChosenOrImplied }: ImplicationLinesProps) {
   const formatCoordinates = (id: string) => {
     const row = layers.findIndex((layer) => layer.some((model) => model.id === id));
     const layer = layers[row] ?? [];
@@ -107,7 +107,7 @@ function ImplicationLines({ models, layers, isInCone }: ImplicationLinesProps) {
       {lines.map(({ from, to }) => (
         <path
           key={`${from} ${to}`}
-          class={classNames(styles.line, isInCone(from) && styles.lineOfCone)}
+          class={classNames(styles.line, isChosenOrImplied(from) && styles.lineOfCone)}
           d={`M${formatCoordinates(from)}L${formatCoordinates(to)}`}
           vector-effect="non-scaling-stroke"
         />

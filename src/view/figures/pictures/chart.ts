@@ -26,10 +26,9 @@ interface Plot {
   readonly left: number;
   readonly right: number;
   readonly top: number;
-  /** The y coordinate of the baseline. */
-  readonly base: number;
+  readonly baselineY: number;
   /** The horizontal distance between two consecutive values. */
-  readonly pitch: number;
+  readonly valueSpacing: number;
   readonly yOf: (value: number) => number;
 }
 
@@ -38,21 +37,21 @@ export function layOutChart(picture: Chart, { states, width }: PictureLayoutCont
   const scaleMax = computeScaleMax(states, seriesValues.flat());
   const left = CANVAS_MARGIN + estimateLabelWidth(formatValueWithUnit(scaleMax, picture.unit)) + 5;
   const right = width - CANVAS_MARGIN;
-  const pitch = (right - left) / maxOrZero(seriesValues.map(({ length }) => length));
+  const valueSpacing = (right - left) / maxOrZero(seriesValues.map(({ length }) => length));
   const hasLines = states.some(({ series }) => series.some(({ isLine }) => isLine));
   const top =
     CANVAS_MARGIN +
     maxOrZero(states.map((state) => listLegendEntries(state).length)) * LINE_HEIGHT +
     (hasLines ? LINE_HEIGHT : 0) +
     8;
-  const base = top + PLOT_HEIGHT;
+  const baselineY = top + PLOT_HEIGHT;
   const plot: Plot = {
     left,
     right,
     top,
-    base,
-    pitch,
-    yOf: (value) => base - (Math.min(value, scaleMax) / scaleMax) * PLOT_HEIGHT,
+    baselineY,
+    valueSpacing,
+    yOf: (value) => baselineY - (Math.min(value, scaleMax) / scaleMax) * PLOT_HEIGHT,
   };
 
   const sketch = createSketch();
@@ -64,7 +63,7 @@ export function layOutChart(picture: Chart, { states, width }: PictureLayoutCont
     undefined,
     'end',
   );
-  drawTextLines(sketch, ['0'], [left - 5, base - LINE_HEIGHT + 3], undefined, 'end');
+  drawTextLines(sketch, ['0'], [left - 5, baselineY - LINE_HEIGHT + 3], undefined, 'end');
   drawXAxis(sketch, picture, plot);
   drawSeries(sketch, picture, plot);
   drawLineLabels(sketch, picture, plot);
@@ -74,46 +73,57 @@ export function layOutChart(picture: Chart, { states, width }: PictureLayoutCont
     sketch.areas.set(id, { at: [(left + right) / 2, y], size: [width - left, 16] });
   }
   const hasAxisLabels = states.some(({ across = [], spans = [] }) => across.length + spans.length > 0);
-  return { ...sketch, height: base + CANVAS_MARGIN + (hasAxisLabels ? LINE_HEIGHT + 3 : 2) };
+  return { ...sketch, height: baselineY + CANVAS_MARGIN + (hasAxisLabels ? LINE_HEIGHT + 3 : 2) };
 }
 
 /** Draws the baseline, the labels along it (`across`) and the shaded ranges (`spans`). */
-function drawXAxis(sketch: Sketch, { across = [], spans = [] }: Chart, { left, right, top, base, pitch }: Plot): void {
-  sketch.wires.push({ from: [left, base], to: [right, base], state: 'faint' });
+function drawXAxis(
+  sketch: Sketch,
+  { across = [], spans = [] }: Chart,
+  { left, right, top, baselineY, valueSpacing }: Plot,
+): void {
+  sketch.wires.push({ from: [left, baselineY], to: [right, baselineY], state: 'faint' });
   for (const [index, axisLabel] of across.entries()) {
     const fraction = across.length === 1 ? 0.5 : index / (across.length - 1);
     const freeWidth = right - left - estimateLabelWidth(axisLabel);
     if (axisLabel) {
-      drawTextLines(sketch, [axisLabel], [left + estimateLabelWidth(axisLabel) / 2 + fraction * freeWidth, base + 3]);
+      drawTextLines(
+        sketch,
+        [axisLabel],
+        [left + estimateLabelWidth(axisLabel) / 2 + fraction * freeWidth, baselineY + 3],
+      );
     }
   }
   for (const { id, label, from, to } of spans) {
-    const x = left + (from - 1) * pitch;
-    const spanWidth = (to - from + 1) * pitch;
+    const x = left + (from - 1) * valueSpacing;
+    const spanWidth = (to - from + 1) * valueSpacing;
     sketch.bars.push({ at: [x, top], size: [spanWidth, PLOT_HEIGHT], tone: 'frame' });
     drawTextLines(
       sketch,
       [label],
-      [clampToCanvas(x + spanWidth / 2, estimateLabelWidth(label), right + CANVAS_MARGIN), base + 3],
+      [clampToCanvas(x + spanWidth / 2, estimateLabelWidth(label), right + CANVAS_MARGIN), baselineY + 3],
     );
-    sketch.areas.set(id, { at: [x + spanWidth / 2, base - PLOT_HEIGHT / 2], size: [spanWidth, PLOT_HEIGHT + 6] });
+    sketch.areas.set(id, { at: [x + spanWidth / 2, baselineY - PLOT_HEIGHT / 2], size: [spanWidth, PLOT_HEIGHT + 6] });
   }
 }
 
-function drawSeries(sketch: Sketch, picture: Chart, { left, base, pitch, yOf }: Plot): void {
+function drawSeries(sketch: Sketch, picture: Chart, { left, baselineY, valueSpacing, yOf }: Plot): void {
   for (const { id, values, isLine, tone } of picture.series) {
     for (const [index, value] of values.entries()) {
-      const x = left + (index + 0.5) * pitch;
+      const x = left + (index + 0.5) * valueSpacing;
       const y = yOf(value);
       const previousValue = values[index - 1];
       if (isLine && previousValue !== undefined) {
-        sketch.wires.push({ from: [x - pitch, yOf(previousValue)], to: [x, y], tone });
+        sketch.wires.push({ from: [x - valueSpacing, yOf(previousValue)], to: [x, y], tone });
       }
       if (!isLine && value > 0) {
-        const size: [number, number] = [pitch * 0.7, Math.max(1.5, base - y)];
-        sketch.bars.push({ at: [x - size[0] / 2, base - size[1]], size, tone: getBarTone(value, tone, picture) });
+        const size: [number, number] = [valueSpacing * 0.7, Math.max(1.5, baselineY - y)];
+        sketch.bars.push({ at: [x - size[0] / 2, baselineY - size[1]], size, tone: getBarTone(value, tone, picture) });
       }
-      sketch.areas.set(`${id}.${index + 1}`, { at: [x, base - PLOT_HEIGHT / 2], size: [pitch, PLOT_HEIGHT + 6] });
+      sketch.areas.set(`${id}.${index + 1}`, {
+        at: [x, baselineY - PLOT_HEIGHT / 2],
+        size: [valueSpacing, PLOT_HEIGHT + 6],
+      });
     }
   }
 }
@@ -122,15 +132,19 @@ function drawSeries(sketch: Sketch, picture: Chart, { left, base, pitch, yOf }: 
  * Labels each line above its right end. If a limit or another label is in the way, the label goes above that limit,
  * below the line, or above the other labels.
  */
-function drawLineLabels(sketch: Sketch, { series, limits = [] }: Chart, { right, base, pitch, yOf }: Plot): void {
+function drawLineLabels(
+  sketch: Sketch,
+  { series, limits = [] }: Chart,
+  { right, baselineY, valueSpacing, yOf }: Plot,
+): void {
   const limitYs = limits.map(({ value }) => yOf(value));
   const usedLabelTops: number[] = [];
   const isFree = (top: number): boolean =>
-    top + LINE_HEIGHT <= base &&
+    top + LINE_HEIGHT <= baselineY &&
     limitYs.every((y) => y < top || y > top + LINE_HEIGHT) &&
     usedLabelTops.every((usedTop) => Math.abs(usedTop - top) >= LINE_HEIGHT);
   for (const { id, label, values, isLine, tone } of series) {
-    const valuesNearLabel = values.slice(-Math.ceil(estimateLabelWidth(label) / pitch));
+    const valuesNearLabel = values.slice(-Math.ceil(estimateLabelWidth(label) / valueSpacing));
     const y = yOf(maxOrZero(valuesNearLabel));
     const topsAbove = [y, ...limitYs.filter((limitY) => limitY < y && limitY > y - LINE_HEIGHT - 2)].map(
       (anchorY) => anchorY - LINE_HEIGHT - 2,
@@ -148,17 +162,17 @@ function drawLineLabels(sketch: Sketch, { series, limits = [] }: Chart, { right,
 }
 
 /** Lists the entries of the legend above a chart: the name of its bar series, and each limit with its value. */
-const listLegendEntries = ({ series, limits = [], unit }: Chart): readonly { words: string; isLimit: boolean }[] => [
-  ...series.filter(({ isLine, label }) => !isLine && label).map(({ label }) => ({ words: label, isLimit: false })),
-  ...limits.map(({ label, value }) => ({ words: `${label}: ${formatValueWithUnit(value, unit)}`, isLimit: true })),
+const listLegendEntries = ({ series, limits = [], unit }: Chart): readonly { text: string; isLimit: boolean }[] => [
+  ...series.filter(({ isLine, label }) => !isLine && label).map(({ label }) => ({ text: label, isLimit: false })),
+  ...limits.map(({ label, value }) => ({ text: `${label}: ${formatValueWithUnit(value, unit)}`, isLimit: true })),
 ];
 
 function drawLegend(sketch: Sketch, picture: Chart, left: number): void {
-  for (const [index, { words, isLimit }] of listLegendEntries(picture).entries()) {
+  for (const [index, { text, isLimit }] of listLegendEntries(picture).entries()) {
     const y = CANVAS_MARGIN + (index + 0.5) * LINE_HEIGHT;
     if (isLimit) {
       sketch.wires.push({ from: [left, y], to: [left + SWATCH_WIDTH - 4, y], state: 'dashed', tone: 'strong' });
     } else sketch.bars.push({ at: [left + 4, y - 5], size: [8, 10] });
-    drawTextLines(sketch, [words], [left + SWATCH_WIDTH, y - LINE_HEIGHT / 2], isLimit ? 'strong' : undefined, 'start');
+    drawTextLines(sketch, [text], [left + SWATCH_WIDTH, y - LINE_HEIGHT / 2], isLimit ? 'strong' : undefined, 'start');
   }
 }

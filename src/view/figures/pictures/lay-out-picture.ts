@@ -43,7 +43,7 @@ export interface PictureLayout {
   readonly width: number;
   readonly height: number;
   /** The minimum size of a tap target, in this canvas's units. */
-  readonly reach: number;
+  readonly minTapSize: number;
   /** Returns a target's area, or `undefined` if its part doesn't exist in this state of the picture. */
   readonly areaOf: (target: PointTarget) => PartArea | undefined;
 }
@@ -71,7 +71,7 @@ export function layOutPicture(
       ...PIXEL_CANVAS,
       height,
       scene: picture,
-      reach: MIN_TAP_TARGET_PX,
+      minTapSize: MIN_TAP_TARGET_PX,
       areaOf: (target) => findPixelTargetArea(target, picture),
     };
   }
@@ -86,7 +86,7 @@ export function layOutPicture(
     scene,
     width,
     height: Math.ceil(height),
-    reach: MIN_TAP_TARGET_UNITS,
+    minTapSize: MIN_TAP_TARGET_UNITS,
     areaOf: (target) => areas.get(getTargetPartId(target)),
   };
 }
@@ -122,14 +122,14 @@ export function findFittingWidthPx(
 
 /** Finds the pairs of targets that are too close together to tap separately. */
 export function findCrowdedTargets(
-  { areaOf, reach }: PictureLayout,
+  { areaOf, minTapSize }: PictureLayout,
   targets: readonly PointTarget[],
 ): readonly Collision[] {
   return findOverlappingShapes(
     targets.flatMap((target) => {
       const { at, size } = areaOf(target) ?? {};
       return at && size
-        ? { name: `“${target.id}”`, at, size: [Math.max(reach, size[0]), Math.max(reach, size[1])] as const }
+        ? { name: `“${target.id}”`, at, size: [Math.max(minTapSize, size[0]), Math.max(minTapSize, size[1])] as const }
         : [];
     }),
   );

@@ -6,8 +6,7 @@ type Network = PictureOf<'network'>;
 export interface NetworkPosition {
   readonly x: number;
   readonly row: number;
-  /** The width available for the node's note. */
-  readonly room: number;
+  readonly maxNoteWidth: number;
 }
 
 /** A node's ID and its horizontal position. */
@@ -25,7 +24,11 @@ export function computeNetworkPositions(
     const occupiedSlots = slots.filter(([id]) => ids.includes(id));
     const xs = occupiedSlots.map(([, widthFraction]) => widthFraction * width);
     for (const [id, widthFraction] of occupiedSlots) {
-      positions.set(id, { x: widthFraction * width, row, room: getAvailableWidth(widthFraction * width, xs, width) });
+      positions.set(id, {
+        x: widthFraction * width,
+        row,
+        maxNoteWidth: getAvailableWidth(widthFraction * width, xs, width),
+      });
     }
   }
   return positions;

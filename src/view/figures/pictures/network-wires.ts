@@ -29,7 +29,7 @@ export interface NetworkLink {
   readonly from: NetworkPosition;
   readonly to: NetworkPosition;
   /** The half-width and half-height of the start node and of the end node. */
-  readonly ends: readonly [Point, Point];
+  readonly nodeHalfSizes: readonly [Point, Point];
   /** -1 for the first of two parallel wires, 1 for the second, and 0 for a single wire. */
   readonly side: number;
 }
@@ -60,22 +60,30 @@ export function buildNetworkLinks(
       assignPartSlots(listParallelWires(states[0] ?? picture), listParallelWires(state));
     const isPair = maxOrZero(states.map((state) => getWireSlots(state).length)) > 1;
     const side = getWireSlots(picture)[0]?.id === wire.id ? -1 : 1;
-    return { wire, from, to, ends: [getHalfSize(wire.from), getHalfSize(wire.to)] as const, side: isPair ? side : 0 };
+    return {
+      wire,
+      from,
+      to,
+      nodeHalfSizes: [getHalfSize(wire.from), getHalfSize(wire.to)] as const,
+      side: isPair ? side : 0,
+    };
   });
 }
 
 /**
  * A horizontal wire's label goes between its nodes if it fits, and otherwise far enough above or below to clear them.
  */
-function layOutHorizontalLabel({ wire, from, to, ends, side }: NetworkLink) {
+function layOutHorizontalLabel({ wire, from, to, nodeHalfSizes, side }: NetworkLink) {
   const { label = '', state } = wire;
-  const gapWidth = Math.abs(to.x - from.x) - ends[0][0] - ends[1][0] - 6;
+  const gapWidth = Math.abs(to.x - from.x) - nodeHalfSizes[0][0] - nodeHalfSizes[1][0] - 6;
   const fitsBetweenNodes = canWrapLabel(label, gapWidth) && wrapLabel(label, gapWidth).length <= 2;
   const clearance = Math.abs(side) * PARALLEL_WIRE_OFFSET + (state === 'cut' ? 8 : 4);
   return {
     lines: wrapLabel(label, fitsBetweenNodes ? gapWidth : Math.abs(to.x - from.x) - 6),
     distance: fitsBetweenNodes ? clearance : NODE_RADIUS + 1,
-    x: (from.x + to.x + Math.sign(to.x - from.x) * (fitsBetweenNodes ? ends[0][0] - ends[1][0] : 0)) / 2,
+    x:
+      (from.x + to.x + Math.sign(to.x - from.x) * (fitsBetweenNodes ? nodeHalfSizes[0][0] - nodeHalfSizes[1][0] : 0)) /
+      2,
   };
 }
 
@@ -107,7 +115,7 @@ export function drawWire(
   getCentre: (position: NetworkPosition) => Point,
   targets: readonly string[],
 ): void {
-  const { wire, ends, side } = link;
+  const { wire, nodeHalfSizes, side } = link;
   const { id, label, state, hasArrow, tone } = wire;
   const start = getCentre(link.from);
   const end = getCentre(link.to);
@@ -118,10 +126,12 @@ export function drawWire(
   const offsetScale =
     (side * PARALLEL_WIRE_OFFSET * (isHorizontal ? Math.sign(dx) : -Math.sign(dy))) / Math.hypot(dx, dy);
   const shiftSideways = ([x, y]: Point): [number, number] => [x - dy * offsetScale, y + dx * offsetScale];
-  const from = shiftSideways(getEdgePoint(end, start, [ends[0][0] - 4, ends[0][1] - 4]));
+  const from = shiftSideways(getEdgePoint(end, start, [nodeHalfSizes[0][0] - 4, nodeHalfSizes[0][1] - 4]));
   const getArrowTip = targets.includes(wire.to) ? getTargetRingEdgePoint : getEdgePoint;
   const to = shiftSideways(
-    hasArrow ? getArrowTip(start, end, ends[1]) : getEdgePoint(start, end, [ends[1][0] - 4, ends[1][1] - 4]),
+    hasArrow
+      ? getArrowTip(start, end, nodeHalfSizes[1])
+      : getEdgePoint(start, end, [nodeHalfSizes[1][0] - 4, nodeHalfSizes[1][1] - 4]),
   );
   const x = (from[0] + to[0]) / 2;
   const y = (from[1] + to[1]) / 2;

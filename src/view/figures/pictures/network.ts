@@ -45,7 +45,7 @@ export function layOutNetwork(
   const getRowIndex = (id: string): number => positions.get(id)?.row ?? 0;
   const getZonePadding = (id: string): number => (zones.some(({ nodes }) => nodes.includes(id)) ? 2 * ZONE_PADDING : 0);
   const wrapNote = ({ id, note }: PictureServer) =>
-    wrapLabel(note, (positions.get(id)?.room ?? 0) - getZonePadding(id));
+    wrapLabel(note, (positions.get(id)?.maxNoteWidth ?? 0) - getZonePadding(id));
 
   const getNoteGap = ({ id }: PictureServer): number => (targets.includes(id) ? 6 : 2);
 

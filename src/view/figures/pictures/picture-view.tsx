@@ -29,7 +29,7 @@ const NO_TARGETS = [] as const;
 
 export function PictureView({ picture, states: providedStates, targets = NO_TARGETS }: PictureViewProps) {
   const contentRef = useRef<HTMLDivElement>(null);
-  const room = usePictureSpace(contentRef);
+  const space = usePictureSpace(contentRef);
   // The digit shortcuts number the targets in tab order.
   const buttonIndexes = [...targets.filter(({ onTap }) => onTap).keys()];
   useShortcuts(
@@ -38,15 +38,15 @@ export function PictureView({ picture, states: providedStates, targets = NO_TARG
   const states = useMemo(() => providedStates ?? [picture], [providedStates ?? picture]);
   const { label, tone } = getCaption(picture);
   const captionLineCount = maxOrZero(
-    states.map((state) => wrapLabel(getCaption(state).label, room.widthPx / room.scale / UNIT_PX).length),
+    states.map((state) => wrapLabel(getCaption(state).label, space.widthPx / space.scale / UNIT_PX).length),
   );
   return (
     <div class={styles.picture} data-scene={picture.kind ?? 'pixels'}>
       <div ref={contentRef}>
         {isTableOrLogs(picture) ? (
-          <TablePicture picture={picture} states={states as readonly TableOrLogsPicture[]} {...{ targets, room }} />
+          <TablePicture picture={picture} states={states as readonly TableOrLogsPicture[]} {...{ targets, space }} />
         ) : (
-          <DrawnPicture picture={picture} states={states as readonly DrawablePicture[]} {...{ targets, room }} />
+          <DrawnPicture picture={picture} states={states as readonly DrawablePicture[]} {...{ targets, space }} />
         )}
         {captionLineCount > 0 && (
           <p class={styles.caption} data-lines={captionLineCount} data-tone={tone}>
@@ -62,15 +62,18 @@ const getCaption = ({ caption = '' }: StepPicture) =>
   typeof caption === 'string' ? { label: caption, tone: undefined } : caption;
 
 /** Caches the result of `preparePicture`, because finding the width means laying out every state. */
-const preparedWidths = new WeakMap<readonly StepPicture[], { readonly room: PictureSpace; readonly widthPx: number }>();
+const preparedWidths = new WeakMap<
+  readonly StepPicture[],
+  { readonly space: PictureSpace; readonly widthPx: number }
+>();
 
 /**
  * Does the slow part of showing these states ahead of time, assuming they get as much space as the last picture did.
  */
 export function preparePicture(states: readonly StepPicture[]): void {
-  const room = getLastPictureSpace();
+  const space = getLastPictureSpace();
   if (states.length > 0 && !states.some(isTableOrLogs)) {
-    preparedWidths.set(states, { room, widthPx: getLayoutWidthPx(states as readonly DrawablePicture[], [], room) });
+    preparedWidths.set(states, { space, widthPx: getLayoutWidthPx(states as readonly DrawablePicture[], [], space) });
   }
 }
 
@@ -80,7 +83,7 @@ function getLayoutWidthPx(
   room: PictureSpace,
 ): number {
   const cacheEntry = preparedWidths.get(states);
-  if (cacheEntry?.room === room && targets.length === 0) return cacheEntry.widthPx;
+  if (cacheEntry?.space === room && targets.length === 0) return cacheEntry.widthPx;
   return findFittingWidthPx(states, targets, Math.floor(room.widthPx / room.scale));
 }
 
@@ -88,21 +91,21 @@ interface DrawnPictureProps {
   readonly picture: DrawablePicture;
   readonly states: readonly DrawablePicture[];
   readonly targets: readonly TargetView[];
-  readonly room: PictureSpace;
+  readonly space: PictureSpace;
 }
 
-function DrawnPicture({ picture, states, targets, room }: DrawnPictureProps) {
-  const widthPx = useMemo(() => getLayoutWidthPx(states, targets.filter(needsTapSpace), room), [states, room]);
+function DrawnPicture({ picture, states, targets, space }: DrawnPictureProps) {
+  const widthPx = useMemo(() => getLayoutWidthPx(states, targets.filter(needsTapSpace), space), [states, space]);
   const initialLayout = useMemo(() => layOutPicture(states[0] ?? picture, states, targets, widthPx), [states, widthPx]);
   const layout = picture === states[0] ? initialLayout : layOutPicture(picture, states, targets, widthPx);
-  const { reach } = layout;
+  const { minTapSize } = layout;
   return (
     <SceneCanvas canvas={layout} before={initialLayout.scene}>
       {targets.length > 0 &&
         targets.map((target) => (
           <CanvasTarget
             key={target.id}
-            {...{ target, reach }}
+            {...{ target, minTapSize }}
             area={layout.areaOf(target) ?? initialLayout.areaOf(target)}
           />
         ))}

@@ -30,20 +30,20 @@ interface TablePictureProps {
   readonly picture: TableOrLogsPicture;
   readonly states: readonly TableOrLogsPicture[];
   readonly targets: readonly TargetView[];
-  readonly room: PictureSpace;
+  readonly space: PictureSpace;
 }
 
 /** The font sizes on normal and wide screens, if the table fits. These match the stylesheet. */
 const DEFAULT_FONT_PX = 14;
 const WIDE_SCREEN_FONT_PX = 16;
 
-export function TablePicture({ picture, states, targets, room }: TablePictureProps) {
+export function TablePicture({ picture, states, targets, space }: TablePictureProps) {
   const tappableTargets = targets.filter(needsTapSpace);
   const { minWidthPx } = layOutTable(picture, states, 0, tappableTargets);
-  const isWide = useIsWide() && room.isMeasured;
-  const preferredFontPx = (isWide ? WIDE_SCREEN_FONT_PX : DEFAULT_FONT_PX) * room.scale;
-  const fontPx = Math.min(preferredFontPx, (TABLE_FONT_PX * room.widthPx) / minWidthPx);
-  const layout = layOutTable(picture, states, (room.widthPx * TABLE_FONT_PX) / fontPx, tappableTargets);
+  const isWide = useIsWide() && space.isMeasured;
+  const preferredFontPx = (isWide ? WIDE_SCREEN_FONT_PX : DEFAULT_FONT_PX) * space.scale;
+  const fontPx = Math.min(preferredFontPx, (TABLE_FONT_PX * space.widthPx) / minWidthPx);
+  const layout = layOutTable(picture, states, (space.widthPx * TABLE_FONT_PX) / fontPx, tappableTargets);
   const columnIds = layout.columns.map((column) => column?.id);
   const targetAt = (id: string | undefined, index?: number) =>
     targets.find((target) => {
@@ -52,7 +52,7 @@ export function TablePicture({ picture, states, targets, room }: TablePicturePro
     });
   const isLogs = picture.kind === 'logs';
   const measuredStyle = {
-    '--row-width': `${room.widthPx}px`,
+    '--row-width': `${space.widthPx}px`,
     ...(fontPx < preferredFontPx && { fontSize: `${fontPx}px` }),
   };
   return (
@@ -61,7 +61,7 @@ export function TablePicture({ picture, states, targets, room }: TablePicturePro
       data-kind={picture.kind}
       {...(isLogs ? { role: 'none' } : { 'aria-label': picture.meaning })}
       // A prerendered page can't have `style` attributes, so rely on the stylesheet until the space has been measured.
-      style={room.isMeasured ? measuredStyle : undefined}
+      style={space.isMeasured ? measuredStyle : undefined}
     >
       {isLogs && <caption class="hidden-text">{picture.meaning}</caption>}
       <colgroup>
@@ -101,7 +101,11 @@ function TableHead({ picture, layout, targetAt }: TableSectionProps) {
         {layout.columns.map((column: PictureServer | undefined, index) =>
           column ? (
             <th key={index} scope="col" data-tone={column.tone}>
-              <Heading of={column} isServer={getServerAxis(picture) === 'columns'} said={isLogs ? '' : undefined} />
+              <Heading
+                heading={column}
+                isServer={getServerAxis(picture) === 'columns'}
+                spokenText={isLogs ? '' : undefined}
+              />
               {layout.hasColumnNotes && <span class={styles.note}> {column.note}</span>}
               <CellTarget target={targetAt(column.id)} />
             </th>
@@ -118,16 +122,16 @@ function TableHead({ picture, layout, targetAt }: TableSectionProps) {
 function BodyRow({ picture, layout, targetAt, row }: TableSectionProps & { readonly row: PictureTableRow }) {
   const isLogs = picture.kind === 'logs';
   const hues = isLogs ? picture.hues : undefined;
-  const said = isLogs ? describeLogRow(row, layout.columns) : undefined;
+  const spokenText = isLogs ? describeLogRow(row, layout.columns) : undefined;
   return (
     <tr data-state={row.state}>
       <th scope="row" data-tone={row.tone}>
-        <Heading of={row} isServer={getServerAxis(picture) === 'rows'} said={said} />
-        <CellTarget target={targetAt(row.id)} isOfRow />
+        <Heading heading={row} isServer={getServerAxis(picture) === 'rows'} spokenText={spokenText} />
+        <CellTarget target={targetAt(row.id)} coversRow />
       </th>
       {layout.columns.map((_, index) => (
         <td key={index} data-hue={hues?.[getCellLabel(row.cells[index])]}>
-          <CellText row={row} index={index} said={isLogs ? '' : describeTableCell(row, index)} />
+          <CellText row={row} index={index} spokenText={isLogs ? '' : describeTableCell(row, index)} />
           <CellTarget target={targetAt(row.id, index)} />
         </td>
       ))}
@@ -143,17 +147,17 @@ function BodyRow({ picture, layout, targetAt, row }: TableSectionProps & { reado
 function CellText({
   row,
   index,
-  said,
+  spokenText,
 }: {
   readonly row: PictureTableRow;
   readonly index: number;
   /** The text for screen readers. */
-  readonly said: string;
+  readonly spokenText: string;
 }) {
   const label = getCellLabel(row.cells[index]);
   const tone = getCellTone(row.cells[index]);
   if (!tone && !label) return null;
-  const hasDifferentSpokenText = said !== label;
+  const hasDifferentSpokenText = spokenText !== label;
   return (
     <>
       <span
@@ -164,21 +168,25 @@ function CellText({
       >
         {label}
       </span>
-      {hasDifferentSpokenText && <ScreenReaderText words={said} />}
+      {hasDifferentSpokenText && <ScreenReaderText text={spokenText} />}
     </>
   );
 }
 
 interface HeadingProps {
-  readonly of: PictureServer;
+  readonly heading: PictureServer;
   readonly isServer: boolean;
   /** The text that screen readers read instead of the heading's label. */
-  readonly said: string | undefined;
+  readonly spokenText: string | undefined;
 }
 
-function Heading({ of: server, isServer, said = isServer ? describeTableServer(server) : server.label }: HeadingProps) {
+function Heading({
+  heading: server,
+  isServer,
+  spokenText = isServer ? describeTableServer(server) : server.label,
+}: HeadingProps) {
   const { label, state, hasCrown } = server;
-  const hasDifferentSpokenText = said !== label;
+  const hasDifferentSpokenText = spokenText !== label;
   if (!isServer && !hasDifferentSpokenText) return <>{label}</>;
   return (
     <>
@@ -191,10 +199,10 @@ function Heading({ of: server, isServer, said = isServer ? describeTableServer(s
         {isServer && hasCrown && <ServerBadge sign="crown" />}
         {isServer && state === 'down' && <ServerBadge sign="cross" />}
       </span>
-      {hasDifferentSpokenText && <ScreenReaderText words={said} />}
+      {hasDifferentSpokenText && <ScreenReaderText text={spokenText} />}
     </>
   );
 }
 
-const ScreenReaderText = ({ words }: { readonly words: string }) =>
-  words ? <span class="hidden-text">{words}</span> : null;
+const ScreenReaderText = ({ text }: { readonly text: string }) =>
+  text ? <span class="hidden-text">{text}</span> : null;

@@ -29,10 +29,10 @@ interface CanvasTargetProps {
   readonly target: TargetView;
   readonly area: PartArea | undefined;
   /** The minimum size of a tap target, in canvas units. */
-  readonly reach: number;
+  readonly minTapSize: number;
 }
 
-export function CanvasTarget({ target, area, reach }: CanvasTargetProps) {
+export function CanvasTarget({ target, area, minTapSize }: CanvasTargetProps) {
   if (!area) return null;
   const { label, look, onTap } = target;
   const { at, size } = look === 'changed' ? (area.withLabel ?? area) : area;
@@ -46,8 +46,8 @@ export function CanvasTarget({ target, area, reach }: CanvasTargetProps) {
       </g>
     );
   }
-  const tapWidth = Math.max(reach, width);
-  const tapHeight = Math.max(reach, height);
+  const tapWidth = Math.max(minTapSize, width);
+  const tapHeight = Math.max(minTapSize, height);
   return (
     <g class={styles.target} data-look={look} data-labelled={label !== undefined} transform={`translate(${x} ${y})`}>
       <g aria-hidden="true">
@@ -72,11 +72,17 @@ const buildRectanglePath = (
   [originX, originY]: PartArea['at'],
 ): string => `M${x - originX - width / 2} ${y - originY - height / 2}h${width}v${height}h${-width}z`;
 
-/** A target that covers the table cell that contains it, or the whole row if `isOfRow` is set. */
-export function CellTarget({ target, isOfRow }: { readonly target: TargetView | undefined; readonly isOfRow?: true }) {
+/** A target that covers the table cell that contains it, or the whole row if `coversRow` is set. */
+export function CellTarget({
+  target,
+  coversRow,
+}: {
+  readonly target: TargetView | undefined;
+  readonly coversRow?: true;
+}) {
   if (!target) return null;
   return (
-    <span class={`${styles.target} ${styles.inCell}`} data-look={target.look} data-of-row={isOfRow}>
+    <span class={`${styles.target} ${styles.inCell}`} data-look={target.look} data-of-row={coversRow}>
       <svg viewBox="-7 -7 14 14" aria-hidden="true">
         <Badge look={target.look} />
       </svg>

@@ -9,7 +9,7 @@ const MAX_IN_FLIGHT_MESSAGES = 2;
 export interface FinalBoard {
   readonly state: BoardState;
   /** How many in-flight messages aren't drawn. */
-  readonly leftOut: number;
+  readonly hiddenMessageCount: number;
   /** The nodes that sent the messages matched by `evidence`. */
   readonly senders: readonly number[];
   /** The forbidden moves matched by `evidence`. For a node's move, `verb` is rewritten to include the node's name. */
@@ -49,7 +49,7 @@ export function buildFinalBoard(
   });
   return {
     state: { ...state, messages },
-    leftOut: state.messages.filter((message) => !messages.includes(message)).length,
+    hiddenMessageCount: state.messages.filter((message) => !messages.includes(message)).length,
     senders: [...evidenceMessages].map(({ from }) => from),
     refused,
   };

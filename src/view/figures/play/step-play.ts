@@ -21,7 +21,7 @@ export interface StepPlay {
   readonly start: MovePath;
   readonly isGoal: (state: unknown) => boolean;
   /** The keys of the messages that the solution uses. */
-  readonly needed: readonly string[];
+  readonly solutionMessageKeys: readonly string[];
 }
 
 export function createStepPlay(fullGame: Game, ask: StepActionOf<'move'>): StepPlay {
@@ -41,7 +41,7 @@ export function createStepPlay(fullGame: Game, ask: StepActionOf<'move'>): StepP
     ask,
     start,
     isGoal: compileCondition(ask.goal, fullGame),
-    needed: solutionMessageKeys,
+    solutionMessageKeys,
   };
 }
 
@@ -59,13 +59,13 @@ export type StepBoard = ReturnType<typeof buildReplayBoard> & { readonly moves: 
  * unless the solution uses them.
  */
 export function buildStepBoard(play: StepPlay, learnerMoves: MovePath): StepBoard {
-  const { game, isGoal, needed } = play;
+  const { game, isGoal, solutionMessageKeys } = play;
   const replay = replayStepMoves(play, learnerMoves);
   const { state, ...board } = buildReplayBoard(game, replay);
   const moves = listBoardMoves(game, lastState(replay), isGoal);
   const movableKeys = listMessageKeys(moves.flatMap(({ handles }) => handles));
   const isRelevant = ({ key, isIdle, age }: BoardMessage): boolean =>
-    needed.includes(key) || (!isIdle && (age === 0 || movableKeys.includes(key)));
+    solutionMessageKeys.includes(key) || (!isIdle && (age === 0 || movableKeys.includes(key)));
   const messages = state.messages.filter(isRelevant).toSorted((a, b) => (b.age ?? 0) - (a.age ?? 0));
   return {
     ...board,

@@ -27,8 +27,8 @@ export function RunReplay({ run, title, top, outcome }: RunReplayProps) {
   useLayoutEffect(() => player.play(), []);
   // Wait until everything below the diagram has rendered, because until then the page is too short to scroll this far.
   useEffect(() => {
-    if (player.isMoved) bringIntoView(top.current, 'start');
-  }, [player.isMoved]);
+    if (player.hasInteracted) bringIntoView(top.current, 'start');
+  }, [player.hasInteracted]);
   useEffect(() => {
     if (!player.hasEnded) return;
     bringIntoView(outcomeRef.current, 'nearest');

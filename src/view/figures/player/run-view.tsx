@@ -67,7 +67,7 @@ function useStepAnnouncement(
   player: RunPlayer,
   callerAnnouncesEnd: boolean,
 ): void {
-  const { isMoved, hasEnded } = player;
+  const { hasInteracted, hasEnded } = player;
   const previous = useRef({ latest: latestIndex, hasEnded });
   useEffect(() => {
     const isNewStep = previous.current.latest !== latestIndex;
@@ -75,8 +75,8 @@ function useStepAnnouncement(
     previous.current = { latest: latestIndex, hasEnded };
     if (isFirstEnd && callerAnnouncesEnd) return;
     const event = latestIndex === null ? undefined : events[latestIndex];
-    if (isNewStep && isMoved && event) announce(markupToPlainText(event.text));
-  }, [latestIndex, isMoved]);
+    if (isNewStep && hasInteracted && event) announce(markupToPlainText(event.text));
+  }, [latestIndex, hasInteracted]);
 }
 
 interface PlaybackControlsProps {

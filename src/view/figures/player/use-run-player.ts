@@ -7,7 +7,7 @@ export interface RunPlayer {
   /** How many events are shown. */
   readonly until: number;
   /** Whether the learner has started playback or moved to another step. */
-  readonly isMoved: boolean;
+  readonly hasInteracted: boolean;
   readonly isPlaying: boolean;
   readonly isAtEnd: boolean;
   /** Whether the end of the run has been reached, now or earlier. */
@@ -53,7 +53,7 @@ export function useRunPlayer(eventCount: number, defaultPosition: number): RunPl
   };
   return {
     until,
-    isMoved: position !== null,
+    hasInteracted: position !== null,
     isPlaying,
     isAtEnd,
     hasEnded: hasEnded || isAtEnd,

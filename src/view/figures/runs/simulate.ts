@@ -88,12 +88,12 @@ function runInVirtualTime(
   startWorld: World<AnyProtocol>,
   { seed, until, faults, ...options }: NonNullable<Simulation['timed']>,
 ): SimulationResult<TimedMoves> {
-  const parsedFaults = faults?.map(({ at, move }) => ({ at, move: parseFaultLine(config, move), said: move }));
+  const parsedFaults = faults?.map(({ at, move }) => ({ at, move: parseFaultLine(config, move), line: move }));
   const invalidIndex = parsedFaults?.findIndex(({ move }) => move === undefined) ?? -1;
   if (invalidIndex >= 0) {
     return failed({
       path: `timed.faults[${invalidIndex}]`,
-      reason: `“${parsedFaults?.[invalidIndex]?.said}” is no fault of this cluster`,
+      reason: `“${parsedFaults?.[invalidIndex]?.line}” is no fault of this cluster`,
     });
   }
   const scheduleOptions = {

@@ -24,7 +24,7 @@ export function BoardLogs({ actor, onSelect, ...position }: BoardLogsProps): VNo
     <>
       <ul class={styles.logs} aria-label="Logs" data-kind="logs" data-logs>
         {nodes.map((node, nodeIndex) => (
-          <NodeItem key={nodeIndex} {...position} self={nodeIndex}>
+          <NodeItem key={nodeIndex} {...position} nodeIndex={nodeIndex}>
             {actor !== undefined && (
               <button
                 type="button"
@@ -49,9 +49,9 @@ export function BoardLogs({ actor, onSelect, ...position }: BoardLogsProps): VNo
                 </span>
               ))}
               {node.summary.row?.cells.length === 0 && <small aria-hidden="true">empty log</small>}
-              <BoardTarget words={formatLogTarget(node)} />
+              <BoardTarget label={formatLogTarget(node)} />
             </div>
-            <BoardTarget words={formatRoleTarget(node)}>
+            <BoardTarget label={formatRoleTarget(node)}>
               <small aria-hidden="true">{node.role}</small>
             </BoardTarget>
           </NodeItem>

@@ -97,15 +97,15 @@ function StagePanel(props: BoardProps & { readonly controls: BoardControls }): V
   const table = useFactTable(props, stageSize.width, pageFont);
   const [upperRow, lowerRow] = splitMachineRows(state, scenery.table.servers);
   const seats = useMemo(
-    () => layOutSeats(stageSize, state.nodes, [upperRow, lowerRow], scenery.wires, table.start),
-    [stageSize, scenery, state.nodes.length, table.start],
+    () => layOutSeats(stageSize, state.nodes, [upperRow, lowerRow], scenery.wires, table.headingWidth),
+    [stageSize, scenery, state.nodes.length, table.headingWidth],
   );
   const chipBoxes = useChipLayout(stageSize, seats, controls, state, pageFont);
   const maxCellsAbove = computeMaxCells(stageSize.width / pageFont.scale, upperRow.length, false);
   const maxCellsBelow = computeMaxCells(
-    (stageSize.width - (table.start ?? 0)) / pageFont.scale,
+    (stageSize.width - (table.headingWidth ?? 0)) / pageFont.scale,
     lowerRow.length,
-    table.start !== undefined,
+    table.headingWidth !== undefined,
   );
   const menuSections = buildMenuSections(state, controls, chipBoxes, scenery.showsDisk);
   // A node's menu opens next to the node. A chip's menu opens on the far side, so that the chip stays visible.
@@ -131,15 +131,17 @@ function StagePanel(props: BoardProps & { readonly controls: BoardControls }): V
         {ticks && <TickBars ticks={ticks} seats={seats} />}
         {showsEmptyNotice && <p class={styles.quiet}>No messages in flight</p>}
         <BoardStage {...sharedProps} lastMove={lastMove} places={chipBoxes} wires={scenery.wires} controls={controls} />
-        {menuSections.length > 0 && !isFrozen && <MoveMenu parts={menuSections} side={menuSide} controls={controls} />}
+        {menuSections.length > 0 && !isFrozen && (
+          <MoveMenu sections={menuSections} side={menuSide} controls={controls} />
+        )}
       </div>
       <FactTable
         columns={scenery.table.servers.map((nodeIndex, column) => {
           const { name } = state.nodes[nodeIndex] as BoardNode;
-          return { name, isNamed: seats[nodeIndex]?.label === name, tags: table.held[column] ?? [] };
+          return { name, nodeShowsFullName: seats[nodeIndex]?.label === name, tags: table.tagsByServer[column] ?? [] };
         })}
         rows={table.rows}
-        headingWidth={table.start ?? 0}
+        headingWidth={table.headingWidth ?? 0}
         maxCells={maxCellsBelow}
         showsDisk={scenery.showsDisk}
         meaning={marks?.meaning}
@@ -151,7 +153,7 @@ function StagePanel(props: BoardProps & { readonly controls: BoardControls }): V
           maxCells={maxCellsBelow}
           row={lowerRow}
           side="below"
-          tableStart={table.start}
+          tableStart={table.headingWidth}
         />
       )}
       <BoardNotes state={state} scenery={scenery} />
@@ -200,7 +202,7 @@ function BoardNotes({ state: { nodes, notes = [] }, scenery }: Pick<BoardProps, 
   return (
     <p class={styles.notes} data-notes>
       {notes.map((text) => (
-        <BoardTarget key={text} words={text}>
+        <BoardTarget key={text} label={text}>
           <b>
             {stripLogIndex(text)}
             <span class="hidden-text">. </span>

@@ -13,20 +13,20 @@ import {
 import { COLLAPSED_MESSAGES_KEY } from './use-board-controls.ts';
 
 export interface ChipLayoutInput {
-  readonly room: StageSize;
+  readonly stageSize: StageSize;
   readonly seats: readonly NodeSeat[];
   readonly chips: readonly MessageChip[];
   readonly selected: string | undefined;
   /** The keys of the chips that can't be delivered at the moment. They're the first to be collapsed. */
-  readonly stuck: readonly string[];
+  readonly stuckKeys: readonly string[];
   /** Whether some messages are collapsed regardless of space, because they're old or idle. */
-  readonly hasFolded: boolean;
+  readonly hasCollapsedMessages: boolean;
   /** Anything else on the stage that chips must avoid, such as crowns. */
   readonly obstacles: readonly StageBox[];
   /** Returns a chip's size or, without an argument, the size of the "more messages" button. */
   readonly sizeOf: (chip?: MessageChip) => Point;
   /** The previous layout. Chips stay put if they can, so that nothing moves just as the player is about to tap it. */
-  readonly earlier: ReadonlyMap<string, StageBox>;
+  readonly previousBoxes: ReadonlyMap<string, StageBox>;
 }
 
 /** The approximate spacing between candidate positions. */
@@ -55,7 +55,7 @@ const CORNERS: readonly Point[] = [
 export function layOutChips(input: ChipLayoutInput): BoxesByKey {
   const rankedChips = sortByPriority(input);
   const partialLayouts: BoxesByKey[] = [];
-  for (const hasMoreButton of input.hasFolded ? [true] : [false, true]) {
+  for (const hasMoreButton of input.hasCollapsedMessages ? [true] : [false, true]) {
     for (const corner of [undefined, ...CORNERS]) {
       const boxes = placeChips(input, rankedChips, hasMoreButton, corner);
       const hasAllChips = rankedChips.every(({ key }) => boxes.has(key));
@@ -72,8 +72,9 @@ export function layOutChips(input: ChipLayoutInput): BoxesByKey {
 }
 
 /** Deliverable chips come before stuck ones, and chips that were already visible come before those that weren't. */
-function sortByPriority({ chips, stuck, earlier }: ChipLayoutInput): readonly MessageChip[] {
-  const getRank = ({ key }: MessageChip): number => 2 * Number(stuck.includes(key)) + Number(!earlier.has(key));
+function sortByPriority({ chips, stuckKeys, previousBoxes }: ChipLayoutInput): readonly MessageChip[] {
+  const getRank = ({ key }: MessageChip): number =>
+    2 * Number(stuckKeys.includes(key)) + Number(!previousBoxes.has(key));
   return chips.toReversed().toSorted((a, b) => getRank(a) - getRank(b));
 }
 
@@ -83,7 +84,7 @@ function placeChips(
   hasMoreButton: boolean,
   corner: Point | undefined,
 ): BoxesByKey {
-  const { room: stageSize, seats, chips, selected, obstacles, sizeOf, earlier } = input;
+  const { stageSize, seats, chips, selected, obstacles, sizeOf, previousBoxes } = input;
   const getInboxBoxes = (chip: MessageChip): readonly StageBox[] =>
     chip.messages.map(({ to }) => [(seats[to] as NodeSeat).inbox, [TAP_TARGET_SIZE, TAP_TARGET_SIZE]]);
   const selectedChip = chips.find(({ key }) => key === selected);
@@ -106,7 +107,7 @@ function placeChips(
     );
   };
   const placeBox = (key: string, size: Point, preferredPosition: Point): void => {
-    const previousPosition = corner && key !== selected ? undefined : earlier.get(key)?.[0];
+    const previousPosition = corner && key !== selected ? undefined : previousBoxes.get(key)?.[0];
     const computeCost = (box: StageBox): number =>
       Math.hypot(box[0][0] - preferredPosition[0], box[0][1] - preferredPosition[1]) +
       OBSTRUCTION_PENALTY * (Number(allInboxes.some((inbox) => boxesOverlap(box, inbox))) + Number(coversRoute(box)));

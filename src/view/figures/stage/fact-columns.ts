@@ -26,14 +26,14 @@ export function computeHeadingWidth(
   const headingWidths = rows.map((row) => {
     const extraWidth = CELL_PADDING / 2 + (showsDisk && isFactRowOnDisk(row) ? DISK_ICON_WIDTH * pageFont.scale : 0);
     const unwrappedWidth = measureTextWidth(row.heading, 400, FONT_SIZE, pageFont);
-    return { whole: unwrappedWidth + extraWidth, least: measureWidestWord(row.heading, 400) + extraWidth };
+    return { max: unwrappedWidth + extraWidth, min: measureWidestWord(row.heading, 400) + extraWidth };
   });
   const cellWordWidths = rows
     .flatMap(({ contents }) => contents.flat())
     .flatMap((tag) => getTagCellTexts(tag).map((text) => measureWidestWord(text, 600) + (tag.row ? ENTRY_PADDING : 0)));
   const remainingWidth = width - columnCount * (CELL_PADDING + Math.max(0, ...cellWordWidths));
-  const minWidth = Math.max(0, ...headingWidths.map((heading) => heading.least));
-  const maxWidth = Math.max(0, ...headingWidths.map((heading) => heading.whole));
+  const minWidth = Math.max(0, ...headingWidths.map((heading) => heading.min));
+  const maxWidth = Math.max(0, ...headingWidths.map((heading) => heading.max));
   return minWidth > remainingWidth
     ? 0
     : Math.ceil(Math.max(minWidth, Math.min(maxWidth, remainingWidth, width * MAX_HEADING_FRACTION)));

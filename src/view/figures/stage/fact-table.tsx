@@ -11,7 +11,7 @@ import { formatTagWithOwner, type NodeTag } from '#view/figures/board/node-tags.
 interface ServerColumn {
   readonly name: string;
   /** Whether the node above the column shows the server's full name. */
-  readonly isNamed: boolean;
+  readonly nodeShowsFullName: boolean;
   readonly tags: readonly NodeTag[];
 }
 
@@ -43,9 +43,9 @@ export function FactTable({ columns, rows, headingWidth, maxCells, showsDisk, me
       <thead>
         <tr>
           <td style={{ width: `${headingWidth}px` }} />
-          {columns.map(({ name, isNamed }) => (
+          {columns.map(({ name, nodeShowsFullName }) => (
             <th key={name} scope="col">
-              <span class={isNamed ? 'hidden-text' : undefined}>{name}</span>
+              <span class={nodeShowsFullName ? 'hidden-text' : undefined}>{name}</span>
             </th>
           ))}
         </tr>
@@ -108,7 +108,7 @@ function CellContent({ tags, row, maxCells, owner }: CellContentProps) {
       {tags.map((tag) => {
         const { kind, name, value = name, brief = value, row: cellRow, isNew, isMarked } = tag;
         return (
-          <BoardTarget key={`${kind} ${name}`} words={formatTagWithOwner(owner, tag)}>
+          <BoardTarget key={`${kind} ${name}`} label={formatTagWithOwner(owner, tag)}>
             <span
               class={styles.value}
               data-tag={kind}
@@ -119,7 +119,7 @@ function CellContent({ tags, row, maxCells, owner }: CellContentProps) {
                 <>
                   <span aria-hidden="true">
                     {/* A count of removed entries would add a line, so just mark the cell as changed. */}
-                    <TagCells row={{ ...cellRow, removedCount: 0 }} most={maxCells} />
+                    <TagCells row={{ ...cellRow, removedCount: 0 }} maxCells={maxCells} />
                   </span>
                   <span class="hidden-text">{describeCellRow(cellRow)}</span>
                 </>

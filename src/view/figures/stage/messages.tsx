@@ -152,7 +152,7 @@ export const ChipTargets = ({ state, places, controls }: MessageLayerProps) => (
       return (
         box && (
           <div key={chip.key} class={styles.overChip} style={boxToStyle(box)}>
-            <BoardTarget words={formatChipTarget(state, chip)} />
+            <BoardTarget label={formatChipTarget(state, chip)} />
           </div>
         )
       );

@@ -16,14 +16,14 @@ export interface MoveMenuSection {
 }
 
 interface MoveMenuProps {
-  readonly parts: readonly MoveMenuSection[];
+  readonly sections: readonly MoveMenuSection[];
   /** The side of the stage that the menu opens from. */
   readonly side: 'above' | 'below';
   readonly controls: BoardControls;
 }
 
 /** The menu of moves for a node or message. It also lists forbidden moves, along with the rules that forbid them. */
-export function MoveMenu({ parts, side, controls: { shown, makeMove, toggle } }: MoveMenuProps) {
+export function MoveMenu({ sections, side, controls: { shown, makeMove, toggle } }: MoveMenuProps) {
   const menuRef = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     const element = menuRef.current;
@@ -34,13 +34,13 @@ export function MoveMenu({ parts, side, controls: { shown, makeMove, toggle } }:
     const { top, bottom } = element.getBoundingClientRect();
     element.style.translate = `0 ${Math.max(boardRect.top - top, Math.min(0, boardRect.bottom - bottom))}px`;
     element.scrollIntoView?.({ block: 'nearest' });
-  }, [parts.map(({ title }) => title).join(), side]);
+  }, [sections.map(({ title }) => title).join(), side]);
   return (
     <div class={styles.menu} ref={menuRef} data-menu data-side={side} aria-hidden="true">
       <button type="button" class={styles.close} tabIndex={-1} onClick={() => toggle(null)}>
         <Icon name="cross" />
       </button>
-      {parts.map(({ title, choices, forbidden, facts }, sectionIndex) => (
+      {sections.map(({ title, choices, forbidden, facts }, sectionIndex) => (
         <div key={sectionIndex} class={styles.part}>
           <p class={styles.title}>{title}</p>
           {facts}

@@ -13,8 +13,7 @@ export interface BoardPositionProps {
 }
 
 interface NodeItemProps extends BoardPositionProps {
-  /** The node's index. */
-  readonly self: number;
+  readonly nodeIndex: number;
   /** The names of facts to leave out of the description, because screen readers find them in the fact table. */
   readonly inTable?: readonly string[];
   readonly class?: string | undefined;
@@ -25,16 +24,24 @@ interface NodeItemProps extends BoardPositionProps {
 const markDescriptions = { broken: 'This is where it went wrong. ', safe: 'This is what prevents it. ' } as const;
 
 /** An item in a board's list of nodes. It starts with a description of the node's state for screen readers. */
-export function NodeItem({ self, state, before, marks, inTable = [], children, ...styleProps }: NodeItemProps): VNode {
-  const node = state.nodes[self] as BoardNode;
-  const meaning = marks && hasMarkedTag(node, getNodeMarks(self, marks)) ? marks.meaning : undefined;
+export function NodeItem({
+  nodeIndex,
+  state,
+  before,
+  marks,
+  inTable = [],
+  children,
+  ...styleProps
+}: NodeItemProps): VNode {
+  const node = state.nodes[nodeIndex] as BoardNode;
+  const meaning = marks && hasMarkedTag(node, getNodeMarks(nodeIndex, marks)) ? marks.meaning : undefined;
   return (
-    <li {...styleProps} data-machine={self} data-name={node.name} data-status={node.status} data-marked={meaning}>
+    <li {...styleProps} data-machine={nodeIndex} data-name={node.name} data-status={node.status} data-marked={meaning}>
       <p class="hidden-text">
-        {describeNodeView(omitFacts(buildNodeView(node, before?.nodes[self]), inTable))}{' '}
+        {describeNodeView(omitFacts(buildNodeView(node, before?.nodes[nodeIndex]), inTable))}{' '}
         {node.timing !== undefined && `Its request ${node.timing}. `}
         {meaning && markDescriptions[meaning]}
-        {describeInbox(state.messages.filter(({ to }) => to === self))}
+        {describeInbox(state.messages.filter(({ to }) => to === nodeIndex))}
       </p>
       {children}
     </li>

@@ -46,33 +46,37 @@ export function NodeRow(props: NodeRowProps) {
       style={{ '--gap': `${100 * TWO_COLUMN_GAP_FRACTION}%`, paddingInlineStart: `${tableStart ?? 0}px` }}
     >
       {row.map((nodeIndex) => (
-        <NodeColumn key={nodeIndex} {...props} self={nodeIndex} />
+        <NodeColumn key={nodeIndex} {...props} nodeIndex={nodeIndex} />
       ))}
     </ul>
   );
 }
 
 function NodeColumn({
-  self,
+  nodeIndex,
   state,
   before,
   seats,
   scenery,
   marks,
   maxCells,
-}: NodeRowProps & { readonly self: number }) {
-  const node = state.nodes[self] as BoardNode;
+}: NodeRowProps & { readonly nodeIndex: number }) {
+  const node = state.nodes[nodeIndex] as BoardNode;
   const isPointing = useIsPointing();
-  const { label, inset, isInTable } = seats[self] as NodeSeat;
-  const nodeMarks = marks ? getNodeMarks(self, marks) : [];
+  const { label, inset, isInTable } = seats[nodeIndex] as NodeSeat;
+  const nodeMarks = marks ? getNodeMarks(nodeIndex, marks) : [];
   // If the node's label is abbreviated, show its full name as a tag.
   const nameTags: readonly NodeTag[] = label === node.name ? [] : [{ kind: 'name', name: node.name }];
   const tagListProps = { showsDisk: scenery.showsDisk, maxCells };
-  const tags = buildNodeTags(node, before?.nodes[self], scenery.hides, nodeMarks);
+  const tags = buildNodeTags(node, before?.nodes[nodeIndex], scenery.hides, nodeMarks);
   const inTable = isInTable ? tags.map((tag) => tag.name) : [];
-  const largestTags = scenery.largestTags[self];
+  const largestTags = scenery.largestTags[nodeIndex];
   return (
-    <NodeItem {...{ self, state, before, marks, inTable }} class={styles.beside} style={{ '--inset': `${inset}px` }}>
+    <NodeItem
+      {...{ nodeIndex, state, before, marks, inTable }}
+      class={styles.beside}
+      style={{ '--inset': `${inset}px` }}
+    >
       <div class={styles.column} aria-hidden={isPointing ? undefined : true}>
         <div class={styles.tags}>
           {!isInTable && <TagList {...tagListProps} tags={[...nameTags, ...tags]} owner={node.name} />}

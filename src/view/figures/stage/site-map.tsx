@@ -30,7 +30,7 @@ export function SiteMap({ distances, controls, isFrozen, ...position }: SiteMapP
             const [x, y] = getSitePosition(nodeIndex, nodes.length);
             const moveIndex = findPlacementMove(nodeIndex, controls.moves);
             return (
-              <NodeItem key={nodeIndex} {...position} self={nodeIndex} style={{ left: `${x}%`, top: `${y}%` }}>
+              <NodeItem key={nodeIndex} {...position} nodeIndex={nodeIndex} style={{ left: `${x}%`, top: `${y}%` }}>
                 <p class="hidden-text">
                   {nodes
                     .flatMap(({ name }, to) =>
@@ -54,7 +54,7 @@ export function SiteMap({ distances, controls, isFrozen, ...position }: SiteMapP
                     onClick={() => !isFrozen && controls.makeMove(moveIndex)}
                   />
                 )}
-                <BoardTarget words={formatRoleTarget(node)} />
+                <BoardTarget label={formatRoleTarget(node)} />
               </NodeItem>
             );
           })}

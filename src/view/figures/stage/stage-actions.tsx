@@ -30,8 +30,8 @@ interface StageActionsProps {
 interface RejectedTap {
   readonly state: BoardState;
   /** The index of the move that was hinted at the time of the tap. */
-  readonly shown: number | undefined;
-  readonly words: string | undefined;
+  readonly hintedMove: number | undefined;
+  readonly message: string | undefined;
 }
 
 /** The action buttons and caption below the stage. It uses the same components as the timeline board. */
@@ -50,20 +50,21 @@ export function StageActions({ state, grid, controls, caption, isFrozen, actor }
       : slottedButtons.current.filter(({ group }) => group === actor);
   const handlePress = ({ index, isDisabled, refusal }: ActionButton): void => {
     if (isFrozen) return;
-    if (isDisabled) setRejectedTap({ state, shown, words: refusal });
+    if (isDisabled) setRejectedTap({ state, hintedMove: shown, message: refusal });
     // Only the drop button has no move of its own. It opens a menu of the messages that can be dropped.
     else if (index === undefined) controls.toggle(DROP_MENU_KEY);
     else controls.makeMove(index);
   };
-  const captionContent = rejectedTap?.state === state && rejectedTap.shown === shown ? rejectedTap.words : caption;
+  const captionContent =
+    rejectedTap?.state === state && rejectedTap.hintedMove === shown ? rejectedTap.message : caption;
   return (
     <>
       <ActionGrid
         buttons={buttons}
         columns={grid.columns}
         rows={Math.max(grid.rows + Number(grid.hasSharedRow), countSlotRows(buttons, grid.columns))}
-        chosen={open === DROP_MENU_KEY ? 'drop' : undefined}
-        isShown={({ index }) => shown !== undefined && index === shown}
+        selectedFault={open === DROP_MENU_KEY ? 'drop' : undefined}
+        isHinted={({ index }) => shown !== undefined && index === shown}
         onPress={handlePress}
       />
       <BoardCaption>{captionContent}</BoardCaption>

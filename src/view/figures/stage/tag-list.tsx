@@ -22,11 +22,11 @@ export function TagList({ tags, showsDisk, maxCells, owner }: TagListProps) {
       {tags.map((tag) => {
         const { kind, name, value, row, isNew, isOnDisk, isMarked } = tag;
         return (
-          <BoardTarget key={`${kind} ${name}`} words={formatTagWithOwner(owner, tag)}>
+          <BoardTarget key={`${kind} ${name}`} label={formatTagWithOwner(owner, tag)}>
             <span class={styles.tag} data-tag={kind} data-new={isNew} data-pointed={isMarked}>
               {showsDisk && isOnDisk && <DiskIcon />}
               {name} {value !== undefined && <b>{value.replaceAll(' = ', '\u00A0=\u00A0')}</b>}
-              {row && <TagCells row={row} most={maxCells} />}
+              {row && <TagCells row={row} maxCells={maxCells} />}
             </span>
           </BoardTarget>
         );
@@ -44,16 +44,16 @@ export const DiskIcon = () => (
 /** Shows a row of cells, such as a log. If there are too many, it shows the last ones after an ellipsis. */
 export function TagCells({
   row: { cells, removedCount, tagName },
-  most,
+  maxCells,
 }: {
   readonly row: CellRowView;
-  readonly most: number;
+  readonly maxCells: number;
 }) {
   return (
     <>
       {cells.length === 0 && <b>empty</b>}
-      {cells.length > most && '… '}
-      {cells.slice(-most).map((cell, index) => (
+      {cells.length > maxCells && '… '}
+      {cells.slice(-maxCells).map((cell, index) => (
         <span key={index} class={classNames(cellStyles.cell, styles.entry)} data-mark={cell.mark} data-new={cell.isNew}>
           {cell.tag !== undefined && <small>{formatCellPrefix(cell.tag, tagName)}</small>}
           {cell.text}

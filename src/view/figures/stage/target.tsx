@@ -5,7 +5,7 @@ import styles from './target.module.css';
 
 export interface PointingState {
   /** The label of the target that the player wrongly picked. Once it's set, no target can be tapped. */
-  readonly missed: string | undefined;
+  readonly wrongLabel: string | undefined;
   readonly onPoint: (label: string) => void;
 }
 
@@ -15,26 +15,26 @@ export const useIsPointing = (): boolean => useContext(PointingContext) !== null
 
 interface BoardTargetProps {
   /** The target's label, which is also its accessible name. Without a label, the children aren't tappable. */
-  readonly words: string | undefined;
+  readonly label: string | undefined;
   /** Without children, the target covers its table row or its nearest positioned ancestor. */
   readonly children?: ComponentChildren;
 }
 
-export function BoardTarget({ words, children }: BoardTargetProps) {
+export function BoardTarget({ label, children }: BoardTargetProps) {
   const pointing = useContext(PointingContext);
-  if (!pointing || words === undefined) return <>{children}</>;
-  const { missed, onPoint } = pointing;
+  if (!pointing || label === undefined) return <>{children}</>;
+  const { wrongLabel, onPoint } = pointing;
   return (
     <button
       type="button"
       class={styles.target}
-      aria-label={missed === words ? `${words}, your wrong answer` : words}
-      aria-disabled={missed === undefined ? undefined : true}
+      aria-label={wrongLabel === label ? `${label}, your wrong answer` : label}
+      aria-disabled={wrongLabel === undefined ? undefined : true}
       data-target={children === undefined ? 'cover' : 'frame'}
-      data-missed={missed === words}
+      data-missed={wrongLabel === label}
       // Stop the second tap of a double tap from taking the focus away from the verdict.
-      onMouseDown={(event) => missed !== undefined && event.preventDefault()}
-      onClick={() => missed === undefined && onPoint(words)}
+      onMouseDown={(event) => wrongLabel !== undefined && event.preventDefault()}
+      onClick={() => wrongLabel === undefined && onPoint(label)}
     >
       {children}
     </button>

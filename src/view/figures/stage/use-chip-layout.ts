@@ -22,13 +22,15 @@ const CROWN_SIZE_PX: Point = [18, 12];
  * the player is about to tap.
  */
 export function useChipLayout(
-  room: StageSize,
+  stageSize: StageSize,
   seats: readonly NodeSeat[],
   { chips, selected, moves }: BoardControls,
   state: BoardState,
   font: PageFont,
 ): ReadonlyMap<string, StageBox> {
-  const previous = useRef<{ readonly room: StageSize; readonly places: ReadonlyMap<string, StageBox> } | null>(null);
+  const previous = useRef<{ readonly stageSize: StageSize; readonly places: ReadonlyMap<string, StageBox> } | null>(
+    null,
+  );
   return useMemo(() => {
     const height = Math.max(TAP_TARGET_SIZE, Math.ceil(CHIP_HEIGHT_PX * font.scale));
     // Without a chip, this returns the size of the counter for collapsed messages.
@@ -37,22 +39,33 @@ export function useChipLayout(
       const labelWidth = measureTextWidth(chip.label, 600, LABEL_FONT_SIZE_PX, font);
       return [
         Math.min(
-          room.width,
+          stageSize.width,
           CHIP_PADDING_PX + Math.max(labelWidth, measureTextWidth(chip.route, 400, ROUTE_FONT_SIZE_PX, font)),
         ),
         height,
       ];
     };
-    const earlier = previous.current?.room === room ? previous.current.places : new Map<string, StageBox>();
-    const hasFolded = chips.flatMap(({ messages }) => messages).length < state.messages.length;
+    const previousBoxes =
+      previous.current?.stageSize === stageSize ? previous.current.places : new Map<string, StageBox>();
+    const hasCollapsedMessages = chips.flatMap(({ messages }) => messages).length < state.messages.length;
     const obstacles = seats.flatMap((seat, nodeIndex): StageBox[] =>
       state.nodes[nodeIndex]?.summary.isInCharge ? [[getCrownPosition(seat), CROWN_SIZE_PX]] : [],
     );
-    const stuck = chips
+    const stuckKeys = chips
       .filter(({ messages }) => !messages.some(({ key }) => findDeliveryMove(moves, key)))
       .map(({ key }) => key);
-    const places = layOutChips({ room, seats, chips, selected, stuck, hasFolded, obstacles, sizeOf, earlier });
-    previous.current = { room, places };
+    const places = layOutChips({
+      stageSize,
+      seats,
+      chips,
+      selected,
+      stuckKeys,
+      hasCollapsedMessages,
+      obstacles,
+      sizeOf,
+      previousBoxes,
+    });
+    previous.current = { stageSize, places };
     return places;
-  }, [room, seats, chips, selected]);
+  }, [stageSize, seats, chips, selected]);
 }

@@ -16,10 +16,10 @@ interface FactTableInput {
 
 interface FactTableLayout {
   /** The current tags of each server in the table. */
-  readonly held: readonly (readonly NodeTag[])[];
+  readonly tagsByServer: readonly (readonly NodeTag[])[];
   readonly rows: readonly FactRow[];
   /** The x position of the first server column, in pixels. `undefined` if the board has no fact table. */
-  readonly start: number | undefined;
+  readonly headingWidth: number | undefined;
 }
 
 /** Computes the contents and the heading width of the table in which servers' facts are shown side by side. */
@@ -29,7 +29,7 @@ export function useFactTable(
   font: PageFont,
 ): FactTableLayout {
   const { servers, rows: reservedRows } = scenery.table;
-  const held = servers.map((nodeIndex) =>
+  const tagsByServer = servers.map((nodeIndex) =>
     buildNodeTags(
       state.nodes[nodeIndex] as BoardNode,
       before?.nodes[nodeIndex],
@@ -37,12 +37,12 @@ export function useFactTable(
       marks ? getNodeMarks(nodeIndex, marks) : [],
     ),
   );
-  const rows = buildFactRows(held, reservedRows);
+  const rows = buildFactRows(tagsByServer, reservedRows);
   // Depend on the row count rather than the rows, so that only a row that wasn't reserved can shift the columns.
-  const start = useMemo(
+  const headingWidth = useMemo(
     () =>
       servers.length === 0 ? undefined : computeHeadingWidth(rows, servers.length, width, scenery.showsDisk, font),
     [scenery, rows.length, width, font],
   );
-  return { held, rows, start };
+  return { tagsByServer, rows, headingWidth };
 }

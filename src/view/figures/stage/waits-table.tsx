@@ -49,7 +49,7 @@ function WaitsRow({ waits, unit, longest }: WaitsRowProps) {
       <th scope="row">
         {name}
         {isLowerBound ? ' ≥' : ' take'}
-        <BoardTarget words={formatWaitsTarget(waits, unit)} />
+        <BoardTarget label={formatWaitsTarget(waits, unit)} />
       </th>
       {times.map((time, node) => (
         <td key={node} data-median={node === median} style={{ '--share': `${(100 * time) / longest}%` }}>

@@ -11,14 +11,14 @@ interface ActionGridProps {
   readonly columns: number;
   readonly rows: number;
   /** The fault that's waiting for the player to tap a target. */
-  readonly chosen: BoardFault | undefined;
+  readonly selectedFault: BoardFault | undefined;
   /** Whether a hint points at the button. */
-  readonly isShown: (button: ActionButton) => boolean;
+  readonly isHinted: (button: ActionButton) => boolean;
   readonly onPress: (button: ActionButton) => void;
 }
 
 /** The grid of action buttons. It's for touch and mouse only, so screen readers just get details such as "2 left". */
-export function ActionGrid({ buttons, columns, rows, chosen, isShown, onPress }: ActionGridProps): VNode {
+export function ActionGrid({ buttons, columns, rows, selectedFault, isHinted, onPress }: ActionGridProps): VNode {
   return (
     <>
       <div
@@ -35,8 +35,8 @@ export function ActionGrid({ buttons, columns, rows, chosen, isShown, onPress }:
             style={{ gridArea: `${1 + Math.floor(button.slot / columns)} / ${1 + (button.slot % columns)}` }}
             data-kind="action"
             data-fault={button.fault}
-            data-chosen={chosen !== undefined && button.fault === chosen}
-            data-shown={isShown(button)}
+            data-chosen={selectedFault !== undefined && button.fault === selectedFault}
+            data-shown={isHinted(button)}
             data-makes={button.index}
             data-off={button.isDisabled}
             onClick={() => onPress(button)}

@@ -22,12 +22,12 @@ export interface DecidingFact {
   /** The machine's tags that the fact was built from. */
   readonly tags: readonly NodeTag[];
   /** Whether the last move matches the fact's `after` phrase, so that the fact is drawn even if it hasn't changed. */
-  readonly isCalledFor?: boolean;
+  readonly shouldRepeat?: boolean;
 }
 
 interface FactContext {
   /** The label of the action that the machine has just taken, or of the message that it has just received. */
-  readonly happened?: string;
+  readonly causeLabel?: string;
   readonly marks?: MarkPhrases;
 }
 
@@ -35,7 +35,7 @@ interface FactContext {
 export function selectDecidingFacts(
   node: BoardNode,
   { facts, hides = [] }: TimelineOptions,
-  { happened = '', marks = [] }: FactContext = {},
+  { causeLabel = '', marks = [] }: FactContext = {},
 ): readonly DecidingFact[] {
   if (!facts) {
     return buildNodeTags(node, undefined, hides, marks)
@@ -47,7 +47,7 @@ export function selectDecidingFacts(
     const composed: ComposedFact = typeof fact === 'string' ? { when: [fact], says: fact } : fact;
     const { at, after } = composed;
     if (at !== undefined && !matchPhrase(node.name, at)) return [];
-    const values = after === undefined ? {} : matchPhrase(happened, after);
+    const values = after === undefined ? {} : matchPhrase(causeLabel, after);
     return (values && matchComposedFact(tags, composed, values, tags)) ?? [];
   });
 }
@@ -89,7 +89,7 @@ function matchComposedFact(
     tags.push(tag);
     Object.assign(values, matchPhrase(formatNodeTag(tag), phrase, values));
   }
-  return { label: fillPhrase(says, values), tags, isCalledFor: after !== undefined };
+  return { label: fillPhrase(says, values), tags, shouldRepeat: after !== undefined };
 }
 
 /**

@@ -31,7 +31,7 @@ function describeEffect(event: StoryEvent, names: readonly string[]): string | u
 }
 
 export interface TurningPoint {
-  readonly words: string;
+  readonly label: string;
   /** The event's vertical position on the canvas. */
   readonly y: number;
 }
@@ -44,7 +44,7 @@ export const findTurningPoints = ({ events, names }: Story, eventYs: readonly nu
   events.flatMap((event, index) => {
     const y = eventYs[index] ?? 0;
     if (event.kind === 'erasure' || (event.kind === 'fact' && event.tone)) {
-      return { words: `${names[event.node]}: ${event.label}`, y };
+      return { label: `${names[event.node]}: ${event.label}`, y };
     }
-    return event.kind === 'note' && !event.isDivider ? { words: event.label, y } : [];
+    return event.kind === 'note' && !event.isDivider ? { label: event.label, y } : [];
   });

@@ -12,7 +12,7 @@ export const UNCHANGED_SUFFIX = ', as before';
 /** Returns the facts that have become true, followed by the unchanged facts that the move should repeat. */
 export function findNewFacts(before: NodeFactsSnapshot, after: NodeFactsSnapshot): readonly DecidingFact[] {
   const changedFacts = subtractFacts(after.facts, before.facts);
-  const repeatedFacts = subtractFacts(after.facts, changedFacts).filter(({ isCalledFor }) => isCalledFor);
+  const repeatedFacts = subtractFacts(after.facts, changedFacts).filter(({ shouldRepeat }) => shouldRepeat);
   return [
     ...new Map(changedFacts.map((fact) => [fact.label, fact])).values(),
     ...repeatedFacts.map((fact) => ({ ...fact, label: fact.label + UNCHANGED_SUFFIX })),

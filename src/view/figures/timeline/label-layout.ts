@@ -9,7 +9,7 @@ import type { EventBox, TimelineSheet } from './timeline-sheet.ts';
 
 export interface TimelineLabel extends EventBox {
   /** Draws the label for an event at the vertical position `y`. */
-  readonly writeAt: (y: number, tone?: SceneNote['tone']) => void;
+  readonly drawAt: (y: number, tone?: SceneNote['tone']) => void;
 }
 
 interface LabelPlacement {
@@ -17,7 +17,7 @@ interface LabelPlacement {
   readonly x: number;
   readonly span: HorizontalSpan;
   /** The width at which the text wraps, if that's narrower than `span`. */
-  readonly room?: number;
+  readonly maxWidth?: number;
   /** Whether the label sits above its event's y position, as on an arrow, rather than being centred on it. */
   readonly isAbove?: boolean;
 }
@@ -33,9 +33,12 @@ const CANVAS_MARGIN = 2;
 /**
  * Returns the range that a label for these adjacent nodes can use. It stops just short of the next lane on each side.
  */
-export function getLaneSpan({ xOf, pitch, width, gutter }: TimelineSheet, ...nodes: readonly number[]): HorizontalSpan {
+export function getLaneSpan(
+  { xOf, laneSpacing, width, gutter }: TimelineSheet,
+  ...nodes: readonly number[]
+): HorizontalSpan {
   const laneXs = nodes.map(xOf);
-  const maxOverhang = pitch - LANE_CLEARANCE;
+  const maxOverhang = laneSpacing - LANE_CLEARANCE;
   return [
     Math.max(gutter + CANVAS_MARGIN, Math.min(...laneXs) - maxOverhang),
     Math.min(width - CANVAS_MARGIN, Math.max(...laneXs) + maxOverhang),
@@ -50,9 +53,9 @@ export const getFullSpan = ({ width, gutter }: TimelineSheet): HorizontalSpan =>
 export function layOutLabel(
   sheet: TimelineSheet,
   text: string,
-  { x, span, room = Infinity, isAbove }: LabelPlacement,
+  { x, span, maxWidth = Infinity, isAbove }: LabelPlacement,
 ): TimelineLabel {
-  const lines = wrapKeepingNumbers(text, Math.min(room, span[1] - span[0]));
+  const lines = wrapKeepingNumbers(text, Math.min(maxWidth, span[1] - span[0]));
   const width = estimateLabelWidth(...lines);
   const height = lines.length * LINE_HEIGHT + 1;
   const centre = clampCentreToSpan(sheet, span, x, width);
@@ -62,7 +65,7 @@ export function layOutLabel(
     right: centre + width / 2,
     up,
     down: height - up,
-    writeAt: (y, tone) => {
+    drawAt: (y, tone) => {
       for (const [index, line] of lines.entries()) {
         drawTextLines(sheet.sketch, [line], [centre, y - up + index * LINE_HEIGHT], tone);
       }
@@ -85,11 +88,11 @@ export function layOutSideLabel(
   const span = getLaneSpan(sheet, node);
   const start = sheet.xOf(node) + offset;
   const [left, right] = side > 0 ? [start, start + width] : [start - width, start];
-  if (left < span[0] || right > span[1] || Math.abs(offset) + width / 2 >= sheet.pitch / 2) return undefined;
+  if (left < span[0] || right > span[1] || Math.abs(offset) + width / 2 >= sheet.laneSpacing / 2) return undefined;
   const halfHeight = (LINE_HEIGHT + 1) / 2;
-  const writeAt: TimelineLabel['writeAt'] = (y, tone) =>
+  const drawAt: TimelineLabel['drawAt'] = (y, tone) =>
     drawTextLines(sheet.sketch, [text], [start, y - halfHeight], tone, side > 0 ? 'start' : 'end');
-  return { left, right, up: halfHeight, down: halfHeight, writeAt };
+  return { left, right, up: halfHeight, down: halfHeight, drawAt };
 }
 
 /** Lays out a fact as a pill. A long fact wraps inside one pill, because two pills would look like two facts. */
@@ -102,7 +105,7 @@ export function layOutPill(sheet: TimelineSheet, label: string, node: number, sp
     right: x + width / 2,
     up: height / 2 + 1.5,
     down: height / 2 + 1.5,
-    writeAt: (y, tone) => sheet.sketch.notes.push({ at: [x, y], text, tone, isPill: true }),
+    drawAt: (y, tone) => sheet.sketch.notes.push({ at: [x, y], text, tone, isPill: true }),
   };
 }
 

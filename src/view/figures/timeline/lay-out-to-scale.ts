@@ -86,12 +86,12 @@ function drawToScale(
     if (event.kind !== 'sending') continue;
     const { y, ...label } = placeMessageLabel(
       sheet,
-      lines.find(({ passage }) => passage.sending === event.id) as MessageLine,
+      lines.find(({ transit }) => transit.sending === event.id) as MessageLine,
       occupiedAreas,
     );
     occupiedAreas.push({ ...label, y });
     if (!visibleEvents.includes(event)) continue;
-    label.writeAt(y, 'strong');
+    label.drawAt(y, 'strong');
     recordEventArea(sheet, event, y, [label]);
   }
   // Only link events still share a row. Every other event is placed on its own.
@@ -101,7 +101,7 @@ function drawToScale(
     const [event] = row;
     const y = timeToY(event.at);
     if ('sending' in event) {
-      drawSlantedMessage(sheet, event, lines.find(({ passage }) => passage.move === event.move)?.top ?? y, y);
+      drawSlantedMessage(sheet, event, lines.find(({ transit }) => transit.move === event.move)?.top ?? y, y);
     } else if (event.kind === 'end') recordEventArea(sheet, event, y, [createBoxBetween(0, 0, 0)]);
     else if (event.kind !== 'sending') drawRowNearTime(sheet, row, story, y, occupiedAreas);
   }
@@ -141,7 +141,7 @@ function drawRowNearTime(
 
 interface MessageLine {
   /** The event at the end of the line. */
-  readonly passage: TransitEvent;
+  readonly transit: TransitEvent;
   /** The y position at which the message was sent. */
   readonly top: number;
   /** Returns the point at `progress` (0 to 1) along the line. */
@@ -149,15 +149,15 @@ interface MessageLine {
 }
 
 const buildMessageLines = ({ xOf }: TimelineSheet, { events }: Story, timeToY: TimeScale): readonly MessageLine[] =>
-  events.flatMap((passage): MessageLine[] => {
-    if (!('sending' in passage)) return [];
-    const x = xOf(passage.from);
-    const top = timeToY(events.find((event) => event.kind === 'sending' && event.id === passage.sending)?.at);
+  events.flatMap((transit): MessageLine[] => {
+    if (!('sending' in transit)) return [];
+    const x = xOf(transit.from);
+    const top = timeToY(events.find((event) => event.kind === 'sending' && event.id === transit.sending)?.at);
     return [
       {
-        passage,
+        transit,
         top,
-        pointAt: (progress) => [x + progress * (xOf(passage.node) - x), top + progress * (timeToY(passage.at) - top)],
+        pointAt: (progress) => [x + progress * (xOf(transit.node) - x), top + progress * (timeToY(transit.at) - top)],
       },
     ];
   });
@@ -202,13 +202,13 @@ function findFreeY(
 /** Tries the label above and below the line, in each gap between lanes that the line crosses, and picks the closest. */
 function placeMessageLabel(
   sheet: TimelineSheet,
-  { passage, pointAt }: MessageLine,
+  { transit, pointAt }: MessageLine,
   occupiedAreas: readonly EventArea[],
 ): TimelineLabel & EventArea {
-  const gapCount = Math.max(1, Math.abs(passage.node - passage.from));
+  const gapCount = Math.max(1, Math.abs(transit.node - transit.from));
   const candidates = Array.from({ length: gapCount }, (_, gap) => pointAt((gap + 0.5) / gapCount)).flatMap(
     ([x, lineY], gap) => {
-      const label = layOutLabel(sheet, passage.label, { x, span: getFullSpan(sheet), room: sheet.pitch });
+      const label = layOutLabel(sheet, transit.label, { x, span: getFullSpan(sheet), maxWidth: sheet.laneSpacing });
       return ([-1, 1] as const).map((direction) => {
         const y = findFreeY([label], lineY, direction, occupiedAreas);
         // Adding the direction and the gap favours positions above the line and near the sender.

@@ -33,7 +33,7 @@ export function MoreAboveHint({ markers, turningPoints }: ScrollMarkersProps) {
   return (
     hiddenYs.length > 0 && (
       <small class={styles.more} aria-hidden="true">
-        ↑ {latestHiddenPoint ? <b>{latestHiddenPoint.words}</b> : 'scroll for earlier moves'}
+        ↑ {latestHiddenPoint ? <b>{latestHiddenPoint.label}</b> : 'scroll for earlier moves'}
       </small>
     )
   );

@@ -38,7 +38,7 @@ export function drawFacts(sheet: TimelineSheet, facts: readonly Fact[], minStep?
 }
 
 function drawFactGroup(sheet: TimelineSheet, { facts, label, boxes }: FactGroup, y: number): void {
-  label.writeAt(y, facts[0]?.tone);
+  label.drawAt(y, facts[0]?.tone);
   for (const fact of facts) {
     recordEventArea(sheet, fact, y, boxes);
     const x = sheet.xOf(fact.node);
@@ -58,16 +58,16 @@ function drawFactGroup(sheet: TimelineSheet, { facts, label, boxes }: FactGroup,
 
 /** Lays out a row's labels. Identical facts on adjacent lanes share one pill if each would be wider than a lane. */
 function layOutFactGroups(sheet: TimelineSheet, row: readonly Fact[]): readonly FactGroup[] {
-  const { xOf, pitch } = sheet;
+  const { xOf, laneSpacing } = sheet;
   const groups: Fact[][] = [];
   for (const fact of row.toSorted((a, b) => xOf(a.node) - xOf(b.node))) {
     const previous = groups.at(-1)?.at(-1);
     const isRepeat =
       previous?.label === fact.label &&
       previous.tone === fact.tone &&
-      xOf(fact.node) - xOf(previous.node) < 1.5 * pitch;
+      xOf(fact.node) - xOf(previous.node) < 1.5 * laneSpacing;
     const isPlain = !fact.cells && !fact.hasCrown && fact.lasts !== 'box';
-    if (isRepeat && isPlain && pillSize(fact.label)[0] > pitch) groups.at(-1)?.push(fact);
+    if (isRepeat && isPlain && pillSize(fact.label)[0] > laneSpacing) groups.at(-1)?.push(fact);
     else groups.push([fact]);
   }
   return groups.map((facts) => {
@@ -75,7 +75,12 @@ function layOutFactGroups(sheet: TimelineSheet, row: readonly Fact[]): readonly 
     const x = xOf(fact.node);
     const label =
       facts.length > 1
-        ? layOutFixedWidthPill(sheet, fact.label, x + ((facts.length - 1) * pitch) / 2, facts.length * pitch - 6)
+        ? layOutFixedWidthPill(
+            sheet,
+            fact.label,
+            x + ((facts.length - 1) * laneSpacing) / 2,
+            facts.length * laneSpacing - 6,
+          )
         : layOutFactLabel(sheet, fact, getSpanInRow(sheet, fact, row));
     const crownBox = { left: x - CROWN.halfWidth, right: x + CROWN.halfWidth, up: label.up + CROWN.height, down: 0 };
     return { facts, label, boxes: fact.hasCrown ? [label, crownBox] : [label] };
@@ -87,9 +92,9 @@ function layOutFactGroups(sheet: TimelineSheet, row: readonly Fact[]): readonly 
  * where it would look like a shared pill.
  */
 function getSpanInRow(sheet: TimelineSheet, { node, at }: Fact, row: readonly Fact[]): HorizontalSpan {
-  const { xOf, pitch } = sheet;
+  const { xOf, laneSpacing } = sheet;
   const x = xOf(node);
-  const reach = at === undefined ? Infinity : Math.max(MIN_LABEL_REACH, 0.8 * pitch);
+  const reach = at === undefined ? Infinity : Math.max(MIN_LABEL_REACH, 0.8 * laneSpacing);
   const midpoints = row.map((fact) => (x + xOf(fact.node)) / 2);
   const [left, right] = getLaneSpan(sheet, node);
   return [
@@ -110,19 +115,19 @@ function layOutFactLabel(
       sheet,
       label,
       sheet.xOf(node),
-      estimateLabelWidth(...wrapLabel(label, sheet.pitch - 8)) + 8,
+      estimateLabelWidth(...wrapLabel(label, sheet.laneSpacing - 8)) + 8,
     );
   }
   if (lasts !== 'box') return layOutPill(sheet, label, node, span);
   // A box starts at its event. Only reserve its space here, because `drawIntervals` draws it once the end is known.
   const x = sheet.xOf(node);
-  const halfWidth = Math.min(sheet.pitch / 2 - 2.5, 60);
+  const halfWidth = Math.min(sheet.laneSpacing / 2 - 2.5, 60);
   return {
     left: x - halfWidth,
     right: x + halfWidth,
     up: 0,
     down: wrapBoxLabel(label, 2 * halfWidth).length * PILL_LINE_HEIGHT + 9,
-    writeAt: () => {},
+    drawAt: () => {},
   };
 }
 
@@ -136,9 +141,9 @@ function layOutFixedWidthPill(sheet: TimelineSheet, label: string, x: number, wi
   const left = clampToCanvas(x, width, sheet.width) - width / 2;
   const lines = wrapLabel(label, width - 7);
   const halfHeight = pillSize(lines.join('\n'))[1] / 2;
-  const writeAt: TimelineLabel['writeAt'] = (y, tone) =>
+  const drawAt: TimelineLabel['drawAt'] = (y, tone) =>
     sheet.shapes.push({ kind: 'pill', at: [left, y - halfHeight], size: [width, 2 * halfHeight], lines, tone });
-  return { left, right: left + width, up: halfHeight + 1.5, down: halfHeight + 1.5, writeAt };
+  return { left, right: left + width, up: halfHeight + 1.5, down: halfHeight + 1.5, drawAt };
 }
 
 const getCellWidthWithGap = ({ text }: RunCell): number => estimateLabelWidth(text) + CELL.padding + CELL.gap;
@@ -159,7 +164,7 @@ function layOutCells(
   const width = maxOrZero(lines.map((line) => sum(line.map(getCellWidthWithGap)))) - CELL.gap;
   const left = clampToCanvas(x, width + 2, sheet.width) - width / 2;
   const halfHeight = (lines.length * (CELL.height + CELL.gap)) / 2;
-  const writeAt = (y: number): void => {
+  const drawAt = (y: number): void => {
     for (const [row, line] of lines.entries()) {
       for (const [index, cell] of line.entries()) {
         sheet.shapes.push({
@@ -174,5 +179,5 @@ function layOutCells(
       }
     }
   };
-  return { left, right: left + width, up: halfHeight + 2, down: halfHeight + 2, writeAt };
+  return { left, right: left + width, up: halfHeight + 2, down: halfHeight + 2, drawAt };
 }

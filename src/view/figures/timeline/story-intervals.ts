@@ -111,13 +111,13 @@ function drawBars({ shapes, areas, xOf }: TimelineSheet, intervals: readonly Int
  * cut gets a strip next to each end, unless it already crosses a shaded gap.
  */
 function drawPartitions(
-  { shapes, xOf, pitch }: TimelineSheet,
+  { shapes, xOf, laneSpacing }: TimelineSheet,
   intervals: readonly Interval<StoryEventOf<'cut'>>[],
 ): void {
   const cuts = intervals.map(({ event: { node, other }, top, bottom }) => {
     const left = Math.min(xOf(node), xOf(other)) + 5;
     const right = Math.max(xOf(node), xOf(other)) - 5;
-    return { left, right, top, bottom, isGap: right - left < pitch };
+    return { left, right, top, bottom, isGap: right - left < laneSpacing };
   });
   for (const { left, right, top, bottom, isGap } of cuts) {
     const shade = (x: number, width: number): number =>

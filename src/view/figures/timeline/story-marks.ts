@@ -11,9 +11,9 @@ export const SPOT_RADIUS = 9;
 
 export function drawNote(sheet: TimelineSheet, note: StoryEventOf<'note'>): void {
   const { sketch, width } = sheet;
-  const labelLayout = layOutLabel(sheet, note.label, { x: width / 2, span: getFullSpan(sheet), room: width - 20 });
+  const labelLayout = layOutLabel(sheet, note.label, { x: width / 2, span: getFullSpan(sheet), maxWidth: width - 20 });
   const y = placeEvent(sheet, note, [createBoxBetween(0, width, labelLayout.up + 3)]);
-  labelLayout.writeAt(y, note.tone ?? 'strong');
+  labelLayout.drawAt(y, note.tone ?? 'strong');
   sketch.wires.push(
     { from: [4, y], to: [labelLayout.left - 2, y], state: 'faint' },
     { from: [labelLayout.right + 2, y], to: [width - 4, y], state: 'faint' },
@@ -26,7 +26,7 @@ export function drawAction(
   minStep?: number,
 ): void {
   const { kind, node, label } = action;
-  const { width, pitch } = sheet;
+  const { width, laneSpacing } = sheet;
   const x = sheet.xOf(node);
   const isOutage = kind === 'crash' || kind === 'pause';
   const side = x > width / 2 + 1 ? -1 : 1;
@@ -35,11 +35,11 @@ export function drawAction(
     layOutLabel(sheet, label, {
       x,
       span: getLaneSpan(sheet, node),
-      room: Math.max(100, 1.6 * pitch),
+      maxWidth: Math.max(100, 1.6 * laneSpacing),
       isAbove: isOutage,
     });
   const y = placeEvent(sheet, action, [labelLayout, createBoxBetween(x - 6, x + 6, 7)], minStep);
-  labelLayout.writeAt(y, isOutage || kind === 'erasure' ? 'bad' : undefined);
+  labelLayout.drawAt(y, isOutage || kind === 'erasure' ? 'bad' : undefined);
 }
 
 /** Draws links being cut or restored. All the links of one partition share a label. */
@@ -58,7 +58,7 @@ export function drawLinkEvents(sheet: TimelineSheet, links: StoryRow<LinkEvent>,
   const yOffset = kind === 'cut' ? 0 : labelLayout.up + 2;
   const box = { ...labelLayout, up: labelLayout.up - yOffset, down: yOffset + 4 };
   const y = sheet.place([box, createBoxBetween(0, sheet.width, 2)]);
-  labelLayout.writeAt(y + yOffset, kind === 'cut' ? 'bad' : undefined);
+  labelLayout.drawAt(y + yOffset, kind === 'cut' ? 'bad' : undefined);
   for (const link of links) recordEventArea(sheet, link, y, [box]);
 }
 

@@ -37,8 +37,7 @@ export interface TimelineSheet {
   /** The width reserved for the time axis, to the left of the lanes. */
   readonly gutter: number;
   readonly width: number;
-  /** The distance between adjacent lanes. */
-  readonly pitch: number;
+  readonly laneSpacing: number;
   /** Returns the x position of a node's lane. */
   readonly xOf: (node: number) => number;
   /**
@@ -62,7 +61,7 @@ export function createTimelineSheet(
   width: number,
   { gutter = 0, spacing = 0 } = {},
 ): TimelineSheet {
-  const pitch = (width - gutter) / lanes.length;
+  const laneSpacing = (width - gutter) / lanes.length;
   const occupiedAreas = [{ left: 0, right: width, bottom: TOP_MARGIN }];
   let y = 0;
   const findFirstFreeY = ({ left, right, up }: EventBox): number =>
@@ -77,8 +76,8 @@ export function createTimelineSheet(
     areas: new Map(),
     gutter,
     width,
-    pitch,
-    xOf: (node) => gutter + (lanes.indexOf(node) + 0.5) * pitch,
+    laneSpacing,
+    xOf: (node) => gutter + (lanes.indexOf(node) + 0.5) * laneSpacing,
     place: (boxes, minStep = DEFAULT_MIN_STEP) => {
       y = Math.max(y + (minStep && minStep + spacing), ...boxes.map((box) => findFirstFreeY(box) + spacing));
       occupiedAreas.push(...boxes.map(({ left, right, down }) => ({ left, right, bottom: y + down })));

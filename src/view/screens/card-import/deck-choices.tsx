@@ -9,15 +9,15 @@ interface DeckChoicesProps {
   readonly model: ImportModel;
   readonly decks: readonly PackageDeck[];
   /** Whether the learner has to deselect some decks before anything can be imported. */
-  readonly isNeeded: boolean;
+  readonly mustDeselect: boolean;
 }
 
 /** A longer list of decks would push the cards out of view, so it starts collapsed. */
 const MAX_DECKS_TO_START_OPEN = 4;
 
-export function DeckChoices({ model, decks, isNeeded }: DeckChoicesProps) {
+export function DeckChoices({ model, decks, mustDeselect }: DeckChoicesProps) {
   const excludedDecks = new Set(model.choices.value.leftOutDecks);
-  const [startsOpen] = useState(isNeeded || decks.length <= MAX_DECKS_TO_START_OPEN);
+  const [startsOpen] = useState(mustDeselect || decks.length <= MAX_DECKS_TO_START_OPEN);
   const setExcludedDecks = (names: readonly string[]): void => void model.choose({ leftOutDecks: names });
   // As in Anki, a deck includes its subdecks, which are named "Parent::Child".
   const setDeckIncluded = (deck: string, isIncluded: boolean): void =>

@@ -4,7 +4,7 @@ import styles from './import-screen.module.css';
 
 interface HistoryChoiceProps {
   /** The number of cards that have review history. */
-  readonly cards: number;
+  readonly cardCount: number;
   /** Where the history comes from, such as "in Anki". */
   readonly origin: string;
   /** A description of how importing the history would affect the learner's upcoming reviews. */
@@ -14,7 +14,7 @@ interface HistoryChoiceProps {
 }
 
 /** Asks whether the file's review history is the learner's own, because a shared deck often includes its author's. */
-export function HistoryChoice({ cards, origin, outlook, importsHistory, onChange }: HistoryChoiceProps) {
+export function HistoryChoice({ cardCount, origin, outlook, importsHistory, onChange }: HistoryChoiceProps) {
   const createOption = (id: string, title: string, description: string) => ({
     id,
     text: (
@@ -25,7 +25,7 @@ export function HistoryChoice({ cards, origin, outlook, importsHistory, onChange
   });
   return (
     <OptionList
-      legend={`${formatCount(cards, 'card has', 'cards have')} review history ${origin}. Is it yours?`}
+      legend={`${formatCount(cardCount, 'card has', 'cards have')} review history ${origin}. Is it yours?`}
       options={[
         createOption('mine', 'Yes, continue where I left off', outlook),
         createOption('new', 'No, start them as new', 'A shared deck often includes its author’s reviews.'),

@@ -19,17 +19,17 @@ import { type ImportChoices, type ImportPreviewData, loadImportPreview } from '.
 export interface PreviewStep {
   readonly kind: 'preview';
   /** The files that the learner chose, or the text that they pasted. */
-  readonly chosen: ImportInput;
+  readonly input: ImportInput;
   readonly source: ImportSource;
   readonly preview: ImportPreviewData;
 }
 
 export interface ImportedStep {
   readonly kind: 'imported';
-  readonly chosen: ImportInput;
+  readonly input: ImportInput;
   readonly plan: ImportPlan;
   /** The IDs of the images that this import added to the device. */
-  readonly images: readonly string[];
+  readonly newImageIds: readonly string[];
   readonly pace: ImportPreviewData['pace'];
 }
 
@@ -37,7 +37,7 @@ type ImportStep = { readonly kind: 'start' } | PreviewStep | ImportedStep | { re
 
 interface RunningOperation {
   /** Also shown to the learner, as the progress bar's label. */
-  readonly doing: 'Reading' | 'Importing' | 'Undoing';
+  readonly label: 'Reading' | 'Importing' | 'Undoing';
   /** The progress so far, from 0 to 1. */
   readonly fraction: number;
 }
@@ -46,12 +46,12 @@ export type ImportModel = ReturnType<typeof createImportModel>;
 
 export function createImportModel(services: Services) {
   /** The ID of the import to update, if the learner came here from a deck's "Update from a file" link. */
-  const updates = signal<string | undefined>(undefined);
+  const updatedImportId = signal<string | undefined>(undefined);
   const step = signal<ImportStep>({ kind: 'start' });
   /** The operation in progress, or `null` if there is none. */
-  const work = signal<RunningOperation | null>(null);
+  const operation = signal<RunningOperation | null>(null);
   /** The error message to show. It's wrapped in a new object each time, so that a repeated error is announced again. */
-  const refusal = signal<{ readonly words: string } | null>(null);
+  const error = signal<{ readonly message: string } | null>(null);
   const choices = signal<ImportChoices>({});
   /** Aborts the read in progress when a newer one starts. */
   let readController = new AbortController();
@@ -65,16 +65,16 @@ export function createImportModel(services: Services) {
     else draft.save(text);
   };
 
-  const showError = async (error: ImportError) => {
+  const showError = async (importError: ImportError) => {
     const { signal: abortSignal } = readController;
-    const isParserMissing = error === 'noReader' || error === 'noTextReader';
+    const isParserMissing = importError === 'noReader' || importError === 'noTextReader';
     const message = isParserMissing
-      ? await describeDownloadFailure(services.device, describeImportError(error))
-      : describeImportError(error);
+      ? await describeDownloadFailure(services.device, describeImportError(importError))
+      : describeImportError(importError);
     // The learner may have chosen another file while we were asking the host whether it has a new version.
     if (isParserMissing && abortSignal.aborted) return;
-    work.value = null;
-    refusal.value = { words: message };
+    operation.value = null;
+    error.value = { message };
   };
 
   const readAndPreview = async (
@@ -86,8 +86,8 @@ export function createImportModel(services: Services) {
     readController = new AbortController();
     const abortSignal = readController.signal;
     const onProgress = (fraction: number) =>
-      void (!abortSignal.aborted && (work.value = { doing: 'Reading', fraction }));
-    [choices.value, refusal.value] = [newChoices, null];
+      void (!abortSignal.aborted && (operation.value = { label: 'Reading', fraction }));
+    [choices.value, error.value] = [newChoices, null];
     onProgress(0);
     const source = await openImportSource(input, newChoices.legacyEncoding);
     if (!source.ok) return void (!abortSignal.aborted && showError(source.error));
@@ -98,20 +98,20 @@ export function createImportModel(services: Services) {
     });
     if (abortSignal.aborted) return;
     if (!preview.ok) return showError(preview.error);
-    step.value = { kind: 'preview', chosen: input, source: source.value, preview: preview.value };
-    work.value = null;
+    step.value = { kind: 'preview', input, source: source.value, preview: preview.value };
+    operation.value = null;
   };
 
   /**
    * Shows an operation as running, and returns a callback that maps its progress (0 to 1) onto the range `from`–`to`.
    */
-  const startProgress = (label: RunningOperation['doing'], from = 0, to = 1) => {
-    [refusal.value, work.value] = [null, { doing: label, fraction: from }];
-    return (fraction: number) => void (work.value = { doing: label, fraction: from + (to - from) * fraction });
+  const startProgress = (label: RunningOperation['label'], from = 0, to = 1) => {
+    [error.value, operation.value] = [null, { label, fraction: from }];
+    return (fraction: number) => void (operation.value = { label, fraction: from + (to - from) * fraction });
   };
 
-  const apply = async ({ chosen: input, source, preview }: PreviewStep, plan: ImportPlan) => {
-    if (work.value) return;
+  const apply = async ({ input, source, preview }: PreviewStep, plan: ImportPlan) => {
+    if (operation.value) return;
     startProgress('Importing');
     const imagesToStore = selectPlanImages(plan, preview.images);
     const fileName = typeof input === 'string' ? '' : source.name;
@@ -127,8 +127,8 @@ export function createImportModel(services: Services) {
       return showError(newImageIds.error);
     }
     if (typeof input === 'string') paste('');
-    [step.value, work.value] = [
-      { kind: 'imported', chosen: input, plan, images: newImageIds.value, pace: preview.pace },
+    [step.value, operation.value] = [
+      { kind: 'imported', input, plan, newImageIds: newImageIds.value, pace: preview.pace },
       null,
     ];
   };
@@ -150,32 +150,32 @@ export function createImportModel(services: Services) {
     return writeResult;
   };
 
-  const undo = async ({ chosen: input, plan, images }: ImportedStep) => {
-    if (work.value) return;
+  const undo = async ({ input, plan, newImageIds }: ImportedStep) => {
+    if (operation.value) return;
     const undoResult = await runInterruptibleAction(() => undoImport(services, plan, startProgress('Undoing')));
     if (!undoResult.ok) return showError(undoResult.error);
-    await removeUnusedImages(services, images);
+    await removeUnusedImages(services, newImageIds);
     if (typeof input === 'string') paste(input);
-    [step.value, work.value] = [{ kind: 'undone' }, null];
+    [step.value, operation.value] = [{ kind: 'undone' }, null];
   };
 
-  const isWriting = () => work.value !== null && work.value.doing !== 'Reading';
+  const isWriting = () => operation.value !== null && operation.value.label !== 'Reading';
   return {
-    updates,
+    updatedImportId,
     step,
-    work,
-    refusal,
+    operation,
+    error,
     choices,
     pasted,
     paste,
     /** Restores the draft. Call this after the first render, because the field is empty in the prerendered page. */
     restorePasted: () => void (pasted.value = draft.restored ?? ''),
-    open: (input: ImportInput) => readAndPreview(input, { updates: updates.value }),
+    open: (input: ImportInput) => readAndPreview(input, { updates: updatedImportId.value }),
     /** Changes some of the learner's choices, and rebuilds the preview with them. */
     choose: async (change: ImportChoices) => {
       const currentStep = step.value;
       if (currentStep.kind === 'preview' && !isWriting()) {
-        await readAndPreview(currentStep.chosen, { ...choices.value, ...change }, currentStep.preview.images);
+        await readAndPreview(currentStep.input, { ...choices.value, ...change }, currentStep.preview.images);
       }
     },
     apply,
@@ -183,7 +183,7 @@ export function createImportModel(services: Services) {
     startAgain: () => {
       if (isWriting()) return;
       readController.abort();
-      [step.value, work.value, refusal.value] = [{ kind: 'start' }, null, null];
+      [step.value, operation.value, error.value] = [{ kind: 'start' }, null, null];
     },
   };
 }

@@ -102,7 +102,7 @@ export function ImportPreview({ model, step }: { readonly model: ImportModel; re
       <ParsingChoices model={model} preview={preview} />
       {schedules.length > 0 && (
         <HistoryChoice
-          cards={schedules.length}
+          cardCount={schedules.length}
           origin={source.kind === 'package' ? 'in Anki' : 'from Obsidian or Logseq'}
           outlook={preview.outlook}
           importsHistory={importsHistory}
@@ -120,7 +120,7 @@ export function ImportPreview({ model, step }: { readonly model: ImportModel; re
       </PreviewImagesProvider>
       {(decks.length > 1 || guesses || hasWarningLists(step, plan)) && (
         <RowList>
-          {decks.length > 1 && <DeckChoices model={model} decks={decks} isNeeded={hasTooManyCards} />}
+          {decks.length > 1 && <DeckChoices model={model} decks={decks} mustDeselect={hasTooManyCards} />}
           {guesses && (
             <CollapsibleRow title="Choose columns" isOpen={startsOpen}>
               <ColumnChoices model={model} guesses={guesses} />

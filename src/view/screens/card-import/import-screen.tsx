@@ -29,7 +29,8 @@ function ImportView() {
   const services = useServices();
   const [model] = useState(() => createImportModel(services));
   useLayoutEffect(() => {
-    model.updates.value = new URLSearchParams(services.navigation.currentUrl().query).get('update') ?? undefined;
+    model.updatedImportId.value =
+      new URLSearchParams(services.navigation.currentUrl().query).get('update') ?? undefined;
     model.restorePasted();
   }, []);
   const step = model.step.value;
@@ -45,7 +46,7 @@ function ImportView() {
     // element.
     <article class={`page ${styles.page}`} ref={pageRef}>
       <PageHeader
-        title={model.updates.value ? 'Update cards' : 'Import cards'}
+        title={model.updatedImportId.value ? 'Update cards' : 'Import cards'}
         back={{ path: '/cards/', name: 'Flashcards' }}
       />
       {step.kind === 'start' && <ImportStart model={model} />}
@@ -53,10 +54,10 @@ function ImportView() {
       {step.kind === 'imported' && <ImportResult model={model} step={step} />}
       {step.kind === 'undone' && (
         <>
-          <AnnouncedResult>{`${model.updates.value ? 'Update' : 'Import'} undone. Your cards are back as they were.`}</AnnouncedResult>
+          <AnnouncedResult>{`${model.updatedImportId.value ? 'Update' : 'Import'} undone. Your cards are back as they were.`}</AnnouncedResult>
           <Footer>
             <Button variant="go" onClick={model.startAgain}>
-              {model.updates.value ? 'Choose another file' : 'Import other cards'}
+              {model.updatedImportId.value ? 'Choose another file' : 'Import other cards'}
             </Button>
           </Footer>
         </>
@@ -71,9 +72,9 @@ const hues = ['indigo', 'amber', 'teal'] as const;
 
 function ImportResult({ model, step }: { readonly model: ImportModel; readonly step: ImportedStep }) {
   const { plan } = step;
-  const isBusy = useComputed(() => model.work.value !== null).value;
+  const isBusy = useComputed(() => model.operation.value !== null).value;
   const { added, restored, updated } = countCardsByOutcome(plan.texts);
-  const isUpdate = model.updates.value !== undefined && plan.continuedName !== undefined;
+  const isUpdate = model.updatedImportId.value !== undefined && plan.continuedName !== undefined;
   const cardCount = added + restored + updated;
   return (
     <>
@@ -101,7 +102,7 @@ function ImportResult({ model, step }: { readonly model: ImportModel; readonly s
           <Button variant="quiet" isDisabled={isBusy} onClick={() => void model.undo(step)}>
             {isUpdate ? 'Undo update' : 'Undo import'}
           </Button>
-          {!model.updates.value && (
+          {!model.updatedImportId.value && (
             <Button variant="quiet" onClick={model.startAgain}>
               Import other cards
             </Button>

@@ -42,7 +42,7 @@ const drawing: Drawing = {
 };
 
 export function ImportStart({ model }: { readonly model: ImportModel }) {
-  const isBusy = model.work.value !== null;
+  const isBusy = model.operation.value !== null;
   const pastedText = model.pasted.value;
   const [hadText, setHadText] = useState(false);
   if (pastedText !== '' && !hadText) setHadText(true);
@@ -53,9 +53,9 @@ export function ImportStart({ model }: { readonly model: ImportModel }) {
         <DrawingView drawing={drawing} />
       </Banner>
       <div class="stack tight">
-        <h2 class={styles.result}>{model.updates.value ? 'Choose the newer version' : 'Import your decks'}</h2>
+        <h2 class={styles.result}>{model.updatedImportId.value ? 'Choose the newer version' : 'Import your decks'}</h2>
         <p class="read">
-          {model.updates.value
+          {model.updatedImportId.value
             ? 'Changed and reworded cards keep their schedules and your edits. You’ll see a preview before anything changes.'
             : 'You’ll see the cards before anything is added, and your files stay on this device.'}
         </p>

@@ -8,11 +8,11 @@ import styles from './import-screen.module.css';
 
 /** Shows the progress of the running operation, or the error that it failed with. */
 export function ImportStatus({ model }: { readonly model: ImportModel }) {
-  const operation = model.work.value;
-  const error = model.refusal.value;
+  const operation = model.operation.value;
+  const error = model.error.value;
   const messageRef = useRef<HTMLParagraphElement>(null);
   // A read that finishes immediately never reports any progress, so it gets no bar, which would only flicker.
-  const progressLabel = operation && (operation.fraction > 0 || operation.doing !== 'Reading') ? operation.doing : null;
+  const progressLabel = operation && (operation.fraction > 0 || operation.label !== 'Reading') ? operation.label : null;
   useLayoutEffect(() => moveFocus(messageRef.current, { scrolls: true }), [error]);
   useEffect(() => {
     // Don't announce a quick operation, because a screen reader would read it out after its result.
@@ -23,7 +23,7 @@ export function ImportStatus({ model }: { readonly model: ImportModel }) {
     return (
       <Notice tone="bad">
         <p ref={messageRef} tabIndex={-1}>
-          {error.words}
+          {error.message}
         </p>
       </Notice>
     );

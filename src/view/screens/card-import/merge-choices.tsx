@@ -81,7 +81,7 @@ export function MergeChoices({ plan, overriddenKeys, onChange }: MergeChoicesPro
             <ConflictChoice
               key={text.key}
               text={text}
-              isTaken={overriddenKeys.has(text.key)}
+              usesFileVersion={overriddenKeys.has(text.key)}
               onChoose={(usesFileVersion) => setOverridden([text], usesFileVersion)}
             />
           ))}
@@ -98,12 +98,15 @@ export function MergeChoices({ plan, overriddenKeys, onChange }: MergeChoicesPro
 
 interface ConflictChoiceProps {
   readonly text: PlannedText;
-  /** Whether the file's version is selected. */
-  readonly isTaken: boolean;
+  readonly usesFileVersion: boolean;
   readonly onChoose: (usesFileVersion: boolean) => void;
 }
 
-function ConflictChoice({ text: { mine = {}, conflict = {}, outcome }, isTaken, onChoose }: ConflictChoiceProps) {
+function ConflictChoice({
+  text: { mine = {}, conflict = {}, outcome },
+  usesFileVersion,
+  onChoose,
+}: ConflictChoiceProps) {
   const isDeleted = outcome.kind === 'deleted';
   const conflictingFields = Object.keys(fieldLabels).filter(
     (field) => field in conflict && conflict[field] !== mine[field],
@@ -136,7 +139,7 @@ function ConflictChoice({ text: { mine = {}, conflict = {}, outcome }, isTaken, 
         { id: 'mine', text: isDeleted ? <strong>Leave it deleted</strong> : renderVersion('Mine', mine, fileVersion) },
         { id: 'file', text: renderVersion(isDeleted ? 'Restore with changes' : 'The file’s', fileVersion, mine) },
       ]}
-      chosen={isTaken ? 'file' : 'mine'}
+      chosen={usesFileVersion ? 'file' : 'mine'}
       onChoose={(id) => onChoose(id === 'file')}
     />
   );

@@ -38,9 +38,9 @@ export function ParsingChoices({
   const { styles: styleGuess, guesses, unanswered: unansweredCount } = preview;
   return (
     <>
-      {styleGuess && <StyleChoice model={model} styles={styleGuess} />}
-      <AmbiguousLinesChoice model={model} remarks={preview.remarks} />
-      <NotationChoice model={model} remarks={preview.remarks} />
+      {styleGuess && <StyleChoice model={model} styleGuess={styleGuess} />}
+      <AmbiguousLinesChoice model={model} warnings={preview.remarks} />
+      <NotationChoice model={model} warnings={preview.remarks} />
       {guesses && <SeparatorChoice model={model} table={guesses.table} />}
       {guesses && <FirstRowChoice model={model} table={guesses.table} />}
       {guesses?.table.isHtmlGuessed && <HtmlChoice model={model} table={guesses.table} />}
@@ -55,7 +55,7 @@ export function ParsingChoices({
   );
 }
 
-function StyleChoice({ model, styles: styleGuess }: { readonly model: ImportModel; readonly styles: StyleGuess }) {
+function StyleChoice({ model, styleGuess }: { readonly model: ImportModel; readonly styleGuess: StyleGuess }) {
   const { guessed: guessedStyles, counts: cardCounts } = styleGuess;
   const onlyStyle = guessedStyles.length === 1 ? guessedStyles[0] : undefined;
   const noStyleLabel = guessedStyles.length === 0 ? 'None, as in a document' : 'A different one in each file';
@@ -82,10 +82,10 @@ function StyleChoice({ model, styles: styleGuess }: { readonly model: ImportMode
 
 function AmbiguousLinesChoice({
   model,
-  remarks: warnings,
+  warnings,
 }: {
   readonly model: ImportModel;
-  readonly remarks: ImportPreviewData['remarks'];
+  readonly warnings: ImportPreviewData['remarks'];
 }) {
   const ambiguousLines = warnings.filter(({ kind }) => kind === 'readAsQuestion' || kind === 'readAsAnswer');
   const { doubtfulLines } = model.choices.value;
@@ -116,10 +116,10 @@ const notations = [
 
 function NotationChoice({
   model,
-  remarks: warnings,
+  warnings,
 }: {
   readonly model: ImportModel;
-  readonly remarks: ImportPreviewData['remarks'];
+  readonly warnings: ImportPreviewData['remarks'];
 }) {
   const { notation } = model.choices.value;
   if (notation === undefined && !warnings.some(({ kind }) => kind === 'ambiguousOption')) return null;

@@ -27,7 +27,7 @@ interface PreviewFooterProps {
 }
 
 export function PreviewFooter({ model, step, plan, typedName, awaitsAnswer }: PreviewFooterProps) {
-  const isBusy = useComputed(() => model.work.value !== null).value;
+  const isBusy = useComputed(() => model.operation.value !== null).value;
   const namedPlan = { ...plan, deckName: normaliseDeckName(typedName.value ?? '') || plan.deckName };
   const label = getImportButtonLabel(plan) ?? (renamesDeck(namedPlan) ? 'Rename deck' : null);
   return (
@@ -41,7 +41,7 @@ export function PreviewFooter({ model, step, plan, typedName, awaitsAnswer }: Pr
           isDisabled={label === null || isBusy || awaitsAnswer || isDeckNameTooLong(namedPlan.deckName)}
           onClick={() => void model.apply(step, namedPlan)}
         >
-          {model.updates.value && plan.continuedName !== undefined ? 'Update' : (label ?? 'Import')}
+          {model.updatedImportId.value && plan.continuedName !== undefined ? 'Update' : (label ?? 'Import')}
         </Button>
       </div>
     </Footer>

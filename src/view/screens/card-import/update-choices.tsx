@@ -108,7 +108,7 @@ export function ChangedCards({ changed }: { readonly changed: readonly PlannedTe
     <section class="stack">
       <h2 class={styles.heading}>What changes</h2>
       <PagedList name="Changed cards" texts={changed}>
-        {({ mine = {}, outcome }) => <VersionDiff before={mine} now={{ ...mine, ...outcome.edit?.texts }} />}
+        {({ mine = {}, outcome }) => <VersionDiff before={mine} after={{ ...mine, ...outcome.edit?.texts }} />}
       </PagedList>
     </section>
   );
@@ -157,7 +157,7 @@ function RewordedPair({ text: { pair, outcome }, isSame, onChoose }: RewordedPai
   );
   return (
     <>
-      <VersionDiff before={previousVersion} now={newVersion} isDeleted={outcome.kind === 'deleted'} />
+      <VersionDiff before={previousVersion} after={newVersion} isDeleted={outcome.kind === 'deleted'} />
       {isShared && <p class="quiet">Another import has this card too, so ticking it also changes it there.</p>}
       <div role="group" aria-label={question}>
         <LabelledCheckbox label="This is the same card" isChecked={isSame} onChange={onChoose} />
@@ -168,13 +168,13 @@ function RewordedPair({ text: { pair, outcome }, isSame, onChoose }: RewordedPai
 
 interface VersionDiffProps {
   readonly before: FieldTexts;
-  readonly now: FieldTexts;
+  readonly after: FieldTexts;
   readonly isDeleted?: boolean;
 }
 
 /** Shows two versions of a card, with the words that differ highlighted. */
-function VersionDiff({ before, now, isDeleted = false }: VersionDiffProps) {
-  const hasSameAnswer = before['answer'] === now['answer'];
+function VersionDiff({ before, after, isDeleted = false }: VersionDiffProps) {
+  const hasSameAnswer = before['answer'] === after['answer'];
   const getSideVersion = (version: FieldTexts, side: string) =>
     ({ text: version[side] ?? '', markup: version['markup'] ? 'markdown' : '' }) as const;
   const renderVersion = (title: string, version: FieldTexts, otherVersion: FieldTexts) => (
@@ -188,8 +188,8 @@ function VersionDiff({ before, now, isDeleted = false }: VersionDiffProps) {
   );
   return (
     <>
-      {renderVersion(isDeleted ? 'Before (deleted by you)' : 'Before', before, now)}
-      {renderVersion(hasSameAnswer && now['answer'] ? 'Now, with the same answer' : 'Now', now, before)}
+      {renderVersion(isDeleted ? 'Before (deleted by you)' : 'Before', before, after)}
+      {renderVersion(hasSameAnswer && after['answer'] ? 'Now, with the same answer' : 'Now', after, before)}
     </>
   );
 }

@@ -37,15 +37,15 @@ export function WarningLists({ step, plan, startsOpen }: WarningListsProps) {
     <>
       <WarningList
         title="Skipped"
-        remarks={warnings.filter(isSkippedRowWarning)}
-        itemOf={toListItem}
+        entries={warnings.filter(isSkippedRowWarning)}
+        toListItem={toListItem}
         isOpen={startsOpen}
       />
-      <WarningList title="Worth checking" remarks={listWarningsWorthChecking(warnings)} itemOf={toListItem} />
+      <WarningList title="Worth checking" entries={listWarningsWorthChecking(warnings)} toListItem={toListItem} />
       <WarningList
         title="Much shorter"
-        remarks={listShortenedTexts(plan)}
-        itemOf={({ mine = {}, outcome }) => {
+        entries={listShortenedTexts(plan)}
+        toListItem={({ mine = {}, outcome }) => {
           const { answer = '' } = { ...mine, ...outcome.edit?.texts };
           const question = truncateWithEllipsis(cardSideToPlainText(mine['prompt'] ?? '', 'markdown'), 120);
           return [question, answer && `The file’s answer: ${cardSideToPlainText(answer, 'markdown')}`];
@@ -53,8 +53,8 @@ export function WarningLists({ step, plan, startsOpen }: WarningListsProps) {
       />
       <WarningList
         title="No longer in the file"
-        remarks={getUnmatchedTexts(step, plan)}
-        itemOf={({ prompt }) => [truncateWithEllipsis(cardSideToPlainText(prompt, 'markdown'), 120), '']}
+        entries={getUnmatchedTexts(step, plan)}
+        toListItem={({ prompt }) => [truncateWithEllipsis(cardSideToPlainText(prompt, 'markdown'), 120), '']}
       />
     </>
   );
@@ -70,12 +70,12 @@ type ListItem = readonly [message: string, detail: string];
 
 interface WarningListProps<Entry> {
   readonly title: string;
-  readonly remarks: readonly Entry[];
-  readonly itemOf: (entry: Entry) => ListItem;
+  readonly entries: readonly Entry[];
+  readonly toListItem: (entry: Entry) => ListItem;
   readonly isOpen?: boolean;
 }
 
-function WarningList<Entry>({ title, remarks: entries, itemOf: toListItem, isOpen = false }: WarningListProps<Entry>) {
+function WarningList<Entry>({ title, entries, toListItem, isOpen = false }: WarningListProps<Entry>) {
   const [visibleCount, setVisibleCount] = useState(INITIAL_ITEM_COUNT);
   if (entries.length === 0) return null;
   const remainingCount = entries.length - visibleCount;

@@ -50,7 +50,7 @@ export function CardBrowser({ model, modules, onPress, decks, onFilter }: CardBr
     model.outcome.value = null;
     const retiredCount = findRetiredMatches(list, model.filter.value.q).length;
     const retiredText = retiredCount > 0 ? ` and ${formatCount(retiredCount, 'retired card')}` : '';
-    announce(formatCount(model.found.value.length, 'card') + retiredText);
+    announce(formatCount(model.matchingCards.value.length, 'card') + retiredText);
   };
   const onChange = (change: Partial<CardFilter>): void => {
     onFilter();
@@ -82,8 +82,8 @@ function MatchingCards({
   onShowAll,
 }: CardListProps & { readonly onShowAll: () => void }): VNode {
   const list = model.list.value;
-  const matchingCards = model.found.value;
-  const selectedIds = model.ticked.value;
+  const matchingCards = model.matchingCards.value;
+  const selectedIds = model.selectedIds.value;
   const query = serialiseCardFilter(model.filter.value);
   if (!list) return <FirstRows {...{ model, modules, onPress }} />;
   const retiredMatches = findRetiredMatches(list, model.filter.value.q);
@@ -106,7 +106,7 @@ function MatchingCards({
         <CramButton model={model} />
       </SelectionBar>
       <CardRows
-        {...{ found: matchingCards, query, ticked: selectedIds, modules }}
+        {...{ cards: matchingCards, query, selectedIds, modules }}
         collection={list.collection}
         onPress={selectedIds ? model.toggle : onPress}
       />
@@ -116,7 +116,7 @@ function MatchingCards({
 
 function ReviewButton({ model }: Pick<CardListProps, 'model'>): VNode | null {
   const list = model.list.value;
-  const matchingCards = model.found.value;
+  const matchingCards = model.matchingCards.value;
   const action = useMemo(() => list && getReviewAction(list, model.filter.value, matchingCards), [matchingCards]);
   if (!action) return null;
   // This row is too narrow on a phone for the label's last word, so only screen readers get it.
@@ -131,7 +131,7 @@ function ReviewButton({ model }: Pick<CardListProps, 'model'>): VNode | null {
 
 /** Shows the top of a very long list while the rest is loading. */
 function FirstRows({ model, modules, onPress }: CardListProps): VNode | null {
-  const firstPage = model.first.value;
+  const firstPage = model.firstPage.value;
   const query = serialiseCardFilter(model.filter.value);
   if (firstPage === null || model.error.value) return null;
   if (query !== '' && query !== '?from=mine') return <p class="quiet">Searching your cards…</p>;
@@ -141,8 +141,8 @@ function FirstRows({ model, modules, onPress }: CardListProps): VNode | null {
         <h2>{formatCount(firstPage.count + (query === '' ? firstPage.collection.deck.cards.length : 0), 'card')}</h2>
       </div>
       <CardRows
-        found={firstPage.own}
-        ticked={null}
+        cards={firstPage.own}
+        selectedIds={null}
         collection={firstPage.collection}
         {...{ query, modules, onPress }}
       />

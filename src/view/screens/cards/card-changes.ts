@@ -15,7 +15,7 @@ export interface CardChange {
   /** If set, the learner has to confirm this warning first, because the change can't be undone. */
   readonly warning?: string;
   /** The message to show once the change has been made. */
-  readonly done: string;
+  readonly doneMessage: string;
   /** Returns the events to write. `version` identifies the change, so `undo` must be given the same one. */
   readonly events: (version: string) => readonly EventBody[];
   readonly undo?: (version: string) => readonly EventBody[];
@@ -40,25 +40,25 @@ export function listCardChanges(
   const changes: readonly (CardChange | false)[] = [
     activeIds.length > 0 && {
       label: formatLabel('Suspend', activeIds.length),
-      done: `Suspended ${formatCount(activeIds.length, 'card')}.`,
+      doneMessage: `Suspended ${formatCount(activeIds.length, 'card')}.`,
       events: () => buildCardEvents('cardSuspended', activeIds),
       undo: () => buildCardEvents('cardResumed', activeIds),
     },
     suspendedIds.length > 0 && {
       label: formatLabel('Unsuspend', suspendedIds.length),
-      done: `Unsuspended ${formatCount(suspendedIds.length, 'card')}.`,
+      doneMessage: `Unsuspended ${formatCount(suspendedIds.length, 'card')}.`,
       events: () => buildCardEvents('cardResumed', suspendedIds),
       undo: () => buildCardEvents('cardSuspended', suspendedIds),
     },
     startedIds.length > 0 && {
       label: formatLabel('Reset', startedIds.length),
       warning: `This resets ${formatCount(startedIds.length, 'card')} to new. You can’t undo this.`,
-      done: `Reset ${formatCount(startedIds.length, 'card')}.`,
+      doneMessage: `Reset ${formatCount(startedIds.length, 'card')}.`,
       events: () => buildCardEvents('cardReset', startedIds),
     },
     ownTexts.cards > 0 && {
       label: formatLabel('Delete', ownTexts.cards),
-      done: `Deleted ${formatCount(ownTexts.cards, 'card')}. You can restore deleted cards later under “More filters”.`,
+      doneMessage: `Deleted ${formatCount(ownTexts.cards, 'card')}. You can restore deleted cards later under “More filters”.`,
       events: (version) => buildTextsWrittenEvents('ownCard', ownTexts.writings.map(buildDeleteEdit), version),
       undo: (version) =>
         buildTextsWrittenEvents(
@@ -69,7 +69,7 @@ export function listCardChanges(
     },
     deletedTexts.cards > 0 && {
       label: formatLabel('Restore', deletedTexts.cards),
-      done: `Restored ${formatCount(deletedTexts.cards, 'card')}.`,
+      doneMessage: `Restored ${formatCount(deletedTexts.cards, 'card')}.`,
       events: (version) => buildTextsWrittenEvents('ownCard', deletedTexts.writings.map(buildUndeleteEdit), version),
     },
   ];

@@ -12,28 +12,19 @@ import type { NamedDeck } from './named-decks.ts';
 const CARDS_PER_PAGE = 20;
 
 interface CardRowsProps {
-  /** The cards to list. */
-  readonly found: readonly ListedCard[];
+  readonly cards: readonly ListedCard[];
   readonly modules: readonly ModuleSummary[];
   readonly collection: CardList['collection'];
   /** Identifies the current filter. When it changes, the list goes back to its first page. */
   readonly query: string;
   /** The IDs of the selected cards, or `null` if the learner isn't selecting cards. */
-  readonly ticked: ReadonlySet<string> | null;
+  readonly selectedIds: ReadonlySet<string> | null;
   readonly onPress: (id: string) => void;
   /** Set on a deck's page, so that the rows don't repeat what the page already says. */
   readonly deck?: NamedDeck;
 }
 
-export function CardRows({
-  found: cards,
-  modules,
-  collection,
-  query,
-  ticked: selectedIds,
-  onPress,
-  deck,
-}: CardRowsProps) {
+export function CardRows({ cards, modules, collection, query, selectedIds, onPress, deck }: CardRowsProps) {
   const { list: listRef, count, showMore } = useVisibleRows<HTMLUListElement>(query, CARDS_PER_PAGE);
   const visibleCards = cards.slice(0, count);
   const nextPageSize = Math.min(cards.length - visibleCards.length, 5 * CARDS_PER_PAGE);

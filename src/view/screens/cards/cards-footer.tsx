@@ -23,7 +23,7 @@ interface CardsFooterProps {
 /** Shows the outcome of the last change and, while the learner is selecting, the actions for the selected cards. */
 export function CardsFooter({ model, children }: CardsFooterProps) {
   const [isDialogOpen, setDialogOpen] = useState(false);
-  const isSelecting = model.ticked.value !== null;
+  const isSelecting = model.selectedIds.value !== null;
   return (
     <>
       {(children || isSelecting || model.isWriting.value || model.outcome.value) && (
@@ -34,7 +34,11 @@ export function CardsFooter({ model, children }: CardsFooterProps) {
             {isSelecting && (
               <div class="buttons even">
                 <CramButton model={model} />
-                <Button variant="go" isDisabled={model.chosen.value.length === 0} onClick={() => setDialogOpen(true)}>
+                <Button
+                  variant="go"
+                  isDisabled={model.targetCards.value.length === 0}
+                  onClick={() => setDialogOpen(true)}
+                >
                   Actions
                 </Button>
               </div>
@@ -66,7 +70,7 @@ function OutcomeNotice({ model }: { readonly model: CardsModel }) {
   return (
     <Notice onDismiss={dismiss} actions={undo ? <Button onClick={() => void undo()}>Undo</Button> : openDeckButton}>
       <p key={outcome} ref={messageRef} tabIndex={-1}>
-        {outcome.words}
+        {outcome.message}
       </p>
     </Notice>
   );
@@ -74,7 +78,7 @@ function OutcomeNotice({ model }: { readonly model: CardsModel }) {
 
 /** Lists the actions for the selected cards. */
 function SelectionDialog({ model, onClose }: { readonly model: CardsModel; readonly onClose: () => void }) {
-  const selectedCards = model.chosen.value;
+  const selectedCards = model.targetCards.value;
   const rows = model.list.value?.collection.rows ?? new Map<string, never>();
   const [isExporting, setExporting] = useState(false);
   if (isExporting) return <ExportSelectionDialog {...{ model, onClose }} />;
@@ -100,7 +104,7 @@ export function ExportSelectionDialog({
   readonly model: CardsModel;
   readonly onClose: () => void;
 }): VNode {
-  const cards = model.chosen.value.map(({ card }) => card);
+  const cards = model.targetCards.value.map(({ card }) => card);
   return (
     <ExportDialog
       cards={cards}

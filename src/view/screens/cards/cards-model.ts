@@ -16,7 +16,7 @@ import type { CardChange } from './card-changes.ts';
 
 /** The notice shown after a change. */
 interface ChangeOutcome {
-  readonly words: string;
+  readonly message: string;
   /** The path of the deck that a new card was added to, unless that deck is already open. */
   readonly deckPath?: string | undefined;
   readonly undo?: (() => Promise<void>) | undefined;
@@ -66,22 +66,22 @@ export function createCardsModel(services: Services) {
       if (result.ok) finish();
       if (result.ok || result.error.kind !== 'interrupted') return result;
       // Report success so that the change leaves the queue. Otherwise, the next write would repeat it.
-      [isWriting.value, outcome.value] = [false, { words: describeStorageError(result.error) }];
+      [isWriting.value, outcome.value] = [false, { message: describeStorageError(result.error) }];
       return ok(null);
     });
   };
 
   return {
     list,
-    first: firstPage,
+    firstPage,
     filter,
-    found: matchingCards,
-    ticked: selectedIds,
+    matchingCards,
+    selectedIds,
     outcome,
     error,
     isWriting,
     /** The cards that an action applies to: all that match the filter or, while selecting, just the selected ones. */
-    chosen: computed(() => {
+    targetCards: computed(() => {
       const ids = selectedIds.value;
       return ids ? matchingCards.value.filter(({ card }) => ids.has(card.id)) : matchingCards.value;
     }),
@@ -101,11 +101,11 @@ export function createCardsModel(services: Services) {
       if (!ids.delete(id)) ids.add(id);
       selectedIds.value = ids;
     },
-    apply: async ({ events, undo, done: doneMessage }: CardChange) => {
+    apply: async ({ events, undo, doneMessage }: CardChange) => {
       const version = createVersionId(services);
       selectedIds.value = null;
-      const undoChange = undo && (async () => void (await write(undo(version), { words: 'Undone.' })));
-      await write(events(version), { words: doneMessage, undo: undoChange });
+      const undoChange = undo && (async () => void (await write(undo(version), { message: 'Undone.' })));
+      await write(events(version), { message: doneMessage, undo: undoChange });
     },
     retry: async () => {
       await queue.flush();

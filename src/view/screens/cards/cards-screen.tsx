@@ -52,7 +52,7 @@ function CardsView({ data }: { readonly data: CardsData }): VNode {
   const title = { decks: 'Flashcards', deck: deck?.name ?? 'Deck', browser: 'All cards' }[view];
   useEffect(() => void (document.title = formatDocumentTitle(title)), [title]);
   const newCard = useNewCard(model, deck);
-  const { collection, own: ownCards } = list ?? model.first.value ?? {};
+  const { collection, own: ownCards } = list ?? model.firstPage.value ?? {};
   const openCard = openId === '' ? undefined : (list?.cards ?? ownCards)?.find(({ card }) => card.id === openId);
   return (
     // The Orca screen reader jumps to any `select` that appears, unless it's in the same article as the focused
@@ -123,7 +123,7 @@ function useNewCard(
         tag,
       };
     }
-    model.outcome.value = { words: message, deckPath: deck === writtenDeck ? undefined : getDeckPath(writtenDeck) };
+    model.outcome.value = { message, deckPath: deck === writtenDeck ? undefined : getDeckPath(writtenDeck) };
     scrollTo(0, 0);
   });
   const initialValues = { concept: deck?.concept?.id ?? concept, tags: tag === '' ? [] : [tag] };

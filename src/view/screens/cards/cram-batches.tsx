@@ -43,7 +43,7 @@ export function CramOutlook({ cram, model }: CramProgressProps) {
 
 /** Offers to add the cards from optional sections, if the round only has core cards. */
 export function AddOptionalCardsButton({ model }: { readonly model: CramModel }) {
-  const { round, optional: optionalIds } = model.state.value;
+  const { round, optionalIds } = model.state.value;
   if (!round?.isCore || optionalIds.size === 0) return null;
   const addCards = () => {
     model.addOptional();

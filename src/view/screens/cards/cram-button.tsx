@@ -18,8 +18,8 @@ export function CramButton({ model }: { readonly model: CardsModel }) {
   const { navigation } = useServices();
   const list = model.list.value;
   const filter = model.filter.value;
-  const targetCards = model.chosen.value;
-  const isSelecting = model.ticked.value !== null;
+  const targetCards = model.targetCards.value;
+  const isSelecting = model.selectedIds.value !== null;
   const cards = list ? filterCrammableCards(targetCards, list.collection, isSelecting || filter.show === 'away') : [];
   if (isSelecting) {
     const handOverSelection = () =>

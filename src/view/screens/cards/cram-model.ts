@@ -23,9 +23,9 @@ interface CramScreenState {
   readonly cards: ReadonlyMap<string, StudyCard>;
   readonly round: CramRound | null;
   /** The IDs of the cards that the URL selects and that belong to optional sections. */
-  readonly optional: ReadonlySet<string>;
-  /** The undo stack: earlier states of the round, most recent last. */
-  readonly past: readonly CramRound[];
+  readonly optionalIds: ReadonlySet<string>;
+  /** Earlier states of the round, most recent last. */
+  readonly undoStack: readonly CramRound[];
   /** Whether the current card's answer has been revealed. */
   readonly isShown: boolean;
   /** True between two batches. */
@@ -49,8 +49,8 @@ export function createCramModel(services: Services) {
     collection: null,
     cards: new Map(),
     round: null,
-    optional: new Set(),
-    past: [],
+    optionalIds: new Set(),
+    undoStack: [],
     isShown: false,
     isOnBreak: false,
     error: null,
@@ -63,8 +63,8 @@ export function createCramModel(services: Services) {
   let candidateIds: readonly string[] = [];
   /** The saved round as JSON, as this tab last saw it. Another tab may have changed it since. */
   let lastSeenRoundJson: string | undefined;
-  const updateRound = (round: CramRound, past: readonly CramRound[], isOnBreak = false) => {
-    set({ round, past, isShown: false, isOnBreak });
+  const updateRound = (round: CramRound, undoStack: readonly CramRound[], isOnBreak = false) => {
+    set({ round, undoStack, isShown: false, isOnBreak });
     saveCramRound(query, round);
     lastSeenRoundJson = JSON.stringify(loadCramRound(query));
     navigation.setEntryState(ROUND_KEY, round);
@@ -76,7 +76,7 @@ export function createCramModel(services: Services) {
   const startFixedRound = (ids: readonly string[], past: readonly CramRound[] = []) =>
     updateRound({ ids, cram: startCram(ids.length), followsFilter: false }, past);
   const selectIds = (isCore = false) =>
-    isCore ? candidateIds.filter((id) => !state.value.optional.has(id)) : candidateIds;
+    isCore ? candidateIds.filter((id) => !state.value.optionalIds.has(id)) : candidateIds;
   const startFilteredRound = (isCore = false, past: readonly CramRound[] = []) => {
     const ids = selectIds(isCore);
     updateRound({ ids, cram: startCram(ids.length), followsFilter: true, isCore }, past);
@@ -105,9 +105,9 @@ export function createCramModel(services: Services) {
     if (!isScreenOpen) return;
     candidateIds = ids;
     const optionalIds = new Set(candidateIds.filter((id) => 'isDeeper' in (cards.get(id) ?? {})));
-    set({ collection: list.value.collection, cards, optional: optionalIds, error: null });
+    set({ collection: list.value.collection, cards, optionalIds, error: null });
     const savedRound = loadCramRound(query);
-    if (hasChangedInOtherTab()) set({ round: null, past: [], isShown: false, isOnBreak: false });
+    if (hasChangedInOtherTab()) set({ round: null, undoStack: [], isShown: false, isOnBreak: false });
     lastSeenRoundJson = JSON.stringify(savedRound);
     const round =
       state.value.round ??
@@ -143,20 +143,20 @@ export function createCramModel(services: Services) {
       set({ isShown: true });
     },
     answer: (isKnown: boolean) => {
-      const { round, past, isShown } = state.value;
+      const { round, undoStack, isShown } = state.value;
       if (!round || !isShown || isDoubleTap(lastTapAtMs, services.pageAgeMs())) return;
       const cram = answerCram(round.cram, isKnown);
       lastTapAtMs = services.pageAgeMs();
-      updateRound({ ...round, cram }, [...past, round].slice(-MAX_UNDO_STEPS), endsCramBatch(round.cram, cram));
+      updateRound({ ...round, cram }, [...undoStack, round].slice(-MAX_UNDO_STEPS), endsCramBatch(round.cram, cram));
       void markStudyDay();
     },
     nextBatch: () => {
       if (!isDoubleTap(lastTapAtMs, services.pageAgeMs())) set({ isOnBreak: false });
     },
     undo: () => {
-      const { past, cards } = state.value;
-      const round = past.at(-1);
-      if (round && listUnfinishedIds(round).every((id) => cards.has(id))) updateRound(round, past.slice(0, -1));
+      const { undoStack, cards } = state.value;
+      const round = undoStack.at(-1);
+      if (round && listUnfinishedIds(round).every((id) => cards.has(id))) updateRound(round, undoStack.slice(0, -1));
     },
     /** Restarts the round. This can be undone, just like an answer. */
     startAgain: () => {
@@ -172,9 +172,12 @@ export function createCramModel(services: Services) {
     },
     /** Appends the cards from optional sections to the round, without losing the learner's position. */
     addOptional: () => {
-      const { round, past } = state.value;
+      const { round, undoStack } = state.value;
       if (round) {
-        updateRound(extendRound({ ...round, isCore: false }, candidateIds), [...past, round].slice(-MAX_UNDO_STEPS));
+        updateRound(
+          extendRound({ ...round, isCore: false }, candidateIds),
+          [...undoStack, round].slice(-MAX_UNDO_STEPS),
+        );
       }
     },
     repeatMissed: () => {

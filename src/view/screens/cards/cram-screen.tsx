@@ -41,7 +41,7 @@ export const cramScreen: Screen<TrackIndex> = {
 function CramView({ data: { modules } }: { readonly data: TrackIndex }) {
   const { navigation } = useServices();
   const model = useScreenModel(createCramModel);
-  const { round, past: undoStack, isOnBreak, error } = model.state.value;
+  const { round, undoStack, isOnBreak, error } = model.state.value;
   const card = model.card.value;
   // The prerendered page has no round, and mustn't depend on the URL.
   const returnPage = getFilterReturnPage(parseCardFilter(round ? navigation.currentUrl().query : ''));
@@ -90,7 +90,7 @@ function buildBatchDots(cram: CramState): readonly ProgressDot[] {
 }
 
 function CurrentCard({ card, model }: { readonly card: StudyCard; readonly model: CramModel }) {
-  const { collection, isShown, round, past: undoStack } = model.state.value;
+  const { collection, isShown, round, undoStack } = model.state.value;
   const { open, dialog } = useCardDialog();
   const row = collection?.rows.get(card.id);
   const isRetry = round?.cram.retries.some(({ place: index }) => round.ids[index] === card.id);

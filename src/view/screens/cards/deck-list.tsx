@@ -45,7 +45,7 @@ interface DeckListProps {
 export function DeckList({ model, data }: DeckListProps): VNode | null {
   const list = model.list.value;
   const counts = useMemo(() => (list ? countCardsByDeck(list) : new Map<string, DeckCounts>()), [list]);
-  if (!list && !model.first.value) return null;
+  if (!list && !model.firstPage.value) return null;
   const deeperCounts = counts.get(deeperDeck.id);
   const total = [...counts.values()].reduce((sum, { cards }) => sum + cards, 0);
   return (
@@ -169,9 +169,12 @@ function TodayBadge({ count }: { readonly count: number }): VNode | null {
 
 /** Offers today's review. If there isn't one, says what's coming up and offers a way to keep studying. */
 function TodayActions({ list }: { readonly list: CardList }): VNode {
-  const { action, coming } = useMemo(() => {
+  const { action, upcomingText } = useMemo(() => {
     const studyAction = getReviewAction(list, emptyCardFilter) ?? getCramAction(list, emptyCardFilter, list.cards);
-    return { action: studyAction, coming: studyAction?.kind === 'review' ? '' : describeUpcomingPlan(list.collection) };
+    return {
+      action: studyAction,
+      upcomingText: studyAction?.kind === 'review' ? '' : describeUpcomingPlan(list.collection),
+    };
   }, [list]);
   if (action?.kind === 'review') {
     return (
@@ -189,7 +192,7 @@ function TodayActions({ list }: { readonly list: CardList }): VNode {
     <div class={styles.actions}>
       <p>
         <b class={styles.name}>{tasks.length > 0 && openTasks.length === 0 ? 'Done for today' : reviewStatus} </b>
-        <span class="quiet">{coming || 'Read a section to add cards.'}</span>
+        <span class="quiet">{upcomingText || 'Read a section to add cards.'}</span>
       </p>
       {action && <Button href={href(action.path)}>{action.kind === 'more' ? STUDY_MORE_LINK.label : 'Cram'}</Button>}
     </div>

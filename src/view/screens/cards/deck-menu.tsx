@@ -35,7 +35,7 @@ export function DeckMenu({ model, list, deck, onNewCard, onClose }: DeckMenuProp
     return (
       <ImportDialog
         {...{ list, onClose }}
-        chosen={imported}
+        deckImport={imported}
         onApply={(change) => {
           // Removing and splitting both end this deck, so go to the deck list, which offers Undo.
           navigation.replace('/cards/');
@@ -51,7 +51,7 @@ export function DeckMenu({ model, list, deck, onNewCard, onClose }: DeckMenuProp
   return (
     <Dialog title="Deck options" isOpen closesOnBackdropClick onClose={onClose}>
       <Button onClick={closeThen(onNewCard)}>New card</Button>
-      {!model.ticked.value && <Button onClick={closeThen(() => toggleSelecting(model))}>Select cards</Button>}
+      {!model.selectedIds.value && <Button onClick={closeThen(() => toggleSelecting(model))}>Select cards</Button>}
       <Button href={href(`/cards/${serialiseCardFilter(getBrowseFilter(deck))}`)}>Search and filter</Button>
       <Button onClick={() => ask('export')}>Export for Anki</Button>
       {imported && <Button onClick={() => ask('rename')}>Rename deck</Button>}

@@ -37,8 +37,8 @@ interface DeckPageProps {
 /** A deck's page, with its counts, its main action and its cards. */
 export function DeckPage({ model, data, deck, onOpenCard, onNewCard }: DeckPageProps): VNode {
   const list = model.list.value;
-  const matchingCards = model.found.value;
-  const selectedIds = model.ticked.value;
+  const matchingCards = model.matchingCards.value;
+  const selectedIds = model.selectedIds.value;
   const [isMenuOpen, setMenuOpen] = useState(false);
   // The cards in today's review come first.
   const sortedCards = useMemo(() => {
@@ -59,19 +59,19 @@ export function DeckPage({ model, data, deck, onOpenCard, onNewCard }: DeckPageP
       />
       <StorageNotice error={model.error.value} onRetry={() => void model.retry()} />
       {deck?.imported && <DeckNameConflictNotice model={model} imported={deck.imported} />}
-      {!list && model.first.value && <p class="quiet">Loading this deck…</p>}
+      {!list && model.firstPage.value && <p class="quiet">Loading this deck…</p>}
       {list && deck && matchingCards.length > 0 && (
         <div class={styles.deck}>
-          <DeckSummary {...{ deck, list }} listed={matchingCards.length} />
+          <DeckSummary {...{ deck, list }} listedCount={matchingCards.length} />
           <div class="stack">
             {selectedIds && <SelectionBar model={model} />}
             <CardRows
-              found={sortedCards}
+              cards={sortedCards}
               query={deck.id}
               collection={list.collection}
               modules={data.modules}
               onPress={selectedIds ? model.toggle : onOpenCard}
-              {...{ ticked: selectedIds, deck }}
+              {...{ selectedIds, deck }}
             />
           </div>
         </div>
@@ -99,10 +99,8 @@ interface DeckProps {
   readonly list: CardList;
 }
 
-/**
- * `listed` is the number of cards in the list. It exceeds the deck's own count if an older import shares some of them.
- */
-function DeckSummary({ deck, list, listed: listedCount }: DeckProps & { readonly listed: number }): VNode {
+/** `listedCount` exceeds the deck's own count if an older import shares some of the listed cards. */
+function DeckSummary({ deck, list, listedCount }: DeckProps & { readonly listedCount: number }): VNode {
   const { today, started, cards } = useMemo(() => countCardsByDeck(list), [list]).get(deck.id) ?? emptyDeckCounts;
   const { concept, imported } = deck;
   const sharedCount = listedCount - cards;
@@ -150,7 +148,7 @@ function UpdateRow({ imported: { id, label } }: { readonly imported: DeckImport 
 
 function DeckActions({ model, list, deck: { concept } }: DeckProps & { readonly model: CardsModel }): VNode | null {
   const filter = model.filter.value;
-  const matchingCards = model.found.value;
+  const matchingCards = model.matchingCards.value;
   const [primaryAction, cramAction] = useMemo(() => {
     const availableCramAction = getCramAction(list, filter, matchingCards);
     return [

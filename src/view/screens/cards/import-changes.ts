@@ -34,7 +34,7 @@ export function buildRemovalChange(deckImport: DeckImport, list: CardList): Impo
     deleted: deletedCards,
     sharedCount: cards.length - deletedCards.length,
     label: 'Remove',
-    done: `Removed “${getImportDeckName(deckImport, list)}”${cardsSuffix}.`,
+    doneMessage: `Removed “${getImportDeckName(deckImport, list)}”${cardsSuffix}.`,
     events: (version) => [
       ...buildTextsWrittenEvents('ownCard', writings.map(buildDeleteEdit), version),
       ...buildImportChangedEvents(deckImport, version, 'releases', [...deckImport.keys]),
@@ -76,7 +76,7 @@ export function buildSplitChange(deckImport: DeckImport, list: CardList): CardCh
   const partsToName = deckImport.names.length > 0 ? parts : [];
   return {
     label: 'Split',
-    done: `Split “${name}” into ${parts.length} decks.`,
+    doneMessage: `Split “${name}” into ${parts.length} decks.`,
     events: (version) => [
       ...buildImportChangedEvents(deckImport, version, 'releases', [...deckImport.keys]),
       ...parts.flatMap((part) => buildImportChangedEvents(part, version, 'holds', [...part.keys])),
@@ -90,7 +90,7 @@ export function buildSplitChange(deckImport: DeckImport, list: CardList): CardCh
 
 export const buildRenameChange = (deckImport: DeckImport, name: string): CardChange => ({
   label: 'Save',
-  done: `The deck is now called “${name}”.`,
+  doneMessage: `The deck is now called “${name}”.`,
   events: (version) => [buildDeckNamedEvent(deckImport, name, version)],
   undo: (version) => [{ kind: 'importUndone', version }],
 });

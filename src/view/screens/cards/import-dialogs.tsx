@@ -13,13 +13,13 @@ import { getImportDeckName } from './named-decks.ts';
 
 interface ImportDialogProps {
   /** The import to remove or split. */
-  readonly chosen: DeckImport;
+  readonly deckImport: DeckImport;
   readonly list: CardList;
   readonly onApply: (change: CardChange) => void;
   readonly onClose: () => void;
 }
 
-export function RemoveDeckDialog({ chosen: deckImport, list, onApply, onClose }: ImportDialogProps) {
+export function RemoveDeckDialog({ deckImport, list, onApply, onClose }: ImportDialogProps) {
   const { progress } = useServices();
   const removal = useMemo(() => buildRemovalChange(deckImport, list), [deckImport]);
   // `undefined` while loading, and 'unknown' if the log couldn't be read.
@@ -58,7 +58,7 @@ export function RemoveDeckDialog({ chosen: deckImport, list, onApply, onClose }:
 const formatReviewedCount = (count: number): string => `you’ve reviewed ${count === 0 ? 'none' : count}`;
 const formatEditedCount = ({ length }: readonly unknown[]): string => ` and edited ${length === 0 ? 'none' : length}`;
 
-export function SplitDeckDialog({ chosen: deckImport, list, onApply, onClose }: ImportDialogProps) {
+export function SplitDeckDialog({ deckImport, list, onApply, onClose }: ImportDialogProps) {
   const parts = useMemo(() => splitImportByFile(deckImport, list), [deckImport]);
   return (
     <Dialog

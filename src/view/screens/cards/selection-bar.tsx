@@ -12,7 +12,7 @@ interface SelectionBarProps {
 }
 
 export function SelectionBar({ model, children }: SelectionBarProps): VNode {
-  const { found: matchingCards, ticked: selectedIds, chosen: selectedCards } = model;
+  const { matchingCards, selectedIds, targetCards: selectedCards } = model;
   const areAllSelected = selectedCards.value.length === matchingCards.value.length;
   const toggleAll = () =>
     (selectedIds.value = new Set(areAllSelected ? [] : matchingCards.value.map(({ card }) => card.id)));
@@ -36,7 +36,7 @@ export function SelectionBar({ model, children }: SelectionBarProps): VNode {
   );
 }
 
-export function toggleSelecting({ ticked: selectedIds }: CardsModel): void {
+export function toggleSelecting({ selectedIds }: CardsModel): void {
   selectedIds.value = selectedIds.value ? null : new Set();
   announce(selectedIds.value ? 'Each card now has a checkbox.' : 'Selection cleared.');
 }

@@ -32,12 +32,12 @@ export function useCardsUrl(model: CardsModel): CardsUrlState {
     model.filter.value = parseCardFilter(query);
     model.outcome.value = null;
     setHasQuery(query !== '');
-    model.ticked.value = selectedIds ? new Set(selectedIds) : null;
+    model.selectedIds.value = selectedIds ? new Set(selectedIds) : null;
     setOpenId(new URLSearchParams(query).get('card') ?? '');
   };
   useLayoutEffect(() => applyUrl(navigation.currentUrl()), []);
   const hasReadUrl = openId !== undefined;
-  const selectedIds = model.ticked.value;
+  const selectedIds = model.selectedIds.value;
   const urlParams = { ...model.filter.value, card: openId ?? '' };
   const query = serialiseCardFilter(urlParams) || (hasQuery || selectedIds ? ALL_CARDS_QUERY : '');
   useUrlSync({ query: hasReadUrl ? query : undefined, onChange: applyUrl });

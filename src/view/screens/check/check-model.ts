@@ -130,7 +130,7 @@ export function createCheckModel(services: Services, bank: CheckBank, sections: 
     /** Loads the drills and reads the log, then shows whatever the URL's fragment refers to. */
     load: async (fragment: string) => {
       const [drillFactory] = await Promise.all([bank.drills.length > 0 ? loadDrills() : null, queue.leftoversWritten]);
-      set({ drillOf: drillFactory });
+      set({ drillFactory });
       await readAttempts();
       openInitialFragment(fragment);
     },
@@ -152,7 +152,7 @@ export function createCheckModel(services: Services, bank: CheckBank, sections: 
     begin: () => {
       const { attempts } = state.value;
       if (attempts === null) return;
-      const { drillOf: drillFactory } = state.value;
+      const { drillFactory } = state.value;
       const attempt = startAttempt(
         getUsableBank(state.value),
         attempts,

@@ -6,7 +6,7 @@ import { useServices } from '#device/services/services.ts';
 import { announce } from '#view/ui/layout/live-region.tsx';
 import { Notice } from '#view/ui/layout/notice.tsx';
 import { StudyFrame } from '#view/ui/layout/study-frame.tsx';
-import { QuestionBeads } from '#view/features/item/question-round.tsx';
+import { QuestionProgressDots } from '#view/features/item/question-round.tsx';
 import { PageHeader } from '#view/features/page/page-header.tsx';
 import { useUrlSync } from '#view/features/page/use-url-sync.ts';
 import { useScreenModel } from '#view/features/page/screen-model.ts';
@@ -28,7 +28,7 @@ interface CheckData {
   readonly deeper: ModuleSummary['deeper'];
   readonly hasRevisionSheet: boolean;
   /** The other modules that have a check. */
-  readonly others: readonly ModuleSummary[];
+  readonly otherModules: readonly ModuleSummary[];
 }
 
 export const checkScreen: Screen<CheckData> = {
@@ -43,18 +43,14 @@ export const checkScreen: Screen<CheckData> = {
       sections: modules[moduleIndex]?.sections ?? [],
       deeper: modules[moduleIndex]?.deeper ?? [],
       hasRevisionSheet: modules[moduleIndex]?.hasRevisionSheet === true,
-      others: otherModules,
+      otherModules,
     };
   },
   title: ({ bank }) => `Check ${bank.module.id}: ${bank.module.title}`,
   View: CheckView,
 };
 
-function CheckView({
-  data: { bank, sections, deeper, hasRevisionSheet, others: otherModules },
-}: {
-  readonly data: CheckData;
-}) {
+function CheckView({ data: { bank, sections, deeper, hasRevisionSheet, otherModules } }: { readonly data: CheckData }) {
   const services = useServices();
   const model = useScreenModel(() => createCheckModel(services, bank, [...sections, ...deeper]));
   const { open, attempt, unsavedCount, page, passedModules, readSections, error } = model.state.value;
@@ -135,10 +131,10 @@ function AttemptProgress({ model, open }: { readonly model: CheckModel; readonly
   const questionNumber = index < 0 ? attempt.answers.length : index + 1;
   const savedCount = attempt.answers.length - unsavedCount;
   return (
-    <QuestionBeads
+    <QuestionProgressDots
       count={attempt.items.length}
       answers={attempt.answers.slice(0, savedCount).map(({ isRight }) => isRight)}
-      at={questionNumber - 1}
+      currentIndex={questionNumber - 1}
       label={`Question ${questionNumber} of ${attempt.items.length}, ${savedCount} answered`}
     />
   );

@@ -29,7 +29,7 @@ import { restoreAnsweredItem, createOpenCheckItem, type OpenCheckItem } from './
 export interface CheckState {
   readonly bank: CheckBank;
   /** Generates drills. `null` until the drills' code has loaded. */
-  readonly drillOf: DrillFactory | null;
+  readonly drillFactory: DrillFactory | null;
   /** All attempts at this module's check, newest first. `null` until the log has been read. */
   readonly attempts: readonly CheckRow[] | null;
   /** The attempt on screen. It includes every answer that the learner has given, even those that aren't saved yet. */
@@ -62,7 +62,7 @@ export type CheckTransition = readonly [state: CheckState, ...events: PendingEve
 
 export const createInitialCheckState = (bank: CheckBank): CheckState => ({
   bank,
-  drillOf: null,
+  drillFactory: null,
   attempts: null,
   attempt: null,
   unsavedCount: 0,
@@ -79,12 +79,12 @@ export const createInitialCheckState = (bank: CheckBank): CheckState => ({
 });
 
 /** If the drills failed to load, new questions are only drawn from the handwritten ones. */
-export const getUsableBank = ({ bank, drillOf: drillFactory }: CheckState): CheckBank =>
+export const getUsableBank = ({ bank, drillFactory }: CheckState): CheckBank =>
   drillFactory ? bank : { ...bank, drills: [] };
 
 /** Returns the full item for some metadata, by finding it in the bank or generating it as a drill. */
 const resolveItem = (
-  { bank, drillOf: drillFactory }: CheckState,
+  { bank, drillFactory }: CheckState,
   metadata: ItemMetadata | undefined,
   options?: DrillOptions,
 ): Item | undefined =>

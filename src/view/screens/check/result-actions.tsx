@@ -63,7 +63,7 @@ export function CheckResultActions({
       {quietAction.label}
     </FooterAction>
   ) : (
-    <StopStudyingButton day={day} way={actionAfterFailure} />
+    <StopStudyingButton day={day} action={actionAfterFailure} />
   );
   return (
     <StudyFooter canScroll secondary={secondary} hint={mainAction?.hint ?? secondAction?.hint ?? quietAction?.hint}>

@@ -36,7 +36,7 @@ export function RetryMissed(props: CheckResultProps) {
   if (!item) {
     const remainingIds = itemIds.filter((_, index) => !results[index]);
     const startNextRound = () => updateRound({ number: roundNumber + 1, items: remainingIds, at: 0, done: [] });
-    return <RoundResult done={results} left={remainingIds.length} onAgain={startNextRound} {...props} />;
+    return <RoundResult results={results} remainingCount={remainingIds.length} onAgain={startNextRound} {...props} />;
   }
   const recordAnswer = (isRight: boolean) => {
     model.answerAgain(item, isRight);
@@ -85,13 +85,13 @@ function useRetryRound(
 
 interface RoundResultProps extends CheckResultProps {
   /** Whether each answer in the round was correct. */
-  readonly done: readonly boolean[];
+  readonly results: readonly boolean[];
   /** How many questions are still wrong. */
-  readonly left: number;
+  readonly remainingCount: number;
   readonly onAgain: () => void;
 }
 
-function RoundResult({ done: results, left: remainingCount, onAgain, ...resultProps }: RoundResultProps) {
+function RoundResult({ results, remainingCount, onAgain, ...resultProps }: RoundResultProps) {
   const { attempt } = resultProps;
   const headingRef = useRef<HTMLHeadingElement>(null);
   useLayoutEffect(() => {

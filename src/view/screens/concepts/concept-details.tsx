@@ -110,7 +110,7 @@ function ConceptExplanation({
 
 function PracticeLinks({ data, model }: ConceptProps) {
   const { concept, taughtIn, drills, records } = data;
-  const checkItemCount = model.items.value;
+  const checkItemCount = model.checkItemCount.value;
   const groups = Object.entries({
     'Related lessons': listLessons(data, taughtIn).map(({ path, module, title, minutes }) =>
       renderLinkRow(path, `${module} ${title}`, `${minutes} min`),

@@ -83,7 +83,7 @@ export function createConceptModel(services: Services, concept: Concept) {
   return {
     state,
     error,
-    items: checkItemCount,
+    checkItemCount,
     watch: () => {
       void loadCheckItemCount();
       return loadAndWatch(progress, load);

@@ -8,7 +8,7 @@ import type { ConceptModel } from './concept-model.ts';
 export function ConceptReviewToggle({ model }: { readonly model: ConceptModel }) {
   const state = model.state.value;
   const isKept = state?.isKept === true;
-  const { button: buttonRef, toggled: wasToggled } = useFocusAfterToggle(isKept);
+  const { buttonRef, wasToggled } = useFocusAfterToggle(isKept);
   const toggle = async () => {
     if (state === null) return;
     wasToggled.current = true;
@@ -50,5 +50,5 @@ function useFocusAfterToggle(isKept: boolean) {
     if (wasToggled.current) buttonRef.current?.focus({ preventScroll: true });
     wasToggled.current = false;
   }, [isKept]);
-  return { button: buttonRef, toggled: wasToggled };
+  return { buttonRef, wasToggled };
 }

@@ -64,12 +64,12 @@ function ConceptsView({ data }: { readonly data: ConceptsData }) {
           onInput={search}
           count={isFiltered ? `${matches.length} of ${concepts.length}` : undefined}
         />
-        <KeyConcepts found={matches} modules={modules} state={model.state.value} />
+        <KeyConcepts matches={matches} modules={modules} state={model.state.value} />
         <RowList>
           {!isFiltered && hasQuestions && <LinkRow href={href('/questions/')}>Questions to ask</LinkRow>}
           {glossaryTerms.length > 0 && (
             <CollapsibleRow title="Glossary" end={formatCount(glossaryTerms.length, 'term')} isOpen={isFiltered}>
-              <Glossary found={glossaryTerms} all={concepts} modules={modules} state={model.state.value} />
+              <Glossary matches={glossaryTerms} allConcepts={concepts} modules={modules} state={model.state.value} />
             </CollapsibleRow>
           )}
         </RowList>
@@ -81,14 +81,13 @@ function ConceptsView({ data }: { readonly data: ConceptsData }) {
 }
 
 interface KeyConceptsProps {
-  /** The concepts that match the search. */
-  readonly found: readonly Concept[];
+  readonly matches: readonly Concept[];
   readonly modules: readonly ModuleSummary[];
   /** `null` until the log has been read. */
   readonly state: ConceptsState | null;
 }
 
-function KeyConcepts({ found: matches, modules, state }: KeyConceptsProps) {
+function KeyConcepts({ matches, modules, state }: KeyConceptsProps) {
   const keyConcepts = matches.filter(({ isKey }) => isKey);
   if (keyConcepts.length === 0) return null;
   return (
@@ -108,10 +107,10 @@ function KeyConcepts({ found: matches, modules, state }: KeyConceptsProps) {
 
 interface GlossaryProps extends KeyConceptsProps {
   /** Every concept, to look up the name of the one that a term is listed under. */
-  readonly all: readonly Concept[];
+  readonly allConcepts: readonly Concept[];
 }
 
-function Glossary({ found: matches, all: allConcepts, modules, state }: GlossaryProps) {
+function Glossary({ matches, allConcepts, modules, state }: GlossaryProps) {
   const names = new Map(allConcepts.map(({ id, name }) => [id, name]));
   const hues = new Map(modules.map(({ id, hue }) => [id, hue]));
   return (

@@ -12,7 +12,7 @@ interface DesignReviewState {
   /** All reviews, newest first, including those that are still in the journal. `null` until the log has been read. */
   readonly reviews: readonly WritingRow[] | null;
   /** A snapshot of the open review, taken when it was opened. `null` while the list is shown. */
-  readonly opened: WritingRow | null;
+  readonly openReview: WritingRow | null;
   readonly error: StorageError | null;
 }
 
@@ -24,7 +24,7 @@ export type DesignReviewModel = ReturnType<typeof createDesignReviewModel>;
  */
 export function createDesignReviewModel(services: Services, exampleIds: readonly string[]) {
   const { progress, journal, navigation } = services;
-  const { state, set } = createModelState<DesignReviewState>({ reviews: null, opened: null, error: null });
+  const { state, set } = createModelState<DesignReviewState>({ reviews: null, openReview: null, error: null });
   const queue = createWriteQueue(services, (error) => set({ error }));
   const createEmptyReview = () => createEmptyWriting(createVersionId(services));
 
@@ -43,7 +43,7 @@ export function createDesignReviewModel(services: Services, exampleIds: readonly
     if (!rows.ok) {
       set({
         reviews: state.value.reviews ?? [],
-        opened: isExampleLinked() ? null : (state.value.opened ?? createEmptyReview()),
+        openReview: isExampleLinked() ? null : (state.value.openReview ?? createEmptyReview()),
         error: rows.error,
       });
       return;
@@ -60,30 +60,30 @@ export function createDesignReviewModel(services: Services, exampleIds: readonly
 
   /** Opens a review without adding a history entry. */
   const openInPlace = (review: WritingRow): void => {
-    set({ opened: review });
+    set({ openReview: review });
     navigation.rewriteUrl({ query: designReviewQuery(review.key) });
   };
 
   /** Opens a review in a new history entry, so that Back returns to the list. */
   const open = (review: WritingRow): void => {
-    set({ opened: review });
+    set({ openReview: review });
     navigation.go(`/questions/review/${designReviewQuery(review.key)}`);
   };
 
   return {
     state,
     watch: () => loadAndWatch(progress, load, ['designReview']),
-    begin: () => open(createEmptyReview()),
+    startNewReview: () => open(createEmptyReview()),
     open,
     /** Puts an example that's opened during loading in the URL, so that `load` doesn't replace it with a review. */
     stayOnExample: (id: string): void => {
       if (state.value.reviews === null) navigation.rewriteUrl({ fragment: id });
     },
     /** Shows the review that the URL links to, or the list if there's no such review. */
-    followAddress: (): void => {
-      const { reviews, opened } = state.value;
-      if (opened?.key !== getLinkedReviewKey()) {
-        set({ opened: reviews?.find(({ key }) => key === getLinkedReviewKey()) ?? null });
+    syncFromUrl: (): void => {
+      const { reviews, openReview } = state.value;
+      if (openReview?.key !== getLinkedReviewKey()) {
+        set({ openReview: reviews?.find(({ key }) => key === getLinkedReviewKey()) ?? null });
       }
     },
     remove: (review: WritingRow) =>

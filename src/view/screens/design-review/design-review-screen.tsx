@@ -30,25 +30,25 @@ function DesignReviewView({ data: { pages, hue } }: { readonly data: DesignRevie
   const { questions } = pages;
   const exampleIds = pages.workedExamples.map(({ id }) => id);
   const model = useScreenModel((services) => createDesignReviewModel(services, exampleIds));
-  const { reviews, opened, error } = model.state.value;
+  const { reviews, openReview, error } = model.state.value;
   // The open review's key, 'list' for the list, or `null` while the reviews are loading.
-  const view = opened?.key ?? (reviews === null ? null : 'list');
+  const view = openReview?.key ?? (reviews === null ? null : 'list');
   useFocusOnChange(view);
-  useUrlSync({ onChange: model.followAddress });
+  useUrlSync({ onChange: model.syncFromUrl });
   const backLink =
-    opened && reviews?.length
+    openReview && reviews?.length
       ? { path: '/questions/review/', name: 'Your design reviews' }
       : { path: '/questions/', name: 'Questions to ask' };
   return (
     <div class="page" data-hue={hue}>
       <PageHeader title="Design review" back={backLink} />
-      {!opened && <StorageNotice error={error} onRetry={() => void model.retry()} />}
-      {!opened && exampleIds.length > 0 && <WorkedExamples pages={pages} onOpen={model.stayOnExample} />}
+      {!openReview && <StorageNotice error={error} onRetry={() => void model.retry()} />}
+      {!openReview && exampleIds.length > 0 && <WorkedExamples pages={pages} onOpen={model.stayOnExample} />}
       {view === null && (
         <p class="read">Pick a system you run or have to approve, and work through the course’s questions.</p>
       )}
-      {opened && <ReviewForm key={opened.key} opened={opened} model={model} questions={questions} />}
-      {reviews !== null && !opened && <SavedReviews reviews={reviews} model={model} questions={questions} />}
+      {openReview && <ReviewForm key={openReview.key} initialRow={openReview} model={model} questions={questions} />}
+      {reviews !== null && !openReview && <SavedReviews reviews={reviews} model={model} questions={questions} />}
     </div>
   );
 }

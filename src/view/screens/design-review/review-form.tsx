@@ -23,14 +23,14 @@ import { ExportButtons } from './export-buttons.tsx';
 
 interface ReviewFormProps {
   /** The review as it was when it was opened. */
-  readonly opened: WritingRow;
+  readonly initialRow: WritingRow;
   readonly model: DesignReviewModel;
   readonly questions: readonly Question[];
 }
 
-export function ReviewForm({ opened, model, questions }: ReviewFormProps) {
-  const review = useWriting('designReview', opened.key, opened);
-  const summary = summariseDesignReview(review.row ?? opened, questions, review.text);
+export function ReviewForm({ initialRow, model, questions }: ReviewFormProps) {
+  const review = useWriting('designReview', initialRow.key, initialRow);
+  const summary = summariseDesignReview(review.row ?? initialRow, questions, review.text);
   const { setUps, risks } = summary;
   const hasFindings = setUps.length + risks.length > 0;
   const isBlank = !hasFindings && !summary.questions.some(({ isAnswered }) => isAnswered);
@@ -74,7 +74,7 @@ export function ReviewForm({ opened, model, questions }: ReviewFormProps) {
             />
           ))}
         </Sheet>
-        {findRetiredQuestionIds(opened, questions).map((id) => (
+        {findRetiredQuestionIds(initialRow, questions).map((id) => (
           <p key={id} class="quiet">
             Your answer to a question that the course no longer asks: <q>{review.text(id)}</q>
           </p>

@@ -58,7 +58,7 @@ export function SavedReviews({ reviews, model, questions }: SavedReviewsProps) {
         </Sheet>
       )}
       <Footer>
-        <Button variant="go" onClick={model.begin}>
+        <Button variant="go" onClick={model.startNewReview}>
           New review
         </Button>
       </Footer>

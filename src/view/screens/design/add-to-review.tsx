@@ -37,7 +37,7 @@ export function AddToReview({ design, setUp, report }: AddToReviewProps) {
       <Button onClick={() => setOpen(true)}>Add to a review</Button>
       <Dialog title="Add to a design review" isOpen={isOpen} onClose={() => setOpen(false)}>
         {savedConfig ? (
-          <ReviewPicker filed={savedConfig} />
+          <ReviewPicker savedConfig={savedConfig} />
         ) : (
           <p>{report.hasFailed ? 'The search failed, so there’s nothing to add.' : 'The search is still running…'}</p>
         )}
@@ -46,7 +46,7 @@ export function AddToReview({ design, setUp, report }: AddToReviewProps) {
   );
 }
 
-function ReviewPicker({ filed: savedConfig }: { readonly filed: SavedDesignConfig }) {
+function ReviewPicker({ savedConfig }: { readonly savedConfig: SavedDesignConfig }) {
   const services = useServices();
   const [reviews, setReviews] = useState<readonly WritingRow[] | null>(null);
   const [error, setError] = useState<StorageError | null>(null);
@@ -95,7 +95,7 @@ function ReviewPicker({ filed: savedConfig }: { readonly filed: SavedDesignConfi
               <ReviewButton
                 key={review.key}
                 review={review}
-                filed={savedConfig}
+                savedConfig={savedConfig}
                 onClick={() => void addToReview(review)}
               />
             ))}
@@ -114,11 +114,11 @@ function ReviewPicker({ filed: savedConfig }: { readonly filed: SavedDesignConfi
 
 interface ReviewButtonProps {
   readonly review: WritingRow;
-  readonly filed: SavedDesignConfig;
+  readonly savedConfig: SavedDesignConfig;
   readonly onClick: () => void;
 }
 
-function ReviewButton({ review, filed: savedConfig, onClick }: ReviewButtonProps): VNode {
+function ReviewButton({ review, savedConfig, onClick }: ReviewButtonProps): VNode {
   const reopenedCount = countReopenedRisks(savedConfig, review);
   return (
     <Button onClick={onClick}>

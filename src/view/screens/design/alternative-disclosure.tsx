@@ -69,7 +69,7 @@ function Differences({ design, setUp, alternative }: AlternativeDisclosureProps)
   const assumedSettingsNote = describeAssumedSettings(differences);
   return (
     <div class={`stack tight ${styles.differences}`}>
-      <ChangedTopology design={design} settings={alternative.settings} yours={setUp.settings} />
+      <ChangedTopology design={design} settings={alternative.settings} currentSettings={setUp.settings} />
       <p class="quiet" aria-hidden="true">
         yours → <b>alternative</b>
       </p>

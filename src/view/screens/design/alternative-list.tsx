@@ -45,7 +45,7 @@ export function AlternativeList({
     alternatives.find(
       (alternative) => expandedInVerdict && getAlternativeId(alternative) === getAlternativeId(expandedInVerdict),
     ) ?? fallback;
-  return <AlternativeDisclosures {...props} {...{ alternatives, opened: expanded }} />;
+  return <AlternativeDisclosures {...props} {...{ alternatives, expanded }} />;
 }
 
 /** Lists every alternative. If one helps with the harm in the verdict's headline, it comes first and is expanded. */
@@ -68,7 +68,7 @@ export function AlternativesSection({ report, answer, ...props }: AlternativesPr
           {explainNoAlternative(page, report, { question: answer.question.id })}
         </p>
       )}
-      {alternatives.length > 0 && <AlternativeDisclosures {...props} {...{ alternatives, opened: expanded }} />}
+      {alternatives.length > 0 && <AlternativeDisclosures {...props} {...{ alternatives, expanded }} />}
       {expanded && report.hasFailed && <p class={styles.none}>{SEARCH_FAILED_MESSAGE}</p>}
       {operationsCaveat && <p class="quiet">{operationsCaveat}</p>}
     </section>
@@ -78,14 +78,10 @@ export function AlternativesSection({ report, answer, ...props }: AlternativesPr
 interface AlternativeDisclosuresProps extends AlternativeBaseProps {
   readonly alternatives: readonly Alternative[];
   /** The alternative whose disclosure starts open. */
-  readonly opened?: Alternative | undefined;
+  readonly expanded?: Alternative | undefined;
 }
 
-function AlternativeDisclosures({
-  alternatives,
-  opened: expanded,
-  ...props
-}: AlternativeDisclosuresProps): JSX.Element {
+function AlternativeDisclosures({ alternatives, expanded, ...props }: AlternativeDisclosuresProps): JSX.Element {
   return (
     // Each change lists its own sources, so its citations aren't numbered.
     <ReferencesProvider sources={noSources} meanings={props.design.meanings}>

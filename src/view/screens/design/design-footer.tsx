@@ -8,7 +8,7 @@ import { COMPARE_SECTION_ID, jumpToVerdictSection } from './jump-to-section.ts';
 import { VerdictSummary, type VerdictPanelProps } from './verdict-panel.tsx';
 import type { DesignVisit } from './design-visit.ts';
 
-interface DesignFormFooterProps extends Pick<VerdictPanelProps, 'words' | 'headline'>, Pick<DesignVisit, 'view'> {
+interface DesignFormFooterProps extends Pick<VerdictPanelProps, 'verdict' | 'headline'>, Pick<DesignVisit, 'view'> {
   /** Why the model can't assess these settings, or `null` if it can. */
   readonly refusal: string | null;
   /** Whether the screen is wide enough for two columns. */

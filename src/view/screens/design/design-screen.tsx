@@ -36,7 +36,7 @@ export const designScreen: Screen<LoadedDesign> = {
 /** The page of one design model. A phone shows either the form or the verdict, and a wide screen shows both. */
 function DesignView({ design }: { readonly design: LoadedDesign }) {
   const { model, page, sources, meanings } = design;
-  const { visit, linkError, isAddressRead, setVisit } = useDesignVisit(model);
+  const { visit, linkError, isUrlRead, setVisit } = useDesignVisit(model);
   const { setUp, view } = visit;
   const isSplit = useIsSplit();
   // The form or the verdict may be in use when the window narrows, so both stay until the learner asks for one.
@@ -44,14 +44,14 @@ function DesignView({ design }: { readonly design: LoadedDesign }) {
   showsBoth.current ||= isSplit;
   const refusal = useMemo(() => model.refusal?.(setUp.settings) ?? null, [setUp]);
   const isTestable = linkError === null && refusal === null;
-  const report = useDesignReport(isAddressRead && isTestable ? setUp : null, page.advice);
-  const { words: verdict, result, kicker, cause, details } = buildPanelContent(design, visit, report);
+  const report = useDesignReport(isUrlRead && isTestable ? setUp : null, page.advice);
+  const { verdict, result, kicker, cause, details } = buildPanelContent(design, visit, report);
   const path = designConfigPath(model, setUp);
   const hasVerdict = view !== 'first' && (showsBoth.current || (view === 'verdict' && refusal === null));
   const { heading, requestFocus } = useVerdictAnnouncement({
-    news: refusal ?? (view === 'first' ? null : result && joinSentences(kicker, result)),
+    message: refusal ?? (view === 'first' ? null : result && joinSentences(kicker, result)),
     details,
-    path: isAddressRead ? path : null,
+    path: isUrlRead ? path : null,
     hasVerdict,
   });
   const showVisit = (nextVisit: DesignVisit): void => {
@@ -75,7 +75,7 @@ function DesignView({ design }: { readonly design: LoadedDesign }) {
             {hasVerdict && (
               <DesignVerdict
                 key="verdict"
-                {...{ design, visit, report, words: verdict, headline, kicker }}
+                {...{ design, visit, report, verdict, headline, kicker }}
                 cause={refusal ?? cause}
                 headingRef={heading}
                 onShow={showVisit}
@@ -106,7 +106,7 @@ function DesignView({ design }: { readonly design: LoadedDesign }) {
               />
             ) : (
               <DesignFormFooter
-                {...{ view, refusal, words: verdict, headline, isSplit }}
+                {...{ view, refusal, verdict, headline, isSplit }}
                 onShow={() => showVisit({ ...visit, view: 'verdict' })}
               />
             )}
@@ -125,7 +125,7 @@ const getHeadline = (refusal: string | null, result: string | null): string =>
   refusal === null ? (result ?? 'Searching…') : 'These settings can’t be tested.';
 
 interface PanelContent
-  extends Pick<VerdictPanelProps, 'words' | 'kicker' | 'cause'>, Pick<VerdictAnnouncement, 'details'> {
+  extends Pick<VerdictPanelProps, 'verdict' | 'kicker' | 'cause'>, Pick<VerdictAnnouncement, 'details'> {
   /** The verdict's headline or the search's error message, or `null` while the search is running. */
   readonly result: string | null;
 }
@@ -134,7 +134,7 @@ function buildPanelContent(design: LoadedDesign, visit: DesignVisit, report: Des
   const changeTitle = visit.tried.at(-1)?.title;
   const kicker = changeTitle ? `With the change “${changeTitle}”:` : '';
   if (!report.answers) {
-    return { words: null, result: report.hasFailed ? SEARCH_FAILED_MESSAGE : null, kicker, cause: '', details: '' };
+    return { verdict: null, result: report.hasFailed ? SEARCH_FAILED_MESSAGE : null, kicker, cause: '', details: '' };
   }
   const { answers } = report.answers;
   const verdict = buildVerdictText(design.page, visit.setUp, answers);
@@ -145,12 +145,12 @@ function buildPanelContent(design: LoadedDesign, visit: DesignVisit, report: Des
     formatVerdictDetails(verdict),
     buildGuessAnnouncement({ model: design.model, visit, answers }),
   );
-  return { words: verdict, result: verdict.headline, kicker, cause, details };
+  return { verdict, result: verdict.headline, kicker, cause, details };
 }
 
 interface VerdictAnnouncement {
   /** The headline, or why there isn't one. `null` if there's nothing to announce. */
-  readonly news: string | null;
+  readonly message: string | null;
   /** The rest of the panel's text, without which the headline would be too reassuring. */
   readonly details: string;
   /** The configuration's URL path, or `null` until the URL has been read. */
@@ -162,23 +162,23 @@ interface VerdictAnnouncement {
  * Announces the verdict to screen readers. After `requestFocus`, the heading gets the focus and the rest of its panel
  * is announced. Otherwise, the whole panel is announced when the result arrives.
  */
-function useVerdictAnnouncement({ news, details, path, hasVerdict }: VerdictAnnouncement) {
+function useVerdictAnnouncement({ message, details, path, hasVerdict }: VerdictAnnouncement) {
   const heading = useRef<HTMLHeadingElement>(null);
   const [focusRequestCount, setFocusRequestCount] = useState(0);
   const handledRequestCount = useRef(0);
   const hasPageOpened = useRef(false);
   useLayoutEffect(() => {
     // Don't announce a result that's already there when the page opens, because the learner is coming back to it.
-    const shouldAnnounce = news !== null && hasPageOpened.current;
+    const shouldAnnounce = message !== null && hasPageOpened.current;
     hasPageOpened.current = path !== null;
     if (handledRequestCount.current === focusRequestCount) {
-      if (shouldAnnounce) announce(stripBackticks(joinSentences(news, details)));
+      if (shouldAnnounce) announce(stripBackticks(joinSentences(message, details)));
       return;
     }
     handledRequestCount.current = focusRequestCount;
     moveFocus(heading.current);
     if (hasVerdict && details) announce(stripBackticks(details));
     window.scrollTo(0, 0);
-  }, [focusRequestCount, news, path]);
+  }, [focusRequestCount, message, path]);
   return { heading, requestFocus: (): void => setFocusRequestCount((count) => count + 1) };
 }

@@ -25,7 +25,7 @@ interface DesignVerdictProps extends VerdictPanelProps {
 
 export function DesignVerdict({ design, visit, report, onShow, ...panelProps }: DesignVerdictProps): JSX.Element {
   const { setUp, tried } = visit;
-  const { words } = panelProps;
+  const { verdict } = panelProps;
   const answers = report.answers?.answers ?? [];
   const onTry = (title: string, settings: SettingValues): void => onShow(tryAlternative(visit, title, settings));
   return (
@@ -37,11 +37,11 @@ export function DesignVerdict({ design, visit, report, onShow, ...panelProps }: 
           <Button onClick={() => onShow(undoTriedAlternative(visit))}>Undo the change</Button>
         </div>
       )}
-      {words && (
+      {verdict && (
         <>
           <HarmRows {...{ design, setUp, answers }} />
           <OutsideRisks {...{ design, setUp, answers }} />
-          <AlternativesSection {...{ design, setUp, report, onTry }} answer={words.answer} />
+          <AlternativesSection {...{ design, setUp, report, onTry }} answer={verdict.answer} />
           <AddToReview {...{ design, setUp, report }} />
         </>
       )}

@@ -173,7 +173,7 @@ function usePersistedPlayer({ steps }: Finding): RunPlayer {
   const [initialStep] = useState(() => Math.min(navigation.entryState(STEP_KEY) ?? 0, steps.length));
   const player = useRunPlayer(steps.length, initialStep);
   useLayoutEffect(() => {
-    if (player.isMoved) navigation.setEntryState(STEP_KEY, player.until);
+    if (player.hasInteracted) navigation.setEntryState(STEP_KEY, player.until);
   }, [player.until]);
   return player;
 }

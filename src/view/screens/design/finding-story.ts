@@ -13,7 +13,7 @@ interface StepContext {
   /** The boards from this step up to the last step that has been played. */
   readonly boards: readonly BoardState[];
   /** The story's events so far. */
-  readonly earlier: readonly StoryEvent[];
+  readonly earlierEvents: readonly StoryEvent[];
 }
 
 /** The time between events. They could share a row of the timeline if they were any closer. */
@@ -33,7 +33,7 @@ export function buildFindingStory(finding: Finding, stepCount: number, harm: str
     for (const event of stepEvents) {
       const time = events.length * EVENT_TIME_GAP;
       events.push(
-        ...toStoryEvents(event, { move, boards: boards.slice(move), earlier: events }).map((storyEvent) => ({
+        ...toStoryEvents(event, { move, boards: boards.slice(move), earlierEvents: events }).map((storyEvent) => ({
           ...storyEvent,
           at: time,
         })),
@@ -75,7 +75,7 @@ const isInCharge = (node: BoardNode | undefined): boolean =>
   node?.summary.isInCharge === true && node.status !== 'down';
 
 function toStoryEvents(event: StepEvent, context: StepContext): readonly StoryEvent[] {
-  const { move, earlier } = context;
+  const { move, earlierEvents } = context;
   if (event.kind === 'network') return buildNetworkEvents(event, context);
   if ('message' in event) return [buildFlightEvent(event.kind, event.message, context)];
   const { label } = event;
@@ -89,7 +89,7 @@ function toStoryEvents(event: StepEvent, context: StepContext): readonly StoryEv
     label,
     node,
     from: event.from,
-    sending: `${earlier.length}`,
+    sending: `${earlierEvents.length}`,
     route: 'level',
   }));
 }
@@ -123,11 +123,11 @@ function buildMarkEvent(kind: MarkKind, node: number, label: string, { move, boa
 function buildFlightEvent(
   kind: 'sending' | 'arrival' | 'loss',
   message: BoardMessage,
-  { move, boards, earlier }: StepContext,
+  { move, boards, earlierEvents }: StepContext,
 ): StoryEvent {
   const { key, from, to, brief: label } = message;
   // A resent message has the same key, so the ID also counts how often it has already arrived or been lost.
-  const id = `${key} ${earlier.filter((event) => 'sending' in event && event.sending.startsWith(`${key} `)).length}`;
+  const id = `${key} ${earlierEvents.filter((event) => 'sending' in event && event.sending.startsWith(`${key} `)).length}`;
   if (kind !== 'sending') return { kind, move, label, node: to, from, sending: id };
   const isInFlight = boards.every(({ messages }) => messages.some((candidate) => candidate.key === key));
   return { kind, move, label, node: from, id, waiting: isInFlight ? [message] : [] };
@@ -149,12 +149,12 @@ function buildNetworkEvents(
 /** Returns the `heal` events and then the `cut` events that are needed for exactly these links to be cut. */
 function buildLinkEvents(
   cuts: NonNullable<BoardState['cuts']>,
-  { move, boards, earlier }: StepContext,
+  { move, boards, earlierEvents }: StepContext,
 ): readonly StoryEvent[] {
   const allNodes = boards[0]?.nodes.map((_, node) => node) ?? [];
   const changes = allNodes.flatMap((node) =>
     allNodes.slice(node + 1).flatMap((otherNode): StoryEvent[] => {
-      const lastLinkEvent = earlier.findLast(
+      const lastLinkEvent = earlierEvents.findLast(
         (event) => 'other' in event && event.node === node && event.other === otherNode,
       );
       const isCut = cuts.some((ends) => ends.includes(node) && ends.includes(otherNode));

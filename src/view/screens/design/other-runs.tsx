@@ -8,7 +8,7 @@ import { formatFaultList } from './finding-text.ts';
 
 interface OtherRun {
   /** Identifies the run in a URL. */
-  readonly name: FindingRef;
+  readonly findingRef: FindingRef;
   readonly finding: Finding;
 }
 
@@ -28,14 +28,14 @@ export function listOtherRuns(answer: DesignAnswer, currentFinding: Finding): re
   ];
   return findingRefs.flatMap((findingRef) => {
     const finding = resolveFinding(answer, findingRef);
-    return finding && finding !== currentFinding ? { name: findingRef, finding } : [];
+    return finding && finding !== currentFinding ? { findingRef, finding } : [];
   });
 }
 
 export function OtherRuns({ model, setUp, runs }: OtherRunsProps): VNode {
   return (
     <p class={styles.links}>
-      {runs.map(({ name: findingRef, finding }, index) => (
+      {runs.map(({ findingRef, finding }, index) => (
         <a key={index} href={href(findingPath(model, setUp, findingRef))}>
           With {formatFaultList(finding.faults)}
         </a>

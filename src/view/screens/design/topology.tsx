@@ -29,10 +29,10 @@ export function Topology({ design: { model, page }, settings }: TopologyProps): 
 export function ChangedTopology({
   design: { model },
   settings,
-  yours,
-}: TopologyProps & { readonly yours: SettingValues }): VNode | null {
+  currentSettings,
+}: TopologyProps & { readonly currentSettings: SettingValues }): VNode | null {
   const zones = groupServersByZone(model, settings);
-  return zones.length > 0 && describeZones(zones) !== describeZones(groupServersByZone(model, yours)) ? (
+  return zones.length > 0 && describeZones(zones) !== describeZones(groupServersByZone(model, currentSettings)) ? (
     <Zones zones={zones} title="The alternative" />
   ) : null;
 }

@@ -11,7 +11,7 @@ interface VisitState {
   /** Why the link that was opened can't be used. */
   readonly linkError: string | null;
   /** Whether the URL has been read. A prerendered page can't read it, and no search starts until then. */
-  readonly isAddressRead: boolean;
+  readonly isUrlRead: boolean;
 }
 
 /** Keeps the visit in sync with the URL's fragment and the history entry. */
@@ -20,7 +20,7 @@ export function useDesignVisit(model: DesignModel): VisitState & { readonly setV
   const [state, setState] = useState<VisitState>({
     visit: createDesignVisit(model),
     linkError: null,
-    isAddressRead: false,
+    isUrlRead: false,
   });
   const syncFromUrl = ({ fragment }: UrlParts): void => {
     const savedVisit = navigation.entryState(DESIGN_VISIT_KEY);
@@ -31,13 +31,13 @@ export function useDesignVisit(model: DesignModel): VisitState & { readonly setV
     setState(({ visit }) => ({
       visit: linkedVisit?.ok ? linkedVisit.value : (savedVisit ?? visit),
       linkError: linkedVisit?.ok === false ? linkedVisit.error : null,
-      isAddressRead: true,
+      isUrlRead: true,
     }));
   };
   useUrlSync({ onChange: syncFromUrl });
   useLayoutEffect(() => syncFromUrl(navigation.currentUrl()), []);
   useLayoutEffect(() => {
-    if (!state.isAddressRead || state.linkError !== null) return;
+    if (!state.isUrlRead || state.linkError !== null) return;
     navigation.setEntryState(DESIGN_VISIT_KEY, state.visit);
     navigation.rewriteUrl({ fragment: toConfigFragment(model, state.visit.setUp) });
   }, [state]);

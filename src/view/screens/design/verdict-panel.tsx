@@ -7,7 +7,7 @@ import styles from './design-verdict.module.css';
 
 export interface VerdictPanelProps {
   /** The verdict's text, or `null` until the search has answered. */
-  readonly words: VerdictText | null;
+  readonly verdict: VerdictText | null;
   /** The verdict's headline, or why there isn't one. */
   readonly headline: string;
   /** Names the change that the learner is trying, if any. */
@@ -20,28 +20,28 @@ export interface VerdictPanelProps {
   readonly headingRef: Ref<HTMLHeadingElement>;
 }
 
-export function VerdictPanel({ words, headline, kicker, cause, headingRef }: VerdictPanelProps): JSX.Element {
+export function VerdictPanel({ verdict, headline, kicker, cause, headingRef }: VerdictPanelProps): JSX.Element {
   return (
-    <div class={`stack ${styles.panel}`} data-verdict={words?.tone ?? 'none'}>
+    <div class={`stack ${styles.panel}`} data-verdict={verdict?.tone ?? 'none'}>
       <h2 ref={headingRef}>
         {kicker && <span class="kicker">{kicker} </span>}
         {headline}
       </h2>
-      {words && <Caveats {...words} />}
+      {verdict && <Caveats {...verdict} />}
       {cause !== '' && (
         <p class={`${styles.divided} ${styles.cause}`}>
           <TextWithCode text={cause ?? 'Looking for the relevant settings…'} />
         </p>
       )}
-      {words?.otherHarms && <p class={styles.divided}>{words.otherHarms}</p>}
-      {words?.scope && <p class={`${styles.divided} ${styles.scope}`}>{words.scope}</p>}
+      {verdict?.otherHarms && <p class={styles.divided}>{verdict.otherHarms}</p>}
+      {verdict?.scope && <p class={`${styles.divided} ${styles.scope}`}>{verdict.scope}</p>}
     </div>
   );
 }
 
-export const VerdictSummary = ({ words, headline }: Pick<VerdictPanelProps, 'words' | 'headline'>): JSX.Element => (
-  <p class={styles.summary} data-verdict={words?.tone ?? 'none'}>
-    {words ? formatVerdictSummary(words) : headline}
+export const VerdictSummary = ({ verdict, headline }: Pick<VerdictPanelProps, 'verdict' | 'headline'>): JSX.Element => (
+  <p class={styles.summary} data-verdict={verdict?.tone ?? 'none'}>
+    {verdict ? formatVerdictSummary(verdict) : headline}
   </p>
 );
 

@@ -18,8 +18,8 @@ export function ActiveFaultList({ model, progress: { setUp, run }, onRepaired }:
   const world = run.history()[model.cursor.value]?.world ?? run.worldBeforeHistory();
   // During a what-if question, hide message loss and duplication. The question needs the space, it explains its own
   // answer, and the odd lost message plays no part in that.
-  const isWhatIfActive = model.asked.value !== null;
-  const faults = listActiveFaults(setUp, world, model.pastHere()).filter(
+  const isWhatIfActive = model.activeWhatIf.value !== null;
+  const faults = listActiveFaults(setUp, world, model.getPathToMoment()).filter(
     ({ networkFaults }) => !isWhatIfActive || networkFaults === undefined,
   );
   // The hint takes up the same space as the list, so that the cluster doesn't move when the first fault appears.

@@ -70,7 +70,7 @@ function ClusterSection({ model, onClose }: Pick<LabConfigDialogProps, 'model' |
       </div>
       <p class="quiet">The seed controls all the randomness, so the same seed always gives the same run.</p>
       {entry && <p class="quiet">Source: {entry.source}</p>}
-      <ReferenceLinks of={{ protocol: settings.protocol }} />
+      <ReferenceLinks subject={{ protocol: settings.protocol }} />
     </>
   );
 }

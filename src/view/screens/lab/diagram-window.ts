@@ -26,9 +26,9 @@ export interface DiagramWindow {
   /** The window's moves, in the format that `RunDiagram` draws. */
   readonly run: Run;
   /** The index of the event that shows the window's last move, or `null` if there's no such event. */
-  readonly latest: number | null;
+  readonly lastMoveEventIndex: number | null;
   /** Converts the index of a diagram event to the index of its move in the run's history. */
-  readonly indexOf: (event: number) => number;
+  readonly toHistoryIndex: (event: number) => number;
 }
 
 /**
@@ -74,8 +74,8 @@ export function buildDiagramWindow({ setUp, run: labRun, cursor }: LabMoment): D
   const events = [...buildInitialStatusEvents(config, startWorld), ...run.events];
   return {
     run: { ...run, events },
-    latest: findLastMoveEventIndex(events, times.at(-1) ?? 0, config, windowMoves.at(-1)?.move),
-    indexOf: (eventIndex) => {
+    lastMoveEventIndex: findLastMoveEventIndex(events, times.at(-1) ?? 0, config, windowMoves.at(-1)?.move),
+    toHistoryIndex: (eventIndex) => {
       const endTime = getEventEndTime(events[eventIndex]);
       const index = times.findIndex((time) => time >= endTime - 1);
       return firstIndex + (index < 0 ? times.length - 1 : index);

@@ -19,7 +19,7 @@ export function createHarmSearch(state: LabState) {
    * Incremented whenever the learner asks for the shortest run that goes wrong with the rule broken. The screen then
    * searches for that run.
    */
-  const shortestRunsAsked = signal(0);
+  const shortestRunRequestCount = signal(0);
 
   /** Starts a new run but keeps the comparison, because that's how the learner gets back to their own run. */
   const beginKeepingComparison = (nextSettings: LabSettings): void => {
@@ -52,7 +52,7 @@ export function createHarmSearch(state: LabState) {
     const { protocol, broken, size, options, seed, latency, loss = 0 } = unsafeConfig.settings;
     if (broken !== undefined) {
       beginKeepingComparison({ protocol, broken, seed, ...healthyNetwork });
-      shortestRunsAsked.value++;
+      shortestRunRequestCount.value++;
     } else if (unsafeConfig.assessment?.kind === 'unsafe') {
       beginKeepingComparison({ protocol, size, options, seed, rounds: 1, ...healthyNetwork, latency, loss });
       const config = progress.peek()?.setUp.config;
@@ -88,5 +88,5 @@ export function createHarmSearch(state: LabState) {
     else error.value = 'The lab tried other runs, but none hit the ordering of events that breaks it.';
   };
 
-  return { isSearching, shortestRunsAsked, showHarm, showUnsafeRun, findHarm };
+  return { isSearching, shortestRunRequestCount, showHarm, showUnsafeRun, findHarm };
 }

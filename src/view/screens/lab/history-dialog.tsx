@@ -85,23 +85,28 @@ function PausedDiagram({ model, progress: { setUp, run, count } }: HistoryProps)
   const diagram = useMemo(() => buildDiagramWindow(getLabMoment({ setUp, run }, cursor)), [run, count, cursor]);
   const currentEntry = history[cursor];
   if (history.length === 0) return <p class="quiet">Nothing has happened yet.</p>;
-  const seekToEvent = (eventIndex: number) => model.seek(diagram.indexOf(eventIndex));
+  const seekToEvent = (eventIndex: number) => model.seek(diagram.toHistoryIndex(eventIndex));
   return (
     <>
       {diagram.run.events.length > 0 && (
         <div class={historyStyles.still}>
-          <RunDiagram run={diagram.run} selected={diagram.latest} onSelect={seekToEvent} title={setUp.entry.name} />
+          <RunDiagram
+            run={diagram.run}
+            selected={diagram.lastMoveEventIndex}
+            onSelect={seekToEvent}
+            title={setUp.entry.name}
+          />
         </div>
       )}
       <p class="quiet">The diagram leaves out routine messages, such as heartbeats, and repeated losses.</p>
       {showsText && (
         <StepList
           steps={diagram.run.events.map(({ text }) => markupToPlainText(text))}
-          current={diagram.latest}
+          current={diagram.lastMoveEventIndex}
           onChoose={seekToEvent}
         />
       )}
-      <SliderMarks kept={history} />
+      <SliderMarks history={history} />
       <div class={historyStyles.under}>
         <input
           class={historyStyles.scrub}
@@ -123,7 +128,7 @@ function PausedDiagram({ model, progress: { setUp, run, count } }: HistoryProps)
 }
 
 /** Draws the marks above the slider. Tall marks are changes of who's in charge, and dashed marks are faults. */
-function SliderMarks({ kept: history }: { readonly kept: readonly RunHistoryEntry[] }) {
+function SliderMarks({ history }: { readonly history: readonly RunHistoryEntry[] }) {
   return (
     <svg
       class={historyStyles.marks}
@@ -177,6 +182,6 @@ function ClientOperations({ model, progress: { setUp, run } }: HistoryProps) {
 }
 
 function LinkToMoment({ model }: Pick<HistoryProps, 'model'>) {
-  const makeLink = () => new URL(labHref(serialiseLabSettings(model.settingsHere())), siteOrigin()).href;
+  const makeLink = () => new URL(labHref(serialiseLabSettings(model.getSettingsForMoment())), siteOrigin()).href;
   return <CopyLink makeLink={makeLink}>Copy a link to this moment</CopyLink>;
 }

@@ -44,7 +44,7 @@ export function LabControls(props: LabControlsProps): VNode {
   /** Whether the run has ended and there's nothing left to replay. */
   const isOver = run?.hasEnded() === true && model.cursor.value === run.history().length - 1;
   // Hide the player while the learner is guessing, because the primary button and Space would give away the answer.
-  const isGuessing = model.asked.value?.guess === null && !isPlaying;
+  const isGuessing = model.activeWhatIf.value?.guess === null && !isPlaying;
   const withAnnouncement =
     (command: () => void, getText = getLabNarration) =>
     (): void => {

@@ -31,17 +31,17 @@ const introSettings: LabSettings = { ...initialLabSettings, time: 900 };
 export function createLabModel(entries: readonly CatalogEntry[], initialSettings?: LabSettings) {
   const state = createLabState(entries, initialSettings ?? introSettings);
   state.isIntro.value = initialSettings === undefined;
-  const { settings, error, progress, isPlaying, asked, time, isQuiet, own, moment } = state;
+  const { settings, error, progress, isPlaying, activeWhatIf, time, isQuiet, ownRunSettings, moment } = state;
   return {
     entries,
     settings,
     error,
     progress,
     isPlaying,
-    asked,
+    activeWhatIf,
     time,
     isQuiet,
-    own,
+    ownRunSettings,
     isIntro: state.isIntro,
     comparison: state.comparison,
     isComparisonLinked: state.isComparisonLinked,
@@ -51,11 +51,11 @@ export function createLabModel(entries: readonly CatalogEntry[], initialSettings
     /** Starts a new run with the given settings. */
     change: state.begin,
     chooseProtocol: (protocol: string) => chooseProtocol(state, protocol),
-    pastHere: () => getPathToMoment(state),
-    settingsHere: () => getSettingsForMoment(state),
+    getPathToMoment: () => getPathToMoment(state),
+    getSettingsForMoment: () => getSettingsForMoment(state),
     act: (action: LearnerAction) => applyAction(state, action),
     ask: (whatIf: WhatIf) => ask(state, whatIf),
-    watch: (comparison: RunComparison, side: ComparisonSide, mark: TimelineMark) =>
+    watchComparedRun: (comparison: RunComparison, side: ComparisonSide, mark: TimelineMark) =>
       watchComparedRun(state, comparison, side, mark),
     closeComparison: () => closeComparison(state),
     guess: (option: string, hasMotion: boolean) => submitGuess(state, option, hasMotion),
@@ -72,9 +72,9 @@ function chooseProtocol(state: LabState, protocol: string): void {
 }
 
 /** Returns the path that led to the moment being viewed. */
-function getPathToMoment({ progress, looked }: LabState): RunPath {
+function getPathToMoment({ progress, viewedIndex }: LabState): RunPath {
   const run = progress.peek()?.run;
-  const index = looked.peek();
+  const index = viewedIndex.peek();
   return (index === null ? run?.currentPath() : run?.history()[index]?.path) ?? emptyRunPath;
 }
 
@@ -82,9 +82,9 @@ function getPathToMoment({ progress, looked }: LabState): RunPath {
 function getSettingsForMoment(state: LabState): LabSettings {
   const progress = state.progress.peek();
   if (progress === null) return state.settings.peek();
-  const whatIf = state.asked.peek()?.whatIf;
+  const whatIf = state.activeWhatIf.peek()?.whatIf;
   if (whatIf) return { protocol: whatIf.protocol, seed: whatIf.seed, ask: whatIf.id };
-  const location = getRunLocation(progress, state.looked.peek());
+  const location = getRunLocation(progress, state.viewedIndex.peek());
   const comparison = state.comparison.peek();
   if (comparison?.setUp === progress.setUp) return { ...toComparisonSettings(comparison), changed: location };
   return { ...state.settings.peek(), ...location };
@@ -93,27 +93,27 @@ function getSettingsForMoment(state: LabState): LabSettings {
 /** Makes the learner's moves, or repairs the network, at the moment being viewed. Any later moves are discarded. */
 function applyAction(state: LabState, { moves, networkFaults = [] }: LearnerAction): void {
   // Once the learner intervenes, the run has nothing to do with the what-if question any more.
-  state.asked.value = null;
+  state.activeWhatIf.value = null;
   state.isIntro.value = false;
   const progress = state.progress.peek();
   if (progress === null) return;
   // After a new move, the learner's own run is no longer the one that was compared.
   if (state.comparison.peek()?.original.setUp === progress.setUp) state.comparison.value = null;
-  const run = state.looked.peek() === null ? progress.run : createLabRun(progress.setUp, getPathToMoment(state));
+  const run = state.viewedIndex.peek() === null ? progress.run : createLabRun(progress.setUp, getPathToMoment(state));
   for (const move of moves) run.makeMove(move);
   for (const fault of networkFaults) run.repairNetwork(fault);
-  state.looked.value = null;
+  state.viewedIndex.value = null;
   state.show({ setUp: progress.setUp, run });
 }
 
 /** Asks a what-if question, which has its own cluster. The run stops at the question's start and waits for a guess. */
 function ask(state: LabState, whatIf: WhatIf): void {
   const { protocol, system, seed, from, faults } = whatIf;
-  const returnSettings = state.isIntro.peek() ? null : (state.own.peek() ?? getSettingsForMoment(state));
+  const returnSettings = state.isIntro.peek() ? null : (state.ownRunSettings.peek() ?? getSettingsForMoment(state));
   state.begin({ protocol, ...system, seed, told: faults, time: from });
-  state.asked.value = { whatIf, guess: null, isAnswered: false };
+  state.activeWhatIf.value = { whatIf, guess: null, isAnswered: false };
   // A learner who followed a link to a question has no run of their own to return to.
-  state.own.value = returnSettings?.ask === undefined ? returnSettings : null;
+  state.ownRunSettings.value = returnSettings?.ask === undefined ? returnSettings : null;
 }
 
 /** Puts one of the two compared runs on the board, at a moment of its timeline. */
@@ -135,9 +135,9 @@ function watchComparedRun(
   }
   batch(() => {
     state.isPlaying.value = false;
-    state.asked.value = null;
+    state.activeWhatIf.value = null;
     state.error.value = null;
-    state.looked.value = null;
+    state.viewedIndex.value = null;
     state.settings.value = getBaseLabSettings(setUp);
     state.comparison.value = comparison;
     state.isComparisonLinked.value = false;
@@ -157,11 +157,11 @@ function closeComparison({ comparison, isComparisonLinked, progress }: LabState)
 
 /** Records the guess, and then plays the run up to the answer or, without motion, jumps straight to it. */
 function submitGuess(state: LabState, option: string, hasMotion: boolean): void {
-  const whatIf = state.asked.peek()?.whatIf;
+  const whatIf = state.activeWhatIf.peek()?.whatIf;
   if (whatIf === undefined) return;
   // Restart the question. The learner may have played on or intervened, and the answer mustn't depend on that.
   ask(state, whatIf);
-  state.asked.value = { whatIf, guess: option, isAnswered: !hasMotion };
+  state.activeWhatIf.value = { whatIf, guess: option, isAnswered: !hasMotion };
   state.isPlaying.value = hasMotion;
   const run = state.progress.peek()?.run;
   if (run && !hasMotion) advanceRunTo(run, whatIf.until);

@@ -34,16 +34,15 @@ export function createLabState(entries: readonly CatalogEntry[], initialSettings
   const error = signal<string | null>(null);
   const progress = signal<RunProgress | null>(null);
   const isPlaying = signal(false);
-  /** The active what-if question, if any. */
-  const asked = signal<ActiveWhatIf | null>(null);
+  const activeWhatIf = signal<ActiveWhatIf | null>(null);
   /** The index of the history entry being viewed, or `null` for the latest moment. */
-  const looked = signal<number | null>(null);
+  const viewedIndex = signal<number | null>(null);
   /** The virtual time being drawn. It changes on every frame, so only animated components may read it. */
   const time = signal(0);
   /** Whether the learner asked for the next event and none happened. */
   const isQuiet = signal(false);
   /** The settings that restore the learner's own run, while a what-if question has another cluster on the board. */
-  const own = signal<LabSettings | null>(null);
+  const ownRunSettings = signal<LabSettings | null>(null);
   /** Whether the lab is showing its introduction, with a run that the learner hasn't touched. */
   const isIntro = signal(false);
 
@@ -55,7 +54,7 @@ export function createLabState(entries: readonly CatalogEntry[], initialSettings
   /** Returns the moment being viewed, without subscribing to any signal. */
   const moment = (): LabMoment | null => {
     const currentProgress = progress.peek();
-    return currentProgress && getLabMoment(currentProgress, looked.peek(), time.peek());
+    return currentProgress && getLabMoment(currentProgress, viewedIndex.peek(), time.peek());
   };
 
   /** Updates the signals so that a run is drawn in its current state. Defaults to the run that's already shown. */
@@ -63,14 +62,14 @@ export function createLabState(entries: readonly CatalogEntry[], initialSettings
     batch(() => {
       progress.value = started && { setUp: started.setUp, run: started.run, count: started.run.moveCount() };
       isQuiet.value = false;
-      if (looked.peek() === null) time.value = started?.run.now() ?? 0;
+      if (viewedIndex.peek() === null) time.value = started?.run.now() ?? 0;
     });
   };
 
   /** Moves the view to the history entry at `index`, or to just before the first entry if `index` is -1. */
   const lookAt = (index: number): void => {
     const history = progress.peek()?.run.history() ?? [];
-    looked.value = index >= history.length - 1 ? null : Math.max(-1, index);
+    viewedIndex.value = index >= history.length - 1 ? null : Math.max(-1, index);
     // Without an entry, the time is 0, or that of the oldest entry if earlier ones have been dropped from the history.
     time.value = history[index]?.at ?? (history.length < (progress.peek()?.count ?? 0) ? (history[0]?.at ?? 0) : 0);
     show();
@@ -79,10 +78,10 @@ export function createLabState(entries: readonly CatalogEntry[], initialSettings
   /** Starts a new run with the given settings. */
   const begin = (nextSettings: LabSettings): void => {
     isPlaying.value = false;
-    asked.value = null;
-    own.value = null;
+    activeWhatIf.value = null;
+    ownRunSettings.value = null;
     isIntro.value = false;
-    looked.value = null;
+    viewedIndex.value = null;
     const startResult = startRunWithComparison(entries, nextSettings);
     comparison.value = startResult.comparison;
     isComparisonLinked.value = startResult.comparison !== null && nextSettings.changed === undefined;
@@ -98,11 +97,11 @@ export function createLabState(entries: readonly CatalogEntry[], initialSettings
     error,
     progress,
     isPlaying,
-    asked,
-    looked,
+    activeWhatIf,
+    viewedIndex,
     time,
     isQuiet,
-    own,
+    ownRunSettings,
     isIntro,
     comparison,
     isComparisonLinked,

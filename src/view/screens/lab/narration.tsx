@@ -22,7 +22,7 @@ export function getLabNarration(model: LabModel): string {
 
 /** Whether the view is at the moment at which the what-if question was answered. */
 export function isAtWhatIfAnswer(model: LabModel): boolean {
-  const asked = model.asked.peek();
+  const asked = model.activeWhatIf.peek();
   return asked?.isAnswered === true && model.moment()?.at === asked.whatIf.until;
 }
 
@@ -32,15 +32,15 @@ export function isAtWhatIfAnswer(model: LabModel): boolean {
  */
 export function LabNarration({
   model,
-  words,
+  narrationRef,
 }: {
   readonly model: LabModel;
   /** Lets the parent move the focus to the narration. */
-  readonly words: Ref<HTMLParagraphElement>;
+  readonly narrationRef: Ref<HTMLParagraphElement>;
 }) {
   const isQuiet = model.isQuiet.value;
   const text = model.progress.value && getLabNarration(model);
-  const asked = model.asked.value;
+  const asked = model.activeWhatIf.value;
   // Hide the narration for a what-if question and its answer, which need the space and say more than the last event.
   const isHidden =
     asked !== null && (asked.guess === null ? model.moment()?.at === asked.whatIf.from : isAtWhatIfAnswer(model));
@@ -57,7 +57,7 @@ export function LabNarration({
       data-quiet={isQuiet}
       // Long text gets a smaller font.
       data-long={(text?.length ?? 0) > 104}
-      ref={words}
+      ref={narrationRef}
     >
       <span key={text}>{text}</span>
     </p>

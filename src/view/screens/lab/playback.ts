@@ -13,7 +13,7 @@ const SPEEDS = [1, 3, 0.5] as const;
 
 /** Creates the playback actions: play, pause, step, seek, change speed, and go to the next or previous event. */
 export function createLabPlayback(state: LabState) {
-  const { progress, isPlaying, looked, lookAt, show } = state;
+  const { progress, isPlaying, viewedIndex, lookAt, show } = state;
   const speed = signal<number>(SPEEDS[0]);
   const player = createFramePlayer(state, () => speed.peek());
   const pause = (): void => {
@@ -27,12 +27,12 @@ export function createLabPlayback(state: LabState) {
   return {
     speed,
     /** The index of the history entry being viewed, or -1 for just before the first entry. */
-    cursor: computed(() => looked.value ?? (progress.value?.run.history().length ?? 0) - 1),
+    cursor: computed(() => viewedIndex.value ?? (progress.value?.run.history().length ?? 0) - 1),
     /** Resumes from the moment being viewed. Any moves that have already been made after it are replayed. */
     play: (): void => {
       const currentProgress = progress.peek();
-      player.goOn();
-      if (currentProgress !== null && (!currentProgress.run.hasEnded() || looked.peek() !== null)) {
+      player.resume();
+      if (currentProgress !== null && (!currentProgress.run.hasEnded() || viewedIndex.peek() !== null)) {
         isPlaying.value = true;
       }
     },
@@ -41,7 +41,7 @@ export function createLabPlayback(state: LabState) {
       speed.value = SPEEDS[(SPEEDS.findIndex((candidate) => candidate === speed.peek()) + 1) % SPEEDS.length] ?? 1;
     },
     step: (): void => {
-      const index = looked.peek();
+      const index = viewedIndex.peek();
       if (index !== null) return seek(index + 1);
       const run = progress.peek()?.run;
       const answerTime = getAnswerTime(state);
@@ -100,7 +100,7 @@ function createFramePlayer(state: LabState, getSpeed: () => number) {
     holdMs -= playedMs;
     msSinceRedraw += elapsedMs;
     const until = moment.at + playedMs * computePlaybackRate(moment, holdMs > 0);
-    const play = state.looked.peek() === null ? playLive : replayHistory;
+    const play = state.viewedIndex.peek() === null ? playLive : replayHistory;
     const hasReachedEvent = play(state, moment, { until, isHeld: holdMs > 0, isOverBudget });
     lastSeenMove = getLastMove();
     if (hasReachedEvent) holdMs = estimateEventReadingMs(getLastMove()?.event);
@@ -113,7 +113,7 @@ function createFramePlayer(state: LabState, getSpeed: () => number) {
     holdMs = 0;
     lastSeenMove = getLastMove();
   };
-  return { frame, goOn: resume };
+  return { frame, resume };
 }
 
 interface FrameLimits {
@@ -146,21 +146,21 @@ function replayHistory(state: LabState, { run, cursor }: LabMoment, { until, isH
   if (nextEntry === undefined || nextEntry.at > until || isHeld) return false;
   state.lookAt(cursor + 1);
   // If the run ends in a violation, stop there, because that's what it was meant to show.
-  if (state.looked.peek() === null && run.violation() !== null) state.isPlaying.value = false;
+  if (state.viewedIndex.peek() === null && run.violation() !== null) state.isPlaying.value = false;
   return nextEntry.event !== null;
 }
 
 /** Returns the virtual time at which the answer being played is complete, or `Infinity` if none is being played. */
-function getAnswerTime({ asked }: LabState): number {
-  const question = asked.peek();
+function getAnswerTime({ activeWhatIf }: LabState): number {
+  const question = activeWhatIf.peek();
   return question === null || question.guess === null || question.isAnswered ? Infinity : question.whatIf.until;
 }
 
 /** Marks the what-if question as answered if the run has got far enough, and returns whether it did. */
 function revealAnswerIfReached(state: LabState): boolean {
-  const question = state.asked.peek();
+  const question = state.activeWhatIf.peek();
   const run = state.progress.peek()?.run;
   if (!question || !run || run.now() < getAnswerTime(state) || run.isDue(run.now())) return false;
-  state.asked.value = { ...question, isAnswered: true };
+  state.activeWhatIf.value = { ...question, isAnswered: true };
   return true;
 }

@@ -36,7 +36,7 @@ export function SafetyCheckPanel({ model, progress: { setUp, run } }: SafetyChec
   const isPastViolation = isViolationReached && violationIndex >= 0 && model.cursor.value > violationIndex;
   const isAwaitingSearch = useShortestRun(model, { setUp, run });
   // During a what-if question, this panel would give away the answer, and then repeat it and cover a phone's board.
-  const asked = model.asked.value;
+  const asked = model.activeWhatIf.value;
   const isInQuestion = asked !== null && (!asked.isAnswered || run.now() <= asked.whatIf.until);
   const { assessment } = setUp;
   const warning = assessment?.kind === 'sound' || asked !== null ? null : assessment;
@@ -107,7 +107,7 @@ function useShortestRun(model: LabModel, { setUp, run }: StartedRun): boolean {
   const { protocol, broken } = setUp.settings;
   const [isSearching, setSearching] = useState(false);
   useEffect(() => {
-    if (broken === undefined || run.moveCount() > 0 || model.asked.value !== null) return;
+    if (broken === undefined || run.moveCount() > 0 || model.activeWhatIf.value !== null) return;
     const comparison = model.comparison.peek();
     if (comparison?.setUp === setUp || comparison?.original.setUp === setUp) return;
     const script = setUp.entry.harmfulRuns?.[broken];
@@ -125,7 +125,7 @@ function useShortestRun(model: LabModel, { setUp, run }: StartedRun): boolean {
       controller.abort();
       setSearching(false);
     };
-  }, [protocol, broken, model.shortestRunsAsked.value]);
+  }, [protocol, broken, model.shortestRunRequestCount.value]);
   return isSearching && run.moveCount() === 0;
 }
 

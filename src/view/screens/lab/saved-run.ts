@@ -39,7 +39,7 @@ export function useSaveRunOnLeave(model: LabModel | undefined): void {
       void writeWebStorage(
         'sessionStorage',
         'labRun',
-        `${serialiseLabSettings(model.settings.peek())} ${serialiseLabSettings(model.settingsHere())}`,
+        `${serialiseLabSettings(model.settings.peek())} ${serialiseLabSettings(model.getSettingsForMoment())}`,
       );
     const stopListening = onWindowEvents({ pagehide: saveRun });
     // A phone may discard a hidden tab without any further event.

@@ -25,7 +25,7 @@ export function WhatIfDialog({ model, whatIfs, isOpen, onClose }: WhatIfDialogPr
   return (
     <Dialog title="What if?" isOpen={isOpen} onClose={onClose}>
       <p class="quiet">Each question uses its own cluster and network. You can go back to your run afterwards.</p>
-      {model.own.value && <Button onClick={() => (onClose(), returnToOwnRun(model))}>Back to my run</Button>}
+      {model.ownRunSettings.value && <Button onClick={() => (onClose(), returnToOwnRun(model))}>Back to my run</Button>}
       <WhatIfList whatIfs={whatIfs} onAsk={(whatIf) => (onClose(), model.ask(whatIf))} />
     </Dialog>
   );
@@ -67,14 +67,14 @@ interface WhatIfPanelProps {
 
 /** Shows the active question. Its answer gives way to the narration once the learner moves on in the run. */
 export function WhatIfPanel({ model, hasMotion, onExit }: WhatIfPanelProps) {
-  const activeWhatIf = model.asked.value;
-  const ownRun = model.own.value;
+  const activeWhatIf = model.activeWhatIf.value;
+  const ownRun = model.ownRunSettings.value;
   if (model.progress.value === null || activeWhatIf === null || (activeWhatIf.isAnswered && !isAtWhatIfAnswer(model))) {
     return null;
   }
   const submitGuess = (option: string, skipsPlayback = false) => model.guess(option, hasMotion && !skipsPlayback);
   return (
-    <WhatIfQuestion key={activeWhatIf.whatIf.id} asked={activeWhatIf} onGuess={submitGuess}>
+    <WhatIfQuestion key={activeWhatIf.whatIf.id} activeWhatIf={activeWhatIf} onGuess={submitGuess}>
       {ownRun && (
         <button type="button" class={styles.tool} onClick={() => (returnToOwnRun(model), setTimeout(onExit))}>
           Back to my run
@@ -85,19 +85,19 @@ export function WhatIfPanel({ model, hasMotion, onExit }: WhatIfPanelProps) {
 }
 
 function returnToOwnRun(model: LabModel): void {
-  const ownRun = model.own.peek();
+  const ownRun = model.ownRunSettings.peek();
   if (ownRun) model.change(ownRun);
   announce('You’re back in your own run.');
 }
 
 interface WhatIfQuestionProps {
-  readonly asked: ActiveWhatIf;
+  readonly activeWhatIf: ActiveWhatIf;
   readonly onGuess: (option: string, skipsPlayback?: boolean) => void;
   readonly children: ComponentChildren;
 }
 
-function WhatIfQuestion({ asked, onGuess, children }: WhatIfQuestionProps) {
-  const { whatIf, guess, isAnswered } = asked;
+function WhatIfQuestion({ activeWhatIf, onGuess, children }: WhatIfQuestionProps) {
+  const { whatIf, guess, isAnswered } = activeWhatIf;
   const isCorrect = guess === whatIf.answer;
   const chosenOption = whatIf.options.find((option) => option.id === guess);
   const correctOption = whatIf.options.find((option) => option.id === whatIf.answer);

@@ -50,12 +50,12 @@ export function LabWorkspace({ model, whatIfs, hasMotion }: WorkspaceProps) {
   const isTall = useMediaQuery('(min-width: 600px) and (min-height: 1000px)');
   const hasRoom = isWide || isTall;
   const narrationRef = useRef<HTMLParagraphElement>(null);
-  const { opened: activeDialog, open, close } = useDialogs(model);
+  const { activeDialog, open, close } = useDialogs(model);
   usePlaybackLoop(model);
   const questions = whatIfs.filter(({ protocol }) => protocol === model.settings.value.protocol);
   const isIntro = model.isIntro.value;
   // Show the questions in place of the history until the run has some.
-  const showsQuestions = isIntro || (hasRoom && progress?.count === 0 && model.asked.value === null);
+  const showsQuestions = isIntro || (hasRoom && progress?.count === 0 && model.activeWhatIf.value === null);
   const makeMove = (move: LabMove): void => {
     model.act(move);
     close();
@@ -103,7 +103,7 @@ export function LabWorkspace({ model, whatIfs, hasMotion }: WorkspaceProps) {
             {isIntro ? (
               <p class={layoutStyles.purpose}>{INTRO_TEXT}</p>
             ) : (
-              <LabNarration model={model} words={narrationRef} />
+              <LabNarration model={model} narrationRef={narrationRef} />
             )}
             {/* The dialog is rendered first, because it has to close before the chosen question can take the focus. */}
             <WhatIfDialog model={model} whatIfs={questions} isOpen={activeDialog === 'whatIf'} onClose={close} />
@@ -145,7 +145,7 @@ function useDialogs(model: LabModel) {
   const [activeDialog, setActiveDialog] = useState<ActiveDialog | null>(null);
   const shouldResume = useRef(false);
   return {
-    opened: activeDialog,
+    activeDialog,
     open: (dialog: ActiveDialog): void => {
       shouldResume.current = typeof dialog === 'object' && 'node' in dialog && model.isPlaying.peek();
       if (model.isPlaying.peek()) model.pause();

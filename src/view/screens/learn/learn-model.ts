@@ -12,11 +12,11 @@ interface LearnState {
   readonly isLoaded: boolean;
   readonly isCoursePassed: boolean;
   /** By module ID. */
-  readonly states: ReadonlyMap<string, ModuleState>;
+  readonly moduleStates: ReadonlyMap<string, ModuleState>;
   readonly marks: SectionStatuses;
   readonly extras: ExtraStepOffers;
   /** The expanded module, whose sections are listed. `undefined` once there's nothing left to do. */
-  readonly open: ModuleSummary | undefined;
+  readonly openModule: ModuleSummary | undefined;
 }
 
 /** Tracks how much of each module the learner has done, and updates whenever the log changes. */
@@ -26,10 +26,10 @@ export function createLearnModel({ progress, content, clock }: Services, { modul
   const state = signal<LearnState>({
     isLoaded: false,
     isCoursePassed: false,
-    states: new Map(),
+    moduleStates: new Map(),
     marks: new Map(),
     extras: extraStepOffers,
-    open: openModule,
+    openModule,
   });
 
   const load = createLatestLoader(async (isLatest) => {
@@ -45,11 +45,11 @@ export function createLearnModel({ progress, content, clock }: Services, { modul
     const updateState = () => {
       state.value = {
         isLoaded: true,
-        states: new Map(modules.map((module) => [module.id, computeModuleState(module, standing)])),
+        moduleStates: new Map(modules.map((module) => [module.id, computeModuleState(module, standing)])),
         marks: sectionStatuses,
         extras: extraStepOffers,
         isCoursePassed: standing.isCoursePassed,
-        open: step?.kind === 'section' && step.section.isClosing ? undefined : step?.module,
+        openModule: step?.kind === 'section' && step.section.isClosing ? undefined : step?.module,
       };
     };
     // The extra steps aren't known until the whole deck has loaded, so show the previous ones in the meantime.

@@ -33,7 +33,7 @@ export const learnScreen: Screen<LearnData> = {
 
 function LearnView({ data: { index, front, drawings } }: { readonly data: LearnData }) {
   const model = useScreenModel((services) => createLearnModel(services, index));
-  const { isLoaded, isCoursePassed, states: moduleStates, marks, extras, open: openModule } = model.state.value;
+  const { isLoaded, isCoursePassed, moduleStates, marks, extras, openModule } = model.state.value;
   const { title, path } = front.track;
   const passedCount = index.modules.filter(({ id }) => moduleStates.get(id)?.isPassed).length;
   return (
@@ -57,7 +57,7 @@ function LearnView({ data: { index, front, drawings } }: { readonly data: LearnD
             {module.status === 'complete' && (
               <div class={styles.sections}>
                 <CoreSections
-                  {...{ module, marks, extras }}
+                  {...{ module, statuses: marks, extras }}
                   drawings={module === openModule ? drawings : NO_DRAWINGS}
                   state={moduleStates.get(module.id)}
                   isOverview

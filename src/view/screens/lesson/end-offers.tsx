@@ -100,7 +100,7 @@ function GoDeeper(props: LessonEndProps) {
   useUrlSync({ onChange: ({ fragment }) => setLinked((wasLinked) => wasLinked || fragment === YOUR_SYSTEM_ID) });
   const isOpen = isLinked || model.state.value.unfolded.includes(section.id);
   const toggle = (isNowOpen: boolean): void => {
-    model.unfold(section.id, isNowOpen);
+    model.setExpanded(section.id, isNowOpen);
     setLinked(false);
   };
   const unplayedCount = listUnplayedExtraSteps(model.state.value).length;

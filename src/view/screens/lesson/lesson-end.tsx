@@ -37,7 +37,7 @@ export function LessonEnd(props: Omit<LessonEndProps, 'day'>) {
   const takeawayProps =
     listEndingConcepts(props).length > 0
       ? { card: <EndingConceptCards {...props} /> }
-      : { handedOver: <TakeawayQuestions {...props} /> };
+      : { takeawayQuestions: <TakeawayQuestions {...props} /> };
   return (
     <>
       {isSkipped && <SkippedNotice onUndo={() => model.markKnown(false)} />}
@@ -75,8 +75,8 @@ function LessonEndFooter(props: LessonEndProps & { readonly above: ComponentChil
   const fallbackAction = error !== null || loadedDay === null ? getFallbackAction(props) : undefined;
   const nextAction = day ? getActionAfterSection(day, section.id, readBefore.includes(section.id)) : fallbackAction;
   return (
-    <StudyFooter above={above} secondary={nextAction && <StopStudyingButton day={day} way={nextAction} />}>
-      {nextAction && <StudyAheadButton way={nextAction} />}
+    <StudyFooter above={above} secondary={nextAction && <StopStudyingButton day={day} action={nextAction} />}>
+      {nextAction && <StudyAheadButton action={nextAction} />}
       <Button variant="go" href={nextAction ? href(nextAction.path) : undefined} isDisabled={!nextAction}>
         {nextAction ? getActionLabel(nextAction) : 'Continue'}
       </Button>

@@ -181,7 +181,7 @@ export function createLessonModel(services: Services, content: LessonContent, se
       }),
     showBlock: (fragment: string) => set(followLessonFragment(state.value, fragment)),
     /** Expands or collapses a step's "At work" blocks, or "Go deeper" if `id` is the section's ID. */
-    unfold: (id: string, isOpen: boolean) => set(setAtWorkExpanded(state.value, id, isOpen)),
+    setExpanded: (id: string, isOpen: boolean) => set(setAtWorkExpanded(state.value, id, isOpen)),
     forward: () => apply(goToNextStep(state.value)),
     back: () => set(goToPreviousStep(state.value)),
     goTo: (stepIndex: number) => set(moveToPosition(state.value, stepIndex)),
@@ -197,13 +197,13 @@ export function createLessonModel(services: Services, content: LessonContent, se
     answerStep: (step: Pick<Step, 'id'>, answer: StepAnswer, hasAnotherTry = false) =>
       apply(submitStepAnswer(state.value, step, answer, hasAnotherTry)),
     showAnswer: (step: Pick<Step, 'id'>) => apply(revealStepAnswer(state.value, step)),
-    keepDraft: (step: Pick<Step, 'id'>, draft: string | undefined) => set(setStepDraft(state.value, step, draft)),
+    saveDraft: (step: Pick<Step, 'id'>, draft: string | undefined) => set(setStepDraft(state.value, step, draft)),
     askAgain: (step: Step) => set(reopenStep(state.value, step)),
-    workInOwnWords: ({ id }: OwnWords, ownWordsProgress: OwnWordsProgress) =>
+    setOwnWordsProgress: ({ id }: OwnWords, ownWordsProgress: OwnWordsProgress) =>
       set({ ownWords: { ...state.value.ownWords, [id]: ownWordsProgress } }),
-    workOnQuestions: (questions: SectionQuizProgress | null) => set({ questions }),
+    setQuizProgress: (questions: SectionQuizProgress | null) => set({ questions }),
     showCard: () => set({ cardShownOn: getToday() }),
-    hideOldAnswer: () => set(hideStaleAnswer(state.value, getToday())),
+    hideStaleAnswer: () => set(hideStaleAnswer(state.value, getToday())),
     /** Opens the one-page view or records its scroll position. Pass `null` to go back to the steps. */
     showOnePage: (onePageAt: string | null) => {
       if (onePageAt !== state.value.onePageAt) set({ onePageAt });
@@ -224,7 +224,7 @@ export function createLessonModel(services: Services, content: LessonContent, se
     answerInOwnWords: (question: OwnWords, coveredCount: number, elapsedMs: number) =>
       apply(answerInOwnWords(state.value, question, findRecallCard(question.card), coveredCount, elapsedMs)),
     /** Logs a missed quiz question and grades its card `again`, so that the question comes back tomorrow. */
-    missed: ({ id, card }: Item, major: number, elapsedMs: number) =>
+    recordMiss: ({ id, card }: Item, major: number, elapsedMs: number) =>
       void queue.write([
         { kind: 'recallAnswered', card, major, grade: 'again', elapsedMs },
         { kind: 'questionAnswered', item: id, module: section.module, card, isRight: false },

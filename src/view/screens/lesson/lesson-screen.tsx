@@ -69,7 +69,7 @@ function LessonView({ data }: { readonly data: LessonData }) {
   useStepFocus(model, pageRef);
   useLessonUrl(model);
   useStepPreloading(model);
-  useEffect(() => onReturnOrDayChange(model.hideOldAnswer), []);
+  useEffect(() => onReturnOrDayChange(model.hideStaleAnswer), []);
   // Don't ask the learner to reload for an update during the recall prompts, or while a write is failing.
   const shouldHoldUpdates = error !== null || at === 'cards';
   useEffect(() => (shouldHoldUpdates ? navigation.holdUpdates() : undefined), [shouldHoldUpdates]);

@@ -45,7 +45,7 @@ export function OwnWordsQuestion({ block, model }: OwnWordsQuestionProps) {
   const goToStage = (nextStage: typeof stage) => {
     void answer.save();
     hasChangedStage.current = true;
-    model.workInOwnWords(block, { stage: nextStage, ticked: [] });
+    model.setOwnWordsProgress(block, { stage: nextStage, ticked: [] });
   };
 
   const finish = () => {
@@ -93,7 +93,9 @@ export function OwnWordsQuestion({ block, model }: OwnWordsQuestionProps) {
               legend="A good answer makes these points. Which did you cover?"
               options={points.map((point) => ({ id: point.id, text: <Prose text={point.text} /> }))}
               chosen={ticked}
-              onChoose={(pointId) => model.workInOwnWords(block, { stage, ticked: toggleOptionId(ticked, pointId) })}
+              onChoose={(pointId) =>
+                model.setOwnWordsProgress(block, { stage, ticked: toggleOptionId(ticked, pointId) })
+              }
               onSubmit={ticked.length > 0 ? finish : undefined}
               hasDigitShortcuts
             />

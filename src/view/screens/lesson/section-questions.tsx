@@ -24,18 +24,18 @@ export function SectionQuestions({ bank, model }: SectionQuestionsProps) {
   const [initialProgress] = useState<SectionQuizProgress>(() => ({ seed: newSeed(), at: 0 }));
   const getProgress = () => model.state.value.questions ?? initialProgress;
   const updateProgress = (changes: Partial<SectionQuizProgress>) =>
-    model.workOnQuestions({ ...getProgress(), ...changes });
+    model.setQuizProgress({ ...getProgress(), ...changes });
   const { seed, at, work, drill, isDrillOpen } = getProgress();
   const items = useMemo(() => pickOnePerTwinPair(model.items, createRandom(seed)), [seed]);
   const item = items[at];
   if (item === undefined) return null;
   const goToNextQuestion = () => {
     const isLast = at + 1 === items.length;
-    model.workOnQuestions(isLast ? null : { seed, at: at + 1 });
+    model.setQuizProgress(isLast ? null : { seed, at: at + 1 });
     if (isLast) model.forward();
   };
   const handleMiss = async (elapsedMs: number) => {
-    model.missed(item, bank.cardMajors[item.card] ?? 1, elapsedMs);
+    model.recordMiss(item, bank.cardMajors[item.card] ?? 1, elapsedMs);
     const coreBank = await content.check(bank.module.id).catch(nullIfUnavailable);
     const drillMetadata = findDrillAfterMiss(item, coreBank?.drills ?? [], newSeed() >>> 0);
     const newDrill = drillMetadata && (await loadDrills())?.(drillMetadata, { isFresh: true });

@@ -8,9 +8,8 @@ import { hasLessonEnded, isExtraStep } from './lesson-state.ts';
 /** A progress dot that the learner can press to jump to a step or to the wrap-up. */
 interface StepDot extends ProgressDot {
   readonly name: string;
-  /** Whether this is the current position. */
-  readonly isOpen: boolean;
-  readonly go: () => void;
+  readonly isCurrent: boolean;
+  readonly navigate: () => void;
 }
 
 interface StepBarProps {
@@ -38,8 +37,8 @@ export function StepBar({ model, turnPage }: StepBarProps) {
       name: `Go to ${stepLabel}`,
       isLit: index <= lastLitIndex,
       isHollow: missedIndexes.includes(index),
-      isOpen: index === at,
-      go: () => model.goTo(index),
+      isCurrent: index === at,
+      navigate: () => model.goTo(index),
     };
   });
   const mainDots = stepDots.slice(0, section.mainSteps);
@@ -49,11 +48,11 @@ export function StepBar({ model, turnPage }: StepBarProps) {
     name: 'Go to wrap-up',
     isSquare: true,
     isLit: hasLessonEnded(state),
-    isOpen: isAtWrapUp,
-    go: model.goToEnd,
+    isCurrent: isAtWrapUp,
+    navigate: model.goToEnd,
   };
   const visibleDots = isInExtraSteps ? [wrapUpDot, ...extraDots] : [...mainDots, wrapUpDot];
-  const currentIndex = visibleDots.findIndex((dot) => dot.isOpen);
+  const currentIndex = visibleDots.findIndex((dot) => dot.isCurrent);
   const label = isInExtraSteps
     ? `Optional step ${currentIndex} of ${extraDots.length}`
     : `Step ${currentIndex + 1} of ${mainDots.length}`;
@@ -80,8 +79,8 @@ export function StepBar({ model, turnPage }: StepBarProps) {
               title={dot.name}
               aria-label={dot.name}
               aria-describedby={dot.isHollow ? missedDescriptionId : undefined}
-              aria-current={dot.isOpen ? 'step' : undefined}
-              onClick={() => turnPage(dot.go)}
+              aria-current={dot.isCurrent ? 'step' : undefined}
+              onClick={() => turnPage(dot.navigate)}
             />
           ))}
         </div>

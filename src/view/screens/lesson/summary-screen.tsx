@@ -66,12 +66,12 @@ interface LessonSummaryProps extends LessonData {
   /** The concept cards, which are shown instead of the diagram. */
   readonly card?: ComponentChildren;
   /** The section's takeaway questions. They go directly below the takeaway, so that they're in view. */
-  readonly handedOver?: ComponentChildren;
+  readonly takeawayQuestions?: ComponentChildren;
   readonly children?: ComponentChildren;
 }
 
 /** Renders a section's summary. A section without one shows its drawing and its takeaway instead. */
-export function LessonSummary({ content, section, card, handedOver, children }: LessonSummaryProps) {
+export function LessonSummary({ content, section, card, takeawayQuestions, children }: LessonSummaryProps) {
   const conceptSummaries = card ? listEndingConcepts({ content, section }).map(({ summary }) => summary) : [];
   const Heading = card ? 'h2' : 'h1';
   const isOnCard = conceptSummaries.length > 0;
@@ -82,7 +82,7 @@ export function LessonSummary({ content, section, card, handedOver, children }: 
   const sources = useMemo(() => listCitedSources([conceptSummaries, texts], content.sources), []);
   const below = (
     <div class={`stack ${endStyles.below}`}>
-      {!section.summary && handedOver}
+      {!section.summary && takeawayQuestions}
       {children}
       {sources.length > 0 && <SourceList sources={sources} />}
     </div>
@@ -92,7 +92,7 @@ export function LessonSummary({ content, section, card, handedOver, children }: 
       <article class={`stack loose ${endStyles.summary}`} data-beside data-summary>
         {section.summary ? (
           <SectionRecap section={section} heading={Heading} {...{ card, isOnCard, below }}>
-            {handedOver}
+            {takeawayQuestions}
           </SectionRecap>
         ) : (
           <div class={endStyles.plain}>

@@ -14,7 +14,7 @@ export const loadRecordInText = import.meta.env.WITHOUT_LAB
 /** Renders a placeholder for a figure that isn't available yet, because it's downloaded after the core course. */
 export const renderFigurePlaceholder = (figureName: string): VNode => (
   <p class="quiet">
-    <DownloadFailureText offlineWords={`${figureName} will appear here once you’re online.`} />
+    <DownloadFailureText offlineMessage={`${figureName} will appear here once you’re online.`} />
   </p>
 );
 

@@ -103,7 +103,7 @@ function ModuleView({ data }: { readonly data: ModuleData }) {
         {isReadable && (
           <section class={styles.sections}>
             <h2 class="hidden-text">Sections</h2>
-            <CoreSections {...{ module, state, marks, extras, drawings }} />
+            <CoreSections {...{ module, state, statuses: marks, extras, drawings }} />
             {module.hasRevisionSheet && (
               <div class={styles.revise} data-print="no">
                 <RowList>
@@ -120,7 +120,7 @@ function ModuleView({ data }: { readonly data: ModuleData }) {
             <RowList>
               <CollapsibleRow title="Go deeper" end={formatCount(module.deeper.length, 'section')}>
                 <p class="quiet">For people who build or run these systems. Not covered in the check.</p>
-                <DeeperSections {...{ module, marks, extras, drawings }} />
+                <DeeperSections {...{ module, statuses: marks, extras, drawings }} />
               </CollapsibleRow>
             </RowList>
           </div>

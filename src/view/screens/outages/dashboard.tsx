@@ -42,7 +42,7 @@ export function OutageDashboard({ model: { outage, play, inspect } }: { readonly
       </div>
       <OutageDiagramView
         diagram={outage.diagram}
-        look={computeDiagramAppearance(outage, play)}
+        overrides={computeDiagramAppearance(outage, play)}
         meaning={moment.meaning ?? ''}
         tappable={evidence.map(({ part }) => part)}
         seen={play.seen}

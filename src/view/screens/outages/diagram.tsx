@@ -10,7 +10,7 @@ import styles from './diagram.module.css';
 interface OutageDiagramViewProps {
   readonly diagram: OutageDiagram;
   /** Changes to the diagram's parts and wires at this moment. */
-  readonly look: DiagramOverrides;
+  readonly overrides: DiagramOverrides;
   /** A description of the diagram for screen readers. */
   readonly meaning: string;
   /** The IDs of the parts that have evidence. */
@@ -27,14 +27,14 @@ const { width, height } = DIAGRAM_SIZE;
 /** An outage's diagram, with a button overlaid on each part that has evidence. */
 export function OutageDiagramView({
   diagram,
-  look,
+  overrides,
   meaning,
   tappable = [],
   seen = [],
   highlightedPart,
   onTap,
 }: OutageDiagramViewProps) {
-  const parts = diagram.parts.map((part) => ({ ...part, ...look.parts?.[part.id] }));
+  const parts = diagram.parts.map((part) => ({ ...part, ...overrides.parts?.[part.id] }));
   const notes = parts.flatMap(({ name, note }) => (note ? [`${name}: ${note}.`] : []));
   const partsWithEvidence = parts.filter(({ id }) => tappable.includes(id));
   return (
@@ -49,7 +49,7 @@ export function OutageDiagramView({
           <Area key={area.name} {...area} />
         ))}
         {parts.map(({ id, name, at }) => id === highlightedPart && <HighlightHalo key={id} name={name} at={at} />)}
-        <DrawingParts {...buildDrawing(diagram, look)} />
+        <DrawingParts {...buildDrawing(diagram, overrides)} />
         <g class={styles.notes} data-notes>
           {parts.map(
             ({ id, at, note, hasCrown }) =>

@@ -60,7 +60,7 @@ export function OutageEnding({ model: { outage, focusKey, play, goTo }, sources 
         onBack={() => goTo(play.step - 1)}
         secondary={<FooterAction href={href('/outages/')}>All outages</FooterAction>}
       >
-        {day !== undefined && <NextActionButton way={getNextDayAction(day)} />}
+        {day !== undefined && <NextActionButton action={getNextDayAction(day)} />}
       </StudyFooter>
     </>
   );

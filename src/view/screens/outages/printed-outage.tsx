@@ -47,7 +47,7 @@ function PrintedMoment({ outage, moment, step }: PrintedMomentProps) {
   return (
     <section class={styles.moment}>
       {outage.diagram ? (
-        <OutageDiagramView diagram={outage.diagram} {...{ look: overrides, meaning }} />
+        <OutageDiagramView diagram={outage.diagram} {...{ overrides, meaning }} />
       ) : (
         <DrawingView drawing={drawing} />
       )}

@@ -21,7 +21,7 @@ export const DRILLS_PER_SET = 5;
 
 interface DrillState {
   /** Generates drills. It's `undefined` while the generators are loading, and `null` if they're unavailable. */
-  readonly drillOf: DrillFactory | null | undefined;
+  readonly createDrill: DrillFactory | null | undefined;
   /** The current drill, or `null` before and after a set. `number` is its 1-based position in the set. */
   readonly open: { readonly item: Item; readonly level: DrillLevel; readonly number: number } | null;
   /** The learner's progress on the current drill. */
@@ -33,13 +33,13 @@ interface DrillState {
   readonly error: StorageError | null;
 }
 
-type DrillVisit = Omit<DrillState, 'drillOf' | 'error'>;
+type DrillVisit = Omit<DrillState, 'createDrill' | 'error'>;
 
 export type DrillModel = ReturnType<typeof createDrillModel>;
 
 export function createDrillModel(services: Services, family: DrillFamilySummary, bank: CheckBank) {
   const { state, set } = createModelState<DrillState>({
-    drillOf: undefined,
+    createDrill: undefined,
     open: null,
     work: undefined,
     earlier: [],
@@ -48,8 +48,8 @@ export function createDrillModel(services: Services, family: DrillFamilySummary,
   });
   const queue = createWriteQueue(services, (error) => set({ error }));
   const visitRecord = openVisitRecord<DrillVisit>(services.navigation, `drills ${family.id}`, family);
-  state.subscribe(({ drillOf, error: _error, ...visit }) => {
-    if (drillOf && (visit.open || visit.answers.length > 0)) visitRecord.save(visit);
+  state.subscribe(({ createDrill, error: _error, ...visit }) => {
+    if (createDrill && (visit.open || visit.answers.length > 0)) visitRecord.save(visit);
   });
 
   /**
@@ -78,9 +78,9 @@ export function createDrillModel(services: Services, family: DrillFamilySummary,
 
   return {
     state,
-    level: getNextLevel,
+    getNextLevel,
     load: async () => {
-      const [drillOf] = await Promise.all([loadDrills(), queue.leftoversWritten]);
+      const [createDrill] = await Promise.all([loadDrills(), queue.leftoversWritten]);
       const practiceRow = await services.progress.row('practice', 'all');
       // Keep this family's answers. Matching them against `drillLevels` narrows each stored level to a `DrillLevel`.
       const earlier = (practiceRow.ok ? (practiceRow.value?.drills ?? []) : []).flatMap((answer) =>
@@ -88,27 +88,26 @@ export function createDrillModel(services: Services, family: DrillFamilySummary,
           .filter((level) => answer.family === family.id && answer.level === level)
           .map((level) => ({ ...answer, level })),
       );
-      set({ drillOf, earlier, ...(drillOf && findVisitToResume(drillOf)) });
+      set({ createDrill, earlier, ...(createDrill && findVisitToResume(createDrill)) });
     },
 
     /** Starts a set, shows its next drill, or ends it. */
     next: () => {
-      const { drillOf, open } = state.value;
-      if (!drillOf || open?.number === DRILLS_PER_SET) return set({ open: null, work: undefined });
-      const item = drillOf(buildDrillMetadata(family, getNextLevel(), services.newSeed()), { isFresh: true });
+      const { createDrill, open } = state.value;
+      if (!createDrill || open?.number === DRILLS_PER_SET) return set({ open: null, work: undefined });
+      const item = createDrill(buildDrillMetadata(family, getNextLevel(), services.newSeed()), { isFresh: true });
       set({ open: { item, level: getNextLevel(), number: (open?.number ?? 0) + 1 }, work: undefined });
     },
 
-    keepWork: (work: QuestionProgress) => set({ work }),
+    saveProgress: (work: QuestionProgress) => set({ work }),
 
-    /** Records a correct answer. */
-    right: () => addAnswer(true),
+    recordCorrect: () => addAnswer(true),
 
     /**
      * Records a wrong answer. Only the visit's first miss grades the card, so that practising for longer isn't
      * penalised.
      */
-    missed: (elapsedMs: number) => {
+    recordMiss: (elapsedMs: number) => {
       const [card] = family.cards;
       const major = bank.cardMajors[card] ?? 1;
       if (state.value.answers.every(({ isRight }) => isRight)) {

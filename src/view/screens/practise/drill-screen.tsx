@@ -11,7 +11,7 @@ import { href } from '#device/services/device/navigation-service.ts';
 import { useServices } from '#device/services/services.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { FooterAction, StudyFooter } from '#view/ui/layout/study-footer.tsx';
-import { QuestionBeads, RoundHeader } from '#view/features/item/question-round.tsx';
+import { QuestionProgressDots, RoundHeader } from '#view/features/item/question-round.tsx';
 import { PageHeader } from '#view/features/page/page-header.tsx';
 import { getParagraphPath } from '#view/features/reading/paragraph-path.ts';
 import type { Screen } from '#view/features/page/screen.ts';
@@ -44,7 +44,7 @@ function DrillView({ data: { family, bank } }: { readonly data: DrillData }) {
   const isOpen = open !== null;
   const collection = useCollection();
   const hasMissed = answers.some(({ isRight }) => !isRight);
-  const comesBack = collection && hasMissed && !isOpen ? describeCardReturn(collection, family.cards[0]) : null;
+  const cardReturnTime = collection && hasMissed && !isOpen ? describeCardReturn(collection, family.cards[0]) : null;
   useEffect(() => void model.load(), []);
   useEffect(() => (isOpen ? services.navigation.holdUpdates() : undefined), [isOpen]);
   return (
@@ -55,10 +55,10 @@ function DrillView({ data: { family, bank } }: { readonly data: DrillData }) {
       }
       progress={
         open && (
-          <QuestionBeads
+          <QuestionProgressDots
             count={DRILLS_PER_SET}
             answers={answers.slice(setStartIndex).map(({ isRight }) => isRight)}
-            at={open.number - 1}
+            currentIndex={open.number - 1}
             label={`Question ${open.number} of ${DRILLS_PER_SET}`}
           />
         )
@@ -71,13 +71,13 @@ function DrillView({ data: { family, bank } }: { readonly data: DrillData }) {
           module={bank.module.id}
           kicker={`Level ${open.level} of ${drillLevels.length}`}
           restored={work}
-          onWork={model.keepWork}
-          onCorrect={model.right}
-          onMissed={model.missed}
+          onWork={model.saveProgress}
+          onCorrect={model.recordCorrect}
+          onMissed={model.recordMiss}
           onNext={model.next}
         />
       ) : (
-        <BetweenSets family={family} bank={bank} model={model} comesBack={comesBack} />
+        <BetweenSets family={family} bank={bank} model={model} cardReturnTime={cardReturnTime} />
       )}
       <StorageNotice error={error} onRetry={() => void model.retry()} />
     </StudyFrame>
@@ -87,12 +87,12 @@ function DrillView({ data: { family, bank } }: { readonly data: DrillData }) {
 interface BetweenSetsProps extends DrillData {
   readonly model: DrillModel;
   /** A phrase saying when the family's card is next due, or `null` if no drill was missed. */
-  readonly comesBack: string | null;
+  readonly cardReturnTime: string | null;
 }
 
 /** Introduces the drill family, or shows the last set's result and whether this is a good time to stop. */
-function BetweenSets({ family, bank, model, comesBack }: BetweenSetsProps) {
-  const { answers, drillOf } = model.state.value;
+function BetweenSets({ family, bank, model, cardReturnTime }: BetweenSetsProps) {
+  const { answers, createDrill } = model.state.value;
   const headingRef = useRef<HTMLHeadingElement>(null);
   const hasStarted = answers.length > 0;
   useLayoutEffect(() => {
@@ -105,7 +105,7 @@ function BetweenSets({ family, bank, model, comesBack }: BetweenSetsProps) {
   const shouldSuggestStopping = hasJustSolvedTopLevel(answers);
   const continueButtonProps = {
     children: hasStarted ? 'Five more' : 'Start',
-    isDisabled: !drillOf,
+    isDisabled: !createDrill,
     onClick: model.next,
   };
   const doneButtonProps = { children: 'Done', href: href('/practise/') };
@@ -125,10 +125,10 @@ function BetweenSets({ family, bank, model, comesBack }: BetweenSetsProps) {
         headingRef={headingRef}
         title={hasStarted ? `${correctCount} of ${DRILLS_PER_SET} right` : family.title}
       >
-        {getAdvice(answers, model.level())}
-        {comesBack && ` The card for this topic will come back ${comesBack}.`}
+        {getAdvice(answers, model.getNextLevel())}
+        {cardReturnTime && ` The card for this topic will come back ${cardReturnTime}.`}
       </RoundHeader>
-      {drillOf === null && <DrillsUnavailable />}
+      {createDrill === null && <DrillsUnavailable />}
       <StudyFooter
         secondary={
           <>

@@ -175,19 +175,18 @@ export function createMixedModel(services: Services, modules: readonly ModuleSum
     },
 
     /** Starts a new round with five different questions. */
-    begin: startRound,
+    startRound,
 
     next: () => set({ at: state.value.at + 1, extra: null, work: undefined }),
 
-    keepWork: (work: QuestionProgress) => set({ work }),
+    saveProgress: (work: QuestionProgress) => set({ work }),
 
-    moduleOfDrill: ({ id }: Item): string => banks.find(({ drills }) => parseDrillId(id, drills))?.module.id ?? '',
+    getDrillModuleId: ({ id }: Item): string => banks.find(({ drills }) => parseDrillId(id, drills))?.module.id ?? '',
 
     /** Opens the drill that was offered after a miss. */
-    askExtra: (item: Item) => set({ extra: { item, isOpen: true }, work: undefined }),
+    openExtraDrill: (item: Item) => set({ extra: { item, isOpen: true }, work: undefined }),
 
-    /** Records a correct answer. */
-    right: (question: MixedQuestion) => void queue.write([buildAnswerEvent(question, true)]),
+    recordCorrect: (question: MixedQuestion) => void queue.write([buildAnswerEvent(question, true)]),
 
     /** Records a wrong answer, so that the question comes back in the next review, and looks for a drill to offer. */
     missed: (question: MixedQuestion, elapsedMs: number) => {

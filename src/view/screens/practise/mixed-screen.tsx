@@ -12,7 +12,7 @@ import { useServices } from '#device/services/services.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { FooterAction, StudyFooter } from '#view/ui/layout/study-footer.tsx';
 import { LinkRow } from '#view/ui/controls/link-row.tsx';
-import { QuestionBeads, RoundHeader } from '#view/features/item/question-round.tsx';
+import { QuestionProgressDots, RoundHeader } from '#view/features/item/question-round.tsx';
 import { Sheet } from '#view/ui/layout/sheet.tsx';
 import { PageHeader } from '#view/features/page/page-header.tsx';
 import { getParagraphPath } from '#view/features/reading/paragraph-path.ts';
@@ -36,7 +36,7 @@ function MixedView({ data: { modules } }: { readonly data: TrackIndex }) {
   const collection = useCollection();
   const currentQuestion = questions?.[at];
   const isQuestionOpen = currentQuestion !== undefined;
-  const commonProps = { restored: work, onWork: model.keepWork, onNext: model.next };
+  const commonProps = { restored: work, onWork: model.saveProgress, onNext: model.next };
   useEffect(() => void model.load(), []);
   useEffect(() => (isQuestionOpen ? services.navigation.holdUpdates() : undefined), [isQuestionOpen]);
   return (
@@ -52,12 +52,12 @@ function MixedView({ data: { modules } }: { readonly data: TrackIndex }) {
       progress={
         currentQuestion &&
         questions && (
-          <QuestionBeads
+          <QuestionProgressDots
             count={questions.length}
             answers={questions
               .slice(0, work?.given || extra ? at + 1 : at)
               .map((question) => !model.state.value.missed.includes(question))}
-            at={at}
+            currentIndex={at}
             label={`Question ${at + 1} of ${questions.length}`}
           />
         )
@@ -67,7 +67,7 @@ function MixedView({ data: { modules } }: { readonly data: TrackIndex }) {
         <UnscoredQuestion
           key={extra.item.id}
           item={extra.item}
-          module={model.moduleOfDrill(extra.item)}
+          module={model.getDrillModuleId(extra.item)}
           kicker="Quiz · not scored"
           {...commonProps}
         />
@@ -78,11 +78,11 @@ function MixedView({ data: { modules } }: { readonly data: TrackIndex }) {
           item={currentQuestion.item}
           module={currentQuestion.bank.module.id}
           kicker={`Question ${at + 1} of ${questions?.length} · not scored`}
-          onCorrect={() => model.right(currentQuestion)}
+          onCorrect={() => model.recordCorrect(currentQuestion)}
           onMissed={(elapsedMs) => model.missed(currentQuestion, elapsedMs)}
           {...commonProps}
         >
-          {extra && <Button onClick={() => model.askExtra(extra.item)}>Try a similar question</Button>}
+          {extra && <Button onClick={() => model.openExtraDrill(extra.item)}>Try a similar question</Button>}
         </RepeatOnMissQuestion>
       )}
       {questions === null && <p class="read">Five questions from the sections you’ve read.</p>}
@@ -155,7 +155,7 @@ function QuizResults({ model, collection }: { readonly model: MixedModel; readon
         </Sheet>
       )}
       <StudyFooter secondary={<FooterAction href={href('/practise/')}>Done</FooterAction>}>
-        <Button variant="go" onClick={model.begin}>
+        <Button variant="go" onClick={model.startRound}>
           Five more
         </Button>
       </StudyFooter>

@@ -13,15 +13,15 @@ const Canvas = ({ children }: { readonly children: ComponentChildren }) => (
 );
 
 /** A stack of cards. The top one shows the number of cards in today's review. */
-export const CardsIllustration = ({ today }: { readonly today: number }) => (
+export const CardsIllustration = ({ todayCount }: { readonly todayCount: number }) => (
   <Canvas>
     {[-14, -6, 3].map((degrees) => (
       <rect key={degrees} x="42" y="21" width="80" height="56" rx="9" transform={`rotate(${degrees} 70 90)`} />
     ))}
     <g transform="rotate(3 70 90)">
-      {today > 0 ? (
+      {todayCount > 0 ? (
         <text class={styles.count} x="82" y="48">
-          {today}
+          {todayCount}
         </text>
       ) : (
         <path class={styles.lines} d="M58 41h48M58 55h30" />

@@ -59,7 +59,7 @@ function CourseRecordView({ data }: { readonly data: CourseRecordData }) {
       <StorageNotice error={model.error.value} onRetry={() => void model.load()} />
       {state && (
         <CourseRecord {...data} state={state} name={name}>
-          {finishingPass && <SectionOffers {...data} sections={state.sections} pass={finishingPass} />}
+          {finishingPass && <SectionOffers {...data} sections={state.sections} finishingPass={finishingPass} />}
           <section class="stack roomy" data-print="no">
             <h2>Print</h2>
             <label class="field">
@@ -70,7 +70,7 @@ function CourseRecordView({ data }: { readonly data: CourseRecordData }) {
           </section>
         </CourseRecord>
       )}
-      {finishingPass && day && <NextActionFooter day={day} way={getNextCourseAction(day)} />}
+      {finishingPass && day && <NextActionFooter day={day} action={getNextCourseAction(day)} />}
     </div>
   );
 }
@@ -78,11 +78,11 @@ function CourseRecordView({ data }: { readonly data: CourseRecordData }) {
 interface SectionOffersProps extends CourseRecordData {
   readonly sections: readonly SectionRow[];
   /** The passing attempt that finished the course. This page is shown instead of that attempt's result page. */
-  readonly pass: CheckRow;
+  readonly finishingPass: CheckRow;
 }
 
 /** Suggests unread sections to a learner who has finished the course. */
-function SectionOffers({ index: { modules }, drawings, sections, pass: finishingPass }: SectionOffersProps) {
+function SectionOffers({ index: { modules }, drawings, sections, finishingPass }: SectionOffersProps) {
   const finishedAt = finishingPass.result?.at ?? 0;
   const score = `${finishingPass.result?.right} of ${finishingPass.result?.of}`;
   const readingSummary = describeSectionsRead(modules, sections);

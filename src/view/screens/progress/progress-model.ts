@@ -21,7 +21,7 @@ export interface ProgressScreenState extends StudyRows {
   readonly levels: ConceptLevels | null;
   readonly calibration: readonly Calibration[];
   /** All the cards that are worth another look. */
-  readonly troubleCards: readonly DifficultCard[];
+  readonly difficultCards: readonly DifficultCard[];
   /** Links for the few of those cards that the page lists. */
   readonly revisitLinks: readonly RevisitLink[];
 }
@@ -64,7 +64,7 @@ export function createProgressModel({ progress, content, clock }: Services) {
         today,
         collection,
         calibration: computeCalibration(calibrationRow.value?.counts ?? emptyCalibrationCounts),
-        troubleCards: difficultCards,
+        difficultCards,
         revisitLinks,
       };
     }

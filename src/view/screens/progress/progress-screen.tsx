@@ -82,7 +82,7 @@ function ProgressView({ data }: { readonly data: ProgressData }) {
         notice={<StorageNotice error={model.error.value} onRetry={() => void model.load()} />}
       >
         {state ? (
-          <ProgressOverview {...data} state={state} notes={notes?.length ?? 0} />
+          <ProgressOverview {...data} state={state} noteCount={notes?.length ?? 0} />
         ) : (
           <div class={`${styles.progress} ${styles.loading}`}>
             <CourseProgress index={data.index} />
@@ -99,8 +99,8 @@ function ProgressOverview({
   index,
   puzzles,
   state,
-  notes: noteCount,
-}: ProgressData & { readonly state: ProgressScreenState; readonly notes: number }) {
+  noteCount,
+}: ProgressData & { readonly state: ProgressScreenState; readonly noteCount: number }) {
   const { collection, sections, checks, isCoursePassed, today } = state;
   const hasStartedCourse =
     sections.length +
@@ -113,13 +113,13 @@ function ProgressOverview({
     <div class={styles.progress}>
       {ownCardsCollection ? (
         <div id="remembered" class={`stack loose ${styles.own}`} data-hue={index.modules[0]?.hue}>
-          <Headline words={describeOwnCardProgress(ownCardsCollection)} />
+          <Headline headline={describeOwnCardProgress(ownCardsCollection)} />
           <ProgressBar value={countStartedOwnCards(ownCardsCollection) / ownCardsCollection.ownCards.length} />
         </div>
       ) : (
         <CourseProgress index={index} state={state} />
       )}
-      <RevisitList revisitLinks={state.revisitLinks} troubleCards={state.troubleCards} />
+      <RevisitList revisitLinks={state.revisitLinks} difficultCards={state.difficultCards} />
       <Deferred load={loadConflictList} props={{}} />
       <div class={`${styles.pair} ${styles.records}`}>
         <StudyCalendar days={state.days} today={today} />
@@ -160,7 +160,7 @@ function CourseProgress({ index, state }: { readonly index: TrackIndex; readonly
     <>
       <div class={`${styles.pair} ${styles.top}`}>
         <Headline
-          words={
+          headline={
             standing.isCoursePassed
               ? describeFinishedCourse(levels, index, step !== null)
               : describeCourseProgress(modules, standing)
@@ -168,7 +168,7 @@ function CourseProgress({ index, state }: { readonly index: TrackIndex; readonly
         >
           <CourseRing modules={modules} standing={standing} />
         </Headline>
-        <SuggestionCard suggestion={suggestion} day={state?.day} fading={fadingCount} />
+        <SuggestionCard suggestion={suggestion} day={state?.day} fadingCount={fadingCount} />
       </div>
       <section id="remembered">
         <h2 class="hidden-text">Modules and concepts</h2>
@@ -180,10 +180,10 @@ function CourseProgress({ index, state }: { readonly index: TrackIndex; readonly
 }
 
 function Headline({
-  words: [title, subtitle],
+  headline: [title, subtitle],
   children,
 }: {
-  readonly words: ProgressHeadline;
+  readonly headline: ProgressHeadline;
   readonly children?: ComponentChildren;
 }) {
   return (
@@ -197,10 +197,7 @@ function Headline({
   );
 }
 
-function RevisitList({
-  revisitLinks,
-  troubleCards: difficultCards,
-}: Pick<ProgressScreenState, 'revisitLinks' | 'troubleCards'>) {
+function RevisitList({ revisitLinks, difficultCards }: Pick<ProgressScreenState, 'revisitLinks' | 'difficultCards'>) {
   const countPrefix = revisitLinks.length < difficultCards.length ? `${revisitLinks.length} of ` : '';
   if (revisitLinks.length === 0) return null;
   return (

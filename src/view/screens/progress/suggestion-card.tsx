@@ -14,13 +14,13 @@ interface SuggestionCardProps {
   /** `undefined` until the log has been read. */
   readonly day: DayOverview | undefined;
   /** How many concepts are fading. */
-  readonly fading: number;
+  readonly fadingCount: number;
 }
 
 /**
  * Suggests what to do next. Once today's tasks are done, the card says so and its button is no longer the primary one.
  */
-export function SuggestionCard({ suggestion, day, fading: fadingCount }: SuggestionCardProps): VNode | null {
+export function SuggestionCard({ suggestion, day, fadingCount }: SuggestionCardProps): VNode | null {
   if (!suggestion && !day?.isDone) return null;
   return (
     <section

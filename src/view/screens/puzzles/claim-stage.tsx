@@ -36,7 +36,7 @@ interface ClaimStageProps extends PuzzleStageProps {
 
 interface WrongAnswer {
   /** The text of the rule or fact that the player tapped. */
-  readonly words: string;
+  readonly text: string;
   readonly why: string;
 }
 
@@ -58,13 +58,13 @@ export function ClaimStage({ model, roundInPlay, attempt, claim, onWatch, onEnd 
   const submitAnswer = (answerText: string): void => {
     const reason = judgeClaimAnswer(claim, answerText);
     model.apply({ kind: 'claim', reason });
-    if (reason.why !== undefined) setWrongAnswer({ words: answerText, why: reason.why });
+    if (reason.why !== undefined) setWrongAnswer({ text: answerText, why: reason.why });
   };
   useShortcuts({
     Escape: onEnd,
     ...(hasFacts && !wrongAnswer && createDigitShortcuts(claim.rules, ({ text }) => submitAnswer(text))),
   });
-  const pointing: PointingState = { missed: wrongAnswer?.words, onPoint: submitAnswer };
+  const pointing: PointingState = { wrongLabel: wrongAnswer?.text, onPoint: submitAnswer };
   const isRefuted = wrongAnswer !== null && !isRoundImpossible(round);
   return (
     <>
@@ -92,7 +92,7 @@ export function ClaimStage({ model, roundInPlay, attempt, claim, onWatch, onEnd 
           </ReplayTimeline>
         )}
       </div>
-      <ClaimQuestion {...{ claim, miss: wrongAnswer, pointing, isRefuted, isSplit }} isOwn={Boolean(ownRun)} />
+      <ClaimQuestion {...{ claim, wrongAnswer, pointing, isRefuted, isSplit }} isOwn={Boolean(ownRun)} />
       {isSplit && usesStageBoard && (
         <aside class={styles.history} aria-label="Messages over time">
           <RunHistory game={game} replay={replay} telling={timelineOptions} title="Example attempt" />
@@ -114,8 +114,7 @@ export function ClaimStage({ model, roundInPlay, attempt, claim, onWatch, onEnd 
 
 interface ClaimQuestionProps {
   readonly claim: Claim;
-  /** The player's wrong answer, if they've given one. */
-  readonly miss: WrongAnswer | null;
+  readonly wrongAnswer: WrongAnswer | null;
   readonly pointing: PointingState;
   /** Whether the board shows the player's own attempt. */
   readonly isOwn: boolean;
@@ -125,28 +124,28 @@ interface ClaimQuestionProps {
   readonly isSplit: boolean;
 }
 
-function ClaimQuestion({ claim, miss, pointing, isOwn, isRefuted, isSplit }: ClaimQuestionProps): VNode {
+function ClaimQuestion({ claim, wrongAnswer, pointing, isOwn, isRefuted, isSplit }: ClaimQuestionProps): VNode {
   const hasFacts = claim.facts !== undefined;
-  const textRef = useFocus<HTMLParagraphElement>(miss ?? true);
-  const verdict = miss && (
+  const textRef = useFocus<HTMLParagraphElement>(wrongAnswer ?? true);
+  const verdict = wrongAnswer && (
     <p ref={textRef}>
-      <strong>{isRefuted ? 'No, it can be done.' : 'That’s not the obstacle.'}</strong> <Prose text={miss.why} />
+      <strong>{isRefuted ? 'No, it can be done.' : 'That’s not the obstacle.'}</strong> <Prose text={wrongAnswer.why} />
     </p>
   );
   const options = claim.rules.map(({ text }) => ({
     id: text,
     text,
-    ...(text === miss?.words && { isRight: false, why: <div data-verdict="false">{verdict}</div> }),
+    ...(text === wrongAnswer?.text && { isRight: false, why: <div data-verdict="false">{verdict}</div> }),
   }));
   return (
     <>
-      {miss && hasFacts && (
+      {wrongAnswer && hasFacts && (
         <div class={claimStyles.said} data-verdict="false">
           <FeedbackBox isRight={false}>{verdict}</FeedbackBox>
         </div>
       )}
-      {(!miss || (isSplit && !hasFacts)) && (
-        <p class={claimStyles.said} ref={miss ? null : textRef}>
+      {(!wrongAnswer || (isSplit && !hasFacts)) && (
+        <p class={claimStyles.said} ref={wrongAnswer ? null : textRef}>
           {isOwn ? 'You’re saying that every other attempt fails too.' : <Prose text={claim.caption} />}{' '}
           <b>{hasFacts ? 'Tap the fact or the rule that stands in the way.' : 'Which rule stands in the way?'}</b>
           {hasFacts && <span class="hidden-text"> The facts come before this question, and the rules after it.</span>}
@@ -156,7 +155,7 @@ function ClaimQuestion({ claim, miss, pointing, isOwn, isRefuted, isSplit }: Cla
         <PointingContext.Provider value={pointing}>
           <div class={claimStyles.rules} role="group" aria-label="The rules">
             {claim.rules.map(({ text }, index) => (
-              <BoardTarget key={text} words={text}>
+              <BoardTarget key={text} label={text}>
                 {text}
                 <KeyHint name={index + 1} />
               </BoardTarget>
@@ -165,7 +164,7 @@ function ClaimQuestion({ claim, miss, pointing, isOwn, isRefuted, isSplit }: Cla
         </PointingContext.Provider>
       ) : (
         <div class={claimStyles.options}>
-          <AnswerButtons options={options} onTap={miss ? undefined : pointing.onPoint} />
+          <AnswerButtons options={options} onTap={wrongAnswer ? undefined : pointing.onPoint} />
         </div>
       )}
     </>

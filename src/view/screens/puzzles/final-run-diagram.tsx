@@ -35,7 +35,7 @@ export function FinalRunDiagram(stageProps: PuzzleStageProps) {
     [game, attempt],
   );
   const board = useMemo(() => buildFinalBoard(game, replay, round.evidence), [replay]);
-  const { state, leftOut, refused } = board;
+  const { state, hiddenMessageCount, refused } = board;
   const marks = getEndingMarks(round, board, model.puzzle.hides);
   const usesStageBoard = !hasTimeline(game);
   const isTall = useMediaQuery('(min-width: 600px) and (min-height: 1000px) and (orientation: portrait)');
@@ -56,7 +56,9 @@ export function FinalRunDiagram(stageProps: PuzzleStageProps) {
       {marks.pieces.length === 0 && !timelineOptions.highlights && (
         <GoalChecklist parts={evaluateGoalParts(game, round, replay)} />
       )}
-      {usesStageBoard && leftOut > 0 && <p>{formatLargeCount(leftOut, 'other message')} still on the way</p>}
+      {usesStageBoard && hiddenMessageCount > 0 && (
+        <p>{formatLargeCount(hiddenMessageCount, 'other message')} still on the way</p>
+      )}
       {usesStageBoard && isTall && (
         <aside class={styles.history} aria-label="Messages over time">
           <RunHistory {...{ game, replay, telling: timelineOptions }} title="The whole run" />

@@ -67,7 +67,7 @@ export function HelpDialog({ isOpen, onClose, onShowMove, ...stageProps }: HelpD
       {answer && (
         <div class={styles.answer}>
           <p>{describeReachability(stageProps, answer, lastQuestion)}</p>
-          <RewindToSolvableButton {...stageProps} outlook={answer} onClose={onClose} />
+          <RewindToSolvableButton {...stageProps} reachability={answer} onClose={onClose} />
         </div>
       )}
       <RestartRoundButton {...stageProps} onClose={onClose} />

@@ -65,11 +65,11 @@ export function PlayStage(stageProps: PuzzleStageProps): VNode {
   // The path to the dead end where the player last chose Keep playing.
   const [dismissedDeadEnd, setDismissedDeadEnd] = useState<MovePath>();
   const deadEndReason = dismissedDeadEnd === replay.indexes ? undefined : getDeadEndReason(stageProps);
-  const { claim, refutation } = useRefutation(stageProps);
+  const { submitClaim, refutation } = useRefutation(stageProps);
   const { activeClaim, isWatching, watch, button: claimButton, open: openClaim, end: endClaim } = useClaim(stageProps);
   const goalParts = evaluateGoalParts(game, round, replay);
   const isSplit = useIsSplit();
-  const { place, start } = useSituation(stageProps, {
+  const { placement, start } = useSituation(stageProps, {
     isDeadEnd: deadEndReason !== undefined,
     isClaiming: activeClaim !== undefined,
   });
@@ -89,14 +89,14 @@ export function PlayStage(stageProps: PuzzleStageProps): VNode {
   const Board = usesStageBoard ? CustomGameBoard : RoundTimeline;
   const close = (): void => setDialog(null);
   const openGuessDialog = model.state.value.hasBegun ? undefined : () => setDialog('guess');
-  const showsGuessPrompt = place === 'first' || place === 'pinned';
+  const showsGuessPrompt = placement === 'first' || placement === 'pinned';
   const guessControls = (
     <>
       {showsGuessPrompt && openGuessDialog && <GuessPrompt round={round} onOpen={openGuessDialog} />}
       {openGuessDialog && <GuessDialog {...stageProps} isOpen={dialog === 'guess'} onClose={close} />}
     </>
   );
-  if (place === 'first') {
+  if (placement === 'first') {
     return (
       <>
         <RoundSituation model={model} />
@@ -119,7 +119,7 @@ export function PlayStage(stageProps: PuzzleStageProps): VNode {
   };
   return (
     <>
-      {place !== 'folded' && <RoundSituation model={model} />}
+      {placement !== 'folded' && <RoundSituation model={model} />}
       <RoundGoal
         round={round}
         parts={displayedReplay === replay ? goalParts : evaluateGoalParts(game, round, displayedReplay)}
@@ -155,7 +155,7 @@ export function PlayStage(stageProps: PuzzleStageProps): VNode {
         onShowMove={(path) => setHint({ after: replay.indexes, choice: chooseHintTap(roundInPlay, replay, path) })}
       />
       {round.reasons && (
-        <ClaimDialog reasons={round.reasons} isOpen={dialog === 'claim'} onClose={close} onClaim={claim} />
+        <ClaimDialog reasons={round.reasons} isOpen={dialog === 'claim'} onClose={close} onClaim={submitClaim} />
       )}
     </>
   );

@@ -34,7 +34,7 @@ export function ProofSection({ round, targetLabel = 'the goal', shouldAutoStart 
   return (
     <section class="stack" aria-busy={isRunning} aria-labelledby="proof">
       <h2 id="proof">Proof</h2>
-      <StoredProof truth={truth} sought={targetLabel} />
+      <StoredProof truth={truth} targetLabel={targetLabel} />
       {isRunning && (
         <>
           <progress class={styles.progress} max={truth.states} value={proof.states} aria-label="States searched" />
@@ -64,13 +64,13 @@ export function ProofSection({ round, targetLabel = 'the goal', shouldAutoStart 
   );
 }
 
-function StoredProof({ truth, sought }: { readonly truth: ProvenRound['truth']; readonly sought: string }) {
+function StoredProof({ truth, targetLabel }: { readonly truth: ProvenRound['truth']; readonly targetLabel: string }) {
   if (truth.kind === 'possible') {
     return (
       <p>
         The solver tried every one-move sequence, then every two-move sequence, and so on. After{' '}
-        {formatLargeCount(truth.states, 'position')} it reached {sought} in {formatLargeCount(truth.par, 'move')}, so
-        there’s no shorter solution.
+        {formatLargeCount(truth.states, 'position')} it reached {targetLabel} in {formatLargeCount(truth.par, 'move')},
+        so there’s no shorter solution.
       </p>
     );
   }
@@ -78,7 +78,7 @@ function StoredProof({ truth, sought }: { readonly truth: ProvenRound['truth']; 
     <>
       <p>
         The solver tried every move in every position. It found {formatLargeCount(truth.states, 'position')}, up to{' '}
-        {formatLargeCount(truth.depth, 'move')} from the start, and {sought} isn’t among them.
+        {formatLargeCount(truth.depth, 'move')} from the start, and {targetLabel} isn’t among them.
       </p>
       <p class="quiet">Search limits: {truth.bounds.join(', ')}.</p>
     </>

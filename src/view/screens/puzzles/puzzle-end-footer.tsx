@@ -29,13 +29,13 @@ export function PuzzleEndFooter({ nextAction, extraAction }: PuzzleEndFooterProp
   // A phone only has room for three actions.
   const secondary = (
     <>
-      {day && !(planned && extraAction) && <StopStudyingButton day={day} way={planned} />}
+      {day && !(planned && extraAction) && <StopStudyingButton day={day} action={planned} />}
       {extraAction}
     </>
   );
   return (
     <StudyFooter secondary={secondary}>
-      {planned && <StudyAheadButton way={planned} />}
+      {planned && <StudyAheadButton action={planned} />}
       <Button variant="go" href={planned ? href(planned.path) : nextAction.href}>
         {(planned ?? nextAction).label}
       </Button>

@@ -115,7 +115,7 @@ function CurrentStage({ data, model, sources }: CurrentStageProps) {
   const { navigation } = useServices();
   const day = useDay();
   const getNextAction = () => getActionAfterPuzzle(model, day, data.puzzles, navigation.currentUrl().query);
-  if (isRepairing && repair) return <RepairRound model={model} repair={repair} way={getNextAction()} />;
+  if (isRepairing && repair) return <RepairRound model={model} repair={repair} nextAction={getNextAction()} />;
   if (gameError !== null) return <p>Couldn’t load this puzzle: {gameError}.</p>;
   // There's no board to show until the log has been read. Placeholders reserve its space, to avoid a layout shift.
   if (rows === null || !roundInPlay || !attempt) {
@@ -129,7 +129,7 @@ function CurrentStage({ data, model, sources }: CurrentStageProps) {
     );
   }
   const stageProps = { model, roundInPlay, attempt };
-  if (attempt.isSolved) return <PuzzleEnd {...stageProps} {...data} sources={sources} way={getNextAction()} />;
+  if (attempt.isSolved) return <PuzzleEnd {...stageProps} {...data} sources={sources} nextAction={getNextAction()} />;
   return <PlayStage key={round.id} {...stageProps} />;
 }
 

@@ -47,7 +47,7 @@ function PuzzlesView({ data }: { readonly data: PuzzlesData }) {
       <CorePuzzles
         {...listProps}
         puzzles={corePuzzles}
-        next={nextPuzzle}
+        nextPuzzle={nextPuzzle}
         hasSolved={countSolvedPuzzles(puzzles, listProps.rows) > 0}
       />
       <ExtraPuzzles {...listProps} puzzles={listExtraPuzzles(puzzles)} isAlone={corePuzzles.length === 0} />
@@ -58,15 +58,15 @@ function PuzzlesView({ data }: { readonly data: PuzzlesData }) {
 
 interface CorePuzzlesProps extends PuzzleListProps {
   /** The puzzle to suggest. */
-  readonly next: PuzzleSummary | undefined;
+  readonly nextPuzzle: PuzzleSummary | undefined;
   /** Whether the learner has solved any puzzle. */
   readonly hasSolved: boolean;
 }
 
 /** The suggested puzzle is labelled in place rather than moved to the top, so that the order never changes. */
-function CoreByDifficulty({ next, hasSolved, ...listProps }: CorePuzzlesProps): VNode {
+function CoreByDifficulty({ nextPuzzle, hasSolved, ...listProps }: CorePuzzlesProps): VNode {
   const { puzzles, rows } = listProps;
-  const suggestedPuzzle = next ?? (hasSolved ? undefined : puzzles[0]);
+  const suggestedPuzzle = nextPuzzle ?? (hasSolved ? undefined : puzzles[0]);
   return (
     <section class="stack roomy">
       <div class={styles.heading}>
@@ -76,7 +76,7 @@ function CoreByDifficulty({ next, hasSolved, ...listProps }: CorePuzzlesProps): 
       <PuzzleTiles
         {...listProps}
         layout="beside"
-        mark={suggestedPuzzle && { puzzle: suggestedPuzzle, label: next ? 'Up next' : 'Start here' }}
+        mark={suggestedPuzzle && { puzzle: suggestedPuzzle, label: nextPuzzle ? 'Up next' : 'Start here' }}
       />
     </section>
   );
@@ -86,8 +86,8 @@ function CoreByDifficulty({ next, hasSolved, ...listProps }: CorePuzzlesProps): 
  * Used if the course doesn't rate its puzzles' difficulty. The easy puzzles are featured at the top until one is
  * solved, and then the next puzzle is.
  */
-function CoreByModule({ next, hasSolved, ...listProps }: CorePuzzlesProps): VNode {
-  const featuredPuzzles = listProps.puzzles.filter((puzzle) => (hasSolved ? puzzle === next : puzzle.isEasy));
+function CoreByModule({ nextPuzzle, hasSolved, ...listProps }: CorePuzzlesProps): VNode {
+  const featuredPuzzles = listProps.puzzles.filter((puzzle) => (hasSolved ? puzzle === nextPuzzle : puzzle.isEasy));
   return (
     <>
       {featuredPuzzles.length > 0 && (

@@ -51,19 +51,19 @@ export function describeReachability(
 }
 
 interface RewindToSolvableButtonProps extends PuzzleStageProps {
-  readonly outlook: GoalReachability | null;
+  readonly reachability: GoalReachability | null;
   readonly onClose: () => void;
 }
 
 /** Rewinds to the last position from which the goal was reachable. */
-export function RewindToSolvableButton({ outlook, onClose, ...stageProps }: RewindToSolvableButtonProps) {
-  if (outlook?.kind !== 'lost') return null;
+export function RewindToSolvableButton({ reachability, onClose, ...stageProps }: RewindToSolvableButtonProps) {
+  if (reachability?.kind !== 'lost') return null;
   const goBack = () => {
     stageProps.model.apply({
       kind: 'goBack',
-      length: findTapContaining(stageProps, outlook.openUntil)?.from ?? outlook.openUntil,
+      length: findTapContaining(stageProps, reachability.openUntil)?.from ?? reachability.openUntil,
     });
     onClose();
   };
-  return <Button onClick={goBack}>Go back to before {formatMoveName(stageProps, outlook.openUntil)}</Button>;
+  return <Button onClick={goBack}>Go back to before {formatMoveName(stageProps, reachability.openUntil)}</Button>;
 }

@@ -23,7 +23,7 @@ interface RepairRoundProps {
   readonly model: PuzzleModel;
   readonly repair: Repair;
   /** Where the player goes after the puzzle. */
-  readonly way: PuzzleNextAction;
+  readonly nextAction: PuzzleNextAction;
 }
 
 const VERDICT_LABELS: Readonly<Record<RepairVerdict, string>> = {
@@ -38,7 +38,7 @@ const isWorkingFix = (choice: RepairChoice): boolean => getRepairVerdict(choice)
  * The repair round swaps the roles: the player builds or chooses a fix, and the solver plays the network that attacks
  * it.
  */
-export function RepairRound({ model, repair, way }: RepairRoundProps) {
+export function RepairRound({ model, repair, nextAction }: RepairRoundProps) {
   const { kit, choices = [] } = repair;
   const [enabledSwitches, setEnabledSwitches] = useState<readonly RepairSwitch[]>([]);
   const [pickedFix, setPickedFix] = useState<RepairChoice | null>(null);
@@ -55,7 +55,7 @@ export function RepairRound({ model, repair, way }: RepairRoundProps) {
   const wasTried = ({ id }: RepairChoice): boolean => triedFixes.some((fix) => fix.id === id);
   const testFix = () => {
     if (currentFix === null) return;
-    if (isWorkingFix(currentFix) && !triedFixes.some(isWorkingFix)) model.keepRepair(triedFixes.length);
+    if (isWorkingFix(currentFix) && !triedFixes.some(isWorkingFix)) model.recordRepairSolved(triedFixes.length);
     if (!wasTried(currentFix)) setTriedFixes([...triedFixes, currentFix]);
     setTestedFix(currentFix);
     setPickedFix(null);
@@ -76,9 +76,14 @@ export function RepairRound({ model, repair, way }: RepairRoundProps) {
           telling={getPuzzleTimelineOptions(model.puzzle, repair)}
         />
         {isSolved ? (
-          <PuzzleEndFooter nextAction={way} extraAction={<FooterAction onClick={retry}>{retryLabel}</FooterAction>} />
+          <PuzzleEndFooter
+            nextAction={nextAction}
+            extraAction={<FooterAction onClick={retry}>{retryLabel}</FooterAction>}
+          />
         ) : (
-          <StudyFooter secondary={way.isCourse && <FooterAction href={way.href}>{way.label}</FooterAction>}>
+          <StudyFooter
+            secondary={nextAction.isCourse && <FooterAction href={nextAction.href}>{nextAction.label}</FooterAction>}
+          >
             <Button variant="go" onClick={retry}>
               {retryLabel}
             </Button>

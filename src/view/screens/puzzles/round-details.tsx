@@ -60,7 +60,7 @@ export function RoundDetails({ puzzle, module, sources, ...stageProps }: RoundDe
             Read more in <a href={href(`/learn/${puzzle.module}/${puzzle.section}/`)}>the section of {module?.id}</a>{' '}
             that this puzzle belongs to, or on <a href={href(`/concepts/${puzzle.concept}/`)}>its concept page</a>.
           </p>
-          <ReferenceLinks of={{ section: puzzle.section }} />
+          <ReferenceLinks subject={{ section: puzzle.section }} />
           {sources.length > 0 && <SourceList sources={sources} />}
           <PuzzleShareLink {...stageProps} />
           <Button onClick={() => void model.playAgain()}>Play it again</Button>

@@ -21,7 +21,9 @@ export function usePathToGoal({ roundInPlay: { round }, attempt }: PuzzleStagePr
   const { searches } = useServices();
   const { indexes } = attempt.play.replay;
   // `after` holds the moves that had been made when the question was asked.
-  const [result, setResult] = useState<{ readonly after: MovePath; readonly outlook: GoalReachability } | null>(null);
+  const [result, setResult] = useState<{ readonly after: MovePath; readonly reachability: GoalReachability } | null>(
+    null,
+  );
   const [isSearching, setSearching] = useState(false);
   const latestIndexes = useRef(indexes);
   latestIndexes.current = indexes;
@@ -29,7 +31,7 @@ export function usePathToGoal({ roundInPlay: { round }, attempt }: PuzzleStagePr
   const findPath = async (describeOutcome: (outcome: GoalReachability) => string): Promise<GoalReachability | null> => {
     const outcome = findStoredAnswer() ?? (await search());
     if (latestIndexes.current !== indexes) return null;
-    setResult({ after: indexes, outlook: outcome });
+    setResult({ after: indexes, reachability: outcome });
     announce(describeOutcome(outcome));
     return outcome;
   };
@@ -53,5 +55,5 @@ export function usePathToGoal({ roundInPlay: { round }, attempt }: PuzzleStagePr
     setSearching(false);
     return outcome;
   };
-  return { answer: result?.after === indexes ? result.outlook : null, isSearching, findPath };
+  return { answer: result?.after === indexes ? result.reachability : null, isSearching, findPath };
 }

@@ -25,7 +25,7 @@ export function useRefutation({ model, roundInPlay: { round }, attempt }: Puzzle
   useEffect(() => {
     if (lastRefutation) announce(markupToPlainText(lastRefutation.text));
   }, [lastRefutation]);
-  const claim = (reason: Reason | undefined) => {
+  const submitClaim = (reason: Reason | undefined) => {
     model.apply({ kind: 'claim', reason });
     if (reason === undefined) {
       if (!isRoundImpossible(round)) {
@@ -41,5 +41,5 @@ export function useRefutation({ model, roundInPlay: { round }, attempt }: Puzzle
         : 'That reason is wrong.';
     setLastRefutation({ after: indexes, text: `**${verdict}** ${reason.why}`, refuted });
   };
-  return { claim, refutation: lastRefutation?.after === indexes ? lastRefutation.text : null };
+  return { submitClaim, refutation: lastRefutation?.after === indexes ? lastRefutation.text : null };
 }

@@ -25,7 +25,7 @@ interface BoardStatus {
 }
 
 interface Situation {
-  readonly place: SituationPlacement;
+  readonly placement: SituationPlacement;
   /** Dismisses the situation and makes the board live. */
   readonly start: () => void;
 }
@@ -72,7 +72,7 @@ export function useSituation(
   };
   // A board that isn't live yet still looks tappable, so a tap on it does the same as Start.
   useEffect(() => (isLive ? undefined : watchBoardTaps(start)), [isLive]);
-  return { place: placement, start };
+  return { placement, start };
 }
 
 function choosePlacement({

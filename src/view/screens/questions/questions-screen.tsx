@@ -89,7 +89,7 @@ function QuestionsView({ data }: { readonly data: QuestionsData }) {
           </RowList>
         </div>
       </div>
-      <PrintOnly load={loadQuestionsTable} props={{ questions, hasRoom: true }} />
+      <PrintOnly load={loadQuestionsTable} props={{ questions, hasAnswerColumn: true }} />
     </ReferencesProvider>
   );
 }

@@ -16,7 +16,7 @@ export interface CardActionsProps {
   readonly card: StudyCard;
   readonly model: ReviewModel;
   /** Called after the card has been postponed or suspended, with a message for the learner. */
-  readonly onSetAside: (message: string) => void;
+  readonly onCardRemoved: (message: string) => void;
 }
 
 interface CardMenuProps extends CardActionsProps {
@@ -79,7 +79,7 @@ interface CardActions extends Readonly<Record<'bury' | 'suspend' | 'edit', () =>
   readonly dialog: ComponentChildren;
 }
 
-function useCardActions({ card, model, onSetAside }: CardActionsProps): CardActions {
+function useCardActions({ card, model, onCardRemoved }: CardActionsProps): CardActions {
   const services = useServices();
   const { open, dialog } = useCardDialog((message) => {
     announce(message);
@@ -90,11 +90,11 @@ function useCardActions({ card, model, onSetAside }: CardActionsProps): CardActi
       if (!(await model.bury())) return;
       const collection = await readCollection(services);
       const returnDate = collection.ok && describeCardReturn(collection.value, card.id);
-      onSetAside(returnDate ? `Postponed. It comes back ${returnDate}.` : 'Postponed.');
+      onCardRemoved(returnDate ? `Postponed. It comes back ${returnDate}.` : 'Postponed.');
     },
     suspend: async () => {
       const confirmation = model.state.value.question ? 'Card suspended, along with its questions.' : 'Suspended.';
-      if (await model.suspend()) onSetAside(`${confirmation} You can unsuspend it in Flashcards.`);
+      if (await model.suspend()) onCardRemoved(`${confirmation} You can unsuspend it in Flashcards.`);
     },
     edit: async () => {
       // Read the row from the log, because while a question's explanation is open, the model only tracks the next

@@ -2,7 +2,7 @@ import type { ModuleSummary } from '#content/compiled.ts';
 import type { ProgressDot } from '#view/ui/drawing/progress-dots.tsx';
 
 /** Returns a progress dot for each card, in its module's hue. */
-export const buildReviewBeads = (
+export const buildReviewDots = (
   cardIds: readonly string[],
   isLit: (cardId: string) => boolean,
   getModuleId: (cardId: string) => string | undefined,

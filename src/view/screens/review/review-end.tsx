@@ -30,7 +30,7 @@ import { Milestone } from '#view/ui/layout/milestone.tsx';
 import { describeUpcomingPlan, describeMoreDueCards } from '#view/features/day/outlook-text.ts';
 import { describeRedo } from '#view/features/day/redo-offer.ts';
 import { NextActionFooter, getNextDayAction } from '#view/features/day/next-action.tsx';
-import { buildReviewBeads } from './review-beads.ts';
+import { buildReviewDots } from './review-beads.ts';
 import { describeReviewScore } from './describe-score.ts';
 import type { ReviewModel } from './review-model.ts';
 import styles from './review-screen.module.css';
@@ -85,7 +85,7 @@ export function ReviewEnd({ model, modules, review }: ReviewEndProps) {
   const outlook = timeLimitText + (remainingText || describeNextDue()) + restOfTodayText;
   const ringCardIds =
     firstGrades.size > 0 ? entries.map(({ card }) => card).filter((card) => firstGrades.has(card)) : cardsDoneToday;
-  const nodes = buildReviewBeads(ringCardIds, (card) => firstGrades.get(card) !== 'again', model.moduleOf, modules);
+  const nodes = buildReviewDots(ringCardIds, (card) => firstGrades.get(card) !== 'again', model.moduleOf, modules);
   return (
     <>
       <div class={styles.over}>
@@ -97,7 +97,7 @@ export function ReviewEnd({ model, modules, review }: ReviewEndProps) {
         >
           {outlook}
         </Milestone>
-        {hasCardsLeft && !reviewTask && <Button onClick={() => void model.goOn()}>Study more</Button>}
+        {hasCardsLeft && !reviewTask && <Button onClick={() => void model.loadMore()}>Study more</Button>}
         {!filter && <RedoLink day={day} />}
         {firstGrades.size > 0 && isReminderOffered && <ReminderOffer settings={settings} />}
         {firstGrades.size === 0 && !hasCardsLeft && scheduledRows.length > 0 && (
@@ -156,7 +156,7 @@ function ReviewEndFooter({
   const [task] = day.plan.open;
   const startNextReview =
     task?.kind === 'review' ? () => void model.load(task.isPart ? task.cards : undefined) : undefined;
-  return <NextActionFooter day={day} way={getNextDayAction(day)} onClick={startNextReview} />;
+  return <NextActionFooter day={day} action={getNextDayAction(day)} onClick={startNextReview} />;
 }
 
 function getEndStatus(

@@ -119,7 +119,7 @@ export function createReviewModel(services: Services) {
     writeQueue.add(async () => {
       const ownCards = state.value.review
         ? await readOwnCardsInReview(services, state.value.review)
-        : ok(state.value.own);
+        : ok(state.value.ownCards);
       if (!ownCards.ok) return ownCards;
       void preloadCardRenderers(ownCards.value.values());
       set(applyLoadedOwnCards(state.value, ownCards.value));
@@ -164,7 +164,7 @@ export function createReviewModel(services: Services) {
       // A formatted card is blank until its parser has loaded, but the review only has to wait if it's the first card.
       const firstCard = ownCards.value.get(review.entries[0]?.card ?? '');
       if (firstCard) await preloadCardRenderers([firstCard]);
-      set(startReview(state.value, { review, own: ownCards.value, questions, maxCards }, pageAgeMs()));
+      set(startReview(state.value, { review, ownCards: ownCards.value, questions, maxCards }, pageAgeMs()));
       const { waiting } = state.value.session;
       if (waiting.length > 0) void prepareNewQuestion(review);
       if (waiting.some(({ card: cardId }) => isOwnCardId(cardId) && !ownCards.value.has(cardId))) void refresh();
@@ -186,7 +186,7 @@ export function createReviewModel(services: Services) {
       ),
     loadRetries: () => load(undefined, (collection) => buildReview(collection, { maxCards: 0, isExtra: true })),
     /** Reviews more of the due cards, even if the day's time limit has been reached. */
-    goOn: () => load(undefined, buildStudyMoreReview),
+    loadMore: () => load(undefined, buildStudyMoreReview),
     refresh,
     /**
      * Updates the review when the learner returns, removing any cards that were graded elsewhere. On a new study day,
@@ -216,7 +216,7 @@ export function createReviewModel(services: Services) {
     suspend: () => applyStep(suspendOrBuryCard(state.value, pageAgeMs())),
     /** Postpones the open card until tomorrow. */
     bury: () => applyStep(suspendOrBuryCard(state.value, pageAgeMs(), toStudyDay(clock.now()) + 1)),
-    moduleOf: (id: string) => (state.value.review?.collection.cards.get(id) ?? state.value.own.get(id))?.module,
+    moduleOf: (id: string) => (state.value.review?.collection.cards.get(id) ?? state.value.ownCards.get(id))?.module,
     rowOf: (id: string) => getReviewCardRow(state.value, id),
     /** Retries the read or write that failed, then runs everything queued behind it. */
     retry: writeQueue.flush,

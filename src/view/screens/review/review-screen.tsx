@@ -27,7 +27,7 @@ import type { Screen } from '#view/features/page/screen.ts';
 import { StorageNotice } from '#view/features/saving/storage-notice.tsx';
 import { announceUndo, createCardShortcuts } from '#view/features/cards/card-shortcuts.ts';
 import type { CardActionsProps } from './card-menu.tsx';
-import { buildReviewBeads } from './review-beads.ts';
+import { buildReviewDots } from './review-beads.ts';
 import { createReviewModel, type ReviewModel } from './review-model.ts';
 import { getDisplayedSession, type ReviewUndo } from './review-state.ts';
 import styles from './review-screen.module.css';
@@ -71,7 +71,7 @@ function ReviewView({ data: { modules } }: { readonly data: TrackIndex }) {
     // as ?tag=raft asks only the cards that match that filter.
     const { query, fragment } = navigation.currentUrl();
     if (query && !fragment) void model.loadFiltered(query);
-    else if (fragment === 'more') void model.goOn();
+    else if (fragment === 'more') void model.loadMore();
     else if (fragment === 'retry') void model.loadRetries();
     else void (Number(fragment) > 0 ? model.loadPromised(Number(fragment)) : model.load());
   }, []);
@@ -85,11 +85,11 @@ function ReviewView({ data: { modules } }: { readonly data: TrackIndex }) {
   useEffect(() => (isUnfinished ? navigation.holdUpdates() : undefined), [isUnfinished]);
   useReviewKeys(model);
   // The notice records which step it belongs to, so that it disappears on the next step.
-  const [notice, setNotice] = useState<{ readonly words: string; readonly undo: ReviewUndo } | null>(null);
+  const [notice, setNotice] = useState<{ readonly message: string; readonly undo: ReviewUndo } | null>(null);
   const showNotice = (message: string) => {
     announce(message);
     const lastUndo = model.state.value.undos.at(-1);
-    setNotice(lastUndo ? { words: message, undo: lastUndo } : null);
+    setNotice(lastUndo ? { message, undo: lastUndo } : null);
   };
   // The menu stays mounted after it closes, because it may have opened the editor. It's `null` until first opened.
   const [menu, setMenu] = useState<'open' | 'closed' | null>(null);
@@ -108,7 +108,10 @@ function ReviewView({ data: { modules } }: { readonly data: TrackIndex }) {
         </p>
       )}
       {notice && notice.undo === undos.at(-1) && (
-        <Deferred load={loadCardRemovedNotice} props={{ words: notice.words, onUndo: () => undoAndAnnounce(model) }} />
+        <Deferred
+          load={loadCardRemovedNotice}
+          props={{ message: notice.message, onUndo: () => undoAndAnnounce(model) }}
+        />
       )}
       {question && (
         <Deferred
@@ -127,11 +130,16 @@ function ReviewView({ data: { modules } }: { readonly data: TrackIndex }) {
       {card && menu && (
         <Deferred
           load={loadCardMenu}
-          props={{ card, model, isOpen: menu === 'open', onClose: () => setMenu('closed'), onSetAside: showNotice }}
+          props={{ card, model, isOpen: menu === 'open', onClose: () => setMenu('closed'), onCardRemoved: showNotice }}
         />
       )}
       {card && !question && (
-        <OpenCard key={`${card.id} ${session.answered}`} {...{ card, model }} onSetAside={showNotice} onLeave={pause} />
+        <OpenCard
+          key={`${card.id} ${session.answered}`}
+          {...{ card, model }}
+          onCardRemoved={showNotice}
+          onLeave={pause}
+        />
       )}
       {review && !isUnfinished && <Deferred load={loadReviewEnd} props={{ model, review, modules }} />}
     </StudyFrame>
@@ -212,7 +220,7 @@ function ReviewProgress({
   const firstGrades = getFirstGrades(session);
   const cardIds =
     review?.entries.map(({ card }) => card).filter((card) => waitingIds.has(card) || firstGrades.has(card)) ?? [];
-  const dots = buildReviewBeads(cardIds, (card) => !waitingIds.has(card), model.moduleOf, modules);
+  const dots = buildReviewDots(cardIds, (card) => !waitingIds.has(card), model.moduleOf, modules);
   return (
     <ProgressDots
       dots={dots}

@@ -30,7 +30,7 @@ export interface ReviewUndo extends Pick<ReviewState, 'session' | 'question' | '
 export interface ReviewState {
   readonly review: LoadedReview | null;
   /** The learner's own cards in this review, by ID. The text of their other cards isn't read. */
-  readonly own: ReadonlyMap<string, StudyCard>;
+  readonly ownCards: ReadonlyMap<string, StudyCard>;
   /** Used to detect cards that were graded elsewhere. The collection's own rows are reloaded when the review ends. */
   readonly rowsAtStart: Collection['rows'];
   /** Set if the learner has asked to review only part of the queue. */
@@ -82,7 +82,7 @@ const emptySession = startSession([]);
 
 export const initialReviewState: ReviewState = {
   review: null,
-  own: new Map(),
+  ownCards: new Map(),
   rowsAtStart: new Map(),
   session: emptySession,
   preview: null,
@@ -99,7 +99,7 @@ export const initialReviewState: ReviewState = {
   answerShownAtMs: 0,
 };
 
-export function getOpenCard({ session, review, own: ownCards }: ReviewState): StudyCard | undefined {
+export function getOpenCard({ session, review, ownCards }: ReviewState): StudyCard | undefined {
   const queuedCard = getCurrentCard(session);
   return queuedCard && (review?.collection.cards.get(queuedCard.card) ?? ownCards.get(queuedCard.card));
 }
@@ -112,7 +112,7 @@ export const getReviewCardRow = ({ preview, review }: ReviewState, card: string)
 
 export function startReview(
   state: ReviewState,
-  loaded: Pick<ReviewState, 'own' | 'questions' | 'maxCards'> & { readonly review: LoadedReview },
+  loaded: Pick<ReviewState, 'ownCards' | 'questions' | 'maxCards'> & { readonly review: LoadedReview },
   nowMs: number,
 ): ReviewState {
   const { entries, leftMs, collection } = loaded.review;
@@ -232,10 +232,10 @@ export function markStepSaved(
 }
 
 /** Stores newly read own cards. A card is removed from the review if it, or its cloze, has been deleted. */
-export function applyLoadedOwnCards(state: ReviewState, ownCards: ReviewState['own']): ReviewState {
+export function applyLoadedOwnCards(state: ReviewState, ownCards: ReviewState['ownCards']): ReviewState {
   const waitingIds = state.session.waiting.map(({ card }) => card);
-  const removedIds = [...state.own.keys(), ...waitingIds].filter((id) => isOwnCardId(id) && !ownCards.has(id));
-  return withoutCards({ ...state, own: ownCards }, removedIds);
+  const removedIds = [...state.ownCards.keys(), ...waitingIds].filter((id) => isOwnCardId(id) && !ownCards.has(id));
+  return withoutCards({ ...state, ownCards }, removedIds);
 }
 
 /** Removes the cards that another tab or device has graded since this review started. `rows` must be freshly read. */

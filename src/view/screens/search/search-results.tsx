@@ -46,7 +46,7 @@ export function SearchResultList({ query, results: { found: matches, terms } }: 
     <section class="stack tight">
       <ol class="box lines" aria-label="Results" ref={list}>
         {matches.slice(0, count).map((match) => (
-          <SearchResultItem key={match.kind + match.path} findable={match} terms={terms} />
+          <SearchResultItem key={match.kind + match.path} match={match} terms={terms} />
         ))}
       </ol>
       {hiddenCount > 0 && (
@@ -59,10 +59,10 @@ export function SearchResultList({ query, results: { found: matches, terms } }: 
 }
 
 function SearchResultItem({
-  findable: match,
+  match,
   terms,
 }: {
-  readonly findable: SearchDocument;
+  readonly match: SearchDocument;
   readonly terms: readonly WeightedTerm[];
 }) {
   const { navigation } = useServices();

@@ -72,7 +72,7 @@ function SearchView() {
           </Button>
         }
       />
-      <SearchField model={model} count={resultCount} field={inputRef} />
+      <SearchField model={model} resultCount={resultCount} inputRef={inputRef} />
       {model.state.value.isUnavailable && <IndexUnavailableNotice model={model} />}
       {query.trim() === '' && <SearchIntro />}
       {query.trim() !== '' && index === null && !model.state.value.isUnavailable && <p class="quiet">Searching…</p>}
@@ -90,12 +90,12 @@ function SearchView() {
 
 interface SearchFieldProps {
   readonly model: SearchModel;
-  readonly count: number | null;
-  readonly field: RefObject<HTMLInputElement | null>;
+  readonly resultCount: number | null;
+  readonly inputRef: RefObject<HTMLInputElement | null>;
 }
 
 /** Only this component reads the typed text, so a keystroke doesn't re-render the results. */
-function SearchField({ model, count: resultCount, field: inputRef }: SearchFieldProps): VNode {
+function SearchField({ model, resultCount, inputRef }: SearchFieldProps): VNode {
   const { navigation } = useServices();
   const handleInput = (text: string): void => {
     model.type(text);
@@ -147,7 +147,7 @@ function NothingFound({ query }: { readonly query: string }) {
 function IndexUnavailableNotice({ model }: { readonly model: SearchModel }) {
   return (
     <Notice actions={<Button onClick={() => void model.load()}>Try again</Button>}>
-      <DownloadFailureText offlineWords="The search index isn’t on this device yet. Go online to download it." />
+      <DownloadFailureText offlineMessage="The search index isn’t on this device yet. Go online to download it." />
     </Notice>
   );
 }

@@ -22,7 +22,7 @@ interface BackupSectionProps {
 
 /** Lets the learner save their progress to a file, send it to another device, or restore a backup. */
 export function BackupSection({ model, storageModel }: BackupSectionProps) {
-  const { copies, isBusy } = model.state.value;
+  const { snapshots, isBusy } = model.state.value;
   useEffect(() => void model.chooseReceived(), []);
   return (
     <PageSection title="Backup" id="backup">
@@ -39,7 +39,7 @@ export function BackupSection({ model, storageModel }: BackupSectionProps) {
           </div>
           <BackupOutcome model={model} />
         </div>
-        {copies.length > 0 && (
+        {snapshots.length > 0 && (
           <Disclosure summary="Earlier copies on this device">
             <p class="quiet">
               Quorum makes these copies automatically. Restore one if some of your progress is missing.
@@ -89,30 +89,30 @@ function SaveButton({ model }: { readonly model: BackupModel }) {
 const loadExportDialog = async () => (await import('#view/features/cards/export-dialog.tsx')).ExportDialog;
 
 function ExportOptions({ model }: { readonly model: StorageSettingsModel }) {
-  const { exported, toExport, hasDesignReviews, isBusy } = model.state.value;
+  const { exportOutcome, cardsToExport, hasDesignReviews, isBusy } = model.state.value;
   return (
     <Disclosure summary="Export to other apps">
       <div class="ways">
         <Button isDisabled={isBusy} onClick={() => void model.openCardExport()}>
           Cards for Anki
         </Button>
-        <Button isDisabled={isBusy} onClick={() => void model.save('reviews')}>
+        <Button isDisabled={isBusy} onClick={() => void model.saveExport('reviews')}>
           Review log (CSV)
         </Button>
         {hasDesignReviews && (
-          <Button isDisabled={isBusy} onClick={() => void model.save('design-reviews')}>
+          <Button isDisabled={isBusy} onClick={() => void model.saveExport('design-reviews')}>
             Design reviews (Markdown)
           </Button>
         )}
       </div>
-      <OutcomeNotice outcome={exported} />
+      <OutcomeNotice outcome={exportOutcome} />
       <p class="quiet">These files can’t restore your progress, so they aren’t backups.</p>
-      {toExport && (
+      {cardsToExport && (
         <Deferred
           load={loadExportDialog}
           props={{
-            cards: toExport.cards.filter(({ isDeleted }) => !isDeleted).map(({ card }) => card),
-            rows: toExport.collection.rows,
+            cards: cardsToExport.cards.filter(({ isDeleted }) => !isDeleted).map(({ card }) => card),
+            rows: cardsToExport.collection.rows,
             startsWithCourse: false,
             onClose: model.closeCardExport,
           }}

@@ -21,12 +21,12 @@ export function DeleteEverything({ model, backup }: DeleteEverythingProps) {
   const { sync } = useServices();
   const [isOpen, setOpen] = useState(false);
   const [shouldDeleteSnapshots, setShouldDeleteSnapshots] = useState(false);
-  const { deleted, hasDesignReviews } = model.state.value;
+  const { deletionOutcome, hasDesignReviews } = model.state.value;
   // Deleting has to wait for a backup that is still being prepared or shared.
   const isBusy = model.state.value.isBusy || backup.state.value.isBusy;
   /** Opens the confirmation dialog. */
   const ask = () => {
-    model.forgetDeletion();
+    model.clearDeletionOutcome();
     backup.forgetOutcome();
     setShouldDeleteSnapshots(false);
     setOpen(true);
@@ -35,12 +35,12 @@ export function DeleteEverything({ model, backup }: DeleteEverythingProps) {
     await model.deleteEverything(shouldDeleteSnapshots);
     backup.forgetOutcome();
     setOpen(false);
-    await backup.loadCopies();
+    await backup.loadSnapshots();
   };
   return (
     <>
       <div class={styles.deleting}>
-        <OutcomeNotice outcome={deleted} />
+        <OutcomeNotice outcome={deletionOutcome} />
         <Button variant="quiet" onClick={ask}>
           Delete everything…
         </Button>

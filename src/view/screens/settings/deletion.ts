@@ -27,10 +27,10 @@ export async function deleteEverything(services: Services, shouldDeleteSnapshots
   const wasSyncing = services.sync.isOn();
   const result = await runInterruptibleAction(() => runDeletionSteps(services, shouldDeleteSnapshots));
   const syncNote = wasSyncing && !services.sync.isOn() ? SYNC_OFF_NOTE : '';
-  if (result.ok) return { isGood: true, words: DELETED_MESSAGE + syncNote };
+  if (result.ok) return { isSuccess: true, message: DELETED_MESSAGE + syncNote };
   const { error } = result;
-  if (error.kind === 'interrupted') return { isGood: false, words: INTERRUPTED_MESSAGE + syncNote };
-  return { isGood: false, words: error.kind === 'no-copy' ? SNAPSHOT_FAILED_MESSAGE : describeBackupError(error) };
+  if (error.kind === 'interrupted') return { isSuccess: false, message: INTERRUPTED_MESSAGE + syncNote };
+  return { isSuccess: false, message: error.kind === 'no-copy' ? SNAPSHOT_FAILED_MESSAGE : describeBackupError(error) };
 }
 
 /**

@@ -14,7 +14,7 @@ interface ExportFile {
   /** Empty if there is nothing to save. */
   readonly text: string;
   /** A message for the learner that says what was saved, or why nothing was. */
-  readonly words: string;
+  readonly message: string;
 }
 
 type Dependencies = Pick<Services, 'progress' | 'content'>;
@@ -30,7 +30,7 @@ async function buildReviewLogFile({ progress }: Dependencies): Promise<Result<Ex
   if (!events.ok) return events;
   const name = 'quorum-reviews.csv';
   const message = `Saved your ratings as ${name}, one per line.`;
-  return ok({ name, type: 'text/csv', text: buildReviewLogCsv(events.value), words: message });
+  return ok({ name, type: 'text/csv', text: buildReviewLogCsv(events.value), message });
 }
 
 async function buildDesignReviewsFile({ progress, content }: Dependencies): Promise<Result<ExportFile, StorageError>> {
@@ -39,7 +39,7 @@ async function buildDesignReviewsFile({ progress, content }: Dependencies): Prom
   const reviews = rows.value.filter(hasWritingContent).sort((a, b) => b.changedAt - a.changedAt);
   const name = 'quorum-design-reviews.md';
   const type = 'text/markdown';
-  if (reviews.length === 0) return ok({ name, type, text: '', words: 'There’s no design review to save yet.' });
+  if (reviews.length === 0) return ok({ name, type, text: '', message: 'There’s no design review to save yet.' });
   const text = reviews.map((review) => designReviewMarkdown(review, questionsContent.questions, fullHref)).join('\n');
-  return ok({ name, type, text, words: `Saved ${formatCount(reviews.length, 'design review')} as ${name}.` });
+  return ok({ name, type, text, message: `Saved ${formatCount(reviews.length, 'design review')} as ${name}.` });
 }

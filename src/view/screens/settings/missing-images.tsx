@@ -20,12 +20,12 @@ export function useMissingImageCount(isBusy: boolean): number | null {
   return missingCount;
 }
 
-export function MissingImagesNotice({ missing }: { readonly missing: number }) {
+export function MissingImagesNotice({ missingCount }: { readonly missingCount: number }) {
   const services = useServices();
-  if (missing === 0) return null;
+  if (missingCount === 0) return null;
   return (
     <Notice tone="bad">
-      {formatCount(missing, 'image')} on your cards {missing === 1 ? 'isn’t' : 'aren’t'} on this device.{' '}
+      {formatCount(missingCount, 'image')} on your cards {missingCount === 1 ? 'isn’t' : 'aren’t'} on this device.{' '}
       {services.sync.isOn() && 'Images will sync once the device that has them uploads them. '}
       To get images back, restore a ZIP backup, or import their deck again.
     </Notice>

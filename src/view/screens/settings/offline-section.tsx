@@ -40,7 +40,7 @@ function OfflineStatus() {
       <strong>{NOT_READY_MESSAGE}</strong>
       {notReadyReasons[reason]}
       {reason === 'incomplete' && (
-        <DownloadFailureText offlineWords="Open Quorum while you’re online to download them again." />
+        <DownloadFailureText offlineMessage="Open Quorum while you’re online to download them again." />
       )}
     </p>
   );

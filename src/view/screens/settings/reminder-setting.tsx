@@ -11,7 +11,7 @@ import { Disclosure } from '#view/ui/controls/disclosure.tsx';
 import styles from './settings-screen.module.css';
 import { formatReviewSchedule } from './weekly-setting.tsx';
 
-const hourOptions = Array.from({ length: 24 }, (_, hour) => ({ hour, words: formatHour(hour) }));
+const hourOptions = Array.from({ length: 24 }, (_, hour) => ({ hour, label: formatHour(hour) }));
 const DEFAULT_REMINDER_HOUR = 19;
 
 interface ReminderSettingProps {
@@ -49,7 +49,7 @@ export function ReminderSetting({ settings }: ReminderSettingProps) {
           value={hour}
           onChange={(event) => setHour(Number(event.currentTarget.value))}
         >
-          {hourOptions.map(({ hour: optionHour, words: label }) => (
+          {hourOptions.map(({ hour: optionHour, label }) => (
             <option key={optionHour} value={optionHour}>
               {label}
             </option>

@@ -32,7 +32,7 @@ function SettingsView() {
   const storageModel = useScreenModel(createStorageSettingsModel);
   const backup = useMemo(() => createBackupModel(services), []);
   const [areSnapshotsLoaded, setSnapshotsLoaded] = useState(false);
-  useLayoutEffect(() => void backup.loadCopies().finally(() => setSnapshotsLoaded(true)), []);
+  useLayoutEffect(() => void backup.loadSnapshots().finally(() => setSnapshotsLoaded(true)), []);
   const missingImageCount = useMissingImageCount(storageModel.state.value.isBusy || backup.state.value.isBusy);
   const settings = model.settings.value;
   const isLoaded =

@@ -39,9 +39,9 @@ function SourcesView({ data: { sources } }: { readonly data: TrackFrontPage }) {
     .map(([kind, name]) => ({
       kind,
       name,
-      own: sources.filter((source) => source.kind === kind).sort(compareByAuthor),
+      groupSources: sources.filter((source) => source.kind === kind).sort(compareByAuthor),
     }))
-    .filter(({ own: groupSources }) => groupSources.length > 0);
+    .filter(({ groupSources }) => groupSources.length > 0);
   return (
     <div class="page">
       <PageHeader title="Sources and licence" back={{ path: '/you/settings/', name: 'Settings' }} />
@@ -54,7 +54,7 @@ function SourcesView({ data: { sources } }: { readonly data: TrackFrontPage }) {
       )}
       {sources.length > 0 && (
         <nav class={styles.contents} aria-label="Source types">
-          {groups.map(({ kind, name, own: groupSources }) => (
+          {groups.map(({ kind, name, groupSources }) => (
             <a key={kind} href={`#${kind}`}>
               <span>
                 {name}
@@ -68,7 +68,7 @@ function SourcesView({ data: { sources } }: { readonly data: TrackFrontPage }) {
           </a>
         </nav>
       )}
-      {groups.map(({ kind, name, own: groupSources }) => (
+      {groups.map(({ kind, name, groupSources }) => (
         <section key={kind} id={kind} class={`stack ${styles.group}`}>
           <h2 class="subhead">{name}</h2>
           <ul class="lines">

@@ -30,7 +30,7 @@ export function StorageSection({ model, backup, missingImageCount }: StorageSect
   const isBusy = model.state.value.isBusy || backup.state.value.isBusy;
   return (
     <PageSection title="On this device">
-      <MissingImagesNotice missing={missingImageCount} />
+      <MissingImagesNotice missingCount={missingImageCount} />
       <Sheet tone="list">
         {storage && (
           <div class={`stack ${styles.settings}`}>
@@ -78,10 +78,10 @@ function PersistenceStatus({
   readonly isPersisted: boolean;
 }) {
   const needsHttps = useServices().device.install.value === 'needsHttps';
-  const { isKeepingGranted, isBusy } = model.state.value;
+  const { wasPersistenceGranted, isBusy } = model.state.value;
   const isAtRisk = useIsStorageAtRisk();
   const requestPersistence = async () => {
-    await model.keep();
+    await model.requestPersistence();
     announce(model.state.value.storage?.isPersisted ? PERSISTED_MESSAGE : NOT_PERSISTED_MESSAGE);
   };
   if (isAtRisk) return <p>{EVICTION_WARNING}</p>;
@@ -90,7 +90,7 @@ function PersistenceStatus({
   return (
     <>
       <p>The browser may clear your progress if the device runs out of space.</p>
-      {isKeepingGranted === false && <p class="quiet">{NOT_PERSISTED_MESSAGE}</p>}
+      {wasPersistenceGranted === false && <p class="quiet">{NOT_PERSISTED_MESSAGE}</p>}
       <Button isDisabled={isBusy} onClick={() => void requestPersistence()}>
         Ask the browser to keep it
       </Button>

@@ -15,15 +15,14 @@ interface StorageSettingsState {
   readonly summary: StoreSummary | null;
   readonly storage: StorageState | null;
   /** Whether the browser granted persistent storage, or `null` if it hasn't been requested yet. */
-  readonly isKeepingGranted: boolean | null;
+  readonly wasPersistenceGranted: boolean | null;
   /** True if the course offers design reviews, or if the learner has one regardless. */
   readonly hasDesignReviews: boolean;
-  /** The outcome of the last export. */
-  readonly exported: CommandOutcome | null;
+  readonly exportOutcome: CommandOutcome | null;
   /** All the cards while the export dialog is open, and otherwise `null`. */
-  readonly toExport: CardList | null;
+  readonly cardsToExport: CardList | null;
   /** The outcome of the last "Delete everything". */
-  readonly deleted: CommandOutcome | null;
+  readonly deletionOutcome: CommandOutcome | null;
   readonly isBusy: boolean;
 }
 
@@ -39,11 +38,11 @@ export function createStorageSettingsModel(services: Services) {
   const { state, set } = createModelState<StorageSettingsState>({
     summary: null,
     storage: null,
-    isKeepingGranted: null,
+    wasPersistenceGranted: null,
     hasDesignReviews: true,
-    exported: null,
-    toExport: null,
-    deleted: null,
+    exportOutcome: null,
+    cardsToExport: null,
+    deletionOutcome: null,
     isBusy: false,
   });
 
@@ -72,41 +71,42 @@ export function createStorageSettingsModel(services: Services) {
   return {
     state,
     watch: () => loadAndWatch(progress, load),
-    /** Asks the browser for persistent storage. */
-    keep: () =>
+    requestPersistence: () =>
       runExclusively(async () => {
-        const isKeepingGranted = await device.persist();
-        return { isKeepingGranted, storage: await device.storage() };
+        const wasPersistenceGranted = await device.persist();
+        return { wasPersistenceGranted, storage: await device.storage() };
       }),
     /** Builds an export file and saves it. */
-    save: (kind: DataExportKind) =>
+    saveExport: (kind: DataExportKind) =>
       runExclusively(async () => {
         const { buildDataExport } = await import('./export-file.ts');
         const file = await buildDataExport(kind, { progress, content }).catch(nullIfUnavailable);
         if (file === null) {
-          return { exported: { isGood: false, words: await describeDownloadFailure(device, NOT_DOWNLOADED_MESSAGE) } };
+          return {
+            exportOutcome: { isSuccess: false, message: await describeDownloadFailure(device, NOT_DOWNLOADED_MESSAGE) },
+          };
         }
-        if (!file.ok) return { exported: { isGood: false, words: describeBackupError(file.error) } };
-        const { name, type, text, words } = file.value;
-        if (text !== '' && !(await saveFile(device, name, type, text))) return { exported: null };
-        return { exported: { isGood: true, words } };
+        if (!file.ok) return { exportOutcome: { isSuccess: false, message: describeBackupError(file.error) } };
+        const { name, type, text, message } = file.value;
+        if (text !== '' && !(await saveFile(device, name, type, text))) return { exportOutcome: null };
+        return { exportOutcome: { isSuccess: true, message } };
       }),
     openCardExport: () =>
       runExclusively(async () => {
         const { readCardList } = await import('#device/services/cards/card-list.ts');
         const cardList = await readCardList(services).catch(nullIfUnavailable);
-        if (cardList?.ok) return { toExport: cardList.value, exported: null };
+        if (cardList?.ok) return { cardsToExport: cardList.value, exportOutcome: null };
         const message = cardList
           ? describeBackupError(cardList.error)
           : await describeDownloadFailure(device, NOT_DOWNLOADED_MESSAGE);
-        return { exported: { isGood: false, words: message } };
+        return { exportOutcome: { isSuccess: false, message } };
       }),
-    closeCardExport: (exported: CommandOutcome | null) => set({ toExport: null, exported }),
-    forgetDeletion: () => set({ deleted: null }),
+    closeCardExport: (exportOutcome: CommandOutcome | null) => set({ cardsToExport: null, exportOutcome }),
+    clearDeletionOutcome: () => set({ deletionOutcome: null }),
     deleteEverything: (shouldDeleteSnapshots: boolean) =>
       runExclusively(async () => ({
-        deleted: await deleteEverything(services, shouldDeleteSnapshots),
-        exported: null,
+        deletionOutcome: await deleteEverything(services, shouldDeleteSnapshots),
+        exportOutcome: null,
       })),
   };
 }

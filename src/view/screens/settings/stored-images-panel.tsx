@@ -25,9 +25,9 @@ export function StoredImagesPanel({ isBusy }: StoredImagesPanelProps) {
   }, [outcome, isBusy, lastSync]);
   const removeUnused = async (): Promise<CommandOutcome> => {
     const result = await removeUnusedImages({ images, progress }, [...sizes.keys()]);
-    if (!result.ok) return { isGood: false, words: describeBackupError(result.error) };
+    if (!result.ok) return { isSuccess: false, message: describeBackupError(result.error) };
     const message = result.value > 0 ? `Removed ${formatCount(result.value, 'image')}.` : 'Every image is on a card.';
-    return { isGood: true, words: message };
+    return { isSuccess: true, message };
   };
   return (
     <>

@@ -71,23 +71,25 @@ const errorMessages: Readonly<Record<AccessFieldError['kind'], string>> = {
 const KEEP_SECRET_HINT = 'Leave it empty to keep the current one.';
 
 /**
- * A form for the sync storage's URL and credentials. If `earlier` is set, the form edits that pairing and keeps its
- * encryption key.
+ * A form for the sync storage's URL and credentials. If `existingPairing` is set, the form edits that pairing and keeps
+ * its encryption key.
  */
-export function AccessForm({ earlier, ...props }: SyncConnectProps & { readonly earlier?: Pairing }) {
+export function AccessForm({ existingPairing, ...props }: SyncConnectProps & { readonly existingPairing?: Pairing }) {
   const id = useId();
-  const [kind, setKind] = useState<StorageKind>(earlier?.access.kind ?? 'github');
-  const [fields, setFields] = useState(earlier ? toAccessFields(earlier.access) : emptyFields);
+  const [kind, setKind] = useState<StorageKind>(existingPairing?.access.kind ?? 'github');
+  const [fields, setFields] = useState(existingPairing ? toAccessFields(existingPairing.access) : emptyFields);
   const [errors, setErrors] = useState<readonly AccessFieldError[]>([]);
   // A connection test whose response was lost may still have written a file, so a retry has to use the same key.
-  const [encryptionKey] = useState(() => earlier?.key ?? generateSyncKey());
+  const [encryptionKey] = useState(() => existingPairing?.key ?? generateSyncKey());
   const { isBusy, failure, connect } = useSyncConnect(props);
   const submit = (event: Event) => {
     event.preventDefault();
-    const access = parseAccessFields(kind, fields, earlier?.access);
+    const access = parseAccessFields(kind, fields, existingPairing?.access);
     setErrors(access.ok ? [] : access.error);
     const hasWorked =
-      access.ok && earlier !== undefined && getRemoteWebUrl(access.value) === getRemoteWebUrl(earlier.access);
+      access.ok &&
+      existingPairing !== undefined &&
+      getRemoteWebUrl(access.value) === getRemoteWebUrl(existingPairing.access);
     if (access.ok) void connect({ access: access.value, key: encryptionKey }, { isCodeKept: false, hasWorked });
     // Defer the focus until the error has rendered, so that screen readers announce it with the field.
     else setTimeout(() => document.getElementById(`${id}-${access.error[0]?.field}`)?.focus());
@@ -98,7 +100,7 @@ export function AccessForm({ earlier, ...props }: SyncConnectProps & { readonly 
   };
   return (
     <form class="stack loose" onSubmit={submit} noValidate>
-      {!earlier && (
+      {!existingPairing && (
         <>
           <p id={id}>Where do you want to store your progress?</p>
           <OptionList labelledBy={id} options={storageKindOptions} chosen={kind} onChoose={selectKind} />
@@ -109,7 +111,7 @@ export function AccessForm({ earlier, ...props }: SyncConnectProps & { readonly 
         const error = errors.find(({ field }) => field === name);
         const note = [
           error && errorMessages[error.kind],
-          hint ?? (earlier && !error && name === 'secret' && KEEP_SECRET_HINT),
+          hint ?? (existingPairing && !error && name === 'secret' && KEEP_SECRET_HINT),
         ]
           .filter(Boolean)
           .join(' ');
@@ -137,15 +139,15 @@ export function AccessForm({ earlier, ...props }: SyncConnectProps & { readonly 
         );
       })}
       <Button type="submit" variant="go" isDisabled={isBusy}>
-        {getSubmitLabel(isBusy, Boolean(earlier))}
+        {getSubmitLabel(isBusy, Boolean(existingPairing))}
       </Button>
       <FormErrorNotice outcome={failure} />
-      {earlier && (
+      {existingPairing && (
         <Disclosure summary="How to prepare the storage">
           <StorageInstructions kind={kind} />
         </Disclosure>
       )}
-      {earlier && failure?.problem.kind === 'no-cors' && <CollapsibleCorsSettings kind={kind} />}
+      {existingPairing && failure?.problem.kind === 'no-cors' && <CollapsibleCorsSettings kind={kind} />}
     </form>
   );
 }

@@ -51,7 +51,7 @@ export function ConnectionSection({ sync, pairing, onDisconnected }: ConnectionS
           This gives you a new code. Enter it on your other devices, and save it in place of the old one. If another
           device already has the new {credentialName}, choose “Enter another code” instead.
         </p>
-        <AccessForm sync={sync} earlier={pairing} onConnected={onConnected} />
+        <AccessForm sync={sync} existingPairing={pairing} onConnected={onConnected} />
       </Dialog>
       <Dialog title="Enter another code" isOpen={openDialog === 'join'} onClose={close}>
         <p>The new code replaces the one on this device.</p>

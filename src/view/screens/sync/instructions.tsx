@@ -93,9 +93,9 @@ export function StorageInstructions({ kind }: StorageKindProps) {
         <CorsSettings kind={kind} />
         <Disclosure summary="How to do that on your service">
           <ul class={`bullets ${styles.long}`}>
-            {s3Providers.map(({ name, address, setUp }) => (
+            {s3Providers.map(({ name, urlTemplate, corsInstructions }) => (
               <li key={name}>
-                <b>{name}:</b> {address}. {setUp}
+                <b>{name}:</b> {urlTemplate}. {corsInstructions}
               </li>
             ))}
           </ul>

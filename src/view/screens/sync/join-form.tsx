@@ -17,7 +17,7 @@ import { type SyncConnectProps, useSyncConnect } from './use-sync-connect.ts';
 const loadScanner = async () => (await import('./qr-scanner.tsx')).QrScanner;
 const scannerUnavailableMessage = (
   <p>
-    <DownloadFailureText offlineWords="The scanner hasn’t been downloaded yet. Go online and reload the page, or paste the code instead." />
+    <DownloadFailureText offlineMessage="The scanner hasn’t been downloaded yet. Go online and reload the page, or paste the code instead." />
   </p>
 );
 
@@ -51,12 +51,12 @@ export function JoinForm(props: SyncConnectProps) {
     setScanning(false);
     if (scannedCode.ok) {
       announce(`Code scanned. Choose Join to sync with ${getRemoteWebUrl(scannedCode.value.access)}.`);
-    } else setCodeError({ isGood: false, words: syncCodeErrorMessages[scannedCode.error] });
+    } else setCodeError({ isSuccess: false, message: syncCodeErrorMessages[scannedCode.error] });
   };
   const join = (event: Event) => {
     event.preventDefault();
     if (decodedCode.ok) void connect(decodedCode.value, { isCodeKept: true, hasWorked: true });
-    else setCodeError({ isGood: false, words: syncCodeErrorMessages[decodedCode.error] });
+    else setCodeError({ isSuccess: false, message: syncCodeErrorMessages[decodedCode.error] });
   };
   return (
     <>
@@ -95,7 +95,7 @@ export function JoinForm(props: SyncConnectProps) {
       {failure && outdatedCodeProblems.has(failure.problem.kind) && (
         <>
           <p>The code also contains the key to your progress, so you can correct the rest here and still join.</p>
-          <AccessForm {...props} earlier={failure.pairing} />
+          <AccessForm {...props} existingPairing={failure.pairing} />
         </>
       )}
       <Dialog title="Scan code" isOpen={isScanning} onClose={() => setScanning(false)}>

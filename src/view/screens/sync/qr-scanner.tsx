@@ -14,7 +14,7 @@ export function QrScanner({ onScanned }: { readonly onScanned: (text: string) =>
     if (videoRef.current) {
       scan(videoRef.current, abortController.signal).then(
         (text) => text !== null && onScanned(text),
-        (error: unknown) => setFailure({ isGood: false, words: describeCameraError(error) }),
+        (error: unknown) => setFailure({ isSuccess: false, message: describeCameraError(error) }),
       );
     }
     return () => abortController.abort();

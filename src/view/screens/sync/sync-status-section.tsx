@@ -31,10 +31,10 @@ interface SyncStatusSectionProps {
 
 /** Each step's label and its segment of the progress bar, which starts at `from` and is `share` wide (both 0 to 1). */
 const syncSteps = {
-  download: { words: 'Downloading…', from: 0, share: 0.5 },
-  merge: { words: 'Adding to your progress…', from: 0.5, share: 0.3 },
-  upload: { words: 'Uploading…', from: 0.8, share: 0.2 },
-  images: { words: 'Syncing images…', from: 0, share: 1 },
+  download: { label: 'Downloading…', from: 0, share: 0.5 },
+  merge: { label: 'Adding to your progress…', from: 0.5, share: 0.3 },
+  upload: { label: 'Uploading…', from: 0.8, share: 0.2 },
+  images: { label: 'Syncing images…', from: 0, share: 1 },
 } as const;
 
 /** The maximum number of file names to list for each kind of issue. */
@@ -72,7 +72,7 @@ export function SyncStatusSection({ sync, access, isNew }: SyncStatusSectionProp
     <PageSection title="Sync is on" headingRef={headingRef}>
       <Sheet>
         <div class={`stack ${styles.status}`}>
-          <p>{isRunning ? (step?.words ?? 'Syncing…') : summary}</p>
+          <p>{isRunning ? (step?.label ?? 'Syncing…') : summary}</p>
           {isRunning && <ProgressBar value={step ? step.from + step.share * progress.fraction : 0} label="Sync" />}
         </div>
         <div class="ways">
@@ -92,7 +92,7 @@ export function SyncStatusSection({ sync, access, isNew }: SyncStatusSectionProp
           </Notice>
         )}
         {lastFailure?.problem.kind === 'no-cors' && <CollapsibleCorsSettings kind={access.kind} />}
-        {oversizedImages && <TooLargeImagesNotice pictures={oversizedImages} />}
+        {oversizedImages && <TooLargeImagesNotice images={oversizedImages} />}
         {issueKinds.map((kind) => {
           const fileNames =
             lastSuccess?.troubles.filter(({ trouble }) => trouble === kind).map(({ name }) => `quorum/${name}`) ?? [];

@@ -11,16 +11,16 @@ const MAX_LISTED_IMAGES = 5;
 const MAX_CARD_LABEL_CHARACTERS = 80;
 
 /** Lists the images that the storage rejected as too large. Images have no names, so each is identified by its card. */
-export function TooLargeImagesNotice({ pictures }: { readonly pictures: readonly TooLargeImage[] }) {
+export function TooLargeImagesNotice({ images }: { readonly images: readonly TooLargeImage[] }) {
   const { progress } = useServices();
   const [cards, setCards] = useState<readonly WritingRow[]>([]);
   useEffect(() => {
     void progress.rows('ownCard').then((rows) => rows.ok && setCards(rows.value.filter(hasWritingContent)));
-  }, [pictures.map(({ id }) => id).join()]);
+  }, [images.map(({ id }) => id).join()]);
   return (
     <Notice tone="bad">
-      {describeOversizedImages(pictures.length)}
-      {pictures.slice(0, MAX_LISTED_IMAGES).map(({ id, bytes }) => {
+      {describeOversizedImages(images.length)}
+      {images.slice(0, MAX_LISTED_IMAGES).map(({ id, bytes }) => {
         const card = cards.find((row) => collectCardImageIds([row]).has(id));
         return (
           <p key={id} class={styles.long}>
@@ -28,7 +28,7 @@ export function TooLargeImagesNotice({ pictures }: { readonly pictures: readonly
           </p>
         );
       })}
-      {pictures.length > MAX_LISTED_IMAGES && <p>and {pictures.length - MAX_LISTED_IMAGES} more</p>}
+      {images.length > MAX_LISTED_IMAGES && <p>and {images.length - MAX_LISTED_IMAGES} more</p>}
     </Notice>
   );
 }

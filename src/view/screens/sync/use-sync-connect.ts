@@ -35,8 +35,8 @@ export function useSyncConnect({ sync, onConnected }: SyncConnectProps): SyncCon
     const result = await sync.connect(pairing, isCodeKept).finally(() => setBusy(false));
     if (result.ok) return onConnected();
     setFailure({
-      isGood: false,
-      words: describeSyncProblem(result.error, pairing.access, hasWorked),
+      isSuccess: false,
+      message: describeSyncProblem(result.error, pairing.access, hasWorked),
       problem: result.error,
       pairing,
     });

@@ -16,7 +16,7 @@ import styles from './returning.module.css';
 
 const loadConflictsDialog = async () => (await import('./conflicts-dialog.tsx')).ConflictsDialog;
 
-export function AttentionNotices({ openChoices: conflictCount }: { readonly openChoices: number }) {
+export function AttentionNotices({ conflictCount }: { readonly conflictCount: number }) {
   const [isDialogOpen, setDialogOpen] = useState(false);
   if (isDialogOpen && conflictCount === 0) setDialogOpen(false);
   return (

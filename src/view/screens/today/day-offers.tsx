@@ -29,12 +29,12 @@ export function DayOffers({ day, drawings }: DayProps): VNode | null {
       <ul aria-label="If you have time">
         {day.offers
           .map((offer) => buildOfferTile(offer, day))
-          .map(({ module, sight: illustration, kicker, title, note, path }) => (
+          .map(({ module, illustration, kicker, title, note, path }) => (
             <li key={path}>
               <Tile
                 href={href(path)}
                 hue={day.modules.find(({ id }) => id === module)?.hue}
-                picture={<TaskIllustrationView sight={illustration} drawings={drawings} isSmall />}
+                picture={<TaskIllustrationView illustration={illustration} drawings={drawings} isSmall />}
                 {...{ kicker, title, note }}
               />
             </li>
@@ -46,7 +46,7 @@ export function DayOffers({ day, drawings }: DayProps): VNode | null {
 
 interface OfferTile extends Readonly<Record<'kicker' | 'title' | 'path', string>> {
   readonly module?: string;
-  readonly sight: TaskIllustration;
+  readonly illustration: TaskIllustration;
   readonly note?: string | undefined;
 }
 
@@ -56,14 +56,14 @@ function buildOfferTile(offer: DayOffer, day: DayOverview): OfferTile {
       const { title, reason, path } = describeRedo(offer);
       const illustration = getStepIllustration(buildSectionStep(offer.module, offer.section, day.rows), day.rows);
       const kicker = `Worth redoing · ${offer.section.minutes} min`;
-      return { module: offer.module.id, sight: illustration, kicker, title, note: reason, path };
+      return { module: offer.module.id, illustration, kicker, title, note: reason, path };
     }
     case 'step': {
       const { step } = offer;
       const { title, note, path } = describeCourseStep(step, day.rows);
       const isStarted = step.kind === 'check' ? step.open !== undefined : step.at !== null;
       const stepLabel = step.kind === 'section' && step.number !== null ? 'Next section' : note;
-      const tile = { module: step.module.id, sight: getStepIllustration(step, day.rows), title, path };
+      const tile = { module: step.module.id, illustration: getStepIllustration(step, day.rows), title, path };
       const duration = `${estimateStepMinutes(step)} min`;
       if (hasLostAttempt(step, day.rows)) return { ...tile, kicker: `New attempt · ${duration}`, note };
       return { ...tile, kicker: `${isStarted ? 'Continue' : stepLabel} · ${duration}` };
@@ -75,14 +75,14 @@ function buildOfferTile(offer: DayOffer, day: DayOverview): OfferTile {
         formatCount(offer.cards, 'new card') +
         (retryCount > 0 ? ` and ${formatCount(retryCount, 'retry', 'retries')}` : '');
       const kicker = `Study more · ${estimateReviewMinutes(cards.length)} min`;
-      return { sight: buildCardsRing(day, cards), kicker, title, path: '/review/' };
+      return { illustration: buildCardsRing(day, cards), kicker, title, path: '/review/' };
     }
     case 'puzzle': {
       const { id, module, title } = offer.puzzle;
       const note = findOpenGoal(offer.puzzle, day.rows.puzzles);
-      return { module, sight: `puzzle:${id}`, kicker: 'Puzzle', title, note, path: `/puzzles/${id}/` };
+      return { module, illustration: `puzzle:${id}`, kicker: 'Puzzle', title, note, path: `/puzzles/${id}/` };
     }
     case 'outage':
-      return { ...offer.outage, sight: `incident:${offer.outage.id}`, kicker: 'This week’s real outage' };
+      return { ...offer.outage, illustration: `incident:${offer.outage.id}`, kicker: 'This week’s real outage' };
   }
 }

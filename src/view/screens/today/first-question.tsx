@@ -19,10 +19,9 @@ const loadReplay = async () => (await import('#view/figures/player/run-replay.ts
 interface FirstQuestionProps {
   /** The course's opening question. */
   readonly hook: NonNullable<TrackIndex['hook']>;
-  /** The URL of the first lesson. */
-  readonly start: string;
+  readonly firstLessonUrl: string;
   /** The ID of the option that the log records as the learner's first answer, or `null`. */
-  readonly answered: string | null;
+  readonly loggedAnswer: string | null;
   readonly onAnswer: () => void;
 }
 
@@ -30,7 +29,7 @@ interface FirstQuestionProps {
  * The question on a learner's first visit. Like a lesson step, it stays open after a wrong answer, even across a
  * reload. Once the correct answer is chosen or revealed, the run plays.
  */
-export function FirstQuestion({ hook, start: firstLessonUrl, answered: loggedAnswer, onAnswer }: FirstQuestionProps) {
+export function FirstQuestion({ hook, firstLessonUrl, loggedAnswer, onAnswer }: FirstQuestionProps) {
   const services = useServices();
   const [triedOptionIds, setTriedOptionIds] = useState<readonly string[]>([]);
   const [isRevealed, setRevealed] = useState(false);

@@ -10,14 +10,14 @@ import styles from './today-screen.module.css';
 interface FirstVisitProps {
   readonly track: TrackIndex;
   /** The ID of the option that the learner chose on an earlier visit, or `null`. */
-  readonly answered: string | null;
+  readonly loggedAnswer: string | null;
   readonly onAnswer: () => void;
 }
 
 /** Shows the course's opening question, or its title if it has none, followed by an introduction to the course. */
 export function FirstVisit({
   track: { title: courseTitle, hook, modules, subject },
-  answered: loggedAnswer,
+  loggedAnswer,
   onAnswer,
 }: FirstVisitProps) {
   // Only wide screens show the module covers, so they're rendered later to keep the first paint on a phone fast.
@@ -33,7 +33,7 @@ export function FirstVisit({
     <>
       <section class={`stack ${styles.hook}`} data-hue={firstModule?.hue}>
         {hook ? (
-          <FirstQuestion {...{ hook, start: firstLessonUrl, answered: loggedAnswer, onAnswer }} />
+          <FirstQuestion {...{ hook, firstLessonUrl, loggedAnswer, onAnswer }} />
         ) : (
           <>
             <h2 class={styles.question}>{courseTitle}</h2>

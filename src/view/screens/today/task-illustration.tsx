@@ -12,13 +12,13 @@ import { type Standing, findLastCheckResult } from '#study/progress/course/stand
 export type TaskIllustration = ProgressRingProps | string;
 
 interface TaskIllustrationViewProps {
-  readonly sight: TaskIllustration;
+  readonly illustration: TaskIllustration;
   /** `null` until they've loaded, because Today doesn't wait for them. A placeholder reserves the space until then. */
   readonly drawings: Drawings | null;
   readonly isSmall?: boolean;
 }
 
-export function TaskIllustrationView({ sight: illustration, drawings, isSmall }: TaskIllustrationViewProps) {
+export function TaskIllustrationView({ illustration, drawings, isSmall }: TaskIllustrationViewProps) {
   if (typeof illustration === 'string') {
     return drawings ? <DrawingView drawing={drawings[illustration]} isDecorative /> : <span />;
   }

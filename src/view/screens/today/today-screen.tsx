@@ -60,7 +60,7 @@ function TodayView({ data: track }: { readonly data: TrackIndex }) {
       {visitor !== 'returning' && (
         <div class={`page ${styles.first}`}>
           {(visitor === 'first' || !isLikelyReturning()) && (
-            <FirstVisit track={track} answered={loggedAnswer} onAnswer={() => setVisitor('first')} />
+            <FirstVisit track={track} loggedAnswer={loggedAnswer} onAnswer={() => setVisitor('first')} />
           )}
         </div>
       )}

@@ -13,19 +13,19 @@ interface GradeButtonsProps {
 
 interface GradeButton {
   readonly grade: Grade;
-  readonly word: string;
+  readonly label: string;
   readonly key: string;
 }
 
 /** The grades are paired so that a narrow screen wraps them into two rows of two, rather than three and one. */
 const GRADE_PAIRS: readonly (readonly GradeButton[])[] = [
   [
-    { grade: 'again', word: 'Again', key: '1' },
-    { grade: 'hard', word: 'Hard', key: '2' },
+    { grade: 'again', label: 'Again', key: '1' },
+    { grade: 'hard', label: 'Hard', key: '2' },
   ],
   [
-    { grade: 'good', word: 'Good', key: '3' },
-    { grade: 'easy', word: 'Easy', key: '4' },
+    { grade: 'good', label: 'Good', key: '3' },
+    { grade: 'easy', label: 'Easy', key: '4' },
   ],
 ];
 
@@ -36,7 +36,7 @@ export function GradeButtons({ due, onGrade, isDisabled = false }: GradeButtonsP
     <div class={`buttons ${styles.grades}`} data-whole role="group" aria-label="How well did you know it?">
       {GRADE_PAIRS.map((pair, index) => (
         <div key={index} class={styles.pair}>
-          {pair.map(({ grade, word, key }) => (
+          {pair.map(({ grade, label, key }) => (
             <Button
               key={grade}
               variant={grade === 'good' ? 'go' : 'plain'}
@@ -45,7 +45,7 @@ export function GradeButtons({ due, onGrade, isDisabled = false }: GradeButtonsP
               shortcut={showsShortcuts ? key : undefined}
             >
               <span class={styles.grade}>
-                <span>{word}</span>{' '}
+                <span>{label}</span>{' '}
                 <small>
                   {due[grade].startsWith('in ') && <span class="hidden-text">in </span>}
                   {due[grade].replace(/^in /, '')}

@@ -35,10 +35,10 @@ export function MatchList({
   isAnswered = false,
   ...groupProps
 }: MatchListProps) {
-  const rightOf = (chosenId: string) => [...pairs, ...spares].find(({ id }) => id === chosenId)?.right ?? '';
+  const getRightSide = (chosenId: string) => [...pairs, ...spares].find(({ id }) => id === chosenId)?.right ?? '';
   if (!isAnswered) {
     const left = pairs.map((pair) => ({ id: pair.id, text: pair.left }));
-    const right = offered.map((id) => ({ id, text: rightOf(id) }));
+    const right = offered.map((id) => ({ id, text: getRightSide(id) }));
     return (
       <QuestionGroup {...groupProps} hint="Tap a card, and then its match on the other side.">
         <MatchColumns cards={{ left, right }} matches={matches} onMatch={onMatch} />
@@ -49,10 +49,15 @@ export function MatchList({
     <QuestionGroup {...groupProps}>
       <ul class="stack">
         {pairs.map((pair) => (
-          <AnsweredPair key={pair.id} pair={pair} chosen={matches[pair.id]} rightOf={rightOf} />
+          <AnsweredPair key={pair.id} pair={pair} chosen={matches[pair.id]} getRightSide={getRightSide} />
         ))}
         {spares.map((spare) => (
-          <AnsweredPair key={spare.id} pair={{ ...spare, left: 'Left over' }} chosen={undefined} rightOf={rightOf} />
+          <AnsweredPair
+            key={spare.id}
+            pair={{ ...spare, left: 'Left over' }}
+            chosen={undefined}
+            getRightSide={getRightSide}
+          />
         ))}
       </ul>
     </QuestionGroup>
@@ -63,11 +68,11 @@ interface AnsweredPairProps {
   readonly pair: MatchPair;
   readonly chosen: string | undefined;
   /** Returns the right-hand side of the pair or spare with this ID. */
-  readonly rightOf: (id: string) => ComponentChildren;
+  readonly getRightSide: (id: string) => ComponentChildren;
 }
 
 /** Shows the learner's choice if it was wrong, followed by the correct answer and its explanation. */
-function AnsweredPair({ pair, chosen, rightOf }: AnsweredPairProps) {
+function AnsweredPair({ pair, chosen, getRightSide }: AnsweredPairProps) {
   const id = useId();
   const correctOption = { id: pair.id, text: pair.right, why: pair.why };
   const isWrong = chosen !== undefined && chosen !== pair.id;
@@ -76,7 +81,7 @@ function AnsweredPair({ pair, chosen, rightOf }: AnsweredPairProps) {
       <b id={id}>{pair.left}</b>
       <AnsweredOptions
         labelledBy={id}
-        options={isWrong ? [{ id: chosen, text: rightOf(chosen) }, correctOption] : [correctOption]}
+        options={isWrong ? [{ id: chosen, text: getRightSide(chosen) }, correctOption] : [correctOption]}
         chosen={[chosen ?? '']}
         right={[pair.id]}
       />

@@ -221,7 +221,7 @@ test('a colleague who imports a shared file gets the same Markdown and images, a
     const model = createImportModel(services);
     await model.open([new File([content], name)]);
     const step = model.step.value;
-    if (step.kind !== 'preview') throw new Error(model.refusal.value?.words);
+    if (step.kind !== 'preview') throw new Error(model.error.value?.message);
     expect(step.preview.remarks).toEqual([]);
     await model.apply(step, step.preview.plan);
     return step.preview.plan.texts.map(({ outcome }) => outcome.kind);

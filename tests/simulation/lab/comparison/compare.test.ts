@@ -193,7 +193,7 @@ test('a message that the learner has dropped is also dropped if the changed run 
   const [packet] = getRunProgress(model).run.world().network;
   model.act({ moves: [{ kind: 'drop', packet: packet! }] });
   const comparison = rerunWithChange(model, 'Turn on Pre-Vote');
-  model.watch(comparison, 'changed', { at: 0, steps: 20 });
+  model.watchComparedRun(comparison, 'changed', { at: 0, steps: 20 });
   const droppedPackets = getRunProgress(model)
     .run.history()
     .flatMap(({ move }) => (move.kind === 'drop' ? [move.packet] : []));
@@ -204,7 +204,7 @@ test('a message that the learner has dropped is also dropped if the changed run 
 test('in a larger cluster, the fault still hits the leader, and cuts it off from the new servers too', async () => {
   const model = await openWithCutOffServer('B');
   const comparison = rerunWithChange(model, 'Servers: 7 instead of 5', 'A', 'A');
-  model.watch(comparison, 'changed', getFirstFaultMark(comparison.changed));
+  model.watchComparedRun(comparison, 'changed', getFirstFaultMark(comparison.changed));
   const { setUp, run } = getRunProgress(model);
   expect(findNodesInCharge(setUp, run.world())).toEqual([1]);
   expect(run.world().cuts).toHaveLength(7);
@@ -262,7 +262,7 @@ test.each([
 test('a link to a moment in the changed run opens it, even after the learner has continued that run', async () => {
   const model = await openWithReturningFollower();
   const comparison = rerunWithChange(model, 'Turn on Pre-Vote');
-  model.watch(comparison, 'changed', getFirstFaultMark(comparison.changed));
+  model.watchComparedRun(comparison, 'changed', getFirstFaultMark(comparison.changed));
   model.act({ moves: [{ kind: 'crash', node: 0 }] });
   advanceRunTo(getRunProgress(model).run, 2500);
   const linkedModel = await openOnOtherDevice(model);
@@ -275,8 +275,8 @@ test('opening an early moment of the learner’s own run keeps their later moves
   const model = await openWithReturningFollower();
   const originalPosition = serialiseRunPosition(getRunProgress(model).run);
   const comparison = rerunWithChange(model, 'Turn on Pre-Vote');
-  model.watch(comparison, 'changed', getFirstFaultMark(comparison.changed));
-  model.watch(comparison, 'own', getFirstFaultMark(comparison.own));
+  model.watchComparedRun(comparison, 'changed', getFirstFaultMark(comparison.changed));
+  model.watchComparedRun(comparison, 'own', getFirstFaultMark(comparison.own));
   expect(getLabNarration(model)).toMatch(/^D is cut off\./);
   expect(serialiseRunPosition(getRunProgress(model).run)).toBe(originalPosition);
 });
@@ -285,6 +285,6 @@ test('a moment that has dropped out of a long run’s history can still be opene
   const model = await openWithCutOffServer('D');
   while (getRunProgress(model).run.moveCount() <= 2 * RUN_HISTORY_SIZE) getRunProgress(model).run.step();
   const comparison = rerunWithChange(model, 'Turn on CheckQuorum');
-  model.watch(comparison, 'own', getFirstFaultMark(comparison.own));
+  model.watchComparedRun(comparison, 'own', getFirstFaultMark(comparison.own));
   expect(getLabNarration(model)).toMatch(/^D is cut off\./);
 });

@@ -40,7 +40,12 @@ test('every check question produces a card that can be saved without editing', a
 
 test('a mistake report names the card and its revision, and pre-fills an email or a new issue', () => {
   const subject = formatReportSubject('card', { id: 'two-boats', rev: '2.1', prompt: 'How **many**?' });
-  const report = formatMistakeReport({ place: subject, words: 'A & B?', build: 'b1', origin: 'https://example.org' });
+  const report = formatMistakeReport({
+    place: subject,
+    description: 'A & B?',
+    build: 'b1',
+    origin: 'https://example.org',
+  });
   expect(report).toContain('Where: card two-boats, revision 2.1: “How many?”');
   for (const baseUrl of ['mailto:team@example.org', 'https://example.org/team/course/issues/new?labels=card']) {
     const { url, isFilled } = buildReportUrl(baseUrl, report);

@@ -24,12 +24,12 @@ const bothTriesArrive = [
 test('the winning board shows the decisive messages even though they’ve arrived, and counts the others', async () => {
   const system = { protocol: 'request-response', broken: 'noIdempotencyKey', options: { answersLater: false } };
   const { game, replay } = await playMoves(system, bothTriesArrive);
-  const { state, leftOut } = buildFinalBoard(game, replay, ['pay 20', 'pay 20']);
+  const { state, hiddenMessageCount } = buildFinalBoard(game, replay, ['pay 20', 'pay 20']);
   expect(state.messages).toMatchObject([
     { brief: 'pay 20, try 1', hasArrived: true },
     { brief: 'pay 20, try 2', hasArrived: true },
   ]);
-  expect(leftOut).toBe(2);
+  expect(hiddenMessageCount).toBe(2);
   expect(buildFinalBoard(game, replay).state.messages.map(({ brief }) => brief)).toEqual([
     'charged, try 1',
     'charged, try 2',

@@ -61,23 +61,23 @@ const layoutInputs = fc
       buildMessage(from % count, (from + 1 + (receiverOffset % (count - 1))) % count, brief),
     );
     const state: BoardState = { nodes: buildNodes(count), messages };
-    const room = { width, height };
+    const stageSize = { width, height };
     const chips = buildMessageChips(state);
     return {
-      room,
+      stageSize,
       chips,
       seats: layOutSeats(
-        room,
+        stageSize,
         state.nodes,
         splitMachineRows(state),
         messages.map(({ from, to }) => [from, to]),
       ),
       selected: chips[choice % chips.length]?.key,
-      stuck: [],
-      hasFolded: false,
+      stuckKeys: [],
+      hasCollapsedMessages: false,
       obstacles: [],
       sizeOf: (chip) => [chip ? 40 + 6 * chip.label.length : 62, TAP_TARGET_SIZE],
-      earlier: new Map(),
+      previousBoxes: new Map(),
     };
   });
 const seededRunOptions = { seed: 50, numRuns: 60 };
@@ -110,7 +110,7 @@ test('when another chip is removed, the selected chip doesn’t move', () => {
       const layout = layOutChips({
         ...input,
         chips: input.chips.filter((chip) => chip !== removedChip),
-        earlier: previousLayout,
+        previousBoxes: previousLayout,
       });
       expect(layout.get(input.selected!)).toEqual(previousLayout.get(input.selected!));
     }),
@@ -122,13 +122,13 @@ test('when another chip is removed, the selected chip doesn’t move', () => {
 function buildShortStage(...briefs: string[]): ChipLayoutInput {
   const messages = briefs.map((brief) => buildMessage(2, 1, brief));
   const state: BoardState = { nodes: buildNodes(4), messages };
-  const room = { width: 336, height: 184 };
+  const stageSize = { width: 336, height: 184 };
   const chips = buildMessageChips(state);
-  const seats = layOutSeats(room, state.nodes, splitMachineRows(state), []);
-  const defaults = { stuck: [], hasFolded: false, obstacles: [], earlier: new Map() };
+  const seats = layOutSeats(stageSize, state.nodes, splitMachineRows(state), []);
+  const defaults = { stuckKeys: [], hasCollapsedMessages: false, obstacles: [], previousBoxes: new Map() };
   return {
     ...defaults,
-    room,
+    stageSize,
     chips,
     seats,
     selected: chips.at(-1)?.key,
@@ -145,7 +145,7 @@ test('when space is short, undeliverable chips are collapsed first, followed by 
   const input = buildShortStage('a', 'b', 'c', 'd', 'e', 'f', 'g');
   const [oldestKey, ...otherKeys] = input.chips.map(({ key }) => key) as [string, ...string[]];
   expect(layOutChips(input).has(oldestKey)).toBe(false);
-  expect(layOutChips({ ...input, stuck: otherKeys }).has(oldestKey)).toBe(true);
+  expect(layOutChips({ ...input, stuckKeys: otherKeys }).has(oldestKey)).toBe(true);
   const previousLayout = layOutChips({ ...input, chips: input.chips.slice(0, 1), selected: oldestKey });
-  expect(layOutChips({ ...input, earlier: previousLayout }).has(oldestKey)).toBe(true);
+  expect(layOutChips({ ...input, previousBoxes: previousLayout }).has(oldestKey)).toBe(true);
 });

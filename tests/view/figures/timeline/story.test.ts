@@ -71,8 +71,8 @@ test('erased facts and an ending’s highlights are turning points, at the heigh
     (id) => {
       const story = buildEndingStory(id);
       const { heights, scene } = layOutStory(story, 600);
-      return findTurningPoints(story, heights).map(({ words, y }) => [
-        words,
+      return findTurningPoints(story, heights).map(({ label, y }) => [
+        label,
         scene.notes!.find(({ at }) => at[1] === y)?.text,
       ]);
     },

@@ -90,7 +90,7 @@ test('the learner can turn off message loss, and a link to that moment has it tu
   for (const labModel of [model, linkedModel]) stepTimes(labModel, 100);
   expect(serialiseRunPosition(getRun(linkedModel))).toBe(serialiseRunPosition(getRun(model)));
   model.seek(50);
-  expect(model.pastHere().made).toEqual([]);
+  expect(model.getPathToMoment().made).toEqual([]);
 });
 
 test('a link to an earlier moment leads to that moment, and not to the latest one', async () => {
@@ -218,7 +218,7 @@ test('Next step gives up on a cluster that has settled, and says so', async () =
 test('a link from an older version of the lab shows a notice, and starts the run from the beginning', async () => {
   const model = await openLabModel(initialLabSettings);
   stepTimes(model, 20);
-  const { position, ...settings } = model.settingsHere();
+  const { position, ...settings } = model.getSettingsForMoment();
   const staleLinkModel = await openLabModel({ ...settings, position: { ...position!, end: '00000000' } });
   expect(staleLinkModel.error.value).toMatch(/^The lab has changed since this link was made/);
   expect(getRun(staleLinkModel).moveCount()).toBe(0);
@@ -280,14 +280,14 @@ test('a link includes the question, and making a move after the answer hands the
   // The question isn't answered until the learner guesses, however long the cluster runs.
   model.play();
   for (let frames = 0; frames < 2000; frames++) model.frame(50, never);
-  expect(model.asked.value).toEqual({ whatIf: question, guess: null, isAnswered: false });
+  expect(model.activeWhatIf.value).toEqual({ whatIf: question, guess: null, isAnswered: false });
   model.guess('no', true);
   playToTheEnd(model);
-  expect(model.asked.value).toEqual({ whatIf: question, guess: 'no', isAnswered: true });
+  expect(model.activeWhatIf.value).toEqual({ whatIf: question, guess: 'no', isAnswered: true });
   expect(getRun(model).now()).toBe(900);
-  expect(model.settingsHere()).toMatchObject({ ask: sampleWhatIf.id });
+  expect(model.getSettingsForMoment()).toMatchObject({ ask: sampleWhatIf.id });
   model.guess('yes', true);
   for (let frames = 0; frames < 20; frames++) model.frame(16, never);
   actOnNode(model, 'C', 'Crash');
-  expect(model.asked.value).toBeNull();
+  expect(model.activeWhatIf.value).toBeNull();
 });

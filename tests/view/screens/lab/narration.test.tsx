@@ -16,7 +16,7 @@ test('a violation is read out with its event, even while the run keeps playing',
   model.seek(violationCursor - 1);
   render(
     <>
-      <LabNarration model={model} words={createRef()} />
+      <LabNarration model={model} narrationRef={createRef()} />
       <LiveRegion />
     </>,
   );

@@ -22,7 +22,7 @@ export const openLabModel = async (settings: LabSettings): Promise<LabModel> =>
 
 /** Creates a link to the model's current moment and opens it in a new model, as if on another device. */
 export async function openOnOtherDevice(model: LabModel): Promise<LabModel> {
-  const linkSettings = parseLabFragment(`#${serialiseLabSettings(model.settingsHere())}`);
+  const linkSettings = parseLabFragment(`#${serialiseLabSettings(model.getSettingsForMoment())}`);
   if (linkSettings === undefined) throw new Error('The link does not name a protocol.');
   return openLabModel(linkSettings);
 }

@@ -27,7 +27,7 @@ async function openWhatIf(whatIf: WhatIf): Promise<LabModel> {
  * time.
  */
 function playAnswer(model: LabModel, isOverBudget: () => boolean): void {
-  for (let frameCount = 0; model.asked.value?.isAnswered === false; frameCount++) {
+  for (let frameCount = 0; model.activeWhatIf.value?.isAnswered === false; frameCount++) {
     if (frameCount > 50_000) throw new Error('The answer never comes.');
     model.frame(50, isOverBudget);
   }
@@ -117,7 +117,7 @@ describe.each(whatIfs.map((whatIf) => [whatIf.id, whatIf] as const))('%s:', (_, 
     steppedModel.guess(whatIf.answer, false);
     expect(serialiseWorld(steppedModel)).toBe(expectedWorld);
     // Because the run is deterministic, a link only has to name the question.
-    expect(model.settingsHere()).toEqual({ protocol: whatIf.protocol, seed: whatIf.seed, ask: whatIf.id });
+    expect(model.getSettingsForMoment()).toEqual({ protocol: whatIf.protocol, seed: whatIf.seed, ask: whatIf.id });
   });
 });
 

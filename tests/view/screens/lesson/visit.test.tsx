@@ -42,7 +42,7 @@ async function leaveHalfDone(): Promise<void> {
   model.answerStep(steps[0]!, { choice: 'one', isRight: false }, true);
   model.goTo(2);
   model.forward();
-  model.keepDraft(steps[3]!, 'north');
+  model.saveDraft(steps[3]!, 'north');
   await model.retry();
 }
 

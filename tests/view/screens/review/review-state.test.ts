@@ -26,7 +26,7 @@ const [firstCard, secondCard] = review.entries.map(({ card }) => card) as [strin
 const preview = await unwrapValue(previewGrades(services, firstCard, 1));
 
 const startTestReview = (overrides = {}) => ({
-  ...startReview(initialReviewState, { review, own: new Map(), questions: [], ...overrides }, 0),
+  ...startReview(initialReviewState, { review, ownCards: new Map(), questions: [], ...overrides }, 0),
   preview,
 });
 const saveStep = (step: PendingReviewStep | null) => markStepSaved(step!.state, step!, []);

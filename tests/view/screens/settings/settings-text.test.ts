@@ -18,12 +18,12 @@ test('a byte count is formatted with at most three digits and a unit', () => {
 test('a mistake report contains the location and the version', () => {
   const text = formatMistakeReport({
     place: ' Slow or dead ',
-    words: 'A word is missing.\n',
+    description: 'A word is missing.\n',
     build: 'c0ffee00',
     origin: 'https://example.org',
   });
   expect(text).toBe(
     'A mistake in Quorum\n\nWhere: Slow or dead\nVersion: c0ffee00, at https://example.org\n\nA word is missing.\n',
   );
-  expect(formatMistakeReport({ place: '', words: 'x', build: 'b', origin: 'o' })).toMatch(/Where: not said/);
+  expect(formatMistakeReport({ place: '', description: 'x', build: 'b', origin: 'o' })).toMatch(/Where: not said/);
 });

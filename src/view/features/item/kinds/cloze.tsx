@@ -13,9 +13,9 @@ type ClozeProps = AnswerProps<ItemOf<'cloze'>>;
 
 export const clozeRenderer: ItemRenderer<ItemOf<'cloze'>, ItemAnswer<'cloze'>> = {
   Answer: (props) => (props.isAnswered ? <BlankExplanations {...props} /> : <BlankSelects {...props} />),
-  answerIn: ({ pairs: filled }, { blanks }) =>
+  draftToAnswer: ({ pairs: filled }, { blanks }) =>
     blanks.every(({ id }) => filled[id] !== undefined) ? { filled } : undefined,
-  rightAnswer: ({ blanks }) => blanks.flatMap(({ options }) => getCorrectOptionTexts(options)),
+  getCorrectAnswer: ({ blanks }) => blanks.flatMap(({ options }) => getCorrectOptionTexts(options)),
   reasons: ({ blanks }, { pairs: filled }) => {
     const reasonsByBlank = blanks.map(({ id, options }) => getOptionReasons(options, [filled[id] ?? '']));
     return {

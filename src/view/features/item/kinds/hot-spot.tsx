@@ -7,7 +7,7 @@ import { sortByDisplayOrder, singleChoiceBehaviour, getOptionReasons, getCorrect
 
 export const hotSpotRenderer: ItemRenderer<ItemOf<'hot-spot'>, SingleChoiceAnswer> = {
   ...singleChoiceBehaviour,
-  rightAnswer: ({ spots }) => getCorrectOptionTexts(spots),
+  getCorrectAnswer: ({ spots }) => getCorrectOptionTexts(spots),
   reasons: ({ spots }, { chosen }) => getOptionReasons(spots, chosen),
   Diagram: (props) => (
     <div class={styles.run}>

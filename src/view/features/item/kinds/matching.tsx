@@ -6,7 +6,7 @@ import type { AnswerProps, ItemRenderer } from '../item-renderer.ts';
 
 export const matchingRenderer: ItemRenderer<ItemOf<'matching'>, ItemAnswer<'matching'>> = {
   Answer: MatchingAnswer,
-  rightAnswer: ({ pairs }) => pairs.map(({ left, right }) => `${left}: ${right}`),
+  getCorrectAnswer: ({ pairs }) => pairs.map(({ left, right }) => `${left}: ${right}`),
   reasons: ({ pairs, spares = [] }, { pairs: matches }) => ({
     mistakes: pairs.flatMap(({ id, left }) =>
       spares.filter((spare) => spare.id === matches[id]).map(({ right, why }) => ({ text: `${left}: ${right}`, why })),
@@ -15,7 +15,7 @@ export const matchingRenderer: ItemRenderer<ItemOf<'matching'>, ItemAnswer<'matc
       .filter(({ id, right }) => pairs.find((pair) => pair.id === matches[id])?.right !== right)
       .map(({ left, why }) => `${left}: ${why}`),
   }),
-  answerIn: ({ pairs: matches }, { pairs }) =>
+  draftToAnswer: ({ pairs: matches }, { pairs }) =>
     pairs.every(({ id }) => matches[id] !== undefined) ? { matches } : undefined,
 };
 

@@ -6,7 +6,7 @@ import type { ItemRenderer } from '../item-renderer.ts';
 import { renderOptions, getOptionReasons, getCorrectOptionTexts } from './one-option.tsx';
 
 export const multipleRenderer: ItemRenderer<ItemOf<'multiple'>, ItemAnswer<'multiple'>> = {
-  rightAnswer: ({ options }) => getCorrectOptionTexts(options),
+  getCorrectAnswer: ({ options }) => getCorrectOptionTexts(options),
   reasons: ({ options }, { chosen }) => getOptionReasons(options, chosen),
   Answer: ({ item, shown, draft, onChange, isAnswered, labelledBy }) => {
     const correctIds = getCorrectOptionIds(item.options);
@@ -22,7 +22,7 @@ export const multipleRenderer: ItemRenderer<ItemOf<'multiple'>, ItemAnswer<'mult
       />
     );
   },
-  answerIn: ({ chosen }, { options }) =>
+  draftToAnswer: ({ chosen }, { options }) =>
     chosen.length === getCorrectOptionIds(options).length ? { chosen } : undefined,
   press: ({ chosen }, option) => ({ chosen: toggleOptionId(chosen, option) }),
 };

@@ -10,7 +10,7 @@ import type { AnswerProps, ItemRenderer } from '../item-renderer.ts';
 
 export const numericRenderer: ItemRenderer<ItemOf<'numeric'>, ItemAnswer<'numeric'>> = {
   Answer: NumericAnswer,
-  rightAnswer: ({ answer, unit }) => [appendUnit(formatNumber(answer), unit)],
+  getCorrectAnswer: ({ answer, unit }) => [appendUnit(formatNumber(answer), unit)],
   reasons: (item, { typed }) => {
     const value = parseNumberInput(typed, { unit: item.unit });
     const mistakes =
@@ -19,7 +19,7 @@ export const numericRenderer: ItemRenderer<ItemOf<'numeric'>, ItemAnswer<'numeri
         : [{ text: appendUnit(formatNumber(value), item.unit), why: findTrap(item, value)?.why }];
     return { mistakes, corrections: [item.why] };
   },
-  answerIn: ({ typed }, { unit }) => {
+  draftToAnswer: ({ typed }, { unit }) => {
     const value = parseNumberInput(typed, { unit });
     return value === undefined ? undefined : { value };
   },

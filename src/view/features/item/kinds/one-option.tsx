@@ -16,7 +16,7 @@ export const getOptionReasons = (options: readonly ItemOption[], chosen: readonl
 });
 
 export const singleChoiceBehaviour = {
-  answerIn: ({ chosen: [chosen] }: AnswerDraft): SingleChoiceAnswer | undefined =>
+  draftToAnswer: ({ chosen: [chosen] }: AnswerDraft): SingleChoiceAnswer | undefined =>
     chosen === undefined ? undefined : { chosen },
   press: (_: AnswerDraft, option: string) => ({ chosen: [option] }),
 };

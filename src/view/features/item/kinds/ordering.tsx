@@ -14,11 +14,11 @@ export const orderingRenderer: ItemRenderer<ItemOf<'ordering'>, ItemAnswer<'orde
       right={isAnswered ? steps.map(({ id }) => id) : undefined}
     />
   ),
-  rightAnswer: ({ steps }) => steps.map(({ text }, index) => `${index + 1}. ${text}`),
+  getCorrectAnswer: ({ steps }) => steps.map(({ text }, index) => `${index + 1}. ${text}`),
   reasons: ({ steps }, { order }) => ({
     mistakes: [],
     corrections: steps.filter(({ id }, index) => order[index] !== id).map(({ text, why }) => `${text}: ${why}`),
   }),
   // There's no answer until a step has been moved, because the steps never start in the correct order.
-  answerIn: ({ order }, { steps }) => (order.length === steps.length ? { order } : undefined),
+  draftToAnswer: ({ order }, { steps }) => (order.length === steps.length ? { order } : undefined),
 };

@@ -7,7 +7,7 @@ import { singleChoiceBehaviour, SingleChoiceOptions, getOptionReasons, getCorrec
 
 export const predictRenderer: ItemRenderer<ItemOf<'predict'>, SingleChoiceAnswer> = {
   ...singleChoiceBehaviour,
-  rightAnswer: ({ options }) => getCorrectOptionTexts(options),
+  getCorrectAnswer: ({ options }) => getCorrectOptionTexts(options),
   reasons: ({ options }, { chosen }) => getOptionReasons(options, chosen),
   Answer: SingleChoiceOptions,
   Diagram: (props) => (

@@ -5,7 +5,7 @@ import { singleChoiceBehaviour, SingleChoiceOptions, getOptionReasons, getCorrec
 
 export const singleRenderer: ItemRenderer<ItemOf<'single'>, SingleChoiceAnswer> = {
   ...singleChoiceBehaviour,
-  rightAnswer: ({ options }) => getCorrectOptionTexts(options),
+  getCorrectAnswer: ({ options }) => getCorrectOptionTexts(options),
   reasons: ({ options }, { chosen }) => getOptionReasons(options, chosen),
   Answer: SingleChoiceOptions,
 };

@@ -54,22 +54,22 @@ export function LabChangePicker({ original, changes, isOtherOnBoard, onChoose }:
 interface PartitionSidePickerProps {
   readonly original: OriginalRun;
   /** The name of the node that the change adds. */
-  readonly newcomer: string;
+  readonly newNodeName: string;
   /** Called with one of the nodes on the chosen side. */
   readonly onChoose: (node: number) => void;
 }
 
-export function PartitionSidePicker({ original, newcomer, onChoose }: PartitionSidePickerProps) {
-  const questionRef = useFocus<HTMLParagraphElement>(newcomer);
+export function PartitionSidePicker({ original, newNodeName, onChoose }: PartitionSidePickerProps) {
+  const questionRef = useFocus<HTMLParagraphElement>(newNodeName);
   return (
     <>
-      <p key={newcomer} ref={questionRef}>
-        <b>Which side does {newcomer} join?</b> It loses and regains the same links as the nodes on that side.
+      <p key={newNodeName} ref={questionRef}>
+        <b>Which side does {newNodeName} join?</b> It loses and regains the same links as the nodes on that side.
       </p>
       <div class={styles.choices}>
         {groupNodesByPartition(original).map((side) => (
-          <Button key={`${newcomer} ${side[0]}`} onClick={() => onChoose(side[0] ?? 0)}>
-            {newcomer} joins {formatNodeList(original.setUp, side)}
+          <Button key={`${newNodeName} ${side[0]}`} onClick={() => onChoose(side[0] ?? 0)}>
+            {newNodeName} joins {formatNodeList(original.setUp, side)}
           </Button>
         ))}
       </div>

@@ -52,7 +52,7 @@ export function CompareDialog({ model, started, onClose }: CompareDialogProps) {
     onClose();
   };
   const watch = (comparison: RunComparison, side: ComparisonSide, mark: TimelineMark): void => {
-    model.watch(comparison, side, mark);
+    model.watchComparedRun(comparison, side, mark);
     onClose();
     announce(
       `${comparedRunLabels[side]}, at ${formatVirtualTime(mark.at, comparison.setUp.entry)}. ${getLabNarration(model)}`,
@@ -96,7 +96,7 @@ export function CompareDialog({ model, started, onClose }: CompareDialogProps) {
       {pendingChange ? (
         <PartitionSidePicker
           original={original}
-          newcomer={pendingChange.change.added[pendingChange.joins.length] ?? ''}
+          newNodeName={pendingChange.change.added[pendingChange.joins.length] ?? ''}
           onChoose={(node) => choose(pendingChange.change, [...pendingChange.joins, node])}
         />
       ) : (

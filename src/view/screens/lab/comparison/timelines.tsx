@@ -88,7 +88,7 @@ export function ComparisonTimelines({ comparison, entries, highlight, onOpen }: 
             timeline={comparison[side]}
             highlightTime={highlight?.side === side ? highlight.at : null}
             onTap={(position) => openNearest(side, position)}
-            {...{ scale, held: heldValues, showsOutcomes }}
+            {...{ scale, heldValues, showsOutcomes }}
           />
         </div>
       ))}
@@ -123,7 +123,7 @@ interface LanesProps {
   readonly timeline: LabTimeline;
   readonly scale: TimeScale;
   /** Every value that a node holds in either run, so that equal values get the same colour. */
-  readonly held: readonly string[];
+  readonly heldValues: readonly string[];
   readonly showsOutcomes: boolean;
   readonly highlightTime: number | null;
   /** Called with the tap's position on the axis, from 0 to 1. */
@@ -133,7 +133,7 @@ interface LanesProps {
 function Lanes({
   timeline: { lanes, takeovers, faults, requests },
   scale,
-  held: heldValues,
+  heldValues,
   showsOutcomes,
   highlightTime,
   onTap,
@@ -153,7 +153,7 @@ function Lanes({
           {stretches.map((segment, index) => (
             <Bar
               key={index}
-              {...{ stretch: segment, held: heldValues }}
+              {...{ segment, heldValues }}
               from={scale(segment.at)}
               until={scale(stretches[index + 1]?.at ?? Infinity)}
             />
@@ -191,13 +191,13 @@ const Outcomes = ({ requests, scale }: Pick<LabTimeline, 'requests'> & Pick<Lane
 );
 
 interface BarProps {
-  readonly stretch: LaneSegment;
-  readonly held: readonly string[];
+  readonly segment: LaneSegment;
+  readonly heldValues: readonly string[];
   readonly from: number;
   readonly until: number;
 }
 
-function Bar({ stretch: { label, tone }, held: heldValues, from, until }: BarProps) {
+function Bar({ segment: { label, tone }, heldValues, from, until }: BarProps) {
   if (until === from) return null;
   const lettersNeeded = tone === 'held' ? Math.min(label.length, MIN_VALUE_LETTERS) : label.length;
   return (

@@ -9,17 +9,23 @@ const MAX_CELLS = 7;
 const MAX_CELLS_BESIDE_FACTS = 3;
 
 /**
- * Shows the data that each node holds. If `isCompared` is set, the nodes are replicas: they're shown in a table with a
- * column per fact, and those in the same state share a colour. Otherwise, the nodes hold different kinds of data, so
- * each gets its own line.
+ * Shows the data that each node holds. If `showsReplicas` is set, the nodes are shown in a table with a column per
+ * fact, and those in the same state share a colour. Otherwise, the nodes hold different kinds of data, so each
+ * gets its own line.
  */
-export function HoldingsPicture({ moment, isCompared }: { readonly moment: LabMoment; readonly isCompared: boolean }) {
+export function HoldingsPicture({
+  moment,
+  showsReplicas,
+}: {
+  readonly moment: LabMoment;
+  readonly showsReplicas: boolean;
+}) {
   const { setUp, world } = moment;
   const { config, names, order, clients, guide } = setUp;
   const nodes = order
-    .filter((node) => !isCompared || !clients.includes(node))
+    .filter((node) => !showsReplicas || !clients.includes(node))
     .map((node) => ({ node, summary: getNodeSummary(config, world, node) }));
-  if (!isCompared) {
+  if (!showsReplicas) {
     return (
       <dl class={styles.holdings}>
         {nodes.map(({ node, summary }) => (

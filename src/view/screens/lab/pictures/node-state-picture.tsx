@@ -24,5 +24,5 @@ function renderPicture(model: LabModel, moment: LabMoment) {
   const { picture } = moment.setUp.guide;
   if (picture === 'logs') return <LogPicture moment={moment} />;
   if (picture === 'leases') return <LeasePicture model={model} />;
-  return <HoldingsPicture moment={moment} isCompared={picture === 'replicas'} />;
+  return <HoldingsPicture moment={moment} showsReplicas={picture === 'replicas'} />;
 }

@@ -3,7 +3,7 @@ import { getNodeCountdown } from '#simulation/lab/moment.ts';
 import { Cross } from '#view/ui/drawing/shapes.tsx';
 import type { LabModel } from '../lab-model.ts';
 import { useAnimatedMoment } from '../use-frames.ts';
-import { layOutStageMessages, pillSize, type DrawnMessage } from './drawn-messages.ts';
+import { layOutStageMessages, estimateMessagePillSize, type DrawnMessage } from './drawn-messages.ts';
 import { MessageShape } from './message-shape.tsx';
 import type { LabNodeAppearance } from './node-appearance.ts';
 import {
@@ -19,22 +19,22 @@ import styles from './lab-stage.module.css';
 interface AnimationLayerProps {
   readonly model: LabModel;
   /** Each node's appearance, indexed by node ID. */
-  readonly looks: readonly LabNodeAppearance[];
-  readonly room: StageSize;
+  readonly appearances: readonly LabNodeAppearance[];
+  readonly stageSize: StageSize;
   /** Called with the key of the message that was tapped. */
   readonly onMessage: (key: string) => void;
 }
 
-export function AnimationLayer({ model, looks, room, onMessage }: AnimationLayerProps) {
+export function AnimationLayer({ model, appearances, stageSize, onMessage }: AnimationLayerProps) {
   const moment = useAnimatedMoment(model);
   // A different cluster may have been loaded since the nodes' appearances were computed.
-  if (moment?.world.nodes.length !== looks.length) return null;
-  const messages = layOutStageMessages(moment, looks, room, !model.isPlaying.value && !model.isQuiet.value);
+  if (moment?.world.nodes.length !== appearances.length) return null;
+  const messages = layOutStageMessages(moment, appearances, stageSize, !model.isPlaying.value && !model.isQuiet.value);
   // Labelled messages are drawn last, so that other messages can't cover their labels.
   const messagesInDrawOrder = messages.toReversed().sort((a, b) => Number(a.label !== null) - Number(b.label !== null));
   return (
     <>
-      {looks.map(({ node, place, hue }) => {
+      {appearances.map(({ node, place, hue }) => {
         const fractionLeft = getNodeCountdown(moment, node)?.share ?? 0;
         return (
           fractionLeft > 0 && (
@@ -54,7 +54,7 @@ export function AnimationLayer({ model, looks, room, onMessage }: AnimationLayer
           (kind !== 'routine' || state === 'cause') && <Wire key={`wire ${key}`} from={from} to={to} state={state} />,
       )}
       {messagesInDrawOrder.map(({ key, kind, at, label, state }) => {
-        const [width] = pillSize(label ?? '');
+        const [width] = estimateMessagePillSize(label ?? '');
         return (
           <g
             key={key}

@@ -30,7 +30,7 @@ export interface DrawnMessage {
 const MESSAGE_SIZE: Point = [16, 16];
 const MAX_LABELS = 2;
 /** Estimates the width and height, in pixels, of the pill that holds a message's icon and label. */
-export const pillSize = (label: string): Point => [31 + 6 * label.length, 20];
+export const estimateMessagePillSize = (label: string): Point => [31 + 6 * label.length, 20];
 
 /**
  * Lays out the messages at this moment. The message that has just arrived or been lost stays on its wire, because the
@@ -61,7 +61,7 @@ export function layOutStageMessages(
       NodePlacement,
     ];
     const label = getMessageLabel(setUp, packet.message);
-    const labelSize = pillSize(label);
+    const labelSize = estimateMessagePillSize(label);
     const isCause = state === 'cause' || state === 'lost';
     const shouldLabel =
       state === 'moving' && kind !== 'routine' && !usedLabels.has(label) && usedLabels.size < MAX_LABELS;

@@ -39,14 +39,14 @@ export function LabStage({ model, moment, onNode, onMessage }: LabStageProps) {
       <Stage
         nodes={appearances}
         {...selectVisibleWires(moment)}
-        background={<Islands moment={moment} looks={appearances} room={stageSize} />}
+        background={<Islands moment={moment} appearances={appearances} stageSize={stageSize} />}
       >
         {appearances.map((appearance) => (
           <NodeCaption key={appearance.node} {...appearance} />
         ))}
       </Stage>
       <svg class={classNames(svgCanvasClass, styles.moving)} aria-hidden="true">
-        <AnimationLayer model={model} looks={appearances} room={stageSize} onMessage={onMessage} />
+        <AnimationLayer model={model} appearances={appearances} stageSize={stageSize} onMessage={onMessage} />
       </svg>
       {setUp.order.map((node) => {
         const { place, accessibleLabel } = appearances[node] as LabNodeAppearance;

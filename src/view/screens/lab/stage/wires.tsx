@@ -15,8 +15,8 @@ import type { LabNodeAppearance } from './node-appearance.ts';
 interface IslandsProps {
   readonly moment: LabMoment;
   /** Each node's appearance, indexed by node ID. */
-  readonly looks: readonly LabNodeAppearance[];
-  readonly room: StageSize;
+  readonly appearances: readonly LabNodeAppearance[];
+  readonly stageSize: StageSize;
 }
 
 /** In a small cluster, a wire stays visible for this many moves after its last message. */
@@ -35,12 +35,12 @@ export function selectVisibleWires(moment: LabMoment): Readonly<Record<'wires' |
   };
 }
 
-export function Islands({ moment: { setUp, world }, looks, room }: IslandsProps) {
-  const getPlacement = (node: number): NodePlacement => (looks[node] as LabNodeAppearance).place;
+export function Islands({ moment: { setUp, world }, appearances, stageSize }: IslandsProps) {
+  const getPlacement = (node: number): NodePlacement => (appearances[node] as LabNodeAppearance).place;
   return (
     <>
       {findIslands(world, setUp.order).map((nodes) => {
-        const path = buildIslandPath(nodes.map(getPlacement), looks, room);
+        const path = buildIslandPath(nodes.map(getPlacement), appearances, stageSize);
         return (
           <g key={nodes.join()} class={styles.island} data-island>
             <path d={path} />

@@ -83,7 +83,7 @@ export function ArticlePart(props: StepProps & { readonly page: NonNullable<Less
             </span>
           }
           isOpen={model.state.value.unfolded.includes(step.id)}
-          onToggle={(isOpen) => model.unfold(step.id, isOpen)}
+          onToggle={(isOpen) => model.setExpanded(step.id, isOpen)}
         >
           {page.atWork.map(renderBlock)}
         </Disclosure>

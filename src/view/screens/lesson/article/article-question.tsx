@@ -97,7 +97,7 @@ function buildOptionRows(
     ];
     if (option === missedOption) {
       return addVerdict(false, {
-        turn: answerCount,
+        answerCount,
         before: 'Not quite.',
         after: answer ? `${solution} ${ending}` : 'Try again, or show the answer.',
       });
@@ -105,20 +105,20 @@ function buildOptionRows(
     if (!answer) return [{ ...row, why: undefined, isRight: misses.includes(option.id) ? false : undefined }];
     if (!option.isRight) return [];
     if (missedOption) return [{ ...row, isRight: true }];
-    return addVerdict(true, { turn: answerCount, before: answer.isRight ? 'Correct.' : solution, after: ending });
+    return addVerdict(true, { answerCount, before: answer.isRight ? 'Correct.' : solution, after: ending });
   });
 }
 
 interface VerdictProps {
   /** The number of answers since the page opened. It ensures that only a new verdict takes the focus. */
-  readonly turn: number;
+  readonly answerCount: number;
   /** Screen-reader text for before and after the explanation. It conveys what the marks and the figure show. */
   readonly before: string;
   readonly after: string;
   readonly children: ComponentChildren;
 }
 
-function Verdict({ turn: answerCount, before, after, children }: VerdictProps): VNode {
+function Verdict({ answerCount, before, after, children }: VerdictProps): VNode {
   const verdictRef = useFocus<HTMLDivElement>(answerCount > 0 && answerCount);
   useEffect(() => {
     if (answerCount > 0) bringIntoView(verdictRef.current, 'nearest');

@@ -5,7 +5,7 @@ const MIN_DWELL_MS = 5000;
 
 interface PositionSaver {
   /** Reports the index of the part that's being read, or `null` if there's nothing to save. */
-  readonly note: (part: number | null) => void;
+  readonly reportPart: (part: number | null) => void;
   /** Saves the pending position, if there is one, and removes the listeners. */
   readonly stop: () => void;
 }
@@ -30,7 +30,7 @@ export function createPositionSaver(save: (part: number) => void): PositionSaver
   const stopListening = onWindowEvents({ pagehide: flush });
   document.addEventListener('visibilitychange', flush);
   return {
-    note: reportPart,
+    reportPart,
     stop: () => {
       stopListening();
       document.removeEventListener('visibilitychange', flush);

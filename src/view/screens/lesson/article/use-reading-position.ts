@@ -66,7 +66,7 @@ function trackScrolling(model: LessonModel, navigation: NavigationService): () =
     ({ fragment } = navigation.currentUrl());
     if (isJump) hasMovedOn = createMovedOnCheck(fragment);
     model.scrollToPart(visiblePart);
-    saver.note(hasMovedOn() ? visiblePart : null);
+    saver.reportPart(hasMovedOn() ? visiblePart : null);
   };
   markEntry();
   const cleanUps = [navigation.onUrlChange(markEntry), onWindowEvents({ scroll: handleScroll }), saver.stop];

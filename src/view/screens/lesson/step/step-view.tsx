@@ -51,12 +51,12 @@ export function StepView({ step, model, exits }: StepViewProps) {
     onAgain: () => model.askAgain(step),
     onShowAnswer: () => {
       setTurn(turn + 1);
-      model.keepDraft(step, undefined);
+      model.saveDraft(step, undefined);
       model.showAnswer(step);
     },
   };
   if (!ask) return <StepFrame {...props} layout="controls" />;
-  const onDraft = (draft: unknown): void => model.keepDraft(step, draft === undefined ? draft : marking?.toLog(draft));
+  const onDraft = (draft: unknown): void => model.saveDraft(step, draft === undefined ? draft : marking?.toLog(draft));
   const onAnswer = (answer: unknown): void => {
     if (!marking) return;
     // Truncate the answer, because backup and sync validation would reject a longer one.
