@@ -21,7 +21,7 @@ export interface ActionAuthoring<Action extends StepAction, Answer> {
   /** Runs the content checks that the schema can't express. */
   readonly issues: (ask: Located<Action>) => readonly ContentIssue[];
   /** Returns the message that tells the author of a strict course where to add this wrong answer's missing reason. */
-  readonly askForReason?: (ask: Action, answer: Answer) => string;
+  readonly describeMissingReason?: (ask: Action, answer: Answer) => string;
 
   /** Updates legacy quotes of the simulator's phrases while the course is parsed. Runs are migrated separately. */
   readonly migrateWording?: (ask: Action) => Action;

@@ -10,9 +10,9 @@ export interface ClientBundle {
   /** The app's full stylesheet and its file name. */
   readonly stylesheet: { readonly text: string; readonly file: string };
   /** Returns the chunk files for a source module and its static imports, except those that the entry already loads. */
-  readonly chunksOf: (source: string) => readonly string[];
+  readonly listChunkFiles: (source: string) => readonly string[];
   /** Returns a superset of the class names that a source module and its static imports can put on an element. */
-  readonly classesOf: (source: string) => readonly string[];
+  readonly listClassNames: (source: string) => readonly string[];
 }
 
 function getAsset(bundle: Rolldown.OutputBundle, name: string): Rolldown.OutputAsset {
@@ -77,12 +77,12 @@ export function takeClientBundle(
   if (entryFile === undefined) throw new Error('the build made no entry chunk');
   const eagerFiles = collectChunkFiles(chunks, entryFile);
 
-  const chunksOf = (source: string) => {
+  const listChunkFiles = (source: string) => {
     const chunkFile = chunkFileByModule.get(`${root}/${source}`);
     if (chunkFile === undefined) throw new Error(`${source} is in no chunk: does the app import it?`);
     return [...collectChunkFiles(chunks, chunkFile)].filter((name) => !eagerFiles.has(name));
   };
-  const classesOf = (source: string) => {
+  const listClassNames = (source: string) => {
     const modules = new Set([`${root}/${source}`]);
     for (const id of modules) for (const importedId of getImportedIds(id)) modules.add(importedId);
     // Class names only appear in components and stylesheets, and always inside string literals.
@@ -92,5 +92,5 @@ export function takeClientBundle(
       .join('\n');
     return (code.match(/"[^"\n]*"|`[^`]*`/g) ?? []).flatMap((literal) => literal.match(/[\w-]+/g) ?? []);
   };
-  return { template, stylesheet, chunksOf, classesOf };
+  return { template, stylesheet, listChunkFiles, listClassNames };
 }

@@ -50,7 +50,7 @@ export async function prerender({
 
   /** Writes a stylesheet with only the rules that these source files need, and returns its URL. */
   const writeDailyStylesheet = (sources: readonly string[]): string => {
-    const css = pageTemplate.stylesheet.extractCritical('', sources.flatMap(client.classesOf));
+    const css = pageTemplate.stylesheet.extractCritical('', sources.flatMap(client.listClassNames));
     const file = `assets/daily-${createHash('sha256').update(css).digest('hex').slice(0, 8)}.css`;
     writeOutput(file, css);
     return base + file;
@@ -62,7 +62,7 @@ export async function prerender({
   for (const path of paths) {
     const visit = content.visit();
     const { html, title, chunks, returning, ...renderedPage } = await render(path, visit.content);
-    const modules = chunks.flatMap(client.chunksOf);
+    const modules = chunks.flatMap(client.listChunkFiles);
     const data = visit.urls();
     await returning.read(visit.content);
     const toUrls = (files: Iterable<string>, excludedFiles: readonly string[] = []) =>
@@ -73,11 +73,11 @@ export async function prerender({
       modules: toUrls(modules),
       data: toUrls(data),
       returning: {
-        modules: toUrls(returning.chunks.flatMap(client.chunksOf), modules),
+        modules: toUrls(returning.chunks.flatMap(client.listChunkFiles), modules),
         data: toUrls(visit.urls(), data),
         ...(returning.styled && { stylesheet: writeDailyStylesheet(returning.styled) }),
       },
-      body: { path, html, addedClasses: returning.remembered.flatMap(client.classesOf) },
+      body: { path, html, addedClasses: returning.remembered.flatMap(client.listClassNames) },
     });
     writeOutput(`${path.slice(1)}index.html`, pageHtml);
   }

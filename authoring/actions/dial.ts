@@ -35,7 +35,7 @@ export const dialAuthoring: ActionAuthoring<StepActionOf<'dial'>, PickedIds> = {
         ),
     ];
   },
-  askForReason: () =>
+  describeMissingReason: () =>
     'each side of the dial needs a reason, in “tooLow” and “tooHigh” or in the “why” of its positions',
   sample: {
     kind: 'dial',

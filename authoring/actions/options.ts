@@ -23,7 +23,7 @@ export const optionListAuthoring = {
   shuffled: <Action extends OptionListAction>(ask: Action, seed: string): Action =>
     ask.isOrdered ? ask : shuffleQuestionOptions(ask, seed),
   wrongAnswers: (ask: OptionListAction): readonly PickedIds[] => listWrongPicks(ask.options, isMultiSelect(ask)),
-  askForReason: (ask: OptionListAction, pickedIds: PickedIds): string =>
+  describeMissingReason: (ask: OptionListAction, pickedIds: PickedIds): string =>
     describeMissingReason(ask.options, pickedIds, isMultiSelect(ask)),
   enter: async (driver: StepDriver, ask: OptionListAction, pickedIds: PickedIds): Promise<void> => {
     const pickedFlags = ask.options.map(({ id }) => pickedIds.includes(id));

@@ -16,7 +16,8 @@ export const pointAuthoring: ActionAuthoring<StepActionOf<'point'>, PickedIds> =
     ...checkStepOptions(ask, targetsToOptions(ask.value), ask.value.isSeveral ? 'several' : 'one'),
     ...checkUnseenOptionPictures(ask, targetsToOptions(ask.value), ask.value.isSeveral === true),
   ],
-  askForReason: (ask, pickedIds) => describeMissingReason(targetsToOptions(ask), pickedIds, ask.isSeveral === true),
+  describeMissingReason: (ask, pickedIds) =>
+    describeMissingReason(targetsToOptions(ask), pickedIds, ask.isSeveral === true),
   resolveAnswers: (ask, runSimulation) => {
     const targets = resolveCorrectOptions(ask.targets, ask.decidedBy, runSimulation);
     return targets.ok ? ok({ ...ask, decidedBy: undefined, targets: targets.value }) : targets;

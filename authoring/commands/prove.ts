@@ -31,7 +31,7 @@ interface ProveOptions {
   /** Whether to print the shortest solution. */
   readonly path: boolean;
   /** Whether to print each round's near miss (its example of a failed attempt) instead of searching. */
-  readonly tries: boolean;
+  readonly printsNearMisses: boolean;
   /** Whether to check only the guides, and print examples. */
   readonly guide: boolean;
   /** With `guide`, the ID of the only round to check. */
@@ -68,7 +68,7 @@ export function main(root: string): number {
   if (values.queues) return areQueuesValid ? 0 : 1;
   const options = {
     path: values.path,
-    tries: values.try,
+    printsNearMisses: values.try,
     guide: values.guide,
     round: values.round,
     limit: Number(values.limit ?? DEFAULT_STATE_LIMIT),
@@ -102,7 +102,7 @@ function provePuzzle(root: string, sourceFile: ContentFile, options: ProveOption
     console.error(`${puzzle.id} has no round ${options.round}.`);
     return false;
   }
-  if (options.tries) return puzzle.rounds.map((round) => printNearMiss(puzzle, round)).every(Boolean);
+  if (options.printsNearMisses) return puzzle.rounds.map((round) => printNearMiss(puzzle, round)).every(Boolean);
   const moveNameIssues = checkMoveNames({ file, path: '', value: puzzle });
   if (moveNameIssues.length > 0) {
     for (const issue of moveNameIssues) console.error(formatIssue(issue));
@@ -117,7 +117,7 @@ function provePuzzle(root: string, sourceFile: ContentFile, options: ProveOption
     { ...puzzle, rounds },
     { limit: options.limit, isVerbose: options.guide, only: onlyRoundId },
   );
-  writeProofResults(root, sourceFile, { truths, proofs, repairs: repairTruths });
+  writeProofResults(root, sourceFile, { truths, proofs, repairTruths });
   const provenRounds = rounds.map((round, index) => ({ ...round, guideProof: proofs[index] ?? round.guideProof }));
   const issues = checkPuzzleGames({ file, path: '', value: { ...puzzle, rounds: provenRounds, repair: undefined } });
   for (const issue of issues) console.error(formatIssue(issue));
@@ -207,14 +207,14 @@ function printMoves(game: Game, path: readonly number[]): void {
 interface ProofResults {
   readonly truths: readonly (Truth | undefined)[];
   readonly proofs: readonly (GuideProof | undefined)[];
-  readonly repairs: readonly RepairTruths[];
+  readonly repairTruths: readonly RepairTruths[];
 }
 
 /** Updates only the results that were proven, and keeps the rest. The file isn't rewritten if nothing has changed. */
 function writeProofResults(
   root: string,
   { path: file, text }: ContentFile,
-  { truths, proofs, repairs: repairTruths }: ProofResults,
+  { truths, proofs, repairTruths }: ProofResults,
 ): void {
   const path = resolve(root, file);
   const oldJson = JSON.parse(text) as { rounds: Partial<Round>[]; repair?: Repair };

@@ -99,7 +99,7 @@ export class EtcdCluster {
   async startAll(): Promise<void> {
     for (const member of this.members) await this.#links.listenFor(member);
     for (const member of this.members) this.start(member);
-    await Promise.all(this.members.map((member) => this.isReady(member)));
+    await Promise.all(this.members.map((member) => this.waitUntilReady(member)));
   }
 
   /** Starts a member, or restarts one that was killed. */
@@ -128,7 +128,7 @@ export class EtcdCluster {
   }
 
   /** Waits until the member can serve a read. */
-  async isReady(member: Member): Promise<void> {
+  async waitUntilReady(member: Member): Promise<void> {
     await waitFor(
       `etcd ${member.name}`,
       async () => (await postToApi(member, 'kv/range', { key: toBase64('x') }))['header'],
@@ -149,7 +149,7 @@ export class EtcdCluster {
    * Returns each member's last log index and term. The members must be idle, because this reflects what they've
    * applied.
    */
-  async logEnds(): Promise<NonNullable<RecordedRun['logsBefore']>> {
+  async readLastLogEntries(): Promise<NonNullable<RecordedRun['logsBefore']>> {
     const sortedMembers = this.members.toSorted((a, b) => a.name.localeCompare(b.name));
     return Promise.all(
       sortedMembers.map(async (member) => {

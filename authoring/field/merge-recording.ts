@@ -29,12 +29,12 @@ export function describeFactChanges(
 /**
  * Returns the record with its new facts, steps and messages. Each measured duration becomes a range across all
  * recordings, as long as the system's version is the same. The authors' text is preserved. If a step that they
- * commented on no longer exists, its comment is returned in `homeless`.
+ * commented on no longer exists, its comment is returned in `orphanedComments`.
  */
 export function mergeRecording(
   savedRecord: RecordedRun | null,
   recording: NewRecording,
-): { readonly record: RecordedRun; readonly homeless: readonly string[] } {
+): { readonly record: RecordedRun; readonly orphanedComments: readonly string[] } {
   const { id, system, version, recorded: date, facts, steps, messages, logsBefore, design } = recording;
   const savedStepsByKey = new Map(
     savedRecord?.steps.map((step, index, savedSteps) => [buildStepKey(step, index, savedSteps), step]),
@@ -60,7 +60,7 @@ export function mergeRecording(
     design,
     ...(design && { tryIt: [`npm run field ${id}`] }),
   };
-  return { record, homeless: [...savedStepsByKey.values()].flatMap(({ says }) => says ?? []) };
+  return { record, orphanedComments: [...savedStepsByKey.values()].flatMap(({ says }) => says ?? []) };
 }
 
 /** The fields that an author has to fill in for a new record. The content check reports them while they're empty. */

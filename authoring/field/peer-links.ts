@@ -28,7 +28,7 @@ export class PeerLinks {
 
   constructor(recorder: Recorder) {
     this.#recorder = recorder;
-    recorder.atTheEnd(() => this.#closeConnections(() => true));
+    recorder.addCleanUp(() => this.#closeConnections(() => true));
   }
 
   cut(a: EtcdPeer, b: EtcdPeer): void {
@@ -43,7 +43,7 @@ export class PeerLinks {
   async listenFor(peer: EtcdPeer): Promise<void> {
     const server = createServer((caller) => this.#connect(caller.setNoDelay(true), peer));
     await new Promise<void>((resolve) => server.listen(peer.linkPort, '127.0.0.1', resolve));
-    this.#recorder.atTheEnd(() => void server.close());
+    this.#recorder.addCleanUp(() => void server.close());
   }
 
   #connect(caller: Socket, { id: to, peerPort }: EtcdPeer): void {

@@ -21,7 +21,7 @@ export class PostgresCluster {
   }
 
   async startPrimary(settings: Settings = {}, primary = this.primary): Promise<PostgresServer> {
-    await this.#tool(`initdb -D ${primary.folder} -U postgres -A trust -N --no-instructions --locale=C -E UTF8`);
+    await this.#runTool(`initdb -D ${primary.folder} -U postgres -A trust -N --no-instructions --locale=C -E UTF8`);
     appendSettings(primary, { ...minimalSettings, ...settings });
     await this.start(primary);
     return primary;
@@ -33,8 +33,8 @@ export class PostgresCluster {
     const linkPort = 6000;
     const link = await openProxyLink(this.#recorder, linkPort, primary.port);
     const connectionString = `host=127.0.0.1 port=${linkPort} user=postgres application_name=standby`;
-    await this.startCopy(standby, connectionString, { synchronous_standby_names: '' });
-    await this.until(primary, 'select state from pg_stat_replication', 'streaming');
+    await this.startStandbyFrom(standby, connectionString, { synchronous_standby_names: '' });
+    await this.waitForQueryResult(primary, 'select state from pg_stat_replication', 'streaming');
     return link;
   }
 
@@ -42,8 +42,8 @@ export class PostgresCluster {
    * Takes a base backup of the server at `connectionString`, including its settings, and starts the copy as its
    * standby.
    */
-  async startCopy(standby: PostgresServer, connectionString: string, settings: Settings = {}): Promise<void> {
-    await this.#tool(`pg_basebackup -D ${standby.folder} -R -c fast -X stream --no-sync -d '${connectionString}'`);
+  async startStandbyFrom(standby: PostgresServer, connectionString: string, settings: Settings = {}): Promise<void> {
+    await this.#runTool(`pg_basebackup -D ${standby.folder} -R -c fast -X stream --no-sync -d '${connectionString}'`);
     appendSettings(standby, { wal_receiver_status_interval: '1', ...settings });
     await this.start(standby);
   }
@@ -67,12 +67,12 @@ export class PostgresCluster {
       ...options,
     ];
     server.process = this.#recorder.start(command, {}, { logFile: `${server.name}.log` });
-    this.#recorder.atTheEnd(() => this.kill(server));
-    await this.until(server, 'select 1', '1');
+    this.#recorder.addCleanUp(() => this.kill(server));
+    await this.waitForQueryResult(server, 'select 1', '1');
   }
 
   /** Polls until the query returns the expected output. */
-  async until(server: PostgresServer, query: string, expectedOutput: string): Promise<void> {
+  async waitForQueryResult(server: PostgresServer, query: string, expectedOutput: string): Promise<void> {
     await waitFor(
       `“${expectedOutput}” at the ${server.name}`,
       async () => (await this.query(server, query)) === expectedOutput,
@@ -111,11 +111,11 @@ export class PostgresCluster {
 
   async promoteStandby(): Promise<void> {
     await this.type('operator', this.standby, 'select pg_promote()');
-    await this.until(this.standby, 'select pg_is_in_recovery()', 'f');
+    await this.waitForQueryResult(this.standby, 'select pg_is_in_recovery()', 'f');
   }
 
   /** Runs one of PostgreSQL's command-line tools, and throws if it fails. */
-  async #tool(command: string): Promise<void> {
+  async #runTool(command: string): Promise<void> {
     const { ok, output } = await this.#recorder.run(
       `${postgresUserPrefix.join(' ')} ${this.#recorder.programFolder ?? findPostgresFolder()}/${command}`,
     );

@@ -11,7 +11,7 @@ export interface ProxyLink {
   /** Resumes forwarding, and delivers the data that was held back. */
   readonly release: () => void;
   /** As soon as a request contains `text`, holds back the response, and cuts the link a moment later. */
-  readonly loseAnswerTo: (text: string) => void;
+  readonly dropResponseTo: (text: string) => void;
 }
 
 export async function openProxyLink(recorder: Recorder, port: number, targetPort: number): Promise<ProxyLink> {
@@ -49,7 +49,7 @@ export async function openProxyLink(recorder: Recorder, port: number, targetPort
     if (isHeld) socketPair.forEach((socket) => socket.pause());
   });
   await new Promise<void>((resolve) => server.listen(port, '127.0.0.1', resolve));
-  recorder.atTheEnd(() => {
+  recorder.addCleanUp(() => {
     server.close();
     cut();
   });
@@ -65,6 +65,6 @@ export async function openProxyLink(recorder: Recorder, port: number, targetPort
       isHeld = false;
       for (const socket of sockets) socket.resume();
     },
-    loseAnswerTo: (text) => (triggerText = text),
+    dropResponseTo: (text) => (triggerText = text),
   };
 }

@@ -186,32 +186,32 @@ class IncompleteError extends Error {}
 /** Reads from a buffer that may end in the middle of a message. */
 class Cursor {
   readonly #buffer: Buffer;
-  #at = 0;
+  #offset = 0;
   constructor(buffer: Buffer) {
     this.#buffer = buffer;
   }
-  rest = (): Buffer => this.#buffer.subarray(this.#at);
+  rest = (): Buffer => this.#buffer.subarray(this.#offset);
   byte = (): number => this.bytes(1).readUInt8();
   /** Reads a 64-bit big-endian integer. */
   number = (): number => Number(this.bytes(8).readBigUInt64BE());
   bytes(length: number): Buffer {
-    const end = this.#at + length;
+    const end = this.#offset + length;
     if (end > this.#buffer.length) throw new IncompleteError();
-    const bytes = this.#buffer.subarray(this.#at, end);
-    this.#at = end;
+    const bytes = this.#buffer.subarray(this.#offset, end);
+    this.#offset = end;
     return bytes;
   }
   /** Collects items until the buffer runs out, and then rewinds to the start of the incomplete item. */
   readWhileComplete<Item>(readItem: () => Item | null): Item[] {
     const items: Item[] = [];
     for (;;) {
-      const start = this.#at;
+      const start = this.#offset;
       try {
         const item = readItem();
         if (item !== null) items.push(item);
       } catch (error) {
         if (!(error instanceof IncompleteError)) throw error;
-        this.#at = start;
+        this.#offset = start;
         return items;
       }
     }

@@ -37,8 +37,8 @@ export async function main(root: string): Promise<number> {
   let mismatchCount = 0;
   for (const run of selectedRuns) {
     const isMatch = await recordRun(run, join(recordsFolder, `${run.id}.json`), {
-      isWritten: values.write,
-      isPrinted: positionals.length > 0,
+      shouldWrite: values.write,
+      shouldPrint: positionals.length > 0,
     });
     if (!isMatch) mismatchCount += 1;
   }
@@ -59,7 +59,7 @@ export async function main(root: string): Promise<number> {
 async function recordRun(
   { id, system, play }: (typeof allFieldRuns)[number],
   file: string,
-  { isWritten, isPrinted }: { readonly isWritten: boolean; readonly isPrinted: boolean },
+  { shouldWrite, shouldPrint }: { readonly shouldWrite: boolean; readonly shouldPrint: boolean },
 ): Promise<boolean> {
   const savedRecord = existsSync(file) ? (JSON.parse(readFileSync(file, 'utf8')) as RecordedRun) : null;
   const recorder = new Recorder();
@@ -70,7 +70,7 @@ async function recordRun(
   const durationText = `${(recorder.atMs / 1000).toFixed(1)} s`;
   const recording = await recorder.finish();
   const steps = normaliseTranscript(recording.steps, recorder.folder);
-  if (isPrinted) printTranscript({ ...recording, steps });
+  if (shouldPrint) printTranscript({ ...recording, steps });
   if (runError instanceof MissingServerError) {
     console.log(`${id.padEnd(28)} skipped, because ${runError.message}`);
     return !process.env['CI'];
@@ -92,13 +92,13 @@ async function recordRun(
     `${id.padEnd(28)} ${savedRecord ? (differences.length > 0 ? 'OTHER FACTS' : 'same facts') : 'new'}, ${durationText}`,
   );
   for (const difference of differences) console.log(`    ${difference}`);
-  if (!isWritten) return differences.length === 0;
+  if (!shouldWrite) return differences.length === 0;
 
-  const { record, homeless } = mergeRecording(savedRecord, newRecording);
-  for (const text of homeless) {
+  const { record, orphanedComments } = mergeRecording(savedRecord, newRecording);
+  for (const text of orphanedComments) {
     console.log(`    This explains a step that no longer exists, so nothing is written: ${text}`);
   }
-  if (homeless.length > 0) return false;
+  if (orphanedComments.length > 0) return false;
   writeContentFile(file, JSON.stringify(record));
   return differences.length === 0;
 }

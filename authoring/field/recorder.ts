@@ -183,7 +183,7 @@ export class Recorder {
       createInterface(child.stdout).on('line', (line) => isServerOutput(line) && line !== '' && onLine(line));
     }
     const exited = new Promise<void>((resolve) => child.on('close', () => resolve()));
-    this.atTheEnd(() => {
+    this.addCleanUp(() => {
       signalGroup(child, 'SIGKILL');
       return exited;
     });
@@ -213,7 +213,7 @@ export class Recorder {
   }
 
   /** Registers a clean-up function. `endServers` runs them in reverse order. */
-  atTheEnd(cleanUp: () => void | Promise<void>): void {
+  addCleanUp(cleanUp: () => void | Promise<void>): void {
     this.#cleanUps.push(cleanUp);
   }
 

@@ -94,7 +94,7 @@ export class ZooKeeperClient {
   readonly who: string;
   readonly process: RunningProcess;
   /** The offset up to which the process's output has been consumed. */
-  #read = 0;
+  #readOffset = 0;
   #noticesSeen = 0;
 
   constructor(recorder: Recorder, who: string, server: ZooKeeperServer, sessionTimeoutMs = 10_000) {
@@ -106,7 +106,7 @@ export class ZooKeeperClient {
   }
 
   /** Waits until the client has a session. */
-  async isConnected(): Promise<void> {
+  async waitUntilConnected(): Promise<void> {
     await waitFor(`the session of ${this.who}`, () => this.process.printed().includes('state:SyncConnected'));
     await this.run('ls /');
   }
@@ -126,15 +126,15 @@ export class ZooKeeperClient {
     // The client prints no prompt, so send a command with a known response to mark the end of the output.
     this.process.type('printwatches');
     const endMarker = 'printwatches is on\n';
-    await waitFor(`an answer to ${command}`, () => this.process.printed().includes(endMarker, this.#read));
-    const markerOffset = this.process.printed().indexOf(endMarker, this.#read);
-    const output = stripNotifications(this.process.printed().slice(this.#read, markerOffset)).trim();
-    this.#read = markerOffset + endMarker.length;
+    await waitFor(`an answer to ${command}`, () => this.process.printed().includes(endMarker, this.#readOffset));
+    const markerOffset = this.process.printed().indexOf(endMarker, this.#readOffset);
+    const output = stripNotifications(this.process.printed().slice(this.#readOffset, markerOffset)).trim();
+    this.#readOffset = markerOffset + endMarker.length;
     return { output, ok: !/not exist|not connected|ConnectionLoss|expired/i.test(output) };
   }
 
   /** Records the watch notifications that have arrived since the last call, and returns how many there were. */
-  newNotices(): number {
+  recordNewNotifications(): number {
     const notifications = Array.from(this.process.printed().matchAll(/type:(Node\w+) path:(\S+)/g));
     const newNotifications = notifications.slice(this.#noticesSeen);
     this.#noticesSeen = notifications.length;

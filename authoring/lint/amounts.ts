@@ -48,9 +48,9 @@ export const LENGTH_GUESS_SCORE_LIMIT = 0.45;
 export const WORD_GUESS_SCORE_LIMIT = 0.5;
 /**
  * In a bank with only a few single-choice questions, a guesser often reaches those scores by luck. So a bank with
- * `least` to `most` of them gets the higher score limit `guessBelow`, and a smaller one isn't tested.
+ * `least` to `most` of them gets the higher score limit `guessScoreLimit`, and a smaller one isn't tested.
  */
-export const SMALL_BANK_LIMITS = { least: 5, most: 15, guessBelow: 0.7 } as const;
+export const SMALL_BANK_LIMITS = { least: 5, most: 15, guessScoreLimit: 0.7 } as const;
 
 export const isInAmountRange = (value: number, range: AmountRange): boolean =>
   range.least <= value && value <= (range.most ?? Infinity);

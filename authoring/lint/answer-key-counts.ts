@@ -15,20 +15,20 @@ const GIVEAWAY_WORDS = ['Both', 'Neither', 'Either'] as const;
 export interface AnswerKeyCount {
   readonly word: string;
   /** The IDs of the questions in which an option with this word is correct, and of those in which it's wrong. */
-  readonly rightIn: readonly string[];
-  readonly wrongIn: readonly string[];
+  readonly correctItemIds: readonly string[];
+  readonly wrongItemIds: readonly string[];
   /** The expected number of questions in which the word would be correct if every key were chosen at random. */
-  readonly byChance: number;
+  readonly expectedByChance: number;
 }
 
 /** Each check in a strict course is counted separately, so that a balanced one can't hide an unbalanced one. */
 export const checkAnswerKeyBalance: LintRule = ({ track, modules }) =>
   (track.value.isStrict ? modules : []).flatMap((module) =>
     countAnswerKeys(module.items.map(({ value }) => value)).flatMap((count) => {
-      const { rightIn, wrongIn } = count;
-      const reason = `${describeAnswerKeyCount(count)}. It is right in: ${formatIds(rightIn)}. It is wrong in: ${formatIds(wrongIn)}`;
+      const { correctItemIds, wrongItemIds } = count;
+      const reason = `${describeAnswerKeyCount(count)}. It is right in: ${formatIds(correctItemIds)}. It is wrong in: ${formatIds(wrongItemIds)}`;
       return issueIf(
-        !isInAmountRange(rightIn.length, computeFairRange(count)),
+        !isInAmountRange(correctItemIds.length, computeFairRange(count)),
         getCheckFolderLocation(module),
         '',
         reason,
@@ -56,23 +56,23 @@ function countKeysForWord(word: string, items: readonly Item[]): AnswerKeyCount 
   });
   return {
     word,
-    rightIn: occurrences.filter(({ isKey }) => isKey).map(({ id }) => id),
-    wrongIn: occurrences.filter(({ isKey }) => !isKey).map(({ id }) => id),
+    correctItemIds: occurrences.filter(({ isKey }) => isKey).map(({ id }) => id),
+    wrongItemIds: occurrences.filter(({ isKey }) => !isKey).map(({ id }) => id),
     // Without rounding, a sum of thirds can just miss an integer, which would shift the ends of the fair range.
-    byChance: Number(occurrences.reduce((sum, { chance }) => sum + chance, 0).toFixed(6)),
+    expectedByChance: Number(occurrences.reduce((sum, { chance }) => sum + chance, 0).toFixed(6)),
   };
 }
 
 /** The range is 0.5 to 1.5 times the count expected by chance. Rounding outwards gives a small bank some slack. */
-const computeFairRange = ({ byChance }: AnswerKeyCount): AmountRange => ({
-  least: Math.floor(byChance / 2),
-  most: Math.ceil(byChance * 1.5),
+const computeFairRange = ({ expectedByChance }: AnswerKeyCount): AmountRange => ({
+  least: Math.floor(expectedByChance / 2),
+  most: Math.ceil(expectedByChance * 1.5),
 });
 
 export function describeAnswerKeyCount(count: AnswerKeyCount): string {
-  const { word, rightIn, wrongIn, byChance } = count;
-  const frequencyText = `${rightIn.length} of the ${rightIn.length + wrongIn.length} questions and twins that offer it`;
-  return `“${word}” is the key in ${frequencyText}; chance says ${byChance.toFixed(1)}, so ${formatAmountRange(computeFairRange(count))} would be fair`;
+  const { word, correctItemIds, wrongItemIds, expectedByChance } = count;
+  const frequencyText = `${correctItemIds.length} of the ${correctItemIds.length + wrongItemIds.length} questions and twins that offer it`;
+  return `“${word}” is the key in ${frequencyText}; chance says ${expectedByChance.toFixed(1)}, so ${formatAmountRange(computeFairRange(count))} would be fair`;
 }
 
 const formatIds = (ids: readonly string[]): string => ids.join(', ') || 'none';

@@ -26,19 +26,23 @@ export function checkGuessableBank(module: CourseModule, lintIndex: LintIndex): 
   const folder = getCheckFolderLocation(module);
   const longestCorrectShare = computeLongestCorrectShare(bank) ?? 0;
   const rankByFamiliarWords = createFamiliarWordsStrategy(createTaughtWordsLookup(lintIndex));
-  // `picks` describes the strategy in the issue's message, and the strategy's score has to stay under `below`.
+  // `description` goes in the issue's message, and the strategy's score has to stay under `scoreLimit`.
   const guessers = [
-    { picks: 'the longest option', strategy: rankByLength, below: LENGTH_GUESS_SCORE_LIMIT },
-    { picks: 'the shortest option', strategy: invertStrategy(rankByLength), below: LENGTH_GUESS_SCORE_LIMIT },
+    { description: 'the longest option', strategy: rankByLength, scoreLimit: LENGTH_GUESS_SCORE_LIMIT },
     {
-      picks: 'the option with the most words from its section',
-      strategy: rankByFamiliarWords,
-      below: WORD_GUESS_SCORE_LIMIT,
+      description: 'the shortest option',
+      strategy: invertStrategy(rankByLength),
+      scoreLimit: LENGTH_GUESS_SCORE_LIMIT,
     },
     {
-      picks: 'the option with the fewest words from its section',
+      description: 'the option with the most words from its section',
+      strategy: rankByFamiliarWords,
+      scoreLimit: WORD_GUESS_SCORE_LIMIT,
+    },
+    {
+      description: 'the option with the fewest words from its section',
       strategy: invertStrategy(rankByFamiliarWords),
-      below: WORD_GUESS_SCORE_LIMIT,
+      scoreLimit: WORD_GUESS_SCORE_LIMIT,
     },
   ];
   const longestCorrectReason = `the right option is the longest in ${formatPercent(longestCorrectShare)} of the items; at most ${formatPercent(MAX_LONGEST_CORRECT_SHARE)}`;
@@ -47,12 +51,12 @@ export function checkGuessableBank(module: CourseModule, lintIndex: LintIndex): 
       suggestRewording(bank.filter((item) => computeLongestCorrectShare([item]) === 1)),
       issueIf(!isSmallBank && longestCorrectShare > MAX_LONGEST_CORRECT_SHARE, folder, '', longestCorrectReason),
     ),
-    ...guessers.flatMap(({ picks, strategy, below }) => {
+    ...guessers.flatMap(({ description, strategy, scoreLimit }) => {
       const score = computeGuesserScore(bank, strategy) ?? 0;
-      const limit = isSmallBank ? SMALL_BANK_LIMITS.guessBelow : below;
+      const limit = isSmallBank ? SMALL_BANK_LIMITS.guessScoreLimit : scoreLimit;
       if (score < limit) return [];
       const guessableItems = bank.filter((item) => (computeGuesserScore([item], strategy) ?? 0) >= limit);
-      const reason = `picking ${picks} scores ${formatPercent(score)}; it must score less than ${formatPercent(limit)}`;
+      const reason = `picking ${description} scores ${formatPercent(score)}; it must score less than ${formatPercent(limit)}`;
       return withRemedy(suggestRewording(guessableItems), [issueAt(folder, '', reason)]);
     }),
   ];

@@ -9,7 +9,7 @@ export interface ItemPartList {
   readonly path: string;
   readonly parts: readonly ItemPart[];
   /** Whether the author marks the correct parts in this list with `isRight`. */
-  readonly hasRightParts: boolean;
+  readonly hasCorrectParts: boolean;
 }
 
 /** An entry in one of these lists. `right` is the right-hand side of a pair in a matching question. */
@@ -32,7 +32,7 @@ function collectPartLists(shape: z.core.$ZodShape, value: object, path: string):
     const parts = (value as Readonly<Record<string, readonly ItemPart[]>>)[key] ?? [];
     const listPath = joinJsonPaths(path, key);
     return [
-      { path: listPath, parts, hasRightParts: 'isRight' in partShape },
+      { path: listPath, parts, hasCorrectParts: 'isRight' in partShape },
       ...parts.flatMap((part, index) => collectPartLists(partShape, part, `${listPath}[${index}]`)),
     ];
   });

@@ -73,8 +73,8 @@ const listShuffledOptionLists = (course: Course): readonly Located<OptionList>[]
     ),
   ),
   ...allItems(course).flatMap((item) =>
-    findItemPartLists(item.value).flatMap(({ path, parts, hasRightParts }) =>
-      hasRightParts ? [locateChild(item, path, parts)] : [],
+    findItemPartLists(item.value).flatMap(({ path, parts, hasCorrectParts }) =>
+      hasCorrectParts ? [locateChild(item, path, parts)] : [],
     ),
   ),
 ];
@@ -118,7 +118,7 @@ function checkItemAnswers(located: Located<Item>): readonly ContentIssue[] {
   const lists = findItemPartLists(item);
   return [
     ...lists
-      .filter(({ hasRightParts }) => hasRightParts && !hasMultipleCorrect)
+      .filter(({ hasCorrectParts }) => hasCorrectParts && !hasMultipleCorrect)
       .flatMap(({ path, parts }) => checkOneCorrectOption({ ...located, value: parts }, path)),
     ...markAsFlaw(lists.flatMap(({ path, parts }) => checkDistinctTexts(located, path, parts))),
     ...(errors?.(item) ?? []).map(({ path, reason }) => issueAt(located, path, reason)),

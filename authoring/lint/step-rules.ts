@@ -126,7 +126,7 @@ function checkStrictStep(step: Located<Step>): readonly ContentIssue[] {
     (answer) => !marking.mistake(ask, answer).why,
   );
   const reasons = unexplainedAnswers.map(
-    (answer) => getActionAuthoring(ask).askForReason?.(ask, answer) ?? 'a wrong answer has no reason',
+    (answer) => getActionAuthoring(ask).describeMissingReason?.(ask, answer) ?? 'a wrong answer has no reason',
   );
   const textOnlyTargets = (getActionRules(ask).targets?.(ask) ?? []).filter(({ label }) => label !== undefined);
   return [

@@ -46,7 +46,7 @@ interface Mismatch {
   readonly keys: KeyPath;
   readonly reason: string;
   /** For a misspelt key, the path of the intended key, so that it isn't also reported as missing. */
-  readonly meant?: string;
+  readonly intendedPath?: string;
 }
 
 /** Replaces all of zod's default messages, so any other message on an issue must be a custom one from our schemas. */
@@ -63,7 +63,7 @@ export function checkSchema<Value>(
   if (parsed.success) return ok(parsed.data);
   const mismatches = findMismatches({ keys, value, schema });
   const errors = mismatches
-    .filter((mismatch) => !mismatches.some(({ meant }) => meant === formatJsonPath(mismatch.keys)))
+    .filter((mismatch) => !mismatches.some(({ intendedPath }) => intendedPath === formatJsonPath(mismatch.keys)))
     .map((mismatch) => {
       const location = describeJsonLocation(json, mismatch.keys);
       return {
@@ -159,7 +159,7 @@ function reportUnknownKey({ keys, value, schema }: JsonNode, key: string): Misma
   return {
     keys: [...keys, key],
     reason: `${message} Did you mean ${quoteValue(nearest)}?`,
-    meant: formatJsonPath([...keys, nearest]),
+    intendedPath: formatJsonPath([...keys, nearest]),
   };
 }
 

@@ -8,7 +8,7 @@ import { parseContentFile, type FileParseResult, type ParseContext } from './par
 import type { RunSimulation } from './expand-runs.ts';
 
 interface CachedParse {
-  readonly reading: FileParseResult<unknown>;
+  readonly result: FileParseResult<unknown>;
   readonly runSimulation: RunSimulation;
   /** The reader's snapshot of the quotable data at the time that the file was parsed. */
   readonly quotable: string;
@@ -31,7 +31,7 @@ export class CourseReader {
   readonly records: readonly Located<RecordedRun>[];
 
   readonly #files: readonly ContentFile[];
-  #surroundings: ParseContext;
+  #context: ParseContext;
   /**
    * A serialised snapshot of everything that a file can quote from other files. If it changes, the cached results are
    * stale.
@@ -45,27 +45,27 @@ export class CourseReader {
     this.#files = files.toSorted((a, b) => (a.path < b.path ? -1 : 1));
     for (const file of this.#files) {
       if (!file.path.endsWith('.json')) this.ignored.push(createMisnamedFileIssue(file));
-      else if (!Object.values(contentFileFormats).some(({ path }) => this.#isAt(path, file))) {
-        this.#lose(file.path, 'no kind of content belongs at this path');
+      else if (!Object.values(contentFileFormats).some(({ path }) => this.#matchesPath(path, file))) {
+        this.#reportUnreadableFile(file.path, 'no kind of content belongs at this path');
       }
     }
 
     // Read the queues and records first, because any other file can quote them.
-    this.#surroundings = { runSimulation, records: [], queues: new Map() };
+    this.#context = { runSimulation, records: [], queues: new Map() };
     const issueCountBefore = this.issues.length;
     const queueResults = this.read(contentFileFormats.queues).flatMap(({ value: { id, result } }) =>
       result ? [[id, result] as const] : [],
     );
-    this.#surround({ queues: this.issues.length === issueCountBefore ? new Map(queueResults) : undefined });
+    this.#updateContext({ queues: this.issues.length === issueCountBefore ? new Map(queueResults) : undefined });
     this.records = this.read(contentFileFormats.record);
-    this.#surround({ records: this.records.map(({ value }) => value) });
+    this.#updateContext({ records: this.records.map(({ value }) => value) });
   }
 
   read<Value, Entry>(format: FileFormatWithPath<Value, Entry>): Located<Entry>[] {
     return this.#files
-      .filter((file) => this.#isAt(format.path, file))
+      .filter((file) => this.#matchesPath(format.path, file))
       .flatMap((file) => {
-        const { json, entries, issues, ignored, gaps } = this.#readingOf(file, format);
+        const { json, entries, issues, ignored, gaps } = this.#parseCached(file, format);
         this.writtenFiles.set(file.path, json);
         this.issues.push(...issues);
         this.ignored.push(...ignored);
@@ -75,36 +75,36 @@ export class CourseReader {
   }
 
   /** Like `read`, but reports an issue if the file is missing. */
-  readNeeded<Value, Entry>(name: string, format: FileFormatWithPath<Value, Entry>): Located<Entry>[] {
-    if (!this.#files.some((file) => this.#isAt(format.path, file))) {
-      this.#lose(this.folder + name, 'the file is missing');
+  readRequired<Value, Entry>(name: string, format: FileFormatWithPath<Value, Entry>): Located<Entry>[] {
+    if (!this.#files.some((file) => this.#matchesPath(format.path, file))) {
+      this.#reportUnreadableFile(this.folder + name, 'the file is missing');
     }
     return this.read(format);
   }
 
-  #readingOf<Value, Entry>(file: ContentFile, format: FileFormatWithPath<Value, Entry>): FileParseResult<Entry> {
-    const { runSimulation } = this.#surroundings;
+  #parseCached<Value, Entry>(file: ContentFile, format: FileFormatWithPath<Value, Entry>): FileParseResult<Entry> {
+    const { runSimulation } = this.#context;
     const cached = parseCache.get(file);
     if (cached?.runSimulation === runSimulation && cached.quotable === this.#quotable) {
-      return cached.reading as FileParseResult<Entry>;
+      return cached.result as FileParseResult<Entry>;
     }
-    const result = parseContentFile(file, format, this.#surroundings);
-    parseCache.set(file, { reading: result, runSimulation, quotable: this.#quotable });
+    const result = parseContentFile(file, format, this.#context);
+    parseCache.set(file, { result, runSimulation, quotable: this.#quotable });
     return result;
   }
 
-  #surround(overrides: Partial<ParseContext>): void {
-    this.#surroundings = { ...this.#surroundings, ...overrides };
-    const { queues, records } = this.#surroundings;
+  #updateContext(overrides: Partial<ParseContext>): void {
+    this.#context = { ...this.#context, ...overrides };
+    const { queues, records } = this.#context;
     this.#quotable = JSON.stringify([queues && [...queues], records.map(({ id, facts }) => [id, facts])]);
   }
 
-  #isAt(path: RegExp, file: ContentFile): boolean {
+  #matchesPath(path: RegExp, file: ContentFile): boolean {
     return path.test(file.path.startsWith(this.folder) ? file.path.slice(this.folder.length) : file.path);
   }
 
   /** Reports an issue with a whole file, and records all of that file as a parse gap. */
-  #lose(file: string, reason: string): void {
+  #reportUnreadableFile(file: string, reason: string): void {
     this.issues.push({ file, path: '', reason });
     this.gaps.push({ file, path: '', lost: 'parts' });
   }

@@ -18,13 +18,13 @@ export function expandRuns(json: unknown, runSimulation: RunSimulation): Result<
 }
 
 /**
- * Like `expandRuns`, but a run with an error is left unexpanded. `unfilled` lists the paths of those runs'
+ * Like `expandRuns`, but a run with an error is left unexpanded. `unexpandedPaths` lists the paths of those runs'
  * `simulation`, `nodes` and `events` keys.
  */
 export function expandValidRuns(
   json: unknown,
   runSimulation: RunSimulation,
-): { value: unknown; errors: readonly SimulationError[]; unfilled: readonly string[] } {
+): { value: unknown; errors: readonly SimulationError[]; unexpandedPaths: readonly string[] } {
   const errors: SimulationError[] = [];
   const unexpandedPaths: string[] = [];
   const expand = (value: unknown, keys: KeyPath): unknown => {
@@ -42,7 +42,7 @@ export function expandValidRuns(
     unexpandedPaths.push(...['simulation', 'nodes', 'events'].map((key) => formatJsonPath([...keys, key])));
     return rest;
   };
-  return { value: expand(json, []), errors, unfilled: unexpandedPaths };
+  return { value: expand(json, []), errors, unexpandedPaths };
 }
 
 type RunResult = Result<Run, readonly SimulationError[]>;

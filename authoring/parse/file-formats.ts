@@ -107,11 +107,11 @@ function extractSection(file: Located<Section>, { queues, runSimulation }: Parse
  */
 function extractItems(file: Located<z.infer<typeof checkFile>>, { runSimulation }: ParseContext): FileEntries<Item> {
   const expansions = extractList(file, 'items').entries.map((source) => ({
-    written: source,
+    source,
     items: expandTwins(source, runSimulation),
   }));
   return {
-    entries: expansions.flatMap(({ written: source, items }) => (items.ok ? items.value : [source as Located<Item>])),
+    entries: expansions.flatMap(({ source, items }) => (items.ok ? items.value : [source as Located<Item>])),
     issues: [
       ...expansions.flatMap(({ items }) => (items.ok ? [] : items.error)),
       ...checkModuleFolder(file, file.value.module),

@@ -31,9 +31,9 @@ export const createMisnamedFileIssue = ({ path }: ContentFile): ContentIssue => 
 /** A JSON object whose closing brace hasn't been reached yet. */
 interface OpenObject {
   /** The line number of each key's first occurrence. */
-  readonly lines: Map<string, number>;
+  readonly firstLineByKey: Map<string, number>;
   /** The later occurrences of those keys. */
-  readonly repeats: { readonly key: string; readonly line: number; readonly path: string }[];
+  readonly duplicates: { readonly key: string; readonly line: number; readonly path: string }[];
 }
 
 /**
@@ -44,18 +44,19 @@ export function checkDuplicateKeys(file: ContentFile): readonly ContentIssue[] {
   const issues: ContentIssue[] = [];
   const openObjects: OpenObject[] = [];
   visit(file.text, {
-    onObjectBegin: () => void openObjects.push({ lines: new Map(), repeats: [] }),
+    onObjectBegin: () => void openObjects.push({ firstLineByKey: new Map(), duplicates: [] }),
     onObjectProperty(key, _offset, _length, lineIndex, _column, getPath) {
       const object = openObjects.at(-1);
-      if (object?.lines.has(key)) object.repeats.push({ key, line: lineIndex + 1, path: formatJsonPath(getPath()) });
-      else object?.lines.set(key, lineIndex + 1);
+      if (object?.firstLineByKey.has(key)) {
+        object.duplicates.push({ key, line: lineIndex + 1, path: formatJsonPath(getPath()) });
+      } else object?.firstLineByKey.set(key, lineIndex + 1);
     },
     onObjectEnd() {
       const object = openObjects.pop();
-      const firstDuplicate = object?.repeats[0];
+      const firstDuplicate = object?.duplicates[0];
       if (!object || !firstDuplicate) return;
-      const duplicateKeys = [...new Set(object.repeats.map(({ key }) => `“${key}”`))];
-      const problem = `“${firstDuplicate.key}” already stands in line ${object.lines.get(firstDuplicate.key)}, so the earlier ${formatList(duplicateKeys)}`;
+      const duplicateKeys = [...new Set(object.duplicates.map(({ key }) => `“${key}”`))];
+      const problem = `“${firstDuplicate.key}” already stands in line ${object.firstLineByKey.get(firstDuplicate.key)}, so the earlier ${formatList(duplicateKeys)}`;
       const advice = 'if a new entry begins here, put “}, {” before it, and otherwise keep only one';
       const reason = `line ${firstDuplicate.line}: ${problem} ${duplicateKeys.length > 1 ? 'are' : 'is'} ignored; ${advice}`;
       issues.push({ file: file.path, path: firstDuplicate.path, reason });

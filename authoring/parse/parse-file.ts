@@ -73,7 +73,7 @@ function resolveAndValidate<Value>(
   schema: ContentFileFormat<Value, unknown>['schema'],
   { runSimulation, records, queues }: ParseContext,
 ) {
-  const toUnchangedResult = (value: unknown) => ({ value, errors: [], unfilled: [] });
+  const toUnchangedResult = (value: unknown) => ({ value, errors: [], unexpandedPaths: [] });
   const withQueueResults = text.includes('{queue:')
     ? interpolateQueueResults(json, queues ?? new Map())
     : toUnchangedResult(json);
@@ -83,7 +83,7 @@ function resolveAndValidate<Value>(
   const withRuns = /"(simulation|lanes|events)"/.test(text)
     ? expandValidRuns(withFacts, runSimulation)
     : toUnchangedResult(withFacts);
-  const unresolvedPaths = [...withQueueResults.errors.map(({ path }) => path), ...withRuns.unfilled];
+  const unresolvedPaths = [...withQueueResults.errors.map(({ path }) => path), ...withRuns.unexpandedPaths];
   const selectedSchema = typeof schema === 'function' ? schema(withRuns.value) : schema;
   const parsed = checkSchema(selectedSchema, withRuns.value);
   const { value, gaps } = parsed.ok ? { value: parsed.value, gaps: [] } : salvageValue(selectedSchema, withRuns.value);

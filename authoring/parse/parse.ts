@@ -91,7 +91,7 @@ function readCourse(reader: CourseReader, drillTitles: ReadonlyMap<string, strin
     writtenFiles: reader.writtenFiles,
     ignored: reader.ignored,
   };
-  const [sourceTrack] = reader.readNeeded('track.json', contentFileFormats.track);
+  const [sourceTrack] = reader.readRequired('track.json', contentFileFormats.track);
   if (sourceTrack === undefined) return undefined;
   const track = withDefaultModuleOrder(sourceTrack, modules);
   const moduleOrder = track.value.path.modules;

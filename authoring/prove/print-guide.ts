@@ -14,7 +14,7 @@ import { findPossiblyWinnableNodes, type TapNode } from './tap-graph.ts';
 /** The limit on examples per section of the report. Sections that list moves show three times as many. */
 const MAX_EXAMPLES = 4;
 
-export function formatGuideSummary({ judged: judgedMoves, graph, taps }: GuideCheckResult): string {
+export function formatGuideSummary({ judgedMoves, graph, taps }: GuideCheckResult): string {
   const deadEndSummary = `${taps.losses.length} explained and ${taps.nodes.filter(isSilentDeadEnd).length} silent dead ends by taps`;
   if (!graph) return `guide: ${deadEndSummary}`;
   const explainedAlongSolutions = countExplainedLosses(
@@ -34,7 +34,7 @@ const isSilentDeadEnd = ({ next, isGoal }: TapNode): boolean => next?.length ===
 
 export function formatGuideReport(play: RoundInPlay, result: GuideCheckResult): readonly string[] {
   const { game } = play;
-  const { judged: judgedMoves, graph, taps } = result;
+  const { judgedMoves, graph, taps } = result;
   const isWinnable = ({ state }: TapNode): boolean => (graph?.find(state)?.distance ?? Infinity) !== Infinity;
   const winnableByTaps = findPossiblyWinnableNodes(taps);
   const unexplainedMoves = judgedMoves

@@ -28,7 +28,7 @@ export interface GuideCheckResult {
   readonly errors: readonly string[];
   /** Only a solvable round has a graph, because every position in an impossible round is lost. */
   readonly graph: PositionGraph | undefined;
-  readonly judged: readonly JudgedMove[];
+  readonly judgedMoves: readonly JudgedMove[];
   readonly taps: TapGraph;
 }
 
@@ -73,7 +73,7 @@ export function proveGuide(play: RoundInPlay, limit: number): GuideCheckResult {
       anywhere: countExplainedLosses(judgedMoves),
     }),
   };
-  return { ...(errors.length === 0 && { proof }), errors, graph, judged: judgedMoves, taps: tapGraph };
+  return { ...(errors.length === 0 && { proof }), errors, graph, judgedMoves, taps: tapGraph };
 }
 
 export function countExplainedLosses(judgedMoves: readonly JudgedMove[]): [explained: number, all: number] {

@@ -69,7 +69,7 @@ function findUnusedGuideEntries(
       result
         ? [
             ...result.taps.bundles,
-            ...result.judged.map(({ mistake }) => mistake),
+            ...result.judgedMoves.map(({ mistake }) => mistake),
             ...result.taps.losses.map(({ taps }) => taps.at(-1)?.mistake?.definition),
           ]
         : [],

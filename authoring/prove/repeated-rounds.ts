@@ -31,12 +31,12 @@ interface DescribedMove {
   /** The sentence with the machines' names removed. */
   readonly kind: string;
   /** Whether it's one of the round's opening moves (`start`), which the player doesn't have to make. */
-  readonly isGiven: boolean;
+  readonly isOpeningMove: boolean;
 }
 
 function isRepeat(solution: readonly DescribedMove[], previousSolution: readonly DescribedMove[]): boolean {
-  const playerMoves = solution.filter(({ isGiven }) => !isGiven);
-  const previousPlayerMoves = previousSolution.filter(({ isGiven }) => !isGiven);
+  const playerMoves = solution.filter(({ isOpeningMove }) => !isOpeningMove);
+  const previousPlayerMoves = previousSolution.filter(({ isOpeningMove }) => !isOpeningMove);
   const isSubset = (
     moves: readonly DescribedMove[],
     superset: readonly DescribedMove[],
@@ -53,8 +53,12 @@ function describeSolution({ system, start = [], truth }: Round): readonly Descri
   if (!game.ok || truth?.kind !== 'possible') return [];
   const remainingOpeningMoves = [...start];
   return describeMovePath(game.value, truth.path).map((sentence) => {
-    const isGiven = remainingOpeningMoves.includes(sentence);
-    if (isGiven) remainingOpeningMoves.splice(remainingOpeningMoves.indexOf(sentence), 1);
-    return { sentence, kind: game.value.names.reduce((text, name) => text.replaceAll(name, ''), sentence), isGiven };
+    const isOpeningMove = remainingOpeningMoves.includes(sentence);
+    if (isOpeningMove) remainingOpeningMoves.splice(remainingOpeningMoves.indexOf(sentence), 1);
+    return {
+      sentence,
+      kind: game.value.names.reduce((text, name) => text.replaceAll(name, ''), sentence),
+      isOpeningMove,
+    };
   });
 }

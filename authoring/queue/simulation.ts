@@ -74,7 +74,7 @@ class AttemptQueue {
 }
 
 class QueueSimulation {
-  readonly #queue: QueueParameters;
+  readonly #parameters: QueueParameters;
   readonly #random: Random;
   readonly #seconds: number;
   readonly #counts: PerSecondCounts;
@@ -85,14 +85,14 @@ class QueueSimulation {
    * Attempts whose timeout hasn't fired yet. All clients use the same timeout, so they time out in the order they were
    * sent.
    */
-  readonly #timed = new AttemptQueue();
+  readonly #pendingTimeouts = new AttemptQueue();
   #busyCount = 0;
   #savedRetries = MAX_SAVED_RETRIES;
   #isStalled = false;
   #nowMs = 0;
 
   constructor(queue: QueueParameters, random: Random, seconds: number) {
-    this.#queue = queue;
+    this.#parameters = queue;
     this.#random = random;
     this.#seconds = seconds;
     const createCounters = (): number[] => Array.from({ length: seconds }, () => 0);
@@ -107,9 +107,9 @@ class QueueSimulation {
   }
 
   run(): QueueRun {
-    this.#awaitRequest();
+    this.#scheduleNextRequest();
     this.#planStall();
-    if (this.#queue.isEmptied) this.#after(INTERVENTION_AT_MS, () => this.#waiting.empty());
+    if (this.#parameters.isEmptied) this.#schedule(INTERVENTION_AT_MS, () => this.#waiting.empty());
     for (let second = 0; second < this.#seconds; second++) {
       this.#counts.inside[second] = this.#waiting.length + this.#busyCount;
       this.#runUntil((second + 1) * 1000);
@@ -118,41 +118,41 @@ class QueueSimulation {
   }
 
   #runUntil(endMs: number): void {
-    const { timeoutMs = Infinity } = this.#queue;
+    const { timeoutMs = Infinity } = this.#parameters;
     for (;;) {
-      const timeoutAtMs = (this.#timed.oldest?.sentAtMs ?? Infinity) + timeoutMs;
+      const timeoutAtMs = (this.#pendingTimeouts.oldest?.sentAtMs ?? Infinity) + timeoutMs;
       const eventAtMs = this.#events.first?.atMs ?? Infinity;
       if (Math.min(timeoutAtMs, eventAtMs) >= endMs) return;
       this.#nowMs = Math.min(timeoutAtMs, eventAtMs);
-      const timedOutAttempt = timeoutAtMs < eventAtMs ? this.#timed.takeOldest() : undefined;
+      const timedOutAttempt = timeoutAtMs < eventAtMs ? this.#pendingTimeouts.takeOldest() : undefined;
       if (timedOutAttempt) this.#giveUp(timedOutAttempt);
       else this.#events.pop()?.happen();
     }
   }
 
   #planStall(): void {
-    const { stallMs = 0 } = this.#queue;
+    const { stallMs = 0 } = this.#parameters;
     if (stallMs === 0) return;
-    this.#after(STALL_START_MS, () => (this.#isStalled = true));
-    this.#after(STALL_START_MS + stallMs, () => {
+    this.#schedule(STALL_START_MS, () => (this.#isStalled = true));
+    this.#schedule(STALL_START_MS + stallMs, () => {
       this.#isStalled = false;
       this.#fillWorkers();
     });
   }
 
   /** Schedules the next new request. Each arrival schedules the one after it, and adds to the retry budget. */
-  #awaitRequest(): void {
-    const { perSecond, laterPerSecond = perSecond, retries = 0, budget = 0 } = this.#queue;
+  #scheduleNextRequest(): void {
+    const { perSecond, laterPerSecond = perSecond, retries = 0, budget = 0 } = this.#parameters;
     const rate = this.#nowMs < INTERVENTION_AT_MS ? perSecond : laterPerSecond;
-    this.#after(this.#exponential(1000 / rate), () => {
+    this.#schedule(this.#exponential(1000 / rate), () => {
       this.#savedRetries = Math.min(MAX_SAVED_RETRIES, this.#savedRetries + budget);
       this.#send(retries);
-      this.#awaitRequest();
+      this.#scheduleNextRequest();
     });
   }
 
   #send(retriesLeft: number): void {
-    const { limit = Infinity, timeoutMs } = this.#queue;
+    const { limit = Infinity, timeoutMs } = this.#parameters;
     const attempt: Attempt = { sentAtMs: this.#nowMs, retriesLeft, isAwaited: true };
     this.#count(this.#counts.sent);
     if (!this.#hasFreeWorker() && this.#waiting.length >= limit) {
@@ -161,7 +161,7 @@ class QueueSimulation {
       return;
     }
     if (!this.#hasFreeWorker()) this.#count(this.#counts.delayed);
-    if (timeoutMs !== undefined) this.#timed.push(attempt);
+    if (timeoutMs !== undefined) this.#pendingTimeouts.push(attempt);
     this.#waiting.push(attempt);
     this.#fillWorkers();
   }
@@ -173,23 +173,23 @@ class QueueSimulation {
   #giveUp(attempt: Attempt): void {
     if (!attempt.isAwaited) return;
     attempt.isAwaited = false;
-    const { budget, jitterMs = 0 } = this.#queue;
+    const { budget, jitterMs = 0 } = this.#parameters;
     if (attempt.retriesLeft === 0) return;
     if (budget !== undefined) {
       if (this.#savedRetries < 1) return;
       this.#savedRetries--;
     }
-    this.#after(this.#random() * jitterMs, () => this.#send(attempt.retriesLeft - 1));
+    this.#schedule(this.#random() * jitterMs, () => this.#send(attempt.retriesLeft - 1));
   }
 
   #fillWorkers(): void {
-    const { workMs, isWorkFixed, order, skipsAfterMs = Infinity } = this.#queue;
+    const { workMs, isWorkFixed, order, skipsAfterMs = Infinity } = this.#parameters;
     while (this.#hasFreeWorker()) {
       const attempt = order === 'newest' ? this.#waiting.takeNewest() : this.#waiting.takeOldest();
       if (!attempt) return;
       if (this.#nowMs - attempt.sentAtMs > skipsAfterMs) continue;
       this.#busyCount++;
-      this.#after(isWorkFixed ? workMs : this.#exponential(workMs), () => this.#finish(attempt));
+      this.#schedule(isWorkFixed ? workMs : this.#exponential(workMs), () => this.#finish(attempt));
     }
   }
 
@@ -203,11 +203,10 @@ class QueueSimulation {
   }
 
   #hasFreeWorker(): boolean {
-    return !this.#isStalled && this.#busyCount < this.#queue.workers;
+    return !this.#isStalled && this.#busyCount < this.#parameters.workers;
   }
 
-  /** Schedules an event to run after a delay. */
-  #after(delayMs: number, happen: () => void): void {
+  #schedule(delayMs: number, happen: () => void): void {
     this.#events.push({ atMs: this.#nowMs + delayMs, happen });
   }
 

@@ -18,7 +18,7 @@ export interface VersionedContent {
 interface ReleasableEntry extends Located<VersionedContent> {
   readonly kind: ReleasedKind;
   /** The raw JSON that the author wrote, before the build added anything. */
-  readonly written: object;
+  readonly source: object;
   readonly digest: string;
 }
 
@@ -114,7 +114,7 @@ export const findLegacyDigestWarnings = (course: Course): readonly ContentIssue[
     const releasedDigest = findReleasedDigest(entry, course.ledger.value);
     if (releasedDigest === undefined || !isLegacyDigest(releasedDigest)) return [];
     // Try the raw JSON too, because the release that wrote the digest didn't convert what are now legacy formats.
-    const isUnchanged = [entry.value, entry.written].some((version) => computeLegacyDigest(version) === releasedDigest);
+    const isUnchanged = [entry.value, entry.source].some((version) => computeLegacyDigest(version) === releasedDigest);
     const reason =
       'it differs from its digest of an earlier release, perhaps only because Quorum has changed; raise rev if you have edited it, and npm run content:release renews the digest';
     return issueIf(!isUnchanged, entry, 'rev', reason);
@@ -136,10 +136,10 @@ function listReleasableEntries(course: Course): readonly ReleasableEntry[] {
     getValueAtPath(course.writtenFiles.get(file), path) as object;
   const toEntries = (kind: ReleasedKind, entries: readonly Located<VersionedContent>[], readSource = getSource) =>
     entries.map((entry): ReleasableEntry => {
-      const written = readSource(entry);
-      const digest = digestCache.get(entry) ?? computeReleaseDigest(kind, written);
+      const source = readSource(entry);
+      const digest = digestCache.get(entry) ?? computeReleaseDigest(kind, source);
       digestCache.set(entry, digest);
-      return { ...entry, kind, written, digest };
+      return { ...entry, kind, source, digest };
     });
   // A twin has its own revision, but it inherits the fields that it doesn't set from the original question. So the
   // twin's digest covers both, while the original's digest excludes the twin.

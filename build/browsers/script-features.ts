@@ -25,7 +25,7 @@ interface ScriptUsage {
   readonly methods: Set<string>;
   readonly regexFlags: Set<string>;
   /** The names that the file feature-detects with `typeof`, `in` or `?.`. */
-  readonly tested: Set<string>;
+  readonly detectedFeatures: Set<string>;
 }
 
 const globalObjects = new Set(['window', 'self', 'globalThis']);
@@ -48,7 +48,7 @@ const BUILT_IN_ADVICE =
 export function checkScriptCompat(scripts: readonly BundledScript[]): CompatIssue[] {
   const declaredNames = { variables: new Set<string>(), properties: new Set<string>() };
   const usages = scripts.map((script) => collectUsage(script, declaredNames));
-  return usages.flatMap(({ file, globals, methods, regexFlags, tested }) => {
+  return usages.flatMap(({ file, globals, methods, regexFlags, detectedFeatures }) => {
     const builtIns = [
       ...[...globals]
         .filter((path) => !declaredNames.variables.has(path.split('.')[0] ?? ''))
@@ -56,7 +56,10 @@ export function checkScriptCompat(scripts: readonly BundledScript[]): CompatIssu
       ...[...methods]
         .filter((name) => !declaredNames.properties.has(name))
         .map((name) => [name, findBrowserLackingMethod(name)] as const),
-    ].filter(([path]) => !Object.hasOwn(polyfilledFeatures, path) && !path.split('.').some((name) => tested.has(name)));
+    ].filter(
+      ([path]) =>
+        !Object.hasOwn(polyfilledFeatures, path) && !path.split('.').some((name) => detectedFeatures.has(name)),
+    );
     const flags = [...regexFlags].map((name) => [name, findBrowserLackingFlag(name)] as const);
     const toIssues = (candidates: typeof builtIns, advice: string) =>
       candidates.flatMap(([feature, browser]) => (browser === undefined ? [] : { file, feature, browser, advice }));
@@ -69,7 +72,13 @@ function collectUsage(
   { file, code }: BundledScript,
   declaredNames: Readonly<Record<'variables' | 'properties', Set<string>>>,
 ): ScriptUsage {
-  const usage: ScriptUsage = { file, globals: new Set(), methods: new Set(), regexFlags: new Set(), tested: new Set() };
+  const usage: ScriptUsage = {
+    file,
+    globals: new Set(),
+    methods: new Set(),
+    regexFlags: new Set(),
+    detectedFeatures: new Set(),
+  };
   const addName = (names: Set<string>, name: string | undefined) => void (name !== undefined && names.add(name));
   const recordDeclaration = (node: ESTree.Node | null | undefined) =>
     addName(declaredNames.variables, getIdentifierName(node));
@@ -93,19 +102,20 @@ function collectUsage(
     Property: ({ key }) => addName(declaredNames.properties, getIdentifierName(key)),
     MethodDefinition: ({ key }) => addName(declaredNames.properties, getIdentifierName(key)),
     AssignmentExpression: ({ left }) => addName(declaredNames.properties, getPropertyName(left)),
-    UnaryExpression: ({ operator, argument }) => operator === 'typeof' && addName(usage.tested, getLastName(argument)),
+    UnaryExpression: ({ operator, argument }) =>
+      operator === 'typeof' && addName(usage.detectedFeatures, getLastName(argument)),
     BinaryExpression: ({ operator, left, right }) => {
-      if (operator === 'in') addName(usage.tested, getStringValue(left));
+      if (operator === 'in') addName(usage.detectedFeatures, getStringValue(left));
       if (operator === 'instanceof') addName(usage.globals, getIdentifierName(right));
     },
     Literal: (node) => 'regex' in node && recordRegexFlags(node.regex.flags),
     NewExpression: (node) => recordCall(node.callee, node.arguments),
     CallExpression: (node) => {
       recordCall(node.callee, node.arguments);
-      addName(node.optional ? usage.tested : usage.methods, getPropertyName(node.callee));
+      addName(node.optional ? usage.detectedFeatures : usage.methods, getPropertyName(node.callee));
     },
     MemberExpression: (node) => {
-      if (node.optional) addName(usage.tested, getLastName(node.object));
+      if (node.optional) addName(usage.detectedFeatures, getLastName(node.object));
       const object = getIdentifierName(node.object);
       const property = getPropertyName(node);
       if (object !== undefined && property !== undefined) {

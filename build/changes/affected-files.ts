@@ -11,7 +11,7 @@ export interface ModuleInfo {
    */
   readonly imports: readonly string[];
   /** The path prefixes that the module imports with a glob pattern. */
-  readonly patterns: readonly string[];
+  readonly globPrefixes: readonly string[];
   /** The path prefixes that the module reads from disk. */
   readonly reads: readonly string[];
   /** Whether the module has tests that Vitest only runs for a release. */
@@ -34,7 +34,7 @@ export function readModuleInfo(root: string, file: string): ModuleInfo {
     file,
     imports,
     hasReleaseTests,
-    patterns: findGlobPrefixes(file, text),
+    globPrefixes: findGlobPrefixes(file, text),
     reads: usesDisk ? getPathsReadBy(file) : [],
   };
 }
@@ -63,7 +63,7 @@ export function findAffectedFiles(
 export const findImporters = (modules: readonly ModuleInfo[], importedFile: string): readonly string[] =>
   modules
     .filter(
-      ({ imports, patterns }) =>
-        imports.includes(importedFile) || patterns.some((prefix) => importedFile.startsWith(prefix)),
+      ({ imports, globPrefixes }) =>
+        imports.includes(importedFile) || globPrefixes.some((prefix) => importedFile.startsWith(prefix)),
     )
     .map(({ file }) => file);

@@ -18,11 +18,11 @@ function readContentFolder<Value>(folderName: string): readonly Value[] {
 
 const designs = readContentFolder<DesignText>('designs');
 const sources = readContentFolder<{ sources: Source[] }>('sources').flatMap((file) => file.sources);
-/** Every piece of advice in the course. `hasMaker` is true if its model describes a vendor's product. */
+/** Every piece of advice in the course. `hasVendor` is true if its model describes a vendor's product. */
 const adviceEntries = designs.flatMap(({ id, restsOn, advice = [] }) =>
   advice.map((adviceItem) => ({
     name: `${id}/${adviceItem.id}`,
-    hasMaker: restsOn !== 'protocols',
+    hasVendor: restsOn !== 'protocols',
     advice: adviceItem,
   })),
 );
@@ -73,9 +73,9 @@ test('advice about a product links to its documentation, and advice about the le
   const isDocumentationLink = ({ source }: { readonly source: string }): boolean =>
     sources.some(({ id, kind, url }) => id === source && kind === 'documentation' && url?.includes('#') === false);
   expect(
-    findViolations(({ hasMaker, advice }) => !hasMaker || advice.procedure?.every(isDocumentationLink) === true),
+    findViolations(({ hasVendor, advice }) => !hasVendor || advice.procedure?.every(isDocumentationLink) === true),
   ).toEqual([]);
-  expect(findViolations(({ hasMaker, advice }) => hasMaker || advice.requires !== undefined)).toEqual([]);
+  expect(findViolations(({ hasVendor, advice }) => hasVendor || advice.requires !== undefined)).toEqual([]);
 });
 
 test('every assumption has an “as long as” clause that advice can use to qualify its claims', () => {

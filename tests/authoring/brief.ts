@@ -2,12 +2,12 @@
 export const courseBrief = {
   track: { title: 'Distributed Systems', subtitle: 'Foundation Track' },
 
-  /** The four difficulties. `keeps` lists the phrases that each difficulty's text must contain. */
+  /** The four difficulties. `requiredPhrases` lists the phrases that each difficulty's text must contain. */
   difficulties: [
-    { name: 'Latency', keeps: ['network call', 'millions of times slower', 'local'] },
-    { name: 'Partial failure', keeps: ['fail independently', 'often'] },
-    { name: 'No global clock', keeps: ['different machines', 'cannot be reliably ordered'] },
-    { name: 'Uncertainty', keeps: ['cannot always tell', 'remote call succeeded'] },
+    { name: 'Latency', requiredPhrases: ['network call', 'millions of times slower', 'local'] },
+    { name: 'Partial failure', requiredPhrases: ['fail independently', 'often'] },
+    { name: 'No global clock', requiredPhrases: ['different machines', 'cannot be reliably ordered'] },
+    { name: 'Uncertainty', requiredPhrases: ['cannot always tell', 'remote call succeeded'] },
   ],
   /** Phrases that the detailed explanation of the four difficulties must contain. */
   exactly: [

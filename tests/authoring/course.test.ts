@@ -184,7 +184,9 @@ describe('the course meets its brief', () => {
     expect(track.difficulties.map((difficulty) => difficulty.name)).toEqual(
       courseBrief.difficulties.map((difficulty) => difficulty.name),
     );
-    courseBrief.difficulties.forEach(({ keeps }, index) => expectPhrases(track.difficulties[index]?.text ?? '', keeps));
+    courseBrief.difficulties.forEach(({ requiredPhrases }, index) =>
+      expectPhrases(track.difficulties[index]?.text ?? '', requiredPhrases),
+    );
   });
 
   test('it has the learning path and the tracks that it leads to', () => {

@@ -4,7 +4,7 @@
 import type { BrowserContext, Page } from '@playwright/test';
 import { serve } from '#build/serve.mjs';
 import { getQuestionLabel } from '#content/questions/question-text.ts';
-import { expect, firstMorning, waitForInstall, morningAfter, open, started, test } from './support/app-test.ts';
+import { expect, firstMorning, waitForInstall, morningAfter, open, waitForAppStart, test } from './support/app-test.ts';
 import { thisVersion } from './support/builds.ts';
 import { takeCheckMissingOne } from './support/check-taker.ts';
 import { readShippedDeck, readModuleContent } from './support/course.ts';
@@ -154,7 +154,7 @@ async function continueOffline(page: Page): Promise<void> {
   const counterBefore = await reviewCounter(page).textContent();
   await gradeCard(page, 'Good');
   await page.reload();
-  await started(page);
+  await waitForAppStart(page);
   await expect(reviewCounter(page)).not.toHaveText(counterBefore ?? '');
   await open(page, secondSectionPath);
   await expect(stepIndicator(page)).toHaveAccessibleName(/^Step 3 of /);

@@ -11,7 +11,7 @@ export interface EngineDevice {
   readonly restartBrowser: () => Promise<void>;
   readonly closeBrowser: () => Promise<void>;
   /** Waits until a download is complete, and returns the file's path. */
-  readonly download: () => Promise<string>;
+  readonly waitForDownload: () => Promise<string>;
   /** Takes a PNG screenshot. */
   readonly screenshot: () => Promise<Buffer>;
 }
@@ -31,7 +31,7 @@ export async function createEngineDevice(
       browser = await startBrowser(folders);
     },
     closeBrowser: () => browser.close(),
-    download: () => waitForDownload(folders.downloads),
+    waitForDownload: () => waitForDownload(folders.downloads),
     screenshot: () => browser.screenshot(),
   };
 }

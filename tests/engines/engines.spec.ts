@@ -149,7 +149,7 @@ test('a backup that was saved on one device restores everything on another', asy
   const phone = await newDevice();
   const eventCount = await restoreStudiedWeeks(phone.screen, site.url);
   await saveBackup(phone.screen);
-  const file = await phone.download();
+  const file = await phone.waitForDownload();
 
   const laptop = await newDevice();
   await restoreBackup(laptop.screen, site.url, file, eventCount);

@@ -13,7 +13,7 @@ import { isKnownEvent } from '#study/progress/projections/subjects.ts';
 import { fsrs } from '#study/scheduling/fsrs.ts';
 import { createProfileFolder, removeProfiles } from '#tests/support/browser-profile.ts';
 import { chooseSweepSize } from '#tests/support/sweep.ts';
-import { expect, started, test } from '../e2e/support/app-test.ts';
+import { expect, waitForAppStart, test } from '../e2e/support/app-test.ts';
 import { nextVersion, thisVersion } from '../e2e/support/builds.ts';
 import { startKillableBrowser } from '../e2e/support/killable-browser.ts';
 import { runningScript, serveReplaceable } from '../e2e/support/replaceable-site.ts';
@@ -63,23 +63,23 @@ const SAVED_MESSAGE_TIMEOUT_MS = 10_000;
  */
 async function runUntilKill(
   activity: KillTestActivity,
-  context: Omit<ActivityContext, 'onShown'>,
+  context: Omit<ActivityContext, 'onSavedMessage'>,
 ): Promise<readonly string[]> {
   const shouldKillOnSave = context.random() < 0.5;
   const timeoutMs = shouldKillOnSave ? SAVED_MESSAGE_TIMEOUT_MS : context.random() * activity.maxDurationMs;
   const savedMessages: string[] = [];
   let stopWaiting = (): void => {};
-  const onShown = (message: string) => {
+  const onSavedMessage = (message: string) => {
     savedMessages.push(message);
     if (shouldKillOnSave) stopWaiting();
   };
   await activity.begin?.(context.page);
-  if (activity.savedIndicator) await watchElementText(context.page, activity.savedIndicator, onShown);
+  if (activity.savedIndicator) await watchElementText(context.page, activity.savedIndicator, onSavedMessage);
   await new Promise<void>((resolve, reject) => {
     stopWaiting = resolve;
     setTimeout(resolve, timeoutMs);
     // The kill makes the activity reject, but this promise has settled by then, so that has no effect.
-    activity.perform({ ...context, onShown }).catch(reject);
+    activity.perform({ ...context, onSavedMessage }).catch(reject);
   });
   return savedMessages;
 }
@@ -95,7 +95,7 @@ for (const seed of seeds) {
     const folder = await createProfileFolder();
     const site = await serveReplaceable(thisVersion);
     let publishedBuild = thisVersion;
-    const release = async () => {
+    const publishUpdate = async () => {
       publishedBuild = publishedBuild === thisVersion ? nextVersion : thisVersion;
       await site.replace(publishedBuild);
       return publishedBuild;
@@ -106,7 +106,7 @@ for (const seed of seeds) {
       await browser.context.clock.setFixedTime(new Date(studiedMorning.getTime() + day * 86_400_000));
       const page = await browser.context.newPage();
       await page.goto(site.url + path);
-      await started(page);
+      await waitForAppStart(page);
       return page;
     };
     const losses: string[] = [];
@@ -117,7 +117,7 @@ for (const seed of seeds) {
       for (let kill = 1; kill <= KILLS_PER_PROFILE; kill++) {
         const activity = killTestActivities[kill % killTestActivities.length] as KillTestActivity;
         const path = activity.path(before);
-        const shown = await runUntilKill(activity, { page: await openPage(path, kill), random, release });
+        const savedMessages = await runUntilKill(activity, { page: await openPage(path, kill), random, publishUpdate });
         await browser.kill();
 
         browser = await startKillableBrowser(folder);
@@ -125,8 +125,8 @@ for (const seed of seeds) {
         const after = await dumpDatabase(reopenedPage);
         expectRowsMatchLog(after);
         expect(findDuplicateAnswers(after)).toEqual([]);
-        const running = (await runningScript(reopenedPage).getAttribute('href')) ?? '';
-        const loss = activity.describeLoss({ shown, before, after, running });
+        const runningScriptUrl = (await runningScript(reopenedPage).getAttribute('href')) ?? '';
+        const loss = activity.describeLoss({ savedMessages, before, after, runningScriptUrl });
         if (loss !== '') losses.push(`kill ${kill}, while ${activity.name}: ${loss}`);
         before = after;
       }

@@ -37,8 +37,8 @@ for (const [{ puzzle, width }, details] of tagWalkCases(cases, getKinds)) {
       const issues = createBoardIssues();
       await playByTouch(page, { puzzle: puzzle.id, round, game }, issues);
       if (width === 360 && game.names.length <= MAX_MACHINES_IN_VIEW) expect.soft(issues.outOfView).toEqual([]);
-      if (width === 360) expect.soft(issues.folded).toEqual([]);
-      expect.soft(issues.flaws).toEqual([]);
+      if (width === 360) expect.soft(issues.crowdedOut).toEqual([]);
+      expect.soft(issues.layout).toEqual([]);
     }
   });
 }

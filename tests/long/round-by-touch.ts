@@ -18,14 +18,14 @@ import { hasTimeline } from '#view/figures/timeline/story.ts';
 
 export interface BoardIssues {
   /** Layout problems, each prefixed with the position where it occurred. */
-  readonly flaws: string[];
+  readonly layout: string[];
   /** Positions in which the next tap target is out of view. */
   readonly outOfView: string[];
   /** Positions in which the next move is on a message that was collapsed for lack of space. */
-  readonly folded: string[];
+  readonly crowdedOut: string[];
 }
 
-export const createBoardIssues = (): BoardIssues => ({ flaws: [], outOfView: [], folded: [] });
+export const createBoardIssues = (): BoardIssues => ({ layout: [], outOfView: [], crowdedOut: [] });
 
 const messageChip = (page: Page, key: string): Locator => page.locator(`[data-chip*=${JSON.stringify(key)}]`);
 
@@ -88,7 +88,7 @@ export async function playByTouch(
   await openRoundByLink(page, puzzle, round, game);
   let positionLabel = `${puzzle}, ${round.id}`;
   const checkLayout = async () =>
-    issues.flaws.push(...(await findBoardLayoutIssues(page)).map((issue) => `${positionLabel}: ${issue}`));
+    issues.layout.push(...(await findBoardLayoutIssues(page)).map((issue) => `${positionLabel}: ${issue}`));
   const touch = async (target: Locator): Promise<void> => {
     await checkLayout();
     if (!(await measureTapTarget(target)).isInView) issues.outOfView.push(positionLabel);
@@ -102,13 +102,13 @@ export async function playByTouch(
     .getByRole('note', { name: 'Situation' })
     .evaluateAll(([note]) => note?.clientHeight ?? 0);
   if (isStandardPhone && timelineBox && timelineBox.height + situationPx < MIN_TIMELINE_HEIGHT_PX) {
-    issues.flaws.push(`${positionLabel}: the timeline has ${timelineBox.height + situationPx} px`);
+    issues.layout.push(`${positionLabel}: the timeline has ${timelineBox.height + situationPx} px`);
   }
   for (const [tapIndex, tap] of taps.entries()) {
     positionLabel = `${puzzle}, ${round.id}, after tap ${tapIndex}`;
     await expectMoves(page, tapIndex);
     const shape = await measureShape();
-    if (shape !== initialShape) issues.flaws.push(`${positionLabel}: the board went from ${initialShape} to ${shape}`);
+    if (shape !== initialShape) issues.layout.push(`${positionLabel}: the board went from ${initialShape} to ${shape}`);
     const { replay } = replayAll(game.system, path.slice(0, tap.from));
     const state = lastState(replay);
     const moveIndex = tap.moves[0]!;
@@ -117,7 +117,7 @@ export async function playByTouch(
       buildMessageChips(buildReplayBoard(game, replay).state),
       listBoardMoves(game, state, compileCondition(round.goal, game)),
     );
-    if (!hasTimeline(game) && (await isCrowdedOut(page, handle, recentChips))) issues.folded.push(positionLabel);
+    if (!hasTimeline(game) && (await isCrowdedOut(page, handle, recentChips))) issues.crowdedOut.push(positionLabel);
     const label = getTapLabel(tap);
     await (label ? touch(namedActionButton(page, round, label)) : makeMove(page, moveIndex, handle, touch));
   }
@@ -132,7 +132,7 @@ export async function playByTouch(
   }
   const verdict = page.getByRole('heading', { name: round.outcome ?? 'Correct: it’s impossible' });
   const lesson = page.locator(`[id="${await verdict.getAttribute('aria-describedby')}"]`);
-  if (!(await measureTapTarget(lesson)).isInView) issues.flaws.push(`${positionLabel}: the lesson is out of view`);
+  if (!(await measureTapTarget(lesson)).isInView) issues.layout.push(`${positionLabel}: the lesson is out of view`);
   if (!hasTimeline(game) && round.truth.kind === 'possible') await checkLayout();
 }
 

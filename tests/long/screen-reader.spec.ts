@@ -119,9 +119,9 @@ test('Orca speaks the verdicts of the first question, and of a step with moves',
       markupToPlainText(readTrackFront().track.hook!.options.find((option) => !!option.isRight === isCorrect)!.why),
     );
   }
-  const { path, at, step } = findStep(({ ask }, index) => index > 0 && ask?.kind === 'move');
+  const { path, index, step } = findStep(({ ask }, stepIndex) => stepIndex > 0 && ask?.kind === 'move');
   await open(page, site.url + path);
-  await orcaKeyboard.press(page.getByRole('button', { name: `Go to step ${at + 1}`, exact: true }));
+  await orcaKeyboard.press(page.getByRole('button', { name: `Go to step ${index + 1}`, exact: true }));
   await expectSpoken(markupToPlainText(step.text ?? ''));
   await waitForStepReady(page, step);
   await missThenSolve(page, step, orcaKeyboard, expectReasonSpoken);

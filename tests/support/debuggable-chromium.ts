@@ -7,7 +7,7 @@ import { ensureChromium } from './chromium.mjs';
 /** A Chromium instance that we launch ourselves, so that other tools can connect to DevTools and a test can kill it. */
 export interface DebuggableChromium {
   /** The DevTools URL, which starts with `ws:`. */
-  readonly address: string;
+  readonly devToolsUrl: string;
   /** Sends SIGKILL to all of the browser's processes, and waits until nothing is writing to the profile. */
   readonly kill: () => Promise<void>;
 }
@@ -29,7 +29,7 @@ export async function startDebuggableChromium(profileFolder: string): Promise<De
     await closeEvent;
   };
   try {
-    return { address: await readDevToolsUrl(browser), kill };
+    return { devToolsUrl: await readDevToolsUrl(browser), kill };
   } catch (error) {
     await kill();
     throw error;

@@ -7,7 +7,7 @@ export interface FakeSnapshots extends SnapshotService {
   /** Simulates a full device, so that `take` fails from now on. */
   readonly fill: () => void;
   /** The reason given in each call to `take`, in order. */
-  readonly taken: readonly string[];
+  readonly takeReasons: readonly string[];
 }
 
 /**
@@ -16,7 +16,7 @@ export interface FakeSnapshots extends SnapshotService {
 export function fakeSnapshots(): FakeSnapshots {
   let entries: readonly (readonly [Snapshot, string])[] = [];
   let isFull = false;
-  const taken: string[] = [];
+  const takeReasons: string[] = [];
   return {
     add: (snapshot, text) => {
       entries = [...entries, [{ ...snapshot, digest: text }, text]];
@@ -24,10 +24,10 @@ export function fakeSnapshots(): FakeSnapshots {
     fill: () => {
       isFull = true;
     },
-    taken,
+    takeReasons,
     list: async () => entries.map(([snapshot]) => snapshot),
     take: async (reason) => {
-      taken.push(reason);
+      takeReasons.push(reason);
       return !isFull;
     },
     takeWeekly: async () => {},

@@ -49,7 +49,7 @@ export interface DeviceHistory {
   /** The events from all devices, in the order they were written. */
   readonly all: readonly LogEvent[];
   /** Maps each event in `all` to its device's log just before the event was written. */
-  readonly known: ReadonlyMap<LogEvent, readonly LogEvent[]>;
+  readonly logsBeforeEvent: ReadonlyMap<LogEvent, readonly LogEvent[]>;
 }
 
 export const historyArbitrary: fc.Arbitrary<DeviceHistory> = fc
@@ -163,7 +163,7 @@ function simulateHistory(steps: readonly LearnerAction[]): DeviceHistory {
     log.push(...events);
     allEvents.push(...events);
   }
-  return { logs: logs.map((log) => sortEvents(log)), all: allEvents, known: logsBeforeEvent };
+  return { logs: logs.map((log) => sortEvents(log)), all: allEvents, logsBeforeEvent };
 }
 
 function buildEventBody(

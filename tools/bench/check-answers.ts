@@ -58,7 +58,7 @@ export async function timeAnswers(browser: Browser, url: string, bank: CheckBank
 }
 
 async function timeSubmitInPage(): Promise<number> {
-  const submitButton = await stopwatch.until(() => stopwatch.usable('Think so'));
+  const submitButton = await stopwatch.until(() => stopwatch.findEnabledButton('Think so'));
   return stopwatch.timed(
     () => submitButton.click(),
     // Older releases say "Right.".

@@ -25,16 +25,16 @@ function watchDailyStart(): void {
   const watch = async (): Promise<DailyStartTimes> => {
     // Init scripts run in no defined order, so wait for the stopwatch.
     while (typeof stopwatch === 'undefined') await new Promise((resolve) => setTimeout(resolve));
-    const { until, painted, usable } = stopwatch;
+    const { until, painted, findEnabledButton } = stopwatch;
     const findReviewLink = () => document.querySelector<HTMLElement>('main a[href*="review/"]');
     await until(findReviewLink);
     const today = await painted();
     // Look the link up again, because the app may have replaced the one from the first paint by now.
     findReviewLink()?.click();
-    const showAnswerButton = await until(() => usable('Show answer'));
+    const showAnswerButton = await until(() => findEnabledButton('Show answer'));
     const card = await painted();
     showAnswerButton.click();
-    await until(() => usable('Good'));
+    await until(() => findEnabledButton('Good'));
     const grades = await painted();
     // The bare baseline page can get here before the browser has reported its first paint.
     const firstPaint = await new Promise<number>((resolve) => {

@@ -50,22 +50,22 @@ async function timeGrades(page: Page, url: string, count: number): Promise<reado
 
 /** Runs in the page. */
 async function gradeInPage({ count, readingMs }: Record<'count' | 'readingMs', number>): Promise<GradeTimes[]> {
-  const { usable, until, painted } = stopwatch;
+  const { findEnabledButton, until, painted } = stopwatch;
   const readCounter = () => document.querySelector('main header')?.textContent;
   const taps: GradeTimes[] = [];
   while (taps.length < count) {
-    (await until(() => usable('Show answer'))).click();
-    const goodButton = await until(() => usable('Good'));
+    (await until(() => findEnabledButton('Show answer'))).click();
+    const goodButton = await until(() => findEnabledButton('Good'));
     // The app ignores a grade that comes soon enough to be part of a double tap.
     await new Promise((resolve) => setTimeout(resolve, readingMs));
     const previousCounter = readCounter();
     const start = performance.now();
     const commitPromise = until(() => readCounter() !== previousCounter && { at: performance.now() });
     goodButton.click();
-    await until(() => usable('Show answer') ?? usable('Show the card instead'));
+    await until(() => findEnabledButton('Show answer') ?? findEnabledButton('Show the card instead'));
     const paintTime = await painted();
     taps.push({ painted: paintTime - start, committed: (await commitPromise).at - start });
-    usable('Show the card instead')?.click();
+    findEnabledButton('Show the card instead')?.click();
   }
   return taps;
 }

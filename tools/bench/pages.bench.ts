@@ -14,9 +14,9 @@ interface VisitMetrics {
   /** The time of the largest contentful paint. */
   readonly paintMs: number;
   /** When the page becomes interactive. On Today, that's when the first question has accepted an answer. */
-  readonly worksMs: number;
+  readonly interactiveMs: number;
   /** The cumulative layout shift. */
-  readonly shift: number;
+  readonly layoutShift: number;
 }
 
 const BASELINE_NAME = 'a bare Preact page';
@@ -43,17 +43,23 @@ export async function* benchPages(bench: BenchContext): AsyncIterable<BenchResul
     const what = 'first visit, slow 4G, 4× CPU';
     const appSeries = allSeries.filter(({ name }) => name !== BASELINE_NAME);
     yield* buildComparisonRows(`${what}: largest paint`, allSeries, ({ paintMs }) => paintMs, { [BASELINE_NAME]: 1 });
-    yield* buildComparisonRows(`${what}: the first question can be answered`, appSeries, ({ worksMs }) => worksMs, {
-      [LAST_RELEASE]: 1,
-    });
+    yield* buildComparisonRows(
+      `${what}: the first question can be answered`,
+      appSeries,
+      ({ interactiveMs }) => interactiveMs,
+      { [LAST_RELEASE]: 1 },
+    );
     yield buildLayoutShiftRow(what, allSeries[0]?.results ?? []);
     const appSites = sites.filter(({ name }) => name !== BASELINE_NAME);
     const sectionSeries = await measureInTurns(appSites, loads, ({ url }) =>
       measureVisit(browser, url + FIRST_SECTION_PATH),
     );
-    yield* buildComparisonRows(`${what}: the first section works`, sectionSeries, ({ worksMs }) => worksMs, {
-      [LAST_RELEASE]: 1,
-    });
+    yield* buildComparisonRows(
+      `${what}: the first section works`,
+      sectionSeries,
+      ({ interactiveMs }) => interactiveMs,
+      { [LAST_RELEASE]: 1 },
+    );
     for (const [name, path] of scale < 1 ? [] : Object.entries(otherPages)) {
       const pageSeries = await measureInTurns(sites.slice(0, 1), Math.min(loads, 3), ({ url }) =>
         measureVisit(browser, url + path),
@@ -68,7 +74,7 @@ export async function* benchPages(bench: BenchContext): AsyncIterable<BenchResul
 
 const buildLayoutShiftRow = (what: string, visits: readonly VisitMetrics[]): BenchResult => ({
   what: `${what}: layout shift, at most`,
-  measured: Math.max(...visits.map(({ shift }) => shift)).toFixed(3),
+  measured: Math.max(...visits.map(({ layoutShift }) => layoutShift)).toFixed(3),
   budget: '≤ 0.01',
 });
 
@@ -99,16 +105,16 @@ function watchVisit(): void {
     // version, a tap answers the question as soon as the app has rendered.
     if (location.pathname === '/' && document.querySelector('input[type=radio]')) {
       document.querySelector<HTMLElement>('input[type=radio]')?.click();
-      await stopwatch.until(() => stopwatch.usable('See what happened'));
+      await stopwatch.until(() => stopwatch.findEnabledButton('See what happened'));
     }
-    const worksMs = await stopwatch.painted();
+    const interactiveMs = await stopwatch.painted();
     // Wait a little longer, because whatever the app loads next may paint something larger or shift the layout.
     do await pause(800);
     while (readPerformanceEntries('largest-contentful-paint').length === 0);
     return {
-      worksMs,
+      interactiveMs,
       paintMs: readPerformanceEntries('largest-contentful-paint').at(-1)?.startTime ?? Number.NaN,
-      shift: readPerformanceEntries('layout-shift').reduce((sum, { value = 0 }) => sum + value, 0),
+      layoutShift: readPerformanceEntries('layout-shift').reduce((sum, { value = 0 }) => sum + value, 0),
     };
   };
   Object.assign(globalThis, { visit: watch() });

@@ -3,7 +3,7 @@ import type { BrowserContext, Page } from '@playwright/test';
 
 export interface Stopwatch {
   /** Finds an enabled button whose text starts with `name`. */
-  readonly usable: (name: string) => HTMLElement | undefined;
+  readonly findEnabledButton: (name: string) => HTMLElement | undefined;
   /** Resolves with the first truthy result of `read`, which is called immediately and after every DOM change. */
   readonly until: <Value>(read: () => Value | undefined | null | false) => Promise<Value>;
   /** Waits until the next frame is painted, and resolves with the time in ms since the navigation started. */
@@ -27,7 +27,7 @@ export async function addStopwatch(target: Page | BrowserContext): Promise<void>
 
 /** Runs in the page, so it can't refer to anything outside itself. */
 function installStopwatch(): void {
-  const usable: Stopwatch['usable'] = (name) =>
+  const findEnabledButton: Stopwatch['findEnabledButton'] = (name) =>
     [...document.querySelectorAll('button')].find(
       (button) => button.textContent?.trim().startsWith(name) && button.getAttribute('aria-disabled') !== 'true',
     );
@@ -71,5 +71,5 @@ function installStopwatch(): void {
     }
     return times;
   };
-  Object.assign(globalThis, { stopwatch: { usable, until, painted, timed, timedKeys } satisfies Stopwatch });
+  Object.assign(globalThis, { stopwatch: { findEnabledButton, until, painted, timed, timedKeys } satisfies Stopwatch });
 }

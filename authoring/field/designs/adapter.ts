@@ -10,8 +10,8 @@ import type { Recorder } from '../recorder.ts';
 export interface DesignAdapter<Move> {
   readonly model: DesignModel;
   /**
-   * Starts real servers with these settings. Use `recorder.start` or `recorder.atTheEnd`, so that they're stopped when
-   * the pass ends. Each case has two passes: one before its change, and one after.
+   * Starts real servers with these settings. Use `recorder.start` or `recorder.addCleanUp`, so that they're stopped
+   * when the pass ends. Each case has two passes: one before its change, and one after.
    */
   readonly start: (recorder: Recorder, settings: SettingValues) => Promise<LiveCluster<Move>>;
 }
@@ -47,5 +47,5 @@ export interface DesignCase {
   /** The settings that differ in the second pass, including any that only apply in that pass. */
   readonly change: SettingValues;
   /** Describes the change in the record. By default, the description is built from the design form's current labels. */
-  readonly changeInWords?: string;
+  readonly changeDescription?: string;
 }

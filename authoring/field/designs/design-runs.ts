@@ -42,7 +42,7 @@ async function playCase<Move>(
   recorder.fact('harm', observationBefore.text);
 
   await recorder.endServers();
-  const changeDescription = designCase.changeInWords ?? describeChange(model, settings, changedSettings);
+  const changeDescription = designCase.changeDescription ?? describeChange(model, settings, changedSettings);
   recorder.event('operator', `starts again with ${changeDescription}, and the same steps follow`);
   const observationAfter = await playPass(recorder, adapter, changedSettings, moves, question);
   if (observationAfter.isHarmed) {

@@ -17,7 +17,7 @@ const adapter: DesignAdapter<Move> = {
     // Pre-Vote is the default since etcd 3.5.
     const etcd = await startEtcd(recorder, { size: config.voters, flags: ['--pre-vote'] });
     await recorder.type('client', 'etcdctl put x 1', { at: etcd.A });
-    for (const member of etcd.members) await etcd.isReady(member);
+    for (const member of etcd.members) await etcd.waitUntilReady(member);
     const backup = await recorder.run('etcdctl snapshot save backup.db', { at: etcd.A });
     if (!backup.ok) throw new Error(backup.output);
     recorder.event('operator', 'saves a snapshot as backup.db');
@@ -36,7 +36,7 @@ const threeMembers = {
 };
 const changeToFiveMembers = {
   change: { members: '5', zones: '2+2+1' },
-  changeInWords: 'five voting members in three zones (2 + 2 + 1)',
+  changeDescription: 'five voting members in three zones (2 + 2 + 1)',
 };
 
 export const etcdDesignRuns = createDesignRuns(adapter, {
@@ -61,6 +61,6 @@ export const etcdDesignRuns = createDesignRuns(adapter, {
     settings: { ...threeMembers, zones: '2+1' },
     scope: 'zone',
     change: { zones: '1+1+1' },
-    changeInWords: 'one member in each of three zones',
+    changeDescription: 'one member in each of three zones',
   },
 });

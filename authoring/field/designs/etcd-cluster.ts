@@ -24,15 +24,15 @@ export class LiveEtcd implements LiveCluster<Move> {
   readonly #config: Config;
   readonly #etcd: EtcdCluster;
   /** The members that are dead or cut off. */
-  readonly #away = new Set<Member>();
+  readonly #unavailableMembers = new Set<Member>();
   /** Whether some followers are temporarily cut off to imitate replication lag. */
   #isLagging = false;
   /** Whether the client's write was acknowledged. */
-  #isConfirmed = false;
+  #isAcknowledged = false;
   /** Whether the operator has given up on the cluster, which then has to be restored from the snapshot. */
   #isAbandoned = false;
   /** The result of the latest `read` move. */
-  #read: CommandResult | null = null;
+  #lastRead: CommandResult | null = null;
 
   constructor(recorder: Recorder, config: Config, etcd: EtcdCluster) {
     this.#recorder = recorder;
@@ -46,18 +46,18 @@ export class LiveEtcd implements LiveCluster<Move> {
       case 'put':
         return this.#put(member);
       case 'commit':
-        return this.#writeWithoutAnswer(member);
+        return this.#writeWithoutResponse(member);
       case 'lostMessage':
         return this.#recorder.event('network', 'has dropped the response and closed the connection');
       case 'repeat':
         return this.#repeat(member);
       case 'read':
-        this.#read = await this.#get(member, this.#config.isLinearizable);
+        this.#lastRead = await this.#get(member, this.#config.isLinearizable);
         return;
       case 'elect':
         return this.#awaitElection(member);
       case 'cut':
-        this.#away.add(member);
+        this.#unavailableMembers.add(member);
         return this.#etcd.cutOff(member);
       case 'crash':
         return this.#kill(member);
@@ -73,7 +73,7 @@ export class LiveEtcd implements LiveCluster<Move> {
         return this.#restart(member);
       case 'abandon':
         this.#isAbandoned = !(await this.#canWrite('operator', 'probe'));
-        if (this.#isAbandoned) for (const survivor of this.#present()) await this.#kill(survivor);
+        if (this.#isAbandoned) for (const survivor of this.#availableMembers()) await this.#kill(survivor);
         return;
       case 'restore':
         return this.#isAbandoned ? this.#restore(member) : this.#recorder.event('operator', 'has no need to restore');
@@ -88,18 +88,18 @@ export class LiveEtcd implements LiveCluster<Move> {
       return { isHarmed, text: isHarmed ? 'The next write failed.' : 'The next write was acknowledged.' };
     }
     if (question === 'staleRead') {
-      const isHarmed = this.#isConfirmed && this.#read?.output === '1';
-      const harmlessText = this.#read?.ok
+      const isHarmed = this.#isAcknowledged && this.#lastRead?.output === '1';
+      const harmlessText = this.#lastRead?.ok
         ? 'The read saw the write.'
         : 'The read failed instead of returning a stale value.';
       return { isHarmed, text: isHarmed ? 'A read returned 1 after 2 was acknowledged.' : harmlessText };
     }
-    const { output, ok } = await this.#get(await this.#etcd.leader(this.#present()), true);
+    const { output, ok } = await this.#get(await this.#etcd.leader(this.#availableMembers()), true);
     if (!ok) throw new Error(output);
     if (question === 'doneTwice') {
       return { isHarmed: output === '3', text: `Adding 1 once took x from 1 to ${output}.` };
     }
-    if (!this.#isConfirmed) throw new Error('The write was not acknowledged.');
+    if (!this.#isAcknowledged) throw new Error('The write was not acknowledged.');
     return { isHarmed: output !== '2', text: `The write of 2 was acknowledged, and in the end x is ${output}.` };
   }
 
@@ -107,10 +107,11 @@ export class LiveEtcd implements LiveCluster<Move> {
   /**
    * Returns the members in the model's order (A, B, C…), which can differ from the order in which they were started.
    */
-  #byName = (): readonly Member[] => this.#etcd.members.map((_, node) => this.#member(node));
+  #membersInModelOrder = (): readonly Member[] => this.#etcd.members.map((_, node) => this.#member(node));
   /** Returns the members that are running and reachable. */
-  #present = (): readonly Member[] => this.#byName().filter((member) => !this.#away.has(member));
-  #hasMajority = (): boolean => this.#present().length >= this.#config.majority;
+  #availableMembers = (): readonly Member[] =>
+    this.#membersInModelOrder().filter((member) => !this.#unavailableMembers.has(member));
+  #hasMajority = (): boolean => this.#availableMembers().length >= this.#config.majority;
 
   #get = (member: Member, isLinearizable: boolean): Promise<CommandResult> =>
     this.#recorder.type('reader', `etcdctl get x${isLinearizable ? '' : ' --consistency=s'} --print-value-only`, {
@@ -119,34 +120,34 @@ export class LiveEtcd implements LiveCluster<Move> {
 
   /** As in the model, only a bare majority receives the write. */
   async #put(leader: Member): Promise<void> {
-    const followers = this.#present().filter((member) => member !== leader);
+    const followers = this.#availableMembers().filter((member) => member !== leader);
     const laggingFollowers = followers.slice(this.#config.majority - 1);
-    if (laggingFollowers.length > 0 && this.#away.size === 0) {
+    if (laggingFollowers.length > 0 && this.#unavailableMembers.size === 0) {
       const names = formatList(laggingFollowers.map(({ name }) => name));
       this.#recorder.event('network', `imitates replication lag by cutting off ${names} for a moment`);
       for (const follower of laggingFollowers) this.#etcd.isolate(follower);
       this.#isLagging = true;
     }
-    this.#isConfirmed = (await this.#recorder.type('client', 'etcdctl put x 2', { at: leader })).ok;
+    this.#isAcknowledged = (await this.#recorder.type('client', 'etcdctl put x 2', { at: leader })).ok;
   }
 
   /** Ends any imitated lag, and waits for a leader if a majority is available. */
   async #settle(): Promise<void> {
     if (this.#isLagging) this.#etcd.heal();
     this.#isLagging = false;
-    if (this.#hasMajority()) await this.#etcd.leader(this.#present());
+    if (this.#hasMajority()) await this.#etcd.leader(this.#availableMembers());
   }
 
   async #awaitElection(expectedLeader: Member): Promise<void> {
     await this.#settle();
-    const leader = await this.#etcd.leader(this.#present());
+    const leader = await this.#etcd.leader(this.#availableMembers());
     // Before the write, the followers are interchangeable, so the winner can take the name that the model expects.
-    if (!this.#isConfirmed) this.#etcd.nameLeader(expectedLeader.name, leader);
+    if (!this.#isAcknowledged) this.#etcd.nameLeader(expectedLeader.name, leader);
     this.#recorder.event(leader.name, 'is the leader now');
   }
 
   async #kill(member: Member): Promise<void> {
-    this.#away.add(member);
+    this.#unavailableMembers.add(member);
     await this.#recorder.kill(member);
   }
 
@@ -160,12 +161,12 @@ export class LiveEtcd implements LiveCluster<Move> {
     await this.#settle();
     this.#recorder.event(member.name, 'is started again as the same member, with --initial-cluster-state=existing');
     this.#etcd.start(member, member.id, ['--initial-cluster-state=existing']);
-    this.#away.delete(member);
+    this.#unavailableMembers.delete(member);
   }
 
   async #canWrite(who: string, key: string): Promise<boolean> {
     await this.#settle();
-    const member = this.#present().at(-1) as Member;
+    const member = this.#availableMembers().at(-1) as Member;
     return (await this.#recorder.type(who, `etcdctl put ${key} 2`, { at: member })).ok;
   }
 
@@ -179,13 +180,13 @@ export class LiveEtcd implements LiveCluster<Move> {
     if (!ok) throw new Error(output);
     this.#recorder.step({ who: 'operator', at: member.name, command });
     this.#etcd.start(member, 'restored');
-    this.#away.delete(member);
-    await this.#etcd.isReady(member);
+    this.#unavailableMembers.delete(member);
+    await this.#etcd.waitUntilReady(member);
   }
 
-  async #writeWithoutAnswer(leader: Member): Promise<void> {
+  async #writeWithoutResponse(leader: Member): Promise<void> {
     const link = await openProxyLink(this.#recorder, CLIENT_LINK_PORT, leader.port);
-    link.loseAnswerTo(PUT_BYTES);
+    link.dropResponseTo(PUT_BYTES);
     const leaderViaProxy = {
       ...leader,
       environment: { ...leader.environment, ETCDCTL_ENDPOINTS: `127.0.0.1:${CLIENT_LINK_PORT}` },

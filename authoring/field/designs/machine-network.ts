@@ -24,7 +24,7 @@ export async function openMachineNetwork(recorder: Recorder): Promise<MachineNet
   // The routing rule for local addresses has the highest priority (0), so move it down to make room for ours.
   await runIpCommands(['rule add pref 1000 lookup local', 'rule del pref 0']);
   const pendingUndos = new Set<() => Promise<void>>();
-  recorder.atTheEnd(async () => {
+  recorder.addCleanUp(async () => {
     for (const undo of pendingUndos) await undo();
     await runIpCommands(['rule add pref 0 lookup local', 'rule del pref 1000']);
   });

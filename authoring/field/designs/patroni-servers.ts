@@ -94,7 +94,7 @@ function startPatroni(recorder: Recorder, postgres: PostgresCluster, server: Pos
   server.process = recorder.start([...postgresUserPrefix, 'patroni', getPatroniFileName(server)], server.environment, {
     logFile: `${server.name}.log`,
   });
-  recorder.atTheEnd(() => postgres.kill(server));
+  recorder.addCleanUp(() => postgres.kill(server));
 }
 
 function buildPatroniConfig(config: Config, { name, port, folder }: PostgresServer): object {

@@ -37,11 +37,11 @@ export const postgresqlAdapter: DesignAdapter<Move> = {
     await postgres.query(primary, 'create table paid (n int)');
     // A restarted standby replays from its last checkpoint, so make sure that checkpoint includes the table.
     for (const server of cluster.servers) {
-      await postgres.until(server, READ_SQL, '0');
+      await postgres.waitForQueryResult(server, READ_SQL, '0');
       await postgres.query(server, 'checkpoint');
       const walEnd = await postgres.query(primary, 'select pg_current_wal_flush_lsn()');
       for (const standby of standbys) {
-        await postgres.until(standby, `select pg_last_wal_replay_lsn() >= '${walEnd}'`, 't');
+        await postgres.waitForQueryResult(standby, `select pg_last_wal_replay_lsn() >= '${walEnd}'`, 't');
       }
     }
     return new LivePostgres(recorder, postgres, config, cluster);
@@ -50,23 +50,23 @@ export const postgresqlAdapter: DesignAdapter<Move> = {
 
 class LivePostgres implements LiveCluster<Move> {
   readonly #recorder: Recorder;
-  readonly #sql: PostgresCluster;
+  readonly #postgres: PostgresCluster;
   readonly #config: Config;
   readonly #cluster: ReplicatedServers;
   /** The servers that have crashed or are cut off. */
   readonly #failed = new Set<PostgresServer>();
   /** The process ID of each paused WAL sender, keyed by its standby's name. */
-  readonly #senders = new Map<string, number>();
+  readonly #pausedSenderPids = new Map<string, number>();
   #primary: PostgresServer;
   /** Whether the `write` move has finished, so that a later response to the commit needs its own transcript step. */
   #hasWaited = false;
   /** The response to the client's write, once it has arrived. */
   #commit: CommandResult | null = null;
-  #read: { readonly at: PostgresServer; readonly answer: CommandResult } | null = null;
+  #lastRead: { readonly at: PostgresServer; readonly answer: CommandResult } | null = null;
 
   constructor(recorder: Recorder, postgres: PostgresCluster, config: Config, cluster: ReplicatedServers) {
     this.#recorder = recorder;
-    this.#sql = postgres;
+    this.#postgres = postgres;
     this.#config = config;
     this.#cluster = cluster;
     this.#primary = cluster.servers[0] as PostgresServer;
@@ -82,13 +82,13 @@ class LivePostgres implements LiveCluster<Move> {
     if (move.kind === 'crash' || move.kind === 'cut' || move.kind === 'lostDisk') this.#failed.add(server);
     switch (move.kind) {
       case 'write':
-        return this.#write(await this.#orPrimary(server));
+        return this.#write(await this.#resolvePrimary(server));
       case 'copy':
-        return this.#letThrough(server.name);
+        return this.#resumeSender(server.name);
       case 'confirm':
         return this.#confirm(server);
       case 'cancel':
-        await this.#sql.type('timeout', server, `select pg_cancel_backend(pid) ${FROM_WAITING_COMMITS}`);
+        await this.#postgres.type('timeout', server, `select pg_cancel_backend(pid) ${FROM_WAITING_COMMITS}`);
         return void (await waitFor('the commit to return', () => this.#commit));
       case 'read':
         return this.#readAt(server);
@@ -133,16 +133,16 @@ class LivePostgres implements LiveCluster<Move> {
       if (!(await this.#isUp(this.#primary))) await this.#cluster.restart?.(this.#primary);
       await this.#readAt(this.#primary);
     }
-    const hasNoTable = this.#read?.answer.output.includes('relation "paid" does not exist') ?? false;
-    if (commit === null || this.#read === null || !(this.#read.answer.ok || hasNoTable)) {
+    const hasNoTable = this.#lastRead?.answer.output.includes('relation "paid" does not exist') ?? false;
+    if (commit === null || this.#lastRead === null || !(this.#lastRead.answer.ok || hasNoTable)) {
       throw new Error('The write or the read got no answer.');
     }
-    const isWriteVisible = this.#read.answer.output === '1';
+    const isWriteVisible = this.#lastRead.answer.output === '1';
     const clientOutcome = isAcknowledged
       ? `is told that its write succeeded${hasWarning ? ', with a warning' : ''}`
       : 'doesn’t treat its write as successful';
     // Patroni picks either of two equivalent standbys by chance, so avoid naming the one that was promoted.
-    const serverName = this.#read.at === this.#primary ? 'the primary' : this.#read.at.name;
+    const serverName = this.#lastRead.at === this.#primary ? 'the primary' : this.#lastRead.at.name;
     return {
       isHarmed: isAcknowledged && !isWriteVisible,
       text: `The client ${clientOutcome}, and in the end ${serverName} ${isWriteVisible ? 'shows' : 'does not show'} that write.`,
@@ -155,10 +155,10 @@ class LivePostgres implements LiveCluster<Move> {
   async #write(server: PostgresServer): Promise<void> {
     await this.#pauseSenders(server);
     for (const standby of this.#config.reads === 'primary' ? [] : this.#standbys) {
-      await this.#sql.type('operator', standby, 'select pg_wal_replay_pause()');
-      await this.#sql.until(standby, 'select pg_get_wal_replay_pause_state()', 'paused');
+      await this.#postgres.type('operator', standby, 'select pg_wal_replay_pause()');
+      await this.#postgres.waitForQueryResult(standby, 'select pg_get_wal_replay_pause_state()', 'paused');
     }
-    const walWriterPid = await this.#sql.query(
+    const walWriterPid = await this.#postgres.query(
       server,
       `select pid from pg_stat_activity where backend_type = 'walwriter'`,
     );
@@ -169,16 +169,17 @@ class LivePostgres implements LiveCluster<Move> {
     void this.#commitAt(server);
     await waitFor(
       'the commit',
-      async () => this.#commit ?? (await this.#sql.query(server, `select count(*) ${FROM_WAITING_COMMITS}`)) === '1',
+      async () =>
+        this.#commit ?? (await this.#postgres.query(server, `select count(*) ${FROM_WAITING_COMMITS}`)) === '1',
     );
     this.#hasWaited = true;
   }
 
   async #pauseSenders(server: PostgresServer): Promise<void> {
-    const senders = await this.#sql.query(server, 'select application_name, pid from pg_stat_replication');
-    for (const [, name = '', pid] of senders.matchAll(/^(\w)\|(\d+)$/gm)) this.#senders.set(name, Number(pid));
-    for (const pid of this.#senders.values()) process.kill(pid, 'SIGSTOP');
-    if (this.#senders.size > 0) {
+    const senders = await this.#postgres.query(server, 'select application_name, pid from pg_stat_replication');
+    for (const [, name = '', pid] of senders.matchAll(/^(\w)\|(\d+)$/gm)) this.#pausedSenderPids.set(name, Number(pid));
+    for (const pid of this.#pausedSenderPids.values()) process.kill(pid, 'SIGSTOP');
+    if (this.#pausedSenderPids.size > 0) {
       this.#recorder.event(server.name, 'has its WAL senders paused, to imitate replication lag');
     }
   }
@@ -187,9 +188,13 @@ class LivePostgres implements LiveCluster<Move> {
   async #letStandbysLag(): Promise<void> {
     const primary = this.#primary;
     await this.#pauseSenders(primary);
-    await this.#sql.type('bulk load', primary, 'begin; insert into paid select generate_series(100, 200000); rollback');
+    await this.#postgres.type(
+      'bulk load',
+      primary,
+      'begin; insert into paid select generate_series(100, 200000); rollback',
+    );
     const readStatusCommand = 'ETCDCTL_API=3 etcdctl get --print-value-only /service/shop/status';
-    const walEnd = Number(await this.#sql.query(primary, `select pg_current_wal_lsn() - '0/0'`));
+    const walEnd = Number(await this.#postgres.query(primary, `select pg_current_wal_lsn() - '0/0'`));
     await waitFor(
       'Patroni to publish its position',
       async () => Number(/"optime":(\d+)/.exec((await this.#recorder.run(readStatusCommand)).output)?.[1]) >= walEnd,
@@ -201,7 +206,7 @@ class LivePostgres implements LiveCluster<Move> {
     const { startsEmpty } = this.#config;
     const isUp = await startPostgresWithCommand(
       this.#recorder,
-      this.#sql,
+      this.#postgres,
       server,
       buildPostgresStartCommand(server.folder, startsEmpty),
     );
@@ -225,26 +230,28 @@ class LivePostgres implements LiveCluster<Move> {
   }
 
   /** Resumes the WAL sender for this standby, and waits until the standby has received the write. */
-  async #letThrough(name: string): Promise<void> {
-    const pid = this.#senders.get(name);
+  async #resumeSender(name: string): Promise<void> {
+    const pid = this.#pausedSenderPids.get(name);
     const standby = this.#cluster.servers.find((server) => server.name === name);
     if (pid === undefined || standby === undefined) return;
-    this.#senders.delete(name);
-    const walEnd = await this.#sql.query(this.#primary, 'select pg_current_wal_flush_lsn()');
+    this.#pausedSenderPids.delete(name);
+    const walEnd = await this.#postgres.query(this.#primary, 'select pg_current_wal_flush_lsn()');
     this.#recorder.event(name, 'is allowed to receive the write');
     process.kill(pid, 'SIGCONT');
-    await this.#sql.until(standby, `select pg_last_wal_receive_lsn() >= '${walEnd}'`, 't');
+    await this.#postgres.waitForQueryResult(standby, `select pg_last_wal_receive_lsn() >= '${walEnd}'`, 't');
   }
 
   /** If the settings make the commit wait, resumes the WAL senders and then replay, one at a time, until it returns. */
   async #confirm(server: PostgresServer): Promise<void> {
     const syncStandbysSql = `select application_name from pg_stat_replication where sync_state in ('sync', 'quorum') order by 1`;
-    const pausedStandbyNames = (await this.#sql.query(server, syncStandbysSql))
+    const pausedStandbyNames = (await this.#postgres.query(server, syncStandbysSql))
       .split('\n')
-      .filter((name) => this.#senders.has(name));
+      .filter((name) => this.#pausedSenderPids.has(name));
     const unblockingSteps = [
-      ...pausedStandbyNames.map((name) => () => this.#letThrough(name)),
-      ...this.#standbys.map((standby) => () => this.#sql.type('operator', standby, 'select pg_wal_replay_resume()')),
+      ...pausedStandbyNames.map((name) => () => this.#resumeSender(name)),
+      ...this.#standbys.map(
+        (standby) => () => this.#postgres.type('operator', standby, 'select pg_wal_replay_resume()'),
+      ),
     ];
     for (const unblock of unblockingSteps) {
       await sleep(this.#commit ? 0 : 1500);
@@ -256,13 +263,13 @@ class LivePostgres implements LiveCluster<Move> {
   }
 
   async #readAt(requestedServer: PostgresServer): Promise<void> {
-    const server = this.#config.reads === 'primary' ? await this.#orPrimary(requestedServer) : requestedServer;
-    this.#read = { at: server, answer: await this.#sql.type('client', server, READ_SQL) };
+    const server = this.#config.reads === 'primary' ? await this.#resolvePrimary(requestedServer) : requestedServer;
+    this.#lastRead = { at: server, answer: await this.#postgres.type('client', server, READ_SQL) };
   }
 
   async #tryToWrite(): Promise<void> {
     if (this.#failed.has(this.#primary)) await this.#failOver();
-    this.#commit = await this.#sql.type('client', this.#primary, WRITE_SQL, STALL_TIMEOUT_MS);
+    this.#commit = await this.#postgres.type('client', this.#primary, WRITE_SQL, STALL_TIMEOUT_MS);
   }
 
   async #failOver(preferredStandby?: PostgresServer): Promise<void> {
@@ -270,11 +277,11 @@ class LivePostgres implements LiveCluster<Move> {
   }
 
   /** Returns `server` if it claims to be a primary, because a client would stay with it, or else the current one. */
-  async #orPrimary(server: PostgresServer): Promise<PostgresServer> {
-    return (await this.#sql.query(server, 'select pg_is_in_recovery()')) === 'f' ? server : this.#primary;
+  async #resolvePrimary(server: PostgresServer): Promise<PostgresServer> {
+    return (await this.#postgres.query(server, 'select pg_is_in_recovery()')) === 'f' ? server : this.#primary;
   }
 
-  #isUp = async (server: PostgresServer): Promise<boolean> => (await this.#sql.query(server, 'select 1')) === '1';
+  #isUp = async (server: PostgresServer): Promise<boolean> => (await this.#postgres.query(server, 'select 1')) === '1';
 
   get #standbys(): readonly PostgresServer[] {
     return this.#cluster.servers.filter((server) => server !== this.#primary && !this.#failed.has(server));

@@ -75,13 +75,13 @@ const debianRuns = createDesignRuns(postgresqlAdapter, {
     question: 'writesStop',
     settings: patroniDefaults,
     change: { mode: 'on', strict: 'true', count: '1', maxLag: 'raised', cancelled: 'saved' },
-    changeInWords: 'strict synchronous mode and a `maximum_lag_on_failover` of 1 TB',
+    changeDescription: 'strict synchronous mode and a `maximum_lag_on_failover` of 1 TB',
   },
   'patroni-lagging-sync-standby': {
     question: 'writesStop',
     settings: { ...patroniDefaults, mode: 'on', strict: 'false', count: '1', cancelled: 'saved' },
     change: { maxLag: 'raised' },
-    changeInWords: 'a `maximum_lag_on_failover` of 1 TB',
+    changeDescription: 'a `maximum_lag_on_failover` of 1 TB',
   },
 });
 
@@ -90,7 +90,7 @@ const newerServerRuns = createDesignRuns(postgresqlAdapter, {
     question: 'lostWrite',
     settings: syncPair,
     change: { emptyVolume: 'refuses' },
-    changeInWords: 'a start command that never runs `initdb`',
+    changeDescription: 'a start command that never runs `initdb`',
   },
 });
 

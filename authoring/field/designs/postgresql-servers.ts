@@ -41,7 +41,7 @@ export async function startPostgresWithCommand(
   server.process = recorder.start([...postgresUserPrefix, 'bash', '-c', command], server.environment, {
     logFile: `${server.name}.log`,
   });
-  recorder.atTheEnd(() => postgres.kill(server));
+  recorder.addCleanUp(() => postgres.kill(server));
   let hasExited = false;
   void server.process.exited.then(() => (hasExited = true));
   await waitFor(server.name, async () => hasExited || (await postgres.query(server, 'select 1')) === '1');
@@ -89,9 +89,9 @@ export async function startServersWithoutPatroni(
     firstPrimary,
   );
   for (const standby of firstStandbys) {
-    await postgres.startCopy(standby, await openReplicationLink(standby, firstPrimary));
+    await postgres.startStandbyFrom(standby, await openReplicationLink(standby, firstPrimary));
   }
-  await postgres.until(
+  await postgres.waitForQueryResult(
     firstPrimary,
     `select count(*) from pg_stat_replication where state = 'streaming'`,
     `${firstStandbys.length}`,

@@ -70,7 +70,7 @@ const newerServerRuns = createDesignRuns(createAdapter(getRealisticRedisTimers),
     question: 'twoMasters',
     settings: { ...threeServers, 'min-replicas': '1', 'down-after': 'shorter' },
     change: { 'down-after': 'longer' },
-    changeInWords: '`down-after-milliseconds 15000` instead of 5000',
+    changeDescription: '`down-after-milliseconds 15000` instead of 5000',
   },
 });
 

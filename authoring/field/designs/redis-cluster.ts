@@ -23,12 +23,12 @@ export class LiveRedis implements LiveCluster<Move> {
   /** A function to heal each network partition. */
   readonly #cuts: Undo[] = [];
   /** The processes that are dead or cut off. */
-  readonly #away = new Set<RedisProcess>();
+  readonly #unavailableProcesses = new Set<RedisProcess>();
   #master: RedisProcess;
   /** Resolves to whether the client treats its latest write as acknowledged. */
-  #answer: Promise<boolean> = Promise.resolve(false);
+  #isAcknowledged: Promise<boolean> = Promise.resolve(false);
   /** The output of the latest `read` move. */
-  #read: string | null = null;
+  #lastRead: string | null = null;
 
   constructor(
     recorder: Recorder,
@@ -58,16 +58,18 @@ export class LiveRedis implements LiveCluster<Move> {
           'client',
           `has waited for min-replicas-max-lag, shortened to ${this.#timers.maxLagMs / 1000} s`,
         );
-        this.#answer = this.#write(server);
-        return void (await this.#answer);
+        this.#isAcknowledged = this.#write(server);
+        return void (await this.#isAcknowledged);
       case 'serveEarly':
-        this.#answer = this.#write(server);
-        return void (await this.#answer);
+        this.#isAcknowledged = this.#write(server);
+        return void (await this.#isAcknowledged);
       case 'confirm':
-        return void (await this.#answer);
+        return void (await this.#isAcknowledged);
       case 'read':
         await this.#letClientFinish();
-        this.#read = await this.#get(this.#config.readsReplica || this.#away.has(server) ? server : this.#master);
+        this.#lastRead = await this.#get(
+          this.#config.readsReplica || this.#unavailableProcesses.has(server) ? server : this.#master,
+        );
         return;
       case 'copy':
       case 'follow':
@@ -80,7 +82,7 @@ export class LiveRedis implements LiveCluster<Move> {
       case 'powerLoss':
         return this.#kill(move.node, move.kind === 'powerLoss');
       case 'lostDisk':
-        this.#away.add(server);
+        this.#unavailableProcesses.add(server);
         return simulateVolumeLoss(this.#recorder, server);
     }
   }
@@ -92,7 +94,7 @@ export class LiveRedis implements LiveCluster<Move> {
     });
     if (question === 'writesStop') {
       return toObservation(
-        !(await this.#writesAgain()),
+        !(await this.#canWriteAfterFailover()),
         'For ten times `down-after-milliseconds`, no replica was promoted, and no write succeeded.',
         'Sentinel promoted the replica, which acknowledged the next write.',
       );
@@ -107,10 +109,12 @@ export class LiveRedis implements LiveCluster<Move> {
         'The servers still have x.',
       );
     }
-    if (!(await this.#answer)) return { isHarmed: false, text: 'The client was told that its write had failed.' };
+    if (!(await this.#isAcknowledged)) {
+      return { isHarmed: false, text: 'The client was told that its write had failed.' };
+    }
     if (question === 'staleRead') {
       return toObservation(
-        this.#read !== '"2"',
+        this.#lastRead !== '"2"',
         'A read missed the acknowledged write.',
         'The read saw the acknowledged write.',
       );
@@ -147,9 +151,9 @@ export class LiveRedis implements LiveCluster<Move> {
       'network',
       `imitates replication lag by dropping packets between ${master.name} and its replicas`,
     );
-    this.#answer = this.#write(master);
+    this.#isAcknowledged = this.#write(master);
     await waitFor('the write', async () => (await master.ask('GET x')) === '2');
-    if (this.#config.waitCommand === null) await this.#answer;
+    if (this.#config.waitCommand === null) await this.#isAcknowledged;
   }
 
   /** Lag isn't a fault and clears by itself, so a waiting client gets its response before the next step. */
@@ -157,7 +161,7 @@ export class LiveRedis implements LiveCluster<Move> {
     if (this.#config.waitCommand === null || this.#delays.size === 0) return;
     this.#recorder.event('network', 'lets the write through while the client is waiting');
     await this.#endDelays();
-    await this.#answer;
+    await this.#isAcknowledged;
   }
 
   async #endDelays(): Promise<void> {
@@ -172,7 +176,7 @@ export class LiveRedis implements LiveCluster<Move> {
     if (isPowerLoss) this.#recorder.event(server.name, 'loses power, which we imitate by killing everything on it');
     for (const victim of isPowerLoss ? this.#processesOn([node]) : [server]) {
       await this.#recorder.kill(victim);
-      this.#away.add(victim);
+      this.#unavailableProcesses.add(victim);
     }
   }
 
@@ -180,7 +184,7 @@ export class LiveRedis implements LiveCluster<Move> {
     if (server === this.#master && !this.#config.restartsAtOnce) await this.#awaitFailover(this.#server(1));
     this.#recorder.event(server.name, 'is started again');
     await server.start();
-    this.#away.delete(server);
+    this.#unavailableProcesses.delete(server);
     if (server !== this.#master) await this.#follow(server);
   }
 
@@ -194,7 +198,7 @@ export class LiveRedis implements LiveCluster<Move> {
     );
     const toAddresses = (processes: readonly RedisProcess[]): string[] => processes.map(({ address }) => address);
     this.#cuts.push(await this.#network.block(toAddresses(cutOffProcesses), toAddresses(otherProcesses)));
-    for (const redis of cutOffProcesses) this.#away.add(redis);
+    for (const redis of cutOffProcesses) this.#unavailableProcesses.add(redis);
     const names = nodes.map((node) => this.#server(node).name).join(' and ');
     this.#recorder.event('network', `drops all packets between ${names} and the other machines`);
   }
@@ -207,7 +211,9 @@ export class LiveRedis implements LiveCluster<Move> {
 
   async #rejoin(): Promise<void> {
     await this.#heal();
-    for (const server of this.#servers.filter((candidate) => this.#away.has(candidate))) await this.#follow(server);
+    for (const server of this.#servers.filter((candidate) => this.#unavailableProcesses.has(candidate))) {
+      await this.#follow(server);
+    }
   }
 
   /** Lets a replica reach the master, and waits until it has synchronised. */
@@ -227,8 +233,8 @@ export class LiveRedis implements LiveCluster<Move> {
   }
 
   /** Returns the server that a reachable Sentinel reports as the master. */
-  async #namedMaster(): Promise<RedisProcess | undefined> {
-    const sentinel = [...this.#sentinels.values()].find((candidate) => !this.#away.has(candidate));
+  async #findReportedMaster(): Promise<RedisProcess | undefined> {
+    const sentinel = [...this.#sentinels.values()].find((candidate) => !this.#unavailableProcesses.has(candidate));
     const masterAddress = (await sentinel?.ask('SENTINEL get-master-addr-by-name main'))?.split('\n')[0];
     return this.#servers.find(({ address }) => address === masterAddress);
   }
@@ -239,7 +245,7 @@ export class LiveRedis implements LiveCluster<Move> {
       server === this.#master ? undefined : server;
     const promotedServer = await waitFor(
       'a failover',
-      async () => unlessCurrentMaster(await this.#namedMaster()),
+      async () => unlessCurrentMaster(await this.#findReportedMaster()),
       WAIT_OPTIONS,
     );
     const promotedIndex = this.#servers.indexOf(promotedServer);
@@ -254,12 +260,12 @@ export class LiveRedis implements LiveCluster<Move> {
   }
 
   /** Allows time for a failover, and returns whether a write to the reported master then succeeds. */
-  async #writesAgain(): Promise<boolean> {
-    const isMasterReplaced = async (): Promise<boolean> => (await this.#namedMaster()) !== this.#master;
+  async #canWriteAfterFailover(): Promise<boolean> {
+    const isMasterReplaced = async (): Promise<boolean> => (await this.#findReportedMaster()) !== this.#master;
     await waitFor('a failover', isMasterReplaced, { timeoutMs: 10 * this.#timers.downAfterMs, everyMs: 200 }).catch(
       () => null,
     );
-    const master = (await this.#namedMaster()) ?? this.#master;
+    const master = (await this.#findReportedMaster()) ?? this.#master;
     this.#recorder.event(
       'Sentinel',
       `${master === this.#master ? 'still names' : 'names'} ${master.name} as the master`,

@@ -28,19 +28,23 @@ interface Scenario {
   readonly name: string;
   readonly ports: BystanderPorts;
   /** Programs that are replaced with a script that fails immediately. */
-  readonly broken?: readonly string[];
+  readonly brokenPrograms?: readonly string[];
   /** The message that every list must stop with in this scenario, instead of printing its usual output. */
-  readonly stop?: RegExp;
+  readonly expectedStopMessage?: RegExp;
 }
 
 const scenarios: readonly Scenario[] = [
   { name: 'beside other servers', ports: defaultPorts },
-  { name: 'with its port taken', ports: commandListPorts, stop: /Stopped, because port \d+ is in use\.\n/ },
+  {
+    name: 'with its port taken',
+    ports: commandListPorts,
+    expectedStopMessage: /Stopped, because port \d+ is in use\.\n/,
+  },
   {
     name: 'with a broken server',
     ports: defaultPorts,
-    broken: ['etcd', 'redis-server', 'initdb', 'java', 'python3'],
-    stop: /Stopped, because the server did not start\.\n/,
+    brokenPrograms: ['etcd', 'redis-server', 'initdb', 'java', 'python3'],
+    expectedStopMessage: /Stopped, because the server did not start\.\n/,
   },
 ];
 
@@ -55,10 +59,10 @@ export async function runCommandLists(
 ): Promise<number> {
   if (lists.length === 0) return 0;
   let failureCount = 0;
-  for (const { name, ports, broken = [], stop } of scenarios) {
+  for (const { name, ports, brokenPrograms = [], expectedStopMessage } of scenarios) {
     const bystanders = await startBystanders(ports);
     const folder = createTempFolder();
-    for (const program of broken) writeFileSync(join(folder, program), '#!/bin/sh\nexit 1\n', { mode: 0o755 });
+    for (const program of brokenPrograms) writeFileSync(join(folder, program), '#!/bin/sh\nexit 1\n', { mode: 0o755 });
     const shopBlock = readCodeBlocks(root).find(({ id }) => id === 'the-small-shop');
     writeFileSync(join(folder, 'shop.py'), shopBlock?.lines.join('\n') ?? '');
     const terminal = { shell, folder, environment: buildLearnerEnvironment(ports, folder) };
@@ -67,8 +71,8 @@ export async function runCommandLists(
       const filesBefore = listLeftoverFiles(folder);
       const output = await pasteIntoTerminal(lines, terminal);
       const errors = [
-        (stop ?? expectedListOutputs[id])?.test(output) !== true &&
-          `it does not show ${stop ?? expectedListOutputs[id]}`,
+        (expectedStopMessage ?? expectedListOutputs[id])?.test(output) !== true &&
+          `it does not show ${expectedStopMessage ?? expectedListOutputs[id]}`,
         stateBefore !== (await bystanders.state()) && 'IT CHANGED A BYSTANDER',
         !output.includes(TERMINAL_INTACT_MESSAGE) && 'it harmed the terminal',
         filesBefore !== listLeftoverFiles(folder) && 'it left files behind',

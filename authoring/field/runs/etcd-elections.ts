@@ -8,7 +8,7 @@ export const etcdElectionRuns: RunScripts = {
     const { A } = etcd;
     await recorder.type('client', 'etcdctl put x 1', { at: A });
     await sleep(1000);
-    const logsBefore = await etcd.logEnds();
+    const logsBefore = await etcd.readLastLogEntries();
     const killedMs = recorder.atMs;
     await recorder.kill(A);
     const B = etcd.nameLeader('B', await etcd.leader([etcd.B, etcd.C]));
@@ -90,7 +90,7 @@ export const etcdElectionRuns: RunScripts = {
     etcd.cut(A, C);
     const writer = keepWriting(() => etcd.put(B, 'x', '2', 1000));
     await waitFor('three elections', () => etcd.newestTerm(C) >= term + 3);
-    const { failed: failureCount } = await writer.stop();
+    const { failureCount } = await writer.stop();
     const electionCount = etcd.newestTerm(C) - term;
     recorder.event('C', 'has called an election three times');
     const wereRequestsIgnored = /ignored MsgVote from \w+ [^"]*lease is not expired/.test(etcd.log(B));
@@ -218,7 +218,7 @@ function keepWriting(write: () => Promise<boolean>) {
     stop: async () => {
       stopController.abort();
       await writeLoop;
-      return { failed: failureCount, longestPauseMs };
+      return { failureCount, longestPauseMs };
     },
   };
 }

@@ -25,7 +25,7 @@ export const etcdMemberRuns: RunScripts = {
     const restartC = async () => {
       recorder.event('C', 'starts again');
       etcd.start(C);
-      await etcd.isReady(C);
+      await etcd.waitUntilReady(C);
       await sleep(HEALTHY_DELAY_MS);
     };
 

@@ -74,7 +74,7 @@ export const etcdReadRuns: RunScripts = {
     const { A } = etcd;
     await etcd.put(A, 'x', '0');
     await sleep(1000);
-    const logsBefore = await etcd.logEnds();
+    const logsBefore = await etcd.readLastLogEntries();
     // Ignore ordinary heartbeats, which are sent regardless of what the clients do.
     const listRelevantMessages = (sinceMs: number) =>
       etcd.messagesSince(sinceMs).filter((message) => !isHeartbeat(message) || message.isReadCheck);

@@ -47,7 +47,11 @@ export const postgresqlIsolationRuns: RunScripts = {
       await ann.type(`begin isolation level ${level}`);
       await ben.type('select price from product for update');
       const annLockRequest = ann.type('select price from product for update');
-      await database.until(primary, `select count(*) from pg_stat_activity where wait_event_type = 'Lock'`, '1');
+      await database.waitForQueryResult(
+        primary,
+        `select count(*) from pg_stat_activity where wait_event_type = 'Lock'`,
+        '1',
+      );
       recorder.event('Ann', 'waits for Ben’s lock');
       await ben.type('insert into coupon values (15)');
       await ben.type('commit');

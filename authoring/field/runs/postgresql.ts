@@ -30,7 +30,7 @@ export const postgresqlRuns: RunScripts = {
     recorder.event('network', 'the standby is cut off');
     const write = database.type('shop', primary, 'insert into paid values (20)');
     const countWaitingSql = `select count(*) from pg_stat_activity where wait_event = 'SyncRep'`;
-    await database.until(primary, countWaitingSql, '1');
+    await database.waitForQueryResult(primary, countWaitingSql, '1');
     const cancelWaitSql = `select pg_cancel_backend(pid) from pg_stat_activity where wait_event = 'SyncRep'`;
     await database.type('operator', primary, cancelWaitSql);
     const { output } = await write;
@@ -53,7 +53,7 @@ export const postgresqlRuns: RunScripts = {
     const { database } = await startPrimaryAndStandby(recorder, { isSynchronous: true });
     const { primary, standby } = database;
     await database.type('operator', standby, 'select pg_wal_replay_pause()');
-    await database.until(standby, 'select pg_get_wal_replay_pause_state()', 'paused');
+    await database.waitForQueryResult(standby, 'select pg_get_wal_replay_pause_state()', 'paused');
     const write = await database.type('Ann', primary, 'insert into paid values (20)');
     const read = await database.type('Ann', standby, SELECT_PAYMENTS_SQL);
     recorder.fact('answer', `The synchronous write is ${write.ok ? 'confirmed' : 'not confirmed'}.`);
@@ -68,7 +68,7 @@ export const postgresqlRuns: RunScripts = {
       `With remote_apply, the write ${remoteApplyWrite.ok ? 'is confirmed at once' : 'is not confirmed before the standby shows it'}.`,
     );
     await database.type('operator', standby, 'select pg_wal_replay_resume()');
-    await database.until(standby, 'select count(*) from paid', '3');
+    await database.waitForQueryResult(standby, 'select count(*) from paid', '3');
     await database.type('Ann', standby, SELECT_PAYMENTS_SQL);
   },
 
@@ -85,7 +85,7 @@ export const postgresqlRuns: RunScripts = {
     };
     const levels = ['off', 'local', 'remote_write', 'on', 'remote_apply'];
     await database.type('operator', standby, 'select pg_wal_replay_pause()');
-    await database.until(standby, 'select pg_get_wal_replay_pause_state()', 'paused');
+    await database.waitForQueryResult(standby, 'select pg_get_wal_replay_pause_state()', 'paused');
     const levelsWithoutReplay = await findAcknowledgedLevels(levels, 20);
     recorder.fact(
       'received',
@@ -112,7 +112,7 @@ export const postgresqlRuns: RunScripts = {
       (await database.type('bank', primary, `select count(*) from ${table}`)).output;
 
     const chargeSql = 'insert into charge values (40)';
-    link.loseAnswerTo('insert');
+    link.dropResponseTo('insert');
     const firstAttempt = await database.type('shop', shop, chargeSql);
     link.heal();
     recorder.fact(
@@ -124,7 +124,7 @@ export const postgresqlRuns: RunScripts = {
     recorder.fact('retry', `After a plain retry, it has been charged ${formatTimes(await countCharges('charge'))}.`);
 
     const chargeOnceSql = `insert into charge_once values ('order-7', 40) on conflict do nothing`;
-    link.loseAnswerTo('insert');
+    link.dropResponseTo('insert');
     await database.type('shop', shop, chargeOnceSql);
     link.heal();
     await database.type('shop', shop, chargeOnceSql);
@@ -179,9 +179,9 @@ async function startPrimaryAndStandby(
   if (isSynchronous) {
     await database.query(primary, `alter system set synchronous_standby_names = 'standby'`);
     await database.query(primary, 'select pg_reload_conf()');
-    await database.until(primary, 'select sync_state from pg_stat_replication', 'sync');
+    await database.waitForQueryResult(primary, 'select sync_state from pg_stat_replication', 'sync');
   }
   await database.query(primary, 'insert into paid values (10)');
-  await database.until(database.standby, SELECT_PAYMENTS_SQL, '10');
+  await database.waitForQueryResult(database.standby, SELECT_PAYMENTS_SQL, '10');
   return { database, link };
 }

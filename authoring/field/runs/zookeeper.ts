@@ -6,7 +6,7 @@ export const zookeeperRuns: RunScripts = {
   herd: async (recorder) => {
     const [server] = await startZooKeeper(recorder);
     const clients = [1, 2, 3, 4, 5, 6].map((number) => new ZooKeeperClient(recorder, `client ${number}`, server));
-    for (const client of clients) await client.isConnected();
+    for (const client of clients) await client.waitUntilConnected();
     const herdNotificationCount = await passLockAlong(recorder, clients, '/herd', () => 0);
     const queueNotificationCount = await passLockAlong(recorder, clients, '/queue', (index) => index - 1);
     recorder.fact(
@@ -23,8 +23,8 @@ export const zookeeperRuns: RunScripts = {
     const [A, B] = await startZooKeeper(recorder, 3);
     const writer = new ZooKeeperClient(recorder, 'client 1', A);
     const reader = new ZooKeeperClient(recorder, 'client 2', B);
-    await writer.isConnected();
-    await reader.isConnected();
+    await writer.waitUntilConnected();
+    await reader.waitUntilConnected();
     await writer.type('create /x 1');
     await waitFor('x at B', async () => (await reader.run('get /x')).output === '1');
     const link = B.linkFrom.get(A.number);
@@ -46,8 +46,8 @@ export const zookeeperRuns: RunScripts = {
     const [server] = await startZooKeeper(recorder);
     const client1 = new ZooKeeperClient(recorder, 'client 1', server, 4000);
     const client2 = new ZooKeeperClient(recorder, 'client 2', server, 10_000);
-    await client1.isConnected();
-    await client2.isConnected();
+    await client1.waitUntilConnected();
+    await client2.waitUntilConnected();
     await client2.run('create /result nothing');
     await client1.type('create -e /lock');
     recorder.pause('client 1', client1.process);
@@ -100,7 +100,9 @@ async function passLockAlong(
     await holder?.client.type(`delete ${holder.node}`);
     await sleep(300);
     queue = waiters;
-    const notifiedIndexes = waiters.flatMap(({ client }, index) => (client.newNotices() > 0 ? [index] : []));
+    const notifiedIndexes = waiters.flatMap(({ client }, index) =>
+      client.recordNewNotifications() > 0 ? [index] : [],
+    );
     notificationCount += notifiedIndexes.length;
     for (const index of notifiedIndexes) if (index > 0) await watch(index);
   }

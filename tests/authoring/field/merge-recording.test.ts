@@ -44,8 +44,8 @@ describe('a new recording of a run', () => {
 
   it('preserves the authors’ text, including a comment on the second of two identical commands', () => {
     const delayedSteps = recording.steps.map((step) => ({ ...step, atMs: step.atMs + 100 }));
-    const { record, homeless } = mergeRecording(savedRecord, { ...recording, steps: delayedSteps });
-    expect(homeless).toEqual([]);
+    const { record, orphanedComments } = mergeRecording(savedRecord, { ...recording, steps: delayedSteps });
+    expect(orphanedComments).toEqual([]);
     expect(record).toMatchObject(authoredFields);
     expect(record.steps.map(({ atMs, says, marked }) => [atMs, says, marked])).toEqual([
       [105, undefined, undefined],
@@ -55,7 +55,7 @@ describe('a new recording of a run', () => {
   });
 
   it('returns a comment whose step no longer exists, so that it isn’t silently lost', () => {
-    expect(mergeRecording(savedRecord, { ...recording, steps: recording.steps.slice(0, 2) }).homeless).toEqual([
+    expect(mergeRecording(savedRecord, { ...recording, steps: recording.steps.slice(0, 2) }).orphanedComments).toEqual([
       'No answer.',
     ]);
   });

@@ -17,11 +17,11 @@ function buildTwinFixture() {
   const fixture = validFixture();
   const sourceItem = addTwin(fixture);
   const [original, twinItem] = allItems(parseFixture(fixture)).filter(({ value }) => value.twin);
-  return { fixture, written: sourceItem, first: original!, second: twinItem! };
+  return { fixture, sourceItem, original: original!, twinItem: twinItem! };
 }
 
 test('a twin has the same options and idea, one changed fact, its own reasons and a different answer', () => {
-  const { written: sourceItem, first: original, second: twinItem } = buildTwinFixture();
+  const { sourceItem, original, twinItem } = buildTwinFixture();
   const [correctOption, twinCorrectOption] = sourceItem.options;
   expect(twinItem.value).toMatchObject({
     id: 'same-in-fog',
@@ -44,7 +44,7 @@ test('a twin has the same options and idea, one changed fact, its own reasons an
 });
 
 test('a twin has its own revision, which a release can bump', () => {
-  const { fixture, second: twinItem } = buildTwinFixture();
+  const { fixture, twinItem } = buildTwinFixture();
   const text = toContentFiles(fixture).find(({ path }) => path === fixturePaths.items)?.text ?? '';
   const bumpedFile = JSON.parse(bumpMinorRevision(text, twinItem)) as {
     items: { rev?: string; twin?: { rev: string } }[];

@@ -35,7 +35,7 @@ interface ChangeCase {
   /** The kind and key of the row that both events change. */
   readonly row: readonly [SubjectKind, string];
   /** The fields that the row must have after `last`. */
-  readonly said: Partial<RowsByKind[SubjectKind]>;
+  readonly expectedFields: Partial<RowsByKind[SubjectKind]>;
 }
 
 const sectionFields = { section: 'leases', module: '5.2' };
@@ -46,49 +46,49 @@ const changeCases: readonly ChangeCase[] = [
     first: { kind: 'settingChanged', name: 'theme', value: 'dark' },
     last: { kind: 'settingChanged', name: 'theme', value: 'light' },
     row: ['settings', 'all'],
-    said: { theme: 'light' },
+    expectedFields: { theme: 'light' },
   },
   {
     name: 'the text of a design review',
     first: { kind: 'designReviewSaved', review: 'shop', system: 'Shop', answers: { failure: 'Text A' } },
     last: { kind: 'designReviewSaved', review: 'shop', system: 'Shop', answers: { failure: 'Text B' } },
     row: ['designReview', 'shop'],
-    said: { versions: expect.arrayContaining([expect.objectContaining({ text: 'Text B' })]) },
+    expectedFields: { versions: expect.arrayContaining([expect.objectContaining({ text: 'Text B' })]) },
   },
   {
     name: 'the place in a section',
     first: { kind: 'sectionReached', ...sectionFields, screen: 7 },
     last: { kind: 'sectionReached', ...sectionFields, screen: 2 },
     row: ['section', 'leases'],
-    said: { screen: 2 },
+    expectedFields: { screen: 2 },
   },
   {
     name: 'a card that is put away',
     first: { kind: 'cardResumed', card: 'lease' },
     last: { kind: 'cardSuspended', card: 'lease' },
     row: ['card', 'lease'],
-    said: { isSuspended: true },
+    expectedFields: { isSuspended: true },
   },
   {
     name: 'a card in own words',
     first: { kind: 'cardReworded', card: 'lease', prompt: 'A?', answer: 'A.' },
     last: { kind: 'cardReworded', card: 'lease', prompt: 'B?', answer: 'B.' },
     row: ['card', 'lease'],
-    said: { reworded: { prompt: 'B?', answer: 'B.', major: 0 } },
+    expectedFields: { reworded: { prompt: 'B?', answer: 'B.', major: 0 } },
   },
   {
     name: 'a puzzle that was left open',
     first: { kind: 'puzzleAttempted', ...attemptFields, path: [1, 2, 3] },
     last: { kind: 'puzzleAttempted', ...attemptFields, path: [0] },
     row: ['puzzle', 'shop'],
-    said: { rounds: { silence: { open: { path: [0] } } } } as unknown as Partial<RowsByKind['puzzle']>,
+    expectedFields: { rounds: { silence: { open: { path: [0] } } } } as unknown as Partial<RowsByKind['puzzle']>,
   },
   {
     name: 'a concept that is kept',
     first: { kind: 'conceptKept', concept: 'lease' },
     last: { kind: 'conceptDropped', concept: 'lease' },
     row: ['concept', 'lease'],
-    said: { isKept: false },
+    expectedFields: { isKept: false },
   },
 ];
 
@@ -101,10 +101,10 @@ describe.each(clockErrors)('with a clock %s', (_name, clockErrorMs) => {
       const write = (body: EventBody, at: number) => unwrapValue(store.append([body], { at, offset: 0 }));
       await write(change.first, NOW_MS + clockErrorMs);
       await write(change.last, NOW_MS + 1000);
-      expect(await unwrapValue(store.row(...change.row))).toMatchObject(change.said);
+      expect(await unwrapValue(store.row(...change.row))).toMatchObject(change.expectedFields);
       await write(change.first, NOW_MS + 2000);
       await write(change.last, NOW_MS + clockErrorMs + 3000);
-      expect(await unwrapValue(store.row(...change.row))).toMatchObject(change.said);
+      expect(await unwrapValue(store.row(...change.row))).toMatchObject(change.expectedFields);
       store.close();
     },
   );

@@ -111,7 +111,7 @@ test('nothing is uploaded once the repository has been made public', async () =>
   const publicRepositoryReply = { status: 200, body: { private: false, default_branch: 'main' } };
   github.intercept = ({ url = '' }) => (/progress-\d+$/.test(url) ? publicRepositoryReply : undefined);
   github.requests.length = 0;
-  await device.keep('lease');
+  await device.keepConcept('lease');
   expect(await unwrapError(device.sync())).toEqual({ kind: 'public-repository' });
   expect(github.requests.map(({ method }) => method)).toEqual(['GET', 'GET']);
 });
@@ -138,9 +138,9 @@ test('many images are uploaded in files of at most 1 MB, with at most six commit
   await device.writeCard('many', await Promise.all(Array.from({ length: 16 }, (_, seed) => testImage(seed, 720, 720))));
   // The app reopens the remote for each sync.
   const syncAgain = () =>
-    sync({ ...device.parts, remote: openRemote(access, network) }, { isThorough: false, nowMs: 0 });
+    sync({ ...device.dependencies, remote: openRemote(access, network) }, { isThorough: false, nowMs: 0 });
   while ((await unwrapValue(syncAgain())).images?.hasMore);
-  const files = await unwrapValue(device.parts.remote.list());
+  const files = await unwrapValue(device.dependencies.remote.list());
   expect(files).toHaveLength(17);
   expect(Math.max(...files.map(({ bytes }) => bytes))).toBeLessThanOrEqual(1_000_000);
   for (const windowStartMs of writeTimesMs) {

@@ -14,7 +14,7 @@ const [firstImage, secondImage] = await Promise.all([testImage(1), testImage(2)]
 
 /**
  * Sets up a laptop that has uploaded a card with an image, and a phone that has received the card but not yet the
- * image. `first` is the report of the phone's first sync, and `bundles` lists the remote's image files.
+ * image. `firstReport` is the report of the phone's first sync, and `bundles` lists the remote's image files.
  */
 async function setUpTwoDevices() {
   const remote = createMemoryRemote();
@@ -22,15 +22,15 @@ async function setUpTwoDevices() {
   const phone = await createSyncingDevice(remote);
   await laptop.writeCard('first', [firstImage]);
   await unwrapValue(laptop.sync());
-  const first = await unwrapValue(phone.sync());
+  const firstReport = await unwrapValue(phone.sync());
   const bundles = () => [...remote.files].filter(([name]) => !name.endsWith('.bin'));
-  return { remote, laptop, phone, first, bundles };
+  return { remote, laptop, phone, firstReport, bundles };
 }
 
 test('images arrive after the log, encrypted, and only if a card refers to them', async () => {
-  const { laptop, phone, first, bundles } = await setUpTwoDevices();
-  expect(first).toMatchObject({ received: 1, images: { received: 0, hasMore: true } });
-  await laptop.parts.images.add([secondImage]);
+  const { laptop, phone, firstReport, bundles } = await setUpTwoDevices();
+  expect(firstReport).toMatchObject({ received: 1, images: { received: 0, hasMore: true } });
+  await laptop.dependencies.images.add([secondImage]);
   await unwrapValue(laptop.sync());
   expect(await unwrapValue(phone.sync())).toMatchObject({
     images: { received: 1, sent: 0, hasMore: false },
@@ -44,8 +44,12 @@ test('images arrive after the log, encrypted, and only if a card refers to them'
 test('a sync after a review does not read any bundles, images or card texts', async () => {
   const { remote, phone } = await setUpTwoDevices();
   await unwrapValue(phone.sync());
-  await phone.keep('leases');
-  const readSpies = [vi.spyOn(phone.parts.log, 'rows'), vi.spyOn(phone.parts.images, 'get'), vi.spyOn(remote, 'read')];
+  await phone.keepConcept('leases');
+  const readSpies = [
+    vi.spyOn(phone.dependencies.log, 'rows'),
+    vi.spyOn(phone.dependencies.images, 'get'),
+    vi.spyOn(remote, 'read'),
+  ];
   expect(await unwrapValue(phone.sync())).toMatchObject({ sent: 1 });
   for (const spy of readSpies) expect(spy).not.toHaveBeenCalled();
 });
@@ -56,7 +60,7 @@ test('a large collection is uploaded in several bundles, and none exceeds the do
   const syncOneBundle = async () =>
     (
       await unwrapValue(
-        syncImages(laptop.parts, await unwrapValue(remote.list()), {
+        syncImages(laptop.dependencies, await unwrapValue(remote.list()), {
           isThorough: false,
           nowMs: MORNING_MS,
           maxBundles: 1,
@@ -98,7 +102,7 @@ test('a removed image is not downloaded while its card is deleted, and returns w
       offset: 0,
     });
   await editFirstCard({ deletes: ['first'] }, 'deleted');
-  await laptop.parts.images.remove([firstImage.id]);
+  await laptop.dependencies.images.remove([firstImage.id]);
   await unwrapValue(laptop.sync(true));
   expect(await laptop.imageIds()).toEqual([]);
   await editFirstCard({ revives: ['deleted'] }, 'restored');
@@ -108,14 +112,14 @@ test('a removed image is not downloaded while its card is deleted, and returns w
 
 test('a full disk is reported after the log has been synced, and the images arrive once there is space', async () => {
   const { phone } = await setUpTwoDevices();
-  vi.spyOn(phone.parts.images, 'add').mockResolvedValueOnce(failed({ kind: 'quota' }));
-  await phone.keep('leases');
+  vi.spyOn(phone.dependencies.images, 'add').mockResolvedValueOnce(failed({ kind: 'quota' }));
+  await phone.keepConcept('leases');
   expect(await unwrapError(phone.sync())).toEqual({ kind: 'device', fault: { kind: 'quota' } });
   expect(await unwrapValue(phone.sync())).toMatchObject({ sent: 0, images: { received: 1 } });
 });
 
 /**
- * Sets up a laptop whose server rejects any file larger than `limit.bytes` with this error. `arrivedIds` syncs a new
+ * Sets up a laptop whose server rejects any file larger than `limit.bytes` with this error. `syncNewDevice` syncs a new
  * device, and returns the IDs of the images that it receives.
  */
 async function setUpUploadLimit(rejection: RemoteError) {
@@ -129,12 +133,12 @@ async function setUpUploadLimit(rejection: RemoteError) {
       return failed(rejection);
     },
   });
-  const arrivedIds = async () => {
+  const syncNewDevice = async () => {
     const phone = await createSyncingDevice(remote);
     while ((await unwrapValue(phone.sync())).images?.hasMore);
     return phone.imageIds();
   };
-  return { limit, laptop, arrivedIds };
+  return { limit, laptop, syncNewDevice };
 }
 
 const createImages = (count: number, sidePx: number) =>
@@ -146,13 +150,13 @@ test.each<[string, RemoteError]>([
 ])(
   'a bundle that is rejected with %s is split, and only the image that is too large stays unsent',
   async (_description, rejection) => {
-    const { limit, laptop, arrivedIds } = await setUpUploadLimit(rejection);
+    const { limit, laptop, syncNewDevice } = await setUpUploadLimit(rejection);
     const largeImage = await testImage(9, 1100, 1100);
     const normalImages = await createImages(6, 500);
     await laptop.writeCard('first', [largeImage, ...normalImages]);
     const tooLarge = [{ id: largeImage.id, bytes: largeImage.bytes.length }];
     expect(await unwrapError(laptop.sync())).toEqual({ kind: 'upload-too-large' });
-    expect(await arrivedIds()).toHaveLength(6);
+    expect(await syncNewDevice()).toHaveLength(6);
     expect((await unwrapValue(laptop.sync())).images).toEqual({
       received: 0,
       sent: 0,
@@ -165,7 +169,7 @@ test.each<[string, RemoteError]>([
     await laptop.writeCard('later', [firstImage]);
     expect((await unwrapValue(laptop.sync())).images).toMatchObject({ sent: 1, tooLarge });
     expect(limit.refusals).toBe(0);
-    expect(await arrivedIds()).toEqual([firstImage, ...normalImages].map(({ id }) => id).sort());
+    expect(await syncNewDevice()).toEqual([firstImage, ...normalImages].map(({ id }) => id).sort());
 
     limit.bytes = 2_000_000;
     expect((await unwrapValue(laptop.sync(true))).images).toEqual({ received: 0, sent: 1, unsent: 0, hasMore: false });
@@ -187,7 +191,7 @@ test.each([
 
 test('an upload limit saved by an earlier release does not hold back any image', async () => {
   const { laptop } = await setUpTwoDevices();
-  await laptop.parts.knownBundles.change([{ name: 'refused', version: '160000', ids: '' }]);
+  await laptop.dependencies.knownBundles.change([{ name: 'refused', version: '160000', ids: '' }]);
   await laptop.writeCard('second', await createImages(1, 500));
   expect((await unwrapValue(laptop.sync())).images).toMatchObject({ sent: 1, unsent: 0 });
 });
@@ -205,7 +209,7 @@ test('no upload limit is guessed for a server whose error responses are readable
 
 test('a download that is truncated once is not mistaken for a damaged file', async () => {
   const { remote, laptop, phone } = await setUpTwoDevices();
-  await laptop.keep('leases');
+  await laptop.keepConcept('leases');
   await unwrapValue(laptop.sync());
   for (const expected of [{ received: 1 }, { images: { received: 1 } }]) {
     vi.spyOn(remote, 'read').mockImplementationOnce(async ({ version }) => ok({ content: Uint8Array.of(1), version }));
@@ -244,7 +248,7 @@ test('a bundle is never rewritten by another device, or by a device that has rem
     at: MORNING_MS,
     offset: 0,
   });
-  await laptop.parts.images.remove([firstImage.id]);
+  await laptop.dependencies.images.remove([firstImage.id]);
   await laptop.writeCard('third', [await testImage(3)]);
   for (const device of [laptop, laptop]) await unwrapValue(device.sync());
   expect(bundles()).toHaveLength(3);

@@ -30,7 +30,7 @@ test('an import of 20,000 cards reaches the other device, and the next answer do
   );
 
   remote.calls.length = 0;
-  await laptop.keep('lease');
+  await laptop.keepConcept('lease');
   await unwrapValue(laptop.sync());
   expect(remote.calls).toHaveLength(2);
   expect(remote.files.get(remote.calls[1]?.replace('write ', '') ?? '')?.content.length).toBeLessThan(30_000);

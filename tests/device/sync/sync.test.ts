@@ -18,11 +18,11 @@ async function setUpSyncedDevices() {
   const remote = createMemoryRemote();
   const phone = await createSyncingDevice(remote);
   const laptop = await createSyncingDevice(remote);
-  await phone.keep('a-secret-concept');
-  await laptop.keep('quorum');
+  await phone.keepConcept('a-secret-concept');
+  await laptop.keepConcept('quorum');
   for (const device of [phone, laptop, phone]) await unwrapValue(device.sync());
   const [phoneFile = '', laptopFile = ''] = remote.files.keys();
-  const { key } = phone.parts;
+  const { key } = phone.dependencies;
   const otherFile = formatSyncFileName({ keyId: key.id, device: 'other', number: 1 });
   const putOther = async (text: string) => remote.put(otherFile, await seal(key, otherFile, text));
   remote.calls.length = 0;
@@ -42,7 +42,7 @@ test('a new event costs one small write and one read, however long the log is', 
   await unwrapValue(phone.store.merge(buildPastGrades(3000)));
   for (const device of [phone, laptop]) await unwrapValue(device.sync());
   remote.calls.length = 0;
-  await phone.keep('lease');
+  await phone.keepConcept('lease');
   for (const device of [phone, laptop]) await unwrapValue(device.sync());
   const nextFile = phoneFile.replace('-1.bin', '-2.bin');
   expect(remote.calls).toEqual(['list', `write ${nextFile}`, 'list', `read ${nextFile}`]);
@@ -52,10 +52,10 @@ test('a new event costs one small write and one read, however long the log is', 
 
 test('a full log stops the sync with a specific problem that needs attention, and no file is marked as read', async () => {
   const { phone, laptop } = await setUpSyncedDevices();
-  await phone.keep('lease');
+  await phone.keepConcept('lease');
   await unwrapValue(phone.sync());
-  const log = { ...laptop.parts.log, merge: async () => failed({ kind: 'too-many-events' } as const) };
-  const problem = await unwrapError(sync({ ...laptop.parts, log }, { isThorough: false, nowMs: MORNING_MS }));
+  const log = { ...laptop.dependencies.log, merge: async () => failed({ kind: 'too-many-events' } as const) };
+  const problem = await unwrapError(sync({ ...laptop.dependencies, log }, { isThorough: false, nowMs: MORNING_MS }));
   expect(problem).toEqual({ kind: 'too-many-events' });
   expect(syncNeedsAttention({ failed: { problem, at: MORNING_MS } })).toBe(true);
   expect(await unwrapValue(laptop.sync())).toMatchObject({ received: 1 });
@@ -96,7 +96,7 @@ test('a file that exceeds a limit or has a newer format is reported, and everyth
   await putOther('\n'.repeat(MAX_DECOMPRESSED_FILE_BYTES + 1));
   expect(await syncPhoneAndListProblems()).toEqual(['too-large']);
   remote.put(otherFile, new TextEncoder().encode('QSYN\u0002 and more'));
-  await laptop.keep('lease');
+  await laptop.keepConcept('lease');
   await unwrapValue(laptop.sync());
   expect(await syncPhoneAndListProblems()).toEqual(['newer-format']);
   expect(await phone.events()).toHaveLength(3);
@@ -152,13 +152,13 @@ test('restored events count as uploaded as soon as the upload starts, even if it
   const { addedIds } = await unwrapValue(phone.store.merge(buildPastGrades(5)));
   const failUnreachable = async () => failed({ kind: 'unreachable' } as const);
   await unwrapError(
-    sync({ ...phone.parts, remote: { ...remote, list: failUnreachable } }, { isThorough: false, nowMs: 0 }),
+    sync({ ...phone.dependencies, remote: { ...remote, list: failUnreachable } }, { isThorough: false, nowMs: 0 }),
   );
-  expect(await unwrapValue(phone.parts.knownFiles.hasAnyEvent(addedIds))).toBe(false);
+  expect(await unwrapValue(phone.dependencies.knownFiles.hasAnyEvent(addedIds))).toBe(false);
   await unwrapError(
-    sync({ ...phone.parts, remote: { ...remote, write: failUnreachable } }, { isThorough: false, nowMs: 0 }),
+    sync({ ...phone.dependencies, remote: { ...remote, write: failUnreachable } }, { isThorough: false, nowMs: 0 }),
   );
-  expect(await unwrapValue(phone.parts.knownFiles.hasAnyEvent(addedIds))).toBe(true);
+  expect(await unwrapValue(phone.dependencies.knownFiles.hasAnyEvent(addedIds))).toBe(true);
 });
 
 test('a thorough sync notices events that were removed from the log outside sync', async () => {
@@ -166,7 +166,7 @@ test('a thorough sync notices events that were removed from the log outside sync
   const { addedIds } = await unwrapValue(phone.store.merge(buildPastGrades(5)));
   await unwrapValue(phone.sync());
   await unwrapValue(phone.store.takeBack(addedIds));
-  await phone.keep('lease');
+  await phone.keepConcept('lease');
   expect(await unwrapValue(phone.sync(true))).toMatchObject({ received: 5, sent: 1 });
   await unwrapValue(laptop.sync());
   expect(await laptop.events()).toHaveLength(8);
@@ -180,10 +180,10 @@ test.each([
   await unwrapValue(phone.store.merge(buildPastGrades(1000)));
   await unwrapValue(phone.sync());
   const closedFile = remote.files.get(phoneFile);
-  if (hasForgotten) await unwrapValue(phone.parts.knownFiles.clear());
+  if (hasForgotten) await unwrapValue(phone.dependencies.knownFiles.clear());
   remote.calls.length = 0;
   for (const concept of ['lease', 'fencing']) {
-    await phone.keep(concept);
+    await phone.keepConcept(concept);
     await unwrapValue(phone.sync());
   }
   const nextFile = phoneFile.replace('-1.bin', '-2.bin');

@@ -34,10 +34,9 @@ interface AnswerControl {
   readonly keys: readonly string[];
   /** The elements to click to give the same answer. */
   readonly clicks: (page: Page) => readonly Locator[];
-  /** Asserts that the answer was accepted. */
-  readonly answered: (page: Page) => Promise<void>;
+  readonly expectAnswered: (page: Page) => Promise<void>;
   /** Asserts the result of the Enter that follows. Only set if the clicks alone submit the answer. */
-  readonly afterEnter?: (page: Page) => Promise<void>;
+  readonly expectAfterEnter?: (page: Page) => Promise<void>;
 }
 
 /** `position` is one-based, so it matches the option's number key. */
@@ -79,15 +78,15 @@ const controls: Record<string, AnswerControl> = {
     // Enter and Space must not reveal the answer to an unanswered question.
     keys: ['Enter', 'Space', '2'],
     clicks: (page) => [optionRow(page, 2)],
-    answered: expectOneMiss,
-    afterEnter: expectOneMiss,
+    expectAnswered: expectOneMiss,
+    expectAfterEnter: expectOneMiss,
   },
   'a lesson’s checkboxes': {
     open: (page) =>
       openStep(page, ({ ask }) => ask?.kind === 'choose' && ask.options.filter((option) => option.isRight).length > 2),
     keys: ['1', '3', 'Space', 'Enter'],
     clicks: (page) => [optionRow(page, 1), optionRow(page, 3)],
-    answered: async (page) => {
+    expectAnswered: async (page) => {
       await expectVerdict(page);
       await expect(page.getByRole('checkbox', { checked: true })).toHaveCount(2);
     },
@@ -96,13 +95,13 @@ const controls: Record<string, AnswerControl> = {
     open: (page) => openStep(page, ({ ask }) => ask?.kind === 'point' && ask.isSeveral === true),
     keys: ['1', 'Enter'],
     clicks: (page) => [page.locator('[data-scene] button').first()],
-    answered: expectVerdict,
+    expectAnswered: expectVerdict,
   },
   'a dial': {
     open: (page) => openStep(page, ({ ask }, _, { id }) => ask?.kind === 'dial' && id === 'slow-or-dead'),
     keys: ['5', 'Enter'],
     clicks: (page) => [page.getByRole('radio').nth(4)],
-    answered: (page) => expect(page.locator('[data-position]').nth(4)).toHaveAttribute('data-right'),
+    expectAnswered: (page) => expect(page.locator('[data-position]').nth(4)).toHaveAttribute('data-right'),
   },
   'the points of a model answer': {
     open: async (page) => {
@@ -113,7 +112,7 @@ const controls: Record<string, AnswerControl> = {
     },
     keys: ['2', 'Enter'],
     clicks: (page) => [optionRow(page, 2)],
-    answered: async (page) => {
+    expectAnswered: async (page) => {
       await expect(page.getByText(/^You covered 1 of/)).toBeVisible();
       await expect(primaryButton(page)).toHaveAccessibleName('Next');
     },
@@ -122,7 +121,7 @@ const controls: Record<string, AnswerControl> = {
     open: (page) => startCheckOfKind(page, 'single'),
     keys: ['2', 'Enter'],
     clicks: (page) => [optionRow(page, 2)],
-    answered: expectConfidencePrompt,
+    expectAnswered: expectConfidencePrompt,
   },
   'an unscored question': {
     open: async (page) => {
@@ -134,7 +133,7 @@ const controls: Record<string, AnswerControl> = {
     },
     keys: ['2', 'Enter'],
     clicks: (page) => [optionRow(page, 2)],
-    answered: expectMarked,
+    expectAnswered: expectMarked,
   },
   'an outage’s option': {
     open: async (page) => {
@@ -143,8 +142,8 @@ const controls: Record<string, AnswerControl> = {
     },
     keys: ['Space', '2'],
     clicks: (page) => [optionRow(page, 2)],
-    answered: expectVerdict,
-    afterEnter: (page) => expect(page.locator('[data-answered=false]')).toBeVisible(),
+    expectAnswered: expectVerdict,
+    expectAfterEnter: (page) => expect(page.locator('[data-answered=false]')).toBeVisible(),
   },
   'a puzzle’s guess': {
     open: async (page) => {
@@ -153,15 +152,15 @@ const controls: Record<string, AnswerControl> = {
     },
     keys: ['2'],
     clicks: (page) => [optionRow(page, 2)],
-    answered: expectGuessSaved,
-    afterEnter: (page) => expectMoves(page, 0),
+    expectAnswered: expectGuessSaved,
+    expectAfterEnter: (page) => expectMoves(page, 0),
   },
   'a board': {
     open: (page) => openPuzzle(page, 'puzzles/one-vote-each/'),
     keys: ['1'],
     clicks: (page) => [boardAction(page, 'B times out')],
-    answered: (page) => expectMoves(page, 1),
-    afterEnter: (page) => expectMoves(page, 1),
+    expectAnswered: (page) => expectMoves(page, 1),
+    expectAfterEnter: (page) => expectMoves(page, 1),
   },
   'a claim': {
     open: async (page) => {
@@ -171,8 +170,8 @@ const controls: Record<string, AnswerControl> = {
     },
     keys: ['2'],
     clicks: (page) => [page.locator('[data-option] button').nth(1)],
-    answered: (page) => expect(page.locator('[data-option]').nth(1)).toHaveAttribute('data-right', 'false'),
-    afterEnter: (page) => expectMoves(page, 0),
+    expectAnswered: (page) => expect(page.locator('[data-option]').nth(1)).toHaveAttribute('data-right', 'false'),
+    expectAfterEnter: (page) => expectMoves(page, 0),
   },
   'a question in the lab': {
     open: async (page) => {
@@ -186,8 +185,8 @@ const controls: Record<string, AnswerControl> = {
     },
     keys: ['Enter', '2'],
     clicks: (page) => [optionRow(page, 2)],
-    answered: (page) => expect(page.locator('[data-right] p')).toBeFocused(),
-    afterEnter: (page) => expect(page.locator('[data-option]')).toHaveCount(0),
+    expectAnswered: (page) => expect(page.locator('[data-right] p')).toBeFocused(),
+    expectAfterEnter: (page) => expect(page.locator('[data-option]')).toHaveCount(0),
   },
   'a two-button card': {
     open: async (page) => {
@@ -196,8 +195,8 @@ const controls: Record<string, AnswerControl> = {
     },
     keys: ['3'],
     clicks: (page) => [buttonNamed(page, 'Got it')],
-    answered: (page) => expect(page.getByText(/^1 of \d+ known$/)).toBeVisible(),
-    afterEnter: (page) => expect(primaryButton(page)).toHaveAccessibleName('Got it'),
+    expectAnswered: (page) => expect(page.getByText(/^1 of \d+ known$/)).toBeVisible(),
+    expectAfterEnter: (page) => expect(primaryButton(page)).toHaveAccessibleName('Got it'),
   },
 };
 
@@ -205,15 +204,15 @@ for (const [name, control] of Object.entries(controls)) {
   test(`${name}: by keyboard`, async ({ page }) => {
     await control.open(page);
     for (const key of control.keys) await page.keyboard.press(key);
-    await control.answered(page);
+    await control.expectAnswered(page);
   });
 
   test(`${name}: by clicking and then pressing Enter`, async ({ page }) => {
     await control.open(page);
     for (const target of control.clicks(page)) await target.click();
-    if (control.afterEnter) await control.answered(page);
+    if (control.expectAfterEnter) await control.expectAnswered(page);
     await page.keyboard.press('Enter');
-    await (control.afterEnter ?? control.answered)(page);
+    await (control.expectAfterEnter ?? control.expectAnswered)(page);
   });
 }
 

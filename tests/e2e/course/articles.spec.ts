@@ -1,6 +1,6 @@
 /** An article (a prose section) is a single page, which keeps the reader's position and never shifts as they read. */
 import type { Locator, Page } from '@playwright/test';
-import { expect, open, started, test } from '../support/app-test.ts';
+import { expect, open, waitForAppStart, test } from '../support/app-test.ts';
 import { waitForNextFrame, openArticle, articleOptionButtons, scrollToId } from '../support/article.ts';
 import { dumpDatabase, readStoredRow, readStoredRows } from '#tests/e2e/support/database.ts';
 
@@ -145,7 +145,7 @@ for (const [kind, path] of Object.entries({
     await page.goto(`learn/${path}/`);
     const prerenderedHeight = await getHeight();
     await page.reload();
-    await started(page);
+    await waitForAppStart(page);
     await expect(page.locator('[data-article=loaded]')).toBeAttached();
     await waitForNextFrame(page);
     expect(await getHeight()).toBe(prerenderedHeight);

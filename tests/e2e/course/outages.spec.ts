@@ -10,7 +10,7 @@ import { repositoryRoot } from '#tests/support/built-site.ts';
 import { clickButton } from '#tools/screenshots/scene.ts';
 import { sceneTime, readSceneCourse, simulateSceneStudy } from '#tools/screenshots/studied-weeks.ts';
 import { finishCourse } from '#tools/screenshots/tab-scenes.ts';
-import { expect, open, started, test } from '../support/app-test.ts';
+import { expect, open, waitForAppStart, test } from '../support/app-test.ts';
 import { expectAnnounced, expectFocusOn } from '#tests/e2e/support/announcements.ts';
 import { currentReviewCard, waitForReadingTime } from '../support/learner.ts';
 import { findOutageLayoutIssues, playOutage } from '../support/outage.ts';
@@ -100,7 +100,7 @@ test('an outage is announced step by step, and its card comes back in the next r
   // If the answer was revealed on an earlier day, the card is asked again.
   await page.context().clock.setFixedTime(sceneTime.at + DAY_MS);
   await page.reload();
-  await started(page);
+  await waitForAppStart(page);
   await clickButton(page, 'Show answer');
   await expectFocusOn(page, 'One that runs outside the cluster.');
   await waitForReadingTime(page);

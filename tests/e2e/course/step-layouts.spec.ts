@@ -49,7 +49,7 @@ async function showStep(page: Page, section: Lesson, index: number): Promise<voi
 
 for (const kind of ['read', ...listUsedActions()]) {
   test(`a “${kind}” step doesn’t force a layout`, async ({ page }) => {
-    const { path, section, at: stepIndex } = findStep((step, index) => index > 0 && getStepKind(step) === kind);
+    const { path, section, index: stepIndex } = findStep((step, index) => index > 0 && getStepKind(step) === kind);
     await open(page, path);
     await waitForSection(page);
     // For a real reader the step's code is preloaded, but this first jump may have to load it, so it isn't traced.

@@ -4,7 +4,7 @@ import type { Page } from '@playwright/test';
 import { measureSiteBytes } from '#build/site-bytes.ts';
 import { stepThroughFinding } from '#tools/screenshots/design-scenes.ts';
 import { clickButton } from '#tools/screenshots/scene.ts';
-import { expect, waitForInstall, open, started, test } from '../support/app-test.ts';
+import { expect, waitForInstall, open, waitForAppStart, test } from '../support/app-test.ts';
 import { thisVersion } from '../support/builds.ts';
 import { expectAnnounced, expectFocusOn } from '#tests/e2e/support/announcements.ts';
 import { readSection } from '../support/learner.ts';
@@ -259,7 +259,7 @@ test.describe('without the service worker', () => {
     await page.goto('design/retry/', { waitUntil: 'domcontentloaded' });
     await page.getByLabel('Idempotency key').selectOption('same');
     releaseScripts();
-    await started(page);
+    await waitForAppStart(page);
     await expect(page.getByLabel('Keys are kept for')).toBeVisible();
   });
 

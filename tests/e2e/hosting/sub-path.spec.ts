@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { serve, type ServedSite } from '#build/serve.mjs';
-import { expect, waitForInstall, open, started, test } from '../support/app-test.ts';
+import { expect, waitForInstall, open, waitForAppStart, test } from '../support/app-test.ts';
 import { thisVersionInSubfolder } from '../support/builds.ts';
 import { answerOpeningQuestion, gradeCard, currentReviewCard, readSection } from '../support/learner.ts';
 import { listCachedFiles } from '../support/replaceable-site.ts';
@@ -98,7 +98,7 @@ test('a URL that doesn’t exist shows an error page, both online and offline', 
   await waitForInstall(page);
   await page.context().setOffline(true);
   await page.reload();
-  await started(page);
+  await waitForAppStart(page);
   await expect(page.getByRole('heading', { name: 'Page not found' })).toBeVisible();
   await page.getByRole('link', { name: 'Go to Today' }).click();
   await expect(page).toHaveURL(site.url);

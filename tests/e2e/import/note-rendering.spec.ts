@@ -25,8 +25,8 @@ const flattenMarkers = (lines: string): string =>
     .replaceAll(/^(?:⟨[•◦▪]⟩|[-*+])$/gm, '-');
 
 /**
- * Imports each note as a card and renders both. Returns every note's lines (`ofNotes`), and the count and shortest
- * examples of the notes whose cards differ (`differing`).
+ * Imports each note as a card and renders both. Returns every note's lines (`noteLines`), and the count and shortest
+ * examples of the notes whose cards differ (`mismatches`).
  */
 async function compareNotesWithCards(page: Page, notes: readonly string[], css: string) {
   const readLines = await openLineReader(page);
@@ -45,14 +45,14 @@ async function compareNotesWithCards(page: Page, notes: readonly string[], css: 
       EMPTY_LIST_PATTERN.test(stored) ? flattenMarkers(note) !== flattenMarkers(card) : note !== card,
     )
     .sort((a, b) => a.html.length - b.html.length);
-  return { ofNotes: noteLines, differing: { count: mismatches.length, shortest: mismatches.slice(0, 8) } };
+  return { noteLines, mismatches: { count: mismatches.length, shortest: mismatches.slice(0, 8) } };
 }
 
 const noMismatches = { count: 0, shortest: [] };
 
 test('random notes give cards with the same lines, indents and markers', async ({ page }) => {
-  const { differing } = await compareNotesWithCards(page, randomNotes(1, 600), NOTE_STYLES);
-  expect(differing).toEqual(noMismatches);
+  const { mismatches } = await compareNotesWithCards(page, randomNotes(1, 600), NOTE_STYLES);
+  expect(mismatches).toEqual(noMismatches);
 });
 
 test('indents, lettered lists and a note type’s styles render as expected, and carry over to the card', async ({
@@ -66,11 +66,11 @@ test('indents, lettered lists and a note type’s styles render as expected, and
     '&nbsp; a<br>&nbsp; &nbsp; b<br>c': '  a\n    b\nc',
     '<dl><dt>Lease<dd>A lock that expires</dl>': 'Lease\n    A lock that expires',
   };
-  const { ofNotes, differing } = await compareNotesWithCards(
+  const { noteLines, mismatches } = await compareNotesWithCards(
     page,
     Object.keys(expectedLinesByNote),
     '.card { white-space: pre-wrap }',
   );
-  expect(ofNotes).toEqual(Object.values(expectedLinesByNote));
-  expect(differing).toEqual(noMismatches);
+  expect(noteLines).toEqual(Object.values(expectedLinesByNote));
+  expect(mismatches).toEqual(noMismatches);
 });

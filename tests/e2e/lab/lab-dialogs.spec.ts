@@ -22,12 +22,24 @@ async function openLab(page: Page): Promise<void> {
 }
 
 /**
- * `words` is the text that gets the focus when the dialog opens, `move` is one of its buttons, and `told` is the
- * announcement after that button is pressed.
+ * `focusedText` is the text that gets the focus when the dialog opens, `move` is one of its buttons, and `announcement`
+ * is the announcement after that button is pressed.
  */
 const dialogCases = [
-  { name: 'a node', opener: (page: Page) => labNode(page, 'A'), words: 'On disk', move: 'Crash', told: 'A crashes' },
-  { name: 'the messages', opener: messagesButton, words: 'Messages in flight', move: 'Lose', told: 'is lost' },
+  {
+    name: 'a node',
+    opener: (page: Page) => labNode(page, 'A'),
+    focusedText: 'On disk',
+    move: 'Crash',
+    announcement: 'A crashes',
+  },
+  {
+    name: 'the messages',
+    opener: messagesButton,
+    focusedText: 'Messages in flight',
+    move: 'Lose',
+    announcement: 'is lost',
+  },
 ] as const;
 
 /**
@@ -58,7 +70,7 @@ async function requestClose(page: Page): Promise<void> {
   await page.keyboard.press('Escape');
 }
 
-for (const { name, opener, words, move, told } of dialogCases) {
+for (const { name, opener, focusedText, move, announcement } of dialogCases) {
   test(`the dialog of ${name} takes the focus, and gives it back however it is closed`, async ({ page }) => {
     await openLab(page);
     const stateBefore = [page.url(), await page.evaluate(() => history.length), await readMoment(page)];
@@ -72,7 +84,7 @@ for (const { name, opener, words, move, told } of dialogCases) {
     for (const close of closeActions) {
       for (const hasTabbed of [false, true]) {
         await opener(page).press('Enter');
-        await expectFocusOn(page, words);
+        await expectFocusOn(page, focusedText);
         if (hasTabbed) await page.keyboard.press('Tab');
         await close();
         await expect(currentDialog(page)).toHaveCount(0);
@@ -86,13 +98,13 @@ for (const { name, opener, words, move, told } of dialogCases) {
   test(`a screen reader can only reach the dialog of ${name}, and announces the move made in it`, async ({ page }) => {
     await openLab(page);
     await opener(page).tap();
-    await expectFocusOn(page, words);
+    await expectFocusOn(page, focusedText);
     expect(await readAccessibleNames(page, 'dialog')).toHaveLength(1);
     expect(await readAccessibleNames(page, 'button')).toHaveLength(await currentDialog(page).locator('button').count());
     expect(await readAccessibleNames(page, 'link')).toEqual([]);
     await expect(currentDialog(page).locator('[role=status][aria-live]')).toHaveCount(1);
     await buttonNamed(page, move).first().press('Enter');
-    await expectAnnounced(page, told);
+    await expectAnnounced(page, announcement);
     await expect(opener(page)).toBeFocused();
     expect(await readAccessibleNames(page, 'button')).toContain('Next step');
     expect(await readAccessibleNames(page, 'status')).toHaveLength(1);

@@ -14,7 +14,7 @@ const button = (page: Page, name: string) => page.getByRole('button', { name, ex
  * is clipped or would have to break inside a word.
  */
 async function readButtonAppearance(page: Page, name: string): Promise<string> {
-  const { look, cut } = await button(page, name).evaluate((element) => {
+  const { appearance, clippedLabels } = await button(page, name).evaluate((element) => {
     const footer = element.closest<HTMLElement>('[data-foot]')!;
     // With word breaking off, a word that doesn't fit overflows, which can be measured.
     footer.style.overflowWrap = 'normal';
@@ -25,12 +25,12 @@ async function readButtonAppearance(page: Page, name: string): Promise<string> {
       (control) => control.scrollWidth > control.clientWidth || control.getBoundingClientRect().right > innerWidth,
     );
     return {
-      look: [box, fontSize, fontWeight, color, backgroundColor].join(),
-      cut: clippedControls.map((control) => control.textContent),
+      appearance: [box, fontSize, fontWeight, color, backgroundColor].join(),
+      clippedLabels: clippedControls.map((control) => control.textContent),
     };
   });
-  expect(cut).toEqual([]);
-  return look;
+  expect(clippedLabels).toEqual([]);
+  return appearance;
 }
 
 /** Presses "Show answer", and asserts that the named footer buttons keep their position and style. */

@@ -25,24 +25,24 @@ const primaryButton = (page: Page) => page.locator('[data-foot] [data-primary]')
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true });
 
 /**
- * Returns `enter`, which checks the primary button's name and presses Enter, and `places`, which collects the distinct
- * positions that the button had.
+ * Returns `pressEnter`, which checks the primary button's name and presses Enter, and `positions`, which collects the
+ * distinct positions that the button had.
  */
 function trackPrimaryButton(page: Page) {
-  const places = new Set<string>();
-  const enter = async (name: string | RegExp): Promise<void> => {
+  const positions = new Set<string>();
+  const pressEnter = async (name: string | RegExp): Promise<void> => {
     await expect(primaryButton(page)).toHaveAccessibleName(name);
     await expect(primaryButton(page)).toBeEnabled();
     expect(await findWideLayoutIssues(page)).toEqual([]);
     const { x, y, width, height } = (await primaryButton(page).boundingBox())!;
-    places.add([x, width, y + height].map(Math.round).join());
+    positions.add([x, width, y + height].map(Math.round).join());
     await page.keyboard.press('Enter');
   };
-  return { enter, places };
+  return { pressEnter, positions };
 }
 
 test('a section can be completed with the keyboard alone, and its primary button never moves', async ({ page }) => {
-  const { enter, places } = trackPrimaryButton(page);
+  const { pressEnter, positions } = trackPrimaryButton(page);
   const section = readStepSections().find(({ id }) => id === 'slow-or-dead')!;
   await open(page, `learn/${section.module}/${section.id}/`);
   for (const [index, step] of section.steps.slice(0, section.mainSteps).entries()) {
@@ -52,17 +52,17 @@ test('a section can be completed with the keyboard alone, and its primary button
       step.ask?.kind === 'choose' ? listAskOptions(step.ask).findIndex(({ isRight }) => isRight) : -1;
     if (correctIndex >= 0) await page.keyboard.press(String(correctIndex + 1));
     else if (step.ask) await pressWithKeyboard(page, button(page, 'Show answer'));
-    await enter('Next');
+    await pressEnter('Next');
   }
   for (const [index] of section.recall.entries()) {
     await expect(page.getByText(`From memory · ${index + 1} of`)).toBeVisible();
-    await enter('Show answer');
+    await pressEnter('Show answer');
     await waitForReadingTime(page);
-    await enter('Got it');
+    await pressEnter('Got it');
   }
-  await enter('Done for today');
+  await pressEnter('Done for today');
   await expect(page).not.toHaveURL(/slow-or-dead/);
-  expect(places.size).toBe(1);
+  expect(positions.size).toBe(1);
 });
 
 test('a long page uses the whole height of a large laptop', async ({ page }) => {
@@ -159,10 +159,10 @@ test('a check can be completed with the keyboard alone, and its confidence butto
   page,
   context,
 }) => {
-  const { enter, places } = trackPrimaryButton(page);
+  const { pressEnter, positions } = trackPrimaryButton(page);
   await fixCheckSeed(context);
   await open(page, 'check/5.1/');
-  await enter('Start');
+  await pressEnter('Start');
   const confidenceButtons = page.getByRole('group', { name: /how sure/i });
   for (let questionNumber = 1; questionNumber <= 10; questionNumber++) {
     await expect(
@@ -188,10 +188,10 @@ test('a check can be completed with the keyboard alone, and its confidence butto
     }
     await expect(confidenceButtons.locator('kbd').first()).toBeVisible();
     await page.keyboard.press('s');
-    await enter(questionNumber < 10 ? 'Next' : 'See results');
+    await pressEnter(questionNumber < 10 ? 'Next' : 'See results');
   }
   await expect(page.getByRole('heading', { name: /of 10$/ })).toBeFocused();
-  expect(places.size).toBe(1);
+  expect(positions.size).toBe(1);
 });
 
 test('the slash key opens search, unless the page has its own search field', async ({ page }) => {

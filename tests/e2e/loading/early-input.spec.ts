@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Locator, Page } from '@playwright/test';
 import { buildStepAnswer } from '#tests/support/step-answers.ts';
-import { expect, started, test } from '../support/app-test.ts';
+import { expect, waitForAppStart, test } from '../support/app-test.ts';
 import { articleOptionButtons } from '../support/article.ts';
 import { thisVersion } from '../support/builds.ts';
 import { routePaths } from '../support/routes.ts';
@@ -30,7 +30,7 @@ async function actBeforeAppStarts(page: Page, path: string, action: () => Promis
   await action();
   await expect(page.locator('html')).not.toHaveAttribute('data-started');
   release();
-  await started(page);
+  await waitForAppStart(page);
 }
 
 for (const isRight of [true, false]) {
@@ -99,7 +99,7 @@ test('a page is painted before even the first script has arrived, with its butto
   const answer = firstQuestionOption(page, true);
   await expect(answer).toHaveCSS('opacity', '0.5');
   release();
-  await started(page);
+  await waitForAppStart(page);
   await expect(answer).toHaveCSS('opacity', '1');
   await answer.click();
   await expect.poll(async () => (await readStoredRows(page, 'prompt')).length).toBe(1);

@@ -10,46 +10,46 @@ test.use({ viewport: { width: 360, height: 500 }, reducedMotion: 'reduce' });
 interface ListCase {
   readonly path: string;
   /** Part of the URL of the link to follow. Empty if the list's entries are buttons. */
-  readonly to: string;
+  readonly linkUrlPart: string;
   /** Text to type into the list's search field first. */
-  readonly words?: string;
+  readonly query?: string;
   /** The names of buttons to press before leaving the list. */
   readonly buttons?: readonly string[];
   /** Selectors of elements to wait for, because they load after the link is already on the page. */
-  readonly lateParts?: readonly string[];
+  readonly lateSelectors?: readonly string[];
   /**
    * Set if the opened page's back arrow leads to a different parent page, so only the browser's Back returns to the
    * list.
    */
   readonly isBackOnly?: true;
   /** Set if the list is empty until the learner has written something. */
-  readonly isWritten?: true;
+  readonly needsLearnerData?: true;
 }
 
 const listCases: readonly ListCase[] = [
-  { path: 'learn/', to: '/learn/records/' },
-  { path: 'learn/5.1/', to: '/learn/5.1/' },
-  { path: 'learn/records/', to: '/learn/records/' },
-  { path: 'learn/records/', to: '/learn/records/', words: 'leader' },
-  { path: 'practise/', to: '/outages/' },
-  { path: 'practise/questions/', to: '/drills/' },
-  { path: 'concepts/', to: '/concepts/' },
-  { path: 'concepts/', to: '/concepts/', words: 'clock' },
-  { path: 'puzzles/', to: '/puzzles/' },
-  { path: 'outages/', to: '/outages/' },
-  { path: 'design/', to: '/design/outbox/' },
-  { path: 'questions/', to: '/questions/review/' },
-  { path: 'cards/', to: '?deck=' },
-  { path: 'cards/', to: '/cram/', words: 'leader' },
-  { path: 'cards/?concept=raft&from=course', to: '/cram/' },
-  { path: 'cards/?all', to: '/cram/', buttons: ['Show 100 more', 'Select', 'All'] },
-  { path: 'cards/?module=5.2', to: '/import/', lateParts: ['li'] },
-  { path: 'search/', to: '/concepts/', words: 'clock', buttons: ['Show 8 more'], isBackOnly: true },
-  { path: 'you/', to: '/learn/5.3/', lateParts: ['text=Course record'], isBackOnly: true },
-  { path: 'you/settings/', to: '/you/sources/', lateParts: ['input:checked', 'text=offline use'] },
-  { path: 'you/notes/', to: '/learn/', isBackOnly: true, isWritten: true },
-  { path: 'you/record/', to: '/check/', isBackOnly: true, isWritten: true },
-  { path: 'questions/review/', to: '', isWritten: true },
+  { path: 'learn/', linkUrlPart: '/learn/records/' },
+  { path: 'learn/5.1/', linkUrlPart: '/learn/5.1/' },
+  { path: 'learn/records/', linkUrlPart: '/learn/records/' },
+  { path: 'learn/records/', linkUrlPart: '/learn/records/', query: 'leader' },
+  { path: 'practise/', linkUrlPart: '/outages/' },
+  { path: 'practise/questions/', linkUrlPart: '/drills/' },
+  { path: 'concepts/', linkUrlPart: '/concepts/' },
+  { path: 'concepts/', linkUrlPart: '/concepts/', query: 'clock' },
+  { path: 'puzzles/', linkUrlPart: '/puzzles/' },
+  { path: 'outages/', linkUrlPart: '/outages/' },
+  { path: 'design/', linkUrlPart: '/design/outbox/' },
+  { path: 'questions/', linkUrlPart: '/questions/review/' },
+  { path: 'cards/', linkUrlPart: '?deck=' },
+  { path: 'cards/', linkUrlPart: '/cram/', query: 'leader' },
+  { path: 'cards/?concept=raft&from=course', linkUrlPart: '/cram/' },
+  { path: 'cards/?all', linkUrlPart: '/cram/', buttons: ['Show 100 more', 'Select', 'All'] },
+  { path: 'cards/?module=5.2', linkUrlPart: '/import/', lateSelectors: ['li'] },
+  { path: 'search/', linkUrlPart: '/concepts/', query: 'clock', buttons: ['Show 8 more'], isBackOnly: true },
+  { path: 'you/', linkUrlPart: '/learn/5.3/', lateSelectors: ['text=Course record'], isBackOnly: true },
+  { path: 'you/settings/', linkUrlPart: '/you/sources/', lateSelectors: ['input:checked', 'text=offline use'] },
+  { path: 'you/notes/', linkUrlPart: '/learn/', isBackOnly: true, needsLearnerData: true },
+  { path: 'you/record/', linkUrlPart: '/check/', isBackOnly: true, needsLearnerData: true },
+  { path: 'questions/review/', linkUrlPart: '', needsLearnerData: true },
 ];
 
 /** Returns a handle to an in-page function that takes a snapshot of the view. */
@@ -80,14 +80,16 @@ async function followLink(link: Locator, viewReader: JSHandle<() => object>): Pr
   return viewHandle.jsonValue();
 }
 
-for (const { path, to, words, buttons = [], lateParts = [], isBackOnly, isWritten } of listCases) {
-  test(`${path}${words ? ` with “${words}”` : ''} comes back as it was left`, async ({ page, sharedTab }) => {
-    if (isWritten) await restoreBackup(page, sharedTab.url, sample('backup-ac334263.jsonl'));
+for (const { path, linkUrlPart, query, buttons = [], lateSelectors = [], isBackOnly, needsLearnerData } of listCases) {
+  test(`${path}${query ? ` with “${query}”` : ''} comes back as it was left`, async ({ page, sharedTab }) => {
+    if (needsLearnerData) await restoreBackup(page, sharedTab.url, sample('backup-ac334263.jsonl'));
     await open(page, path);
-    for (const selector of lateParts) await expect(page.locator('main').locator(selector).first()).toBeAttached();
-    if (words) await page.getByRole('searchbox').fill(words);
+    for (const selector of lateSelectors) await expect(page.locator('main').locator(selector).first()).toBeAttached();
+    if (query) await page.getByRole('searchbox').fill(query);
     for (const name of buttons) await page.getByRole('button', { name, exact: true }).click();
-    const link = (to ? page.locator(`main a[href*="${to}"]`) : page.getByRole('button', { name: /answered/ })).last();
+    const link = (
+      linkUrlPart ? page.locator(`main a[href*="${linkUrlPart}"]`) : page.getByRole('button', { name: /answered/ })
+    ).last();
     await link.evaluate((linkElement) => {
       for (const details of document.querySelectorAll('details')) details.open ||= details.contains(linkElement);
     });

@@ -18,18 +18,15 @@ async function countPageWords(page: Page): Promise<number> {
   return countWords(await main(page).innerText()) - countWords(dates.join(' '));
 }
 
-/**
- * `most` is the maximum number of words, `onLaptop` overrides it on a laptop, and `ready` is text that shows that the
- * page has loaded.
- */
+/** `maxWordsOnLaptop` overrides `maxWords` on a laptop, and `readyText` shows that the page has loaded. */
 const wordBudgets = [
   // On a laptop, this page lists every section.
-  { path: 'learn/', most: 200, onLaptop: 220, ready: 'min left' },
-  { path: 'practise/', most: 90, ready: ' total' },
-  { path: 'learn/5.1/', most: 400, ready: 'min left' },
-  { path: 'learn/5.2/', most: 400, ready: 'Next · ' },
-  { path: 'learn/5.3/', most: 400, ready: 'Next · ' },
-  { path: 'you/', most: 140, onLaptop: 155, ready: 'Your reviews' },
+  { path: 'learn/', maxWords: 200, maxWordsOnLaptop: 220, readyText: 'min left' },
+  { path: 'practise/', maxWords: 90, readyText: ' total' },
+  { path: 'learn/5.1/', maxWords: 400, readyText: 'min left' },
+  { path: 'learn/5.2/', maxWords: 400, readyText: 'Next · ' },
+  { path: 'learn/5.3/', maxWords: 400, readyText: 'Next · ' },
+  { path: 'you/', maxWords: 140, maxWordsOnLaptop: 155, readyText: 'Your reviews' },
 ];
 
 test('with disclosures closed, each tab stays within its word budget, on a phone and on a laptop', async ({
@@ -38,14 +35,14 @@ test('with disclosures closed, each tab stays within its word budget, on a phone
 }) => {
   test.skip(hasAdditions(), 'This budget is for the course without added content.');
   await seedStudiedWeeks(page, site.url);
-  for (const { path, most, onLaptop = most, ready } of wordBudgets) {
+  for (const { path, maxWords, maxWordsOnLaptop = maxWords, readyText } of wordBudgets) {
     await open(page, path);
-    await expect(visibleText(page, ready)).toBeVisible();
+    await expect(visibleText(page, readyText)).toBeVisible();
     for (const width of [1280, 360]) {
       await page.setViewportSize({ width, height: 800 });
       const wordCount = await countPageWords(page);
       test.info().annotations.push({ type: 'words', description: `${path} at ${width} px: ${wordCount}` });
-      expect.soft(wordCount, `${path} at ${width} px`).toBeLessThanOrEqual(width === 360 ? most : onLaptop);
+      expect.soft(wordCount, `${path} at ${width} px`).toBeLessThanOrEqual(width === 360 ? maxWords : maxWordsOnLaptop);
     }
   }
 });

@@ -48,12 +48,12 @@ test('selections in a diagram survive a look at another step, a reload, Back and
   const match = findStep(({ ask }, index) => index > 0 && ask?.kind === 'point' && ask.isSeveral === true);
   await open(page, match.path);
   await waitForSection(page);
-  await goToStep(page, match.section, match.at - 1);
+  await goToStep(page, match.section, match.index - 1);
   await advanceStep(page);
   await page.locator('[data-step] [aria-pressed=false]').first().click();
   await buttonNamed(page, 'Back').click();
-  await waitForStep(page, match.at);
-  await goToStep(page, match.section, match.at);
+  await waitForStep(page, match.index);
+  await goToStep(page, match.section, match.index);
   await expectRestoredEveryWay(page, match.path, (currentTab) =>
     expect(currentTab.locator('[data-step] [aria-pressed=true]')).toHaveCount(1),
   );

@@ -1,7 +1,7 @@
 /** Answers survive when the learner leaves the page, or updates the app in another tab. */
 import type { Page } from '@playwright/test';
 import type { Item } from '#content/questions/item.ts';
-import { expect, waitForInstall, open, started, test } from '../support/app-test.ts';
+import { expect, waitForInstall, open, waitForAppStart, test } from '../support/app-test.ts';
 import { newerDatabaseVersion, readStartScriptUrl, thisVersion } from '../support/builds.ts';
 import { answerItem, readRemainingItems } from '../support/check-taker.ts';
 import { fixCheckSeed } from '#tests/e2e/support/fixed-seed.ts';
@@ -59,7 +59,7 @@ test('a check can continue in an old tab while another tab upgrades the database
     await checkForNewVersion(otherTab);
     await updatePrompt(otherTab).click();
     await expect(runningScript(otherTab)).toHaveAttribute('href', readStartScriptUrl(newerDatabaseVersion));
-    await started(otherTab);
+    await waitForAppStart(otherTab);
     await expect.poll(async () => (await dumpDatabase(otherTab)).version).toBeGreaterThan(version);
 
     for (const item of laterItems) await answerAndContinue(item);

@@ -1,7 +1,7 @@
 /** If the database is blocked or too new, or the device is out of space, the app says so and loses nothing. */
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
-import { expect, open, started, test } from '../support/app-test.ts';
+import { expect, open, waitForAppStart, test } from '../support/app-test.ts';
 import {
   reviewCounter,
   gradeButton,
@@ -170,7 +170,7 @@ test('a backup restores everything after the learner has deleted it', async ({ p
   await expect(page.getByText('Nothing was added, because everything').first()).toBeVisible();
   expect(await dumpDatabase(page)).toEqual(restoredDatabase);
   await page.reload();
-  await started(page);
+  await waitForAppStart(page);
   await openReview(page);
   await expect(currentReviewCard(page)).toBeVisible();
 });

@@ -9,7 +9,7 @@ import { holdServiceWorker, releaseServiceWorker } from './hold-service-worker.t
 
 export { expect } from '@playwright/test';
 /** Paths passed to `open` mustn't start with a slash, so that they resolve under the site's base path. */
-export { waitForAppStart as started, openApp as open } from '#tests/support/browser.ts';
+export { waitForAppStart, openApp as open } from '#tests/support/browser.ts';
 
 /** A Monday morning in Berlin, which is the current time in most tests. */
 export const firstMorning = new Date('2026-03-02T09:00:00+01:00');

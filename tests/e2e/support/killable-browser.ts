@@ -7,9 +7,9 @@ interface KillableBrowser extends Pick<DebuggableChromium, 'kill'> {
 
 /** Starts Chromium with the profile in `folder`, so that a test can kill all its processes at once. */
 export async function startKillableBrowser(folder: string): Promise<KillableBrowser> {
-  const { address, kill } = await startDebuggableChromium(folder);
+  const { devToolsUrl, kill } = await startDebuggableChromium(folder);
   try {
-    const [context] = (await chromium.connectOverCDP(address)).contexts();
+    const [context] = (await chromium.connectOverCDP(devToolsUrl)).contexts();
     if (context === undefined) throw new Error('the browser has no profile');
     return { context, kill };
   } catch (error) {

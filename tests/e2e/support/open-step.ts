@@ -13,7 +13,7 @@ interface StepLocation {
   readonly path: string;
   readonly section: Lesson;
   /** The step's index in `section.steps`. */
-  readonly at: number;
+  readonly index: number;
   readonly step: Step;
 }
 
@@ -38,10 +38,10 @@ export function readCoreSection(id: string): Lesson {
 export function findStep(isMatch: StepPredicate): StepLocation {
   const matches = readStepSections().flatMap((section) =>
     section.steps.flatMap((step, index) =>
-      isMatch(step, index, section) ? { path: `learn/${section.module}/${section.id}/`, section, at: index, step } : [],
+      isMatch(step, index, section) ? { path: `learn/${section.module}/${section.id}/`, section, index, step } : [],
     ),
   );
-  const match = matches.find(({ section, at }) => at < section.mainSteps) ?? matches[0];
+  const match = matches.find(({ section, index }) => index < section.mainSteps) ?? matches[0];
   if (!match) throw new Error(`The course has no step for ${String(isMatch)}.`);
   return match;
 }
@@ -72,12 +72,12 @@ export const listUsedActions = (): readonly StepAction['kind'][] => [
  * direct link to the step would reveal the answer.
  */
 export async function openStep(page: Page, kindOrPredicate: StepAction['kind'] | StepPredicate): Promise<Step> {
-  const { path, section, at, step } = findStep(
+  const { path, section, index, step } = findStep(
     typeof kindOrPredicate === 'string' ? (candidate) => getActionKind(candidate) === kindOrPredicate : kindOrPredicate,
   );
   await open(page, path);
   await waitForSection(page);
-  if (at > 0) await goToStep(page, section, at);
+  if (index > 0) await goToStep(page, section, index);
   await waitForStepReady(page, step);
   await waitForSection(page);
   return step;

@@ -19,7 +19,7 @@ export interface ReplaceableSite {
   /** From now on, responses for matching paths never finish, as if the connection had hung. */
   readonly stall: (paths: RegExp, stallPoint?: StallPoint) => void;
   /** Returns the paths of the stalled requests that the browser is still waiting for. */
-  readonly stalled: () => readonly string[];
+  readonly listStalledPaths: () => readonly string[];
   /** Drops the stalled connections, and responds normally to all further requests. */
   readonly recover: () => void;
   readonly close: () => Promise<void>;
@@ -51,7 +51,7 @@ export async function serveReplaceable(build: SiteBuild): Promise<ReplaceableSit
     stall: (paths, stallPoint = 'beforeHeaders') => {
       stallRules = [...stallRules, { paths, where: stallPoint }];
     },
-    stalled: () => [...stalledPaths.values()],
+    listStalledPaths: () => [...stalledPaths.values()],
     recover: () => {
       stallRules = [];
       for (const response of stalledPaths.keys()) response.destroy();

@@ -6,7 +6,7 @@ import type { Page } from '@playwright/test';
 import { encodeSyncCode, generateSyncKey } from '#device/services/sync/sync-code.ts';
 import { waitForRememberedDays } from '#tests/support/browser.ts';
 import { startFakeGitHub } from '#tests/support/sync/fake-github.ts';
-import { expect, waitForInstall, open, started, test } from '../support/app-test.ts';
+import { expect, waitForInstall, open, waitForAppStart, test } from '../support/app-test.ts';
 import { gradeCard, currentReviewCard, openReview, reviewAll } from '../support/learner.ts';
 import { captureElementStyles } from '#tests/e2e/support/element-styles.ts';
 import { restoreStudiedWeeks, seedStudiedWeeks, studiedMorning } from '../support/studied-weeks.ts';
@@ -201,7 +201,7 @@ test.describe('after three weeks of study', () => {
       await startApp();
       await expect(currentReviewCard(page).locator(':focus')).toBeVisible();
       expect(await page.evaluate(() => performance.getEntriesByType('navigation')[0]?.name)).toBe(navigationUrl);
-      await started(page);
+      await waitForAppStart(page);
       await gradeCard(page, 'Good');
       await page.goBack();
       await waitForLogRead(page);

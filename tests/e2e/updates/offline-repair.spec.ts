@@ -52,7 +52,7 @@ test('Settings says that the device isn’t ready for offline use while a file i
     await deleteCachedFiles(page, 'shell.html');
     await open(page, `${site.url}you/settings/`);
     await expect(offlineSection).toContainText('isn’t ready for offline use yet, because Quorum is still downloading');
-    await expect.poll(site.stalled).not.toEqual([]);
+    await expect.poll(site.listStalledPaths).not.toEqual([]);
   } finally {
     await site.close();
   }

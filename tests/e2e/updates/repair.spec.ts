@@ -6,7 +6,7 @@ import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
 import { serve } from '#build/serve.mjs';
-import { expect, waitForInstall, open, started, test } from '../support/app-test.ts';
+import { expect, waitForInstall, open, waitForAppStart, test } from '../support/app-test.ts';
 import { nextVersion, readStartScriptUrl, thisVersion } from '../support/builds.ts';
 import { dumpDatabase } from '#tests/e2e/support/database.ts';
 import { allowServiceWorker, unblockWorkerInPage } from '#tests/e2e/support/hold-service-worker.ts';
@@ -44,7 +44,7 @@ test('if a device has the pages of one version and the scripts of another, the a
   await page.context().setOffline(false);
   await page.getByRole('button', { name: 'Try again' }).click();
   await expect(page.locator('link[data-late]').first()).toHaveAttribute('href', readStartScriptUrl(thisVersion));
-  await started(page);
+  await waitForAppStart(page);
   expect((await dumpDatabase(page)).head.device).toBe(device);
   expect(await page.evaluate(() => caches.has('quorum-snapshots'))).toBe(true);
 

@@ -2,7 +2,7 @@
 import type { Locator, Page } from '@playwright/test';
 import { measureSiteBytes } from '#build/site-bytes.ts';
 import { isGitHistoryMissing } from '#tests/support/other-commits.ts';
-import { expect, waitForInstall, open, started } from '../support/app-test.ts';
+import { expect, waitForInstall, open, waitForAppStart } from '../support/app-test.ts';
 import { lastRelease, nextVersion, plainTextRelease, readStartScriptUrl, thisVersion } from '../support/builds.ts';
 import type { SiteBuild } from '../support/builds.ts';
 import { answerItem, readRemainingItems, readCurrentItem } from '../support/check-taker.ts';
@@ -35,7 +35,7 @@ async function visitAndInstall(page: Page, build: SiteBuild, stalledPaths?: RegE
   await open(page, `${site.url}learn/`);
   await waitForInstall(page);
   await waitForIdleWork(page);
-  if (stalledPaths) await expect.poll(site.stalled).toHaveLength(1);
+  if (stalledPaths) await expect.poll(site.listStalledPaths).toHaveLength(1);
 }
 
 async function publishUpdate(page: Page, build: SiteBuild): Promise<void> {
@@ -73,9 +73,9 @@ const listWorkerLocks = (page: Page, state: 'held' | 'pending'): Promise<readonl
 
 test('a stalled download doesn’t stop an update from being installed, offered or applied', async ({ page }) => {
   await visitAndInstall(page, thisVersion, OPTIONAL_CONTENT_PATTERN);
-  const [firstStalledPath] = site.stalled();
+  const [firstStalledPath] = site.listStalledPaths();
   await publishUpdate(page, nextVersion);
-  expect(site.stalled()).toEqual([firstStalledPath]);
+  expect(site.listStalledPaths()).toEqual([firstStalledPath]);
 
   // The browser's next update check stalls too, and a page that's starting mustn't wait for it.
   site.stall(/sw\.js/);
@@ -91,11 +91,11 @@ test('a stalled download doesn’t stop an update from being installed, offered 
     (path) => fetch(path).then((response) => void response.text().catch(() => {})),
     `/${uncachedFile}`,
   );
-  expect(site.stalled()).toContain(`/${uncachedFile}`);
+  expect(site.listStalledPaths()).toContain(`/${uncachedFile}`);
 
   await updatePrompt(page).click();
   await expectSoon(page.locator(`link[href="${readStartScriptUrl(nextVersion)}"]`)).toBeAttached();
-  await started(page);
+  await waitForAppStart(page);
 
   // The new version downloads the files that the old one couldn't finish.
   await waitForIdleWork(page);
@@ -189,7 +189,7 @@ test(
     test.skip(isGitHistoryMissing(plainTextRelease.id), NO_HISTORY_REASON);
     await visitAndInstall(page, plainTextRelease, OPTIONAL_CONTENT_PATTERN);
     await publishUpdate(page, thisVersion);
-    expect(site.stalled()).toHaveLength(1);
+    expect(site.listStalledPaths()).toHaveLength(1);
 
     // The old worker can't be stopped, so the new one waits for it briefly and then drops the update request.
     await updatePrompt(page).click();
@@ -207,7 +207,7 @@ test(
     await expectRunningBuild(page, plainTextRelease);
     await updatePrompt(page).click();
     await expectRunningBuild(page, thisVersion);
-    await started(page);
+    await waitForAppStart(page);
     await expect.poll(() => listCachedFiles(page)).not.toContain(readStartScriptUrl(plainTextRelease));
     expect((await dumpDatabase(page)).events).toEqual(events);
   },

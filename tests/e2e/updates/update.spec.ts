@@ -1,5 +1,5 @@
 /** Tests what happens when a new version of the app is released while learners are using the old one. */
-import { expect, waitForInstall, open, started } from '../support/app-test.ts';
+import { expect, waitForInstall, open, waitForAppStart } from '../support/app-test.ts';
 import {
   createHalfDeployedSite,
   nextVersion,
@@ -35,7 +35,7 @@ test.describe('under a sub-path', () => {
     await waitForInstall(page);
     await site.replace(nextBuild);
     await page.reload();
-    await started(page);
+    await waitForAppStart(page);
     await expect(updatePrompt(page)).toBeVisible();
     expect(await hasWaitingWorker(page)).toBe(true);
     await expectRunningBuild(page, currentBuild);
@@ -47,7 +47,7 @@ test.describe('under a sub-path', () => {
     await expectRunningBuild(page, currentBuild);
     await updatePrompt(page).click();
     await expectRunningBuild(page, nextBuild);
-    await started(page);
+    await waitForAppStart(page);
     await expect(page).toHaveURL(`${site.url}you/`);
     await expect(updatePrompt(page)).toBeHidden();
 
@@ -78,7 +78,7 @@ test.describe('under a sub-path', () => {
 
     await updatePrompt(otherTab).click();
     await expectRunningBuild(otherTab, nextBuild);
-    await started(otherTab);
+    await waitForAppStart(otherTab);
     await waitForInstall(otherTab);
     // The first tab is still running the old version with a card open, so it mustn't be interrupted.
     await expectRunningBuild(page, currentBuild);
@@ -93,7 +93,7 @@ test.describe('under a sub-path', () => {
     await expectRunningBuild(page, currentBuild);
     await updatePrompt(page).click();
     await expectRunningBuild(page, nextBuild);
-    await started(page);
+    await waitForAppStart(page);
     await expect(updatePrompt(page)).toBeHidden();
   });
 });
@@ -119,7 +119,7 @@ test('a version fetched in the middle of a deployment isn’t installed, and the
     expect(await checkForNewVersion(page)).toBe(true);
     await updatePrompt(page).click();
     await expectRunningBuild(page, nextVersion);
-    await started(page);
+    await waitForAppStart(page);
     await expect.poll(() => listCachedFiles(page)).not.toContain(readStartScriptUrl(thisVersion));
     expect(await listCachedFiles(page)).toContain(readStartScriptUrl(nextVersion));
   } finally {

@@ -31,7 +31,7 @@ export interface StepCase extends PictureCase {
 
 export interface ClaimCase extends PictureCase {
   /** The label of the button that opens the claim's round. */
-  readonly round: string;
+  readonly roundLabel: string;
 }
 
 export const listStepCases = (module: string): readonly StepCase[] =>
@@ -74,7 +74,7 @@ export async function listClaimCases(module: string): Promise<readonly ClaimCase
       cases.push({
         name: `${id}--${round.id}`,
         path: `puzzles/${id}/`,
-        round: round.isExtra ? 'Extra round' : `Round ${listMainRounds(rounds).indexOf(round) + 1}`,
+        roundLabel: round.isExtra ? 'Extra round' : `Round ${listMainRounds(rounds).indexOf(round) + 1}`,
         kinds: round.claim?.facts
           ? Object.entries(features).flatMap(([kind, isPresent]) => (isPresent ? kind : []))
           : ['rules alone'],

@@ -92,10 +92,10 @@ async function checkClaim(
   if ((await screen.evaluate('location.href')) !== puzzleUrl) await screen.open(puzzleUrl);
   await pressUntilPresent(screen, '[data-goal] ~ [data-table]');
   await pressUntilPresent(screen, 'dialog[open]', ['Story']);
-  await pressUntilPresent(screen, 'main:not(:has(dialog[open]))', [claimCase.round]);
+  await pressUntilPresent(screen, 'main:not(:has(dialog[open]))', [claimCase.roundLabel]);
   await expect
     .poll(() => screen.evaluate<string>(CURRENT_ROUND_EXPRESSION), { intervals: [50] })
-    .toMatch(new RegExp(`^${claimCase.round}\\b`));
+    .toMatch(new RegExp(`^${claimCase.roundLabel}\\b`));
   await pressUntilPresent(screen, '[data-target], [data-option]', ['Start', 'Impossible', 'Go to the question']);
   await saveScreenshot(claimCase.name);
   expect.soft(await findIssuesInPage(screen, findMisplacedClaims), claimCase.name).toEqual([]);

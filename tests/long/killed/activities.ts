@@ -8,7 +8,7 @@ import type { LogEvent, ProgressEvent } from '#study/progress/log/event.ts';
 import { formatEventId } from '#study/progress/log/event-order.ts';
 import { isKnownEvent } from '#study/progress/projections/subjects.ts';
 import { serialiseBackup } from '#device/storage/backup-text.ts';
-import { expect, waitForInstall, started } from '../../e2e/support/app-test.ts';
+import { expect, waitForInstall, waitForAppStart } from '../../e2e/support/app-test.ts';
 import { readStartScriptUrl, type SiteBuild } from '../../e2e/support/builds.ts';
 import { readModuleContent } from '../../e2e/support/course.ts';
 import { currentReviewCard } from '../../e2e/support/learner.ts';
@@ -22,20 +22,20 @@ export interface ActivityContext {
   readonly page: Page;
   readonly random: () => number;
   /** Publishes a different version of the site, and returns its build. */
-  readonly release: () => Promise<SiteBuild>;
+  readonly publishUpdate: () => Promise<SiteBuild>;
   /** Called with each on-screen message that says something has been saved. */
-  readonly onShown: (message: string) => void;
+  readonly onSavedMessage: (message: string) => void;
 }
 
 interface KillOutcome {
   /** The on-screen messages that said something had been saved, in order. */
-  readonly shown: readonly string[];
+  readonly savedMessages: readonly string[];
   /** The database before the activity started. */
   readonly before: DatabaseDump;
   /** The database after the kill and the restart. */
   readonly after: DatabaseDump;
   /** The start script's URL, which identifies the version that's running after the restart. */
-  readonly running: string;
+  readonly runningScriptUrl: string;
 }
 
 export interface KillTestActivity {
@@ -45,7 +45,7 @@ export interface KillTestActivity {
   /** Setup that has to finish before the browser may be killed. */
   readonly begin?: (page: Page) => Promise<void>;
   /** The element that shows when something has been saved, and the pattern that its text then matches. */
-  readonly savedIndicator?: { readonly selector: string; readonly words: RegExp };
+  readonly savedIndicator?: { readonly selector: string; readonly pattern: RegExp };
   /** The latest time for a random kill, because the activity has usually finished by then. */
   readonly maxDurationMs: number;
   readonly perform: (context: ActivityContext) => Promise<void>;
@@ -56,11 +56,11 @@ export interface KillTestActivity {
 const readingActivity: KillTestActivity = {
   name: 'reading a section',
   path: (before) => `learn/${findUnreadSection(before).module}/${findUnreadSection(before).id}/`,
-  savedIndicator: { selector: '[data-foot] a[data-primary]', words: /\w/ },
+  savedIndicator: { selector: '[data-foot] a[data-primary]', pattern: /\w/ },
   maxDurationMs: 3000,
   perform: ({ page, random }) => startRandomInput(page, random),
-  describeLoss: ({ shown, before, after }) => {
-    if (shown.length === 0) return '';
+  describeLoss: ({ savedMessages, before, after }) => {
+    if (savedMessages.length === 0) return '';
     const section = findUnreadSection(before);
     const newEvents = listNewEvents(before, after);
     const isRead = newEvents.some((event) => event.kind === 'sectionRead' && event.section === section.id);
@@ -76,7 +76,7 @@ const readingActivity: KillTestActivity = {
 const reviewActivity: KillTestActivity = {
   name: 'reviewing',
   path: () => 'review/',
-  savedIndicator: { selector: 'main header p', words: /^\d+ of \d+( · retry \d+)?/ },
+  savedIndicator: { selector: 'main header p', pattern: /^\d+ of \d+( · retry \d+)?/ },
   maxDurationMs: 2000,
   begin: async (page) => {
     // After a check, the review starts with a missed question instead of a card.
@@ -86,19 +86,21 @@ const reviewActivity: KillTestActivity = {
     await expect(currentReviewCard(page)).toBeVisible();
   },
   perform: ({ page, random }) => startRandomInput(page, random),
-  describeLoss: ({ shown, before, after }) => {
+  describeLoss: ({ savedMessages, before, after }) => {
     // The counter changes after each grade or undo has been saved.
     const savedCount = listNewEvents(before, after).filter(
       ({ kind }) => kind === 'cardGraded' || kind === 'gradeUndone',
     ).length;
-    return savedCount < shown.length ? `${shown.length - savedCount} of ${shown.length} answers` : '';
+    return savedCount < savedMessages.length
+      ? `${savedMessages.length - savedCount} of ${savedMessages.length} answers`
+      : '';
   },
 };
 
 const checkActivity: KillTestActivity = {
   name: 'taking a check',
   path: ({ events }) => `check/${moduleIds[events.length % moduleIds.length]}/`,
-  savedIndicator: { selector: 'main [role=img]', words: /^Question/m },
+  savedIndicator: { selector: 'main [role=img]', pattern: /^Question/m },
   maxDurationMs: 2000,
   begin: (page) =>
     page
@@ -106,11 +108,11 @@ const checkActivity: KillTestActivity = {
       .last()
       .click(),
   perform: ({ page, random }) => startRandomInput(page, random),
-  describeLoss: ({ shown, before, after }) => {
+  describeLoss: ({ savedMessages, before, after }) => {
     const module = moduleIds[before.events.length % moduleIds.length];
     const attempts = selectDumpRows(after, 'check').filter((row) => row.module === module);
     const latestAttempt = attempts.toSorted((a, b) => b.startedAt - a.startedAt)[0];
-    const reportedCount = Math.max(0, ...shown.map(parseAnsweredCount));
+    const reportedCount = Math.max(0, ...savedMessages.map(parseAnsweredCount));
     const savedCount = latestAttempt?.answers.length ?? 0;
     return savedCount < reportedCount ? `${reportedCount - savedCount} of ${reportedCount} answers` : '';
   },
@@ -123,7 +125,7 @@ const parseAnsweredCount = (message: string): number =>
 const mergeActivity: KillTestActivity = {
   name: 'merging a backup',
   path: () => 'you/settings/',
-  savedIndicator: { selector: 'main', words: /Progress restored \(\d+ answers/ },
+  savedIndicator: { selector: 'main', pattern: /Progress restored \(\d+ answers/ },
   maxDurationMs: 1500,
   perform: async ({ page, random }) => {
     const file = {
@@ -134,10 +136,10 @@ const mergeActivity: KillTestActivity = {
     await page.locator('input[type=file]').setInputFiles(file);
     await page.getByRole('dialog').getByRole('button', { name: 'Restore progress' }).click();
   },
-  describeLoss: ({ shown, before, after }) => {
+  describeLoss: ({ savedMessages, before, after }) => {
     const reportedCount = Math.max(
       0,
-      ...shown.map((message) => Number(/Progress restored \((\d+) answers/.exec(message)?.[1] ?? 0)),
+      ...savedMessages.map((message) => Number(/Progress restored \((\d+) answers/.exec(message)?.[1] ?? 0)),
     );
     const savedCount = listNewEvents(before, after).length;
     return savedCount < reportedCount ? `${reportedCount - savedCount} of ${reportedCount} entries` : '';
@@ -164,16 +166,16 @@ const updateActivity: KillTestActivity = {
   // Every earlier kill may have come before the install finished, and a page that isn't installed reloads after a
   // release.
   begin: waitForInstall,
-  perform: async ({ page, release, onShown }) => {
-    const scriptUrl = readStartScriptUrl(await release());
+  perform: async ({ page, publishUpdate, onSavedMessage }) => {
+    const scriptUrl = readStartScriptUrl(await publishUpdate());
     await checkForNewVersion(page);
     await updatePrompt(page).click();
     await expect(runningScript(page)).toHaveAttribute('href', scriptUrl);
-    await started(page);
-    onShown(scriptUrl);
+    await waitForAppStart(page);
+    onSavedMessage(scriptUrl);
   },
-  describeLoss: ({ shown, running }) =>
-    shown.includes(running) || shown.length === 0 ? '' : `version ${shown.join()}`,
+  describeLoss: ({ savedMessages, runningScriptUrl }) =>
+    savedMessages.includes(runningScriptUrl) || savedMessages.length === 0 ? '' : `version ${savedMessages.join()}`,
 };
 
 export const killTestActivities = [

@@ -15,7 +15,7 @@ const KEYS = '    1234su';
  */
 export async function watchElementText(
   page: Page,
-  { selector, words: pattern }: { readonly selector: string; readonly words: RegExp },
+  { selector, pattern }: { readonly selector: string; readonly pattern: RegExp },
   onMatch: (text: string) => void,
 ): Promise<void> {
   await page.exposeFunction('tellShown', (text: string) => pattern.test(text) && onMatch(text));

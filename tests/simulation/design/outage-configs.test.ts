@@ -21,7 +21,7 @@ const reports = {
 const folder = 'content/distributed-systems/outages';
 const linkedOutages = readdirSync(folder).flatMap((fileName) => {
   const { id, model } = outage.parse(JSON.parse(readFileSync(`${folder}/${fileName}`, 'utf8')));
-  return model ? [{ id, wanted: model }] : [];
+  return model ? [{ id, linkedConfig: model }] : [];
 });
 
 test('every outage that links to a design model is checked against its report here', () => {
@@ -30,7 +30,7 @@ test('every outage that links to a design model is checked against its report he
 
 test.each(linkedOutages)(
   'the configuration that $id links to suffers the harm in its report',
-  async ({ id, wanted: linkedConfig }) => {
+  async ({ id, linkedConfig }) => {
     const model = await designModels[linkedConfig.id as keyof typeof designModels]!();
     const { question, fault, step } = reports[id as keyof typeof reports];
     const ruledOut = model.faults.filter((kind) => kind !== fault);

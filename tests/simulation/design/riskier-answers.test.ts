@@ -90,34 +90,37 @@ const MAX_CONFIGS = chooseSweepSize(1000, Infinity);
 const modelSamples = allDesignModels.map((model) => ({
   id: model.id,
   model,
-  all: sampleOfferedSettings(model, MAX_CONFIGS),
+  sampledSettings: sampleOfferedSettings(model, MAX_CONFIGS),
 }));
 
-test.each(modelSamples)('the risk orders for $id only name answers that its form offers', ({ id, all }) => {
+test.each(modelSamples)('the risk orders for $id only name answers that its form offers', ({ id, sampledSettings }) => {
   const invalidOrders = (riskOrdersByModel[id] ?? expect.fail(`${id} has no orders.`)).filter((order) => {
     const [field = '', ...values] = order.split(/:? /);
-    return values.some((value) => value !== '*' && !all.some((settings) => settings[field] === value));
+    return values.some((value) => value !== '*' && !sampledSettings.some((settings) => settings[field] === value));
   });
   expect(invalidOrders).toEqual([]);
 });
 
-test.each(modelSamples)('a riskier answer for $id never gets fewer or milder warnings', ({ model, all }) => {
-  const looksSafer = (riskierSettings: SettingValues, saferSettings: SettingValues): boolean =>
-    listUnseenLosses(model.id, riskierSettings).length < listUnseenLosses(model.id, saferSettings).length ||
-    listLossQuestions(model).some(
-      ({ id }) =>
-        getMinFaultsOutsideModel(model, riskierSettings, id) > getMinFaultsOutsideModel(model, saferSettings, id),
+test.each(modelSamples)(
+  'a riskier answer for $id never gets fewer or milder warnings',
+  ({ model, sampledSettings }) => {
+    const looksSafer = (riskierSettings: SettingValues, saferSettings: SettingValues): boolean =>
+      listUnseenLosses(model.id, riskierSettings).length < listUnseenLosses(model.id, saferSettings).length ||
+      listLossQuestions(model).some(
+        ({ id }) =>
+          getMinFaultsOutsideModel(model, riskierSettings, id) > getMinFaultsOutsideModel(model, saferSettings, id),
+      );
+    const violations = sampledSettings.flatMap((saferSettings) =>
+      listRiskierSettings(model, saferSettings)
+        .filter((riskierSettings) => looksSafer(riskierSettings, saferSettings))
+        .map(
+          (riskierSettings) =>
+            `${buildFragment(model, riskierSettings)} is calmer than ${buildFragment(model, saferSettings)}`,
+        ),
     );
-  const violations = all.flatMap((saferSettings) =>
-    listRiskierSettings(model, saferSettings)
-      .filter((riskierSettings) => looksSafer(riskierSettings, saferSettings))
-      .map(
-        (riskierSettings) =>
-          `${buildFragment(model, riskierSettings)} is calmer than ${buildFragment(model, saferSettings)}`,
-      ),
-  );
-  expect(violations.slice(0, 3)).toEqual([]);
-});
+    expect(violations.slice(0, 3)).toEqual([]);
+  },
+);
 
 test.each([
   ['postgresql', { standbys: '0' }],
@@ -130,10 +133,10 @@ test.each([
 
 test.each(modelSamples)(
   'the headline for $id accounts for every fault count mentioned in the small print',
-  ({ model, all }) => {
+  ({ model, sampledSettings }) => {
     const assumptions = Object.values(readDesignText(model).assumes ?? {}).flat();
     expect(assumptions.filter(({ text, fewestFaults = Infinity }) => parseFaultCount(text) < fewestFaults)).toEqual([]);
-    const violations = all.filter((settings) => {
+    const violations = sampledSettings.filter((settings) => {
       const headlineFaultCount = Math.min(
         ...listLossQuestions(model).map(({ id }) => getMinFaultsOutsideModel(model, settings, id)),
       );
@@ -145,8 +148,8 @@ test.each(modelSamples)(
 
 test.each(modelSamples)(
   'a saved review of $id, which only stores the link, lists the same losses',
-  ({ model, all }) => {
-    const mismatches = all.filter((settings) => {
+  ({ model, sampledSettings }) => {
+    const mismatches = sampledSettings.filter((settings) => {
       const linkSettings = Object.fromEntries(new URLSearchParams(buildFragment(model, settings)));
       return listUnseenLosses(model.id, linkSettings).join() !== listUnseenLosses(model.id, settings).join();
     });

@@ -40,7 +40,7 @@ interface Reply {
 /** Replies on different links can arrive in either order, so they're compared link by link. */
 const sortByLink = (replies: readonly Reply[]): Reply[] => replies.toSorted((a, b) => a.from - b.from || a.to - b.to);
 
-/** Feeds each recorded request to our Raft implementation, and returns its replies (`ours`) and etcd's (`etcds`). */
+/** Feeds each recorded request to our Raft implementation, and returns its replies and etcd's. */
 function replay({ messages = [], logsBefore = [] }: RecordedRun) {
   const names = logsBefore.map(({ who }) => who);
   const servers = logsBefore.map(({ lastLogIndex, lastLogTerm }, self): Server => {
@@ -64,16 +64,16 @@ function replay({ messages = [], logsBefore = [] }: RecordedRun) {
       if (effect.kind === 'send') ours.push({ from: to, to: effect.to, message: effect.message });
     }
   }
-  return { ours: sortByLink(ours), etcds: sortByLink(etcds) };
+  return { ourReplies: sortByLink(ours), etcdReplies: sortByLink(etcds) };
 }
 
 describe('our Raft implementation, given the messages recorded on etcd', () => {
   it.each(recordsWithMessages.map((record) => [record.id, record] as const))(
     'replies as etcd did in “%s”',
     (_, record) => {
-      const { ours, etcds } = replay(record);
-      expect(etcds.length).toBeGreaterThan(0);
-      expect(ours).toEqual(etcds);
+      const { ourReplies, etcdReplies } = replay(record);
+      expect(etcdReplies.length).toBeGreaterThan(0);
+      expect(ourReplies).toEqual(etcdReplies);
     },
   );
 
@@ -84,9 +84,11 @@ describe('our Raft implementation, given the messages recorded on etcd', () => {
         message.kind === 'Vote' ? { ...message, voteGranted: false } : message,
       ),
     }));
-    expect(tamperedRecords.map(replay).some(({ ours, etcds }) => JSON.stringify(ours) !== JSON.stringify(etcds))).toBe(
-      true,
-    );
+    expect(
+      tamperedRecords
+        .map(replay)
+        .some(({ ourReplies, etcdReplies }) => JSON.stringify(ourReplies) !== JSON.stringify(etcdReplies)),
+    ).toBe(true);
   });
 
   it('is tested with both an election and a write', () => {

@@ -22,35 +22,39 @@ const writes = Array.from({ length: 40 }, (_, index) => `v${index}`);
  * Starts three servers and runs them until they've elected a leader, with a client that keeps writing. The invariants
  * are checked after every move.
  *
- * `far` is the follower that tests cut off, and `middle` is the other one. `until` advances the run to a time, and
- * `links` cuts or heals a node's links to the given peers.
+ * `cutFollower` is the follower that tests cut off, and `otherFollower` is the other one. `advanceTo` advances the run
+ * to a time, and `changeLinks` cuts or heals a node's links to the given peers.
  */
 function startCluster(options: Options, seed: number, values: readonly string[] = writes) {
   const config = raftConfig({ servers: 3, ...options }, unlimitedFaults, values);
   const run = startTimedRun(config, seed, { link: { latency: [5, 15], loss: 0, duplication: 0 }, thinkTime: [20, 60] });
   let world!: World<Raft>;
-  const until = (time: number) => {
+  const advanceTo = (time: number) => {
     for (let timedMove = run.next(time); timedMove; timedMove = run.next(time)) {
       world = timedMove.world;
       expect(findInvariantViolation({ invariants: raftInvariants }, world)).toBeNull();
     }
     return world;
   };
-  const [leader] = findRaftLeaders(until(1500));
-  const [middle, far] = [0, 1, 2].filter((node) => node !== leader!.node) as [number, number];
-  const links = (kind: 'cut' | 'heal', node: number, ...peers: number[]) => {
+  const [leader] = findRaftLeaders(advanceTo(1500));
+  const [otherFollower, cutFollower] = [0, 1, 2].filter((node) => node !== leader!.node) as [number, number];
+  const changeLinks = (kind: 'cut' | 'heal', node: number, ...peers: number[]) => {
     for (const peer of peers) run.make({ kind, between: [Math.min(node, peer), Math.max(node, peer)] });
   };
   const stillLeads = (time: number) =>
-    findRaftLeaders(until(time)).some(({ node, term }) => node === leader!.node && term === leader!.term);
-  return { leader: leader!.node, middle, far, until, links, stillLeads };
+    findRaftLeaders(advanceTo(time)).some(({ node, term }) => node === leader!.node && term === leader!.term);
+  return { leader: leader!.node, otherFollower, cutFollower, advanceTo, changeLinks, stillLeads };
 }
 
 function survivesFollowerReturn(options: Options, seed: number, values?: readonly string[]): boolean {
-  const { leader, middle, far, until, links, stillLeads } = startCluster(options, seed, values);
-  links('cut', far, leader, middle);
-  until(3000);
-  links('heal', far, leader, middle);
+  const { leader, otherFollower, cutFollower, advanceTo, changeLinks, stillLeads } = startCluster(
+    options,
+    seed,
+    values,
+  );
+  changeLinks('cut', cutFollower, leader, otherFollower);
+  advanceTo(3000);
+  changeLinks('heal', cutFollower, leader, otherFollower);
   return stillLeads(4000);
 }
 
@@ -66,10 +70,10 @@ test('without writes, the returning follower’s log is recent enough to win, so
 
 /** Returns whether the leader still leads while its link to one follower is cut, and after that link has healed. */
 function trackLeaderThroughCut(options: Options, seed: number): readonly boolean[] {
-  const { leader, far, links, stillLeads } = startCluster(options, seed);
-  links('cut', far, leader);
+  const { leader, cutFollower, changeLinks, stillLeads } = startCluster(options, seed);
+  changeLinks('cut', cutFollower, leader);
   const leadsDuringCut = stillLeads(3000);
-  links('heal', far, leader);
+  changeLinks('heal', cutFollower, leader);
   return [leadsDuringCut, stillLeads(4000)];
 }
 
@@ -84,8 +88,8 @@ test.each([
 test('a leader that is cut off steps down within two timeouts, but only with CheckQuorum', () => {
   for (const checkQuorum of [false, true]) {
     for (const seed of seeds) {
-      const { leader, middle, far, links, stillLeads } = startCluster({ checkQuorum }, seed);
-      links('cut', leader, middle, far);
+      const { leader, otherFollower, cutFollower, changeLinks, stillLeads } = startCluster({ checkQuorum }, seed);
+      changeLinks('cut', leader, otherFollower, cutFollower);
       expect(stillLeads(1500 + 2 * 150)).toBe(!checkQuorum);
     }
   }

@@ -14,13 +14,13 @@ const offers = courseRounds.flatMap(([puzzleId, roundId, round]) => {
     const deliveries = findRemainingDeliveries(game, state, isGoal);
     return deliveries.length === 0
       ? []
-      : [{ name: `${puzzleId}, ${roundId}`, game, isGoal, path, position, rest: deliveries }];
+      : [{ name: `${puzzleId}, ${roundId}`, game, isGoal, path, position, deliveries }];
   });
 });
 
 test('the remaining deliveries are all ordinary delivery moves, and add no extra move to a shortest solution', () => {
   expect(offers.length).toBeGreaterThan(5);
-  for (const { name, game, isGoal, path, position, rest: deliveries } of offers) {
+  for (const { name, game, isGoal, path, position, deliveries } of offers) {
     const { replay } = replayAll(game.system, [...path.slice(0, position), ...deliveries]);
     const deliveryChecks = replay.moves.map(
       (move, index) => game.listMoveNames(move)[0] === 'deliver' || index < position,

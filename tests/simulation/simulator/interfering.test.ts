@@ -42,7 +42,7 @@ function runWithManualMoves(seed: number, turns: readonly (readonly [wait: numbe
     manualMoves.push({ after: timedMoves.length - manualMoves.length, move });
     timedMoves.push(run.make(move));
   }
-  return { happenings: timedMoves, made: manualMoves };
+  return { timedMoves, manualMoves };
 }
 
 /** Makes the same manual moves at the same points in the run, but without pausing in between. */
@@ -67,7 +67,7 @@ test('the same manual moves at the same points give the same run', () => {
   const turn = fc.tuple(fc.integer({ min: 0, max: 20 }), fc.nat(30));
   fc.assert(
     fc.property(fc.nat(1000), fc.array(turn, { minLength: 1, maxLength: 12 }), (seed, turns) => {
-      const { happenings: timedMoves, made: manualMoves } = runWithManualMoves(seed, turns);
+      const { timedMoves, manualMoves } = runWithManualMoves(seed, turns);
       expect(serialiseMoves(replayManualMoves(seed, manualMoves, timedMoves.length))).toEqual(
         serialiseMoves(timedMoves),
       );

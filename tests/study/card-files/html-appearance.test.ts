@@ -14,7 +14,7 @@ import { emptyCardText } from '#content/own-cards/own-card.ts';
 interface Sample {
   readonly html: string;
   /** Each visible character followed by its formatting marks. For example, a bold italic x is `['x', 'b', 'i']`. */
-  readonly signs: readonly (readonly string[])[];
+  readonly characters: readonly (readonly string[])[];
 }
 
 /** Pairs each character with `marks`, skipping whitespace and word joiners (U+2060). */
@@ -22,7 +22,7 @@ const toMarkedCharacters = (text: string, marks: readonly string[] = []) =>
   Array.from(text.replaceAll(/[\s\u2060]/g, ''), (character) => [character, ...marks]);
 const concatSamples = (samples: readonly Sample[]): Sample => ({
   html: samples.map(({ html }) => html).join(''),
-  signs: samples.flatMap(({ signs }) => signs),
+  characters: samples.flatMap(({ characters }) => characters),
 });
 const sequenceOf = (sample: fc.Arbitrary<Sample>) =>
   fc.array(sample, { minLength: 1, maxLength: 3 }).map(concatSamples);
@@ -31,7 +31,7 @@ const wrapWith =
   (start: string, end: string, mark?: string) =>
   (innerSample: Sample): Sample => ({
     html: start + innerSample.html + end,
-    signs: innerSample.signs.map((entry) => (mark === undefined ? entry : [...entry, mark])),
+    characters: innerSample.characters.map((entry) => (mark === undefined ? entry : [...entry, mark])),
   });
 const wrapInTag = (tag: string, mark?: string) => wrapWith(`<${tag}>`, `</${tag}>`, mark);
 
@@ -42,7 +42,7 @@ const plainText = fc
   })
   // Avoid creating `::`, which would start a hint inside a cloze.
   .map((tokens) => tokens.join('').replaceAll(/:+/g, ':').replace(/:$/, ':.'))
-  .map((text): Sample => ({ html: escapeCardHtml(text), signs: toMarkedCharacters(text) }));
+  .map((text): Sample => ({ html: escapeCardHtml(text), characters: toMarkedCharacters(text) }));
 const MARKS = ['b', 'i', 'u', 's', 'sup', 'mark'];
 const withMarks = (innerSamples: fc.Arbitrary<Sample>) =>
   sequenceOf(
@@ -63,9 +63,10 @@ const line = fc.oneof(
   withMarks(
     fc.oneof(
       formattedText,
-      formattedText
-        .map(wrapWith('{{c1::x', 'x}}'))
-        .map(({ html, signs }) => ({ html, signs: [['x'], ...signs, ['x']].map((entry) => [...entry, 'gap']) })),
+      formattedText.map(wrapWith('{{c1::x', 'x}}')).map(({ html, characters }) => ({
+        html,
+        characters: [['x'], ...characters, ['x']].map((entry) => [...entry, 'gap']),
+      })),
     ),
   ),
 );
@@ -89,7 +90,7 @@ const marksByTag: Readonly<Record<string, string>> = {
   a: 'a',
   ...Object.fromEntries(MARKS.map((mark) => [mark, mark])),
 };
-function listRenderedCharacters(node: CardNode, marks: readonly string[]): Sample['signs'] {
+function listRenderedCharacters(node: CardNode, marks: readonly string[]): Sample['characters'] {
   if (node.kind === 'words') return toMarkedCharacters(node.text, node.isCloze ? [...marks, 'gap'] : marks);
   if (node.kind !== 'element') return [[node.kind]];
   const mark = marksByTag[node.tag];
@@ -99,12 +100,12 @@ function listRenderedCharacters(node: CardNode, marks: readonly string[]): Sampl
 /**
  * Formats each character with its marks sorted and deduplicated, so that nesting order doesn't affect the comparison.
  */
-const formatCharacters = (entries: Sample['signs']) =>
+const formatCharacters = (entries: Sample['characters']) =>
   entries.map(([character, ...marks]) => [character, ...new Set(marks.sort())].join(' '));
 
 test('a field keeps its text, clozes and formatting', async () => {
   await fc.assert(
-    fc.asyncProperty(field, async ({ html, signs }) => {
+    fc.asyncProperty(field, async ({ html, characters }) => {
       const { markup, texts } = unifyMarkup([await parseHtmlSide(html, async () => undefined)]);
       const text = { ...emptyCardText, markup, prompt: texts[0]?.text ?? '' };
       const renderedCharacters = buildCardSides({ id: ownCardId('key', 1), text }, true).prompt.flatMap(
@@ -114,7 +115,7 @@ test('a field keeps its text, clozes and formatting', async () => {
             : runs.map((run) => ({ kind: 'words' as const, ...run }))
           ).flatMap((node) => listRenderedCharacters(node, kind === 'code' ? ['code'] : [])),
       );
-      expect(formatCharacters(renderedCharacters), text.prompt).toEqual(formatCharacters(signs));
+      expect(formatCharacters(renderedCharacters), text.prompt).toEqual(formatCharacters(characters));
     }),
     { seed: 1, numRuns: 300 },
   );

@@ -62,7 +62,7 @@ export const cassandraHarms: HarmRules = (setUp) => {
 };
 
 /** Creates a solver for the drills that ask which change to a design would rule out all the listed threats. */
-export const changeSolver =
+export const createChangeSolver =
   (harms: HarmRules) =>
   ({ setUp, demand, changes }: ChangeCase): readonly string[] => {
     const meetsDemand = (config: DrillConfig) => demand.threats.every((threat) => harms(config)[threat] === false);
@@ -72,7 +72,7 @@ export const changeSolver =
   };
 
 /** Creates a solver for the drills that ask what can go wrong with a design. Each option's ID is the ID of a threat. */
-export const faultSolver =
+export const createFaultSolver =
   (harms: HarmRules) =>
   ({ setUp }: FaultCase, _optionTexts: readonly string[], drill: Item): readonly string[] => {
     const { parts } = arrangeItemChoices(drill, 0);

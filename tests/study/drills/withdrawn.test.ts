@@ -24,8 +24,9 @@ describe.each(['fix-the-retry', 'break-the-retry'])('%s', (id) => {
   });
 
   test('a new drill’s ID gives the same question again', () => {
-    for (const drill of freshDrills)
+    for (const drill of freshDrills) {
       expect(buildDrillFromMetadata({ ...metadataList[0]!, id: drill.id })).toEqual(drill);
+    }
   });
 
   test('a stored ID is never skipped', () => {

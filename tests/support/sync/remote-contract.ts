@@ -70,7 +70,7 @@ export function testRemoteContract(startServer: () => Promise<StorageServer>): v
   test('a wrong token, a read-only token, a missing remote and a wrong key each give a different error', async () => {
     const { access, readOnly } = await server.newStorage();
     const getConnectionErrorKind = async (testedAccess: RemoteAccess) =>
-      (await unwrapError(testConnection((await createDevice(testedAccess)).parts))).kind;
+      (await unwrapError(testConnection((await createDevice(testedAccess)).dependencies))).kind;
     const isBucket = access.kind === 's3';
     expect(
       await getConnectionErrorKind(isBucket ? { ...access, secret: 'wrong' } : { ...access, token: 'wrong' }),
@@ -81,9 +81,9 @@ export function testRemoteContract(startServer: () => Promise<StorageServer>): v
       ? { ...access, address: `${access.address}x` }
       : { ...access, repository: 'learner/none' };
     expect(await getConnectionErrorKind(missingAccess)).toBe('not-found');
-    const { parts } = await createDevice(access);
-    await unwrapValue(testConnection(parts));
-    expect(await unwrapError(testConnection({ ...parts, key: await importSyncKey(buildSyncKey(2)) }))).toEqual({
+    const { dependencies } = await createDevice(access);
+    await unwrapValue(testConnection(dependencies));
+    expect(await unwrapError(testConnection({ ...dependencies, key: await importSyncKey(buildSyncKey(2)) }))).toEqual({
       kind: 'wrong-key',
     });
   });
@@ -97,7 +97,7 @@ export function testRemoteContract(startServer: () => Promise<StorageServer>): v
     await storage.put({ 'apps/other.txt': 'x' });
     const locate = async (path: string) => {
       const enteredAccess = { ...access, address: access.address + path, region: 'us-east-1' };
-      return (await unwrapValue(testConnection((await createDevice(enteredAccess)).parts))).located;
+      return (await unwrapValue(testConnection((await createDevice(enteredAccess)).dependencies))).located;
     };
     expect(await locate('/apps')).toEqual({ ...access, folder: 'apps' });
     const folderAccess = { ...access, folder: 'my%20apps/c%2B%2B' };
@@ -119,7 +119,7 @@ export function testRemoteContract(startServer: () => Promise<StorageServer>): v
     for (const device of [laptop, phone, phone, laptop, laptop]) await unwrapValue(device.sync());
     for (const device of [phone, laptop]) {
       for (const { id, bytes } of [...largeImages, smallImage]) {
-        expect(Buffer.compare((await unwrapValue(device.parts.images.get(id)))!.bytes, bytes)).toBe(0);
+        expect(Buffer.compare((await unwrapValue(device.dependencies.images.get(id)))!.bytes, bytes)).toBe(0);
       }
     }
     // On GitHub, each large image gets its own bundle.
@@ -134,7 +134,7 @@ export function testRemoteContract(startServer: () => Promise<StorageServer>): v
     await unwrapValue(firstDevice.store.merge(buildPastGrades(600)));
     await unwrapValue(firstDevice.sync());
     for (const round of [1, 2]) {
-      await Promise.all(devices.map((device, index) => device.keep(`concept-${round}-${index}`)));
+      await Promise.all(devices.map((device, index) => device.keepConcept(`concept-${round}-${index}`)));
       // A write conflict can outlast one sync's retries. If so, the next sync catches up.
       for (const result of await Promise.all(devices.map((device) => device.sync()))) {
         if (!result.ok) expect(result.error.kind).toBe('busy');

@@ -35,13 +35,12 @@ interface World {
   readonly random: Random;
   readonly remote: MemoryRemote;
   /** Writes that a device has given up on, but that may still reach the remote. */
-  readonly delayed: (() => Promise<unknown>)[];
+  readonly delayedWrites: (() => Promise<unknown>)[];
   /**
    * For each note, the texts that were typed and haven't been overwritten by a later edit. All of them must survive.
    */
-  readonly typed: Map<string, Set<string>>;
-  /** The IDs of the events that the devices have appended. */
-  readonly recorded: Set<string>;
+  readonly survivingNoteTexts: Map<string, Set<string>>;
+  readonly appendedEventIds: Set<string>;
   /** The number of times each kind of fault has been injected. */
   readonly counts: Record<string, number>;
 }
@@ -60,8 +59,8 @@ function shouldInjectFault({ random, counts }: World, faultName: string, probabi
  * Prepares a sync, and returns a function that runs it up to its next pause. That function resolves with true if the
  * sync has more to do.
  */
-function startSync(world: World, { parts }: SyncingDevice): () => Promise<boolean> {
-  const { random, remote, delayed } = world;
+function startSync(world: World, { dependencies }: SyncingDevice): () => Promise<boolean> {
+  const { random, remote, delayedWrites } = world;
   let onStepEnd = (_hasMore: boolean): void => {};
   let onError = (_error: unknown): void => {};
   let resume = (): void =>
@@ -84,13 +83,13 @@ function startSync(world: World, { parts }: SyncingDevice): () => Promise<boolea
     };
   const failWithRandomError = async () => failed(pickRandom(random, remoteErrors));
   const pausingDependencies: SyncDependencies = {
-    ...parts,
-    log: { ...parts.log, merge: withPauses(parts.log.merge), find: withPauses(parts.log.find) },
+    ...dependencies,
+    log: { ...dependencies.log, merge: withPauses(dependencies.log.merge), find: withPauses(dependencies.log.find) },
     remote: {
       list: withPauses(() => (shouldInjectFault(world, 'error', 0.1) ? failWithRandomError() : remote.list())),
       read: (file) => (shouldInjectFault(world, 'error', 0.1) ? failWithRandomError() : remote.read(file)),
       write: withPauses(async (...args) => {
-        if (shouldInjectFault(world, 'delayed write', 0.15)) delayed.push(() => remote.write(...args));
+        if (shouldInjectFault(world, 'delayed write', 0.15)) delayedWrites.push(() => remote.write(...args));
         else if (shouldInjectFault(world, 'lost answer', 0.2)) await remote.write(...args);
         else return remote.write(...args);
         return failWithRandomError();
@@ -106,7 +105,7 @@ function startSync(world: World, { parts }: SyncingDevice): () => Promise<boolea
 
 /** Grades a card or edits a note. Some notes are long enough to fill a sync file. */
 async function study(world: World, { store, events }: SyncingDevice, step: number): Promise<void> {
-  const { random, typed, recorded } = world;
+  const { random, survivingNoteTexts, appendedEventIds } = world;
   const clockErrorHours = shouldInjectFault(world, 'wrong clock', 0.1)
     ? pickRandom(random, [-9000, -30, -1, 20, 50, 9000])
     : 0;
@@ -125,17 +124,17 @@ async function study(world: World, { store, events }: SyncingDevice, step: numbe
     const key = pickRandom(random, NOTE_KEYS);
     const text = `Typed in step ${step}${random() < 0.15 ? '.'.repeat(70_000) : ''}`;
     const row = await unwrapValue(store.row('note', key));
-    typed.get(key)?.delete(getFieldText(row, 'text'));
-    typed.get(key)?.add(text);
+    survivingNoteTexts.get(key)?.delete(getFieldText(row, 'text'));
+    survivingNoteTexts.get(key)?.add(text);
     bodies = buildTextsWrittenEvents('note', [buildWritingEdit(key, row, { text })], `version${step}`);
   }
-  for (const { id } of await unwrapValue(store.append(bodies, { at: timeMs, offset: 0 }))) recorded.add(id);
+  for (const { id } of await unwrapValue(store.append(bodies, { at: timeMs, offset: 0 }))) appendedEventIds.add(id);
 }
 
 /** May deliver a delayed write, and may then empty the remote, or delete or truncate one of its files. */
 async function injectRemoteFaults(world: World): Promise<void> {
-  const { random, remote, delayed } = world;
-  if (random() < 0.5) await delayed.splice(Math.floor(random() * delayed.length), 1)[0]?.();
+  const { random, remote, delayedWrites } = world;
+  if (random() < 0.5) await delayedWrites.splice(Math.floor(random() * delayedWrites.length), 1)[0]?.();
   if (remote.files.size === 0) return;
   const [name, { content }] = pickRandom(random, [...remote.files]);
   if (shouldInjectFault(world, 'emptied storage', 0.04)) remote.files.clear();
@@ -151,8 +150,8 @@ export async function runRandomSyncSchedule(seed: number, counts: Record<string,
   resetIndexedDb();
   const random = createRandom(seed);
   const remote = createMemoryRemote(seed % 2 === 0 ? 'repository' : 'bucket');
-  const typed = new Map(NOTE_KEYS.map((key) => [key, new Set<string>()]));
-  const world: World = { random, remote, delayed: [], typed, recorded: new Set(), counts };
+  const survivingNoteTexts = new Map(NOTE_KEYS.map((key) => [key, new Set<string>()]));
+  const world: World = { random, remote, delayedWrites: [], survivingNoteTexts, appendedEventIds: new Set(), counts };
   const devices = [
     await createSyncingDevice(remote),
     await createSyncingDevice(remote),
@@ -178,7 +177,9 @@ export async function runRandomSyncSchedule(seed: number, counts: Record<string,
   const newDevice = await createSyncingDevice(remote);
   await unwrapValue(newDevice.sync());
   const log = await newDevice.events();
-  expect(new Set(log.filter(({ kind }) => kind !== 'clockCorrected').map(({ id }) => id))).toEqual(world.recorded);
+  expect(new Set(log.filter(({ kind }) => kind !== 'clockCorrected').map(({ id }) => id))).toEqual(
+    world.appendedEventIds,
+  );
   const toSortedJson = (rows: readonly unknown[]) => rows.map((row) => JSON.stringify(row)).sort();
   const expectedRows = toSortedJson([...replayLog(log, fsrs).values()]);
   for (const { events, store } of devices) {
@@ -186,7 +187,7 @@ export async function runRandomSyncSchedule(seed: number, counts: Record<string,
     expect(
       toSortedJson((await Promise.all([...allSubjectKinds].map((kind) => unwrapValue(store.rows(kind))))).flat()),
     ).toEqual(expectedRows);
-    for (const [key, texts] of typed) {
+    for (const [key, texts] of survivingNoteTexts) {
       const versions = (await unwrapValue(store.row('note', key)))?.versions ?? [];
       expect(versions.map(({ text }) => text)).toEqual(expect.arrayContaining([...texts]));
     }

@@ -22,10 +22,10 @@ export const MORNING_MS = Date.UTC(2026, 2, 2, 8);
 export interface SyncingDevice {
   readonly store: ProgressStore;
   /** The dependencies that this device passes to `sync`. */
-  readonly parts: SyncDependencies & { readonly knownFiles: ReturnType<typeof openKnownFiles> };
+  readonly dependencies: SyncDependencies & { readonly knownFiles: ReturnType<typeof openKnownFiles> };
   readonly sync: (isThorough?: boolean, nowMs?: number) => ReturnType<typeof sync>;
   /** Appends a `conceptKept` event, which is a simple way to give the device something to sync. */
-  readonly keep: (concept: string) => Promise<unknown>;
+  readonly keepConcept: (concept: string) => Promise<unknown>;
   /** Stores these images, and writes a card that shows them. */
   readonly writeCard: (key: string, images: readonly CardImage[]) => Promise<unknown>;
   readonly imageIds: () => Promise<readonly string[]>;
@@ -54,9 +54,10 @@ export async function createSyncingDevice(
   };
   return {
     store,
-    parts: dependencies,
+    dependencies,
     sync: (isThorough = false, nowMs = MORNING_MS) => sync(dependencies, { isThorough, nowMs }),
-    keep: (concept) => unwrapValue(store.append([{ kind: 'conceptKept', concept }], { at: MORNING_MS, offset: 0 })),
+    keepConcept: (concept) =>
+      unwrapValue(store.append([{ kind: 'conceptKept', concept }], { at: MORNING_MS, offset: 0 })),
     writeCard: async (key, images) => {
       await unwrapValue(dependencies.images.add(images));
       const texts = { markup: 'markdown', prompt: key, answer: images.map(({ id }) => imageMarkdown(id)).join('') };

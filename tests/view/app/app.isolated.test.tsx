@@ -72,11 +72,11 @@ function delayQuestions() {
     await gate;
     return services.content.questions();
   };
-  return { content: { ...services.content, questions }, come: finishLoading };
+  return { content: { ...services.content, questions }, finishLoading };
 }
 
 test('the old page keeps its scroll position and its focus until the new one is ready', async () => {
-  const { content, come: finishLoading } = delayQuestions();
+  const { content, finishLoading } = delayQuestions();
   const scrollToSpy = vi.spyOn(window, 'scrollTo');
   await startApp('/practise/', { content });
   await findHeading('Practise');
@@ -152,7 +152,7 @@ test('each history entry has its own state, and an outgoing screen can’t write
   const storedKey = { name: 'stored' };
   const inMemoryKey = { name: 'held', isInMemory: true };
   const readEntryValues = () => [navigation.entryState(storedKey), navigation.entryState(inMemoryKey)];
-  const { content, come: finishLoading } = delayQuestions();
+  const { content, finishLoading } = delayQuestions();
   await startApp('/practise/', { content });
   navigation.setEntryState(storedKey, 1);
   navigation.setEntryState(inMemoryKey, 2);
@@ -172,7 +172,7 @@ test('each history entry has its own state, and an outgoing screen can’t write
 test.each(['is still loading', 'is shown'])(
   'a screen whose data arrives when the next page %s can’t change that page’s history entry',
   async (nextPageState) => {
-    const { content, come: finishLoading } = delayQuestions();
+    const { content, finishLoading } = delayQuestions();
     let staleNavigation!: Services['navigation'];
     function SlowScreen() {
       staleNavigation = useServices().navigation;
@@ -238,7 +238,7 @@ test('pages other than lessons don’t show the "Back to the review" button', as
 });
 
 test('if the learner follows two links in quick succession, the second link’s page is shown', async () => {
-  const { content, come: finishLoading } = delayQuestions();
+  const { content, finishLoading } = delayQuestions();
   await startApp('/practise/', { content });
   await findHeading('Practise');
   fireEvent.click(screen.getByRole('link', { name: /^Questions to ask/ }));

@@ -56,8 +56,9 @@ function summariseDifference(comparison: RunComparison): ComparisonSummary {
   const divergenceText = describeDivergence(comparison, divergence);
   const cause = divergence[side].cause && `At that moment in ${runNouns[side]}: ${divergence[side].cause}`;
   const isDivergenceTheResult = divergence.endsAt === null || (metricText === null && !haveSameEnding(comparison));
-  if (isDivergenceTheResult)
+  if (isDivergenceTheResult) {
     return { sentence: joinSentences(metricText, divergenceText), cause, side, mark: divergence };
+  }
   return {
     sentence: metricText ?? describeNoEffect(comparison),
     cause: joinSentences(divergenceText, cause),

@@ -4,8 +4,9 @@ import type { RunComparison } from './compare.ts';
 
 export function explainNoEffect(comparison: RunComparison): string {
   const { change, original } = comparison;
-  if ('broken' in change.settingsOverride)
+  if ('broken' in change.settingsOverride) {
     return 'The rule only matters for an ordering of events that didn’t come up here.';
+  }
   if (change.settingsOverride.loss !== undefined) return explainNoEffectOfLoss(comparison);
   if (change.settingsOverride.latency !== undefined) {
     return 'A slower network only delays messages, and here that didn’t change how the run ends.';

@@ -12,18 +12,18 @@ const clock = { now: () => ({ at: 1e12, offset: 0 }) };
 
 /**
  * Returns a fake worker that responds to a request with `replies`, or with an error event. It records the requests in
- * `asked`.
+ * `requests`.
  */
 function createFakeWorker(replies: readonly RestoreReply[] | 'error') {
   const listeners = new Map<string, (event: { readonly data: RestoreReply }) => void>();
   const worker = {
-    asked: [] as RestoreRequest[],
+    requests: [] as RestoreRequest[],
     isTerminated: false,
     addEventListener: (type: string, listener: (event: { readonly data: RestoreReply }) => void) => {
       listeners.set(type, listener);
     },
     postMessage: (receivedRequest: RestoreRequest) => {
-      worker.asked.push(receivedRequest);
+      worker.requests.push(receivedRequest);
       queueMicrotask(() => {
         if (replies === 'error') listeners.get('error')?.({ data: { kind: 'progress', fraction: 0 } });
         else for (const data of replies) listeners.get('message')?.({ data });
@@ -49,7 +49,7 @@ test('a worker restores the backup, reports its progress, and is terminated at t
   );
   expect(result).toEqual(ok(report));
   expect(fractions).toEqual([0.5]);
-  expect(worker.asked).toEqual([request]);
+  expect(worker.requests).toEqual([request]);
   expect(worker.isTerminated).toBe(true);
 });
 

@@ -58,8 +58,8 @@ const [firstImage, secondImage, unusedImage] = await Promise.all([testImage(1), 
 function createDevice() {
   const services = fakeServices();
   /** Returns the IDs of the images stored on this device. */
-  const idsHere = async () => [...(await unwrapValue(services.images.sizes())).keys()];
-  return { ...services, backup: createBackupService(services), idsHere };
+  const readImageIds = async () => [...(await unwrapValue(services.images.sizes())).keys()];
+  return { ...services, backup: createBackupService(services), readImageIds };
 }
 /** Backs up a laptop that has one card with two images, and a third image that no card uses. */
 async function createZipBackup() {
@@ -118,7 +118,7 @@ test('a restore changes nothing if the backup is truncated, or if there is no sp
   phone.breakStorage({ kind: 'quota' });
   expect(await unwrapError(restoreBackupFile(phone, zip, () => {}))).toEqual({ kind: 'quota' });
   phone.breakStorage(null);
-  expect([await phone.idsHere(), await unwrapValue(phone.progress.events())]).toEqual([[], []]);
+  expect([await phone.readImageIds(), await unwrapValue(phone.progress.events())]).toEqual([[], []]);
 });
 
 const buildZip = (entries: Parameters<typeof zipSync>[0]) => new Blob([zipSync(entries) as Uint8Array<ArrayBuffer>]);
@@ -229,6 +229,6 @@ test('a colleague who imports a shared file gets the same Markdown and images, a
   const colleague = createDevice();
   await importSharedFile(colleague);
   expect(await readCardLines(colleague)).toEqual(await readCardLines(laptop));
-  expect(new Set(await colleague.idsHere())).toEqual(new Set([firstImage.id, secondImage.id]));
+  expect(new Set(await colleague.readImageIds())).toEqual(new Set([firstImage.id, secondImage.id]));
   expect(await importSharedFile(laptop)).toEqual(['unchanged', 'unchanged', 'unchanged']);
 });

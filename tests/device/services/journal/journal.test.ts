@@ -7,7 +7,7 @@ const time = { at: Date.UTC(2026, 10, 22), offset: 60 };
 const buildKeptEvents = (concept: string) => [{ kind: 'conceptKept', concept }] as const;
 const newToken = createTokenCounter();
 
-/** Creates a fake browser whose tabs share one storage. After `fill(true)`, writes fail until `fill(false)`. */
+/** Creates a fake browser whose tabs share one storage. After `setFull(true)`, writes fail until `setFull(false)`. */
 function createFakeBrowser() {
   const storage = fakeStorage();
   let isFull = false;
@@ -22,7 +22,7 @@ function createFakeBrowser() {
   return {
     storage,
     openTab: () => createJournal({ name: 'quorum.journal', storage: getLimitedStorage, newToken }),
-    fill: (shouldBeFull: boolean) => void (isFull = shouldBeFull),
+    setFull: (shouldBeFull: boolean) => void (isFull = shouldBeFull),
   };
 }
 
@@ -49,12 +49,12 @@ test('any tab can remove an entry', () => {
 });
 
 test('if storage is full, an entry is kept in memory and saved once there is space', () => {
-  const { openTab, fill } = createFakeBrowser();
+  const { openTab, setFull } = createFakeBrowser();
   const journal = openTab();
-  fill(true);
+  setFull(true);
   const entry = journal.add(buildKeptEvents('lease'), time);
   expect([journal.entries(), openTab().entries(), journal.survivesReload()]).toEqual([[entry], [], false]);
-  fill(false);
+  setFull(false);
   expect(journal.survivesReload()).toBe(true);
   expect(openTab().entries()).toMatchObject([entry]);
   expect(journal.entries()).toHaveLength(1);

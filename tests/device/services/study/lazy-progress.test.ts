@@ -11,8 +11,8 @@ const keptEvent: EventBody = { kind: 'conceptKept', concept: 'crossing' };
 const flushPromises = () => new Promise((resolve) => setImmediate(resolve));
 
 /**
- * Creates a lazy store whose loading the test controls. `come` makes the latest load succeed, `fail` makes it fail, and
- * `loads` counts the attempts.
+ * Creates a lazy store whose loading the test controls. `finishLoad` makes the latest load succeed, `fail` makes it
+ * fail, and `loads` counts the attempts.
  */
 function setUpLazyStore() {
   const store = createMemoryStore(createTokenCounter());
@@ -24,19 +24,19 @@ function setUpLazyStore() {
     progress,
     store,
     loads: () => pendingLoads.length,
-    come: () => pendingLoads.at(-1)?.resolve(store),
+    finishLoad: () => pendingLoads.at(-1)?.resolve(store),
     fail: () => pendingLoads.at(-1)?.reject(new Error('no such chunk')),
   };
 }
 
 test('the store is loaded on the first call, and only once for all calls', async () => {
-  const { progress, loads, come } = setUpLazyStore();
+  const { progress, loads, finishLoad } = setUpLazyStore();
   expect(loads()).toBe(0);
   const pendingCalls = Promise.all([
     unwrapValue(progress.append([keptEvent], time)),
     unwrapValue(progress.rows('card')),
   ]);
-  come();
+  finishLoad();
   expect((await pendingCalls)[0]).toHaveLength(1);
   expect(loads()).toBe(1);
   expect((await unwrapValue(progress.summary())).events).toBe(1);
@@ -54,10 +54,10 @@ test('the store is loaded on the first call, and only once for all calls', async
 });
 
 test('a listener that subscribes before the store is loaded is notified of its changes', async () => {
-  const { progress, come } = setUpLazyStore();
+  const { progress, finishLoad } = setUpLazyStore();
   const changedKinds: string[] = [];
   const unsubscribe = progress.subscribe((kinds) => changedKinds.push(...kinds));
-  come();
+  finishLoad();
   await progress.append([keptEvent], time);
   expect(changedKinds).toEqual(['concept']);
   unsubscribe();
@@ -66,17 +66,17 @@ test('a listener that subscribes before the store is loaded is notified of its c
 });
 
 test('a listener that unsubscribes before the store is loaded is never notified', async () => {
-  const { progress, come } = setUpLazyStore();
+  const { progress, finishLoad } = setUpLazyStore();
   const changedKinds: string[] = [];
   progress.subscribe((kinds) => changedKinds.push(...kinds))();
-  come();
+  finishLoad();
   await progress.append([keptEvent], time);
   await flushPromises();
   expect(changedKinds).toEqual([]);
 });
 
 test('if the store cannot be loaded, the call fails, and the next call loads it again and keeps all listeners', async () => {
-  const { progress, loads, come, fail } = setUpLazyStore();
+  const { progress, loads, finishLoad, fail } = setUpLazyStore();
   const changedKinds: string[] = [];
   progress.subscribe((kinds) => changedKinds.push(...kinds));
   const firstCall = unwrapError(progress.append([keptEvent], time));
@@ -85,7 +85,7 @@ test('if the store cannot be loaded, the call fails, and the next call loads it 
   await flushPromises();
   const secondCall = unwrapValue(progress.append([keptEvent], time));
   expect(loads()).toBe(2);
-  come();
+  finishLoad();
   await secondCall;
   expect(changedKinds).toEqual(['concept']);
 });

@@ -1,5 +1,5 @@
 import { breakTheFailover } from '#study/drills/families/break-the-failover.ts';
-import { faultSolver, postgresHarms } from '../design-solvers.ts';
+import { createFaultSolver, postgresHarms } from '../design-solvers.ts';
 import { testFamily } from '../family-properties.ts';
 
-testFamily(breakTheFailover, faultSolver(postgresHarms));
+testFamily(breakTheFailover, createFaultSolver(postgresHarms));

@@ -1,5 +1,5 @@
 import { breakTheRetry } from '#study/drills/families/break-the-retry.ts';
-import { faultSolver, retryHarms } from '../design-solvers.ts';
+import { createFaultSolver, retryHarms } from '../design-solvers.ts';
 import { testFamily } from '../family-properties.ts';
 
-testFamily(breakTheRetry, faultSolver(retryHarms));
+testFamily(breakTheRetry, createFaultSolver(retryHarms));

@@ -1,5 +1,5 @@
 import { fixTheFailover } from '#study/drills/families/fix-the-failover.ts';
-import { changeSolver, postgresHarms } from '../design-solvers.ts';
+import { createChangeSolver, postgresHarms } from '../design-solvers.ts';
 import { testFamily } from '../family-properties.ts';
 
-testFamily(fixTheFailover, changeSolver(postgresHarms));
+testFamily(fixTheFailover, createChangeSolver(postgresHarms));

@@ -1,5 +1,5 @@
 import { fixTheRetry } from '#study/drills/families/fix-the-retry.ts';
-import { changeSolver, retryHarms } from '../design-solvers.ts';
+import { createChangeSolver, retryHarms } from '../design-solvers.ts';
 import { testFamily } from '../family-properties.ts';
 
-testFamily(fixTheRetry, changeSolver(retryHarms));
+testFamily(fixTheRetry, createChangeSolver(retryHarms));

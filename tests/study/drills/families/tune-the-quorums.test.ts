@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { tuneTheQuorums } from '#study/drills/families/tune-the-quorums.ts';
-import { changeSolver, cassandraHarms } from '../design-solvers.ts';
+import { createChangeSolver, cassandraHarms } from '../design-solvers.ts';
 import { testFamily } from '../family-properties.ts';
 import { getCorrectAnswerTexts } from '../guessers.ts';
 import { sampleDrill } from '../sample-drill.ts';
 
-testFamily(tuneTheQuorums, changeSolver(cassandraHarms));
+testFamily(tuneTheQuorums, createChangeSolver(cassandraHarms));
 
 test('a drill whose answer adds replicas says to repair them, and no other drill does', () => {
   const drills = Array.from({ length: 200 }, (_, seed) => sampleDrill(tuneTheQuorums, 2, seed));

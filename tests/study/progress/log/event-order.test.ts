@@ -94,9 +94,9 @@ test('a new event sorts after everything in its device’s log, whatever the clo
 
 test('every event that a device had when it wrote an event sorts before that event, however wrong the clocks were', () => {
   fc.assert(
-    fc.property(historyArbitrary, ({ all, known }) => {
+    fc.property(historyArbitrary, ({ all, logsBeforeEvent }) => {
       const positions = new Map(sortEvents(all).map((event, index) => [event, index]));
-      for (const [event, earlierEvents] of known) {
+      for (const [event, earlierEvents] of logsBeforeEvent) {
         if (event.kind === 'clockCorrected') continue;
         for (const earlierEvent of earlierEvents) {
           expect(positions.get(earlierEvent)).toBeLessThan(positions.get(event) ?? 0);

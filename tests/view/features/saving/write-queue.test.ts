@@ -12,23 +12,27 @@ function openQueue(services: FakeServices = fakeServices()) {
   const errors: (StorageError | null)[] = [];
   const queue = createWriteQueue(services, (error) => errors.push(error));
   /** Queues a `conceptKept` event. The tests use the concept ID as a label for the write. */
-  const keep = (concept: string) => queue.write([{ kind: 'conceptKept', concept }]);
-  return { services, queue, keep, errors };
+  const writeConcept = (concept: string) => queue.write([{ kind: 'conceptKept', concept }]);
+  return { services, queue, writeConcept, errors };
 }
 const readWrittenConcepts = async ({ progress }: FakeServices) =>
   (await unwrapValue(progress.events())).map((event) => 'concept' in event && event.concept);
 
 test('writes happen in the order in which they were requested', async () => {
-  const { services, keep } = openQueue();
-  expect(await Promise.all([keep('one'), keep('two'), keep('three')])).toEqual([true, true, true]);
+  const { services, writeConcept } = openQueue();
+  expect(await Promise.all([writeConcept('one'), writeConcept('two'), writeConcept('three')])).toEqual([
+    true,
+    true,
+    true,
+  ]);
   expect(await readWrittenConcepts(services)).toEqual(['one', 'two', 'three']);
 });
 
 test('a failed write blocks all later ones, and each is written exactly once when storage recovers', async () => {
-  const { services, queue, keep, errors } = openQueue();
+  const { services, queue, writeConcept, errors } = openQueue();
   services.breakStorage(lostError);
-  expect(await keep('one')).toBe(false);
-  expect(await keep('two')).toBe(false);
+  expect(await writeConcept('one')).toBe(false);
+  expect(await writeConcept('two')).toBe(false);
   expect(errors.at(-1)).toEqual(lostError);
   services.breakStorage(null);
   await Promise.all([queue.flush(), queue.flush(), queue.flush()]);
@@ -36,28 +40,28 @@ test('a failed write blocks all later ones, and each is written exactly once whe
 });
 
 test('a write that is requested during another one comes after it', async () => {
-  const { services, queue, keep } = openQueue();
-  await queue.write([{ kind: 'conceptKept', concept: 'outer' }], () => void keep('inner'));
+  const { services, queue, writeConcept } = openQueue();
+  await queue.write([{ kind: 'conceptKept', concept: 'outer' }], () => void writeConcept('inner'));
   await queue.flush();
   expect(await readWrittenConcepts(services)).toEqual(['outer', 'inner']);
 });
 
 test('an exception in an operation is rethrown, but doesn’t block the queue', async () => {
-  const { services, queue, keep } = openQueue();
+  const { services, queue, writeConcept } = openQueue();
   let isFixed = false;
   const buggyOperation = queue.add(() => (isFixed ? Promise.resolve(ok(null)) : Promise.reject(new Error('a bug'))));
   await expect(buggyOperation).rejects.toThrow('a bug');
   isFixed = true;
-  await keep('next');
+  await writeConcept('next');
   expect(await readWrittenConcepts(services)).toEqual(['next']);
 });
 
 test('a write whose code couldn’t be downloaded is reported, and retried when the page is restored', async () => {
-  const { services, keep, errors } = openQueue();
+  const { services, writeConcept, errors } = openQueue();
   const appendSpy = vi
     .spyOn(services.progress, 'append')
     .mockRejectedValue(new TypeError('Importing a module script failed.'));
-  expect(await keep('one')).toBe(false);
+  expect(await writeConcept('one')).toBe(false);
   expect(errors).toMatchObject([{ kind: 'unknown' }]);
   appendSpy.mockRestore();
   dispatchEvent(new Event('pageshow'));
@@ -68,10 +72,10 @@ test('a write whose code couldn’t be downloaded is reported, and retried when 
 test('the next screen writes what the previous screen couldn’t, even after a reload', async () => {
   const previousScreen = openQueue();
   previousScreen.services.breakStorage(lostError);
-  await previousScreen.keep('left behind');
+  await previousScreen.writeConcept('left behind');
   previousScreen.services.breakStorage(null);
   const nextScreen = openQueue(previousScreen.services.reloaded());
-  await nextScreen.keep('new');
+  await nextScreen.writeConcept('new');
   expect([await readWrittenConcepts(nextScreen.services), nextScreen.errors.at(-1)]).toEqual([
     ['left behind', 'new'],
     null,
@@ -79,9 +83,9 @@ test('the next screen writes what the previous screen couldn’t, even after a r
 });
 
 test('a write that’s requested just as the previous one finishes isn’t lost', async () => {
-  const { services, queue, keep, errors } = openQueue();
-  const firstWrite = keep('first');
-  void firstWrite.then(() => keep('second'));
+  const { services, queue, writeConcept, errors } = openQueue();
+  const firstWrite = writeConcept('first');
+  void firstWrite.then(() => writeConcept('second'));
   await firstWrite;
   await expect.poll(() => readWrittenConcepts(services)).toEqual(['first', 'second']);
   await queue.flush();
@@ -91,7 +95,7 @@ test('a write that’s requested just as the previous one finishes isn’t lost'
 test('if earlier writes still fail, the next screen says so, but can read its data', async () => {
   const previousScreen = openQueue();
   previousScreen.services.breakStorage(lostError);
-  await previousScreen.keep('left behind');
+  await previousScreen.writeConcept('left behind');
   const nextScreen = openQueue(previousScreen.services.reloaded());
   await nextScreen.queue.leftoversWritten;
   let hasRead = false;

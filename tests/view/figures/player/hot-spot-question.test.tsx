@@ -21,7 +21,7 @@ function renderQuestion(chosen: string | null, isAnswered: boolean) {
       <HotSpotList {...sharedProps} legend="Point at what is wrong." />
     </>,
   );
-  return { chose: chosenIds, container };
+  return { chosenIds, container };
 }
 
 test('every spot in the picture is also in the list, with the same number', () => {
@@ -56,7 +56,7 @@ test('a picture that’s taller than its frame starts scrolled to the top', () =
 });
 
 test('a spot can be chosen in the list or in the picture', () => {
-  const { chose: chosenIds, container } = renderQuestion(null, false);
+  const { chosenIds, container } = renderQuestion(null, false);
   fireEvent.click(screen.getByRole('radio', { name: /second charge/ }));
   const spot = container.querySelector('[data-spot="again"] circle');
   expect(spot).not.toBeNull();
@@ -65,7 +65,7 @@ test('a spot can be chosen in the list or in the picture', () => {
 });
 
 test('after the answer, every spot shows its explanation, and the picture no longer responds to taps', () => {
-  const { chose: chosenIds, container } = renderQuestion('first', true);
+  const { chosenIds, container } = renderQuestion('first', true);
   expect(screen.getByText('Nobody wanted it.')).toBeTruthy();
   expect(container.querySelector('[data-spot="second"]')?.getAttribute('data-look')).toBe('right');
   expect(container.querySelector('[data-spot="first"]')?.getAttribute('data-look')).toBe('wrong');

@@ -18,12 +18,12 @@ function renderPanel() {
       <LiveRegion />
     </ServicesContext.Provider>,
   );
-  const search = () => services.searches.asked.at(-1)!;
-  const end = async (outcome: SearchOutcome) => {
-    search().end(outcome);
+  const getLatestSearch = () => services.searches.asked.at(-1)!;
+  const endSearch = async (outcome: SearchOutcome) => {
+    getLatestSearch().end(outcome);
     await waitForSearchEnd();
   };
-  return { services, unmount, search, end };
+  return { services, unmount, getLatestSearch, endSearch };
 }
 
 const getButton = (name: string) => screen.getByRole('button', { name });
@@ -53,27 +53,32 @@ const holdsOutcome: SearchOutcome = {
 };
 
 test('the search only starts on request, with the figure’s own question and a limit that a phone can handle', async () => {
-  const { services, search } = renderPanel();
+  const { services, getLatestSearch } = renderPanel();
   expect(services.searches.asked).toEqual([]);
   await press('Can the customer be charged twice?');
-  expect(search().question).toEqual({ protocol: 'request-response', requests: [[], [20]], shown: [], limit: 50_000 });
+  expect(getLatestSearch().question).toEqual({
+    protocol: 'request-response',
+    requests: [[], [20]],
+    shown: [],
+    limit: 50_000,
+  });
 });
 
 test('a running search shows its progress, but announces only its start', async () => {
-  const { search } = renderPanel();
+  const { getLatestSearch } = renderPanel();
   expect(getAriaBusy()).toBe('false');
   await press('Can the customer be charged twice?');
   expect(getAriaBusy()).toBe('true');
   expect(getAnnouncement()).toBe('Searching every order.');
-  await act(async () => search().progress({ states: 12_400, edges: 40_000, depth: 7 }));
+  await act(async () => getLatestSearch().progress({ states: 12_400, edges: 40_000, depth: 7 }));
   expect(getPanelText()).toContain('Searching: 12,400 worlds so far, 7 moves deep.');
   expect(getAnnouncement()).toBe('Searching every order.');
 });
 
 test('the answer is a single sentence, and the search’s size and bounds are collapsed', async () => {
-  const { end } = renderPanel();
+  const { endSearch } = renderPanel();
   await press('Can the customer be charged twice?');
-  await end(holdsOutcome);
+  await endSearch(holdsOutcome);
   const verdict = 'No, not in any of the orders that were tried.';
   expect(withinPanel().getByText(verdict)).toBeTruthy();
   expect(getAnnouncement()).toBe(verdict);
@@ -87,9 +92,9 @@ test('the answer is a single sentence, and the search’s size and bounds are co
 });
 
 test('if an invariant can break, the answer shows the moves that lead there, and names the missing rule', async () => {
-  const { end } = renderPanel();
+  const { endSearch } = renderPanel();
   await press('Can the customer be charged twice?');
-  await end({ ...violationOutcome, missing: 'A retry carries nothing by which the server could know it.' });
+  await endSearch({ ...violationOutcome, missing: 'A retry carries nothing by which the server could know it.' });
   expect(withinPanel().getByText('Yes, and the shortest sequence takes 2 steps.')).toBeTruthy();
   const steps = within(screen.getByRole('list', { name: 'Shortest sequence' })).getAllByRole('listitem');
   expect(steps.map(({ textContent }) => textContent)).toEqual(['1Customer pays 20', '2Customer’s request times out']);
@@ -98,26 +103,26 @@ test('if an invariant can break, the answer shows the moves that lead there, and
 });
 
 test('a stopped search has no result, and the focus returns to the button that started it', async () => {
-  const { search } = renderPanel();
+  const { getLatestSearch } = renderPanel();
   await press('Can the customer be charged twice?');
-  await act(async () => search().progress({ states: 4000, edges: 9000, depth: 5 }));
+  await act(async () => getLatestSearch().progress({ states: 4000, edges: 9000, depth: 5 }));
   getButton('Stop').focus();
   await press('Stop');
   await waitForSearchEnd();
-  expect(search().signal.aborted).toBe(true);
+  expect(getLatestSearch().signal.aborted).toBe(true);
   expect(withinPanel().getByText('Not settled: you stopped the solver.')).toBeTruthy();
   expect(screen.queryByRole('button', { name: 'Stop' })).toBeNull();
   expect(document.activeElement).toBe(getButton('Can the customer be charged twice?'));
 });
 
 test('the focus stays on the button during the search, and pressing it again does not start a second one', async () => {
-  const { services, end } = renderPanel();
+  const { services, endSearch } = renderPanel();
   getButton('Can the customer be charged twice?').focus();
   await press('Can the customer be charged twice?');
   expect(getButton('Can the customer be charged twice?').getAttribute('aria-disabled')).toBe('true');
   await press('Can the customer be charged twice?');
   expect(services.searches.asked).toHaveLength(1);
-  await end(holdsOutcome);
+  await endSearch(holdsOutcome);
   expect(document.activeElement).toBe(getButton('Can the customer be charged twice?'));
   await press('Can the customer be charged twice?');
   expect(services.searches.asked).toHaveLength(2);
@@ -134,27 +139,27 @@ test.each<[SearchOutcome, string]>([
     'Not settled: it never happens with fewer faults than in this run, but with all of them there are too many orders to try here.',
   ],
 ])('the outcome of a search is described to the learner: %o', async (outcome, expectedText) => {
-  const { end } = renderPanel();
+  const { endSearch } = renderPanel();
   await press('Can the customer be charged twice?');
-  await end(outcome);
+  await endSearch(outcome);
   expect(withinPanel().getByText(expectedText)).toBeTruthy();
 });
 
 test('a search stops when the learner leaves the page', async () => {
-  const { unmount, search } = renderPanel();
+  const { unmount, getLatestSearch } = renderPanel();
   await press('Can the customer be charged twice?');
   await act(async () => void unmount());
-  expect(search().signal.aborted).toBe(true);
+  expect(getLatestSearch().signal.aborted).toBe(true);
 });
 
 test('if the search’s code can’t be loaded, the panel says so, and the learner can try again', async () => {
-  const { search, end } = renderPanel();
+  const { getLatestSearch, endSearch } = renderPanel();
   await press('Can the customer be charged twice?');
-  search().fail(new Error('no network'));
+  getLatestSearch().fail(new Error('no network'));
   await waitForSearchEnd();
   expect(withinPanel().getByText('The solver failed: Error: no network')).toBeTruthy();
   await press('Can the customer be charged twice?');
-  await end(holdsOutcome);
+  await endSearch(holdsOutcome);
   expect(getPanelText()).toContain('No, not in any');
 });
 

@@ -26,8 +26,7 @@ export interface CourseRun {
   readonly id: string;
   readonly game: Game;
   readonly replay: Replay<unknown, unknown>;
-  /** The options that control how the timeline shows the run. */
-  readonly telling: TimelineOptions;
+  readonly timelineOptions: TimelineOptions;
   readonly story: Story;
 }
 
@@ -75,7 +74,7 @@ export function buildEndingRun(id: string, usesTimelineOptions = true): CourseRu
     { state: board.state, marks, highlights: timelineOptions.highlights },
     timelineOptions,
   );
-  return { id: usesTimelineOptions ? id : `${id} without edits`, game, replay, telling: timelineOptions, story };
+  return { id: usesTimelineOptions ? id : `${id} without edits`, game, replay, timelineOptions, story };
 }
 
 export function buildCourseRun(id: string, game: Game, path: MovePath, timelineOptions: TimelineOptions): CourseRun {
@@ -84,7 +83,7 @@ export function buildCourseRun(id: string, game: Game, path: MovePath, timelineO
     id: `${id} ${path.join('-')}`,
     game,
     replay,
-    telling: timelineOptions,
+    timelineOptions,
     story: addReceiversToLabels(buildStory(game, replay, timelineOptions)),
   };
 }

@@ -88,7 +88,7 @@ describe('facts that stop being true', () => {
 
 test('a fact that an ending marks is true for its machine at the move where it’s drawn', () => {
   // Skip runs with highlights, because a highlight only restyles an event that's already drawn.
-  for (const { id, game, replay, telling: timelineOptions, story } of runs.filter((run) => !run.telling.highlights)) {
+  for (const { id, game, replay, timelineOptions, story } of runs.filter((run) => !run.timelineOptions.highlights)) {
     for (const event of story.events) {
       // Only check the marked facts, which the ending inserts afterwards. Other facts come from their own move's board.
       if (event.kind !== 'fact' || !event.tone) continue;

@@ -11,7 +11,7 @@ import { buildSavedDesignConfig } from '#view/screens/design/build-saved-config.
 import type { LoadedDesign } from '#view/screens/design/load-design.ts';
 import { allDesignModels, readDesignText } from '#tests/simulation/design/configs.ts';
 
-/** Builds the configuration that a review would save. Its `about` function looks up the finding for a question. */
+/** Builds the configuration that a review would save. Its `getFinding` function looks up the finding for a question. */
 function buildSavedConfig(modelId: string, settings: SettingValues = {}, ruledOut: FaultKind[] = []) {
   const model =
     allDesignModels.find((candidate) => candidate.id === modelId) ?? expect.fail(`There is no model ${modelId}.`);
@@ -23,21 +23,23 @@ function buildSavedConfig(modelId: string, settings: SettingValues = {}, ruledOu
   const design = { model, page, allSources: [] } as unknown as LoadedDesign;
   const report = { answers, singles: alternatives, combinations, hasFailed: false };
   const savedConfig = buildSavedDesignConfig(design, config, report) ?? expect.fail('The report is complete.');
-  const about = (question: string) =>
+  const getFinding = (question: string) =>
     savedConfig.findings.find(({ topics }) => topics.includes(`${modelId}/${question}`)) ??
     expect.fail(`No ${question}.`);
-  return { ...savedConfig, about };
+  return { ...savedConfig, getFinding };
 }
 
 test('a risk that takes several faults keeps its severity and its fault count, and isn’t described as remote', () => {
-  const { about, findings } = buildSavedConfig('kafka', { replicas: '2', controllers: 'separate', offsets: '3' });
-  expect(about('splitStops')).toMatchObject({ rank: 'outage', faults: 2 });
-  expect(about('splitStops').headline).toMatch(/only links among brokers.*one network partition also stops writes/);
+  const { getFinding, findings } = buildSavedConfig('kafka', { replicas: '2', controllers: 'separate', offsets: '3' });
+  expect(getFinding('splitStops')).toMatchObject({ rank: 'outage', faults: 2 });
+  expect(getFinding('splitStops').headline).toMatch(
+    /only links among brokers.*one network partition also stops writes/,
+  );
   expect(JSON.stringify(findings)).not.toMatch(/remote|worth|plan for/i);
 });
 
 test('a risk that takes several faults is also compared with alternatives', () => {
-  const outageFinding = buildSavedConfig('etcd', { zones: '1+1+1' }).about('writesStop');
+  const outageFinding = buildSavedConfig('etcd', { zones: '1+1+1' }).getFinding('writesStop');
   expect(outageFinding.faults).toBe(2);
   expect(outageFinding.details.at(-1)).toMatch(/^In the model, the verdict is better with .*Five/);
 });
@@ -50,8 +52,8 @@ test.each([
   ['3600', 'an hour'],
 ])('with a lease of %s seconds, one crashed holder is said to block everyone for up to %s', (lease, durationText) => {
   for (const renewal of ['never', 'background', 'stops']) {
-    const { about, limits } = buildSavedConfig('lock', { service: 'consensus', lease, renewal });
-    expect(about('writesStop').headline).toContain(
+    const { getFinding, limits } = buildSavedConfig('lock', { service: 'consensus', lease, renewal });
+    expect(getFinding('writesStop').headline).toContain(
       `One crashed holder blocks everyone until its lock expires (up to ${durationText}),`,
     );
     expect(limits.join()).toMatch(/crashed holder keeps the lock until it expires/);
@@ -66,7 +68,7 @@ test.each<[string, SettingValues, string, RegExp]>([
 ])(
   'for %s with %o, the %s finding says how long one crash holds up the work',
   (id, settings, question, expectedText) => {
-    expect(buildSavedConfig(id, settings).about(question).headline).toMatch(expectedText);
+    expect(buildSavedConfig(id, settings).getFinding(question).headline).toMatch(expectedText);
   },
 );
 
@@ -81,10 +83,10 @@ test('faults that the learner excluded are reported as excluded, so they aren’
 const synchronousPatroni = { failover: 'patroni', mode: 'on' };
 
 test('synchronous Patroni without strict mode is compared with alternatives for both its data loss and its stale read', () => {
-  const { about } = buildSavedConfig('postgresql', synchronousPatroni);
+  const { getFinding } = buildSavedConfig('postgresql', synchronousPatroni);
   const [loss] = buildSavedConfig('postgresql', { ...synchronousPatroni, zones: '1+1' }).findings;
   expect(loss?.details.at(-1)).toMatch(/^In the model, the verdict is better with .*Strict.*cancelled COMMIT/);
-  expect(about('staleRead').details.at(-1)).toMatch(/^In the model, the verdict is better with .*watchdog/);
+  expect(getFinding('staleRead').details.at(-1)).toMatch(/^In the model, the verdict is better with .*watchdog/);
 });
 
 test.each<[SettingValues, FaultKind[], RegExp]>([
@@ -105,14 +107,14 @@ test.each<[SettingValues, FaultKind[], RegExp]>([
     const [story] = buildSavedConfig('postgresql', { ...synchronousPatroni, ...settings }, [
       ...ruledOut,
       'lostZone',
-    ]).about('lostWrite').details;
+    ]).getFinding('lostWrite').details;
     expect(story).toMatch(reason);
     expect(story).toContain('Patroni never automatically promotes a standby that wasn’t synchronous');
   },
 );
 
 test('a risk that a crash can cause says that the watchdog only helps with a long pause', () => {
-  expect(buildSavedConfig('postgresql', { failover: 'patroni' }).about('lostWrite').details.at(-1)).toContain(
+  expect(buildSavedConfig('postgresql', { failover: 'patroni' }).getFinding('lostWrite').details.at(-1)).toContain(
     'watchdog (only helps with a long pause)',
   );
 });
@@ -136,7 +138,7 @@ test('if no listed change helps, the finding names the fields that matter in the
     standbys: '2',
     names: 'any-1-BC',
     failover: 'compared',
-  }).about('writesStop');
+  }).getFinding('writesStop');
   expect(outageFinding.details.at(-1)).toMatch(/but the list isn’t complete\.$/);
 });
 
@@ -149,7 +151,7 @@ test('an alternative names every setting that differs, including where a new ser
 
 test('a finding says if a timeout could lower its fault count, because the model counts a timeout as a fault', () => {
   const redisSettings = { zones: '1+1+1', persistence: 'everysec', wait: 'wait-1', restart: 'held' };
-  expect(buildSavedConfig('redis', redisSettings).about('lostWrite').headline).toMatch(
+  expect(buildSavedConfig('redis', redisSettings).getFinding('lostWrite').headline).toMatch(
     /one crash or lost zone can lose writes when replica lag/,
   );
   const strictPatroni = {
@@ -160,7 +162,7 @@ test('a finding says if a timeout could lower its fault count, because the model
     strict: 'true',
     watchdog: 'active',
   };
-  expect(buildSavedConfig('postgresql', strictPatroni).about('lostWrite').headline).toMatch(
+  expect(buildSavedConfig('postgresql', strictPatroni).getFinding('lostWrite').headline).toMatch(
     /^Two faults[^.]*in practice one fault can be enough\..*one network partition if a timeout/,
   );
 });
@@ -188,8 +190,8 @@ test('Patroni without strict mode says in each headline about its loss that one 
 });
 
 test('a comparison’s first line warns that the change can stop writes, and it says what can still fail outside the model', () => {
-  const { about, advice } = buildSavedConfig('postgresql', { standbys: '2', zones: '1+1+1' });
-  expect(about('lostWrite').details.at(-1)).toContain('both standbys” (but it gets easier to stop writes)');
+  const { getFinding, advice } = buildSavedConfig('postgresql', { standbys: '2', zones: '1+1+1' });
+  expect(getFinding('lostWrite').details.at(-1)).toContain('both standbys” (but it gets easier to stop writes)');
   expect(JSON.stringify(advice)).toMatch(
     /Otherwise, one fault can be enough\..*With this change, [^.]*can stop writes/,
   );
@@ -204,36 +206,38 @@ test('a risk’s story includes the steps that aren’t faults, because its outc
     strict: 'true',
     watchdog: 'active',
   };
-  expect(buildSavedConfig('postgresql', settings).about('writesStop').details[0]).toMatch(/bulk load.*this far behind/);
+  expect(buildSavedConfig('postgresql', settings).getFinding('writesStop').details[0]).toMatch(
+    /bulk load.*this far behind/,
+  );
 });
 
 test('Redis says why its replicas do not save the data', () => {
-  expect(buildSavedConfig('redis').about('lostData').details[0]).toMatch(
+  expect(buildSavedConfig('redis').getFinding('lostData').details[0]).toMatch(
     /A has restarted empty\. Replicas discard .* even from an empty/,
   );
 });
 
 test('a harm that the search misses, but that’s known to happen, is flagged in the first sentence', () => {
-  const splitBrainFinding = buildSavedConfig('redis', { zones: '1+1+1', 'min-replicas': '1' }).about('twoMasters');
+  const splitBrainFinding = buildSavedConfig('redis', { zones: '1+1+1', 'min-replicas': '1' }).getFinding('twoMasters');
   expect(splitBrainFinding).toMatchObject({ path: '', faults: 0 });
   expect(splitBrainFinding.headline).toMatch(/^[^.]*in practice it can happen without any fault\./);
 });
 
 test('strict Patroni names the fault that its link shows, has no circular gain, and says what isn’t compared', () => {
-  const { about, advice, limits } = buildSavedConfig('postgresql', {
+  const { getFinding, advice, limits } = buildSavedConfig('postgresql', {
     ...synchronousPatroni,
     standbys: '2',
     zones: '1+1+1',
     strict: 'true',
   });
-  expect(about('writesStop').headline).toMatch(/^One fault, such as a crash or a network partition,/);
+  expect(getFinding('writesStop').headline).toMatch(/^One fault, such as a crash or a network partition,/);
   expect(JSON.stringify(advice)).toMatch(/cancelled wait[^.]*can no longer/);
   expect(JSON.stringify(advice)).not.toMatch(/cancelled wait[^.]*as long as no timeout cancels/);
   expect(limits.join()).toContain('restart, promote or fence');
 });
 
 test('a stale read from a synchronous standby is explained with a single “but”', () => {
-  const [story] = buildSavedConfig('postgresql', { ...synchronousPatroni, reads: 'standby' }).about(
+  const [story] = buildSavedConfig('postgresql', { ...synchronousPatroni, reads: 'standby' }).getFinding(
     'staleRead',
   ).details;
   expect(story).toContain('before the read began, but B hasn’t replayed it from its WAL yet.');

@@ -64,8 +64,8 @@ async function setUpLesson(sample: StepAction) {
     ask,
     /** Enters a correct or a wrong answer through the widget. */
     enter: (isRight: boolean) => getActionAuthoring(ask).enter(driver, ask, buildStepAnswer(ask, isRight)),
-    /** Reads the answers that have been logged. */
-    stored: async () => (await unwrapValue(services.progress.events())).filter(({ kind }) => kind === 'promptAnswered'),
+    readAnswers: async () =>
+      (await unwrapValue(services.progress.events())).filter(({ kind }) => kind === 'promptAnswered'),
     /** Opens the step as a new visit would or, if `fragment` is given, as a link would. */
     open: async (fragment = '') => {
       cleanup();
@@ -101,7 +101,7 @@ describe.each(sampleAsks)('the action $kind', (sample) => {
 
 describe.each(markedSampleAsks)('the marked action $kind', (sample) => {
   test('explains a mistake, keeps the step’s text visible, and then accepts the correct answer', async () => {
-    const { step, ask, open, enter, stored } = await setUpLesson(sample);
+    const { step, ask, open, enter, readAnswers } = await setUpLesson(sample);
     const marking = getActionRules(ask).marking!;
     const reason = normaliseSpaces(markupToPlainText(marking.mistake(ask, buildStepAnswer(ask, false)).why ?? ''));
     expect(reason, 'the sample needs a reason for its wrong answer').not.toBe('');
@@ -121,7 +121,7 @@ describe.each(markedSampleAsks)('the marked action $kind', (sample) => {
     await waitForVerdict('true');
     await waitForVerdictFocus();
     expect(getPageText()).toContain(SAMPLE_WHY);
-    await waitFor(async () => expect(await stored()).toMatchObject([{ isRight: false }]));
+    await waitFor(async () => expect(await readAnswers()).toMatchObject([{ isRight: false }]));
   });
 
   test('shows its answer on request, and can be asked again', async () => {
@@ -142,12 +142,12 @@ describe.each(markedSampleAsks)('the marked action $kind', (sample) => {
   test.each([true, false])(
     'stores an answer, and shows the same verdict after a reload (correct: %s)',
     async (isRight) => {
-      const { ask, open, enter, stored } = await setUpLesson(sample);
+      const { ask, open, enter, readAnswers } = await setUpLesson(sample);
       await open();
       await enter(isRight);
       await waitForVerdict(String(isRight));
       const choice = getActionRules(ask).marking?.toLog(buildStepAnswer(ask, isRight));
-      await waitFor(async () => expect(await stored()).toMatchObject([{ choice, isRight }]));
+      await waitFor(async () => expect(await readAnswers()).toMatchObject([{ choice, isRight }]));
       const getVerdictText = () => document.querySelector('[data-verdict]')?.textContent;
       const textBeforeReload = getVerdictText();
       await open();
@@ -156,10 +156,10 @@ describe.each(markedSampleAsks)('the marked action $kind', (sample) => {
   );
 
   test('shows its answer when opened from a link, and stores nothing', async () => {
-    const { step, open, stored } = await setUpLesson(sample);
+    const { step, open, readAnswers } = await setUpLesson(sample);
     await open(step.id);
     await waitForVerdict('shown');
-    expect(await stored()).toEqual([]);
+    expect(await readAnswers()).toEqual([]);
   });
 
   test('copes with an answer that was stored before the step was edited', async () => {
@@ -180,10 +180,10 @@ test('an answer that’s too long for a backup is truncated, and keeps its verdi
     at: [30 + index * 50, 20] as [number, number],
     isRight: index > 0,
   }));
-  const { open, enter, stored } = await setUpLesson({ kind: 'point', prompt: 'Which?', isSeveral: true, targets });
+  const { open, enter, readAnswers } = await setUpLesson({ kind: 'point', prompt: 'Which?', isSeveral: true, targets });
   await open();
   await enter(true);
   await waitForVerdict('true');
   const choice = expect.stringMatching(new RegExp(`^.{${MAX_IDENTIFIER_CHARACTERS}}$`));
-  await waitFor(async () => expect(await stored()).toMatchObject([{ choice, isRight: true }]));
+  await waitFor(async () => expect(await readAnswers()).toMatchObject([{ choice, isRight: true }]));
 });

@@ -194,7 +194,7 @@ test('before deleting everything, the app says what will be deleted, offers a ba
   fireEvent.click(dialog.getByRole('button', { name: 'Delete everything' }));
   await withinRegion('On this device').findByText('Everything has been deleted from this device.');
   expect(await readLog()).toEqual([]);
-  expect(services.snapshots.taken).toEqual(['deletion']);
+  expect(services.snapshots.takeReasons).toEqual(['deletion']);
   expect(savedFirstPaints).toEqual([{ ...defaultSettings, isReturning: false }]);
 });
 

@@ -37,14 +37,14 @@ function createDevice(remote = createMemoryRemote()) {
     },
   }));
   /** Logs a `conceptKept` event, so that there's something to sync. */
-  const keep = (concept: string) =>
+  const keepConcept = (concept: string) =>
     unwrapValue(baseServices.progress.append([{ kind: 'conceptKept', concept }], baseServices.clock.now()));
   const connect = async () => {
     await unwrapValue(sync.service.connect(pairing, true));
     await sync.service.syncChanges();
   };
-  const show = () => renderScreen(syncScreen, {}, { ...baseServices, sync });
-  return { ...baseServices, sync, remote, storage, keep, connect, show };
+  const renderSync = () => renderScreen(syncScreen, {}, { ...baseServices, sync });
+  return { ...baseServices, sync, remote, storage, keepConcept, connect, renderSync };
 }
 
 const typeInto = async (label: string, value: string) =>
@@ -53,9 +53,9 @@ const waitForAnnouncement = (pattern: RegExp) =>
   waitFor(() => expect(screen.getByRole('status').textContent).toMatch(pattern));
 
 test('the first device asks the learner to save its code until they confirm, and the saved file contains the pairing', async () => {
-  const { show, keep, savedFiles, sync } = createDevice();
-  await keep('lease');
-  await show();
+  const { renderSync, keepConcept, savedFiles, sync } = createDevice();
+  await keepConcept('lease');
+  await renderSync();
   await press('Test and enable');
   await waitFor(() => expect(document.activeElement).toBe(screen.getByLabelText('Repository')));
   await typeInto('Repository', 'you/progress');
@@ -73,9 +73,9 @@ test('the first device asks the learner to save its code until they confirm, and
 
 test('an old code whose token has expired can still restore the progress', async () => {
   const lostDevice = createDevice();
-  await lostDevice.keep('lease');
+  await lostDevice.keepConcept('lease');
   await lostDevice.connect();
-  await createDevice(lostDevice.remote).show();
+  await createDevice(lostDevice.remote).renderSync();
   await typeInto('Or paste the code', encodeSyncCode({ ...pairing, access: { ...access, token: 'expired' } }));
   await press('Join');
   await waitForAnnouncement(/rejected the token/);
@@ -88,7 +88,7 @@ test('setting up the same storage a second time is rejected, and leaves sync off
   const firstDevice = createDevice();
   await firstDevice.connect();
   const secondDevice = createDevice(firstDevice.remote);
-  await secondDevice.show();
+  await secondDevice.renderSync();
   await typeInto('Repository', 'you/progress');
   await typeInto('Token', 'good');
   await press('Test and enable');
@@ -97,21 +97,21 @@ test('setting up the same storage a second time is rejected, and leaves sync off
 });
 
 test('a corrupt file is reported by name, and everything else is synced', async () => {
-  const { connect, remote, show } = createDevice();
+  const { connect, remote, renderSync } = createDevice();
   await connect();
   const name = [...remote.files.keys()][0]?.replace(/-\w+-/, '-other-') ?? '';
   remote.put(name, Uint8Array.of(1, 2, 3));
-  await show();
+  await renderSync();
   await press('Sync now');
   await waitForAnnouncement(/A file in the storage is damaged, but everything else was synced/);
   screen.getByText(`quorum/${name}`);
 });
 
 test('during a rate limit nothing is sent, even on request, and sync resumes afterwards', async () => {
-  const { connect, storage, sync, show, advanceTime } = createDevice();
+  const { connect, storage, sync, renderSync, advanceTime } = createDevice();
   await connect();
   storage.error = { kind: 'rate-limit', waitMs: 600_000 };
-  await show();
+  await renderSync();
   await press('Sync now');
   await waitForAnnouncement(/asks for a pause of 10 minutes/);
   Object.assign(storage, { error: null, lists: 0 });
@@ -123,9 +123,9 @@ test('during a rate limit nothing is sent, even on request, and sync resumes aft
 });
 
 test('answers are debounced and sent together, and a server that’s down is retried with exponential backoff', async () => {
-  const { connect, keep, storage, sync } = createDevice();
+  const { connect, keepConcept, storage, sync } = createDevice();
   await connect();
-  for (const concept of ['a', 'b', 'c']) await keep(concept);
+  for (const concept of ['a', 'b', 'c']) await keepConcept(concept);
   expect([...sync.timers.values()]).toEqual([45_000]);
   for (const fireTimer of [...sync.timers.keys()]) fireTimer();
   sync.timers.clear();
@@ -177,10 +177,10 @@ test.each(rejections)('%j is retried once before the learner is alerted, and the
 test.each(rejections)(
   '%j doesn’t alert the learner just because an automatic sync follows a moment later',
   async (rejection) => {
-    const { connect, storage, sync, advanceTime, keep } = createDevice();
+    const { connect, storage, sync, advanceTime, keepConcept } = createDevice();
     const { service } = sync;
     await connect();
-    await keep('lease');
+    await keepConcept('lease');
     storage.error = rejection;
     await service.syncAutomatically();
     advanceTime({ ms: 1000 });
@@ -223,10 +223,10 @@ test('a single rejection doesn’t stop a device from joining', async () => {
 });
 
 test('turning sync off forgets the secrets, keeps the progress, and says so', async () => {
-  const { connect, keep, sync, show, progress } = createDevice();
-  await keep('lease');
+  const { connect, keepConcept, sync, renderSync, progress } = createDevice();
+  await keepConcept('lease');
   await connect();
-  await show();
+  await renderSync();
   await press('Turn off sync…');
   await press('Turn off');
   await waitFor(() => expect(document.activeElement?.textContent).toMatch(/^Sync is off on this device/));
@@ -234,16 +234,16 @@ test('turning sync off forgets the secrets, keeps the progress, and says so', as
 });
 
 test('the link to create a GitHub token asks for one that doesn’t expire', async () => {
-  await createDevice().show();
+  await createDevice().renderSync();
   const link = await screen.findByRole<HTMLAnchorElement>('link', { name: 'Create a fine-grained token' });
   expect(new URL(link.href).searchParams.get('expires_in')).toBe('none');
   screen.getByText('No expiration');
 });
 
 test('a renamed repository only needs its new URL', async () => {
-  const { connect, show, sync } = createDevice();
+  const { connect, renderSync, sync } = createDevice();
   await connect();
-  await show();
+  await renderSync();
   await press('Change token or URL');
   await typeInto('Repository', 'https://github.com/you/renamed/settings');
   await press('Test and save');
@@ -253,22 +253,22 @@ test('a renamed repository only needs its new URL', async () => {
 });
 
 test('an unreadable response counts as an outage if the storage has worked before, dated from the first failure', async () => {
-  const { connect, storage, show, sync, advanceTime, clock } = createDevice();
+  const { connect, storage, renderSync, sync, advanceTime, clock } = createDevice();
   await connect();
   storage.error = { kind: 'no-cors' };
   const since = clock.now().at;
   await sync.service.syncNow();
   advanceTime({ ms: 60_000 });
-  await show();
+  await renderSync();
   await press('Sync now');
   await waitForAnnouncement(/^github.com may be down/);
   expect(sync.service.state.value.failed).toMatchObject({ since, at: since + 60_000 });
 });
 
 test('choosing GitHub with another host shows a warning, and a server’s message is rendered as plain text', async () => {
-  const { storage, show } = createDevice();
+  const { storage, renderSync } = createDevice();
   storage.error = { kind: 'not-found', serverMessage: '<img src=x> is missing' };
-  await show();
+  await renderSync();
   await typeInto('Repository', 'https://git.example/you/progress');
   await typeInto('Token', 'good');
   await press('Test and enable');
@@ -294,7 +294,7 @@ test('a stalled image upload gives way to new answers, and is retried', async ()
   // The 10-second timer is `IMAGE_GRACE_PERIOD_MS`, which only starts once another sync is queued.
   expect([...timers.values()]).not.toContain(10_000);
 
-  await laptop.keep('lease');
+  await laptop.keepConcept('lease');
   void service.syncChanges();
   await waitFor(() => expect([...timers.values()]).toContain(10_000));
   for (const [fireTimer, ms] of [...timers]) if (ms === 10_000) fireTimer();
@@ -311,7 +311,7 @@ test('a stalled image upload gives way to new answers, and is retried', async ()
 });
 
 test('a learner without remote storage is pointed to backups', async () => {
-  await createDevice().show();
+  await createDevice().renderSync();
   expect((await screen.findByRole('link', { name: 'use a backup' })).getAttribute('href')).toBe(
     '/you/settings/#backup',
   );

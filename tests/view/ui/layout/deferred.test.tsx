@@ -5,13 +5,13 @@ import { expect, test } from 'vitest';
 import { Deferred } from '#view/ui/layout/deferred.tsx';
 
 interface MessageProps {
-  readonly words: string;
+  readonly text: string;
 }
-const Message = ({ words }: MessageProps) => <p>{words}</p>;
+const Message = ({ text }: MessageProps) => <p>{text}</p>;
 
 /**
- * Returns a view whose component loads on demand. `come` finishes the load, `fail` rejects it and `loads` counts the
- * calls to `load`.
+ * Returns a view whose component loads on demand. `finishLoad` finishes the load, `fail` rejects it and `countLoads`
+ * counts the calls to `load`.
  */
 function setUpDeferred() {
   let resolve: (component: ComponentType<MessageProps>) => void = () => {};
@@ -25,25 +25,30 @@ function setUpDeferred() {
     loadCount++;
     return pendingComponent;
   };
-  const view = (words: string) => (
-    <Deferred load={load} props={{ words }}>
+  const view = (text: string) => (
+    <Deferred load={load} props={{ text }}>
       <p>Not yet</p>
     </Deferred>
   );
-  return { view, come: () => resolve(Message), fail: () => reject(new Error('no such chunk')), loads: () => loadCount };
+  return {
+    view,
+    finishLoad: () => resolve(Message),
+    fail: () => reject(new Error('no such chunk')),
+    countLoads: () => loadCount,
+  };
 }
 
 test('a placeholder is shown until the component loads, and the component then follows its props', async () => {
-  const { view, come, loads } = setUpDeferred();
+  const { view, finishLoad, countLoads } = setUpDeferred();
   const { rerender } = render(view('One'));
   expect(screen.getByText('Not yet')).toBeTruthy();
   rerender(view('Two'));
-  come();
+  finishLoad();
   expect(await screen.findByText('Two')).toBeTruthy();
   expect(screen.queryByText('Not yet')).toBeNull();
   rerender(view('Three'));
   expect(await screen.findByText('Three')).toBeTruthy();
-  expect(loads()).toBe(1);
+  expect(countLoads()).toBe(1);
 });
 
 test('if the component can’t be loaded, the placeholder stays', async () => {
@@ -55,9 +60,9 @@ test('if the component can’t be loaded, the placeholder stays', async () => {
 });
 
 test('nothing happens if the component loads after it was unmounted', async () => {
-  const { view, come } = setUpDeferred();
+  const { view, finishLoad } = setUpDeferred();
   render(view('One')).unmount();
-  come();
+  finishLoad();
   await new Promise((resolve) => setImmediate(resolve));
   expect(screen.queryByText('One')).toBeNull();
 });

@@ -94,8 +94,9 @@ function describeRestart(config: Config, state: State, brokerId: number): string
   let sentence = `${brokerName(brokerId)} restarts`;
   if (isWiped) sentence += ' with an empty volume';
   else if (state.producer === 'confirmed' && copies === 0) sentence += ' without the record';
-  if (config.hasEligibleLeaderReplicas && standing === 'eligible')
+  if (config.hasEligibleLeaderReplicas && standing === 'eligible') {
     sentence += ', and its unclean shutdown makes it ineligible';
+  }
   return sentence;
 }
 
