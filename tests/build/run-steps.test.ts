@@ -186,7 +186,8 @@ test('the run ends by listing the ten slowest files, with each file’s test tim
 });
 
 test('every tag that the everyday suites skip has a release step that runs it', () => {
-  const releaseTags = readFileSync('tests/e2e/support/release-tags.ts', 'utf8').match(/(?<=inStep\(')[^']+/g) ?? [];
+  const releaseTags =
+    readFileSync('tests/e2e/support/release-tags.ts', 'utf8').match(/(?<=tagForReleaseStep\(')[^']+/g) ?? [];
   const tagsWithSteps = readFileSync('build/commands/steps.mjs', 'utf8').match(/(?<=tagged\('[^']+', ')[^']+/g) ?? [];
   expect(tagsWithSteps.toSorted()).toEqual([...releaseTags, '@walk'].toSorted());
 });

@@ -30,7 +30,7 @@ import { Milestone } from '#view/ui/layout/milestone.tsx';
 import { describeUpcomingPlan, describeMoreDueCards } from '#view/features/day/outlook-text.ts';
 import { describeRedo } from '#view/features/day/redo-offer.ts';
 import { NextActionFooter, getNextDayAction } from '#view/features/day/next-action.tsx';
-import { buildReviewDots } from './review-beads.ts';
+import { buildReviewDots } from './review-dots.ts';
 import { describeReviewScore } from './describe-score.ts';
 import type { ReviewModel } from './review-model.ts';
 import styles from './review-screen.module.css';

@@ -27,7 +27,7 @@ import type { Screen } from '#view/features/page/screen.ts';
 import { StorageNotice } from '#view/features/saving/storage-notice.tsx';
 import { announceUndo, createCardShortcuts } from '#view/features/cards/card-shortcuts.ts';
 import type { CardActionsProps } from './card-menu.tsx';
-import { buildReviewDots } from './review-beads.ts';
+import { buildReviewDots } from './review-dots.ts';
 import { createReviewModel, type ReviewModel } from './review-model.ts';
 import { getDisplayedSession, type ReviewUndo } from './review-state.ts';
 import styles from './review-screen.module.css';
