@@ -71,16 +71,24 @@ interface LessonSummaryProps extends LessonData {
 }
 
 /** Renders a section's summary. A section without one shows its drawing and its takeaway instead. */
-export function LessonSummary({ content, section, card, takeawayQuestions, children }: LessonSummaryProps) {
-  const conceptSummaries = card ? listEndingConcepts({ content, section }).map(({ summary }) => summary) : [];
-  const Heading = card ? 'h2' : 'h1';
-  const isOnCard = conceptSummaries.length > 0;
-  const texts =
-    isOnCard && section.summary
+export function LessonSummary({
+  content,
+  section,
+  card: conceptCards,
+  takeawayQuestions,
+  children,
+}: LessonSummaryProps) {
+  const conceptSummaries = conceptCards ? listEndingConcepts({ content, section }).map(({ summary }) => summary) : [];
+  // If there are concept cards, the first one has the page's `h1`.
+  const Heading = conceptCards ? 'h2' : 'h1';
+  const hasConceptCard = conceptSummaries.length > 0;
+  const summaryTexts =
+    hasConceptCard && section.summary
       ? omitPointsRepeatingCard(section.summary)
       : [section.takeaway, getSummaryTexts(section)];
-  const sources = useMemo(() => listCitedSources([conceptSummaries, texts], content.sources), []);
-  const below = (
+  const sources = useMemo(() => listCitedSources([conceptSummaries, summaryTexts], content.sources), []);
+  // `SectionRecap` places this content itself. Without a summary, it goes at the end of the article.
+  const trailingContent = (
     <div class={`stack ${endStyles.below}`}>
       {!section.summary && takeawayQuestions}
       {children}
@@ -91,21 +99,25 @@ export function LessonSummary({ content, section, card, takeawayQuestions, child
     <ReferencesProvider sources={sources} meanings={content.meanings}>
       <article class={`stack loose ${endStyles.summary}`} data-beside data-summary>
         {section.summary ? (
-          <SectionRecap section={section} heading={Heading} {...{ card, isOnCard, below }}>
+          <SectionRecap
+            section={section}
+            heading={Heading}
+            {...{ card: conceptCards, isOnCard: hasConceptCard, below: trailingContent }}
+          >
             {takeawayQuestions}
           </SectionRecap>
         ) : (
           <div class={endStyles.plain}>
             <div
-              class={card ? `stack ${endStyles.cards}` : endStyles.picture}
-              data-diagram={card ? 'card' : section.drawing && 'picture'}
+              class={conceptCards ? `stack ${endStyles.cards}` : endStyles.picture}
+              data-diagram={conceptCards ? 'card' : section.drawing && 'picture'}
             >
-              {card ?? <DrawingView drawing={section.drawing} />}
+              {conceptCards ?? <DrawingView drawing={section.drawing} />}
             </div>
             <Heading>{section.takeaway ? <Prose text={section.takeaway} /> : section.title}</Heading>
           </div>
         )}
-        {!section.summary && below}
+        {!section.summary && trailingContent}
       </article>
     </ReferencesProvider>
   );

@@ -4,7 +4,10 @@ import { QuestionsTable } from '#view/features/questions/questions-table.tsx';
 import { KeyConceptCard } from '#view/features/reading/key-concept-card.tsx';
 import { listEndingConcepts, type LessonData } from './lesson-positions.ts';
 
-/** Shows the "questions to ask" that this section introduces. The course's closing section shows all of them. */
+/**
+ * Shows the "questions to ask" (the course's checklist for reviewing a design) that this section introduces. The
+ * course's closing section shows all of them.
+ */
 export function TakeawayQuestions({ content: { questions, summary }, section }: LessonData): VNode {
   if (summary.deeper.some(({ id, isClosing }) => isClosing && id === section.id)) {
     return <QuestionsTable questions={questions} />;

@@ -21,8 +21,9 @@ export const renderFigurePlaceholder = (figureName: string): VNode => (
 interface TextBlockProps {
   readonly block: NonNullable<SectionScreen['atWork']>[number];
   readonly content: LessonContent;
-  /** `isAnswered` and `question` only apply to a recorded run that asks a question. */
+  /** Whether a recorded run's question has been answered. Until then, the run stops before its ending. */
   readonly isAnswered?: boolean;
+  /** Renders a recorded run's question, given a description of how the run ends. */
   readonly question?: (ending: string) => ComponentChildren;
 }
 

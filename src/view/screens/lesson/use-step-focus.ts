@@ -6,17 +6,21 @@ import { moveFocus } from '#view/ui/layout/focus.ts';
 import type { LessonModel } from './lesson-model.ts';
 import { isInArticle } from './lesson-state.ts';
 
-/** When the learner moves to another step, scrolls to the top and moves the focus there before the step is painted. */
+/**
+ * When the learner moves to another step, scrolls to the top and focuses the step's text before it's painted. Outside
+ * the steps, it goes to the element that the URL's fragment names, or else to the first heading.
+ */
 export function useStepFocus(model: LessonModel, pageRef: RefObject<HTMLElement | null>): void {
   const { navigation } = useServices();
-  const { at, isLoaded, onePageAt } = model.state.value;
+  const { at: position, isLoaded, onePageAt } = model.state.value;
+  // `onePageAt` is `null` outside the one-page view.
   const isOnePage = onePageAt !== null || isInArticle(model.state.value);
   useLayoutEffect(() => {
     // The one-page view and articles manage the focus themselves.
     if (!isLoaded || isOnePage) return undefined;
     const { fragment } = navigation.currentUrl();
-    // A recall prompt focuses itself, so that screen readers read out its question.
-    const shouldMoveFocus = at !== 'cards';
+    // The `cards` position shows a recall prompt, which focuses itself so that screen readers read out its question.
+    const shouldMoveFocus = position !== 'cards';
     // This attribute stops `app/focus-recovery.ts` from moving the focus elsewhere in the meantime.
     const setAwaitingFocus = (isAwaiting: boolean) => pageRef.current?.toggleAttribute('data-awaits-focus', isAwaiting);
     setAwaitingFocus(shouldMoveFocus);
@@ -40,5 +44,5 @@ export function useStepFocus(model: LessonModel, pageRef: RefObject<HTMLElement 
       cancel();
       setAwaitingFocus(false);
     };
-  }, [at, isLoaded, isOnePage]);
+  }, [position, isLoaded, isOnePage]);
 }

@@ -21,17 +21,19 @@ interface ChecksData {
 }
 
 /**
- * Lists all the ways to practise with questions: a mixed quiz of five, each module's check, and drills on one topic.
+ * Lists the ways to practise with questions: a mixed quiz of five questions, each module's check, and drills on one
+ * topic.
  */
 export const checksScreen: Screen<ChecksData> = {
   load: async (_params, content) => {
     const [{ modules }, deck] = await Promise.all([content.track(), content.deck().catch(nullIfUnavailable)]);
-    return { modules: modules.filter(({ items }) => items > 0), drills: deck?.drills ?? [] };
+    return { modules: modules.filter(({ items: itemCount }) => itemCount > 0), drills: deck?.drills ?? [] };
   },
   title: () => 'Quiz and checks',
   View: ChecksView,
 };
 
+/** Loads the learner's standing, which says which checks they've passed or left unfinished. */
 function createChecksModel(services: Services) {
   const { state, set } = createModelState<{ readonly standing: Standing }>({ standing: emptyStanding });
   const load = async () => {
@@ -43,6 +45,7 @@ function createChecksModel(services: Services) {
 
 function ChecksView({ data: { modules, drills } }: { readonly data: ChecksData }) {
   const { standing } = useScreenModel(createChecksModel).state.value;
+  // The ring on the quiz tile is decorative: it has one node per question, in the modules' colours.
   const quizNodes = Array.from({ length: 5 }, (_, index) => ({
     isLit: true,
     hue: modules[index % modules.length]?.hue,
@@ -70,26 +73,36 @@ function ChecksView({ data: { modules, drills } }: { readonly data: ChecksData }
 
 function CheckTile({ module, standing }: { readonly module: ModuleSummary; readonly standing: Standing }) {
   const state = computeModuleState(module, standing);
-  const openCheck = standing.open.get(module.id);
+  const unfinishedAttempt = standing.open.get(module.id);
   return (
     <Tile
       href={href(`/check/${module.id}/`)}
       picture={<CheckRing state={state} />}
       kicker={`Check ${module.id}`}
       title={module.title}
-      note={openCheck ? `${openCheck.answers.length} of ${openCheck.items.length} answered` : formatCheckStatus(state)}
+      note={
+        unfinishedAttempt
+          ? `${unfinishedAttempt.answers.length} of ${unfinishedAttempt.items.length} answered`
+          : formatCheckStatus(state)
+      }
     />
   );
 }
 
-function DrillList({ drills, module }: { readonly drills: readonly DrillFamilySummary[]; readonly module: string }) {
-  if (drills.length === 0) return null;
+function DrillList({
+  drills: families,
+  module: moduleId,
+}: {
+  readonly drills: readonly DrillFamilySummary[];
+  readonly module: string;
+}) {
+  if (families.length === 0) return null;
   return (
     <RowList>
-      <CollapsibleRow title={`Practise one topic from ${module}`} end={drills.length}>
+      <CollapsibleRow title={`Practise one topic from ${moduleId}`} end={families.length}>
         <p class="quiet">You get new examples every time.</p>
         <div class="lines">
-          {drills.map(({ id, title }) => (
+          {families.map(({ id, title }) => (
             <LinkRow key={id} href={href(`/practise/drills/${id}/`)}>
               {title}
             </LinkRow>

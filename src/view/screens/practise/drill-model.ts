@@ -1,3 +1,7 @@
+/**
+ * The model for practising one drill family. A drill is a question generated from a seed, and its level is its
+ * difficulty, from 1 to 3.
+ */
 import type { CheckBank, DrillFamilySummary } from '#content/compiled.ts';
 import type { Item } from '#content/questions/item.ts';
 import { chooseNextLevel, type DrillAnswer } from '#study/drills/next-level.ts';
@@ -33,6 +37,7 @@ interface DrillState {
   readonly error: StorageError | null;
 }
 
+/** The part of the state that's saved on the device, so that a set can be resumed. */
 type DrillVisit = Omit<DrillState, 'createDrill' | 'error'>;
 
 export type DrillModel = ReturnType<typeof createDrillModel>;
@@ -53,16 +58,17 @@ export function createDrillModel(services: Services, family: DrillFamilySummary,
   });
 
   /**
-   * Resumes an unfinished set, unless an app update has changed its current drill. A finished set's result is only
-   * shown again after Back or a reload.
+   * Returns the saved visit if it should be resumed. An unfinished set is resumed unless an app update has changed its
+   * current drill. A finished set's result is only shown again after Back or a reload.
    */
   const findVisitToResume = (createDrill: DrillFactory): DrillVisit | undefined => {
     const visit = visitRecord.read();
     if (!visit?.open) return visitRecord.isReturn() ? visit : undefined;
     const { item } = visit.open;
-    const drill = parseDrillId(item.id, [family]);
-    return drill &&
-      computeContentDigest(createDrill(buildDrillMetadata(family, drill.level, drill.seed))) ===
+    const parsedId = parseDrillId(item.id, [family]);
+    // Regenerate the drill from its ID, and check that it still matches the saved one.
+    return parsedId &&
+      computeContentDigest(createDrill(buildDrillMetadata(family, parsedId.level, parsedId.seed))) ===
         computeContentDigest(item)
       ? visit
       : undefined;
@@ -70,10 +76,10 @@ export function createDrillModel(services: Services, family: DrillFamilySummary,
 
   const getNextLevel = () => chooseNextLevel([...state.value.earlier, ...state.value.answers]);
   const addAnswer = (isRight: boolean) => {
-    const { open, answers } = state.value;
-    if (!open) return;
-    set({ answers: [...answers, { level: open.level, isRight }] });
-    void queue.write([{ kind: 'drillAnswered', family: family.id, level: open.level, isRight }]);
+    const { open: currentDrill, answers } = state.value;
+    if (!currentDrill) return;
+    set({ answers: [...answers, { level: currentDrill.level, isRight }] });
+    void queue.write([{ kind: 'drillAnswered', family: family.id, level: currentDrill.level, isRight }]);
   };
 
   return {
@@ -93,10 +99,10 @@ export function createDrillModel(services: Services, family: DrillFamilySummary,
 
     /** Starts a set, shows its next drill, or ends it. */
     next: () => {
-      const { createDrill, open } = state.value;
-      if (!createDrill || open?.number === DRILLS_PER_SET) return set({ open: null, work: undefined });
+      const { createDrill, open: currentDrill } = state.value;
+      if (!createDrill || currentDrill?.number === DRILLS_PER_SET) return set({ open: null, work: undefined });
       const item = createDrill(buildDrillMetadata(family, getNextLevel(), services.newSeed()), { isFresh: true });
-      set({ open: { item, level: getNextLevel(), number: (open?.number ?? 0) + 1 }, work: undefined });
+      set({ open: { item, level: getNextLevel(), number: (currentDrill?.number ?? 0) + 1 }, work: undefined });
     },
 
     saveProgress: (work: QuestionProgress) => set({ work }),
@@ -104,14 +110,15 @@ export function createDrillModel(services: Services, family: DrillFamilySummary,
     recordCorrect: () => addAnswer(true),
 
     /**
-     * Records a wrong answer. Only the visit's first miss grades the card, so that practising for longer isn't
-     * penalised.
+     * Records a wrong answer. Only the visit's first miss grades the family's first card as "again", so that practising
+     * for longer isn't penalised.
      */
     recordMiss: (elapsedMs: number) => {
-      const [card] = family.cards;
-      const major = bank.cardMajors[card] ?? 1;
+      const [cardId] = family.cards;
+      const majorRevision = bank.cardMajors[cardId] ?? 1;
+      // This check has to come before `addAnswer`, which adds the miss to `answers`.
       if (state.value.answers.every(({ isRight }) => isRight)) {
-        void queue.write([{ kind: 'recallAnswered', card, major, grade: 'again', elapsedMs }]);
+        void queue.write([{ kind: 'recallAnswered', card: cardId, major: majorRevision, grade: 'again', elapsedMs }]);
       }
       addAnswer(false);
     },

@@ -38,15 +38,19 @@ export const drillScreen: Screen<DrillData> = {
 function DrillView({ data: { family, bank } }: { readonly data: DrillData }) {
   const services = useServices();
   const model = useMemo(() => createDrillModel(services, family, bank), []);
-  const { open, work, answers, error } = model.state.value;
-  // The index of this set's first answer. The `+ 1` allows for the last drill staying open after it's answered.
-  const setStartIndex = DRILLS_PER_SET * Math.floor((answers.length - (open?.number ?? 0) + 1) / DRILLS_PER_SET);
-  const isOpen = open !== null;
+  const { open: currentDrill, work: questionProgress, answers, error } = model.state.value;
+  // The index of this set's first answer. `number` is 1-based, so `number - 1` of the set's answers come before the
+  // current drill. Rounding down discards the drill's own answer, if it has one.
+  const setStartIndex =
+    DRILLS_PER_SET * Math.floor((answers.length - (currentDrill?.number ?? 0) + 1) / DRILLS_PER_SET);
+  const isDrillOpen = currentDrill !== null;
   const collection = useCollection();
   const hasMissed = answers.some(({ isRight }) => !isRight);
-  const cardReturnTime = collection && hasMissed && !isOpen ? describeCardReturn(collection, family.cards[0]) : null;
+  const cardReturnText =
+    collection && hasMissed && !isDrillOpen ? describeCardReturn(collection, family.cards[0]) : null;
   useEffect(() => void model.load(), []);
-  useEffect(() => (isOpen ? services.navigation.holdUpdates() : undefined), [isOpen]);
+  // Don't prompt the learner to update the app in the middle of a set.
+  useEffect(() => (isDrillOpen ? services.navigation.holdUpdates() : undefined), [isDrillOpen]);
   return (
     <StudyFrame
       hue={bank.module.hue}
@@ -54,30 +58,30 @@ function DrillView({ data: { family, bank } }: { readonly data: DrillData }) {
         <PageHeader title="Quiz" isHeading={false} back={{ path: '/practise/questions/', name: 'Quiz and checks' }} />
       }
       progress={
-        open && (
+        currentDrill && (
           <QuestionProgressDots
             count={DRILLS_PER_SET}
             answers={answers.slice(setStartIndex).map(({ isRight }) => isRight)}
-            currentIndex={open.number - 1}
-            label={`Question ${open.number} of ${DRILLS_PER_SET}`}
+            currentIndex={currentDrill.number - 1}
+            label={`Question ${currentDrill.number} of ${DRILLS_PER_SET}`}
           />
         )
       }
     >
-      {open ? (
+      {currentDrill ? (
         <UnscoredQuestion
-          key={`${open.number} ${open.item.id}`}
-          item={open.item}
+          key={`${currentDrill.number} ${currentDrill.item.id}`}
+          item={currentDrill.item}
           module={bank.module.id}
-          kicker={`Level ${open.level} of ${drillLevels.length}`}
-          restored={work}
+          kicker={`Level ${currentDrill.level} of ${drillLevels.length}`}
+          restored={questionProgress}
           onWork={model.saveProgress}
           onCorrect={model.recordCorrect}
           onMissed={model.recordMiss}
           onNext={model.next}
         />
       ) : (
-        <BetweenSets family={family} bank={bank} model={model} cardReturnTime={cardReturnTime} />
+        <BetweenSets family={family} bank={bank} model={model} cardReturnTime={cardReturnText} />
       )}
       <StorageNotice error={error} onRetry={() => void model.retry()} />
     </StudyFrame>
@@ -86,12 +90,16 @@ function DrillView({ data: { family, bank } }: { readonly data: DrillData }) {
 
 interface BetweenSetsProps extends DrillData {
   readonly model: DrillModel;
-  /** A phrase saying when the family's card is next due, or `null` if no drill was missed. */
+  /**
+   * A phrase such as "tomorrow" that says when the family's card comes back after a miss, or `null` if there's nothing
+   * to report.
+   */
   readonly cardReturnTime: string | null;
 }
 
 /** Introduces the drill family, or shows the last set's result and whether this is a good time to stop. */
 function BetweenSets({ family, bank, model, cardReturnTime }: BetweenSetsProps) {
+  // `createDrill` is `undefined` while the generators are loading, and `null` if they're unavailable.
   const { answers, createDrill } = model.state.value;
   const headingRef = useRef<HTMLHeadingElement>(null);
   const hasStarted = answers.length > 0;
@@ -146,6 +154,7 @@ function BetweenSets({ family, bank, model, cardReturnTime }: BetweenSetsProps) 
 const hasJustSolvedTopLevel = (answers: readonly DrillAnswer[]): boolean =>
   answers.slice(-1).some(({ level, isRight }) => isRight && level === drillLevels.length);
 
+/** `level` is the difficulty of the next drill. */
 function getAdvice(answers: readonly DrillAnswer[], level: number): string {
   if (answers.length === 0 && level > 1) {
     return `You’ll continue at level ${level} of ${drillLevels.length}, where you left off. Each set has five new questions.`;

@@ -1,3 +1,7 @@
+/**
+ * The model for the mixed quiz. Each round draws up to five questions, both authored items and generated drills, on
+ * what the learner has already been taught.
+ */
 import { findItemMetadata } from '#study/assessment/check-attempt.ts';
 import { drawMixedItems, getItemSectionId } from '#study/assessment/mixed-draw.ts';
 import type { CheckBank, ModuleSummary } from '#content/compiled.ts';
@@ -28,10 +32,14 @@ export interface MixedQuestion {
 }
 
 interface MixedState {
-  /** `null` until the log and the questions have loaded. It's empty if the learner hasn't read any section yet. */
+  /**
+   * `null` until the log and the questions have loaded. It's empty if there's nothing to ask, for example because the
+   * learner hasn't read a section yet.
+   */
   readonly questions: readonly MixedQuestion[] | null;
   /** The index of the current question. After the last one, it equals the number of questions. */
   readonly at: number;
+  /** The questions that were answered wrongly in this round. */
   readonly missed: readonly MixedQuestion[];
   /** The drill that's offered after the learner misses the current question. It doesn't count as one of the five. */
   readonly extra: { readonly item: Item; readonly isOpen: boolean } | null;
@@ -71,6 +79,7 @@ export function createMixedModel(services: Services, modules: readonly ModuleSum
   });
   const queue = createWriteQueue(services, (error) => set({ error }));
   const seenItemIds = new Set<string>();
+  /** The missed questions, from the log and from this visit. The draw prefers each of them to its twin. */
   const missedItemIds: string[] = [];
   /** These banks only contain questions and drills on what the learner has read or played. */
   let banks: readonly CheckBank[] = [];
@@ -87,7 +96,10 @@ export function createMixedModel(services: Services, modules: readonly ModuleSum
     visitRecord.save({ ...round, at, extra, work, seen: [...seenItemIds] });
   });
 
-  /** Loads only the banks that cover sections the learner has read. Banks that are unavailable offline are skipped. */
+  /**
+   * Loads the banks that cover sections the learner has read, and filters them to the items and drills that have been
+   * taught. Banks that are unavailable offline are skipped.
+   */
   const loadEligibleBanks = async (
     readSectionIds: ReadonlySet<string>,
     playedStepKeys: ReadonlySet<string>,
@@ -114,7 +126,8 @@ export function createMixedModel(services: Services, modules: readonly ModuleSum
   const startRound = () => {
     const seed = newSeed();
     const authoredQuestions = banks.flatMap((bank) => bank.items.map((item) => ({ item, bank })));
-    const drills = banks.flatMap((bank) =>
+    // One candidate per drill family, at the middle difficulty (level 2). These are only metadata so far.
+    const drillCandidates = banks.flatMap((bank) =>
       bank.drills.map((family) => ({ item: buildDrillMetadata(family, 2, seed), bank })),
     );
     const drawnItems = drawMixedItems(
@@ -124,15 +137,17 @@ export function createMixedModel(services: Services, modules: readonly ModuleSum
       ),
       seed,
       seenItemIds,
-      createDrill ? drills.map(({ item }) => item) : [],
+      createDrill ? drillCandidates.map(({ item }) => item) : [],
+      // Returns a candidate's text, so that consecutive questions don't start with the same words.
       (metadata) =>
         getFullQuestionText(
           authoredQuestions.find(({ item }) => item === metadata)?.item ??
             createDrill?.(metadata, { isFresh: true }) ?? { prompt: metadata.id },
         ),
     );
+    // Generate the drills that were drawn, and pair each question with its bank.
     const questions = drawnItems.flatMap((metadata) => {
-      const drill = drills.find(({ item }) => item === metadata);
+      const drill = drillCandidates.find(({ item }) => item === metadata);
       return drill && createDrill
         ? [{ ...drill, item: createDrill(metadata, { isFresh: true }) }]
         : authoredQuestions.filter(({ item }) => item === metadata);
@@ -141,7 +156,10 @@ export function createMixedModel(services: Services, modules: readonly ModuleSum
     set({ questions, at: 0, missed: [] });
   };
 
-  /** Returns the question with this ID, or an empty array if it's no longer available. */
+  /**
+   * Returns the question with this ID in an array, for use with `flatMap`. The array is empty if the question is no
+   * longer available.
+   */
   const findQuestionsById = (id: string): readonly MixedQuestion[] =>
     banks.flatMap((bank) => {
       const metadata = findItemMetadata(id, bank);
@@ -149,7 +167,10 @@ export function createMixedModel(services: Services, modules: readonly ModuleSum
       return item ? { item, bank } : [];
     });
 
-  /** Resumes an unfinished round. A finished round's result is only shown again after Back or a reload. */
+  /**
+   * Resumes the saved round, or starts a new one if there's none or its questions have changed. A finished round's
+   * result is only shown again after Back or a reload.
+   */
   const resumeOrStartRound = (): void => {
     const visit = visitRecord.read();
     if (!visit || (visit.at >= visit.questions.length && !visitRecord.isReturn())) return startRound();
@@ -174,7 +195,7 @@ export function createMixedModel(services: Services, modules: readonly ModuleSum
       resumeOrStartRound();
     },
 
-    /** Starts a new round with five different questions. */
+    /** Starts a new round, preferring questions that haven't been drawn yet. */
     startRound,
 
     next: () => set({ at: state.value.at + 1, extra: null, work: undefined }),
@@ -199,9 +220,9 @@ export function createMixedModel(services: Services, modules: readonly ModuleSum
       );
       const extra = metadata && createDrill ? { item: createDrill(metadata, { isFresh: true }), isOpen: false } : null;
       set({ missed: [...state.value.missed, question], extra });
-      const major = question.bank.cardMajors[card] ?? 1;
+      const majorRevision = question.bank.cardMajors[card] ?? 1;
       void queue.write([
-        { kind: 'recallAnswered', card, major, grade: 'again', elapsedMs },
+        { kind: 'recallAnswered', card, major: majorRevision, grade: 'again', elapsedMs },
         buildAnswerEvent(question, false),
       ]);
     },

@@ -31,13 +31,14 @@ export const mixedScreen: Screen<TrackIndex> = {
 function MixedView({ data: { modules } }: { readonly data: TrackIndex }) {
   const services = useServices();
   const model = useMemo(() => createMixedModel(services, modules), []);
-  const { questions, at, extra, work, error } = model.state.value;
+  const { questions, at: questionIndex, extra: extraDrill, work: questionProgress, error } = model.state.value;
   // Load the collection during the quiz, so that the results are complete as soon as they appear.
   const collection = useCollection();
-  const currentQuestion = questions?.[at];
+  const currentQuestion = questions?.[questionIndex];
   const isQuestionOpen = currentQuestion !== undefined;
-  const commonProps = { restored: work, onWork: model.saveProgress, onNext: model.next };
+  const commonProps = { restored: questionProgress, onWork: model.saveProgress, onNext: model.next };
   useEffect(() => void model.load(), []);
+  // Don't prompt the learner to update the app in the middle of a round.
   useEffect(() => (isQuestionOpen ? services.navigation.holdUpdates() : undefined), [isQuestionOpen]);
   return (
     <StudyFrame
@@ -55,34 +56,35 @@ function MixedView({ data: { modules } }: { readonly data: TrackIndex }) {
           <QuestionProgressDots
             count={questions.length}
             answers={questions
-              .slice(0, work?.given || extra ? at + 1 : at)
+              // The current question counts once it's answered, which it must be if an extra drill is on offer.
+              .slice(0, questionProgress?.given || extraDrill ? questionIndex + 1 : questionIndex)
               .map((question) => !model.state.value.missed.includes(question))}
-            currentIndex={at}
-            label={`Question ${at + 1} of ${questions.length}`}
+            currentIndex={questionIndex}
+            label={`Question ${questionIndex + 1} of ${questions.length}`}
           />
         )
       }
     >
-      {extra?.isOpen && (
+      {extraDrill?.isOpen && (
         <UnscoredQuestion
-          key={extra.item.id}
-          item={extra.item}
-          module={model.getDrillModuleId(extra.item)}
+          key={extraDrill.item.id}
+          item={extraDrill.item}
+          module={model.getDrillModuleId(extraDrill.item)}
           kicker="Quiz · not scored"
           {...commonProps}
         />
       )}
-      {currentQuestion && !extra?.isOpen && (
+      {currentQuestion && !extraDrill?.isOpen && (
         <RepeatOnMissQuestion
           key={currentQuestion.item.id}
           item={currentQuestion.item}
           module={currentQuestion.bank.module.id}
-          kicker={`Question ${at + 1} of ${questions?.length} · not scored`}
+          kicker={`Question ${questionIndex + 1} of ${questions?.length} · not scored`}
           onCorrect={() => model.recordCorrect(currentQuestion)}
           onMissed={(elapsedMs) => model.missed(currentQuestion, elapsedMs)}
           {...commonProps}
         >
-          {extra && <Button onClick={() => model.openExtraDrill(extra.item)}>Try a similar question</Button>}
+          {extraDrill && <Button onClick={() => model.openExtraDrill(extraDrill.item)}>Try a similar question</Button>}
         </RepeatOnMissQuestion>
       )}
       {questions === null && <p class="read">Five questions from the sections you’ve read.</p>}
@@ -124,13 +126,15 @@ function QuizResults({ model, collection }: { readonly model: MixedModel; readon
     hue: question.bank.module.hue,
   }));
   const correctCount = nodes.length - missed.length;
-  const returnTime =
+  const cardReturnText =
     collection &&
     describeAllCardsReturn(
       collection,
       missed.map(({ item }) => item.card),
     );
-  const returnSentence = returnTime ? `${formatCount(missed.length, 'question')} will come back ${returnTime}. ` : '';
+  const returnSentence = cardReturnText
+    ? `${formatCount(missed.length, 'question')} will come back ${cardReturnText}. `
+    : '';
   return (
     <>
       <RoundHeader

@@ -8,7 +8,7 @@ import { readCollection } from '#device/services/study/read-collection.ts';
 import { readStanding } from '#device/services/study/read-standing.ts';
 import { emptyStanding, type Standing } from '#study/progress/course/standing.ts';
 
-/** If the log can't be read, the page still works, and looks as it does for a new learner. */
+/** The progress shown on the Practise tiles. If the log can't be read, the page looks as it does for a new learner. */
 export interface PractiseState {
   /** `null` while it's loading, or if it can't be read. */
   readonly collection: Collection | null;

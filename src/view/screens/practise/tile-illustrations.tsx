@@ -39,6 +39,7 @@ interface CheckLine {
 
 /** One row per check: a node that's filled once the check is passed, then a bar for the best score. */
 export function ChecksIllustration({ checks }: { readonly checks: readonly CheckLine[] }) {
+  // Rows are 27 units apart, or closer if that's needed to fit them into a height of 72.
   const rowSpacing = Math.min(27, 72 / Math.max(1, checks.length - 1));
   return (
     <Canvas>
@@ -89,17 +90,18 @@ export const ConceptsIllustration = ({ rows }: { readonly rows: readonly Concept
 );
 
 /**
- * The course's questions as nodes around one system. The nodes are filled once the learner has written a design review.
+ * The course's "questions to ask" as up to eight nodes around one system. The nodes are filled once the learner has
+ * written a design review.
  */
 export function QuestionsIllustration({
-  questions,
+  questions: questionCount,
   isReviewed,
 }: {
   readonly questions: number;
   readonly isReviewed: boolean;
 }) {
   // Rotate the circle by a quarter turn, stretch it into an ellipse, and centre it on the canvas.
-  const points = pointsOnCircle(Math.min(questions, 8), 36).map(([x, y]): [number, number] => [
+  const points = pointsOnCircle(Math.min(questionCount, 8), 36).map(([x, y]): [number, number] => [
     80 - 1.5 * y,
     50 + 1.08 * x,
   ]);

@@ -11,7 +11,8 @@ import { InstallSteps } from '#view/features/saving/install-steps.tsx';
 import { PageSection } from '#view/features/page/progress-tab-page.tsx';
 
 export function AboutSection() {
-  // The install steps depend on the device, so this is `null`, and hides them, until the disclosure is first opened.
+  // The install steps depend on the device, so they aren't rendered until the disclosure is first opened. Until then,
+  // this is `null`.
   const [hasProgress, setHasProgress] = useState<boolean | null>(null);
   return (
     <PageSection title="About" id="about">

@@ -23,6 +23,7 @@ interface BackupSectionProps {
 /** Lets the learner save their progress to a file, send it to another device, or restore a backup. */
 export function BackupSection({ model, storageModel }: BackupSectionProps) {
   const { snapshots, isBusy } = model.state.value;
+  // If another app has shared a file with Quorum, treat the file as a backup that the learner has chosen.
   useEffect(() => void model.chooseReceived(), []);
   return (
     <PageSection title="Backup" id="backup">

@@ -9,7 +9,10 @@ import { isWeekly } from '#study/planner/rhythm.ts';
 import { estimateStepMinutes } from '#study/planner/tasks.ts';
 import { estimateReviewMinutes } from '#study/scheduling/review-time.ts';
 
-/** Returns one paragraph on how long a study day takes, and one on what's left to do. Empty paragraphs are omitted. */
+/**
+ * Returns one paragraph on how long a study day takes, and one on what's left to do. Empty paragraphs are omitted.
+ * `toLearn` counts the new cards that the deadline covers, and `ownToLearn` counts the learner's own new cards.
+ */
 export function describeDeadline(deadline: Deadline, plan: OutlookInput): readonly string[] {
   const { toLearn, ownToLearn = 0 } = plan;
   const remainingWorkSentences = [
@@ -21,7 +24,10 @@ export function describeDeadline(deadline: Deadline, plan: OutlookInput): readon
   return [describeStudyDay(deadline, plan), remainingWorkSentences.filter(Boolean).join(' ')].filter(Boolean);
 }
 
-/** Returns the text for when no deadline is in effect. `module` is an empty string for the whole course. */
+/**
+ * Returns the text for when no deadline is in effect, because none is set (`readyBy` is 0) or it has passed. `module`
+ * is a module's ID, or an empty string for the whole course.
+ */
 export function describeNoDeadline(plan: OutlookInput, module: string): string {
   const { readyBy, today, toLearn, newCardsPerDay } = plan;
   const remainingCards = `the remaining ${formatCount(toLearn, 'card')}${module && ` of ${module}`}`;
@@ -30,18 +36,22 @@ export function describeNoDeadline(plan: OutlookInput, module: string): string {
   return `Your date was ${formatRelativeDate(readyBy, today)}, so you’re back to ${formatCount(newCardsPerDay, 'new card')} a ${isWeekly(plan, today) ? 'week' : 'day'}. You can choose another date for ${remainingCards}.`;
 }
 
-function describeStudyDay({ steps, perDay }: Deadline, { reviewMinutesPerDay }: OutlookInput): string {
+function describeStudyDay({ steps, perDay: stepsPerDay }: Deadline, { reviewMinutesPerDay }: OutlookInput): string {
   if (steps.length === 0) return '';
   const totalMinutes = steps.reduce((sum, step) => sum + estimateStepMinutes(step), 0);
-  const courseMinutes = Math.ceil(totalMinutes * Math.min(1, Math.max(1, perDay) / steps.length));
+  // A day's share of the remaining time, assuming at least one step and at most all of them.
+  const courseMinutes = Math.ceil(totalMinutes * Math.min(1, Math.max(1, stepsPerDay) / steps.length));
   return `On a study day, allow about ${courseMinutes + reviewMinutesPerDay} minutes: ${courseMinutes} for the course, and up to ${reviewMinutesPerDay} for the review.`;
 }
 
-function describeNewCards({ nextDay }: Deadline, plan: OutlookInput): string {
+/** Says how many new cards the deadline needs per study day, and whether they fit in the daily review limit. */
+function describeNewCards({ nextDay: nextStudyDay }: Deadline, plan: OutlookInput): string {
   const { today, toLearn, introducedToday, reviewMinutesPerDay } = plan;
-  const isDayOff = nextDay !== null && !isChosenDay(plan, today);
+  const isDayOff = nextStudyDay !== null && !isChosenDay(plan, today);
+  // On a day off, quote the next study day. Otherwise, count today's new cards too, so that the figure doesn't drop as
+  // the learner studies.
   const newCardsPerStudyDay = isDayOff
-    ? getDailyShare(plan, nextDay, toLearn)
+    ? getDailyShare(plan, nextStudyDay, toLearn)
     : getDailyShare(plan, today, toLearn + introducedToday);
   const minutes = estimateReviewMinutes(newCardsPerStudyDay);
   const timeEstimate = `Starting ${newCardsPerStudyDay} a day takes about ${formatCount(minutes, 'minute')}`;

@@ -34,8 +34,8 @@ export async function deleteEverything(services: Services, shouldDeleteSnapshots
 }
 
 /**
- * Only the databases reject writes from an interrupted action, so steps that change anything else check `isInterrupted`
- * first.
+ * Deletes the learner's data. If the page is frozen midway, only the databases reject further writes, so
+ * `isInterrupted` is checked before disconnecting sync, before removing the snapshots and before the final clean-up.
  */
 async function runDeletionSteps(
   services: Services,
@@ -51,6 +51,7 @@ async function runDeletionSteps(
   const imageSizes = shouldDeleteSnapshots ? await images.sizes() : null;
   const imageRemoval = imageSizes?.ok ? await images.remove([...imageSizes.value.keys()]) : imageSizes;
   if (imageRemoval?.ok === false) return imageRemoval;
+  // Tell the data-loss detector that the log is about to be deleted on purpose.
   device.forgetLog();
   const result = await progress.deleteEverything();
   if (!result.ok) return result;

@@ -6,8 +6,8 @@ import { useLastSync } from './use-last-sync.ts';
 import { Notice } from '#view/ui/layout/notice.tsx';
 
 /**
- * Returns how many of the cards' images are missing, or `null` until they've been counted. `isBusy` is true during a
- * restore or a deletion.
+ * Returns how many of the cards' images are missing, or `null` until they've been counted. Pass `isBusy` during a
+ * restore or a deletion, and the images are counted again once it has finished.
  */
 export function useMissingImageCount(isBusy: boolean): number | null {
   const services = useServices();

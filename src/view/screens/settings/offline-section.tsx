@@ -7,8 +7,8 @@ import { findRefusedFile } from '#device/services/updates/refused-file.ts';
 import { Notice } from '#view/ui/layout/notice.tsx';
 
 /**
- * The service worker responds late, and its status changes while it downloads, so this section comes last on the page,
- * where it can't shift anything else.
+ * Shows whether the app is ready for offline use. The service worker responds late, and its status changes while it
+ * downloads, so this section comes last on the page, where it can't shift anything else.
  */
 export function OfflineSection() {
   return (
@@ -21,6 +21,7 @@ export function OfflineSection() {
 
 const NOT_READY_MESSAGE = 'This device isn’t ready for offline use';
 
+/** Each reason continues the sentence that `NOT_READY_MESSAGE` starts. */
 const notReadyReasons: Readonly<Record<Exclude<OfflineReadiness, 'ready'>, string>> = {
   downloading: ' yet, because Quorum is still downloading some of its files.',
   incomplete: ', because some of Quorum’s files are missing. ',

@@ -31,7 +31,10 @@ export function PaceSection({ model, settings }: { readonly model: SettingsModel
   );
 }
 
-/** The summary shows the date even when collapsed, so the learner can always see why their days are busier. */
+/**
+ * The deadline settings. The summary shows the date even when collapsed, so the learner can see why their days are
+ * busier.
+ */
 function DeadlineDisclosure({ plan, model }: { readonly plan: OutlookInput; readonly model: SettingsModel }) {
   const { field, deadline, hasMissedDays } = model;
   const readyBy = field('readyBy');
@@ -53,6 +56,7 @@ function DeadlineDisclosure({ plan, model }: { readonly plan: OutlookInput; read
 function WeeklyReviewDisclosure({ plan, model }: { readonly plan: OutlookInput; readonly model: SettingsModel }) {
   const reviewOn = model.field('reviewOn');
   const isEnabled = reviewOn.value !== 'everyDay';
+  // Stay visible after weekly review is turned off, so that the control doesn't vanish while it's being used.
   const [wasEnabled] = useState(isEnabled);
   if (!model.hasFinished.value && !isEnabled && !wasEnabled) return null;
   return (
@@ -72,8 +76,8 @@ interface LinkableDisclosureProps {
 }
 
 /**
- * A disclosure that expands if the URL links to it. These render after the page opens, too late for the router to
- * expand them.
+ * A disclosure that expands if the URL's fragment is `id`. It renders after the page has opened, which is too late for
+ * the router to expand it.
  */
 function LinkableDisclosure({ id, summary, children }: LinkableDisclosureProps) {
   const isLinked = useServices().navigation.currentUrl().fragment === id;

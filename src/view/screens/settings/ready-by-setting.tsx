@@ -17,11 +17,12 @@ const MAX_DAYS_TO_DEADLINE = 365;
 
 interface ReadyBySettingProps {
   readonly plan: OutlookInput;
+  /** The progress towards the deadline, or `null` if no deadline is in effect. */
   readonly deadline: Deadline | null;
   /** The ID of the module that the deadline applies to, or an empty string for the whole course. */
   readonly module: { readonly value: string; readonly onChange: (value: string) => void };
   readonly weekdays: WeekdaysSettingProps;
-  /** The deadline, or 0 if none is set. */
+  /** The deadline's date, or 0 if none is set. */
   readonly value: StudyDay;
   readonly onChange: (value: StudyDay) => void;
 }
@@ -46,6 +47,7 @@ export function ReadyBySetting({ plan, deadline, module, weekdays, value, onChan
   const paragraphs = deadline ? describeDeadline(deadline, plan) : [describeNoDeadline(plan, module.value)];
   const { today } = plan;
   const maxDay = today + MAX_DAYS_TO_DEADLINE;
+  // 0 clears the deadline. The saved date is allowed even if it has passed, so that it isn't flagged as invalid.
   const isAllowed = (day: StudyDay) => day === 0 || day === value || (day >= today && day <= maxDay);
   const isValid = isAllowed(parseDateInputValue(draftText));
   const updateDate = (text: string) => {
@@ -104,6 +106,10 @@ export function ReadyBySetting({ plan, deadline, module, weekdays, value, onChan
   );
 }
 
+/**
+ * A `StudyDay` counts days since 1 January 1970, so it converts to "YYYY-MM-DD" in UTC. 0 (no date) becomes an empty
+ * string.
+ */
 const toDateInputValue = (day: StudyDay): string =>
   day === 0 ? '' : new Date(day * DAY_MS).toISOString().slice(0, 10);
 const parseDateInputValue = (text: string): StudyDay => (text === '' ? 0 : Date.parse(text) / DAY_MS);

@@ -18,11 +18,15 @@ export type SettingsModel = ReturnType<typeof createSettingsModel>;
 export function createSettingsModel(services: Services) {
   const { progress, device } = services;
   const savedSettings = signal<Settings | null>(null);
-  /** `null` if the course's cards or the log can't be read. */
+  /**
+   * The input for the deadline and review estimates. It's `null` while loading, or if the course's cards or the log
+   * can't be read.
+   */
   const plan = signal<OutlookInput | null>(null);
   const deadline = signal<Deadline | null>(null);
   /** Whether the learner has passed the course. */
   const hasFinished = signal(false);
+  /** Whether the learner has recently missed some of the weekdays that they chose for their deadline. */
   const hasMissedDays = signal(false);
   const error = signal<StorageError | null>(null);
   /** Changes that haven't been written to the log yet, oldest first. */
@@ -36,13 +40,13 @@ export function createSettingsModel(services: Services) {
   });
 
   const load = createLatestLoader(async (isLatest) => {
-    const [row, collection] = await Promise.all([
+    const [settingsRow, collection] = await Promise.all([
       progress.row('settings', 'all'),
       readCollection(services, 'all').catch(nullIfUnavailable),
     ]);
     if (!isLatest()) return;
-    if (!row.ok) error.value = row.error;
-    savedSettings.value = { ...defaultSettings, ...(row.ok && row.value) };
+    if (!settingsRow.ok) error.value = settingsRow.error;
+    savedSettings.value = { ...defaultSettings, ...(settingsRow.ok && settingsRow.value) };
     hasFinished.value = collection?.ok === true && collection.value.studyRows.isCoursePassed;
     hasMissedDays.value =
       collection?.ok === true && hasMissedChosenDays(collection.value.studyRows, collection.value.today);

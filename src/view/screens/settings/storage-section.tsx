@@ -70,6 +70,9 @@ const NOT_PERSISTED_MESSAGE =
 const EVICTION_WARNING =
   'This browser deletes your progress and its automatic copies if you don’t open Quorum for seven days, or if the device runs out of space. Install Quorum as described below, or keep a backup.';
 
+/**
+ * Says whether the browser may evict the learner's data, and offers to request persistent storage where that can help.
+ */
 function PersistenceStatus({
   model,
   isPersisted,
@@ -79,12 +82,12 @@ function PersistenceStatus({
 }) {
   const needsHttps = useServices().device.install.value === 'needsHttps';
   const { wasPersistenceGranted, isBusy } = model.state.value;
-  const isAtRisk = useIsStorageAtRisk();
+  const isEvictedAfterSevenDays = useIsStorageAtRisk();
   const requestPersistence = async () => {
     await model.requestPersistence();
     announce(model.state.value.storage?.isPersisted ? PERSISTED_MESSAGE : NOT_PERSISTED_MESSAGE);
   };
-  if (isAtRisk) return <p>{EVICTION_WARNING}</p>;
+  if (isEvictedAfterSevenDays) return <p>{EVICTION_WARNING}</p>;
   if (isPersisted) return <p>{PERSISTED_MESSAGE}</p>;
   if (needsHttps) return <p>Without HTTPS, the browser can’t promise to keep your progress, so keep a backup.</p>;
   return (

@@ -16,7 +16,10 @@ interface StorageSettingsState {
   readonly storage: StorageState | null;
   /** Whether the browser granted persistent storage, or `null` if it hasn't been requested yet. */
   readonly wasPersistenceGranted: boolean | null;
-  /** True if the course offers design reviews, or if the learner has one regardless. */
+  /**
+   * Whether to mention design reviews. It's only false if the course is known not to offer them and the learner has
+   * none.
+   */
   readonly hasDesignReviews: boolean;
   readonly exportOutcome: CommandOutcome | null;
   /** All the cards while the export dialog is open, and otherwise `null`. */
@@ -88,6 +91,7 @@ export function createStorageSettingsModel(services: Services) {
         }
         if (!file.ok) return { exportOutcome: { isSuccess: false, message: describeBackupError(file.error) } };
         const { name, type, text, message } = file.value;
+        // Empty text means that there's nothing to save. `saveFile` resolves to false if the learner cancels.
         if (text !== '' && !(await saveFile(device, name, type, text))) return { exportOutcome: null };
         return { exportOutcome: { isSuccess: true, message } };
       }),

@@ -8,9 +8,9 @@ export function useDraftValue<Value, Draft>(
   value: Value,
   toDraft: (value: Value) => Draft,
 ): [Draft, (draft: Draft) => void] {
-  const [state, setState] = useState({ value, draft: toDraft(value) });
-  const current = state.value === value ? state : { value, draft: toDraft(value) };
+  const [stored, setStored] = useState({ value, draft: toDraft(value) });
+  const current = stored.value === value ? stored : { value, draft: toDraft(value) };
   // Store the reset, or the old draft would reappear if the value later changed back.
-  if (current !== state) setState(current);
-  return [current.draft, (draft) => setState({ value, draft })];
+  if (current !== stored) setStored(current);
+  return [current.draft, (draft) => setStored({ value, draft })];
 }

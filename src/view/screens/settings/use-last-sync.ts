@@ -2,8 +2,8 @@ import { useEffect, useState } from 'preact/hooks';
 import { useServices } from '#device/services/services.ts';
 
 /**
- * Returns the last successful sync, as a dependency for screens that have to refresh after a sync. The sync service
- * isn't loaded while sync is off.
+ * Returns the report from the last successful sync, for use as a hook dependency by screens that have to refresh after
+ * a sync. It doesn't load the sync service if sync is off.
  */
 export function useLastSync(): object | undefined {
   const { sync } = useServices();
@@ -12,7 +12,7 @@ export function useLastSync(): object | undefined {
     if (!sync.isOn()) return undefined;
     // If the sync service fails to load, nothing can sync, so the error is ignored.
     const subscription = sync.open().then(
-      ({ state }) => state.subscribe(({ worked }) => setLastSync(worked)),
+      ({ state }) => state.subscribe(({ worked: lastSuccess }) => setLastSync(lastSuccess)),
       () => {},
     );
     return () => void subscription.then((unsubscribe) => unsubscribe?.());

@@ -71,8 +71,8 @@ const errorMessages: Readonly<Record<AccessFieldError['kind'], string>> = {
 const KEEP_SECRET_HINT = 'Leave it empty to keep the current one.';
 
 /**
- * A form for the sync storage's URL and credentials. If `existingPairing` is set, the form edits that pairing and keeps
- * its encryption key.
+ * A form for the sync storage's URL and credentials. A pairing is those details plus the encryption key. If
+ * `existingPairing` is set, the form edits that pairing and keeps its key.
  */
 export function AccessForm({ existingPairing, ...props }: SyncConnectProps & { readonly existingPairing?: Pairing }) {
   const id = useId();
@@ -84,15 +84,18 @@ export function AccessForm({ existingPairing, ...props }: SyncConnectProps & { r
   const { isBusy, failure, connect } = useSyncConnect(props);
   const submit = (event: Event) => {
     event.preventDefault();
-    const access = parseAccessFields(kind, fields, existingPairing?.access);
-    setErrors(access.ok ? [] : access.error);
+    const accessResult = parseAccessFields(kind, fields, existingPairing?.access);
+    setErrors(accessResult.ok ? [] : accessResult.error);
+    // If the URL hasn't changed, the storage has worked before, which affects how a failure is explained.
     const hasWorked =
-      access.ok &&
+      accessResult.ok &&
       existingPairing !== undefined &&
-      getRemoteWebUrl(access.value) === getRemoteWebUrl(existingPairing.access);
-    if (access.ok) void connect({ access: access.value, key: encryptionKey }, { isCodeKept: false, hasWorked });
-    // Defer the focus until the error has rendered, so that screen readers announce it with the field.
-    else setTimeout(() => document.getElementById(`${id}-${access.error[0]?.field}`)?.focus());
+      getRemoteWebUrl(accessResult.value) === getRemoteWebUrl(existingPairing.access);
+    if (accessResult.ok)
+      void connect({ access: accessResult.value, key: encryptionKey }, { isCodeKept: false, hasWorked });
+    // Otherwise, focus the first invalid field. Wait until its error has rendered, so that screen readers announce
+    // both.
+    else setTimeout(() => document.getElementById(`${id}-${accessResult.error[0]?.field}`)?.focus());
   };
   const selectKind = (selectedKind: string) => {
     setKind(selectedKind as StorageKind);

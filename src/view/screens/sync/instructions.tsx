@@ -14,6 +14,7 @@ interface StorageKindProps {
 /** Pretty-prints a value as lines of JSON, keeping each array of strings on one line. */
 const formatJsonLines = (value: unknown): readonly string[] =>
   JSON.stringify(value, null, 2)
+    // Matches a multi-line array that contains only strings, and rewrites it as `["GET", "PUT"]`.
     .replace(/\[\s+("[^[\]{}]*")\s+\]/g, (_match, items: string) => `[${items.replace(/\s*\n\s*/g, ' ')}]`)
     .split('\n');
 
@@ -118,7 +119,8 @@ export function CorsSettings({ kind }: StorageKindProps) {
 }
 
 /**
- * Use this for storage that has worked before. It's collapsed because an outage is more likely than changed settings.
+ * The CORS settings for storage that has worked before. They're collapsed because an outage is more likely than a
+ * change to the settings.
  */
 export function CollapsibleCorsSettings({ kind }: StorageKindProps) {
   if (kind === 'github') return null;

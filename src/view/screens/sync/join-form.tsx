@@ -40,23 +40,23 @@ export function JoinForm(props: SyncConnectProps) {
   const [isScanning, setScanning] = useState(false);
   const [codeError, setCodeError] = useState<CommandOutcome | null>(null);
   const { isBusy, failure, connect } = useSyncConnect(props);
-  const decodedCode = decodeSyncCode(codeText);
+  const decodeResult = decodeSyncCode(codeText);
   const updateCode = (code: string) => {
     setCodeText(code);
     setCodeError(null);
   };
   const onScanned = (code: string) => {
-    const scannedCode = decodeSyncCode(code);
+    const scanResult = decodeSyncCode(code);
     updateCode(code);
     setScanning(false);
-    if (scannedCode.ok) {
-      announce(`Code scanned. Choose Join to sync with ${getRemoteWebUrl(scannedCode.value.access)}.`);
-    } else setCodeError({ isSuccess: false, message: syncCodeErrorMessages[scannedCode.error] });
+    if (scanResult.ok) {
+      announce(`Code scanned. Choose Join to sync with ${getRemoteWebUrl(scanResult.value.access)}.`);
+    } else setCodeError({ isSuccess: false, message: syncCodeErrorMessages[scanResult.error] });
   };
   const join = (event: Event) => {
     event.preventDefault();
-    if (decodedCode.ok) void connect(decodedCode.value, { isCodeKept: true, hasWorked: true });
-    else setCodeError({ isSuccess: false, message: syncCodeErrorMessages[decodedCode.error] });
+    if (decodeResult.ok) void connect(decodeResult.value, { isCodeKept: true, hasWorked: true });
+    else setCodeError({ isSuccess: false, message: syncCodeErrorMessages[decodeResult.error] });
   };
   return (
     <>
@@ -75,17 +75,17 @@ export function JoinForm(props: SyncConnectProps) {
             onInput={(event) => updateCode(event.currentTarget.value)}
           />
         </div>
-        {decodedCode.ok && (
+        {decodeResult.ok && (
           <p class={styles.long} id={`${id}-place`}>
-            Your progress will be synced with <b>{getRemoteWebUrl(decodedCode.value.access)}</b>. Everything on this
+            Your progress will be synced with <b>{getRemoteWebUrl(decodeResult.value.access)}</b>. Everything on this
             device is kept.
           </p>
         )}
         <Button
           type="submit"
-          variant={decodedCode.ok ? 'go' : 'plain'}
+          variant={decodeResult.ok ? 'go' : 'plain'}
           isDisabled={isBusy}
-          describedBy={decodedCode.ok ? `${id}-place` : undefined}
+          describedBy={decodeResult.ok ? `${id}-place` : undefined}
         >
           {isBusy ? 'Testing the connection…' : 'Join'}
         </Button>

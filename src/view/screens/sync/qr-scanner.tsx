@@ -52,12 +52,15 @@ async function scan(video: HTMLVideoElement, signal: AbortSignal): Promise<strin
   }
 }
 
+/** Returns the text of the QR code in the current video frame, or `null` if there's no code or no frame yet. */
 function decodeFrame(video: HTMLVideoElement, canvas: HTMLCanvasElement): string | null {
   [canvas.width, canvas.height] = [video.videoWidth, video.videoHeight];
   const context = canvas.getContext('2d', { willReadFrequently: true });
   if (context === null || canvas.width === 0) return null;
   context.drawImage(video, 0, 0);
   try {
+    // `effort` sets how hard the library retries a difficult frame, and `timeLimit` caps those retries, in
+    // milliseconds.
     return decodeQR(context.getImageData(0, 0, canvas.width, canvas.height), { effort: 4, timeLimit: 80 });
   } catch {
     // The library throws if the frame doesn't contain a QR code.

@@ -65,7 +65,7 @@ export function SyncCodeSection({ sync, pairing }: { readonly sync: SyncService;
   );
 }
 
-/** Always black on white, because that's easiest for cameras to read. */
+/** Renders a QR code as an SVG. It's black on white in every theme, because that's easiest for cameras to read. */
 function QrCode({ text }: { readonly text: string }) {
   const rows = useMemo(() => encodeQR(text, 'raw', { ecc: 'low', border: 4 }), [text]);
   const size = rows.length;

@@ -48,7 +48,8 @@ export function SyncStatusSection({ sync, access, isNew }: SyncStatusSectionProp
   const [shouldAnnounceResult, setShouldAnnounceResult] = useState(false);
   const summary = `${formatLastSync(state, clock.now())}.${lastFailure ? '' : describeTransfer(state)}`;
   const failureMessage = lastFailure && describeSyncFailure(lastFailure, access);
-  const issueKinds = [...new Set(lastSuccess?.troubles.map(({ trouble }) => trouble))];
+  // `troubles` lists the files that couldn't be fully read, each with the kind of issue.
+  const issueKinds = [...new Set(lastSuccess?.troubles.map(({ trouble: issueKind }) => issueKind))];
   const oversizedImages = lastSuccess?.images?.tooLarge;
   useLayoutEffect(() => {
     if (!isNew) return;
@@ -95,7 +96,9 @@ export function SyncStatusSection({ sync, access, isNew }: SyncStatusSectionProp
         {oversizedImages && <TooLargeImagesNotice images={oversizedImages} />}
         {issueKinds.map((kind) => {
           const fileNames =
-            lastSuccess?.troubles.filter(({ trouble }) => trouble === kind).map(({ name }) => `quorum/${name}`) ?? [];
+            lastSuccess?.troubles
+              .filter(({ trouble: issueKind }) => issueKind === kind)
+              .map(({ name }) => `quorum/${name}`) ?? [];
           return (
             <Notice key={kind} tone="bad">
               {syncFileIssueMessages[kind]}
@@ -113,11 +116,12 @@ export function SyncStatusSection({ sync, access, isNew }: SyncStatusSectionProp
 }
 
 /**
- * Describes what the last successful sync sent and received. Each sentence starts with a space, ready to be appended.
+ * Describes how many log events and images the last successful sync sent and received. Each sentence starts with a
+ * space, ready to be appended.
  */
 function describeTransfer({ worked: lastSuccess }: SyncState): string {
   if (lastSuccess === undefined) return '';
-  const { received, sent } = lastSuccess;
+  const { received: receivedEventCount, sent: sentEventCount } = lastSuccess;
   const imageSentences = (
     [
       ['Received', lastSuccess.images?.received],
@@ -126,9 +130,9 @@ function describeTransfer({ worked: lastSuccess }: SyncState): string {
   )
     .map(([verb, count]) => (count ? ` ${verb} ${formatCount(count, 'image')}.` : ''))
     .join('');
-  if (received > 0) {
-    return ` Received ${formatEventCount(received)}${sent > 0 ? `, and sent ${sent}` : ''}.${imageSentences}`;
+  if (receivedEventCount > 0) {
+    return ` Received ${formatEventCount(receivedEventCount)}${sentEventCount > 0 ? `, and sent ${sentEventCount}` : ''}.${imageSentences}`;
   }
-  if (sent > 0) return ` Sent ${formatEventCount(sent)}.${imageSentences}`;
+  if (sentEventCount > 0) return ` Sent ${formatEventCount(sentEventCount)}.${imageSentences}`;
   return imageSentences === '' && !lastSuccess.images?.tooLarge ? ' Nothing new to sync.' : imageSentences;
 }

@@ -33,7 +33,10 @@ export function TooLargeImagesNotice({ images }: { readonly images: readonly Too
   );
 }
 
-/** Returns the start of the card's text, with each image replaced by its alt text. */
+/**
+ * Returns the start of the card's prompt, or of its answer if the prompt is empty. Each image is replaced by its alt
+ * text.
+ */
 function getCardLabel(card: WritingRow): string {
   const sides = ['prompt', 'answer'].map((side) =>
     getFieldText(card, side)

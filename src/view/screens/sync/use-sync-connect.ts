@@ -11,9 +11,10 @@ export interface SyncConnectProps {
 
 interface SyncConnectState {
   readonly isBusy: boolean;
-  /** Why the last attempt failed. */
+  /** Why the last attempt failed, and the pairing that it tried. It's `null` unless the latest attempt has failed. */
   readonly failure: (CommandOutcome & { readonly problem: SyncProblem; readonly pairing: Pairing }) | null;
   /**
+   * Tests the pairing (the storage's URL and credentials, plus the encryption key), and turns sync on if it works.
    * `isCodeKept` is true if the learner already has the sync code saved. `hasWorked` is true if any device has synced
    * with this storage before.
    */
@@ -23,7 +24,7 @@ interface SyncConnectState {
   ) => Promise<void>;
 }
 
-/** Tests the connection that a form describes, and turns sync on if it works. */
+/** Returns the state of a sync form's connection test, and the function that runs the test. */
 export function useSyncConnect({ sync, onConnected }: SyncConnectProps): SyncConnectState {
   const [isBusy, setBusy] = useState(false);
   const [failure, setFailure] = useState<SyncConnectState['failure']>(null);

@@ -13,8 +13,9 @@ import type { ActionWidget, WidgetProps } from './widget.ts';
 export const dialWidget: ActionWidget<StepActionOf<'dial'>, PickedIds> = { View: DialStep };
 
 /**
- * The first submitted answer is a blind prediction. After that, the diagram and the readings show the result of each
- * dial position.
+ * A step that the learner answers by setting a dial. Each position has its own diagram and readings (named values shown
+ * below the diagram). These results stay hidden until an answer is submitted or revealed, so the first answer is a
+ * prediction.
  */
 function DialStep(props: WidgetProps<StepActionOf<'dial'>, PickedIds>) {
   const { step, ask, pictures, answer, misses, draft, onDraft, onAnswer } = props;
@@ -22,7 +23,10 @@ function DialStep(props: WidgetProps<StepActionOf<'dial'>, PickedIds>) {
   const options = dialPositionsToOptions(ask);
   const findOption = (pickedIds: PickedIds | undefined) => options.find(({ id }) => pickedIds?.includes(id));
   const correctOptions = options.filter(({ isRight }) => isRight);
+  // Several positions can be correct, so prefer the one that the learner gave.
   const solution = correctOptions.find(({ id }) => answer?.given.includes(id)) ?? correctOptions[0];
+  // The dial points at the draft if there is one. Otherwise, it points at the solution once the question is closed, and
+  // until then at the last miss or the first position.
   const chosenOption = findOption(draft) ?? (answer ? solution : (findOption(misses.at(-1)) ?? options[0]));
   if (!chosenOption || !pictures) return null;
 
@@ -43,6 +47,7 @@ function DialStep(props: WidgetProps<StepActionOf<'dial'>, PickedIds>) {
     isRight: getVerdict({ id, isRight }),
   }));
   const dialledPicture = applyPictureChange(pictures.opening, areResultsVisible ? chosenOption.picture : undefined);
+  // The step's `after` change illustrates the correct answer, so it only applies at a correct position.
   const displayedPicture =
     answer && chosenOption.isRight ? applyPictureChange(dialledPicture, step.after) : dialledPicture;
   const missedOption = findOption(misses.at(-1));

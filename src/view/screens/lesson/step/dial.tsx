@@ -10,14 +10,16 @@ interface DialPosition {
   readonly label: string;
   /** Screen-reader text for what the diagram and the readings show at this position. */
   readonly spoken: string;
-  /** `undefined` until this position has been marked correct or wrong. */
+  /** `undefined` until this position has been graded as correct or wrong. */
   readonly isRight: boolean | undefined;
 }
 
 interface DialProps {
   readonly name: string;
   readonly positions: readonly DialPosition[];
+  /** The ID of the selected position. */
   readonly chosen: string;
+  /** Called when the learner selects a position. */
   readonly onTurn: (id: string) => void;
 }
 
@@ -31,15 +33,16 @@ export function Dial({ name, positions, chosen, onTurn }: DialProps) {
   const groupId = useId();
   const shortcutKeys = getShortcutKeys(positions.map(({ label }) => label));
   useShortcuts(Object.fromEntries(positions.map(({ id }, index) => [shortcutKeys[index], () => onTurn(id)])));
-  const press = useRef<{ x: number; y: number; isDragging: boolean } | undefined>(undefined);
+  const pressRef = useRef<{ x: number; y: number; isDragging: boolean } | undefined>(undefined);
   const handlePointerMove = ({ clientX, clientY, buttons }: PointerEvent): void => {
-    const start = press.current;
-    if (!start || buttons === 0) return;
-    const horizontalPx = Math.abs(clientX - start.x);
-    start.isDragging ||= horizontalPx > DRAG_THRESHOLD_PX && horizontalPx > 2 * Math.abs(clientY - start.y);
-    if (!start.isDragging) return;
+    const press = pressRef.current;
+    if (!press || buttons === 0) return;
+    const horizontalPx = Math.abs(clientX - press.x);
+    // A drag has to be mostly horizontal to start, but once it has started, it can go in any direction.
+    press.isDragging ||= horizontalPx > DRAG_THRESHOLD_PX && horizontalPx > 2 * Math.abs(clientY - press.y);
+    if (!press.isDragging) return;
     // A thumb moves in an arc, so if it has left the row, fall back to the height at which the drag started.
-    const hitPositions = [clientY, start.y].map((y) =>
+    const hitPositions = [clientY, press.y].map((y) =>
       document.elementFromPoint(clientX, y)?.closest('[data-position]'),
     );
     const id = hitPositions.find(Boolean)?.getAttribute('data-position');
@@ -49,9 +52,9 @@ export function Dial({ name, positions, chosen, onTurn }: DialProps) {
     <div class={styles.dial} role="radiogroup" aria-labelledby={groupId}>
       <span id={groupId}>{name}</span>
       <div
-        onPointerDown={({ clientX, clientY }) => (press.current = { x: clientX, y: clientY, isDragging: false })}
+        onPointerDown={({ clientX, clientY }) => (pressRef.current = { x: clientX, y: clientY, isDragging: false })}
         onPointerMove={handlePointerMove}
-        onPointerUp={() => (press.current = undefined)}
+        onPointerUp={() => (pressRef.current = undefined)}
       >
         {positions.map(({ id, label, spoken, isRight }, index) => (
           <label key={id} data-position={id} data-right={isRight}>
@@ -71,8 +74,8 @@ export function Dial({ name, positions, chosen, onTurn }: DialProps) {
 }
 
 /**
- * Returns a digit key for each position. If the labels start with distinct digits, such as "0 retries" to "2 retries",
- * each key matches its label. Otherwise, the positions are numbered from 1.
+ * Returns a shortcut key for each position. If every label starts with a different single-digit number, such as "0
+ * retries" or "2 retries", that digit is the key. Otherwise, the positions are numbered from 1.
  */
 function getShortcutKeys(labels: readonly string[]): readonly string[] {
   const leadingDigits = labels.flatMap((label) => /^\d(?=\s|$)/.exec(label) ?? []);

@@ -16,8 +16,8 @@ const isFixed = (element: Element | null): boolean =>
   element !== null && getComputedStyle(element).position === 'fixed';
 
 /**
- * Makes the diagram sticky if it fits, and otherwise sets `data-scrolls` on it. Also sets the page's scroll padding to
- * the height that the diagram covers, so that the browser never scrolls anything behind it.
+ * Makes the diagram sticky if it fits, and otherwise sets `data-scrolls` on it. If a sticky diagram is above the text,
+ * the page's scroll padding includes its height, so that the browser doesn't scroll its target behind the diagram.
  */
 export function useStickyPicture(pictureRef: RefObject<HTMLElement | null>): void {
   useLayoutEffect(() => {
@@ -34,6 +34,7 @@ export function useStickyPicture(pictureRef: RefObject<HTMLElement | null>): voi
     const measure = (): void => {
       const element = pictureRef.current;
       if (!element?.parentElement) return;
+      // A diagram that's much narrower than the step is in a column of its own.
       const isBesideText = isFixed(element) || element.clientWidth < 0.7 * element.parentElement.clientWidth;
       const isSticky = element.clientHeight <= innerHeight - (isBesideText ? 0 : MIN_TEXT_HEIGHT_PX);
       element.toggleAttribute('data-scrolls', !isSticky);
@@ -50,23 +51,26 @@ export function useStickyPicture(pictureRef: RefObject<HTMLElement | null>): voi
 }
 
 /**
- * Scrolls to the controls at the end of the step, but never so far that the start of the verdict is hidden. If that
- * would leave the header or the step bar partly visible, pads the step so that they can scroll fully out of view.
+ * Scrolls towards the end of the page, where the controls are, but stops before the start of the verdict would be
+ * hidden. If that would leave the header or the step bar half visible, pads the step and scrolls further to hide it.
  * Returns a function that removes the padding.
  */
 export function scrollToVerdict(verdict: HTMLElement): () => void {
   const { scrollHeight, style } = document.documentElement;
-  const { top } = (verdict.closest('[data-option]') ?? verdict).getBoundingClientRect();
-  const bar = document.querySelector('[data-bar]');
-  const isBarFixed = isFixed(bar);
-  // If the learner answers in a non-sticky diagram, leave it the top half of the viewport to show the mistake.
-  const hasPictureAbove = !isBarFixed && document.querySelector('[data-layout=picture] > [data-scrolls]') !== null;
-  const coveredPx = (Number.parseFloat(style.scrollPaddingTop) || 0) + (isBarFixed ? (bar?.clientHeight ?? 0) : 0);
+  const { top: verdictTop } = (verdict.closest('[data-option]') ?? verdict).getBoundingClientRect();
+  const topBar = document.querySelector('[data-bar]');
+  const isTopBarFixed = isFixed(topBar);
+  // If the learner answers in a non-sticky diagram, keep the top half of the viewport for the diagram, which shows the
+  // mistake.
+  const hasPictureAbove = !isTopBarFixed && document.querySelector('[data-layout=picture] > [data-scrolls]') !== null;
+  // The height at the top of the viewport that's covered by the sticky diagram or the fixed top bar.
+  const coveredPx =
+    (Number.parseFloat(style.scrollPaddingTop) || 0) + (isTopBarFixed ? (topBar?.clientHeight ?? 0) : 0);
   const targetScrollY = Math.min(
     scrollHeight - innerHeight,
-    scrollY + top - (hasPictureAbove ? innerHeight / 2 : coveredPx),
+    scrollY + verdictTop - (hasPictureAbove ? innerHeight / 2 : coveredPx),
   );
-  const paddingPx = isBarFixed ? 0 : measureClippedHeight(targetScrollY - scrollY);
+  const paddingPx = isTopBarFixed ? 0 : measureClippedHeight(targetScrollY - scrollY);
   const step = verdict.closest<HTMLElement>('[data-step]');
   step?.style.setProperty('padding-block-end', `${paddingPx}px`);
   scrollTo({ top: targetScrollY + paddingPx, behavior: scrollBehavior() });
@@ -75,7 +79,7 @@ export function scrollToVerdict(verdict: HTMLElement): () => void {
 
 /**
  * If the viewport coordinate `edgeY` cuts through the header or the step bar, returns how many pixels of that element
- * are below `edgeY`. Otherwise, returns 0.
+ * are below `edgeY`. Otherwise, returns 0. A cut within the element's top `MARGIN_PX` doesn't count.
  */
 function measureClippedHeight(edgeY: number): number {
   const rowRects = [...document.querySelectorAll('main header, [data-step-bar]')].map((row) =>

@@ -57,15 +57,21 @@ function getDisplayedMoves(
   return hasWon ? answer.given.moves : getSolutionMoveIndexes(ask);
 }
 
+/**
+ * Returns the `StepFrame` props for playing the step: the board (`picture`), the hint, the Undo button and any
+ * feedback. The board is missing until `preparedStep` has loaded.
+ */
 function useMoveBoard(props: MoveStageProps, preparedStep: PreparedMoveStep | undefined): Partial<StepFrameProps> {
   const { ask, answer, misses, draft, onDraft, onAnswer } = props;
   const playedMoves = getDisplayedMoves(props, preparedStep);
-  const isLost = !answer && !draft && misses.length > 0;
-  const isMoving = !answer && !isLost;
+  // A failed attempt stays on the board until the learner presses Undo, which creates a new draft.
+  const hasAttemptFailed = !answer && !draft && misses.length > 0;
+  const canMove = !answer && !hasAttemptFailed;
   const board = useMemo(
     () => preparedStep && buildStepBoard(preparedStep, playedMoves),
     [preparedStep, playedMoves.join()],
   );
+  // The history that a timeline board draws. A game with `scenery` has no timeline.
   const story = useMemo(
     () =>
       preparedStep && board && !preparedStep.scenery
@@ -74,29 +80,37 @@ function useMoveBoard(props: MoveStageProps, preparedStep: PreparedMoveStep | un
     [board],
   );
   const failureProps = useMemo(
-    () => (preparedStep && isLost ? describeFailedAttempt(preparedStep, playedMoves) : undefined),
-    [board, isLost],
+    () => (preparedStep && hasAttemptFailed ? describeFailedAttempt(preparedStep, playedMoves) : undefined),
+    [board, hasAttemptFailed],
   );
   const announceMove = useMoveAnnouncer();
   const isSplitLayout = useIsSplit();
+  // The board's feedback on a tap that didn't make a move. In the split layout, the caption is rendered here, not by
+  // the board.
   const [tapCaption, setTapCaption] = useState<string>();
   const describeMovesLeft = (playedCount: number): string =>
     playedCount === 0
       ? `Up to ${formatCount(ask.moves, 'move')}.`
       : `${formatCount(ask.moves - playedCount, 'move')} left.`;
-  const hint = isMoving ? describeMovesLeft(playedMoves.length) : undefined;
+  const hint = canMove ? describeMovesLeft(playedMoves.length) : undefined;
   const undo = (): void => {
     onDraft({ moves: playedMoves.slice(0, -1), hasReachedGoal: false });
     announceMove(`Move undone. ${describeMovesLeft(playedMoves.length - 1)}`);
   };
   const canUndo = !answer && playedMoves.length > 0;
   useShortcuts(canUndo ? { u: undo, z: undo } : {});
-  const confirm = (
-    <Button variant={isLost ? 'go' : 'plain'} isDisabled={!canUndo} onClick={undo} shortcut={isLost ? undefined : 'Z'}>
+  // Moves don't need submitting, so Undo takes the slot that's normally used for Submit.
+  const undoButton = (
+    <Button
+      variant={hasAttemptFailed ? 'go' : 'plain'}
+      isDisabled={!canUndo}
+      onClick={undo}
+      shortcut={hasAttemptFailed ? undefined : 'Z'}
+    >
       Undo
     </Button>
   );
-  if (!preparedStep || !board) return { hint, confirm };
+  if (!preparedStep || !board) return { hint, confirm: undoButton };
 
   const narrateLastMove = (moves: MovePath): string =>
     `${describeLastMove(preparedStep.game, replayStepMoves(preparedStep, moves))}.`;
@@ -104,12 +118,13 @@ function useMoveBoard(props: MoveStageProps, preparedStep: PreparedMoveStep | un
     const moves = [...playedMoves, moveIndex];
     const goalStatus = computeStepGoalStatus(preparedStep, moves);
     const attempt = { moves, hasReachedGoal: goalStatus === 'won' };
+    // An attempt is submitted automatically once it reaches the goal or can no longer do so.
     onDraft(goalStatus === 'open' ? attempt : undefined);
     if (goalStatus !== 'open') onAnswer(attempt);
     announceMove(narrateLastMove(moves));
   };
   // Hide the previous attempt's verdict during a new attempt, or it would seem to be about the current moves.
-  const frameProps = { hint, confirm, mistake: isMoving ? undefined : props.mistake, ...failureProps };
+  const frameProps = { hint, confirm: undoButton, mistake: canMove ? undefined : props.mistake, ...failureProps };
   const { scenery, setting } = preparedStep;
   if (scenery) {
     return {
@@ -120,7 +135,7 @@ function useMoveBoard(props: MoveStageProps, preparedStep: PreparedMoveStep | un
           props={{
             ...board,
             scenery,
-            moves: isMoving ? board.moves : NO_MOVES,
+            moves: canMove ? board.moves : NO_MOVES,
             onMove: playMove,
             caption: playedMoves.length > 0 && narrateLastMove(playedMoves),
           }}
@@ -135,7 +150,7 @@ function useMoveBoard(props: MoveStageProps, preparedStep: PreparedMoveStep | un
       <TimelineBoard
         {...board}
         {...{ story, setting, caption }}
-        isOver={!isMoving}
+        isOver={!canMove}
         isWon={Boolean(answer)}
         onMove={playMove}
         onCaptionChange={isSplitLayout ? setTapCaption : undefined}
@@ -146,8 +161,8 @@ function useMoveBoard(props: MoveStageProps, preparedStep: PreparedMoveStep | un
 }
 
 /**
- * Builds the feedback for a failed attempt. An attempt ends as soon as the goal is out of reach, so its last move,
- * which the board narrates, is the one that lost it.
+ * Builds the feedback for a failed attempt. An attempt ends as soon as it can't reach the goal in the moves that are
+ * left, so the last move is always the one to blame.
  */
 function describeFailedAttempt(
   preparedStep: PreparedMoveStep,

@@ -7,10 +7,14 @@ import { Button } from '#view/ui/controls/button.tsx';
 import type { StepFrameProps } from './step-frame.tsx';
 import type { AnsweringProps } from './widget.ts';
 
+/** The state and handlers for a question's options. The question is closed once it has a final answer. */
 export interface OptionPicker {
-  /** `undefined` once the question is closed. */
+  /** Submits the option, or toggles it in a multiple-select question. It's `undefined` once the question is closed. */
   readonly onTap: ((id: string) => void) | undefined;
-  /** Returns `undefined` until the option has been marked correct or wrong. */
+  /**
+   * Returns the verdict to show on an option, or `undefined` for none. Correct options are only revealed once the
+   * question is closed.
+   */
   readonly isRight: (option: Pick<StepOption, 'id' | 'isRight'>) => boolean | undefined;
   /** Whether the option is selected. Returns `undefined` except in an open multiple-select question. */
   readonly isMarked: (id: string) => boolean | undefined;
@@ -19,28 +23,29 @@ export interface OptionPicker {
 
 export function createOptionPicker(
   options: readonly StepOption[],
-  isSeveral: boolean,
+  isMultiSelect: boolean,
   answeringProps: AnsweringProps<PickedIds>,
 ): OptionPicker {
   const { answer, misses, draft = [], onDraft, onAnswer } = answeringProps;
   const lastMiss = misses.at(-1);
-  const feedbackOption = lastMiss && findFeedbackOption(options, lastMiss, isSeveral);
-  // With multiple selection, only the option being explained is marked wrong. The learner has to judge the rest.
-  const isWrong = (id: string): boolean =>
-    isSeveral ? id === feedbackOption?.id && (answer?.given ?? draft).includes(id) : misses.flat().includes(id);
-  const tap = (id: string): void => (isSeveral ? onDraft(toggleOptionId(draft, id)) : onAnswer([id]));
+  const feedbackOption = lastMiss && findFeedbackOption(options, lastMiss, isMultiSelect);
+  // With multiple selection, only the option being explained is shown as wrong, and only while it's selected. The
+  // learner has to judge the rest.
+  const isShownAsWrong = (id: string): boolean =>
+    isMultiSelect ? id === feedbackOption?.id && (answer?.given ?? draft).includes(id) : misses.flat().includes(id);
+  const tap = (id: string): void => (isMultiSelect ? onDraft(toggleOptionId(draft, id)) : onAnswer([id]));
   return {
     onTap: answer ? undefined : tap,
     isRight: ({ id, isRight }) => {
       if (isRight) return answer ? true : undefined;
-      return isWrong(id) ? false : undefined;
+      return isShownAsWrong(id) ? false : undefined;
     },
-    isMarked: (id) => (isSeveral && !answer ? draft.includes(id) : undefined),
+    isMarked: (id) => (isMultiSelect && !answer ? draft.includes(id) : undefined),
     frameProps: {
-      lead: isSeveral && lastMiss && feedbackOption && (
+      lead: isMultiSelect && lastMiss && feedbackOption && (
         <Prose text={buildFeedbackLead(options, lastMiss, feedbackOption)} />
       ),
-      confirm: isSeveral && (
+      confirm: isMultiSelect && (
         <Button variant="go" isDisabled={draft.length === 0} onClick={() => onAnswer(draft)}>
           Submit
         </Button>
@@ -49,7 +54,9 @@ export function createOptionPicker(
   };
 }
 
-/** Returns the sentence that says which option the feedback is about. */
+/**
+ * Returns the opening of the feedback, which names a wrong option that was selected or a correct one that was missed.
+ */
 function buildFeedbackLead(options: readonly StepOption[], pickedIds: PickedIds, feedbackOption: StepOption): string {
   if (!feedbackOption.isRight) return `You selected “${feedbackOption.text}”.`;
   const correctOptions = options.filter(({ isRight }) => isRight);

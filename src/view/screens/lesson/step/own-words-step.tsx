@@ -10,6 +10,7 @@ export const ownWordsWidget: ActionWidget<StepActionOf<'own-words'>, never> = {
   prepare: () => preloadComponent(loadQuestion),
 };
 
+/** A step that the learner answers in their own words. `OwnWordsQuestion` renders the question and saves the answer. */
 function OwnWordsStep(props: WidgetProps<StepActionOf<'own-words'>, never>) {
   const { step, ask, model } = props;
   const block = { ...ask, id: step.id };

@@ -9,9 +9,13 @@ import type { ActionWidget, WidgetProps } from './widget.ts';
 
 export const pointWidget: ActionWidget<StepActionOf<'point'>, PickedIds> = { View: PointStep };
 
-/** A step that the learner answers by tapping parts of the diagram. */
+/**
+ * A step that the learner answers by tapping parts of the diagram (its targets). `ask` is the step's question, and
+ * `isSeveral` makes it multiple-select.
+ */
 function PointStep(props: WidgetProps<StepActionOf<'point'>, PickedIds>) {
   const { ask, pictures, answer } = props;
+  // `pictures` is only missing if the step has no diagram, which leaves nothing to tap.
   if (!pictures) return null;
   const picker = createOptionPicker(targetsToOptions(ask), ask.isSeveral === true, props);
   const { onTap } = picker;
@@ -33,8 +37,15 @@ function PointStep(props: WidgetProps<StepActionOf<'point'>, PickedIds>) {
   );
 }
 
-function getTargetAppearance(target: PointTarget, { isRight, isMarked, onTap }: OptionPicker): TargetAppearance {
-  if (isRight(target) !== undefined) return isRight(target) ? 'right' : 'wrong';
+/**
+ * Returns `right` or `wrong` if the target has a verdict. Any other target is `unchosen` once the question is closed.
+ * Until then, it's `marked` if it's selected, and `open` if it isn't.
+ */
+function getTargetAppearance(
+  target: PointTarget,
+  { isRight: getVerdict, isMarked: isSelected, onTap }: OptionPicker,
+): TargetAppearance {
+  if (getVerdict(target) !== undefined) return getVerdict(target) ? 'right' : 'wrong';
   if (!onTap) return 'unchosen';
-  return isMarked(target.id) ? 'marked' : 'open';
+  return isSelected(target.id) ? 'marked' : 'open';
 }

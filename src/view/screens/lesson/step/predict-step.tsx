@@ -15,11 +15,15 @@ const loadRunDialog = async () => (await import('#view/figures/player/run-dialog
 
 export const predictWidget: ActionWidget<StepActionOf<'predict'>, PickedIds> = { View: PredictStep };
 
-/** Shows the start of a run and asks how it ends. The rest of the run plays once the question is closed. */
+/**
+ * Shows the first `shownBefore` events of a run and asks how it ends. The rest of the run appears once the question is
+ * closed.
+ */
 function PredictStep(props: WidgetProps<StepActionOf<'predict'>, PickedIds>) {
   const { ask, answer } = props;
   const { run, title, shownBefore, options } = ask;
   const [isReplayOpen, setReplayOpen] = useState(false);
+  // Only animate the ending if the question was open while this step was on screen, and motion isn't reduced.
   const wasUnanswered = useRef(false);
   wasUnanswered.current ||= answer === undefined;
   const player = useRunPlayer(run.events.length, wasUnanswered.current ? shownBefore : run.events.length);
@@ -28,7 +32,7 @@ function PredictStep(props: WidgetProps<StepActionOf<'predict'>, PickedIds>) {
     else if (wasUnanswered.current && scrollBehavior() === 'smooth') player.play();
     else player.seek(run.events.length);
   }, [answer]);
-  const until = answer ? player.until : shownBefore;
+  const visibleEventCount = answer ? player.until : shownBefore;
   return (
     <>
       <StepWithOptions
@@ -36,7 +40,12 @@ function PredictStep(props: WidgetProps<StepActionOf<'predict'>, PickedIds>) {
         options={options}
         picture={
           <div class={styles.run}>
-            <RunDiagram {...{ run, until }} isOpen={!answer} selected={until > 0 ? until - 1 : null} title={title} />
+            <RunDiagram
+              {...{ run, until: visibleEventCount }}
+              isOpen={!answer}
+              selected={visibleEventCount > 0 ? visibleEventCount - 1 : null}
+              title={title}
+            />
             <ol class="hidden-text" aria-label="What happened">
               {run.events.slice(0, answer ? undefined : shownBefore).map(({ text }, index) => (
                 <li key={index}>{markupToPlainText(text)}</li>

@@ -17,10 +17,11 @@ export interface PreparedMoveStep extends TimelineStepPlay {
 
 const preparedStepCache = new WeakMap<StepActionOf<'move'>, PreparedMoveStep>();
 
-/** Rejects if the protocol's code can't be loaded. */
+/** Rejects if the protocol's code can't be loaded. Resolves with `undefined` if `loadGame` returns an error. */
 export async function prepareMoveStep(ask: StepActionOf<'move'>): Promise<PreparedMoveStep | undefined> {
   if (preparedStepCache.has(ask)) return preparedStepCache.get(ask);
   const gameResult = await loadGame(ask.system);
+  // Check the cache again, because another call may have filled it during the `await`.
   if (gameResult.ok && !preparedStepCache.has(ask)) {
     const play = createStepPlay(gameResult.value, ask);
     const { game, start } = play;

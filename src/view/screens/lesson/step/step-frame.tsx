@@ -1,4 +1,7 @@
-/** The layout that every kind of step shares: its diagram, text, verdict, controls and footer buttons. */
+/**
+ * The layout that every kind of step shares: its diagram, text, verdict, controls and footer buttons. `step.ask` is the
+ * step's question, if it has one. The question is open until it has a final `answer`, and closed after that.
+ */
 import type { ComponentChildren, VNode } from 'preact';
 import { useId, useRef } from 'preact/hooks';
 import { hasStepVerdict } from '#content/lessons/step-answers.ts';
@@ -14,7 +17,7 @@ import { AnswerVerdict, type StepVerdictState, MissVerdict } from './verdicts.ts
 /** The handlers for the navigation buttons below a step. */
 export interface StepNavigation {
   readonly onNext: () => void;
-  /** `undefined` on the first step. */
+  /** `undefined` on the first step, except in a retry round. */
   readonly onBack: (() => void) | undefined;
   /** Only set on the first step of an unread section. */
   readonly onSkipSection: (() => void) | undefined;
@@ -59,11 +62,13 @@ export interface StepFrameProps extends StepProps {
 
 export function StepFrame(props: StepFrameProps) {
   const { step, answer, mistake, picture, controls, layout, hasInlineVerdicts = false, diagram = 'picture' } = props;
+  // An ungraded question (own words) is rendered by its widget, so the frame treats it as no question.
   const ask = hasStepVerdict(step) ? step.ask : undefined;
   const hasVerdict = answer !== undefined || mistake !== undefined;
   const pictureRef = useRef<HTMLDivElement>(null);
   useStickyPicture(pictureRef);
   const isQuestionOpen = ask !== undefined && !answer;
+  // `shown` means that the answer was revealed.
   const answerState = answer && (answer.isRight === null ? 'shown' : 'answered');
   return (
     <>
@@ -102,21 +107,22 @@ function StepText({ step, hint, layout, hasVerdict }: StepFrameProps & { readonl
   hadVerdict.current ||= hasVerdict;
   // "Ask me again" disappears when it's pressed, so move the focus to the text.
   const ref = useFocus<HTMLDivElement>(hadVerdict.current && !hasVerdict);
+  // `useStepFocus` looks for `data-opens-step` when the learner arrives at the step.
   const focusTargetProps = { ref, 'data-opens-step': layout !== 'form' || undefined };
-  const hasStory = step.text !== undefined || !ask;
+  const isTextFocusTarget = step.text !== undefined || !ask;
   return (
     <>
       <div class={styles.story} data-lesson-text>
         <div
           id={layout === 'form' ? undefined : step.id}
           aria-describedby={ask && questionId}
-          {...(hasStory && focusTargetProps)}
+          {...(isTextFocusTarget && focusTargetProps)}
         >
           {step.text && <Prose as="p" class="read" text={step.text} />}
         </div>
       </div>
       {ask && (
-        <p class={styles.question} id={questionId} {...(!hasStory && focusTargetProps)}>
+        <p class={styles.question} id={questionId} {...(!isTextFocusTarget && focusTargetProps)}>
           <Prose text={ask.prompt} />
           {hint !== undefined && <span class={styles.hint}> {hint}</span>}
         </p>

@@ -15,9 +15,12 @@ interface StepNoteProps {
   readonly onClose: () => void;
 }
 
-/** A step has no room for notes, so its bookmarks open in a dialog. */
+/**
+ * A dialog for viewing and editing a step's bookmarks and their notes, because the step itself has no room for them.
+ */
 export function StepNote({ section: { id, module, title }, step, notes, onClose }: StepNoteProps) {
   const quote = getStepTexts(step).map(markupToPlainText).join(' ');
+  // Keep the list as it was when the dialog opened, so that a removed bookmark stays on screen and can be restored.
   const [initialNotes] = useState(notes);
   return (
     <Dialog title="Bookmark" isOpen onClose={onClose}>

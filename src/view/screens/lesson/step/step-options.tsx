@@ -11,6 +11,7 @@ import type { AnsweringProps } from './widget.ts';
 
 interface StepWithOptionsProps extends Omit<StepFrameProps, 'answer' | 'layout'>, AnsweringProps<PickedIds> {
   readonly options: readonly StepOption[];
+  /** Whether this is a multiple-select question. */
   readonly isSeveral?: boolean;
 }
 
@@ -19,9 +20,10 @@ interface StepWithOptionsProps extends Omit<StepFrameProps, 'answer' | 'layout'>
  */
 export function StepWithOptions({ options, isSeveral = false, ...props }: StepWithOptionsProps) {
   const { answer, mistake, misses, draft = [] } = props;
-  const { onTap, isRight, frameProps } = createOptionPicker(options, isSeveral, props);
+  const { onTap, isRight: getVerdict, frameProps } = createOptionPicker(options, isSeveral, props);
   const missedOption = mistake && options.find(({ id }) => misses.at(-1)?.includes(id));
-  // A stored wrong answer may refer to an option that has since been removed or made correct.
+  // A stored wrong answer may refer to an option that has since been removed or made correct. In that case, the
+  // verdicts go in the frame's own box.
   const hasInlineVerdicts = !isSeveral && (!mistake || (missedOption !== undefined && !missedOption.isRight));
   const renderVerdict = (option: StepOption) => {
     if (option === missedOption) return <MissVerdict {...props} isInOption />;
@@ -36,7 +38,7 @@ export function StepWithOptions({ options, isSeveral = false, ...props }: StepWi
     .map((option) => ({
       id: option.id,
       text: <Prose text={option.text} />,
-      isRight: isRight(option),
+      isRight: getVerdict(option),
       why: hasInlineVerdicts && renderVerdict(option),
     }));
   return (

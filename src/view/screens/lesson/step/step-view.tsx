@@ -39,6 +39,7 @@ interface StepViewProps extends Pick<StepProps, 'exits'> {
 /** Renders one step, using the widget for its action. */
 export function StepView({ step, model, exits }: StepViewProps) {
   const { ask } = step;
+  // The rules for grading and serialising answers. They're missing if the step has no question or doesn't grade it.
   const marking = (ask && getActionRules(ask).marking) ?? undefined;
   const state = model.state.value;
   const record = getStepRecord(state, step.id);
@@ -84,8 +85,10 @@ function buildAnswerState(
 ): AnswerState {
   if (!ask || !marking) return { answer: undefined, misses: [], draft: undefined, mistake: undefined };
   const { answer: finalAnswer, draft } = record;
-  // For a miss from another device or an earlier version, all we have is the wrong answer in the log.
+  // If a miss closed the question, use the final answer, because `record.misses` doesn't include misses from another
+  // device or an earlier version.
   const missedChoices = finalAnswer?.isRight === false ? [finalAnswer.choice] : (record.misses ?? []);
+  // The second argument of `fromLog` says whether the answer was correct.
   const misses = missedChoices.map((choice) => marking.fromLog(choice, false));
   const shouldShowMistake = misses.length > 0 && (!finalAnswer || finalAnswer.isRight === false);
   return {
@@ -100,6 +103,7 @@ function buildAnswerState(
   };
 }
 
+/** Returns the step's diagrams, or `undefined` if it has none. The last of `states` illustrates the correct answer. */
 function usePictures(section: Lesson, step: Step, { answer, mistake }: AnswerState): StepPictures | undefined {
   const states = useMemo(() => getPictureStates(section, step), [step]);
   const [opening] = states;

@@ -8,6 +8,7 @@ import { Prose } from '#view/figures/prose.tsx';
 import { useFocus } from '#view/ui/layout/focus.ts';
 import { scrollToVerdict } from './keep-in-view.ts';
 
+/** The answer that closed a question. */
 export interface FinalStepAnswer<Answer> {
   readonly given: Answer;
   /**
@@ -52,6 +53,7 @@ export function MissVerdict(props: VerdictProps & { readonly lead?: ComponentChi
   );
 }
 
+/** Explains the correct answer. Unless the learner got it right, it also says what that answer is. */
 export function AnswerVerdict({ step, answer, turn, isInOption = false }: VerdictProps) {
   const { ask, why = '', after } = step;
   const isRight = answer?.isRight;

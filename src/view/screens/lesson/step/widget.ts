@@ -40,7 +40,9 @@ export interface StepPictures {
 
 export interface WidgetProps<Action extends StepAction, Answer>
   extends Omit<StepProps, 'answer'>, AnsweringProps<Answer> {
+  /** The step's question, which is `step.ask` with a narrower type. */
   readonly ask: Action;
+  /** `undefined` if the step has no diagram. */
   readonly pictures: StepPictures | undefined;
   /** For widgets that save their own state. */
   readonly model: LessonModel;
