@@ -40,8 +40,11 @@ export function CheckStart({ bank, unread, hasRevisionSheet, model }: CheckStart
   const finishedAttempts = loadedAttempts.filter(({ result }) => result !== null);
   const startLabel = finishedAttempts.length > 0 ? 'New attempt' : 'Start';
   const hasPassed = finishedAttempts.some(({ result }) => result?.passed);
+  // If this is true, "New attempt" becomes the main button instead of "Continue".
   const isPassOutOfReach = attemptInProgress !== undefined && !canStillPass(attemptInProgress);
+  // The attempt's next question is a drill, and the drills failed to load.
   const isBlockedByDrills = attemptInProgress !== undefined && !model.canResume(attemptInProgress);
+  // An attempt never has both twins of a pair, so each pair counts once.
   const questionCount = Math.min(ITEMS_PER_CHECK, dedupeTwins(selectMainStepItems(bank)).length);
   const { navigation } = useServices();
   return (

@@ -1,6 +1,8 @@
 /**
- * The check screen's state and its transitions. The transitions are pure, so the model does all the reading and
- * writing.
+ * The check screen's state and its pure transitions. `check-model.ts` does all the I/O.
+ *
+ * An attempt is a `CheckRow`, whose `attempt` field is its ID. A variant is an extra, unscored question that the
+ * learner can ask for after a wrong answer.
  */
 import { markResponse } from '#study/assessment/mark.ts';
 import type { ItemResponse } from '#study/assessment/item-kinds.ts';
@@ -28,7 +30,7 @@ import { restoreAnsweredItem, createOpenCheckItem, type OpenCheckItem } from './
 
 export interface CheckState {
   readonly bank: CheckBank;
-  /** Generates drills. `null` until the drills' code has loaded. */
+  /** Generates drills. `null` until the drills' code has loaded, or if it fails to load or isn't needed. */
   readonly drillFactory: DrillFactory | null;
   /** All attempts at this module's check, newest first. `null` until the log has been read. */
   readonly attempts: readonly CheckRow[] | null;
@@ -36,11 +38,11 @@ export interface CheckState {
   readonly attempt: CheckRow | null;
   /** How many of this attempt's answers aren't saved yet. */
   readonly unsavedCount: number;
-  /** The question on screen, if there is one. */
+  /** The question on screen, if there is one. `open.given` is its submitted answer, or `null` until there is one. */
   readonly open: OpenCheckItem | null;
   /** Which page of a finished attempt is shown. */
   readonly page: AttemptPage;
-  /** The page of that attempt that the learner was on before. */
+  /** The page of the same attempt that the learner was on before `page`. */
   readonly previousPage: AttemptPage;
   /** The modules whose checks had already been passed when the screen opened. */
   readonly passedModules: ReadonlySet<string>;
@@ -53,7 +55,7 @@ export interface CheckState {
   /** Whether the screen moved to this question or result because the attempt was continued in another tab or device. */
   readonly isContinuedElsewhere: boolean;
   readonly error: StorageError | null;
-  /** The IDs of the extra questions that have been asked in this attempt. */
+  /** The IDs of the variants that have been asked in this attempt. */
   readonly variantsSeen: ReadonlySet<string>;
 }
 
@@ -93,7 +95,7 @@ const resolveItem = (
 export const findCheckItem = (state: CheckState, id: string): Item | undefined =>
   resolveItem(state, findItemMetadata(id, state.bank));
 
-/** Returns the response that the learner is about to submit, or `undefined` if it's incomplete. */
+/** Returns the response that the learner is about to submit, or `undefined` if it's incomplete or already submitted. */
 export const getDraftResponse = ({ open }: CheckState): ItemResponse | undefined =>
   open && !open.given ? draftToResponse(open.item, open.draft) : undefined;
 
@@ -104,7 +106,7 @@ export const getDraftResponse = ({ open }: CheckState): ItemResponse | undefined
 export const isFirstPassSaved = ({ attempt, passedModules, unsavedCount }: CheckState): boolean =>
   attempt?.result?.passed === true && !passedModules.has(attempt.module) && unsavedCount === 0;
 
-/** Returns an extra question on the item that the learner has just missed, or `null` if there isn't one. */
+/** Returns a variant of the item that the learner has just missed, or `null` if there's no miss or no variant. */
 export function findOfferedVariant(state: CheckState): Item | null {
   const { open, attempt, variantsSeen } = state;
   if (!open || !attempt || open.given?.isRight !== false) return null;
@@ -112,7 +114,11 @@ export function findOfferedVariant(state: CheckState): Item | null {
   return resolveItem(state, metadata, { isFresh: true }) ?? null;
 }
 
-/** Returns the URL fragment for this state: an answered item's ID, a page of a finished attempt, or an empty string. */
+/**
+ * Returns the URL fragment for this state: a page of the attempt if no question is open, and otherwise the answered
+ * item's ID. A variant uses the ID of the last scored answer. The start page and an unanswered item have an empty
+ * fragment.
+ */
 export function getCheckFragment({ open, attempt, page }: CheckState): string {
   if (open === null) return attempt ? formatPageFragment(attempt.attempt, page) : '';
   if (open.isVariant) return attempt?.answers.at(-1)?.item ?? '';
@@ -126,6 +132,7 @@ export function getCheckFragment({ open, attempt, page }: CheckState): string {
  */
 export function openCheckFragment(state: CheckState, fragment: string): CheckState {
   const { attempts, open } = state;
+  // A page's fragment is `<attempt ID>` or `<attempt ID>/<page>`.
   const [attemptId, pageName] = fragment.split('/');
   const finishedAttempt = attempts?.find(({ attempt: id, result }) => id === attemptId && result !== null);
   if (finishedAttempt) {
@@ -140,6 +147,7 @@ export function openCheckFragment(state: CheckState, fragment: string): CheckSta
       isContinuedElsewhere,
     };
   }
+  // Otherwise, the fragment may be an item's ID. Find the newest attempt that answered it, ignoring abandoned attempts.
   const attempt = attempts
     ?.filter((row) => row.result !== null || row === findOpenAttempt(attempts))
     .find(({ answers }) => answers.some(({ item }) => item === fragment));
@@ -150,6 +158,7 @@ export function openCheckFragment(state: CheckState, fragment: string): CheckSta
   return fragment === '' && state.attempt?.result && open === null ? { ...state, attempt: null } : state;
 }
 
+/** Puts a new attempt on screen and shows its first item. */
 export const enterAttempt = (state: CheckState, attempt: CheckRow, nowMs: number): CheckTransition =>
   askNextItem({ ...withAttempt(state, attempt), unsavedCount: 0, variantsSeen: new Set() }, nowMs);
 
@@ -162,7 +171,8 @@ export function askNextItem(state: CheckState, nowMs: number): CheckTransition {
   if (item) return [{ ...state, open: createOpenCheckItem(attempt, item, false) }];
   // The next item is a drill that failed to load. The attempt stays open, and the start page explains the problem.
   if (metadata) return [{ ...state, attempt: null, open: null }];
-  // If the bank has no substitutes for removed items, only the answers given so far count.
+  // No items are left. If there's no result yet, the remaining ones were removed from the bank without a substitute, so
+  // finish with the answers given so far.
   return attempt.result ? [{ ...state, open: null }] : finishAttempt({ ...state, open: null }, attempt, nowMs);
 }
 
@@ -177,16 +187,16 @@ export function submitCheckAnswer(state: CheckState, confidence: Confidence, now
   const { open, attempt, bank } = state;
   const response = getDraftResponse(state);
   if (!open || open.isVariant || !attempt || !response) return [state];
-  const { id: item, objective, card } = open.item;
-  const answer: CheckAnswer = { item, objective, response, ...markResponse(open.item, response), confidence };
+  const { id: itemId, objective, card: cardId } = open.item;
+  const answer: CheckAnswer = { item: itemId, objective, response, ...markResponse(open.item, response), confidence };
   const { attempt: attemptId, module } = attempt;
   const event = {
     kind: 'itemAnswered',
     attempt: attemptId,
     module,
     ...answer,
-    card,
-    major: bank.cardMajors[card] ?? 1,
+    card: cardId,
+    major: bank.cardMajors[cardId] ?? 1,
   } as const;
   const stateWithAnswer = { ...state, open: { ...open, given: answer } };
   const updatedAttempt = addCheckAnswer(attempt, answer);
@@ -205,6 +215,7 @@ export function askVariant(state: CheckState, item: Item): CheckState {
   };
 }
 
+/** Marks the answer to the open variant. It isn't scored or logged. */
 export function answerVariant(state: CheckState): CheckState {
   const { open } = state;
   const response = getDraftResponse(state);
@@ -212,6 +223,9 @@ export function answerVariant(state: CheckState): CheckState {
   return { ...state, open: { ...open, given: { response, ...markResponse(open.item, response), confidence: null } } };
 }
 
+/**
+ * Scores the attempt and returns the events that record its result. Failing can also mark skipped sections as unread.
+ */
 function finishAttempt(state: CheckState, attempt: CheckRow, nowMs: number): CheckTransition {
   const { module } = attempt;
   const { right, of, passed } = getAttemptResult(attempt);
@@ -230,8 +244,8 @@ function finishAttempt(state: CheckState, attempt: CheckRow, nowMs: number): Che
 }
 
 /**
- * Failing the check shows that a skipped section with a missed question wasn't known after all. This doesn't apply if
- * the learner has passed the check before.
+ * Lists the skipped sections that this failed attempt missed a question on, since the learner didn't know them after
+ * all. The list is empty if the learner has passed the check before.
  */
 function findSectionsToUnskip({ bank, attempts, skippedSections }: CheckState, attempt: CheckRow): readonly string[] {
   if (attempts?.some(({ result }) => result?.passed)) return [];
@@ -259,7 +273,10 @@ export function withAttempt(state: CheckState, attempt: CheckRow): CheckState {
  */
 type AttemptPage = 'result' | 'retry' | number;
 
-/** `name` is the part of the fragment after the attempt's ID and a slash. "answers" opens the first missed question. */
+/**
+ * `name` is the part of the fragment after the attempt's ID and a slash. "answers" opens the first missed question, or
+ * question 1 if none was missed. Falls back to the result if the page doesn't exist.
+ */
 function parseAttemptPage(name: string | undefined, { answers }: CheckRow): AttemptPage {
   const firstMissedIndex = answers.findIndex(({ isRight }) => !isRight);
   if (name === 'retry') return firstMissedIndex < 0 ? 'result' : 'retry';

@@ -19,7 +19,9 @@ export interface CheckVisit extends Pick<OpenCheckItem, 'isVariant' | 'draft' | 
   readonly variantsSeen: readonly string[];
 }
 
-/** Returns `undefined` if no question is open, or if the learner is only looking at an earlier answer. */
+/**
+ * Returns the visit to save, or `undefined` if no question is open or the learner is only looking at an earlier answer.
+ */
 export function toCheckVisit({ attempt, attempts, open, variantsSeen }: CheckState): CheckVisit | undefined {
   if (!attempt || !open || attempt.attempt !== attempts?.[0]?.attempt) return undefined;
   const { item, isVariant, draft, given } = open;
@@ -36,13 +38,17 @@ export function toCheckVisit({ attempt, attempts, open, variantsSeen }: CheckSta
   };
 }
 
+/** Whether the visit was saved for this attempt, and no answers have been added since. */
 export const isVisitForAttempt = (
   attempt: CheckRow | null | undefined,
   visit: CheckVisit | undefined,
 ): visit is CheckVisit =>
   visit !== undefined && attempt?.attempt === visit.attempt && attempt.answers.length === visit.answered;
 
-/** Reopens the visit's question. If the question has changed since, only a typed number is restored. */
+/**
+ * Reopens the visit's question, if the visit still matches the attempt. If the question has been edited since, the
+ * saved input is discarded, except for a typed number.
+ */
 export function restoreCheckVisit(state: CheckState, visit: CheckVisit | undefined): CheckState {
   const { attempt, open } = state;
   if (!attempt || !open || !isVisitForAttempt(attempt, visit)) return state;
@@ -51,7 +57,9 @@ export function restoreCheckVisit(state: CheckState, visit: CheckVisit | undefin
   const { isVariant, draft, given } = visit;
   const restoredState = { ...state, variantsSeen: new Set(visit.variantsSeen) };
   const answer = attempt.answers.find((storedAnswer) => storedAnswer.item === item.id);
+  // The learner was reading the feedback on a submitted answer.
   if (answer && !isVariant) return { ...restoredState, open: restoreAnsweredItem(attempt, item, answer) ?? open };
+  // The saved input is for a different question from the one that's open now.
   if (!isVariant && item.id !== open.item.id) return state;
   const savedInput =
     computeContentDigest(item) === visit.digest

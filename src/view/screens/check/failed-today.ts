@@ -5,8 +5,8 @@ import type { CheckRow } from '#study/progress/projections/rows.ts';
 import { toStudyDay } from '#study/scheduling/study-day.ts';
 
 /**
- * Returns the attempt's module if this is its latest attempt, it finished today and the module still isn't passed. Only
- * such an attempt affects what the plan does next.
+ * Returns the attempt's module if this is the module's latest attempt, it finished today and the module still isn't
+ * passed. Only such an attempt affects what Today's plan offers next.
  */
 export function findModuleFailedToday(
   { attempt: attemptId, module: moduleId }: CheckRow,

@@ -18,17 +18,17 @@ interface PastAnswerProps {
 }
 
 /** Shows one question from a finished attempt, with the learner's answer, the correct answer and the explanation. */
-export function PastAnswer({ bank, model, attempt, number }: PastAnswerProps) {
-  const answer = attempt.answers[number - 1];
+export function PastAnswer({ bank, model, attempt, number: questionNumber }: PastAnswerProps) {
+  const answer = attempt.answers[questionNumber - 1];
   const item = answer && model.itemWithId(answer.item);
-  const openItem = item && restoreAnsweredItem(attempt, item, answer);
-  const [nextLabel, nextSuffix] = getNextLink(attempt, number, model.missedItems(attempt).length);
+  const answeredItem = item && restoreAnsweredItem(attempt, item, answer);
+  const [nextLabel, nextSuffix] = getNextLink(attempt, questionNumber, model.missedItems(attempt).length);
   return (
     <>
-      {openItem ? (
+      {answeredItem ? (
         <ItemQuestion
-          open={openItem}
-          kicker={`Question ${number} of ${attempt.answers.length}`}
+          open={answeredItem}
+          kicker={`Question ${questionNumber} of ${attempt.answers.length}`}
           isPast
           onChange={() => {}}
         />
@@ -57,7 +57,8 @@ export function PastAnswer({ bank, model, attempt, number }: PastAnswerProps) {
 
 /**
  * Returns the main button's label, and the suffix to add to the attempt's fragment. A mistake leads to the next
- * mistake, and a correct answer to the next question. The last one leads to retrying the mistakes, if there are any.
+ * mistake, and a correct answer to the next question. If there's no next one, the button retries the missed questions,
+ * or goes back to the results if there's nothing to retry.
  */
 function getNextLink(
   { answers }: CheckRow,
@@ -65,6 +66,7 @@ function getNextLink(
   missedCount: number,
 ): readonly [label: string, fragmentSuffix: string] {
   if (answers[questionNumber - 1]?.isRight === false) {
+    // `questionNumber` is 1-based, so it's also the index of the next question.
     const nextMissedIndex = answers.findIndex(({ isRight }, index) => index >= questionNumber && !isRight);
     if (nextMissedIndex >= 0) return ['Next mistake', `/${nextMissedIndex + 1}`];
   } else if (questionNumber < answers.length) return ['Next question', `/${questionNumber + 1}`];

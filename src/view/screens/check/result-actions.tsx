@@ -35,7 +35,8 @@ interface ResultAction {
 }
 
 /**
- * The footer with the actions to take after a result. Once the misses have been retried, it no longer offers the retry.
+ * The footer below a check's result. The first two actions become buttons. `isRetried` means that the learner has
+ * corrected every mistake in a retry, so no retry is offered.
  */
 export function CheckResultActions({
   isRetried = false,
@@ -44,9 +45,10 @@ export function CheckResultActions({
   const day = useDay();
   const { attempt, model } = props;
   const isPass = attempt.result?.passed;
-  // The result can be shown before it's saved, and until then the plan still includes this check.
-  const isSaved = day?.rows.checks.some((row) => row.attempt === attempt.attempt && row.result);
-  if (day === undefined || (day && !isSaved && model.state.value.error === null)) return null;
+  // The result can be shown before it's saved, while Today's plan still includes this check. So render nothing until it
+  // has been saved, unless storage has failed.
+  const isResultSaved = day?.rows.checks.some((row) => row.attempt === attempt.attempt && row.result);
+  if (day === undefined || (day && !isResultSaved && model.state.value.error === null)) return null;
   const failedModule = day && findModuleFailedToday(attempt, day);
   const actionAfterPass = isPass ? getActionAfterPass(day) : undefined;
   const hasReadingList = getResultReadingList(props).toRead.length > 0;
@@ -56,7 +58,8 @@ export function CheckResultActions({
     ...(actionAfterFailure ? [actionAfterFailure] : []),
     ...listImprovementActions(props, isRetried),
   ];
-  // A phone only has room for three actions.
+  // A phone only has room for three actions. If `actionAfterFailure` or `ahead` is offered, a third action takes the
+  // place of `StopStudyingButton`.
   const quietAction = (actionAfterPass?.ahead ?? actionAfterFailure) && thirdAction;
   const secondary = quietAction ? (
     <FooterAction href={quietAction.href} onClick={quietAction.onClick}>
@@ -84,6 +87,7 @@ export function CheckResultActions({
   );
 }
 
+/** Returns which of the unread sections the learner should read after this attempt, and which they can skip. */
 export const getResultReadingList = ({ attempt, unread, model }: CheckResultProps): ReadingList =>
   buildReadingList(attempt, model.state.value.bank, unread, hasPassedModule(model));
 
@@ -93,7 +97,10 @@ const hasPassedModule = ({ state }: CheckModel): boolean =>
 const getActionAfterPass = (day: DayOverview | null): NextAction =>
   day?.rows.isCoursePassed ? { label: 'See where you stand', path: '/you/finished/' } : getNextCourseAction(day);
 
-/** Follows Today's plan, which never offers the same check again on the day it was failed. */
+/**
+ * Returns the next action in the course. If that's the check that was just failed, returns Today's first open task
+ * instead, because the plan doesn't offer a check again on the day it was failed.
+ */
 function getActionAfterFailure(day: DayOverview, module: ModuleSummary): ResultAction & ActionLink {
   const courseAction = getNextCourseAction(day);
   const isSameCheck = courseAction.step?.kind === 'check' && courseAction.step.module.id === module.id;
@@ -106,6 +113,7 @@ function getActionAfterFailure(day: DayOverview, module: ModuleSummary): ResultA
  * module too, so its check is also offered.
  */
 function listContinueActions({ label, path, step, ahead }: NextAction, hasTestedOut: boolean): readonly ResultAction[] {
+  // `ahead` is the next course step when today's plan doesn't include it. It's listed after the planned action.
   if (ahead) return [{ label, href: href(path) }, ...listContinueActions(ahead, hasTestedOut)];
   if (step?.kind !== 'section') return [{ label, href: href(path) }];
   const { id: moduleId, items: itemCount } = step.module;
@@ -122,7 +130,8 @@ function listImprovementActions(props: CheckResultProps, isRetried: boolean): re
   const { toRead, toSkip } = getResultReadingList(props);
   const retryCount = isRetried ? 0 : model.missedItems(attempt).length;
   const actions: ResultAction[] = [];
-  // Retrying can't teach a section that the learner has never read.
+  // After a failure, reading comes first, because retrying can't teach an unread section. If the module was passed
+  // earlier, reading is only offered after the retry.
   if (toRead[0] && !attempt.result?.passed && (isRetried || !hasPassedModule(model))) {
     const skipHint = `The reading list skips the ${formatCount(toSkip.length, 'section')} you got right.`;
     actions.push({

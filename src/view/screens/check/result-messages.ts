@@ -26,6 +26,7 @@ export function describeTestedOut(module: string, unread: readonly { readonly ca
   return `Module ${module} counts as done, so you can skip ${unread.length === 1 ? 'its last unread section' : `its ${unread.length} unread sections`}. Your reviews will offer ${formatCount(cardCount, 'more card')}, up to your new-card limit.`;
 }
 
+/** Returns a sentence with a leading space, or an empty string if the learner wasn't sure of any wrong answer. */
 function describeOverconfidence(missedAnswers: readonly JudgedAnswer[]): string {
   const sureCount = missedAnswers.filter(({ confidence }) => confidence === 'sure').length;
   return sureCount > 0

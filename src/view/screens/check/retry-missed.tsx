@@ -13,10 +13,11 @@ import { CheckResultActions, type CheckResultProps } from './result-actions.tsx'
 
 /** One pass through the missed questions. It's saved in web storage, so its keys mustn't be renamed. */
 interface RetryRound {
+  /** 1 for the first round. */
   readonly number: number;
   /** The IDs of the round's questions. */
   readonly items: readonly string[];
-  /** The index of the current question in `items`. */
+  /** The index of the current question in `items`. It equals `items.length` once the round is over. */
   readonly at: number;
   /** Whether each answer so far was correct. */
   readonly done: readonly boolean[];

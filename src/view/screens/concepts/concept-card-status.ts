@@ -1,4 +1,4 @@
-/** A concept's cards, with the status that its page shows for each. */
+/** Works out and formats the status of each card on a concept's page. */
 import type { DeckCard } from '#content/compiled.ts';
 import { getMajorRevision } from '#content/revision.ts';
 import type { Collection } from '#study/planner/collection.ts';
@@ -10,9 +10,10 @@ import { describeDueStatus } from '#study/planner/return-days.ts';
 
 export interface CardWithStatus {
   readonly card: DeckCard;
+  /** The learner's stored progress on the card, if there is any. */
   readonly row: CardRow | undefined;
   readonly status: CardStatus;
-  /** Empty if the grades were given for an earlier major revision. */
+  /** The card's grades. Empty if it has no row, or if the grades were given for an earlier major revision. */
   readonly history: CardHistory;
 }
 
@@ -32,6 +33,7 @@ export function toCardWithStatus(
 
 export const formatRecallPercent = (fraction: number): string => `${Math.round(fraction * 100)}\u00a0%`;
 
+/** Returns "new", "suspended", or a started card's estimated recall, preceded by when it's due if that's known. */
 export function formatConceptCardStatus(
   { status, row }: Pick<CardWithStatus, 'status' | 'row'>,
   collection: Collection | null,

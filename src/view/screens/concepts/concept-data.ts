@@ -5,18 +5,21 @@ import type { ContentService } from '#device/services/content/content-service.ts
 import type { RouteParams } from '#view/features/page/screen.ts';
 import { listCitedSources } from '#view/features/reading/cited-sources.ts';
 
+/** The course content for one concept's page. A concept is either a key concept or a glossary term. */
 export interface ConceptData {
   readonly concept: Concept;
   readonly module: ModuleSummary | undefined;
   /** All modules, which are needed to link to the sections that teach the concept. */
   readonly modules: readonly ModuleSummary[];
-  /** The IDs of the sections that teach any of the concept's cards. */
+  /** The ID of the section that teaches each of the concept's cards. It can contain duplicates and `undefined`. */
   readonly taughtIn: readonly (string | undefined)[];
   /** For a glossary term, the ID of the section that introduces it. */
   readonly lesson: string | undefined;
-  /** The key concepts, in the order of their cards. */
+  /** All the course's key concepts, in the order that the learner pages through them. */
   readonly keyConcepts: readonly Concept[];
+  /** All the course's "questions to ask". A key concept's card shows the one that `concept.question` names. */
   readonly questions: readonly QuestionSummary[];
+  /** The concepts that are listed under this one, meaning that their `below` is its ID. */
   readonly childConcepts: readonly Concept[];
   /** The names of all concepts, by ID. */
   readonly names: Readonly<Record<string, string>>;
@@ -30,6 +33,7 @@ export interface ConceptData {
   readonly drills: readonly DrillFamilySummary[];
 }
 
+/** Returns `undefined` if there's no concept with the route's ID. */
 export async function loadConcept(
   { concept: conceptId }: RouteParams,
   content: ContentService,
@@ -41,7 +45,7 @@ export async function loadConcept(
   ]);
   const concept = concepts.find((candidate) => candidate.id === conceptId);
   const conceptCards = cards.filter((card) => card.concept === conceptId || card.keyConcept === conceptId);
-  const isPractisedBy = (family: DrillFamilySummary) =>
+  const practisesConcept = (family: DrillFamilySummary) =>
     family.concept === conceptId ||
     cards.some((card) => card.concept === conceptId && family.cards.includes(card.id)) ||
     concepts.some((candidate) => candidate.id === family.concept && candidate.below === conceptId);
@@ -60,7 +64,7 @@ export async function loadConcept(
       names: Object.fromEntries(concepts.map((namedConcept) => [namedConcept.id, namedConcept.name])),
       sources: listCitedSources([concept.summary, concept.explanation, concept.lookAlikes, concept.sources], sources),
       records: records.filter(({ id: recordId }) => concept.records?.includes(recordId)),
-      drills: drills.filter(isPractisedBy),
+      drills: drills.filter(practisesConcept),
       hasCards: conceptCards.length > 0,
     }
   );

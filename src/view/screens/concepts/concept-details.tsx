@@ -19,8 +19,8 @@ export interface ConceptProps {
 }
 
 /**
- * Everything on a concept's page below its card or definition. If the concept has a summary, the explanation starts
- * collapsed. Otherwise, it's the page's main text.
+ * Everything on a concept's page below its card or definition. The explanation starts collapsed if the concept has a
+ * summary, and is the page's main text otherwise.
  */
 export function ConceptDetails({ data, model }: ConceptProps) {
   const { concept, childConcepts, sources, hasCards } = data;
@@ -108,9 +108,11 @@ function ConceptExplanation({
   );
 }
 
+/** The "Lessons and practice" row, with links grouped under headings. Renders nothing if there are no links. */
 function PracticeLinks({ data, model }: ConceptProps) {
   const { concept, taughtIn, drills, records } = data;
   const checkItemCount = model.checkItemCount.value;
+  // The keys are the headings on screen.
   const groups = Object.entries({
     'Related lessons': listLessons(data, taughtIn).map(({ path, module, title, minutes }) =>
       renderLinkRow(path, `${module} ${title}`, `${minutes} min`),
@@ -145,6 +147,7 @@ function PracticeLinks({ data, model }: ConceptProps) {
   );
 }
 
+/** Returns the path, title and length of each of these sections, in course order and without duplicates. */
 const listLessons = ({ modules }: ConceptData, sectionIds: ConceptData['taughtIn']) =>
   modules.flatMap(({ id: module, sections, deeper }) =>
     [...sections, ...deeper]

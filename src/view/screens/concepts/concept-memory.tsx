@@ -19,6 +19,7 @@ export function ConceptMemory({
 }: {
   readonly state: ConceptState;
 }) {
+  // `learning` covers every started card that isn't suspended.
   const histories = cards.filter(({ status }) => status.kind === 'learning').map(({ history }) => history);
   const curve = buildRecallCurve(histories, today);
   return (

@@ -19,21 +19,25 @@ export interface ConceptState {
   /** Whether the learner has added the concept's cards to their reviews. */
   readonly isKept: boolean;
   readonly collection: Collection;
-  /** `level` and `action` are only set for a key concept. */
+  /** The level is only set for a key concept that the learner has started. */
   readonly level: ConceptLevel | undefined;
+  /** The action for the page's main button. It's only set for a key concept. */
   readonly action: StudyAction | undefined;
   /** In teaching order. */
   readonly cards: readonly CardWithStatus[];
   /**
-   * The number of new cards whose section hasn't been read, or whose extra step hasn't been played. They join the
-   * reviews early if the learner adds the concept to their reviews.
+   * How many of the new cards haven't been taught yet by a section, an extra step or a puzzle. They join the reviews
+   * early if the learner adds the concept.
    */
   readonly untaughtCardCount: number;
 }
 
 export type ConceptModel = ReturnType<typeof createConceptModel>;
 
-/** Loads a concept's cards and their status, and updates them whenever the log changes. */
+/**
+ * The model for a concept's page. `watch` loads the cards and their status, and reloads them whenever the log changes.
+ * `state` is `null` until the first load.
+ */
 export function createConceptModel(services: Services, concept: Concept) {
   const { progress, content } = services;
   const state = signal<ConceptState | null>(null);
@@ -46,12 +50,12 @@ export function createConceptModel(services: Services, concept: Concept) {
 
   const load = createLatestLoader(async (isLatest) => {
     // The learner's own cards aren't listed here, so pass an empty list to skip loading them.
-    const list = await readCardList(services, []);
-    if (!list.ok) {
-      error.value = list.error;
+    const cardList = await readCardList(services, []);
+    if (!cardList.ok) {
+      error.value = cardList.error;
       return;
     }
-    const { collection } = list.value;
+    const { collection } = cardList.value;
     const { deck, rows, today, studyRows } = collection;
     const conceptCards = getConceptCards(deck, concept.id);
     const histories = await progress.cardHistories(conceptCards.map(({ id }) => id).filter((id) => rows.has(id)));
@@ -63,7 +67,7 @@ export function createConceptModel(services: Services, concept: Concept) {
       isKept: studyRows.concepts.some((row) => row.concept === concept.id && row.isKept),
       collection,
       level: computeConceptLevels(collection).get(concept.id),
-      action: getConceptAction(concept, list.value, { ...emptyCardFilter, from: `concept:${concept.id}` }),
+      action: getConceptAction(concept, cardList.value, { ...emptyCardFilter, from: `concept:${concept.id}` }),
       cards: conceptCards.map((card) =>
         toCardWithStatus(card, rows.get(card.id), today, histories.ok ? histories.value.get(card.id) : []),
       ),
@@ -94,6 +98,7 @@ export function createConceptModel(services: Services, concept: Concept) {
      */
     keep: () => writeQueue.write([{ kind: 'conceptKept', concept: concept.id }]),
     drop: () => writeQueue.write([{ kind: 'conceptDropped', concept: concept.id }]),
+    /** Retries any failed write, and then reloads. */
     retry: async () => {
       await writeQueue.flush();
       await load();

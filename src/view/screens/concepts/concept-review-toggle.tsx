@@ -4,7 +4,10 @@ import { Button } from '#view/ui/controls/button.tsx';
 import { announce } from '#view/ui/layout/live-region.tsx';
 import type { ConceptModel } from './concept-model.ts';
 
-/** Adds the concept's cards to the reviews, or removes them again. */
+/**
+ * Starts or stops adding the concept's cards to the reviews. Renders nothing if the concept hasn't been added and has
+ * no untaught cards.
+ */
 export function ConceptReviewToggle({ model }: { readonly model: ConceptModel }) {
   const state = model.state.value;
   const isKept = state?.isKept === true;
@@ -42,7 +45,10 @@ export function ConceptReviewToggle({ model }: { readonly model: ConceptModel })
   );
 }
 
-/** Toggling replaces the pressed button with its opposite, so this moves the focus to the new button. */
+/**
+ * Toggling replaces the pressed button with its opposite, so this moves the focus to the new button. The caller sets
+ * `wasToggled` first, so that loading or a change in another tab doesn't take the focus.
+ */
 function useFocusAfterToggle(isKept: boolean) {
   const buttonRef = useRef<HTMLElement>(null);
   const wasToggled = useRef(false);

@@ -77,6 +77,7 @@ function useConceptPaging({ concept, keyConcepts }: ConceptData): {
   const index = keyConcepts.findIndex(({ id }) => id === concept.id);
   const getNeighbour = (offset: number) => keyConcepts.at((index + offset) % keyConcepts.length) ?? concept;
   const goToNeighbour = (offset: number): void => {
+    // Carry over the page that the learner came from, so that the next concept can still lead back to it.
     const cameFrom = navigation.entryState(CAME_FROM);
     if (cameFrom) navigation.setNextEntryState(CAME_FROM, cameFrom);
     navigation.replace(`/concepts/${getNeighbour(offset).id}/`);
@@ -98,11 +99,12 @@ function MainButton({ model }: Pick<ConceptProps, 'model'>) {
   const { navigation } = useServices();
   const { action } = model.state.value ?? {};
   if (!action) return null;
-  // A review or a cram round finds its way back from its filter, so only a section needs to be told where we came from.
-  const offerReturn = action.kind === 'section' ? () => navigation.setNextEntryState(CAME_FROM, 'concept') : undefined;
+  // A review or a cram round finds its way back through `from` in its card filter. A section has no filter, so record
+  // the origin in its history entry.
+  const recordOrigin = action.kind === 'section' ? () => navigation.setNextEntryState(CAME_FROM, 'concept') : undefined;
   return (
     <Footer isOneRow>
-      <Button variant="go" href={href(action.path)} onClick={offerReturn}>
+      <Button variant="go" href={href(action.path)} onClick={recordOrigin}>
         {action.label}
       </Button>
     </Footer>

@@ -5,7 +5,8 @@ import type { ConceptData } from './concept-data.ts';
 import styles from './concept-screen.module.css';
 
 /**
- * The header of a glossary term's page. It has no drawing, because the one in its lesson may show the opposite idea.
+ * The header of a glossary term's page. It has no drawing, because the drawing in the term's lesson may show the
+ * opposite idea.
  */
 export function GlossaryDefinition({ concept, module, names }: ConceptData): VNode {
   const { name, meaning, below: parentId = '' } = concept;

@@ -1,4 +1,4 @@
-/** Filters and sorts the concepts for their page, which lists the ten key concepts by module and the rest by letter. */
+/** Filters concepts by a search query, and groups the glossary's terms by letter. */
 import { markupToPlainText } from '#content/text/markup.ts';
 import type { Concept } from '#content/reference/concept.ts';
 import { normaliseForSearch, hasWordWithPrefix, splitQueryWords } from '#study/text-search/find-words.ts';
@@ -10,8 +10,8 @@ export interface LetterGroup {
 }
 
 /**
- * Returns the concepts that match a query. Each word in the query must be a prefix of a word in the concept's name,
- * aliases or meaning.
+ * Returns the concepts that match a query, or all of them for an empty query. Each word in the query must be a prefix
+ * of a word in the concept's name, aliases or meaning.
  */
 export function filterConcepts(concepts: readonly Concept[], query: string): readonly Concept[] {
   const words = splitQueryWords(query);

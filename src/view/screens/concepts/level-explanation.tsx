@@ -18,6 +18,7 @@ export function LevelExplanation({ level }: { readonly level: ConceptLevel }): V
       </p>
     );
   }
+  // `requirements` omits the lowest strength, so the current strength's index is that of the next requirement.
   const nextRequirement = level.requirements[strengths.indexOf(level.strength)];
   return (
     <>
@@ -47,10 +48,12 @@ function describeLevelReason({ strength, hasCardAnswers, recent, requirements, c
   return `${recallText} You’ve remembered ${cardsText} for at least ${metRequirement.heldDays} days without a miss.`;
 }
 
+/** Returns one instruction for each condition of the next level that the learner doesn't meet yet. */
 function listUnmetRequirements(level: ConceptLevel, nextRequirement: LevelRequirement): readonly string[] {
   const { heldDays, heldCards, minHeldCards, minRecalled } = nextRequirement;
   const cardsText = `${minHeldCards} of its ${formatCount(level.cardCount, 'main card')}`;
   return [
+    // A run of misses keeps a concept below Strong, but doesn't stop it from reaching Familiar.
     level.hasMissStreak &&
       nextRequirement.strength !== 'familiar' &&
       `Recall any of its cards at the first try. Your last ${MISS_STREAK_THRESHOLD} first tries were all misses.`,
@@ -62,5 +65,6 @@ function listUnmetRequirements(level: ConceptLevel, nextRequirement: LevelRequir
   ].filter((text) => text !== false);
 }
 
+/** Returns the highest level's recall threshold, such as "8 of the last 10". */
 const formatRecallsNeeded = ({ requirements, recent }: ConceptLevel): string =>
   `${requirements.at(-1)?.minRecalled ?? 0} of the last ${recent.total}`;

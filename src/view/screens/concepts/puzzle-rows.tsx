@@ -22,12 +22,15 @@ export function PuzzleRows({ concept, childConcepts }: ConceptData): VNode | nul
   const [puzzles, setPuzzles] = useState<readonly PuzzleWithProgress[]>([]);
   useEffect(() => {
     const load = async () => {
-      const [index, rows] = await Promise.all([content.puzzles().catch(nullIfUnavailable), progress.rows('puzzle')]);
-      const conceptPuzzles = (index?.puzzles ?? []).filter((puzzle) =>
+      const [puzzleCatalogue, rowsResult] = await Promise.all([
+        content.puzzles().catch(nullIfUnavailable),
+        progress.rows('puzzle'),
+      ]);
+      const conceptPuzzles = (puzzleCatalogue?.puzzles ?? []).filter((puzzle) =>
         [concept, ...childConcepts].some(({ id }) => id === puzzle.concept),
       );
       const orderedPuzzles = [...listCorePuzzles(conceptPuzzles), ...listExtraPuzzles(conceptPuzzles)];
-      const puzzleRows = rows.ok ? rows.value : [];
+      const puzzleRows = rowsResult.ok ? rowsResult.value : [];
       setPuzzles(orderedPuzzles.map((puzzle) => ({ ...puzzle, ...computePuzzleProgress(puzzle, puzzleRows) })));
     };
     void load();

@@ -24,6 +24,7 @@ export function useSwipe(onSwipe: (direction: number) => void): SwipeHandlers {
       if (!from || !to || getSelection()?.isCollapsed === false) return;
       const deltaX = to.clientX - from.x;
       const deltaY = to.clientY - from.y;
+      // A swipe must be long enough, and must move more than twice as far horizontally as vertically.
       if (Math.abs(deltaX) > Math.max(MIN_SWIPE_PX, 2 * Math.abs(deltaY))) onSwipe(-Math.sign(deltaX));
     },
   };

@@ -28,7 +28,10 @@ export function useBookmarks(position: LessonPosition) {
   useLayoutEffect(() => {
     if (isChoosing) findFirstInView('[data-bookmark] button')?.focus();
   }, [isChoosing]);
-  /** Every paragraph gains or loses a button, so the scroll position is anchored to the paragraph being read. */
+  /**
+   * Starts or stops picking. Every paragraph gains or loses a button, so this keeps the paragraph being read in place
+   * on screen. That isn't needed in the step-by-step view (`data-step`).
+   */
   const setChoosing = (isOn: boolean, anchor: Element | null = findFirstInView('[data-lesson-text] .read')): void => {
     if (!document.querySelector('[data-step]')) anchorScroll(anchor);
     setIsChoosing(isOn);
@@ -38,7 +41,8 @@ export function useBookmarks(position: LessonPosition) {
 
 /**
  * Finds the first match that reaches below the top quarter of the viewport, which skips anything behind or just below
- * the header. If the page is scrolled past every match, returns the last one.
+ * the header. If the page is scrolled past every match, returns the last one. Matches in a closed `<details>` are
+ * ignored.
  */
 function findFirstInView(selector: string): HTMLElement | null {
   const matches = [...document.querySelectorAll<HTMLElement>(`${selector}:not(details:not([open]) *)`)];
@@ -48,14 +52,14 @@ function findFirstInView(selector: string): HTMLElement | null {
 const canBookmark = (block: Block): boolean => getQuotableTexts(block).length > 0;
 
 /**
- * Finds the notes on a block, including those saved before its section was split off from another. A step's first
- * quotable block also gets the notes on the paragraphs that the step replaced.
+ * Finds the notes on a block, including those saved before its section was split off from another. A step (or, in an
+ * article, a part's first quotable block) also gets the notes on the paragraphs that the step replaced.
  */
 export function findBlockNotes(notes: Bookmarks['notes'], section: Lesson, block: Block): readonly LearnerNote[] {
   const step = section.steps.find(({ id, page }) => (page ? page.blocks.find(canBookmark)?.id : id) === block.id);
-  const ids = [block.id, ...(step?.replaces ?? [])];
+  const blockIds = [block.id, ...(step?.replaces ?? [])];
   const sectionIds = section.splitFrom === undefined ? [section.id] : [section.id, section.splitFrom];
-  const noteKeys = ids.flatMap((id) => sectionIds.map((sectionId) => `${sectionId}#${id}`));
+  const noteKeys = blockIds.flatMap((id) => sectionIds.map((sectionId) => `${sectionId}#${id}`));
   return noteKeys.flatMap((noteKey) => notes?.find(({ key }) => key === noteKey) ?? []);
 }
 
@@ -82,6 +86,7 @@ export function Bookmark({ section, block, bookmarks: { notes, isChoosing, setCh
   }
   if (!isChoosing || !canBookmark(block)) return null;
   const addBookmark = () => {
+    // Adding the key renders a `BookmarkNote`, which creates the bookmark when it mounts.
     visibleKeys.add(`${section.id}#${block.id}`);
     setChoosing(false, document.getElementById(block.id));
   };

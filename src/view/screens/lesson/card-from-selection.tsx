@@ -9,7 +9,9 @@ import { useCardDialog } from '#view/features/cards/use-card-dialog.tsx';
 /** On some phones, a tap clears the selection before the click fires, so the button stays visible this much longer. */
 const HIDE_DELAY_MS = 400;
 
-/** Shows a "Make a card" button while text in the section is selected. */
+/**
+ * Shows a "Make a card" button while text in the section is selected, then the card dialog, and then a confirmation.
+ */
 export function CardFromSelection({ module, section }: { readonly module: string; readonly section: string }) {
   const [range, setRange] = useState<Range | null>(null);
   const [savedMessage, setSavedMessage] = useState('');
@@ -49,6 +51,9 @@ export function CardFromSelection({ module, section }: { readonly module: string
   );
 }
 
+/**
+ * Finds the paragraph, list item, table cell or code block where the selection starts. Text in a dialog doesn't count.
+ */
 const findParagraph = ({ startContainer: node }: Range): Element | null =>
   (node instanceof Element ? node : node.parentElement)?.closest('main :is(p, li, td, pre):not(dialog *)') ?? null;
 
@@ -58,18 +63,21 @@ function getSelectedRange(): Range | null {
   return range && findParagraph(range) && range.toString().trim() !== '' ? range.cloneRange() : null;
 }
 
+/**
+ * Builds the card dialog's input: the selected text, the rest of its paragraph on either side, and a link back to it.
+ */
 function buildCardRequest(range: Range, module: string, section: string): CardDialogRequest {
   const paragraph = findParagraph(range) ?? document.body;
-  const before = new Range();
-  const after = new Range();
-  before.selectNodeContents(paragraph);
-  before.setEnd(range.startContainer, range.startOffset);
-  after.selectNodeContents(paragraph);
-  after.setStart(range.endContainer, range.endOffset);
+  const rangeBefore = new Range();
+  const rangeAfter = new Range();
+  rangeBefore.selectNodeContents(paragraph);
+  rangeBefore.setEnd(range.startContainer, range.startOffset);
+  rangeAfter.selectNodeContents(paragraph);
+  rangeAfter.setStart(range.endContainer, range.endOffset);
   const blockId = paragraph.closest('main [id]')?.id;
   return {
     kind: 'fromSelection',
-    texts: [getVisibleText(before), getVisibleText(range), getVisibleText(after)],
+    texts: [getVisibleText(rangeBefore), getVisibleText(range), getVisibleText(rangeAfter)],
     place: `/learn/${module}/${section}/${blockId ? `#${blockId}` : ''}`,
     paragraph: `${section}#${blockId ?? ''}`,
   };

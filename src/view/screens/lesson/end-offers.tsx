@@ -45,6 +45,7 @@ export function LessonEndOffers(props: LessonEndProps) {
   const { model } = props;
   const state = model.state.value;
   const retryCount = listStepsToRepeat(state).length;
+  // If some of the steps were only revealed, the title doesn't call them missed.
   const retryTitle = listMissedSteps(state).length === retryCount ? 'Retry what you missed' : 'Try again on your own';
   return (
     <div class={`box lines ${styles.offers}`}>
@@ -75,7 +76,7 @@ function renderPracticeRow(link: PracticeLink, { model, day }: LessonEndProps) {
   );
 }
 
-/** Only render this while "Go deeper" is expanded, because it may have to load a recorded run. */
+/** Only render this while "Go deeper" is expanded, because the blocks may have to load a recorded run. */
 function AtWorkBlocks({ content, section: { atWork = [] } }: LessonEndProps) {
   const sources = useMemo(() => listCitedSources(atWork, content.sources), []);
   return (
@@ -96,12 +97,12 @@ function AtWorkBlocks({ content, section: { atWork = [] } }: LessonEndProps) {
 function GoDeeper(props: LessonEndProps) {
   const { content, section, model } = props;
   const { navigation } = useServices();
-  const [isLinked, setLinked] = useState(() => navigation.currentUrl().fragment === YOUR_SYSTEM_ID);
-  useUrlSync({ onChange: ({ fragment }) => setLinked((wasLinked) => wasLinked || fragment === YOUR_SYSTEM_ID) });
+  const [isLinked, setIsLinked] = useState(() => navigation.currentUrl().fragment === YOUR_SYSTEM_ID);
+  useUrlSync({ onChange: ({ fragment }) => setIsLinked((wasLinked) => wasLinked || fragment === YOUR_SYSTEM_ID) });
   const isOpen = isLinked || model.state.value.unfolded.includes(section.id);
   const toggle = (isNowOpen: boolean): void => {
     model.setExpanded(section.id, isNowOpen);
-    setLinked(false);
+    setIsLinked(false);
   };
   const unplayedCount = listUnplayedExtraSteps(model.state.value).length;
   const unplayedLabel = unplayedCount > 0 ? formatCount(unplayedCount, 'more step') : null;
@@ -131,9 +132,10 @@ function GoDeeper(props: LessonEndProps) {
   );
 }
 
-function DeeperLinks(lesson: LessonEndProps) {
-  const { content, section, day } = lesson;
-  const offeredPuzzle = findOfferedPuzzle(lesson, day);
+/** The links under "Go deeper". They leave out the puzzle that the wrap-up already shows as a tile. */
+function DeeperLinks(props: LessonEndProps) {
+  const { content, section, day } = props;
+  const offeredPuzzle = findOfferedPuzzle(props, day);
   const { id, ask } = section;
   const { navigation } = useServices();
   const referencePages = useReferencePages({ section: id });
@@ -141,8 +143,8 @@ function DeeperLinks(lesson: LessonEndProps) {
     <>
       {content.practice
         .filter((link) => link.section === id && link !== offeredPuzzle)
-        .map((link) => renderPracticeRow(link, lesson))}
-      {listEndingConcepts(lesson).map((concept) => (
+        .map((link) => renderPracticeRow(link, props))}
+      {listEndingConcepts(props).map((concept) => (
         <LinkRow
           key={concept.id}
           href={href(`/concepts/${concept.id}/`)}

@@ -25,6 +25,7 @@ import type { LessonContent } from './lesson-positions.ts';
 export const getStepPromptKey = (section: Lesson, { id }: Pick<Step, 'id'>): string =>
   toSectionLogKey(section, isArticle(section) ? id : `step:${id}`);
 
+/** Records and logs the answer to a block, as opposed to a step. */
 function answerBlock(state: LessonState, id: string, choice: string, isRight: boolean): LessonTransition {
   const nextState = updateStepRecord(state, id, { answer: { choice, isRight }, isPlayed: true });
   return saveLessonPosition(nextState, {
@@ -37,7 +38,7 @@ function answerBlock(state: LessonState, id: string, choice: string, isRight: bo
 
 /**
  * Records an answer to a step. If `hasAnotherTry` is true, a wrong answer leaves the question open. Only the first try
- * is logged, so that a later try can't hide a miss.
+ * is logged, so that a later try can't hide a miss. Does nothing once the question is closed.
  */
 export function submitStepAnswer(
   state: LessonState,
@@ -54,6 +55,7 @@ export function submitStepAnswer(
     firstTry: firstTry ?? answer,
     ...((isRight || !hasAnotherTry) && { answer }),
     ...(!isRight && { misses: [...withoutId(misses, answer.choice), answer.choice] }),
+    // `reopenStep` clears `misses`, so this is a reopened step that was answered correctly straight away.
     ...(isRight && !isFirstTry && misses.length === 0 && { isMended: true }),
   });
   // Until the log has loaded, we can't tell whether this is the first try, so `openSection` logs it later.
@@ -61,6 +63,7 @@ export function submitStepAnswer(
   return saveLessonPosition(nextState, ...(isFirstTry ? buildFirstTryEvents(state.section, step, answer) : []));
 }
 
+/** Returns the event that logs a first try, or no events if the answer was only revealed. */
 export const buildFirstTryEvents = (
   section: Lesson,
   step: Pick<Step, 'id'>,
@@ -80,14 +83,15 @@ export function revealStepAnswer(state: LessonState, { id }: Pick<Step, 'id'>): 
 export const setStepDraft = (state: LessonState, { id }: Pick<Step, 'id'>, draft: string | undefined): LessonState =>
   updateStepRecord(state, id, { draft });
 
+/** Clears a step's answer so that it's asked again. Its `firstTry` is kept. */
 export const reopenStep = (state: LessonState, { id }: Step): LessonState =>
   updateStepRecord(state, id, { answer: undefined, misses: undefined, draft: undefined });
 
 /** Reopens the steps that were missed or revealed, and moves to the first of them. */
 export function startRetryRound(state: LessonState): LessonState {
-  const repeated = listStepsToRepeat(state);
-  const reopenedState = repeated.flatMap((index) => state.section.steps[index] ?? []).reduce(reopenStep, state);
-  return { ...moveToPosition(reopenedState, repeated[0] ?? state.at), repeated };
+  const retryIndexes = listStepsToRepeat(state);
+  const reopenedState = retryIndexes.flatMap((index) => state.section.steps[index] ?? []).reduce(reopenStep, state);
+  return { ...moveToPosition(reopenedState, retryIndexes[0] ?? state.at), repeated: retryIndexes };
 }
 
 /** Records a written answer, and grades its card by how many of the model answer's points the learner covered. */

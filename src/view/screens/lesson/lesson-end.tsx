@@ -21,8 +21,8 @@ import { UndoRecall } from './recall-prompts.tsx';
 import { LessonSummary } from './summary-screen.tsx';
 
 /**
- * The summary fills a phone's screen, so the puzzle is pinned above the buttons on phones that are tall enough to leave
- * room for reading.
+ * The summary fills a phone's screen and would push the puzzle out of view, so the puzzle is pinned above the footer's
+ * buttons. That's only done on phones that are tall enough to leave room for reading.
  */
 const TALL_PHONE_QUERY = '(max-width: 599px) and (min-height: 37.5em)';
 
@@ -31,8 +31,8 @@ export function LessonEnd(props: Omit<LessonEndProps, 'day'>) {
   const { content, section, model } = props;
   const day = useDay();
   const isPuzzlePinned = useMediaQuery(TALL_PHONE_QUERY);
-  const link = findOfferedPuzzle(props, day);
-  const puzzleOffer = link && <PuzzleOffer {...{ link, day, model }} />;
+  const puzzleLink = findOfferedPuzzle(props, day);
+  const puzzleOffer = puzzleLink && <PuzzleOffer {...{ link: puzzleLink, day, model }} />;
   const isSkipped = model.state.value.markedKnown.includes(section.id);
   const takeawayProps =
     listEndingConcepts(props).length > 0
@@ -65,8 +65,8 @@ function SkippedNotice({ onUndo }: { readonly onUndo: () => void }): VNode {
 }
 
 /**
- * The footer's buttons all depend on the day's plan, so none is enabled until the log shows the section as read. If
- * storage has failed, the footer falls back to course order.
+ * The footer's buttons depend on the day's plan, so they wait until the log shows the section as read. If storage has
+ * failed or the plan can't be loaded, the footer falls back to course order.
  */
 function LessonEndFooter(props: LessonEndProps & { readonly above: ComponentChildren }) {
   const { section, model, day: loadedDay, above } = props;
@@ -87,7 +87,10 @@ function LessonEndFooter(props: LessonEndProps & { readonly above: ComponentChil
 const getActionLabel = (action: NextAction): string =>
   action.step?.kind === 'section' ? `Next: ${action.label}` : action.label;
 
-/** Returns a link to the next section that doesn't depend on the log, so the learner can continue without saving. */
+/**
+ * Returns a link to the module's next section, or to the module's page if there's none. It doesn't depend on the log,
+ * so the learner can continue without saving.
+ */
 function getFallbackAction({ content: { summary }, section }: LessonData): NextAction {
   const nextSection = summary.sections.find((_, index, sections) => sections[index - 1]?.id === section.id);
   return nextSection

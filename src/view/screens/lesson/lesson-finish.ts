@@ -1,11 +1,17 @@
-/** State transitions for ending a section, either by answering its recall prompts or by skipping it. */
+/**
+ * State transitions for ending a section, either by skipping it or by answering its recall prompts (the flashcards that
+ * follow the main steps).
+ */
 import type { EventBody } from '#study/progress/log/event.ts';
 import type { PendingEvent } from '#device/services/journal/pending-event.ts';
 import type { StudyDay } from '#study/scheduling/study-day.ts';
 import { moveToPosition, getPositionAfterCards } from './lesson-navigation.ts';
 import { getLessonIds, withoutId, type LessonTransition, type LessonState } from './lesson-state.ts';
 
-/** Grades a recall prompt, which is usually its card's first grade. Grading the last prompt finishes the section. */
+/**
+ * Grades a recall prompt, which is usually its card's first grade. Grading the last prompt finishes the section. A
+ * second grade for the same card is ignored.
+ */
 export function answerRecall(
   state: LessonState,
   answer: Extract<PendingEvent, { readonly kind: 'recallAnswered' }>,
@@ -31,7 +37,10 @@ export function markRecallSaved(state: LessonState, card: string, reversal: read
   };
 }
 
-/** Undoes the last grade of this visit, and shows its card again. The section still counts as read. */
+/**
+ * Undoes the last grade of this visit and shows its card again, unless the grade has no undo events yet. The section
+ * still counts as read.
+ */
 export function undoRecall(state: LessonState): LessonTransition {
   const reversal = state.recalled.at(-1)?.reversal;
   return reversal
@@ -41,7 +50,8 @@ export function undoRecall(state: LessonState): LessonTransition {
 
 /**
  * Moves past the recall prompts. The first call in each visit also logs that the section was read, in the same
- * transaction as the last prompt's grade. `isRead` stays false until that write succeeds.
+ * transaction as `answerEvents`. If there's anything to write, `isRead` is cleared, and the model sets it once the
+ * write succeeds.
  */
 export function finishSection(state: LessonState, ...answerEvents: PendingEvent[]): LessonTransition {
   const events = state.isFinished
@@ -52,7 +62,7 @@ export function finishSection(state: LessonState, ...answerEvents: PendingEvent[
   return [{ ...nextState, isRead: false, markedKnown: withoutId(state.markedKnown, state.section.id) }, ...events];
 }
 
-/** Marks the section as already known and skips to its end, or undoes that. */
+/** Marks the section as already known and skips to its wrap-up, or removes that mark and returns to the first step. */
 export function setSectionKnown(state: LessonState, isKnown: boolean): LessonTransition {
   const { id } = state.section;
   const markedKnown = [...withoutId(state.markedKnown, id), ...(isKnown ? [id] : [])];

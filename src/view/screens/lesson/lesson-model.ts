@@ -76,14 +76,20 @@ export function createLessonModel(services: Services, content: LessonContent, se
   const getToday = (): StudyDay => toStudyDay(services.clock.now());
   const findRecallCard = (id: string) => content.recallCards.find((card) => card.id === id);
   const recallCards = section.recall.flatMap((id) => findRecallCard(id) ?? []);
-  const items = content.bank
+  /** The questions for the end-of-section quiz. Only a deeper (optional) section has any. */
+  const quizItems = content.bank
     ? selectMainStepItems(content.bank).filter((item) => getItemSectionId(item) === section.id)
     : [];
-  const initialState = createInitialLessonState(section, items.length > 0);
+  const initialState = createInitialLessonState(section, quizItems.length > 0);
   const { state, set } = createModelState(initialState);
 
-  const visitRecord = openVisitRecord<LessonVisit>(navigation, `section ${section.id}`, [section, items, recallCards]);
+  const visitRecord = openVisitRecord<LessonVisit>(navigation, `section ${section.id}`, [
+    section,
+    quizItems,
+    recallCards,
+  ]);
   let savedVisitJson = '';
+  // Save the visit on the device whenever it changes.
   state.subscribe((currentState) => {
     // A learner who reaches the end without finishing the section is about to be redirected to its summary page.
     if (!currentState.isLoaded || (currentState.at === 'end' && !hasLessonEnded(currentState))) return;
@@ -99,6 +105,7 @@ export function createLessonModel(services: Services, content: LessonContent, se
   });
 
   let pendingWriteCount = 0;
+  /** Shows the transition's state at once and queues its events. `onWritten` is called once they're in the log. */
   const write = async (
     [nextState, ...events]: LessonTransition,
     onWritten?: (writtenEvents: readonly ProgressEvent[]) => void,
@@ -127,6 +134,10 @@ export function createLessonModel(services: Services, content: LessonContent, se
     prompts,
   });
 
+  /**
+   * Builds the state from the log's rows, the URL fragment and the saved visit. `rows` is `null` if the log can't be
+   * read.
+   */
   const openLesson = (baseState: typeof initialState, fragment: string, rows: LessonRows | null): void => {
     const [openedState, ...events] = openSection(
       baseState,
@@ -144,7 +155,8 @@ export function createLessonModel(services: Services, content: LessonContent, se
   };
 
   /**
-   * Applies any progress that another tab or device has made in this section, so that this tab doesn't overwrite it.
+   * Applies a position or first tries that another tab or device has saved for this section, so that this tab doesn't
+   * overwrite them. An article keeps its place on screen, but any other view is reopened from the log.
    */
   const catchUp = async () => {
     const rows = await readStanding(services);
@@ -163,8 +175,12 @@ export function createLessonModel(services: Services, content: LessonContent, se
   return {
     state,
     recallCards,
-    items,
+    items: quizItems,
     step: computed(() => getCurrentLessonStep(state.value)),
+    /**
+     * Reads the log and opens the section. If the section has been split and the learner had stopped in its second
+     * half, this redirects there, unless the URL has a fragment.
+     */
     load: (fragment: string) =>
       queue.add(async () => {
         const rows = await readStanding(services);
@@ -179,6 +195,7 @@ export function createLessonModel(services: Services, content: LessonContent, se
       progress.subscribe((kinds) => {
         if (pendingWriteCount === 0 && (kinds.has('section') || kinds.has('prompt'))) void catchUp();
       }),
+    /** Follows a link to a fragment within this section. */
     showBlock: (fragment: string) => set(followLessonFragment(state.value, fragment)),
     /** Expands or collapses a step's "At work" blocks, or "Go deeper" if `id` is the section's ID. */
     setExpanded: (id: string, isOpen: boolean) => set(setAtWorkExpanded(state.value, id, isOpen)),
@@ -189,9 +206,12 @@ export function createLessonModel(services: Services, content: LessonContent, se
     scrollToPart: (partIndex: number) => apply([setVisiblePart(state.value, partIndex)]),
     /** Saves this part of an article as the reading position. */
     readPart: (partIndex: number) => apply(saveReadingPart(state.value, partIndex)),
+    /** Moves to the recall prompts, or past them if they've been answered in this visit. */
     goToCards: () => apply(goToCards(state.value)),
     goToEnd: () => set(jumpToEnd(state.value)),
+    /** Moves to the first unplayed extra step, or to the first extra step if they've all been played. */
     playExtra: () => set(moveToPosition(state.value, getNextExtraStepIndex(state.value))),
+    /** Starts a retry round with the steps that were missed or revealed. */
     repeatMissed: () => set(startRetryRound(state.value)),
     markKnown: (isKnown: boolean) => apply(setSectionKnown(state.value, isKnown)),
     answerStep: (step: Pick<Step, 'id'>, answer: StepAnswer, hasAnotherTry = false) =>
@@ -202,20 +222,24 @@ export function createLessonModel(services: Services, content: LessonContent, se
     setOwnWordsProgress: ({ id }: OwnWords, ownWordsProgress: OwnWordsProgress) =>
       set({ ownWords: { ...state.value.ownWords, [id]: ownWordsProgress } }),
     setQuizProgress: (questions: SectionQuizProgress | null) => set({ questions }),
+    /** Reveals the current recall prompt's answer. */
     showCard: () => set({ cardShownOn: getToday() }),
     hideStaleAnswer: () => set(hideStaleAnswer(state.value, getToday())),
-    /** Opens the one-page view or records its scroll position. Pass `null` to go back to the steps. */
+    /**
+     * Opens the one-page view, or records the ID of the block at its top ('' for none). Pass `null` to go back to the
+     * steps.
+     */
     showOnePage: (onePageAt: string | null) => {
       if (onePageAt !== state.value.onePageAt) set({ onePageAt });
     },
     /** Grades a recall prompt. `major` is the card's major revision. */
-    recall: (card: string, major: number, grade: Grade, elapsedMs: number) => {
-      const answer = { kind: 'recallAnswered', card, major, grade, elapsedMs } as const;
+    recall: (cardId: string, major: number, grade: Grade, elapsedMs: number) => {
+      const answer = { kind: 'recallAnswered', card: cardId, major, grade, elapsedMs } as const;
       const transition = answerRecall(state.value, answer, recallCards.length);
       const isLast = transition[0].recalled.length >= recallCards.length;
       return write(transition, (writtenEvents) => {
         set({
-          ...markRecallSaved(state.value, card, buildGradeUndoEvents(writtenEvents)),
+          ...markRecallSaved(state.value, cardId, buildGradeUndoEvents(writtenEvents)),
           ...(isLast && { isRead: true }),
         });
       });

@@ -1,6 +1,7 @@
 /**
- * State transitions for moving through a section. The position is saved when the learner answers a question, presses
- * Next or reads further in an article.
+ * State transitions for moving through a section: the main steps, the recall prompts (`cards`), the quiz if there is
+ * one, the wrap-up (`end`), and then any extra steps. The position is saved when the learner answers a question,
+ * presses Next or reads further in an article.
  */
 import { isArticle } from '#content/lessons/lesson.ts';
 import { hasStepVerdict } from '#content/lessons/step-answers.ts';
@@ -21,6 +22,7 @@ import {
   type LessonPosition,
 } from './lesson-state.ts';
 
+/** Moves without saving the position. This also leaves the one-page view and ends any retry round. */
 export const moveToPosition = (state: LessonState, position: LessonPosition): LessonState => ({
   ...state,
   at: position,
@@ -30,22 +32,28 @@ export const moveToPosition = (state: LessonState, position: LessonPosition): Le
 });
 
 /**
- * Returns a transition with `events`, plus a `sectionReached` event if the position needs saving. Only the main steps
- * and the recall prompts are saved as positions. The position in the extra steps is derived from which have been
- * played.
+ * Returns a transition with `events`, plus a `sectionReached` event if the position needs saving. Only the recall
+ * prompts and the main steps (outside a retry round) are saved as positions. The position in the extra steps is derived
+ * from which have been played.
  */
 export function saveLessonPosition(state: LessonState, ...events: PendingEvent[]): LessonTransition {
-  const { section, at, savedAt, repeated } = state;
+  const { section, at: position, savedAt, repeated: retryIndexes } = state;
   const step = getCurrentLessonStep(state);
-  const isOnMainPath = at === 'cards' || (step !== undefined && !isExtraStep(section, at) && repeated.length === 0);
-  // The opening position may have been inferred from an older one, so the visit's first answer saves it explicitly.
-  const isSaved = at === savedAt && (state.hasNavigated || events.length === 0);
-  const shouldSkipArticleSave = isInArticle(state) && (!state.isLoaded || state.isRead || at === savedAt);
+  const isOnMainPath =
+    position === 'cards' || (step !== undefined && !isExtraStep(section, position) && retryIndexes.length === 0);
+  // `savedAt` may only have been inferred from an older saved position, so an answer that's given before the learner
+  // has moved saves the position explicitly.
+  const isSaved = position === savedAt && (state.hasNavigated || events.length === 0);
+  const shouldSkipArticleSave = isInArticle(state) && (!state.isLoaded || state.isRead || position === savedAt);
   if (!isOnMainPath || isSaved || shouldSkipArticleSave) return [state, ...events];
   const positionFields = step
     ? { screen: step.screen, step: step.id, stepIndex: section.steps.indexOf(step) }
     : { screen: section.cardsScreen, stepIndex: section.mainSteps };
-  return [{ ...state, savedAt: at }, ...events, { kind: 'sectionReached', ...getLessonIds(state), ...positionFields }];
+  return [
+    { ...state, savedAt: position },
+    ...events,
+    { kind: 'sectionReached', ...getLessonIds(state), ...positionFields },
+  ];
 }
 
 /** Tracks which part of an article the learner has scrolled to, without saving it. */
@@ -70,13 +78,20 @@ export function markExtraStepSeen(state: LessonState): LessonTransition {
   ];
 }
 
+/**
+ * Moves on from the current position. After the last main step come the recall prompts. After the last extra step or
+ * the quiz comes the wrap-up.
+ */
 export function goToNextStep(state: LessonState): LessonTransition {
-  const { section, at, repeated } = state;
-  if (repeated.length > 0) return [moveInRetryRound(state, 1)];
-  if (typeof at !== 'number') return [moveToPosition({ ...state, hasQuestions: false }, 'end')];
-  if (at + 1 === section.mainSteps) return goToCards(state);
+  const { section, at: position, repeated: retryIndexes } = state;
+  if (retryIndexes.length > 0) return [moveInRetryRound(state, 1)];
+  if (typeof position !== 'number') return [moveToPosition({ ...state, hasQuestions: false }, 'end')];
+  if (position + 1 === section.mainSteps) return goToCards(state);
   const [nextState, ...events] = markExtraStepSeen(state);
-  return saveLessonPosition(moveToPosition(nextState, at + 1 < section.steps.length ? at + 1 : 'end'), ...events);
+  return saveLessonPosition(
+    moveToPosition(nextState, position + 1 < section.steps.length ? position + 1 : 'end'),
+    ...events,
+  );
 }
 
 /** Moves to the recall prompts, or past them if they've already been answered in this visit. */
@@ -86,17 +101,27 @@ export const goToCards = (state: LessonState): LessonTransition =>
 export const getPositionAfterCards = ({ hasQuestions }: LessonState): LessonPosition =>
   hasQuestions ? 'questions' : 'end';
 
-/** Jumps to the wrap-up or quiz. An unfinished section goes to its recall prompts first, as only they can finish it. */
+/**
+ * Jumps to the wrap-up, or to the quiz if that's still to do. A section that hasn't been finished or skipped goes to
+ * its recall prompts instead, because answering them is what finishes it.
+ */
 export function jumpToEnd(state: LessonState): LessonState {
   if (state.isFinished) return moveToPosition(state, getPositionAfterCards(state));
   return moveToPosition(state, hasLessonEnded(state) ? 'end' : 'cards');
 }
 
+/**
+ * Moves back one step. From anywhere after the steps, that's the last main step. From the first extra step, it's the
+ * wrap-up, provided that the section has ended.
+ */
 export function goToPreviousStep(state: LessonState): LessonState {
-  const { section, at, repeated } = state;
-  if (repeated.length > 0) return moveInRetryRound(state, -1);
-  if (typeof at !== 'number') return moveToPosition(state, section.mainSteps - 1);
-  return moveToPosition(state, at === section.mainSteps && hasLessonEnded(state) ? 'end' : Math.max(0, at - 1));
+  const { section, at: position, repeated: retryIndexes } = state;
+  if (retryIndexes.length > 0) return moveInRetryRound(state, -1);
+  if (typeof position !== 'number') return moveToPosition(state, section.mainSteps - 1);
+  return moveToPosition(
+    state,
+    position === section.mainSteps && hasLessonEnded(state) ? 'end' : Math.max(0, position - 1),
+  );
 }
 
 /**
@@ -119,11 +144,14 @@ export const listMissedSteps = (state: LessonState): readonly number[] =>
  * Moves to the next or previous step of the retry round. Leaving the round in either direction returns to the wrap-up.
  */
 function moveInRetryRound(state: LessonState, direction: 1 | -1): LessonState {
-  const { repeated } = state;
-  const nextIndex = repeated[repeated.findIndex((index) => index === state.at) + direction];
-  return nextIndex === undefined ? moveToPosition(state, 'end') : { ...moveToPosition(state, nextIndex), repeated };
+  const { repeated: retryIndexes } = state;
+  const nextIndex = retryIndexes[retryIndexes.findIndex((index) => index === state.at) + direction];
+  return nextIndex === undefined
+    ? moveToPosition(state, 'end')
+    : { ...moveToPosition(state, nextIndex), repeated: retryIndexes };
 }
 
+/** Expands or collapses a step's "At work" blocks, or "Go deeper" if `id` is the section's ID. */
 export function setAtWorkExpanded(state: LessonState, id: string, isOpen: boolean): LessonState {
   return { ...state, unfolded: [...withoutId(state.unfolded, id), ...(isOpen ? [id] : [])] };
 }

@@ -27,7 +27,7 @@ export interface LessonRows {
 
 /**
  * Opens the section at the URL fragment's target, or else at the saved position. A section that has already been read
- * starts from the beginning.
+ * starts from the beginning. If the learner has already moved while the log was loading, they stay where they are.
  */
 export function openSection(state: LessonState, fragment: string, rows: LessonRows): LessonTransition {
   const loggedState = applyLessonRows(state, rows);
@@ -71,6 +71,7 @@ export function mergeRemoteProgress(state: LessonState, loggedState: LessonState
   return mergedState;
 }
 
+/** Rebuilds the record of each step and question block from the answers in the log. */
 function buildLoggedRecords(section: Lesson, prompts: readonly PromptRow[], isRead: boolean): StepRecords {
   const answers = new Map(prompts.map(({ prompt, choice, isRight }) => [prompt, { choice, isRight }]));
   const playedStepKeys = getPlayedSteps(prompts);
@@ -83,7 +84,7 @@ function buildLoggedRecords(section: Lesson, prompts: readonly PromptRow[], isRe
     if (answer && getBlockPrediction(block)) records[block.id] = { answer, firstTry: answer };
   }
   for (const [index, step] of section.steps.entries()) {
-    // A learner who replays the main steps or the extra steps gets their questions again.
+    // A learner who has already finished the main steps, or played all the extra steps, gets those questions afresh.
     const isAskedAgain = index < section.mainSteps ? isRead : hasPlayedAllExtraSteps;
     const firstTry = isAskedAgain ? undefined : answers.get(getStepPromptKey(section, step));
     if (firstTry) records[step.id] = { answer: firstTry, firstTry };
@@ -102,7 +103,8 @@ function mergeVisitRecords(loggedRecords: StepRecords, visitRecords: StepRecords
 }
 
 /**
- * Logs the answers that were given before the log had loaded. Until then, we couldn't tell if they were first tries.
+ * Logs the first tries that were given before the log had loaded, unless the log already has one for that step. They
+ * had to wait, because only the log can show whether they really were first tries.
  */
 function logEarlyAnswers(previousState: LessonState, openedState: LessonState): LessonTransition {
   if (previousState.isLoaded) return [openedState];
@@ -115,7 +117,10 @@ function logEarlyAnswers(previousState: LessonState, openedState: LessonState): 
   return firstTryEvents.length > 0 ? saveLessonPosition(state, ...firstTryEvents) : [state];
 }
 
-/** Follows a link within the current section. If the fragment doesn't match anything, the browser handles the link. */
+/**
+ * Follows a link within the current section. If the fragment doesn't match anything, the position stays the same and
+ * the browser handles the link.
+ */
 export function followLessonFragment(state: LessonState, fragment: string): LessonState {
   // The one-page view contains every step, and the wrap-up lists its own sources, so the browser can just scroll there.
   const isLeavingOnePage = fragment === '' || (state.at === 'end' && fragment === SUMMARY_ID);

@@ -1,4 +1,10 @@
-/** Resolves a URL or a saved log row to a section and a position within it. */
+/**
+ * Resolves a URL or a saved log row to a section and a position within it.
+ *
+ * Some sections have been split in two since they were released. The first half keeps the ID, and the second half names
+ * it in `splitFrom`. A `screen` is the number that older app versions save as the position, and several steps can share
+ * one.
+ */
 import type { CheckBank, ModuleContent, RecordPages } from '#content/compiled.ts';
 import { isArticle, findStepByBlockId, type Lesson, type LessonStep } from '#content/lessons/lesson.ts';
 import { hasStepVerdict, findStepById } from '#content/lessons/step-answers.ts';
@@ -30,6 +36,10 @@ export interface LessonData {
   readonly section: Lesson;
 }
 
+/**
+ * Loads a section and its module's content, or returns `undefined` if either doesn't exist. A deeper (optional) section
+ * is in a separate file.
+ */
 export const loadLesson: Screen<LessonData>['load'] = async ({ module, section: id }, content) => {
   const moduleContent = await content.module(module ?? '');
   const isDeeper = moduleContent?.summary.deeper.some((candidate) => candidate.id === id) === true;
@@ -46,6 +56,7 @@ export const getLessonPath = ({ module, id }: Pick<Lesson, 'module' | 'id'>): st
 /** The path of the standalone summary page, for people who haven't worked through the section. */
 export const getSummaryPath = (section: Lesson): string => `${getLessonPath(section)}summary/`;
 
+/** Returns the position that a URL fragment points to, or `null` if it doesn't point to one. */
 export function findFragmentPosition(state: LessonState, fragment: string): LessonPosition | null {
   const step = findStepByBlockId(state.section, fragment);
   if (step) return state.section.steps.indexOf(step);
@@ -63,6 +74,10 @@ export function getNextExtraStepIndex(state: LessonState): number {
   return step ? state.section.steps.indexOf(step) : state.section.mainSteps;
 }
 
+/**
+ * Whether the fragment points to the one-page view or to a source. `sourceAnchor('')` is the prefix of every source's
+ * ID.
+ */
 const isFullTextFragment = (fragment: string): boolean =>
   fragment === ONE_PAGE_ID || fragment.startsWith(sourceAnchor(''));
 
@@ -73,8 +88,9 @@ export function needsOnePageView(section: Lesson, fragment: string): boolean {
 }
 
 /**
- * Returns the position at which to resume an unfinished section. If the steps have been reordered since the position
- * was saved, an unanswered main step may have moved ahead of it. In that case, the learner resumes at that step.
+ * Returns the position at which to resume an unfinished section: the saved step, or else the recall prompts. If that
+ * step has moved or wasn't found, the learner instead resumes at the first earlier main step that's still to do, if
+ * there is one.
  */
 export function getResumePosition(section: Lesson, row: SectionRow, records: StepRecords): LessonPosition {
   const mainSteps = section.steps.slice(0, section.mainSteps);
@@ -83,8 +99,8 @@ export function getResumePosition(section: Lesson, row: SectionRow, records: Ste
   if (savedStep && savedIndex === row.stepIndex) return savedIndex;
   const isStillToDo = (step: LessonStep): boolean => {
     if (records[step.id]?.firstTry && row.step !== undefined) return false;
-    // A step without a question leaves no answer, so assume it was seen if it has always shared the saved step's
-    // screen.
+    // Otherwise, compare screen numbers. A step without a marked question leaves no answer, so assume that it was seen
+    // if it shares the saved step's screen.
     return step.screen > row.screen || (step.screen === row.screen && (!savedStep || hasStepVerdict(step)));
   };
   const firstToDoIndex = mainSteps.slice(0, savedIndex).findIndex(isStillToDo);
@@ -108,8 +124,8 @@ export async function findMovedBlockPath(
   const files = await Promise.all(filePromises.map((filePromise) => filePromise.catch(nullIfUnavailable)));
   const matchingSections = files.flatMap((file) => file?.sections.filter(hasBlock) ?? []);
   const secondHalves = matchingSections.filter(({ splitFrom }) => splitFrom === linkedSection.id);
-  const [newSection, otherCandidate] = secondHalves.length > 0 ? secondHalves : matchingSections;
-  return newSection && !otherCandidate ? `/learn/${linkedSection.module}/${newSection.id}/#${blockId}` : null;
+  const [newSection, secondMatch] = secondHalves.length > 0 ? secondHalves : matchingSections;
+  return newSection && !secondMatch ? `/learn/${linkedSection.module}/${newSection.id}/#${blockId}` : null;
 }
 
 /**
@@ -126,8 +142,8 @@ export function findHalfToResume(
 }
 
 /**
- * Adjusts the rows when `openedSection` is one half of a split section, and the saved position has moved to the second
- * half. The second half inherits that position, and the first half resumes at its last main step.
+ * Adjusts the rows when `openedSection` is one half of a split section, and the saved position now falls in the second
+ * half. The first half resumes at its last main step. The second half inherits the position, unless it has its own row.
  */
 export function migrateSplitSectionRows(
   openedSection: Lesson,
@@ -150,8 +166,8 @@ function findSecondHalfAtPosition(
   rows: readonly SectionRow[],
 ): Lesson | undefined {
   const row = rows.find(({ section }) => section === firstHalf.id);
-  // Only the recall prompts are saved with an index but no step. Their screen number could match a step in the second
-  // half, so they're ruled out here.
+  // A row with a `stepIndex` but no `step` was saved at the recall prompts. Its screen number could match a step in the
+  // second half, so rule it out here.
   if (!row || row.isRead || (row.step === undefined && row.stepIndex !== undefined)) return undefined;
   const halves = [firstHalf, ...sections.filter(({ splitFrom }) => splitFrom === firstHalf.id)];
   const matchingHalf =

@@ -61,7 +61,7 @@ function LessonView({ data }: { readonly data: LessonData }) {
   const { navigation } = services;
   const { content, section } = data;
   const model = useMemo(() => createLessonModel(services, content, section), []);
-  const { at, error, onePageAt } = model.state.value;
+  const { at: position, error, onePageAt } = model.state.value;
   const step = model.step.value;
   const isOnePage = onePageAt !== null;
   const isReadingArticle = isInArticle(model.state.value);
@@ -71,7 +71,7 @@ function LessonView({ data }: { readonly data: LessonData }) {
   useStepPreloading(model);
   useEffect(() => onReturnOrDayChange(model.hideStaleAnswer), []);
   // Don't ask the learner to reload for an update during the recall prompts, or while a write is failing.
-  const shouldHoldUpdates = error !== null || at === 'cards';
+  const shouldHoldUpdates = error !== null || position === 'cards';
   useEffect(() => (shouldHoldUpdates ? navigation.holdUpdates() : undefined), [shouldHoldUpdates]);
 
   const turnPage = (navigate: () => void) => {
@@ -82,13 +82,14 @@ function LessonView({ data }: { readonly data: LessonData }) {
   const exits = useStepNavigation(model, turnPage);
 
   const title = useLessonTitle(model);
-  const bookmarks = useBookmarks(isReadingArticle ? 0 : at);
+  // In an article, the position changes with scrolling, which mustn't cancel bookmarking. So pass a constant there.
+  const bookmarks = useBookmarks(isReadingArticle ? 0 : position);
   const question = isOnePage ? undefined : content.questions.find(({ id }) => id === step?.question);
   // The focus goes to the step's text, which is below the question banner, so announce the question separately.
   useEffect(() => {
     if (question) announce(question.text);
   }, [question]);
-  const isAtEnd = at === 'end' && !isOnePage;
+  const isAtEnd = position === 'end' && !isOnePage;
   return (
     <>
       <StudyFrame
@@ -139,12 +140,12 @@ function LessonView({ data }: { readonly data: LessonData }) {
 }
 
 /**
- * Keeps the lesson and the URL in sync. Opens the fragment's target, redirects if that target has moved to another
- * section, and gives the wrap-up its own fragment.
+ * Loads the lesson, and keeps it in sync with the URL. Opens the fragment's target, redirects if that target has moved
+ * to another section, and gives the wrap-up its own fragment.
  */
 function useLessonUrl(model: LessonModel): void {
   const { content, navigation } = useServices();
-  const { section, at, isLoaded, onePageAt } = model.state.value;
+  const { section, at: position, isLoaded, onePageAt } = model.state.value;
   useEffect(() => {
     const { fragment } = navigation.currentUrl();
     void model.load(fragment);
@@ -165,38 +166,42 @@ function useLessonUrl(model: LessonModel): void {
   useLayoutEffect(() => {
     if (!isLoaded || onePageAt !== null) return;
     const { fragment } = navigation.currentUrl();
-    if (at === 'end' && !hasLessonEnded(model.state.value)) navigation.replace(getSummaryPath(section));
-    else if (at === 'end' && fragment === '') navigation.rewriteUrl({ fragment: SUMMARY_ID });
-    else if (at !== 'end' && findFragmentPosition(model.state.value, fragment) === 'end') {
+    // A learner who hasn't finished or skipped the section gets its standalone summary page instead of the wrap-up.
+    if (position === 'end' && !hasLessonEnded(model.state.value)) navigation.replace(getSummaryPath(section));
+    else if (position === 'end' && fragment === '') navigation.rewriteUrl({ fragment: SUMMARY_ID });
+    else if (position !== 'end' && findFragmentPosition(model.state.value, fragment) === 'end') {
       navigation.rewriteUrl({ fragment: '' });
     }
-  }, [at, isLoaded, onePageAt]);
+  }, [position, isLoaded, onePageAt]);
 }
 
 /**
- * Returns the header's title. During a retry round it shows the progress, which is also announced to screen readers.
+ * Returns the header's title: the progress during a retry round, the extra steps' title during those, and otherwise the
+ * section's title. The retry progress is also announced to screen readers.
  */
 function useLessonTitle({ state }: LessonModel): string {
-  const { section, at, repeated, onePageAt } = state.value;
-  const retryIndex = onePageAt === null ? repeated.findIndex((index) => index === at) : -1;
-  const retryTitle = retryIndex < 0 ? undefined : `Retry: ${retryIndex + 1} of ${repeated.length}`;
+  const { section, at: position, repeated: retryIndexes, onePageAt } = state.value;
+  const retryIndex = onePageAt === null ? retryIndexes.findIndex((index) => index === position) : -1;
+  const retryTitle = retryIndex < 0 ? undefined : `Retry: ${retryIndex + 1} of ${retryIndexes.length}`;
   useEffect(() => void (retryTitle && announce(retryTitle)), [retryTitle]);
   return (
-    retryTitle ?? (isExtraStep(section, at) && onePageAt === null ? section.extraTitle : undefined) ?? section.title
+    retryTitle ??
+    (isExtraStep(section, position) && onePageAt === null ? section.extraTitle : undefined) ??
+    section.title
   );
 }
 
 /** Preloads and precomputes what the current and next steps need. After the steps, preloads the quiz. */
 function useStepPreloading({ state }: LessonModel): void {
-  const { section, at, hasQuestions, isLoaded } = state.value;
+  const { section, at: position, hasQuestions, isLoaded } = state.value;
   useEffect(() => {
-    // Wait for the log, because on a slow network a board's code would delay what the first step still needs.
+    // Wait for the log, because on a slow network, downloading a board's code would hold up what the first step needs.
     if (!isLoaded) return;
     // Preload failures are ignored, because a step tries again when it's shown.
-    if (typeof at === 'number') {
-      for (const step of section.steps.slice(at, at + 2)) prepareStep(section, step).catch(() => {});
+    if (typeof position === 'number') {
+      for (const step of section.steps.slice(position, position + 2)) prepareStep(section, step).catch(() => {});
     } else if (hasQuestions) preloadComponent(loadQuestions).catch(() => {});
-  }, [at, isLoaded]);
+  }, [position, isLoaded]);
 }
 
 interface CurrentPositionViewProps extends LessonData {
@@ -207,7 +212,7 @@ interface CurrentPositionViewProps extends LessonData {
 /** Renders the view for the learner's position: a step, the recall prompts, the quiz or the wrap-up. */
 function CurrentPositionView(props: CurrentPositionViewProps) {
   const { content, section, model, exits } = props;
-  const { at } = model.state.value;
+  const { at: position } = model.state.value;
   const step = model.step.value;
   if (step) {
     return (
@@ -218,8 +223,8 @@ function CurrentPositionView(props: CurrentPositionViewProps) {
       </ReferencesProvider>
     );
   }
-  if (at === 'cards') return <RecallPrompts section={section} model={model} />;
-  if (at === 'questions' && content.bank) {
+  if (position === 'cards') return <RecallPrompts section={section} model={model} />;
+  if (position === 'questions' && content.bank) {
     return <Deferred load={loadQuestions} props={{ bank: content.bank, model }} />;
   }
   return hasLessonEnded(model.state.value) && <LessonEnd {...props} />;

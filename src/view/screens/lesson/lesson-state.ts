@@ -8,6 +8,7 @@ import type { StorageError } from '#device/services/study/progress-service.ts';
 import type { QuestionProgress } from '#view/features/item/open-item.ts';
 import type { StudyDay } from '#study/scheduling/study-day.ts';
 
+/** A graded recall prompt, which is one of the flashcards that follow the main steps. */
 interface GradedRecall {
   readonly card: string;
   readonly grade: Grade;
@@ -17,6 +18,7 @@ interface GradedRecall {
 
 /** Progress on an "in your own words" question. The typed answer isn't here, because it's stored as a writing. */
 export interface OwnWordsProgress {
+  /** The learner writes an answer, compares it with the model answer's points, and then sees how many they covered. */
   readonly stage: 'write' | 'compare' | 'done';
   /** The IDs of the model answer's points that the learner says they covered. */
   readonly ticked: readonly string[];
@@ -73,14 +75,16 @@ export interface LessonState {
   readonly section: Lesson;
   /** The learner's current position. */
   readonly at: LessonPosition;
-  /** The position that's saved in the log, as far as this visit knows. */
+  /** The position that's saved in the log, as far as this visit knows. It's `null` if there's none to resume from. */
   readonly savedAt: LessonPosition | null;
   readonly records: StepRecords;
   /** The indexes of the steps in the current retry round. It's empty outside a retry round. */
   readonly repeated: readonly number[];
+  /** The progress on each "in your own words" question, by its block's ID. */
   readonly ownWords: Readonly<Record<string, OwnWordsProgress | undefined>>;
   /** Whether the section has a quiz that hasn't been finished in this visit. */
   readonly hasQuestions: boolean;
+  /** The progress through the quiz, or `null` before it starts and once it's finished. */
   readonly questions: SectionQuizProgress | null;
   /** The day on which the current recall prompt's answer was revealed, or `null` while it's hidden. */
   readonly cardShownOn: StudyDay | null;
@@ -93,17 +97,20 @@ export interface LessonState {
   readonly unfolded: readonly string[];
   /** The recall prompts that have been graded in this visit, in order. */
   readonly recalled: readonly GradedRecall[];
-  /** Whether the log records the section as read. If it does, every answer from this visit has been logged too. */
+  /**
+   * Whether the section is read or marked as known. When the learner finishes the section, this only becomes true once
+   * that write and all the earlier ones have succeeded.
+   */
   readonly isRead: boolean;
   /** The IDs of this module's sections that were marked as known without being read. */
   readonly markedKnown: readonly string[];
   /** The IDs of the sections that had already been read when this visit started. */
   readonly readBefore: readonly string[];
-  /** The error from the last write, or `null`. The model's `retry` tries the write again. */
+  /** The error from the last failed read or write of the log, or `null`. The model's `retry` tries it again. */
   readonly error: StorageError | null;
   /** Whether the log has been applied to this state. */
   readonly isLoaded: boolean;
-  /** Whether the learner has moved to another step in this visit. If so, the saved position is ignored. */
+  /** Whether the learner has moved in this visit, not counting scrolling. If so, the saved position is ignored. */
   readonly hasNavigated: boolean;
   /** Whether the learner has got past the recall prompts in this visit. */
   readonly isFinished: boolean;
@@ -165,7 +172,7 @@ export const withoutId = (ids: readonly string[], id: string): readonly string[]
 /** Whether the learner is in the text of an article. If so, `at` is the index of the part that they've scrolled to. */
 export const isInArticle = ({ section, at }: LessonState): boolean => typeof at === 'number' && isArticle(section);
 
-/** Whether leaving the step now would skip a question. */
+/** Whether the step has a question that the learner hasn't finished answering. */
 export const hasOpenQuestion = (state: LessonState, { id, ask }: LessonStep): boolean =>
   ask !== undefined &&
   (getStepRecord(state, id).answer === undefined || (state.ownWords[id]?.stage ?? 'done') !== 'done');

@@ -1,6 +1,7 @@
 /**
  * Converts lesson state to and from the visit that's saved on the device, and decides when to restore that visit. The
- * log remains the source of truth for submitted answers.
+ * log remains the source of truth for submitted answers. Visits are kept in web storage, so their keys mustn't be
+ * renamed.
  */
 import { isArticle, findStepByBlockId } from '#content/lessons/lesson.ts';
 import { SUMMARY_ID } from '#content/lessons/summary.ts';
@@ -61,6 +62,7 @@ function toStoredRecords(records: StepRecords): StoredRecords {
   const pickField = <Value>(getField: (record: StepRecord) => Value): Record<string, Value> =>
     Object.fromEntries(entries.map(([id, record]) => [id, getField(record)]));
   return {
+    // An answer that was revealed by following a link has no `firstTry`, so it's left out.
     answers: pickField(({ answer, firstTry }) => firstTry && answer),
     misses: pickField(({ misses }) => misses),
     drafts: pickField(({ draft }) => draft),
@@ -69,7 +71,9 @@ function toStoredRecords(records: StepRecords): StoredRecords {
   };
 }
 
-/** Applies a saved visit on top of the state that was opened from the log and the URL, unless that visit is over. */
+/**
+ * Applies a saved visit on top of the state that was opened from the log and the URL, if `shouldResumeVisit` allows it.
+ */
 export function restoreLessonVisit(
   openedState: LessonState,
   visit: LessonVisit | undefined,
@@ -84,7 +88,8 @@ export function restoreLessonVisit(
     const loggedRecord = getStepRecord(openedState, id);
     records[id] = {
       ...loggedRecord,
-      // A step that the visit left open stays open even if the log has an answer, unless the URL links to that step.
+      // A step that the visit tried but left open stays open even if the log has an answer, unless the URL links to
+      // that step.
       answer: answers[id] ?? (id === linkedStepId || !firstTries[id] ? loggedRecord.answer : undefined),
       misses: misses[id] ?? loggedRecord.misses,
       draft: loggedRecord.draft ?? drafts[id],
@@ -97,6 +102,7 @@ export function restoreLessonVisit(
     ...work,
     records,
     unfolded: [...new Set([...work.unfolded, ...openedState.unfolded])],
+    // If this visit is what finished the section, the section doesn't count as having been read before.
     readBefore: openedState.readBefore.filter((id) => wasRead || id !== openedState.section.id),
   };
   if (!shouldRestorePosition(openedState, visit, arrival)) return restoredState;
@@ -111,6 +117,11 @@ export function restoreLessonVisit(
   return { ...restoredState, at, repeated, onePageAt: onePageAt ?? openedState.onePageAt };
 }
 
+/**
+ * A visit is never resumed if it disagrees with the log about whether the section is read. Otherwise, a visit to an
+ * unread section always is. For a read section, the learner must be returning with Back or a reload, following a link
+ * to the wrap-up or the extra steps, or partway through something.
+ */
 function shouldResumeVisit(
   openedState: LessonState,
   visit: LessonVisit,
@@ -142,6 +153,7 @@ function shouldRestorePosition(
   if (openedState.hasNavigated) return false;
   if (fragment === EXTRA_STEPS_FRAGMENT) return isExtraStep(openedState.section, visit.at);
   if (fragment === ONE_PAGE_ID) return visit.onePageAt !== null;
+  // A link to a position wins, unless the learner is returning to the one-page view.
   if (findFragmentPosition(openedState, fragment) !== null) return isReturn && visit.onePageAt !== null;
   const hasMovedElsewhere = isLogReadable && !openedState.isRead && openedState.savedAt !== visit.savedAt;
   return !hasMovedElsewhere && (isReturn || isMidActivity(openedState, visit));

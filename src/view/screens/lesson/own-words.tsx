@@ -27,29 +27,29 @@ export function OwnWordsQuestion({ block, model }: OwnWordsQuestionProps) {
   const { pageAgeMs } = useServices();
   const { prompt, points } = block;
   const { section, records } = model.state.value;
-  const answerKey = toSectionLogKey(section, block.id);
+  const writingKey = toSectionLogKey(section, block.id);
   /** How many points the learner covered in their last answer, as a string. */
-  const coveredCount = records[block.id]?.answer?.choice;
+  const coveredCountText = records[block.id]?.answer?.choice;
   const labelId = useId();
   const stageRef = useRef<HTMLDivElement>(null);
-  const answer = useWriting('answer', answerKey);
-  const answerText = answer.text('text');
+  const answerEditor = useWriting('answer', writingKey);
+  const answerText = answerEditor.text('text');
   const [askedAtMs, setAskedAtMs] = useState(pageAgeMs);
-  const defaultProgress: OwnWordsProgress = { stage: coveredCount === undefined ? 'write' : 'done', ticked: [] };
-  const { stage, ticked } = model.state.value.ownWords[block.id] ?? defaultProgress;
+  const defaultProgress: OwnWordsProgress = { stage: coveredCountText === undefined ? 'write' : 'done', ticked: [] };
+  const { stage, ticked: coveredPointIds } = model.state.value.ownWords[block.id] ?? defaultProgress;
   const hasChangedStage = useRef(false);
   // The pressed button disappears when the stage changes, so move the focus to the content that replaces it.
   useLayoutEffect(() => {
     if (hasChangedStage.current) stageRef.current?.focus();
   }, [stage]);
   const goToStage = (nextStage: typeof stage) => {
-    void answer.save();
+    void answerEditor.save();
     hasChangedStage.current = true;
     model.setOwnWordsProgress(block, { stage: nextStage, ticked: [] });
   };
 
   const finish = () => {
-    model.answerInOwnWords(block, ticked.length, Math.round(pageAgeMs() - askedAtMs));
+    model.answerInOwnWords(block, coveredPointIds.length, Math.round(pageAgeMs() - askedAtMs));
     goToStage('done');
   };
   const answerAgain = () => {
@@ -66,8 +66,8 @@ export function OwnWordsQuestion({ block, model }: OwnWordsQuestionProps) {
       <div class="ask" tabIndex={-1} data-opens-step>
         <Prose as="p" text={prompt} />
       </div>
-      <StorageNotice error={answer.error} onRetry={() => void answer.retry()} />
-      <ConflictResolver kind="answer" row={answer.row} labels={{ text: 'Your answer' }} />
+      <StorageNotice error={answerEditor.error} onRetry={() => void answerEditor.retry()} />
+      <ConflictResolver kind="answer" row={answerEditor.row} labels={{ text: 'Your answer' }} />
       {stage === 'write' ? (
         <label class="field">
           <span class="quiet">
@@ -76,8 +76,8 @@ export function OwnWordsQuestion({ block, model }: OwnWordsQuestionProps) {
           <textarea
             rows={5}
             value={answerText}
-            onInput={({ currentTarget }) => answer.type('text', currentTarget.value)}
-            onBlur={() => void answer.save()}
+            onInput={({ currentTarget }) => answerEditor.type('text', currentTarget.value)}
+            onBlur={() => void answerEditor.save()}
           />
         </label>
       ) : (
@@ -92,20 +92,20 @@ export function OwnWordsQuestion({ block, model }: OwnWordsQuestionProps) {
               type="checkbox"
               legend="A good answer makes these points. Which did you cover?"
               options={points.map((point) => ({ id: point.id, text: <Prose text={point.text} /> }))}
-              chosen={ticked}
+              chosen={coveredPointIds}
               onChoose={(pointId) =>
-                model.setOwnWordsProgress(block, { stage, ticked: toggleOptionId(ticked, pointId) })
+                model.setOwnWordsProgress(block, { stage, ticked: toggleOptionId(coveredPointIds, pointId) })
               }
-              onSubmit={ticked.length > 0 ? finish : undefined}
+              onSubmit={coveredPointIds.length > 0 ? finish : undefined}
               hasDigitShortcuts
             />
-            <Button onClick={finish}>{ticked.length === 0 ? 'None of these' : 'Done'}</Button>
+            <Button onClick={finish}>{coveredPointIds.length === 0 ? 'None of these' : 'Done'}</Button>
           </>
         )}
         {stage === 'done' && (
           <>
             <p>
-              You covered {coveredCount} of {points.length} points. A good answer says:
+              You covered {coveredCountText} of {points.length} points. A good answer says:
             </p>
             <ul class="bullets">
               {points.map((point) => (

@@ -10,7 +10,9 @@ import styles from './lesson-end.module.css';
 import type { LessonModel } from './lesson-model.ts';
 import type { LessonData } from './lesson-positions.ts';
 
-/** `undefined` while the log loads, and `null` if it can't be read. */
+/**
+ * The Today screen's overview. It's `undefined` while loading, and `null` if studying hasn't started or loading failed.
+ */
 export type LoadedDay = DayOverview | null | undefined;
 
 export function isSolvedPuzzle({ kind, id }: PracticeLink, day: LoadedDay): boolean {
@@ -18,12 +20,13 @@ export function isSolvedPuzzle({ kind, id }: PracticeLink, day: LoadedDay): bool
   return puzzle !== undefined && computePuzzleProgress(puzzle, day?.rows.puzzles ?? []).isSolved;
 }
 
+/** Finds the section's first unsolved core puzzle. Only a core puzzle's link has a `tile`. */
 export const findOfferedPuzzle = ({ content, section }: LessonData, day: LoadedDay): PracticeLink | undefined =>
   content.practice.find((link) => link.tile && link.section === section.id && !isSolvedPuzzle(link, day));
 
 /**
- * The query string makes the puzzle link back to this wrap-up, and continue to the same next task as the wrap-up does.
- * `again` means that the learner is rereading the section.
+ * Returns the puzzle's URL. `from=lesson` makes the puzzle link back to this wrap-up, and continue to the same next
+ * task. `again` means that the learner is rereading the section.
  */
 export const buildPuzzlePath = ({ id, section }: PracticeLink, model: LessonModel): string =>
   `/puzzles/${id}/?from=lesson${model.state.value.readBefore.includes(section) ? '&again' : ''}`;

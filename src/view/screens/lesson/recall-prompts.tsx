@@ -19,6 +19,7 @@ import styles from './lesson-screen.module.css';
 
 /**
  * Asks the learner to recall the section's two or three key points, one at a time. These become its first flashcards.
+ * If there are none left to ask, this finishes the section.
  */
 export function RecallPrompts({ section, model }: { readonly section: Lesson; readonly model: LessonModel }) {
   const card = model.recallCards[model.state.value.recalled.length];
@@ -42,29 +43,32 @@ function RecallPrompt({ card, kicker, title, model }: RecallPromptProps) {
   const { pageAgeMs } = useServices();
   const [askedAtMs] = useState(pageAgeMs);
   const [answerShownAtMs, setAnswerShownAtMs] = useState(-Infinity);
-  const isShown = model.state.value.cardShownOn !== null;
+  const isAnswerShown = model.state.value.cardShownOn !== null;
 
-  const show = () => {
+  const showAnswer = () => {
     setAnswerShownAtMs(pageAgeMs());
     model.showCard();
   };
   const submitGrade = (grade: Grade) => {
     const nowMs = pageAgeMs();
-    if (!isShown || isDoubleTap(answerShownAtMs, nowMs)) return;
+    if (!isAnswerShown || isDoubleTap(answerShownAtMs, nowMs)) return;
     void model.recall(card.id, getMajorRevision(card), grade, Math.round(nowMs - askedAtMs));
   };
-  const isFirst = model.state.value.recalled.length === 0;
+  const isFirstPrompt = model.state.value.recalled.length === 0;
 
   return (
     <>
       <article class={styles.recall}>
         <h1 class="hidden-text">{title}</h1>
         <CardSurface kicker={kicker}>
-          <CardFace card={card} isShown={isShown} takesFocus />
+          <CardFace card={card} isShown={isAnswerShown} takesFocus />
         </CardSurface>
       </article>
       <StudyFooter onBack={model.back} secondary={<UndoRecall model={model} isIcon />}>
-        <RecallButtons {...{ isShown, isFirst, show }} answer={(isKnown) => submitGrade(isKnown ? 'good' : 'again')} />
+        <RecallButtons
+          {...{ isShown: isAnswerShown, isFirst: isFirstPrompt, show: showAnswer }}
+          answer={(isKnown) => submitGrade(isKnown ? 'good' : 'again')}
+        />
       </StudyFooter>
     </>
   );
@@ -81,6 +85,7 @@ export function UndoRecall({ model, isIcon }: { readonly model: LessonModel; rea
     model.undoRecall();
   };
   useShortcuts({ u: undo, z: undo });
+  // `reversal` is `undefined` for a grade from a restored visit, and `null` while the grade is being saved.
   if (lastRecall?.reversal === undefined) return null;
   if (isIcon) {
     return (

@@ -25,25 +25,27 @@ export function SectionQuestions({ bank, model }: SectionQuestionsProps) {
   const getProgress = () => model.state.value.questions ?? initialProgress;
   const updateProgress = (changes: Partial<SectionQuizProgress>) =>
     model.setQuizProgress({ ...getProgress(), ...changes });
-  const { seed, at, work, drill, isDrillOpen } = getProgress();
+  const { seed, at: questionIndex, work: currentProgress, drill, isDrillOpen } = getProgress();
   const items = useMemo(() => pickOnePerTwinPair(model.items, createRandom(seed)), [seed]);
-  const item = items[at];
+  const item = items[questionIndex];
   if (item === undefined) return null;
   const goToNextQuestion = () => {
-    const isLast = at + 1 === items.length;
-    model.setQuizProgress(isLast ? null : { seed, at: at + 1 });
+    const isLast = questionIndex + 1 === items.length;
+    model.setQuizProgress(isLast ? null : { seed, at: questionIndex + 1 });
     if (isLast) model.forward();
   };
+  /** Logs the miss, and offers a similar drill if one is found before the learner moves on. */
   const handleMiss = async (elapsedMs: number) => {
     model.recordMiss(item, bank.cardMajors[item.card] ?? 1, elapsedMs);
+    // `bank` only has the deeper sections' questions, so look for a drill in the bank of the module's check.
     const coreBank = await content.check(bank.module.id).catch(nullIfUnavailable);
     const drillMetadata = findDrillAfterMiss(item, coreBank?.drills ?? [], newSeed() >>> 0);
     const newDrill = drillMetadata && (await loadDrills())?.(drillMetadata, { isFresh: true });
-    if (newDrill && model.state.value.questions?.at === at) updateProgress({ drill: newDrill });
+    if (newDrill && model.state.value.questions?.at === questionIndex) updateProgress({ drill: newDrill });
   };
   const commonProps = {
     module: bank.module.id,
-    restored: work,
+    restored: currentProgress,
     onWork: (questionProgress: QuestionProgress) => updateProgress({ work: questionProgress }),
     onNext: goToNextQuestion,
     onBack: model.back,
@@ -55,7 +57,7 @@ export function SectionQuestions({ bank, model }: SectionQuestionsProps) {
     <RepeatOnMissQuestion
       key={item.id}
       item={item}
-      kicker={`Question ${at + 1} of ${items.length} · not scored`}
+      kicker={`Question ${questionIndex + 1} of ${items.length} · not scored`}
       onMissed={(elapsedMs) => void handleMiss(elapsedMs)}
       {...commonProps}
     >

@@ -24,10 +24,11 @@ interface StepBarProps {
  */
 export function StepBar({ model, turnPage }: StepBarProps) {
   const state = model.state.value;
-  const { section, at, repeated } = state;
+  const { section, at: position, repeated: retryIndexes } = state;
   const missedDescriptionId = useId();
-  const isInExtraSteps = isExtraStep(section, at);
-  const lastLitIndex = typeof at === 'number' && repeated.length === 0 ? at : section.steps.length;
+  const isInExtraSteps = isExtraStep(section, position);
+  // After the steps, and during a retry round, every step's dot is lit.
+  const lastLitIndex = typeof position === 'number' && retryIndexes.length === 0 ? position : section.steps.length;
   const missedIndexes = listMissedSteps(state);
   const stepDots = section.steps.map((_, index): StepDot => {
     const stepLabel = isExtraStep(section, index)
@@ -37,13 +38,13 @@ export function StepBar({ model, turnPage }: StepBarProps) {
       name: `Go to ${stepLabel}`,
       isLit: index <= lastLitIndex,
       isHollow: missedIndexes.includes(index),
-      isCurrent: index === at,
+      isCurrent: index === position,
       navigate: () => model.goTo(index),
     };
   });
   const mainDots = stepDots.slice(0, section.mainSteps);
   const extraDots = stepDots.slice(section.mainSteps);
-  const isAtWrapUp = typeof at !== 'number';
+  const isAtWrapUp = typeof position !== 'number';
   const wrapUpDot: StepDot = {
     name: 'Go to wrap-up',
     isSquare: true,
@@ -53,6 +54,7 @@ export function StepBar({ model, turnPage }: StepBarProps) {
   };
   const visibleDots = isInExtraSteps ? [wrapUpDot, ...extraDots] : [...mainDots, wrapUpDot];
   const currentIndex = visibleDots.findIndex((dot) => dot.isCurrent);
+  // In the extra steps, the wrap-up's dot comes first, so `currentIndex` is already 1-based.
   const label = isInExtraSteps
     ? `Optional step ${currentIndex} of ${extraDots.length}`
     : `Step ${currentIndex + 1} of ${mainDots.length}`;

@@ -22,6 +22,7 @@ interface ArticleBlockProps {
   readonly model: LessonModel;
 }
 
+/** Renders one block of an article: a figure, an "in your own words" question or, by default, text. */
 export function ArticleBlock({ block, content, model }: ArticleBlockProps): VNode {
   const isAnswered = getStepRecord(model.state.value, block.id).answer !== undefined;
   const renderQuestion = (ending: string): VNode | null => renderPrediction(block, model, ending);
@@ -67,6 +68,9 @@ function withoutShownRecords(content: LessonContent, section: Lesson): LessonCon
   return { ...content, records: content.records.filter(({ id }) => !shownIds.includes(id)) };
 }
 
+/**
+ * Renders the block's "what happens next?" question, if it has one. `ending` tells a screen reader how the run ends.
+ */
 function renderPrediction(block: ScreenBlock, model: LessonModel, ending: string): VNode | null {
   const prediction = getBlockPrediction(block);
   if (!prediction) return null;
@@ -82,8 +86,8 @@ interface PredictedFigureProps {
 }
 
 /**
- * A figure that pauses until the reader has predicted what happens. The outcome goes after the second run, if there is
- * one, because it compares the two.
+ * A diagram of a run (a sequence of events) that pauses until the reader has predicted what happens. The outcome text
+ * goes below the second run, if there is one, because it compares the two.
  */
 function PredictedFigure({ figure, isAnswered, question: renderQuestion }: PredictedFigureProps): VNode {
   const { id, title, shownBefore, again: secondRun, outcome } = figure;

@@ -21,6 +21,7 @@ interface StepProps extends OnePageProps {
   readonly step: LessonStep;
 }
 
+/** The question at the top of an article. The step's explanation (`why`) is shown with the correct option. */
 export function OpeningQuestion({ section, step, model, bookmarks }: StepProps): VNode | null {
   const { id, text, ask, why } = step;
   if (!ask) return null;
@@ -39,8 +40,8 @@ export function OpeningQuestion({ section, step, model, bookmarks }: StepProps):
 }
 
 /**
- * A learner who follows Today never opens the module's page, so the module's first article includes the case study. A
- * case study with frames is left out here, because it's already one of the article's parts.
+ * Returns the module's case study if this is the module's first section, because a learner who follows Today never
+ * opens the module's page. A case study with `frames` is left out, because it's already one of the article's parts.
  */
 export const findOpeningCase = ({ content: { module }, section }: LessonData): Case | undefined =>
   section.id === module.sections[0] && !module.openingCase?.frames ? module.openingCase : undefined;
@@ -56,6 +57,7 @@ export function OpeningCaseStudy(data: LessonData): VNode | null {
   );
 }
 
+/** One heading of an article and the blocks under it. Each part is stored as a lesson step that has a `page`. */
 export function ArticlePart(props: StepProps & { readonly page: NonNullable<LessonStep['page']> }): VNode {
   const { content, section, step, page, model, bookmarks } = props;
   const recalledCase = page.recallsCase && content.module.openingCase;
@@ -93,8 +95,9 @@ export function ArticlePart(props: StepProps & { readonly page: NonNullable<Less
 }
 
 /**
- * The heading is wrapped in an anchor for each removed block that this part replaces, so that old links still work. An
- * ID is left off if an existing block already uses it.
+ * Renders a part's heading, wrapped in a `<div id>` for each removed block that the part replaces, so that old links
+ * still work. An ID is left off if an existing block already uses it. `useReadingPosition` finds the heading by
+ * `data-heading`.
  */
 function renderHeading(section: Lesson, step: LessonStep): VNode {
   const blocks = getLessonBlocks(section);

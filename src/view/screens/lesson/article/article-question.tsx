@@ -40,8 +40,9 @@ export function ArticleQuestion(props: ArticleQuestionProps): VNode {
   const containerRef = useRef<HTMLDivElement>(null);
   const holdScrollPosition = useScrollAnchor();
   const [answerCount, setAnswerCount] = useState(0);
+  /** Call this without `choice` to reveal the answer. */
   const submitAnswer = (choice?: string): void => {
-    // The figure above is about to grow, so keep the question where it is on screen.
+    // A prediction's figure, which is above the question, is about to grow. Keep the question where it is on screen.
     holdScrollPosition(containerRef.current);
     setAnswerCount(answerCount + 1);
     const isRight = options.some((option) => option.id === choice && option.isRight);
@@ -78,8 +79,8 @@ const toAnswerOption = ({ id, text, why }: StepOption): AnswerOption => ({
 });
 
 /**
- * Returns the options to display. Once the question is closed, that's only the correct option and the miss that closed
- * it.
+ * Returns the options to display. While the question is open, that's all of them, with the misses marked. Once it's
+ * closed, it's only the correct options and, if the final answer was wrong, that choice.
  */
 function buildOptionRows(
   { options, ending = '' }: ArticleQuestionProps,
@@ -110,9 +111,11 @@ function buildOptionRows(
 }
 
 interface VerdictProps {
-  /** The number of answers since the page opened. It ensures that only a new verdict takes the focus. */
+  /**
+   * The number of answers since the page opened. It's 0 for a restored answer, whose verdict mustn't take the focus.
+   */
   readonly answerCount: number;
-  /** Screen-reader text for before and after the explanation. It conveys what the marks and the figure show. */
+  /** Screen-reader text that goes before and after the explanation, in place of the visual marks and the figure. */
   readonly before: string;
   readonly after: string;
   readonly children: ComponentChildren;

@@ -22,6 +22,7 @@ export function Article(props: OnePageProps): VNode {
   const isLoaded = model.state.value.isLoaded && bookmarks.isLoaded;
   useReadingPosition(model, isLoaded);
   const sources = useMemo(() => {
+    // List the content in page order, so that the sources are numbered in the order they're cited.
     const citingParts = section.steps.map((step) => [step.page?.recallsCase && content.module.openingCase, step]);
     return listCitedSources([findOpeningCase(props), citingParts, section.takeaway], content.sources);
   }, []);
@@ -52,6 +53,7 @@ export function Article(props: OnePageProps): VNode {
 }
 
 function ArticleTitle({ content: { summary }, section, model, turnPage }: OnePageProps): VNode {
+  // The optional ("deeper") sections follow the required ones.
   const allSections = [...summary.sections, ...summary.deeper];
   const index = allSections.findIndex(({ id }) => id === section.id);
   const requiredCount = summary.sections.length;
@@ -101,8 +103,8 @@ function TableOfContents({ section, model }: OnePageProps): VNode {
 
 /** The key point comes last, because it often answers the opening question. */
 function ArticleEnding({ section: { takeaway }, model, turnPage }: OnePageProps): VNode {
-  const { isFinished, recalled } = model.state.value;
-  const remainingCardCount = isFinished ? 0 : model.recallCards.length - recalled.length;
+  const { isFinished, recalled: gradedRecalls } = model.state.value;
+  const remainingCardCount = isFinished ? 0 : model.recallCards.length - gradedRecalls.length;
   return (
     <div class={`stack loose ${styles.ending}`}>
       {takeaway && (

@@ -4,7 +4,7 @@ import { onWindowEvents } from '#view/ui/layout/window-event.ts';
 const MIN_DWELL_MS = 5000;
 
 interface PositionSaver {
-  /** Reports the index of the part that's being read, or `null` if there's nothing to save. */
+  /** Reports the index of the part that's being read. `null` cancels the pending save. */
   readonly reportPart: (part: number | null) => void;
   /** Saves the pending position, if there is one, and removes the listeners. */
   readonly stop: () => void;
@@ -12,7 +12,7 @@ interface PositionSaver {
 
 /**
  * Debounces saving the reading position, so that scrolling up and down doesn't fill the log. A part is saved once the
- * reader has stayed in it for a while, or when they leave the page.
+ * reader has stayed in it for `MIN_DWELL_MS`, or when they leave or hide the page.
  */
 export function createPositionSaver(save: (part: number) => void): PositionSaver {
   let pendingPart: number | null = null;

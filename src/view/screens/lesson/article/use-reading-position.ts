@@ -22,6 +22,7 @@ export function useReadingPosition(model: LessonModel, isLoaded: boolean): void 
   const { navigation } = useServices();
   useLayoutEffect(() => {
     if (!isLoaded) return undefined;
+    // `cleanUp` cancels the pending callback at first. Once the callback has run, it stops the scroll tracking instead.
     let cleanUp = afterLayout(() => {
       if (scrollToInitialPosition(model.state.value, navigation)) model.scrollToPart(getVisiblePart());
       cleanUp = trackScrolling(model, navigation);
@@ -33,9 +34,10 @@ export function useReadingPosition(model: LessonModel, isLoaded: boolean): void 
 /** Scrolls to the linked block or the saved heading, if necessary. Returns whether it scrolled to a link's target. */
 function scrollToInitialPosition({ at: savedPart, hasNavigated }: LessonState, navigation: NavigationService): boolean {
   const linkTarget = document.getElementById(navigation.currentUrl().fragment);
+  // True after Back or a reload, when this history entry has already shown the article.
   const isReturn = !hasNavigated && navigation.entryState(OPENED_ARTICLE_KEY) !== undefined;
-  // Don't scroll if the router or the browser has already restored the exact position, or if the reader started
-  // scrolling or answering before the app loaded.
+  // Don't scroll if the router or the browser has already restored the exact position (on a return), or if the reader
+  // started scrolling or answering before the app loaded (on a first visit).
   const mayKeepPosition = isReturn
     ? linkTarget !== null || getVisiblePart() === savedPart
     : !hasNavigated && !linkTarget;
@@ -43,11 +45,16 @@ function scrollToInitialPosition({ at: savedPart, hasNavigated }: LessonState, n
   const target = linkTarget ?? findHeading(savedPart);
   if (target) target.scrollIntoView({ block: 'start' });
   else scrollTo(0, 0);
-  // The router only restores a position if nothing but the title has the focus.
+  // On a return, focus the title, because the router doesn't restore the scroll position if anything else has the
+  // focus.
   moveFocus((isReturn ? null : target) ?? document.querySelector<HTMLElement>('[data-article] h1'));
   return linkTarget !== null;
 }
 
+/**
+ * Tells the model which part is in view as the reader scrolls, and saves that part once they've moved on from where
+ * they arrived. Returns a function that stops tracking.
+ */
 function trackScrolling(model: LessonModel, navigation: NavigationService): () => void {
   const { id } = model.state.value.section;
   const saver = createPositionSaver(model.readPart);
@@ -57,12 +64,13 @@ function trackScrolling(model: LessonModel, navigation: NavigationService): () =
   const handleScroll = (): void => {
     // After Back, the browser can scroll to the other page's position while the article is still shown.
     if (navigation.entryState(OPENED_ARTICLE_KEY) !== id) return;
-    const { at: previousPart, questions } = model.state.value;
+    const { at: previousPart, questions: quizProgress } = model.state.value;
     const visiblePart = getVisiblePart();
+    // A changed fragment means that this scroll came from following a link.
     const isJump = navigation.currentUrl().fragment !== fragment;
-    // Clear the fragment once the reader has moved on, so that a reload doesn't return to the link's target. Keep it
-    // during the section's questions, because Back needs it to reopen one.
-    if (!isJump && visiblePart !== previousPart && !questions) navigation.rewriteUrl({ fragment: '' });
+    // Clear the fragment once the reader scrolls to another part, so that a reload doesn't return to the link's target.
+    // Keep it during the section's quiz, because Back needs it to reopen the question.
+    if (!isJump && visiblePart !== previousPart && !quizProgress) navigation.rewriteUrl({ fragment: '' });
     ({ fragment } = navigation.currentUrl());
     if (isJump) hasMovedOn = createMovedOnCheck(fragment);
     model.scrollToPart(visiblePart);
@@ -76,8 +84,9 @@ function trackScrolling(model: LessonModel, navigation: NavigationService): () =
 }
 
 /**
- * Returns a function that reports whether the reader has left their current position. It watches an element instead of
- * the scroll offset, which also changes when the text above reflows.
+ * Returns a function that reports whether the reader has scrolled `MIN_READING_SCROLL_PX` away from where they are now.
+ * Once true, it stays true. It watches an element instead of the scroll offset, which also changes when the text above
+ * reflows.
  */
 function createMovedOnCheck(fragment: string): () => boolean {
   const landmark = document.getElementById(fragment) ?? findHeading(getVisiblePart()) ?? document.body;
@@ -89,7 +98,8 @@ function createMovedOnCheck(fragment: string): () => boolean {
 const findHeading = (part: LessonPosition): HTMLElement | null => document.querySelector(`[data-heading="${part}"]`);
 
 /**
- * Returns the index of the last part whose heading is above the middle of the viewport. The opening question is part 0.
+ * Returns the index of the last part whose heading is above the middle of the viewport, or 0 if there's none. The
+ * opening question, which has no heading, is part 0.
  */
 function getVisiblePart(): number {
   const headings = [...document.querySelectorAll<HTMLElement>('[data-heading]')];
