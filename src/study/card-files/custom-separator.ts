@@ -1,13 +1,16 @@
-/** Finds custom separators, such as `---` or ` => `, and ranks them against the standard separator. */
+/**
+ * Finds custom separators, such as `---` or ` => `, and ranks them against the standard separator, which is the one
+ * already picked for the file from `standardSeparators` (a tab, a comma and so on).
+ */
 import { hasBothSideNames } from './column-names.ts';
 import { dropBlankCells, fractionWhere, containsCloze } from './source-rows.ts';
 import { isCustomSeparator, sampleLines } from './separator.ts';
 
 interface SeparatorCandidate {
   readonly separator: string;
-  /** The fraction of lines that it splits. */
+  /** The fraction of lines that it splits into two non-blank parts. */
   readonly coverage: number;
-  /** Its median offset from the start of the line, in characters. */
+  /** Its median offset from the start of the line, in characters. `Infinity` if it splits no lines. */
   readonly position: number;
 }
 
@@ -21,32 +24,35 @@ const HIGH_COVERAGE = 0.8;
 /** Returns the plausible separators, best first. More than one means that the file is ambiguous. */
 export function rankSeparators(
   lines: readonly string[],
-  firstLine: number,
+  firstLineIndex: number,
   standardSeparator: string,
 ): readonly string[] {
-  const sample = dropBlankCells(sampleLines(lines, firstLine));
+  const sample = dropBlankCells(sampleLines(lines, firstLineIndex));
   const firstRowCells = sample[0]?.split(standardSeparator) ?? [];
   if (fractionWhere(sample, containsCloze) > 0.5) return [standardSeparator];
   const [bestCandidate, ...otherCandidates] = findCandidates(sample);
   if (!bestCandidate) return [standardSeparator];
+  // The best candidate is just the standard separator, repeated or padded, as in `;;`.
   if (bestCandidate.separator.trim().replaceAll(standardSeparator, '') === '') {
     return [
       hasEmptyColumn(sample, bestCandidate.separator, standardSeparator) ? standardSeparator : bestCandidate.separator,
     ];
   }
   const standardCandidate = measureSeparator(sample, standardSeparator);
+  // Tabs, column names and quoted cells suggest a program's export, so the standard separator needs less coverage.
   const isExport =
     standardSeparator === '\t' ||
     hasBothSideNames(firstRowCells) ||
     sample.some((line) => line.includes(`"${standardSeparator}"`));
   if (isExport && standardCandidate.coverage >= bestCandidate.coverage / 2) return [standardSeparator];
-  const rivals = otherCandidates.filter(
+  const equallyPlausible = otherCandidates.filter(
     (candidate) =>
       candidate.coverage >= HIGH_COVERAGE &&
       isDistinctive(candidate) === isDistinctive(bestCandidate) &&
       !areOverlapping(candidate, bestCandidate),
   );
-  const customSeparators = [bestCandidate, ...rivals].map(({ separator }) => separator);
+  const customSeparators = [bestCandidate, ...equallyPlausible].map(({ separator }) => separator);
+  // If one separator splits far more lines than the other, it usually wins outright.
   if (standardCandidate.coverage < HIGH_COVERAGE * bestCandidate.coverage) return customSeparators;
   const isStandardInProse =
     ',;'.includes(standardSeparator) &&
@@ -54,7 +60,8 @@ export function rankSeparators(
   if (bestCandidate.coverage < HIGH_COVERAGE * standardCandidate.coverage) {
     return isStandardInProse && standardCandidate.coverage < HIGH_COVERAGE ? customSeparators : [standardSeparator];
   }
-  // Sentences contain commas, dashes and colons, so the separator that comes first in a line is more likely.
+  // Their coverage is similar. Sentences contain commas, dashes and colons, so the separator that comes first in a line
+  // is more likely.
   const isCustomFirst = bestCandidate.position <= standardCandidate.position;
   const isCustomMoreLikely = isStandardInProse
     ? (isDistinctive(bestCandidate) && !/[–—]/.test(bestCandidate.separator)) || isCustomFirst
@@ -86,6 +93,8 @@ function findCandidates(sample: readonly string[]): readonly SeparatorCandidate[
   const hasClozes = maskedLines.some(containsCloze);
   const getScore = (candidate: SeparatorCandidate): number =>
     candidate.coverage + Number(isDistinctive(candidate)) + Number(candidate.separator.includes(' ')) / 10;
+  // Of the most common runs, the first filter rules out `_`, `$` and `<` (single or in pairs), a lone `:`, `;` or `|`,
+  // and the `::` of clozes.
   return [...lineCountsByRun]
     .sort((a, b) => b[1] - a[1])
     .slice(0, MAX_CANDIDATES)
@@ -93,14 +102,17 @@ function findCandidates(sample: readonly string[]): readonly SeparatorCandidate[
     .map(([run]) => {
       const withSpaces = measureSeparator(maskedLines, ` ${run} `);
       const withoutSpaces = measureSeparator(maskedLines, run);
-      // Without its spaces, a dash would also split "1–3", so we keep them if every line has them.
+      // Without its spaces, a dash would also split "1–3", so we keep them unless that splits fewer lines.
       return withSpaces.coverage >= withoutSpaces.coverage ? withSpaces : withoutSpaces;
     })
     .filter((candidate) => isCustomSeparator(candidate.separator) && isUsedConsistently(candidate, maskedLines))
     .sort((a, b) => getScore(b) - getScore(a) || a.position - b.position);
 }
 
-/** An answer can span several lines, so a distinctive separator may be missing from many of them. */
+/**
+ * Whether the candidate splits enough lines to be a separator. An answer can span several lines, so a distinctive one
+ * only has to split 30% of them, if that's at least two lines and includes the first or second.
+ */
 function isUsedConsistently(candidate: SeparatorCandidate, lines: readonly string[]): boolean {
   const { separator, coverage } = candidate;
   if (!isDistinctive(candidate)) {
@@ -124,8 +136,8 @@ function measureSeparator(lines: readonly string[], separator: string): Separato
 }
 
 /**
- * In `a;;b`, the semicolons are either one separator or two with an empty cell between them. The rest of the file shows
- * which.
+ * Whether `run`, such as the `;;` in `a;;b`, is two standard separators around an empty cell rather than one custom
+ * separator. We assume so if the file also uses the standard separator on its own.
  */
 const hasEmptyColumn = (lines: readonly string[], run: string, standardSeparator: string): boolean =>
   lines.some((line) => line.includes(standardSeparator) && !line.includes(run)) ||

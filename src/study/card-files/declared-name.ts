@@ -6,7 +6,10 @@ import type { CardTable } from './card-table.ts';
 /** Names that are probably less informative than the file's name. */
 const GENERIC_NAME_PATTERN = /^(?:default|untitled|(?:my |anki )?(?:(?:flash ?)?cards|deck|notes|questions|quiz))$/i;
 
-/** Returns the decks' common parent, such as "Birds" for `Birds::Owls` and `Birds::Gulls`, or '' if there isn't one. */
+/**
+ * Returns the decks' common parent, such as "Birds" for `Birds::Owls` and `Birds::Gulls`, or '' if there isn't one.
+ * Generic names are left out, and nested names are joined with ": ".
+ */
 export function findCommonDeckName(decks: readonly string[]): string {
   const [firstPath = [], ...otherPaths] = Array.from(new Set(decks), (deck) =>
     deck
@@ -20,7 +23,10 @@ export function findCommonDeckName(decks: readonly string[]): string {
     .join(': ');
 }
 
-/** Takes the name from the title around a JSON list, a deck column or Anki's `#deck` header. */
+/**
+ * Takes the name from the title around a JSON list, or else a deck column, or else Anki's `#deck` header. Returns '' if
+ * there's no useful name.
+ */
 export function findTableDeckName(table: CardTable): string {
   const { headers, names, rows, title } = table;
   // Quorum's own exports put all cards into a deck called Quorum.

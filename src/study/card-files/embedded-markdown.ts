@@ -17,6 +17,7 @@ const MARKDOWN_ESCAPE_PATTERN = /["&<>{}[\\=+@＝＋－＠\uFFFD\p{Cc}-]/gu;
  */
 const HTML_ESCAPE_PATTERN = /\uFFFD|\p{Cc}|\[(?=sound:|anki:|\[type:)/gu;
 
+/** Wraps `html` in a `<div>` whose attributes hold the side's Markdown and a checksum of the HTML. */
 export function embedMarkdown(html: string, markdown: string): string {
   const innerHtml = escapeForSpreadsheet(escapeForSpreadsheet(html).replaceAll(HTML_ESCAPE_PATTERN, toHtmlEntity));
   return `<div data-markdown="${markdown.replaceAll(MARKDOWN_ESCAPE_PATTERN, toHtmlEntity)}" data-checksum="${computeChecksum(innerHtml)}">${innerHtml}</div>`;

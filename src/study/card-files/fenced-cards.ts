@@ -11,11 +11,12 @@ import { dropBlankCells, fractionWhere } from './source-rows.ts';
 export interface FencedCards {
   /** The text inside the fences. All other lines are blanked out, so that line numbers stay the same. */
   readonly text: string;
-  /** One warning for each line of text outside the fences. */
+  /** One warning for each line that's left out and contains a letter or digit, apart from the fence lines. */
   readonly remarks: readonly ImportWarning[];
 }
 
 interface Fence {
+  /** The lowercase language after the opening fence, '' if there's none, or 'unfenced' for JSON without a fence. */
   readonly language: string;
   /** The index of the first line inside the fence. */
   readonly from: number;
@@ -29,13 +30,15 @@ const MAX_SAMPLE_LINES = 200;
 
 /** Returns `null` if this isn't such a reply, so the whole text should be parsed. */
 export function findFencedCards(text: string): FencedCards | null {
+  // Give up early if there's no fence, and no line after the first starts with `[` or `{`.
   if (!/```|~~~|[\r\n][[{]/.test(text)) return null;
   const lines = text.split(/\r?\r?\n|\r/);
   const fences = lines.some((line) => FENCE_PATTERN.test(line)) ? findFences(lines) : findUnfencedJson(lines);
   const getSample = ({ from, to }: Fence) => dropBlankCells(lines.slice(from, Math.min(to, from + MAX_SAMPLE_LINES)));
   const fencesWithSideNames = fences.filter((fence) => hasSideNames(getSample(fence)));
-  const areMostFencesNamed = fencesWithSideNames.length > 0 && fencesWithSideNames.length >= fences.length / 2;
-  const cardFences = areMostFencesNamed
+  const areSideNamesCommon = fencesWithSideNames.length > 0 && fencesWithSideNames.length >= fences.length / 2;
+  // Take the fences that name both sides of a card, if at least half do. Otherwise, only a lone fence can qualify.
+  const cardFences = areSideNamesCommon
     ? fencesWithSideNames
     : fences.filter((fence) => fences.length === 1 && mayBeCards(fence, getSample(fence)));
   const lastFence = cardFences.at(-1);
@@ -50,7 +53,7 @@ export function findFencedCards(text: string): FencedCards | null {
   if (surroundingLines.length > MAX_SURROUNDING_LINES || hasCardsOutside(linesBefore, linesAfter, cardFences.length)) {
     return null;
   }
-  if (!areMostFencesNamed && !isOnlyProse(linesBefore, linesAfter)) return null;
+  if (!areSideNamesCommon && !isOnlyProse(linesBefore, linesAfter)) return null;
   return {
     text: lines.map((line, index) => (isInsideByLine[index] ? line : '')).join('\n'),
     remarks: surroundingLines.map(({ words, line }) => ({
@@ -60,7 +63,10 @@ export function findFencedCards(text: string): FencedCards | null {
   };
 }
 
-/** Fenced Markdown may contain its own code blocks, and a truncated reply is missing its closing fence. */
+/**
+ * Finds the outermost fences. Fenced Markdown may contain its own code blocks, which we recognise by their language,
+ * and a truncated reply is missing its closing fence.
+ */
 function findFences(lines: readonly string[]): readonly Fence[] {
   const fences: Fence[] = [];
   let language = '';
@@ -76,7 +82,7 @@ function findFences(lines: readonly string[]): readonly Fence[] {
   return depth > 0 ? [...fences, { language, from, to: lines.length }] : fences;
 }
 
-/** Selecting a reply with the mouse copies it without its fence. */
+/** Finds JSON that follows an introduction. Selecting a reply with the mouse copies its JSON without the fence. */
 function findUnfencedJson(lines: readonly string[]): readonly Fence[] {
   const from = lines.findIndex((line) => /^\s*[[{]/.test(line));
   const to = lines.findLastIndex((line) => /^\s*(?:[[\]{}]|".*":)/.test(line)) + 1;
@@ -93,6 +99,7 @@ function hasSideNames(lines: readonly string[]): boolean {
   return isList && (hasBothSideNames(keys) || hasQuizNames(keys));
 }
 
+/** Whether the fence holds a format that we import, or plain text where most lines contain a separator. */
 function mayBeCards({ language }: Fence, lines: readonly string[]): boolean {
   if (/^(?:json[cl]?|ndjson|[ct]sv|markdown|md)$/.test(language)) return true;
   const looksLikeRows = lines.length > 1 && fractionWhere(lines, (line) => /[,;|\t:—]| [-–=>]+ /.test(line)) > 0.5;
@@ -107,6 +114,7 @@ function hasCardsOutside(linesBefore: readonly string[], linesAfter: readonly st
   const isQuestion = (line: string): boolean => looksLikeQuestion(line.replaceAll('*', ''));
   const hasCardMarker = (line: string): boolean =>
     /\S\t+\S|::|#card|<details|^#.*\?|^\W{0,9}(?:Q|A|Question|Answer|Front|Back)\W{0,2}:/.test(line);
+  // After an odd number of quotes, the fence is probably inside a quoted CSV cell.
   const isInQuotedCell = linesBefore.join('').split('"').length % 2 === 0;
   const allLines = [...linesBefore, ...linesAfter];
   const hasMoreHeadingsThanFences = [/^# /, /^##/].some(
@@ -118,8 +126,10 @@ function hasCardsOutside(linesBefore: readonly string[], linesAfter: readonly st
   return isInQuotedCell || hasMoreHeadingsThanFences || hasRows || hasQuestions || allLines.some(hasCardMarker);
 }
 
+/** Matches a separator between two cells, as in `a,b`, `a - b` or `a--b`. */
 const ROW_SEPARATOR_PATTERN = /\S[,;|]\S| [-–—=>]+ |--/;
 
+/** Whether the text around the fence is just a short introduction and sign-off, each of at most two lines. */
 const isOnlyProse = (linesBefore: readonly string[], linesAfter: readonly string[]): boolean =>
   linesBefore.length <= 2 &&
   linesAfter.length <= 2 &&

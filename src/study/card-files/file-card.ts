@@ -4,7 +4,7 @@ import type { ImportedMemory } from '#study/scheduling/imported-memory.ts';
 import type { ImportWarning } from './import-warning.ts';
 import type { SourceRow } from './source-rows.ts';
 
-/** A card text parsed from any kind of file. */
+/** A card text parsed from any kind of file. One card text can produce several cards: one per direction or cloze. */
 export interface IncomingCard {
   /** Identifies the card across imports. It's the GUID or, if there isn't one, a value based on the question. */
   readonly identity: string;
@@ -12,7 +12,10 @@ export interface IncomingCard {
   readonly hasId?: boolean;
   /** Other identities that the card may have been imported under, such as those from a text export without GUIDs. */
   readonly formerIdentities?: readonly string[];
-  /** For a note's second template, the identity of the first. A text export combines both into one reversed text. */
+  /**
+   * For the card from an Anki note's second template, the identity of the first template's card. Importing a text
+   * export combines the two into one reversed card text.
+   */
   readonly backOf?: string;
   /**
    * Set if the note now produces several card texts but earlier releases made just one. `whole` is that single text,
@@ -33,6 +36,7 @@ export interface IncomingCard {
 /** The imported schedule of one card (a direction or cloze number) of a card text. */
 export interface PartSchedule {
   readonly part: CardVariant;
+  /** `null` if the card has no review history to import. */
   readonly memory: ImportedMemory | null;
   readonly isSuspended: boolean;
 }

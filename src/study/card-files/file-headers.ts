@@ -2,7 +2,7 @@
 import { standardSeparators } from './separator.ts';
 
 export interface FileHeaders {
-  /** The number of lines before the first row. */
+  /** The number of lines up to and including the last header, or 0 if there are no headers. */
   readonly lines: number;
   /** Whether any of the headers is an Anki header. Only then does a row starting with `#` count as a comment. */
   readonly isAnki: boolean;
@@ -13,11 +13,13 @@ export interface FileHeaders {
 const HEADER_PATTERN =
   /^"?#\s*(separator|html|tags|columns|notetype|deck|if matches|match scope|(?:guid|notetype|deck|tags) column)\s*:(.*)$/i;
 
+/** Reads the headers at the start of `lines`. Blank lines and other lines that start with `#` may come between them. */
 export function readHeaders(lines: readonly string[]): FileHeaders {
   const values = new Map<string, string>();
   let lineCount = 0;
   let isAnki = false;
   for (const [index, line] of lines.entries()) {
+    // The first line may also be `tags:…`, without the `#`.
     const [, key, value = ''] =
       HEADER_PATTERN.exec(line) ?? (index === 0 ? /^(tags):(?!:)([^\t,;]*)$/.exec(line) : null) ?? [];
     const excelSeparator = /^"?sep=(.)"?[,;\t]*$/i.exec(line)?.[1];
@@ -31,7 +33,10 @@ export function readHeaders(lines: readonly string[]): FileHeaders {
   return { lines: lineCount, isAnki, values };
 }
 
-/** Strips the trailing separators that a spreadsheet pads the headers with when it re-saves the file. */
+/**
+ * Returns a header's value, or '' if it's missing. Strips the trailing separators and quotes that a spreadsheet adds
+ * when it re-saves the file.
+ */
 export const getHeaderValue = ({ values }: FileHeaders, key: string): string =>
   /^[^]*[^"\s,;]/.exec(values.get(key) ?? '')?.[0].trim() ?? '';
 
@@ -41,6 +46,7 @@ export function getDeclaredColumn(headers: FileHeaders, role: 'guid' | 'notetype
   return Number.isInteger(columnNumber) && columnNumber > 0 ? columnNumber - 1 : -1;
 }
 
+/** Returns the standard separator that the headers declare, either by name ("comma") or as the character itself. */
 export function getDeclaredSeparator(headers: FileHeaders): string | undefined {
   const value = headers.values.get('separator') ?? '';
   const character = value.trim()[0] ?? value[0] ?? '';

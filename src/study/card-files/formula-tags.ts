@@ -18,6 +18,7 @@ export const convertFormulasToTags = (html: string): string =>
         const [skippedMarkup, , inlineTex, displayTex, legacyTagName, legacyTex] = groups;
         if (skippedMarkup !== undefined) return match;
         const isLatex = legacyTagName?.toLowerCase() === 'latex';
+        // Line-break tags become spaces. Other tags become empty comments, which still break up cloze syntax.
         const formula = (isLatex ? stripLatexComments(legacyTex ?? '') : (inlineTex ?? displayTex ?? legacyTex ?? ''))
           .replaceAll(/<\/?(?:br|div|p)\b[^<>]*>/gi, ' ')
           .replaceAll(/<\/?[a-z]+(?: [a-z-]+=[^<>]*)?>/gi, '<!-- -->');

@@ -16,7 +16,7 @@ export const hasOverline = (style: CssStyle): boolean => /overline/.test(style['
 /** Unicode's combining overlines, indexed by the number of lines: none, single and double. */
 const OVERLINES = ['', '\u0305', '\u033f'];
 
-/** Adds `count` overlines to every character except cloze delimiters. */
+/** Adds `count` overlines (at most two) to every character except line breaks and cloze delimiters. */
 export const addOverlines = (text: string, count: number): string =>
   count === 0
     ? text
@@ -37,6 +37,7 @@ export function describeUnsupportedEffect(element: HtmlElement, isInCodeBlock: b
   return styleDescription === undefined || getExcerpt() === '' ? undefined : `“${getExcerpt()}” ${styleDescription}`;
 }
 
+/** Returns a phrase that follows the element's text in a warning, such as "struck out". */
 function describeUnsupportedStyle({ name, style = {} }: HtmlElement, isInCodeBlock: boolean): string | undefined {
   const { 'border-top': top = 'none', 'border-bottom': bottom = 'none', transform = '' } = style;
   if (name === 'span' && [top, bottom].some((border) => /solid|double/.test(border) && !/^0(?:px)? /.test(border))) {

@@ -6,18 +6,17 @@ import { restoreExportedCloze } from './html-text.ts';
 import { type HtmlElement, type HtmlNode, isBlockTag, isHiddenElement } from './html-tree.ts';
 import { escapeLinkUrl, joinRuns, type LineRun } from './markdown-line.ts';
 
+/** The settings for laying out one field. */
 export interface FieldContext {
   /** The ID of each image that was found, by its `src`. */
   readonly images: ReadonlyMap<string, string>;
-  /** True if the HTML has no line-break tags, so its newlines are line breaks. */
+  /** Whether to treat newlines as line breaks. Set when the HTML has no line-break tags. */
   readonly preservesNewlines: boolean;
-  /**
-   * The enclosing context, if it restricts the layout. A code block only holds lines, and a table cell can't hold a
-   * code block.
-   */
+  /** Set inside a code block, which can only hold plain lines, or a table cell, which can't hold a code block. */
   readonly within?: 'code' | 'cell';
 }
 
+/** One line of text, as a sequence of runs that each have uniform formatting. */
 export interface InlineLine {
   readonly kind: 'words';
   readonly runs: readonly LineRun[];
@@ -25,13 +24,14 @@ export interface InlineLine {
   readonly margin: number;
 }
 
+/** A list, table, heading or similar element, whose content hasn't been laid out yet. */
 export interface BlockLine {
   readonly kind: 'block';
   readonly element: HtmlElement;
   readonly textStyle: TextStyle;
 }
 
-/** A `space` line separates two paragraphs. */
+/** A `space` line is a paragraph break. */
 export type HtmlLine = InlineLine | BlockLine | { readonly kind: 'space' };
 
 /** Elements that become a `BlockLine`, to be converted separately. */
@@ -93,12 +93,14 @@ class LineCollector {
     if (text.endsWith(' ')) this.dropsSpace = true;
   }
 
+  /** Ends the current line even if it's empty, as `<br>` does. */
   breakLine(): void {
     this.lines.push({ kind: 'words', runs: this.runs, margin: this.margin });
     this.runs = [];
     this.dropsSpace = true;
   }
 
+  /** Ends the current line, unless it's empty. */
   endLine(): void {
     if (this.runs.length > 0) this.breakLine();
   }
@@ -126,7 +128,7 @@ function layOutNode(node: HtmlNode, parentStyle: TextStyle, context: FieldContex
   if (context.within !== 'code' && STRUCTURAL_BLOCK_PATTERN.test(name)) {
     return collector.addLine({ kind: 'block', element: node, textStyle });
   }
-  // A text export doesn't include the CSS rule that preserved the spaces in multi-line code.
+  // Treat multi-line `<code>` as a block and keep its spaces, because Anki's text export omits the CSS that did so.
   if (name === 'code' && parentStyle.kind !== 'code' && extractVerbatimText(children).trim().includes('\n')) {
     return collector.addLine({
       kind: 'block',
@@ -139,6 +141,7 @@ function layOutNode(node: HtmlNode, parentStyle: TextStyle, context: FieldContex
     else if (isBlockTag(name)) collector.endLine();
   };
   addBoundary();
+  // Put ruby annotations, such as furigana, in parentheses.
   for (const child of name === 'rt' ? ['(', ...children, ')'] : children) {
     layOutNode(child, textStyle, context, collector);
   }
@@ -168,6 +171,7 @@ function buildAtomicRun(
   if (name !== 'img') return undefined;
   const { src = '', alt = '' } = attributes;
   const id = context.images.get(src);
+  // Braces and colons are removed from the alt text, so that they can't form cloze syntax.
   const webImageMarkdown = isHttpUrl(src)
     ? `![${escapeMarkdown(alt.replaceAll(/[\s{}:]+/g, ' ').trim())}](${escapeLinkUrl(src)})`
     : '';
@@ -179,7 +183,8 @@ export const isHttpUrl = (source: string): boolean => /^https?:\/\//i.test(sourc
 /** Returns the text of code or a formula, with its spaces and line breaks but without any formatting. */
 export function extractVerbatimText(nodes: readonly HtmlNode[]): string {
   const chunks: { readonly text: string }[] = [];
-  const breakLine = (): void => void (chunks.at(-1)?.text.endsWith('\n') === false && chunks.push({ text: '\n' }));
+  const ensureTrailingNewline = (): void =>
+    void (chunks.at(-1)?.text.endsWith('\n') === false && chunks.push({ text: '\n' }));
   const visit = (node: HtmlNode): void => {
     if (typeof node === 'string') return void chunks.push({ text: node.replaceAll(/\r\n?/g, '\n') });
     if (isHiddenElement(node)) return;
@@ -188,9 +193,9 @@ export function extractVerbatimText(nodes: readonly HtmlNode[]): string {
       return void chunks.push({ text: restoreExportedCloze(clozeText, extractVerbatimText(node.children)) });
     }
     if (node.name === 'br') chunks.push({ text: '\n' });
-    if (isBlockTag(node.name)) breakLine();
+    if (isBlockTag(node.name)) ensureTrailingNewline();
     for (const child of node.children) visit(child);
-    if (isBlockTag(node.name)) breakLine();
+    if (isBlockTag(node.name)) ensureTrailingNewline();
   };
   for (const node of nodes) visit(node);
   return joinRuns(chunks);

@@ -19,8 +19,8 @@ export interface HtmlLists {
 }
 
 /**
- * Content without a marker belongs to the item above it, because editors put a nested list next to its parent item
- * rather than inside it.
+ * Groups a list element's lines into items. Content without a marker belongs to the item above it, because editors put
+ * a nested list next to its parent item rather than inside it.
  */
 export function parseHtmlLists(list: BlockLine, context: FieldContext): HtmlLists {
   const lines = flattenItems(isItem(list) ? [list] : layOutBlockLines(list, context), context);
@@ -45,11 +45,13 @@ const isItem = (line: HtmlLine): line is BlockLine & { readonly element: { reado
   line.kind === 'block' && line.element.name === 'li';
 
 /**
- * Inserts each item's lines after it. An item found among those lines is really the next item, after an unclosed tag.
+ * Inserts each item's content lines after the item. An `<li>` among those lines is really the next item, following an
+ * unclosed tag, so it's flattened too.
  */
 const flattenItems = (lines: readonly HtmlLine[], context: FieldContext): readonly HtmlLine[] =>
   lines.flatMap((line) => (isItem(line) ? [line, ...flattenItems(layOutBlockLines(line, context), context)] : [line]));
 
+/** Maps each item to its marker. An invisible item gets no marker, but still uses up a number. */
 function computeMarkers({ name, attributes }: HtmlElement, items: readonly BlockLine[]): ReadonlyMap<HtmlLine, string> {
   const { start, reversed } = name === 'ol' ? attributes : {};
   const step = reversed === undefined ? 1 : -1;
@@ -74,6 +76,7 @@ function parseInteger(text = ''): number | undefined {
 /** Returns '' if there's no marker. Numerals in other scripts become ordinary digits. */
 function formatMarker(number: number, listType: string): string {
   if (listType === 'none') return '';
+  // A quoted `list-style-type` is the marker itself, as in `list-style-type: "→"`.
   const customMarker = /^(["'])([^\\]{0,12})\1/.exec(listType)?.[2];
   if (customMarker !== undefined) return customMarker.trim().replace(/^[-*–]$/, BULLET);
   if (/^(?:disc|circle|square|initial|["'])/.test(listType)) return BULLET;
@@ -89,6 +92,7 @@ function formatNumeral(number: number, listType: string): string {
   return listType.endsWith('-roman') && number < 4000 ? toRoman(number) : String(number);
 }
 
+/** Counts as spreadsheet columns do: 1 is "a", 26 is "z" and 27 is "aa". */
 function toLetters(number: number, alphabet: string): string {
   if (number === 0) return '';
   return toLetters(Math.floor((number - 1) / alphabet.length), alphabet) + alphabet[(number - 1) % alphabet.length];

@@ -37,8 +37,8 @@ interface Chunk {
   /** The indentation, in spaces. Markdown can only apply it to a line, not to a block. */
   readonly margin: number;
   /**
-   * For a list, the same text with different markers. It's used directly after another list, which Markdown would
-   * otherwise merge it with.
+   * For a list, the same text with alternative markers. It replaces `text` directly after another list, because
+   * Markdown would otherwise merge the two.
    */
   readonly afterList?: string;
 }
@@ -48,22 +48,24 @@ const PARAGRAPH_BREAK: Chunk = { text: '', isBlock: false, margin: 0 };
 const getMinMargin = (items: readonly { readonly margin: number }[]): number =>
   items.reduce((min, { margin }) => Math.min(min, margin), Infinity);
 
-function joinChunks(chunks: readonly Chunk[], isInItem = false): string {
+/** Joins the chunks with a blank line between them, except for consecutive lines, which just get a newline. */
+function joinChunks(chunks: readonly Chunk[], isInListItem = false): string {
   const output: string[] = [];
   let followsLine = false;
-  let followsList = false;
+  let followsDefaultMarkerList = false;
   for (const { text, isBlock, margin, afterList } of chunks) {
     if (text === '') {
       followsLine = false;
       continue;
     }
     // A nested list can directly follow its item's text, unless it starts with a number other than 1.
-    const isTight = followsLine && (!isBlock || (isInItem && /^(?:-|1\.) /.test(text)));
+    const isTight = followsLine && (!isBlock || (isInListItem && /^(?:-|1\.) /.test(text)));
     if (output.length > 0) output.push(isTight ? '\n' : '\n\n');
     const line = isBlock ? text : NO_BREAK_SPACE.repeat(margin) + text;
-    if (followsList && afterList !== undefined) output.push(afterList);
+    if (followsDefaultMarkerList && afterList !== undefined) output.push(afterList);
     else output.push(isTight ? line : escapeLeadingSpace(line));
-    followsList = !followsList && afterList !== undefined;
+    // Alternate between the two sets of markers, so that a third list differs from the second.
+    followsDefaultMarkerList = !followsDefaultMarkerList && afterList !== undefined;
     followsLine = !isBlock;
   }
   return output.join('');
@@ -72,20 +74,21 @@ function joinChunks(chunks: readonly Chunk[], isInItem = false): string {
 const nodesToMarkdown = (nodes: readonly HtmlNode[], textStyle: TextStyle, context: FieldContext): string =>
   joinChunks(linesToChunks(layOutHtmlLines(nodes, { ...textStyle, margin: 0 }, context), context));
 
+/** Converts each line to chunks, but merges consecutive lines of pasted code into one code block. */
 function linesToChunks(lines: readonly HtmlLine[], context: FieldContext): readonly Chunk[] {
   const chunks: (readonly Chunk[])[] = [];
   for (let index = 0; index < lines.length; index++) {
     const line = lines[index] ?? { kind: 'space' };
-    const lastIndex = context.within === 'cell' ? index : findLastCodeLine(lines, index);
-    if (lastIndex > index) {
+    const lastCodeIndex = context.within === 'cell' ? index : findLastCodeLine(lines, index);
+    if (lastCodeIndex > index) {
       const codeLines = lines
-        .slice(index, lastIndex + 1)
+        .slice(index, lastCodeIndex + 1)
         .flatMap((codeLine) => (codeLine.kind === 'block' ? layOutCodeLines(codeLine, context) : codeLine));
       chunks.push(buildCodeChunks(codeLines, ''));
     } else if (line.kind === 'block') chunks.push(buildBlockChunks(line, context));
     else if (line.kind === 'space' || isBlankLine(line)) chunks.push([PARAGRAPH_BREAK]);
     else chunks.push([{ text: runsToMarkdown(line.runs), isBlock: false, margin: line.margin }]);
-    index = lastIndex;
+    index = lastCodeIndex;
   }
   return chunks.flat();
 }
@@ -137,15 +140,17 @@ function buildBlockChunks(block: BlockLine, context: FieldContext): readonly Chu
   const chunks = linesToChunks(layOutBlockLines(block, context), context);
   const text = joinChunks(chunks);
   if (name === 'blockquote') return [{ text: text && text.replaceAll(/^/gm, '> '), isBlock: true, margin }];
+  // Only headings are left. A Markdown heading must be one line of text, so anything else becomes ordinary paragraphs.
   if (text === '' || text.includes('\n') || chunks.some(({ isBlock }) => isBlock)) {
     return [PARAGRAPH_BREAK, ...chunks, PARAGRAPH_BREAK];
   }
+  // Escape a trailing `#`, which Markdown would drop from a heading.
   return [{ text: `${'#'.repeat(Number(name[1]))} ${text.replace(/ #(?=#*$)/, ' \\#')}`, isBlock: true, margin }];
 }
 
 /** A code block can't contain images, so they go after it. */
-function buildCodeChunks(allLines: readonly HtmlLine[], language: string): readonly Chunk[] {
-  const lines = allLines.filter((line) => line.kind === 'words');
+function buildCodeChunks(htmlLines: readonly HtmlLine[], language: string): readonly Chunk[] {
+  const lines = htmlLines.filter((line) => line.kind === 'words');
   const margin = getMinMargin(lines.filter((line) => !isBlankLine(line)));
   const isImage = ({ kind, text }: InlineLine['runs'][number]): boolean => kind === 'markdown' && text.startsWith('!');
   const code = lines
@@ -176,35 +181,40 @@ function buildListChunks(block: BlockLine, context: FieldContext): readonly Chun
 
 /**
  * Markdown only supports numbers that count upwards. Any other marker becomes the first word of a bulleted item,
- * followed by a no-break space. `markdown-nodes.ts` shows it instead of the bullet, and older releases show both.
+ * followed by a no-break space. `markdown-nodes.ts` shows that word instead of the bullet, and older releases show
+ * both.
  */
 function listToMarkdown(items: readonly HtmlListItem[], context: FieldContext): Pick<Chunk, 'text' | 'afterList'> {
   const start = Number(/^\d{1,6}(?=\.$)/.exec(items[0]?.marker ?? '')?.[0]);
   const isNumbered = items.every(({ marker }, index) => marker === `${start + index}.`);
-  const texts = items
+  const itemTexts = items
     .map(({ marker, lines }) =>
       itemToMarkdown(isNumbered || marker === BULLET ? '' : marker, linesToChunks(lines, context)),
     )
     .filter((text) => isNumbered || text !== '');
   const formatItems = (bullet: string, numberSuffix: string): string =>
-    texts
+    itemTexts
       .map((text, index) => prefixItem(isNumbered ? `${start + index}${numberSuffix} ` : `${bullet} `, text))
       .join('\n');
   return { text: formatItems('-', '.'), afterList: formatItems('*', ')') };
 }
 
+/** Puts `marker` in front of the first line, and indents the other lines to match. */
 const prefixItem = (marker: string, text: string): string =>
   (marker + text.replaceAll(/\n(?=.)/g, `\n${' '.repeat(marker.length)}`)).trimEnd();
 
+/** `marker` is a label that Markdown can't generate, such as "C.", or '' if the item doesn't need one. */
 function itemToMarkdown(marker: string, chunks: readonly Chunk[]): string {
   // After a bullet, three dashes would turn the whole item into a horizontal rule.
   const text = joinChunks(chunks, true).replace(/^---$/m, '___');
   if (marker === '') return text;
   const label = escapeMarkdown(marker) + NO_BREAK_SPACE;
   if (chunks.find((chunk) => chunk.text !== '')?.isBlock === false) return label + text;
+  // The item is empty or starts with a block, so the label gets a paragraph of its own.
   return `${label.trimEnd()}&nbsp;\n\n${text}`.trimEnd();
 }
 
+/** Returns a Markdown table below its caption, or one line per cell if the table doesn't fit a Markdown grid. */
 function tableToMarkdown({ element, textStyle }: BlockLine, context: FieldContext): string {
   const grid = buildTableGrid(element);
   if (grid === null) return nodesToMarkdown(cellsToLines(element.children), textStyle, context);

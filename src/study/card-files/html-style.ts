@@ -5,8 +5,9 @@ import type { InlineMark, InlineMarks, LineRun } from './markdown-line.ts';
 
 export interface TextStyle {
   readonly kind: Exclude<LineRun['kind'], 'markdown'>;
+  /** Inline formatting, such as bold or a link. */
   readonly marks: InlineMarks;
-  /** Which whitespace is preserved: none, only line breaks, or spaces too. Anything else collapses to one space. */
+  /** Which whitespace is preserved: `nothing`, only line `breaks`, or `spaces` as well as line breaks. */
   readonly preservedWhitespace: 'nothing' | 'breaks' | 'spaces';
   /** How many spaces the text is indented by the margins of its enclosing blocks. */
   readonly margin: number;
@@ -68,6 +69,7 @@ export function computeTextStyle(element: HtmlElement, parentStyle: TextStyle): 
 const resolveInherited = (value: string | undefined, parentValue: string): string =>
   value === undefined || value === 'inherit' || value === 'unset' ? parentValue : value;
 
+/** Everything inside a code tag is `code`. Other text in a monospace font is `typewriter`. */
 function computeKind(name: string, style: CssStyle, parentKind: TextStyle['kind']): TextStyle['kind'] {
   if (parentKind === 'code' || isCodeTag(name)) return 'code';
   if (resolveInherited(style['font-family'], '') === '') return parentKind;

@@ -12,7 +12,10 @@ export interface TableGrid {
 
 const MAX_CELLS_PER_ROW = 50;
 
-/** Returns `null` for a table that's only used for layout, such as code next to its line numbers. */
+/**
+ * Returns `null` for a table that's only used for layout, such as code next to its line numbers, or that Markdown can't
+ * represent, such as one with too many columns.
+ */
 export function buildTableGrid(table: HtmlElement): TableGrid | null {
   const rows = findOutermostElements(table, /^tr$/)
     .map((row) => findOutermostElements(row, /^t[dh]$/))
@@ -33,7 +36,10 @@ export function buildTableGrid(table: HtmlElement): TableGrid | null {
   return { head: Array.from(remainingSpans, (_, column) => head?.[column] ?? null), body };
 }
 
-/** `remainingSpans` has the number of rows that a cell above still spans in each column. This function updates it. */
+/**
+ * Lays out one row. `remainingSpans` says, for each column, how many more rows a cell above covers. This function
+ * updates it for the next row, and extends it to the widest row so far.
+ */
 function placeCells(cells: readonly HtmlElement[], remainingSpans: number[]): GridRow {
   const gridRow: (HtmlElement | null)[] = [];
   for (const cell of cells) {
@@ -64,6 +70,7 @@ const flattenBlocks = (nodes: readonly HtmlNode[]): readonly HtmlNode[] =>
     return { ...node, name: node.name.replace(/^(?:table|blockquote|h[r1-6])$/, 'div'), children };
   });
 
+/** Finds the visible descendants whose tag name matches, without looking inside the matches. */
 const findOutermostElements = ({ children }: HtmlElement, namePattern: RegExp): readonly HtmlElement[] =>
   children.flatMap((child) => {
     if (typeof child === 'string' || isHiddenElement(child)) return [];

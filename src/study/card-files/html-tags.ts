@@ -18,6 +18,7 @@ export function escapeNonTags(html: string): string {
   for (let match = openingTagRegex.exec(html); match; match = openingTagRegex.exec(html)) {
     const { 1: name, index } = match;
     const nameEnd = openingTagRegex.lastIndex;
+    // A match without a name is an HTML comment, which is left as it is.
     if (name === undefined) continue;
     const tagEnd = /[\s/>]/.test(html.charAt(nameEnd)) ? findTagEnd(html, nameEnd) : nameEnd;
     const isClosed = closedTagNames.has(name.toLowerCase());
@@ -26,6 +27,7 @@ export function escapeNonTags(html: string): string {
       chunks.push(html.slice(copiedUpTo, index), html.slice(index, tagEnd).replaceAll('<', '&lt;'));
       copiedUpTo = tagEnd;
     } else if (/^(?:script|style)$/i.test(name)) {
+      // Skip the content of a script or stylesheet, where `<` is never a tag.
       const closingTagRegex = new RegExp(`</${name}|$`, 'gi');
       closingTagRegex.lastIndex = tagEnd;
       openingTagRegex.lastIndex = closingTagRegex.exec(html)?.index ?? html.length;
@@ -35,8 +37,9 @@ export function escapeNonTags(html: string): string {
 }
 
 /**
- * For text that we've only guessed is HTML. As in Markdown, a word in angle brackets is literal text unless its closing
- * tag follows or it doesn't need one. List items and table cells don't need one inside their list or table.
+ * Escapes each tag without attributes that's never closed. Use it on text that we've only guessed is HTML. As in
+ * Markdown, a word in angle brackets is literal text unless its closing tag follows or it doesn't need one. List items
+ * and table cells don't need one inside their list or table.
  */
 export function escapeUnclosedTags(html: string): string {
   const lastClosingOffsets = new Map(
@@ -52,7 +55,7 @@ export function escapeUnclosedTags(html: string): string {
   });
 }
 
-/** Returns the index of the first angle bracket that isn't inside an attribute value. */
+/** Returns the index of the first angle bracket that isn't inside a quoted attribute value, or else `html.length`. */
 function findTagEnd(html: string, start: number): number {
   const bracketOrValueRegex = /[<>]|=\s*(?:"[^"]*"|'[^']*')/g;
   bracketOrValueRegex.lastIndex = start;
@@ -62,6 +65,10 @@ function findTagEnd(html: string, start: number): number {
   return html.length;
 }
 
+/**
+ * A tag is real if the field closes it, it closes itself or it has a `name=` attribute. Otherwise it needs a known
+ * name, at most one boolean attribute, and not to look like a generic type such as `List<B>`.
+ */
 function isTag(name: string, attributes: string, isClosed: boolean, precedingCharacter: string): boolean {
   if (isClosed || /\/$|\s[a-z][\w:-]*\s?=(?!=)/i.test(attributes)) return true;
   const isGenericType = /\w/.test(precedingCharacter) && /^[A-Z][a-z]*$/.test(name) && !/^(?:br|hr|p|li)$/i.test(name);

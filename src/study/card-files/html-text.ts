@@ -21,6 +21,7 @@ export interface FieldText {
 /** A field that starts with this keeps all its spaces and blank lines. */
 export const VERBATIM_PREFIX = "<span style='white-space:pre-wrap'>";
 
+/** Matches Anki's tags for sounds and typed answers: `[sound:name]`, `[anki:play:q:0]` and `[[type:Field]]`. */
 const SOUND_PATTERN = /\[sound:([^\]\n]{1,300})\]|\[anki:play:\w:\d+\]|\[\[type:[^\]\n]{1,100}\]\]/g;
 
 /** Whether text contains HTML markup, as opposed to just mentioning `List<T>` or the `<br>` tag. */
@@ -30,6 +31,8 @@ export const looksLikeHtml = (text: string): boolean =>
   );
 
 /**
+ * Converts a field to plain text.
+ *
  * A row without a GUID is identified by this function's output for its question, so for any given HTML the output must
  * stay what it was in release 1.0.0c. The text that a card shows for other apps' HTML comes from `htmlToPlainText`.
  */
@@ -55,7 +58,7 @@ const toFieldText = (textWithBreaks: string, media: readonly string[]): FieldTex
   media,
 });
 
-/** Removes the sound tags from a field, and adds the sounds' names to `media`. */
+/** Removes a field's tags for sounds and typed answers, and adds the sounds' names to `media`. */
 export const extractSounds = (field: string, media: string[]): string =>
   field.replaceAll(SOUND_PATTERN, (_, name: string | undefined) => {
     if (name !== undefined) media.push(name);
@@ -66,19 +69,26 @@ export const extractSounds = (field: string, media: string[]): string =>
 interface ParentContext {
   readonly name: string;
   readonly isHidden: boolean;
+  /** Whether whitespace is preserved, as it is in `<pre>`. */
   readonly keepsSpaces: boolean;
+  /** Whether this element is nested in a `<pre>` or `<code>`. Being one itself doesn't count. */
   readonly isInCode: boolean;
   /** The number of list items or table cells seen in this element so far. */
   items: number;
 }
 
+/**
+ * Returns the text of `nodes`, which were parsed from `html`, and adds the names of their images and other media to
+ * `media`. The result still contains cloze breaks.
+ */
 function renderPlainText(html: string, nodes: readonly HtmlNode[], media: string[]): string {
   const collapsibleSpacePattern = hasLineBreakTags(html) ? /[ \t\r\n]+/g : /[ \t]+/g;
   // We use an array, because reading the end of one growing string would copy all of it each time.
   const chunks: string[] = [];
   const append = (chunk: string): void => void (chunk !== '' && chunks.push(chunk));
+  // The last few characters of the output, or '' if there's no output yet.
   const getTail = (): string => (chunks.at(-2)?.slice(-1) ?? '') + (chunks.at(-1)?.slice(-2) ?? '');
-  const breakLine = (): void => append(/^$|\n$/.test(getTail()) ? '' : '\n');
+  const ensureTrailingNewline = (): void => append(/^$|\n$/.test(getTail()) ? '' : '\n');
   const visitText = (nodeText: string, parent: ParentContext): void => {
     append(getClozeBreak(getTail(), nodeText));
     const collapsedText = parent.keepsSpaces ? nodeText : nodeText.replaceAll(collapsibleSpacePattern, ' ');
@@ -87,19 +97,19 @@ function renderPlainText(html: string, nodes: readonly HtmlNode[], media: string
   const visit = (node: HtmlNode, parent: ParentContext): void => {
     if (typeof node === 'string') return parent.isHidden ? undefined : visitText(node, parent);
     const { name, attributes } = node;
-    if (isBlockTag(name)) breakLine();
+    if (isBlockTag(name)) ensureTrailingNewline();
     // The back of a card exported from Anki repeats its front above this rule, so discard everything so far.
     if (name === 'hr' && attributes['id'] === 'answer') chunks.length = 0;
     append(getElementPrefix(name, parent));
     if (/^(?:img|audio|video|svg)$/.test(name)) media.push(getMediaName(attributes['src']));
     const childContext = createChildContext(node, parent);
-    const start = chunks.length;
+    const firstChildChunkIndex = chunks.length;
     for (const child of node.children) visit(child, childContext);
     if (!childContext.isHidden && (REWRITTEN_TAG_PATTERN.test(name) || 'data-cloze' in attributes)) {
-      const innerText = chunks.splice(start).join('');
+      const innerText = chunks.splice(firstChildChunkIndex).join('');
       append(rewriteElement(node, childContext.isInCode, innerText) ?? innerText);
     }
-    if (isBlockTag(name)) breakLine();
+    if (isBlockTag(name)) ensureTrailingNewline();
   };
   const rootContext = { name: '', isHidden: false, keepsSpaces: false, isInCode: false, items: 0 };
   for (const node of nodes) visit(node, rootContext);
@@ -134,8 +144,8 @@ const createChildContext = (element: HtmlElement, parent: ParentContext): Parent
 const REWRITTEN_TAG_PATTERN = /^(?:pre|code|sup|sub|rt|anki-mathjax|a)$/;
 
 /**
- * In a card exported from Anki, a cloze is an element whose `data-cloze` attribute has the hidden text and whose
- * content is the hint.
+ * Rebuilds the `{{c1::text::hint}}` syntax for a cloze in a card exported from Anki. There, a cloze is an element whose
+ * `data-cloze` attribute has the hidden text, and whose content is `[hint]`, or `[...]` if there's no hint.
  */
 export function restoreExportedCloze(hiddenText: string, innerText: string): string {
   const hint = /^\[(?!\.\.\.\]|…\])(.+)\]$/.exec(innerText)?.[1];

@@ -20,6 +20,7 @@ const HIDDEN_TAGS: ReadonlySet<string> = new Set(['script', 'style', 'template',
 
 /** The parser slows down with each open tag, so beyond this depth we strip opening tags before passing it the HTML. */
 const MAX_DEPTH = 100;
+/** The HTML is parsed in chunks of roughly this size, so that we can check the depth between them. */
 const CHUNK_CHARACTERS = 1000;
 
 export const isBlockTag = (name: string): boolean => BLOCK_NAME_REGEX.test(name);
@@ -27,9 +28,10 @@ export const isBlockTag = (name: string): boolean => BLOCK_NAME_REGEX.test(name)
 export const isHiddenElement = ({ name, attributes }: HtmlElement): boolean =>
   HIDDEN_TAGS.has(name) || /display:\s*none/.test(attributes['style'] ?? '');
 
-/** If a field has no such tags, its newlines are meant as line breaks. */
+/** Whether the HTML has a `<br>` or a block tag. If a field has neither, its newlines are meant as line breaks. */
 export const hasLineBreakTags = (html: string): boolean => LINE_BREAK_TAG_REGEX.test(html);
 
+/** `escape` runs first, to escape any `<` that doesn't start a real tag. */
 export function parseHtml(html: string, escape = escapeNonTags): readonly HtmlNode[] {
   const root: HtmlNode[] = [];
   const childrenStack = [root];
@@ -44,6 +46,7 @@ export function parseHtml(html: string, escape = escapeNonTags): readonly HtmlNo
   });
   const escapedHtml = escape(html);
   for (let start = 0, end = 0; start < escapedHtml.length; start = end) {
+    // End the chunk after a `>`, or at the end of the HTML if there are no more.
     end = escapedHtml.indexOf('>', start + CHUNK_CHARACTERS) + 1 || escapedHtml.length;
     const chunk = escapedHtml.slice(start, end);
     parser.write(childrenStack.length > MAX_DEPTH ? stripOpeningTags(chunk) : chunk);
@@ -52,6 +55,7 @@ export function parseHtml(html: string, escape = escapeNonTags): readonly HtmlNo
   return root;
 }
 
+/** Keeps `<br>` and `<img>`, turns the opening tags of blocks into `<br>`, and removes all other opening tags. */
 const stripOpeningTags = (html: string): string =>
   html.replaceAll(/<(?!br\b|img\b)([a-z]\w*)(?:[^\w<>][^<>]*)?>/gi, (_, name: string) =>
     isBlockTag(name) ? '<br>' : '',
@@ -66,7 +70,10 @@ export function getTextContent(node: HtmlNode): string {
     .join('');
 }
 
-/** Finds the elements whose tag name matches, including nested ones, but doesn't look inside hidden elements. */
+/**
+ * Finds the elements whose tag name matches, including nested ones, but doesn't look inside hidden elements. `matches`
+ * is the recursion's accumulator.
+ */
 export function findElementsByTag(
   nodes: readonly HtmlNode[],
   namePattern: RegExp,

@@ -28,17 +28,20 @@ export interface VisibleHtml {
   /** Descriptions of visual effects in the HTML that a card can't reproduce. */
   readonly undrawn: readonly string[];
   /**
-   * The first few words in each hue. Empty if just one colour is used for part of the text, because we highlight that
-   * part instead.
+   * The first few words in each hue, keyed by the hue's name. Empty if the text mixes uncoloured words with just one
+   * hue, because we highlight that hue instead.
    */
   readonly colours: ReadonlyMap<string, string>;
   /** Whether line numbers next to code were dropped. That doesn't count as losing text. */
   readonly hadLineNumbers: boolean;
 }
 
-/** Marks an Anki template's element once we know that it's visible. Its colour is just the deck's design. */
+/**
+ * Marks an element that comes from an Anki template and is known to be visible. Its colour is just the deck's design.
+ */
 export const TEMPLATE_ATTRIBUTE = 'data-template';
 
+/** Returns `styling` with the CSS from any `<style>` elements in `nodes` added as its last stylesheet. */
 export function addEmbeddedStylesheet(nodes: readonly HtmlNode[], styling: StyleContext): StyleContext {
   const css = findElementsByTag(nodes, /^style$/).map(getTextContent);
   return css.length === 0 ? styling : { ...styling, sheets: [...styling.sheets, parseCardStylesheet(css.join('\n'))] };
@@ -47,10 +50,11 @@ export function addEmbeddedStylesheet(nodes: readonly HtmlNode[], styling: Style
 /** The state that accumulates while we walk a side's tree. */
 interface WalkState {
   readonly sheets: readonly ParsedStylesheet[];
-  /** The selector keys of each element, from the outermost one down to the current one. */
+  /** The selectors that match each element (see `getSelectorKeys`), from the outermost one down to the current one. */
   readonly path: ReadonlySet<string>[];
   readonly hidden: string[];
   readonly undrawn: string[];
+  /** As in `VisibleHtml`, but uncoloured text is included, under ''. */
   readonly colours: Map<string, string>;
   /** The attributes of each element that changes the hue, so that it can be marked as highlighted afterwards. */
   readonly recoloured: (readonly [attributes: Record<string, string>, hue: string])[];
@@ -61,7 +65,10 @@ interface WalkState {
 
 /** The state that an element passes on to its children. */
 interface InheritedState {
-  /** `null` inside code and links, whose colours come from an editor or a web page. */
+  /**
+   * The hue's name, or '' for uncoloured text. `null` inside code, links and formulas, whose colours we ignore because
+   * they come from an editor or a web page.
+   */
   readonly hue: string | null;
   /** The CSS properties that can make text invisible while it still takes up space. */
   readonly visibilityStyle: CssStyle;
@@ -69,6 +76,7 @@ interface InheritedState {
   readonly overlines: number;
 }
 
+/** Applies the stylesheets to a side's nodes, sets `style` on the elements and removes those that are hidden. */
 export function extractVisibleHtml(allNodes: readonly HtmlNode[], styling: StyleContext): VisibleHtml {
   const { sheets, outer } = addEmbeddedStylesheet(allNodes, styling);
   const state: WalkState = {
@@ -88,6 +96,7 @@ export function extractVisibleHtml(allNodes: readonly HtmlNode[], styling: Style
     for (const [attributes, hue] of recoloured) attributes[HIGHLIGHT_ATTRIBUTE] = hue;
     colours.clear();
   }
+  // The side inherits `white-space` from the innermost enclosing element that sets it.
   const whiteSpace = outer
     .map((_, index) => computeElementStyle(createSpan([]), outer.slice(0, index + 1), sheets)['white-space'])
     .findLast(Boolean);
@@ -122,6 +131,7 @@ function visitNode(node: HtmlNode, inherited: InheritedState, state: WalkState):
 const isLineNumberGutter = (element: HtmlElement): boolean =>
   /line-?n(?:o|um)|gutter/i.test(element.attributes['class'] ?? '') && /^\s*\d[\d\s]*$/.test(getTextContent(element));
 
+/** Returns the text to display. Invisible text becomes no-break spaces, because it still takes up room. */
 function visitText(text: string, { hue, visibilityStyle, overlines }: InheritedState, state: WalkState): string {
   if (text.trim() === '') return text;
   if (isInvisible(visibilityStyle)) {
@@ -143,6 +153,7 @@ function computeTemplateStyle(element: HtmlElement, { path, sheets }: WalkState)
   };
 }
 
+/** Returns the element with only its visible content, or `null` if the whole element is dropped. */
 function visitElement(element: HtmlElement, inherited: InheritedState, state: WalkState): HtmlElement | null {
   const { name, children, style = {} } = element;
   const visibilityStyle = inheritVisibility(style, inherited.visibilityStyle);
@@ -174,13 +185,17 @@ function visitElement(element: HtmlElement, inherited: InheritedState, state: Wa
   const childState = { hue, visibilityStyle, overlines: isFormula ? 0 : overlines };
   const visibleChildren = getRenderedChildren(element).flatMap((child) => visitNode(child, childState, state));
   if (!isInvisible(visibilityStyle)) return applyDisplayStyle({ name, attributes, style, children: visibleChildren });
-  // An invisible list item is kept, because it still counts towards the numbering.
+  // An invisible block with nothing visible inside becomes an empty `<div>`. A list item is kept, because it still
+  // counts towards the numbering.
   const isBlank = state.visibleCount === visibleCountBefore && isBlockTag(name) && name !== 'li';
   if (isBlank) return { name: 'div', attributes: {}, children: [] };
   return applyDisplayStyle({ name, attributes, style: { ...style, visibility: 'hidden' }, children: visibleChildren });
 }
 
-/** A template's inputs are controls rather than part of the note, so they aren't turned into text. */
+/**
+ * Returns the children as a browser draws them, with an `<input>`'s value and a `<q>`'s quotation marks. A template's
+ * inputs are controls rather than part of the note, so they aren't turned into text.
+ */
 function getRenderedChildren(element: HtmlElement): readonly HtmlNode[] {
   const { name, attributes, children } = element;
   if (name === 'input' && !(TEMPLATE_ATTRIBUTE in attributes)) return [getInputText(element)];
@@ -203,6 +218,7 @@ function shouldDropElement({ name, style = {} }: HtmlElement, visibilityStyle: C
   // KaTeX renders each formula a second time, for browsers without MathML.
   const isKatexCopy = path.at(-1)?.has('.katex-html') === true;
   if (style['display'] === 'none' || isKatexCopy || name === 'button' || name === 'template') return true;
+  // `color` has no effect on an image, so a transparent one doesn't hide it.
   return (
     MEDIA_TAG_PATTERN.test(name) && isInvisible(name === 'img' ? { ...visibilityStyle, color: '' } : visibilityStyle)
   );
@@ -252,6 +268,7 @@ function recordColouredWords(colours: Map<string, string>, hue: string, words: s
   if (existingWords.length < 40) colours.set(hue, `${existingWords} ${words.trim()}`.trim().slice(0, 40));
 }
 
+/** Returns the value for `InheritedState.hue`. A background colour takes precedence over the text colour. */
 function computeHue(name: string, style: CssStyle, parentHue: string | null): string | null {
   if (parentHue === null || name === 'a' || name === 'anki-mathjax' || isCodeTag(name) || hasMonospaceFont(style)) {
     return null;

@@ -10,9 +10,11 @@ export type SkippedRowKind =
   | 'comment'
   | 'noQuestion'
   | 'noAnswer'
+  /** Every field in the card's question is empty, so Anki doesn't show the card either. */
   | 'emptyFront'
   /** A cloze note has no cloze. */
   | 'noGap'
+  /** The row's note type is missing from the package. */
   | 'noTemplate'
   /** Markdown text that isn't part of any card. */
   | 'noCard'
@@ -20,19 +22,25 @@ export type SkippedRowKind =
   | 'notCard'
   /** A JSON list that doesn't seem to contain cards. */
   | 'otherList'
+  /** A whole Markdown file produces no cards. */
   | 'unknownFile'
+  /** A side has nothing but a sound or a missing image. */
   | 'onlyMedia'
+  /** An Anki image occlusion note. */
   | 'occlusion'
   /** The row is one of the course's cards. */
   | 'ofCourse'
-  /** The row is part of a card that the learner has or has deleted. */
+  /** The row belongs to a card that the learner already has, or has deleted. */
   | 'known'
   | 'repeated'
   | 'tooLong';
 
-/** What the learner should know about a row that does produce a card. `import-messages.ts` has the messages. */
+/**
+ * How the import changed, reinterpreted or left out some content. `import-messages.ts` has the message for each kind.
+ */
 export type AlteredRowKind =
   | 'media'
+  /** An image on a website, which the card only links to. */
   | 'webPicture'
   /** Images in different folders have the same name. */
   | 'sameName'
@@ -43,26 +51,34 @@ export type AlteredRowKind =
   | 'undrawn'
   /** An Anki field that no card shows. */
   | 'field'
+  /** Text in several colours. */
   | 'colours'
   | 'oneColour'
   /** A comment or a schedule is left out. */
   | 'aside'
   /** A reference to an item on another Logseq page. */
   | 'reference'
+  /** The card has a due date but was never reviewed, so it starts as a new card. */
   | 'schedule'
   /** An unclosed code block. */
   | 'openCode'
   /** An unclosed formatting mark. */
   | 'openMark'
+  /** The template's scripts are left out. */
   | 'script'
+  /** Anki has a card for a cloze that's no longer in the text, and that card is left out. */
   | 'emptyCard'
+  /** A formula is shown as it was typed. */
   | 'formula'
+  /** A line without a question mark was read as a question. */
   | 'readAsQuestion'
+  /** A line that could be a question was read as part of the answer above it. */
   | 'readAsAnswer'
   /** Collapsed content was moved from the question to the answer. */
   | 'movedFold'
   /** Collapsed content stays visible in a question. */
   | 'openFold'
+  /** A multiple-choice question keeps only its correct option. */
   | 'options'
   | 'ambiguousOption'
   | 'unknownOption'
@@ -113,7 +129,7 @@ export const buildEffectWarnings = (row: SourceRow, unsupportedEffects: readonly
     ? [{ row, kind: 'undrawn', detail: [...new Set(unsupportedEffects)].join('; ').slice(0, 300) }]
     : [];
 
-/** These tend to apply to a whole deck, so they're only listed for its first row. */
+/** These tend to apply to a whole deck, so each distinct warning is only listed for the first row that has it. */
 const KINDS_LISTED_ONCE: ReadonlySet<ImportWarning['kind']> = new Set(['field', 'options']);
 
 /**

@@ -10,12 +10,16 @@ export const buildFormulaTag = (html: string, isBlock: boolean): string =>
   `<anki-mathjax block=${isBlock}>${html.replaceAll(/<(?!!--)/g, '&lt;')}</anki-mathjax>`;
 
 /**
- * A `%` starts a comment that runs to the end of the line. After a number, it was meant as a percent sign, even if
- * LaTeX didn't treat it as one.
+ * Removes comments, which run from a `%` to the end of the line or the next cloze delimiter. A `%` after a number is
+ * kept, because it was meant as a percent sign even if LaTeX didn't treat it as one.
  */
 export const stripLatexComments = (html: string): string =>
   html.replaceAll(/(\\%|\d ?%)|%(?:(?!<\/?(?:br|div|p)\b|\{\{c\d|\}\}).){0,2000}/gi, '$1');
 
+/**
+ * Matches the LaTeX that we convert. In order: maths environments, `$` formulas, `\[` and `\(` formulas, lists and
+ * centring, emphasis, escapes with items and line breaks, and braces.
+ */
 const TOKEN_PATTERN = new RegExp(
   [
     /\\begin\{(?<math>(?:align|alignat|equation|gather|multline|eqnarray|displaymath)\*?)\}(?<body>[^]*?)(?:\\end\{\k<math>\}|$)/,
@@ -46,7 +50,8 @@ const HTML_TAGS_BY_COMMAND: Readonly<Record<string, string>> = {
 };
 
 export function latexToHtml(latex: string): string {
-  // Some people change Anki's LaTeX preamble so that the whole block is a formula.
+  // Some people change Anki's LaTeX preamble so that the whole block is a formula. Assume so if the block has TeX
+  // syntax but no formula delimiters, text commands or prose.
   if (
     /[\\^_]/.test(latex) &&
     !/\$|\\[[(]|\\(?:item|bf|text[bi]|emph)|\\begin\{(?:al|eq|ga)|[a-z]{3} [a-z]{3}/.test(latex)
@@ -88,6 +93,7 @@ function tokenToHtml(token: string, groups: Partial<Record<string, string>>, clo
     return `<${HTML_TAGS_BY_COMMAND[command]}>`;
   }
   if (token === '}') return closingStack.pop() ?? token;
+  // Plain braces are output as they are. A cloze's opening token has two of them.
   if (token.startsWith('{')) closingStack.push(...(token === '{' ? ['}'] : ['}', '}']));
   if (token === '\\item') return '<li>';
   return token === '\\\\' || token === '\\newline' ? '<br>' : (escaped ?? token);

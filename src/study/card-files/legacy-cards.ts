@@ -7,11 +7,15 @@ import type { FileCard, FileCards } from './file-card.ts';
 
 /**
  * Says when a card takes the identity of the legacy card from its first line, so that it gets the same key as on a
- * device running one of those releases. `ifAsking` only does so if that identity contains the start of the card's
+ * device running one of those releases. With `ifAsking`, the legacy identity must contain the start of the card's
  * question, which rules out identities such as `{"id": 1` that also occur in unrelated files.
  */
 export type LegacyKeyPolicy = 'always' | 'ifAsking' | 'never';
 
+/**
+ * Gives each card that matches a legacy card `formerIdentities` and a `formerText`, and the legacy card's identity if
+ * `keyPolicy` allows. `legacy` is the same file as the old parser reads it. Cards with a GUID are left unchanged.
+ */
 export function linkLegacyCards(
   cards: readonly FileCard[],
   legacy: FileCards,
@@ -27,6 +31,7 @@ export function linkLegacyCards(
     const { line } = card.row;
     // JSON can have many cards on one line, and those releases only read the start of it.
     if (cards[index - 1]?.row.line === line) return card;
+    // A card's lines run up to the start of the next card.
     const lineCount = Math.max(1, (cards[index + 1]?.row.line ?? lastLine + 1) - line);
     const candidates = Array.from(
       { length: lineCount },
@@ -57,9 +62,9 @@ const identityHasQuestionStart = (question: string, identity: string): boolean =
   identity.includes(/^[^,;"\\\n]+/.exec(question)?.[0] ?? question);
 
 /**
- * Releases up to 1.5.0 skipped a multiple-choice question if an earlier one had the same wording and answer key. Cards
- * that share an identity are numbered, so such a question needs its own identity, or the keys of the later ones would
- * change.
+ * Releases up to 1.5.0 skipped a multiple-choice question if an earlier one had the same wording and answer key. This
+ * gives such a question an identity based on its full text. Cards that share an identity are numbered, so adding it
+ * under the shared identity would change the keys of the later cards.
  */
 export function disambiguateQuizIdentities(cards: readonly FileCard[]): readonly FileCard[] {
   const firstContentByLegacyContent = new Map<string, string>();
@@ -74,8 +79,8 @@ export function disambiguateQuizIdentities(cards: readonly FileCard[]): readonly
 }
 
 /**
- * Each line of a multi-line card may have become its own legacy card, and those without an answer were only imported on
- * request.
+ * Each line of a multi-line card may have become its own legacy card. Prefers the one whose row contains the question,
+ * and then any with an answer, because those without one were only imported on request.
  */
 function findLikeliestMatch(
   candidates: readonly FileCard[],

@@ -11,9 +11,7 @@ export const MAX_IMPORT_CARDS = 20_000;
 /** Leaves room for answers that span several rows. A longer file is rejected before its cards are counted. */
 export const MAX_IMPORT_ROWS = 5 * MAX_IMPORT_CARDS;
 
-/**
- * The tags and note type from the headers are copied to every row. Only the `#columns` header may be longer than this.
- */
+/** The maximum length of any header except `#columns`, because headers such as `#tags` are copied to every row. */
 export const MAX_HEADER_CHARACTERS = 1000;
 
 /** Any further columns are ignored. */

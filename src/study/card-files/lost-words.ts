@@ -9,13 +9,13 @@ const WORD_PATTERN = /[\p{L}\p{N}]+/gu;
 
 /** The learner wouldn't read a longer list of lost words than this. */
 const MAX_LOST_WORDS = 30;
-/** Each substring search scans the whole card. */
+/** Limits the substring searches, because each one scans the whole card. */
 const MAX_SUBSTRING_SEARCHES = 500;
 
 /** Finds the words of `source` that aren't in `cardText`. Markup can split a word, so a substring match counts too. */
 export function findLostWords(source: string, cardText: string): readonly string[] {
   const plainCardText = stripOverlines(cardText);
-  // A card this long is skipped entirely anyway.
+  // The import skips a card this long anyway.
   if (plainCardText.length > 2 * MAX_CARD_CHARACTERS) return [];
   if (plainCardText.includes(source)) return [];
   const cardWords = new Set(plainCardText.match(WORD_PATTERN));

@@ -6,7 +6,9 @@ import { getClozeBreak } from './cloze-escapes.ts';
 const MARKS = ['link', 'mark', 's', 'u', 'b', 'i', 'sup', 'sub'] as const;
 export type InlineMark = (typeof MARKS)[number];
 
-/** The value of `link` is its URL. */
+/**
+ * The marks that apply to a run. A mark is off if it's absent or ''. `link` holds the URL, and other marks their name.
+ */
 export type InlineMarks = Readonly<Partial<Record<InlineMark, string>>>;
 
 /** A piece of a line that has the same formatting throughout. */
@@ -21,7 +23,10 @@ const DELIMITERS_BY_MARK: Partial<Record<InlineMark, string>> = { b: '**', i: '*
 
 export const NO_BREAK_SPACE = '\u00a0';
 
-/** Indentation is escaped, because Markdown would drop leading spaces and tabs, or treat them as a code block. */
+/**
+ * Converts a line's runs to Markdown. Indentation is escaped, because Markdown would drop leading spaces and tabs, or
+ * treat them as a code block.
+ */
 export function runsToMarkdown(runs: readonly LineRun[]): string {
   const firstIndex = runs.findIndex(({ text }) => text.trim() !== '');
   const firstRun = runs[firstIndex];
@@ -30,19 +35,19 @@ export function runsToMarkdown(runs: readonly LineRun[]): string {
   const indent = joinRuns(runs.slice(0, firstIndex)) + firstRun.text.slice(0, -trimmedText.length);
   const line = renderRuns([{ ...firstRun, text: trimmedText }, ...runs.slice(firstIndex + 1)], 0, '', '').trimEnd();
   if (indent !== '') return indent.replaceAll(' ', NO_BREAK_SPACE).replaceAll('\t', '&#9;') + line;
-  // On the cards for other clozes, a leading cloze is shown as its text, so a space inside it starts the line.
+  // A leading cloze is shown as plain text on the other clozes' cards, so escape a space at the start of it too.
   return line.replace(
     /^((?:\{\{c[\d,]+::)+)(\s)/,
     (_, clozeOpenings: string, space: string) => clozeOpenings + spaceToEntity(space),
   );
 }
 
-/** At the start of a paragraph, even a no-break space would be trimmed. */
+/** Replaces a leading space with an entity, because even a no-break space is trimmed at the start of a paragraph. */
 export const escapeLeadingSpace = (line: string): string => line.replace(/^\s/, spaceToEntity);
 
 const spaceToEntity = (space: string): string => (/[ \u00a0]/.test(space) ? '&nbsp;' : `&#${space.charCodeAt(0)};`);
 
-/** Joins the runs' text as it was typed, with cloze breaks where necessary. */
+/** Joins the runs' text, with cloze breaks where necessary (see `cloze-escapes.ts`). No-break spaces become spaces. */
 export function joinRuns(runs: readonly Pick<LineRun, 'text'>[]): string {
   let tail = '';
   const chunks = runs.map(({ text }) => {
@@ -54,11 +59,12 @@ export function joinRuns(runs: readonly Pick<LineRun, 'text'>[]): string {
 }
 
 /**
- * Renders the runs with the marks from `MARKS[depth]` inwards. `before` and `after` are the adjacent characters, which
- * determine whether Markdown delimiters such as asterisks will work.
+ * Renders the runs with the marks from `MARKS[depth]` inwards. `before` and `after` are the adjacent characters ('' at
+ * the ends of the line), which determine whether Markdown delimiters such as asterisks will work.
  */
 function renderRuns(runs: readonly LineRun[], depth: number, before: string, after: string): string {
   const mark = MARKS[depth];
+  // Group by this depth's mark or, once there are no marks left, by the kind of run.
   const groups = groupAdjacentRuns(runs, (run) =>
     mark === undefined ? run.kind.replace('typewriter', 'code') : run.marks[mark],
   );
@@ -81,11 +87,13 @@ function renderRuns(runs: readonly LineRun[], depth: number, before: string, aft
   return joinRuns(chunks);
 }
 
+/** A formatted run is assumed to start with a delimiter, so it gives `*`. */
 function getFirstCharacter(run: LineRun | undefined): string | undefined {
   if (run === undefined) return undefined;
   return Object.values(run.marks).some(Boolean) ? '*' : run.text.charAt(0);
 }
 
+/** Groups consecutive runs that have the same key. Runs whose key is 'markdown' are never grouped. */
 function groupAdjacentRuns(
   runs: readonly LineRun[],
   keyOf: (run: LineRun) => string | undefined,
@@ -128,6 +136,8 @@ function wrapInMark(
   return transformTrimmed(innerText, (trimmedText) => {
     if (mark === 'link') return `[${trimmedText}](${escapeLinkUrl(value)})`;
     const delimiter = DELIMITERS_BY_MARK[mark];
+    // A delimiter must never touch another one. Unless it has a space or the end of the line on the outside, it also
+    // needs a letter or digit on the inside.
     const isSafeBoundary = (outside: string, inside: string): boolean =>
       /^\s?$/.test(outside) ? !/[*~]/.test(inside) : /[\p{L}\p{N}]/u.test(inside) && !/[*~\\]/.test(outside);
     const canUseDelimiter =

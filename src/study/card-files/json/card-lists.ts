@@ -7,17 +7,18 @@ import { isJsonContainer, type JsonContainer, type JsonValue, getJsonValue } fro
 import { type JsonField, flattenJsonFields } from './json-fields.ts';
 
 export interface JsonCardList {
-  /** The key that holds the list or, if that's a generic one such as "cards", the name of the enclosing deck. */
+  /** The key that holds the list or, if that's a generic one such as "cards", the name of the enclosing deck, or ''. */
   readonly name: string;
   /** The titles of the enclosing objects, outermost first. */
   readonly titles: readonly string[];
   readonly items: readonly JsonValue[];
+  /** The index of the line where the list starts. */
   readonly line: number;
 }
 
 export interface JsonCardLists {
   readonly cards: readonly JsonCardList[];
-  /** Other lists at the same depth, which don't seem to hold cards. */
+  /** Lists at the same depth as the best card list, but which don't seem to hold cards. */
   readonly others: readonly JsonCardList[];
 }
 
@@ -25,7 +26,10 @@ interface CandidateList extends JsonCardList {
   readonly depth: number;
   /** The field names of the list's first few items. Empty if the items are arrays. */
   readonly names: readonly string[];
-  /** The higher the score, the more the list looks like cards. */
+  /**
+   * How much the list looks like cards. It starts at `STRONG_SCORE`, at 2 if the sides have weaker names such as "term"
+   * and "meaning", or else at 0. A key such as "cards" adds 1.
+   */
   readonly score: number;
 }
 
@@ -33,6 +37,10 @@ const CARDS_KEY_PATTERN = /^(?:(?:flash_?)?cards|questions|notes|items|terms|wor
 const TITLE_KEY_PATTERN = /^(?:deck|(?:(?:deck|set|quiz)[ _-]?)?(?:name|title))$/i;
 const MAX_SAMPLE_ITEMS = 20;
 
+/**
+ * Picks the list that looks most like cards, and adds the lists that resemble it. `topLevel` is the array of top-level
+ * values that `parseJson` returns.
+ */
 export function findCardLists(topLevel: JsonContainer): JsonCardLists {
   const [firstValue, secondValue] = topLevel.values;
   const root = isJsonContainer(firstValue) && secondValue === undefined ? firstValue : topLevel;
@@ -62,9 +70,13 @@ export function findCardLists(topLevel: JsonContainer): JsonCardLists {
 const isBetter = (a: CandidateList, b: CandidateList): boolean =>
   (a.score - b.score || b.depth - a.depth || a.items.length - b.items.length) > 0;
 
-/** The score of a list whose items have fields named as a question and an answer. */
+/** The score of a list whose items have a question field, and either a field for the other side or quiz options. */
 const STRONG_SCORE = 4;
 
+/**
+ * Yields each list in `container`, itself included, whose items could be cards. `key` is the key that holds
+ * `container`, or '' inside an array. `deckName` and `titles` come from the enclosing objects.
+ */
 function* findCandidates(
   container: JsonContainer,
   key: string,
@@ -94,6 +106,7 @@ function* findCandidates(
       names,
       score,
     };
+    // Lists nested in definite cards, such as a quiz's options, are parts of those cards.
     if (isStrong) return;
   }
   const nameValues = ['name', 'title', 'deck', 'category', 'topic'].map((nameKey) => getJsonValue(container, nameKey));
@@ -114,7 +127,10 @@ function* findCandidates(
 const canFormCard = (fields: readonly JsonField[]): boolean =>
   fields.length > 1 || fields.some(([, text]) => containsCloze(text));
 
-/** Besides an array, a list can be a single card, an object of cards by ID, or an object of answers by question. */
+/**
+ * Returns the container's values as possible cards, or `[]` if it isn't a list. Besides an array, a list can be an
+ * object under a key such as "cards": a single card, cards by ID, or answers by question.
+ */
 function getListItems(container: JsonContainer, key: string): readonly JsonValue[] {
   const { keys, values, line } = container;
   const holdsLists = (value: JsonValue): boolean =>

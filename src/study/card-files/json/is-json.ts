@@ -4,6 +4,7 @@ import { findFencedCards } from '../fenced-cards.ts';
 
 const SAMPLE_CHARACTERS = 5000;
 const LEADING_COMMENTS_PATTERN = /^(?:\s|\/\/.*\n|\/\*[^]*?\*\/)*/;
+/** Matches the start of a typical JSON file: `{"`, `[{`, `[["`, `[[1,`, `["` or `[//`. */
 const JSON_START_PATTERN = /^(?:\{\s*"|\[\s*(?:\{(?!\{)|\[\s*(?:"|-?\d+\s*,)|"|\/\/))/;
 /** Matches a first line that looks like tab-separated cells rather than JSON indented with tabs. */
 const TAB_SEPARATED_ROW_PATTERN = /^[^\t\r\n]{0,80}[^\s:,[{]\t+ *[^\s\]}]/;
@@ -18,7 +19,8 @@ export function isJson({ name, text }: TextFile): boolean {
 }
 
 /**
- * JSON copied from a chat may still have its code fence. Line breaks are kept, so that errors report the right line.
+ * Removes the code fence that JSON copied from a chat may still have. Leading line breaks are kept, so that errors
+ * report the right line.
  */
 export function stripCodeFence(text: string): string {
   const textAfterFence = text.replace(/^(\s*)```\w*(?=\r?\n)/, '$1');

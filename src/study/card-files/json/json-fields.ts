@@ -6,7 +6,10 @@ import { isJsonContainer, type JsonContainer, type JsonValue, collectJsonStrings
 
 export type JsonField = readonly [name: string, text: string];
 
-/** An array's values are named by their position, counting from 1. */
+/**
+ * Returns a field for each value. An array's values are named by their position, counting from 1. A nested object's
+ * fields get both names, as in "question text", unless only the inner name is a known column name.
+ */
 export function flattenJsonFields({ keys, values }: JsonContainer): readonly JsonField[] {
   const names = keys?.map(normaliseKey);
   return values.flatMap((value, index): readonly JsonField[] => {
@@ -25,13 +28,14 @@ export function flattenJsonFields({ keys, values }: JsonContainer): readonly Jso
   });
 }
 
-/** Gives "correctAnswer" and "Correct-Answer" the same name. */
+/** Gives "correctAnswer" and "Correct-Answer" the same name: "correct answer". */
 const normaliseKey = (key: string): string =>
   key
     .slice(0, 200)
     .replaceAll(/(\p{Ll})(\p{Lu})|-/gu, '$1 $2')
     .toLowerCase();
 
+/** A list becomes one line per item or, in a tags or topic field, comma-separated tags. */
 function toCellText(value: JsonValue, name: string): string {
   if (!isJsonContainer(value)) return value.replaceAll(/\r\n?/g, '\n').replaceAll('\0', '');
   const items = dropBlankCells(value.values.map((item) => dropBlankCells(collectJsonStrings(item)).join(', ')));

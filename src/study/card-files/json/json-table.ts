@@ -19,6 +19,7 @@ import {
   getJsonValue,
 } from './json-values.ts';
 
+/** `backup` means that the file is a Quorum backup rather than a deck. */
 export type JsonError = JsonParseError | 'backup';
 
 export async function readJsonTable(
@@ -36,8 +37,9 @@ export async function readJsonTable(
   const items = cardLists.flatMap((list) => list.items.map((item) => ({ item, list })));
   if (items.length === 0) return failed('noJsonCards');
   if (items.length > MAX_IMPORT_ROWS) return failed('tooManyRows');
-  const hasKeys = items.some(({ item }) => isJsonContainer(item) && item.keys);
-  const hasDecks = hasKeys && cardLists.length > 1;
+  // Cards are either objects or arrays. If there are any objects, the arrays are reported as not being cards.
+  const areCardsObjects = items.some(({ item }) => isJsonContainer(item) && item.keys);
+  const hasSeveralDecks = areCardsObjects && cardLists.length > 1;
   const columnNames: string[] = [];
   const allRows: SourceRow[] = [];
   const warnings: ImportWarning[] = otherLists.map(createOtherListWarning);
@@ -45,14 +47,14 @@ export async function readJsonTable(
     if (index % 100 === 0) await pause(index / items.length);
     const fields = isJsonContainer(item) ? flattenJsonFields(item) : [['1', item] as const];
     const row = { number: index + 1, line: isJsonContainer(item) ? item.line : list.line };
-    const texts = fields.map(([, cell]) => cell);
-    if (dropBlankCells(texts).length === 0) continue;
-    if (!isJsonContainer(item) || hasKeys !== (item.keys !== null)) {
-      warnings.push({ row: { ...row, cells: texts }, kind: 'notCard' });
+    const cellTexts = fields.map(([, cell]) => cell);
+    if (dropBlankCells(cellTexts).length === 0) continue;
+    if (!isJsonContainer(item) || areCardsObjects !== (item.keys !== null)) {
+      warnings.push({ row: { ...row, cells: cellTexts }, kind: 'notCard' });
     } else {
       allRows.push({
         ...row,
-        cells: fieldsToCells(hasDecks ? addDeckField(fields, list) : fields, columnNames),
+        cells: fieldsToCells(hasSeveralDecks ? addDeckField(fields, list) : fields, columnNames),
         quiz: parseQuizItem(item),
       });
     }
@@ -65,7 +67,7 @@ export async function readJsonTable(
     separators: [],
     isMarkdown: false,
   };
-  const parsedRows = hasKeys
+  const parsedRows = areCardsObjects
     ? { ...source, keys: columnNames }
     : { ...source, all: allRows.map((row) => padRow(row, columnNames.length)) };
   return ok({
@@ -90,7 +92,7 @@ const createOtherListWarning = ({ name, items, line }: JsonCardList): ImportWarn
 const addDeckField = (fields: readonly JsonField[], list: JsonCardList): readonly JsonField[] =>
   fields.some(([name]) => name === 'deck') ? fields : [...fields, ['deck', list.name]];
 
-/** Appends any field name that it hasn't seen before to `columnNames`. */
+/** Puts each field's text in its column, joining any that share one. Adds new columns to `columnNames` as needed. */
 function fieldsToCells(fields: readonly JsonField[], columnNames: string[]): readonly string[] {
   const cells: (string | undefined)[] = [];
   for (const [name, text] of fields) {
@@ -101,8 +103,9 @@ function fieldsToCells(fields: readonly JsonField[], columnNames: string[]): rea
 }
 
 /**
- * Synonyms share a column, because one card may call a side "front" and the next one "question". All names beyond the
- * column limit share one extra column, which is never read.
+ * Returns the index of the field's column, adding one to `columnNames` if needed. Synonyms for a side share a column,
+ * because one card may call it "front" and the next one "question". All names beyond the column limit share one extra
+ * column, which is never read.
  */
 function findOrAddColumn(name: string, fields: readonly JsonField[], columnNames: string[]): number {
   const existingColumn = columnNames.indexOf(name);

@@ -37,6 +37,7 @@ const MAX_VALUES = 20 * MAX_IMPORT_ROWS;
 export function parseJson(text: string): Result<JsonContainer, JsonParseError> {
   const root: JsonContainer = { keys: null, values: [], line: 0 };
   const containerStack: JsonContainer[] = [];
+  // Wrap the text in an array, so that JSON Lines parses as one value. The newline ends any final `//` comment.
   const source = `[${stripCodeFence(text).replace(/^\uFEFF+/, '')}\n]`;
   let valueCount = 0;
   let parseError: JsonParseError | undefined;
@@ -48,6 +49,7 @@ export function parseJson(text: string): Result<JsonContainer, JsonParseError> {
   const addValue = (value: JsonValue): void =>
     void (++valueCount > MAX_VALUES ? stop('tooManyRows') : containerStack.at(-1)?.values.push(value));
   const openContainer = (keys: JsonContainer['keys'], line: number): void => {
+    // The first container is the array that we wrapped around the text.
     const container = valueCount === 0 ? root : { keys, values: [], line };
     addValue(container);
     if (containerStack.push(container) > MAX_DEPTH) stop('noJsonCards');
@@ -55,6 +57,7 @@ export function parseJson(text: string): Result<JsonContainer, JsonParseError> {
   const onError = (code: ParseErrorCode, offset: number, length: number, line: number, column: number): void => {
     // JSON Lines has no commas between its top-level values.
     if (printParseErrorCode(code) === 'CommaExpected' && containerStack.length === 1) return;
+    // The last two characters of `source` are the newline and bracket that we added.
     stop(createSyntaxError(line, column, offset + length >= source.length - 2));
   };
   const onArrayEnd = (offset: number, _length: number, line: number, column: number): void => {

@@ -1,4 +1,4 @@
-/** Types for the blocks of a Markdown file, and for the cards that each style finds in them. */
+/** Types for the blocks of a Markdown file, and for the cards that each style (see `card-styles.ts`) finds in them. */
 
 /**
  * A leaf of the file's syntax tree. Each line of a paragraph or table is its own block, because cards can start and end
@@ -13,7 +13,10 @@ export interface MarkdownBlock {
   readonly source: string;
   /** Its text, without heading, list or quotation markers. Empty for code. */
   readonly words: string;
-  /** `words` with code and formulas blanked out, so that nothing inside them is mistaken for card syntax. */
+  /**
+   * `words` with code and formulas replaced by NULs, so that nothing inside them is mistaken for card syntax. Offsets
+   * are the same in both.
+   */
   readonly maskedText: string;
   /** The heading level, from 1 to 6, or 0 if it isn't a heading. */
   readonly level: number;
@@ -41,23 +44,25 @@ export interface RawCard {
   readonly answer: string;
   /** The answer as an earlier release parsed it, if that included a label or ran on into the following cards. */
   readonly formerAnswer?: string;
-  /** Any of the card's lines that could be either a question or part of an answer. */
+  /** Any of the card's lines that could be either a question or part of an answer. The learner is warned about them. */
   readonly doubtfulLines?: readonly MarkdownBlock[];
   readonly isReversed?: boolean;
   /** Whether its table row has more cells than the header, so that the last ones were joined. */
   readonly isJoined?: boolean;
   readonly tags?: readonly string[];
   /**
-   * The headings above the card, in styles where they distinguish two cards that are both called "Example". They also
-   * become its tag.
+   * The headings above the card, in styles that need them to tell two cards called "Example" apart. The topic is part
+   * of the card's identity, and also becomes its tag.
    */
   readonly topic?: string;
 }
 
+/** Also true for `+++`, which some files use to end a card. */
 export const isHorizontalRule = ({ kind, maskedText }: MarkdownBlock): boolean =>
   kind === 'rule' || maskedText === '+++';
 export const hasBlankLineAbove = ({ emptyLinesAbove }: MarkdownBlock): boolean => emptyLinesAbove > 0;
 
+/** Whether the line has nothing but hashtags. */
 export const isTagLine = ({ maskedText }: MarkdownBlock): boolean =>
   maskedText !== '' && maskedText.split(/\s+/).every((word) => /^#[^\s#]/.test(word));
 
@@ -74,7 +79,7 @@ export function splitBlocksAt(
   return groups;
 }
 
-/** Returns the blocks before the first one for which `isEnd` is true. */
+/** Returns the blocks before the first one for which `isEnd` is true, or all of them if there's no such block. */
 export function takeBlocksUntil(
   blocks: readonly MarkdownBlock[],
   isEnd: (block: MarkdownBlock, index: number) => boolean,

@@ -17,15 +17,25 @@ import { hasTableOfCards, findTableCards } from './table-cards.ts';
 import { findTaggedCards } from './tagged-cards.ts';
 
 export const markdownStyles = [
+  // A heading is the question, and the text below it is the answer.
   'headings',
+  // The question is a list item, a bold line or a plain line.
   'lines',
+  // `Q:` and `A:` labels, or notes for the Obsidian to Anki plug-in.
   'labels',
+  // Obsidian's Spaced Repetition syntax, such as `question::answer`.
   'obsidian',
+  // Cards marked with a tag such as `#card`.
   'tagged',
+  // One card per table row.
   'tables',
+  // `<details>` elements.
   'folds',
+  // A word list.
   'pairs',
+  // Pandoc slides.
   'slides',
+  // A paragraph's first line is the question.
   'paragraphs',
 ] as const;
 export type MarkdownStyle = (typeof markdownStyles)[number];
@@ -50,6 +60,7 @@ export const cardFindersByStyle: Readonly<
 const isAnswered = ({ question, answer }: RawCard): boolean => answer !== '' || containsCloze(question);
 const countAnswered = (rawCards: readonly RawCard[]): number => rawCards.filter(isAnswered).length;
 
+/** Counts the cards that one raw card produces: one per cloze number or direction. */
 function countVariants({ question, isReversed }: RawCard): number {
   if (containsCloze(question)) return listPromptVariants(question).length;
   return isReversed ? 2 : 1;
@@ -61,10 +72,11 @@ export const countResultingCards = (rawCards: readonly RawCard[]): number =>
     .filter((rawCard) => rawCard.question !== '' && isAnswered(rawCard))
     .reduce((sum, rawCard) => sum + countVariants(rawCard), 0);
 
+/** Returns the unparsed value of the `tags` or `tag` key, including any list items below it, or ''. */
 export const getFrontMatterTags = (frontMatter: string): string =>
   /^tags? ?[:=](.*(?:\n *- .*)*)/im.exec(frontMatter)?.[1]?.slice(0, 1000) ?? '';
 
-/** Whether the file shows other signs of coming from Obsidian or Logseq, in which case `==` and `[[` are markup. */
+/** Whether the file seems to come from Obsidian or Logseq (a "vault"), in which case `==` and `[[` are markup. */
 export function isFromVault({ blocks, comments, frontMatter }: MarkdownFile, style: MarkdownStyle | null): boolean {
   if (style === 'obsidian' || style === 'tagged' || hasObsidianAnkiNotes(blocks)) return true;
   if (/^(?:aliases|cssclass(?:es)?|sr-due|cards-deck):/m.test(frontMatter)) return true;
@@ -78,7 +90,10 @@ export function isFromVault({ blocks, comments, frontMatter }: MarkdownFile, sty
  */
 const VAULT_SYNTAX_PATTERN = /!\[\[[^[\]]+\.\w{3,4}(?:\|[^[\]]*)?\]\]|^\[![a-z]+\]|^TARGET DECK\b/;
 
-/** Returns `null` if no style fits, because a card made from half a sentence is worse than no card. */
+/**
+ * Tries the styles with explicit card syntax first, then word lists, `<details>` elements and tables, and finally
+ * headings or lines. Returns `null` if no style fits, because a card made from half a sentence is worse than no card.
+ */
 export function guessMarkdownStyle(
   fileName: string,
   file: MarkdownFile,
@@ -88,23 +103,23 @@ export function guessMarkdownStyle(
   const explicitStyle = findExplicitStyle(file, cardsByStyle);
   if (explicitStyle) return explicitStyle;
   if (isWordList(blocks, cardsByStyle.pairs)) return 'pairs';
-  const style = shouldPreferLineCards(cardsByStyle) ? 'lines' : 'headings';
-  const styleCards = cardsByStyle[style];
-  if (cardsByStyle.folds.length > countAnswered(styleCards) / 2) return 'folds';
+  const defaultStyle = shouldPreferLineCards(cardsByStyle) ? 'lines' : 'headings';
+  const defaultCards = cardsByStyle[defaultStyle];
+  if (cardsByStyle.folds.length > countAnswered(defaultCards) / 2) return 'folds';
   if (
-    countQuestionsIfMajority(styleCards) === 0 &&
-    cardsByStyle.tables.length >= countAnswered(styleCards) &&
+    countQuestionsIfMajority(defaultCards) === 0 &&
+    cardsByStyle.tables.length >= countAnswered(defaultCards) &&
     hasTableOfCards(blocks)
   ) {
     return 'tables';
   }
-  const sections = style === 'lines' ? styleCards : findHeadingCards(blocks);
-  return countAnswered(styleCards) === 0 || isDocument(fileName, blocks, sections) ? null : style;
+  const sections = defaultStyle === 'lines' ? defaultCards : findHeadingCards(blocks);
+  return countAnswered(defaultCards) === 0 || isDocument(fileName, blocks, sections) ? null : defaultStyle;
 }
 
 /**
- * Answers contain lists and bold lines too, so the `lines` style only beats `headings` if it finds more questions, or
- * if the file's only heading is a title.
+ * Whether the `lines` style fits better than `headings`. Answers contain lists and bold lines too, so `lines` only wins
+ * if it finds more questions than there are heading cards, or if there's at most one heading card (probably the title).
  */
 function shouldPreferLineCards({ headings, lines }: RawCardsByStyle): boolean {
   if (countQuestionsIfMajority(headings) > 0) return headings.length === 1 && countQuestionsIfMajority(lines) > 2;
@@ -119,7 +134,10 @@ function countQuestionsIfMajority(rawCards: readonly RawCard[]): number {
   return questionCount >= countAnswered(rawCards) / 2 ? questionCount : 0;
 }
 
-/** Returns the best of the styles whose syntax is only ever used for cards, provided that it finds enough cards. */
+/**
+ * Returns the best of the styles whose syntax is only ever used for cards. It must find more than a quarter as many
+ * answered cards as headings or lines would, unless the file has Obsidian's deck tag or `?` dividers.
+ */
 function findExplicitStyle(
   { blocks, frontMatter }: MarkdownFile,
   cardsByStyle: RawCardsByStyle,
@@ -147,7 +165,8 @@ function findExplicitStyle(
 }
 
 /**
- * Prose has colons and highlights too, so without the plug-in's tag or `?` dividers, most of the file must be cards.
+ * Whether the file looks like it uses Obsidian's style. Prose has colons and highlights too, so without the plug-in's
+ * tag or `?` dividers, there must be a card for at least half the passages, and the style must beat headings and lines.
  */
 function isMostlyObsidian(blocks: readonly MarkdownBlock[], cardsByStyle: RawCardsByStyle): boolean {
   const { obsidian, headings } = cardsByStyle;

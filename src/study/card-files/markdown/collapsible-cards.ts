@@ -1,6 +1,6 @@
 /**
- * Finds cards written as GitHub-style `<details>` elements, with the question in the `<summary>`. If the summaries are
- * mostly duplicates, or any is just a label such as "Answer", the elements aren't cards in their own right.
+ * Finds cards written as GitHub-style `<details>` elements, with the question in the `<summary>`. Returns no cards if
+ * at least half the summaries are repeats, or if any is just a label such as "Answer".
  */
 import { type MarkdownBlock, type RawCard, splitBlocksAt } from './block.ts';
 import { splitSideLabel } from './side-label.ts';
@@ -24,8 +24,8 @@ export function findCollapsibleCards(blocks: readonly MarkdownBlock[]): readonly
 }
 
 /**
- * Removes labels such as "Q:" from both sides. Releases up to 1.4.0 left them on the card, so its key still comes from
- * the labelled question.
+ * Removes labels such as "Q:" from both sides. Releases up to 1.4.0 kept the labels, so we derive the key from the
+ * unstripped question, to preserve the card's identity.
  */
 function stripLabels(rawCard: RawCard): RawCard {
   const question = splitSideLabel(rawCard.question, 'question');
@@ -41,14 +41,19 @@ function stripLabels(rawCard: RawCard): RawCard {
   };
 }
 
-/** Also drops a leading `<b>`, because some decks make every answer bold, so the bold means nothing. */
+/**
+ * Returns the dedented text before `</details>`. Drops a leading `<b>`, because some decks make every answer bold.
+ * `stripStrayTags` then removes its closing tag.
+ */
 function extractAnswer(afterSummary: string): string {
   const [firstLine = '', ...otherLines] = afterSummary.replace(/<\/details>.*$/i, '').split('\n');
   const text = [firstLine, ...dedentLines(otherLines)].join('\n');
   return text.replace(/^\s*(?:<br ?\/?>)?\s*/, '').replace(/^<b>/, '');
 }
 
-/** Removes unmatched closing tags. Browsers ignore them, so authors never notice they're there. */
+/**
+ * Removes unmatched `</b>`, `</i>` and `</code>` outside inline code. Browsers ignore them, so authors don't notice.
+ */
 function stripStrayTags(side: string): string {
   const depthByTag = new Map<string, number>();
   return side.replaceAll(

@@ -25,21 +25,22 @@ export interface RawCardContext {
 }
 
 export interface RawCardResult {
+  /** Absent if there's no question, or neither an answer nor a cloze. `remarks` then says why. */
   readonly card?: FileCard;
   readonly remarks: readonly ImportWarning[];
 }
 
 export async function convertRawCard(input: RawCard, row: SourceRow, context: RawCardContext): Promise<RawCardResult> {
-  const { findImage, isVault, items } = context;
+  const { findImage, isVault, items: referenceTargets } = context;
   const rawCard = extractTrailingTags(input, isVault);
   // `rewriteSide` fills these with the names of missing images and with the effects that a card can't reproduce.
-  const lost: string[] = [];
-  const undrawn: string[] = [];
+  const missingImages: string[] = [];
+  const unsupportedEffects: string[] = [];
   const rewriteSide = (side: string, followingText = ''): Promise<string> => {
     const escapedSide = startsMidLine(side, rawCard) ? escapeLeadingBlockMarker(side) : side;
     return rewriteSideMarkdown(
-      resolveBlockReferences(escapedSide, items),
-      { findImage, isVault, lost, undrawn },
+      resolveBlockReferences(escapedSide, referenceTargets),
+      { findImage, isVault, lost: missingImages, undrawn: unsupportedEffects },
       followingText,
     );
   };
@@ -54,10 +55,11 @@ export async function convertRawCard(input: RawCard, row: SourceRow, context: Ra
     createFinalSide(await rewriteSide(source), markup),
   );
   const { prompt, answer } = moveCollapsedToAnswer(expandedText, collapsible);
+  // A prompt without clozes has `front` as its first variant.
   const isCloze = listPromptVariants(prompt)[0] !== 'front';
   const isUnanswered = answer === '' && !isCloze;
-  if ((prompt === '' || isUnanswered) && lost.length > 0) {
-    return { remarks: [createMediaWarning(row, 'onlyMedia', lost)] };
+  if ((prompt === '' || isUnanswered) && missingImages.length > 0) {
+    return { remarks: [createMediaWarning(row, 'onlyMedia', missingImages)] };
   }
   if (prompt === '') return { remarks: [{ row, kind: 'noQuestion' }] };
   const tags = [...new Set([...parseTags(getFrontMatterTags(context.file.frontMatter)), ...(rawCard.tags ?? [])])];
@@ -71,8 +73,8 @@ export async function convertRawCard(input: RawCard, row: SourceRow, context: Ra
   return {
     card: { row, ...identities, text, ...(formerText && { formerText }), ...(schedules.length > 0 && { schedules }) },
     remarks: [
-      ...(lost.length > 0 ? [createMediaWarning(row, 'media', lost)] : []),
-      ...buildEffectWarnings(row, undrawn),
+      ...(missingImages.length > 0 ? [createMediaWarning(row, 'media', missingImages)] : []),
+      ...buildEffectWarnings(row, unsupportedEffects),
       ...buildCollapsibleWarnings(row, collapsible, rawCard.answer, expandedText, text),
       ...(rawCard.isJoined ? [{ row, kind: 'joined' } as const] : []),
       ...(missingWords.length > 0 ? [{ row, kind: 'missing', detail: missingWords.join(' ') } as const] : []),
@@ -94,14 +96,15 @@ async function buildLegacyText(
 }
 
 /**
- * A block's `words` exclude its list, quote and heading markers. So if the start of the side is found in them, a
- * leading symbol such as `>` or `#` is literal text and not one of those markers.
+ * Whether the side starts after any list, quote or heading marker on its line, in which case a leading `>` or `#` is
+ * literal text. A block's `words` exclude those markers, so we look for the start of the side there.
  */
 function startsMidLine(side: string, { blocks }: RawCard): boolean {
   const [start = ''] = side.slice(0, 40).split(/[|\n]/, 1);
   return blocks.some(({ words }) => words.includes(start));
 }
 
+/** A card's identity is its topic and question. `formerIdentities` has the one from earlier releases, if it differs. */
 function getIdentities({
   topic = '',
   question: displayedQuestion,
@@ -189,6 +192,9 @@ function extractTrailingTags(rawCard: RawCard, isVault: boolean): RawCard {
   return { ...rawCard, answer: rawCard.answer.slice(0, -trailingTags.length), tags };
 }
 
+/**
+ * Splits a list of tags. Drops list bullets and a leading `flashcards/`, and turns `a/b` into the nested tag `a::b`.
+ */
 const parseTags = (text: string): readonly string[] =>
   (text.match(/[^\s,"'#[\]]+/g) ?? [])
     .map((tag) => tag.replace(/^(?:-$|flashcards?(?:\/|$))/i, '').replaceAll('/', '::'))

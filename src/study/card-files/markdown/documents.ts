@@ -14,7 +14,7 @@ const DECK_KEYWORD_PATTERN = /card|anki|deck|question|quiz/i;
 const LONG_ANSWER_CHARACTERS = 1200;
 /**
  * A file with more cards than this per clue is a deck that just has an introduction or a list of sources. A clue is a
- * boilerplate heading or the name README.
+ * boilerplate heading or the name README. With only one clue, `isDocument` uses a lower limit.
  */
 const CARDS_PER_DOCUMENT_CLUE = 7;
 
@@ -23,13 +23,13 @@ const CARDS_PER_DOCUMENT_CLUE = 7;
  * only loses its table of contents.
  */
 export function dropBoilerplateSections(fileName: string, rawCards: readonly RawCard[]): readonly RawCard[] {
-  const isLikelyDeck =
+  const shouldDropAllBoilerplate =
     README_PATTERN.test(fileName) || fractionWhere(rawCards, ({ question }) => isMarkdownQuestion(question)) >= 0.5;
   return rawCards.filter(({ question }) => {
     const title = question.slice(0, 100);
     return (
       isMarkdownQuestion(title) ||
-      !(isLikelyDeck ? BOILERPLATE_TITLE_PATTERN.test(title) : /^table of contents$/i.test(title))
+      !(shouldDropAllBoilerplate ? BOILERPLATE_TITLE_PATTERN.test(title) : /^table of contents$/i.test(title))
     );
   });
 }
@@ -40,10 +40,11 @@ export function dropBoilerplateSections(fileName: string, rawCards: readonly Raw
  */
 export function isDocument(fileName: string, blocks: readonly MarkdownBlock[], rawCards: readonly RawCard[]): boolean {
   if (fractionWhere(rawCards, ({ question }) => isMarkdownQuestion(question)) >= 0.3) return false;
+  // The deepest heading level that starts a card, or 0 if the questions aren't headings.
   const cardLevel = rawCards.reduce((deepest, rawCard) => Math.max(deepest, rawCard.blocks[0]?.level ?? 0), 0);
   // A file whose only heading is its title isn't a one-card deck.
   if ((rawCards.length === 1 && cardLevel === 1) || DOCUMENT_NAME_PATTERN.test(fileName)) return true;
-  // An outline whose items aren't questions is more likely to be someone's notes.
+  // A lone question line, or an outline whose items aren't questions, is more likely to be someone's notes.
   if (cardLevel === 0 && (rawCards.length < 2 || rawCards.some(({ blocks: [firstBlock] }) => firstBlock?.marker))) {
     return true;
   }

@@ -7,13 +7,15 @@ import type { MarkdownLeaf } from './leaves.ts';
 export interface UnclosedMark {
   /** The line number, counted from 1. */
   readonly number: number;
+  /** The whole line. */
   readonly text: string;
   readonly mark: '```' | '<!--' | '$$';
 }
 
+/** Accumulates a file's blocks. Call `addLeaves` for each chunk of the file, in order. */
 export class BlockCollector {
   readonly blocks: MarkdownBlock[] = [];
-  /** HTML comments, keyed by the line number of the block that they're in or directly below. */
+  /** HTML comments, keyed by the line number of the block that they're in or below, or by 0 above the first block. */
   readonly comments = new Map<number, string[]>();
   readonly openMarks: UnclosedMark[] = [];
   private readonly lines: readonly string[];
@@ -22,9 +24,9 @@ export class BlockCollector {
   /** The number of blank lines since the last block. */
   private pendingBlankLines = 0;
 
-  constructor(lines: readonly string[], firstLine: number) {
+  constructor(lines: readonly string[], firstLineIndex: number) {
     this.lines = lines;
-    this.nextLineIndex = firstLine;
+    this.nextLineIndex = firstLineIndex;
   }
 
   /**
@@ -33,9 +35,9 @@ export class BlockCollector {
    */
   addLeaves(leaves: readonly MarkdownLeaf[], offset: number, end: number): void {
     for (const leaf of leaves) {
-      const items = leaf.items.map((item) => item + offset);
+      const itemLineIndexes = leaf.items.map((item) => item + offset);
       this.addLinesUpTo(leaf.from + offset);
-      this.addLeaf({ ...leaf, from: leaf.from + offset, to: leaf.to + offset, items });
+      this.addLeaf({ ...leaf, from: leaf.from + offset, to: leaf.to + offset, items: itemLineIndexes });
       this.nextLineIndex = leaf.to + offset;
     }
     this.addLinesUpTo(end);
@@ -59,10 +61,12 @@ export class BlockCollector {
     else if (kind === 'underlined') this.addUnderlined(leaf);
     else if (kind === 'heading') this.addText(leaf, content, getHeadingFields(leaf));
     else if (kind === 'formula') {
+      // The first line may have text before its `$$`, so it's a text block. The other lines are treated as code.
       this.add(from, leaf, { words: content.trim() });
       this.add(from + 1, leaf, { kind: 'code', source: this.lines.slice(from + 1, to).join('\n') });
     } else {
-      // The parser continues a table until a blank line, but a deck may put its next label directly below the last row.
+      // A table row. The parser continues a table until a blank line, but a deck may put its next label directly below
+      // the last row, so a line without a pipe is added as text.
       const words = this.getLine(from).replace(/^[\s>]+/, '');
       const cells = leaf.cells.map((cell) => extractComments(cell).text.trim());
       this.addText(leaf, words, words.includes('|') ? { kind, cells } : {});
@@ -89,7 +93,7 @@ export class BlockCollector {
     this.add(to - 1, leaf, { kind: level === 2 ? 'rule' : 'text' });
   }
 
-  /** Adds a block for each line of `content`. */
+  /** Adds a block for each line of `content`, and records its comments and unclosed delimiters. */
   private addText(leaf: MarkdownLeaf, content: string, overrides: Partial<MarkdownBlock> = {}): void {
     const { text, comments } = extractComments(content);
     const originalLines = content.split('\n');
@@ -98,15 +102,19 @@ export class BlockCollector {
       const originalLine = originalLines[lineOffset]?.trim() ?? '';
       const words = line.trim();
       const source = (overrides.source ?? this.getLine(index)).replace(originalLine, () => words).trimEnd();
-      // Obsidian may store a schedule in a callout of its own.
-      const isEmpty = (words === '' && originalLine !== '') || words.startsWith('[!sr');
-      if (!isEmpty) this.add(index, leaf, { ...overrides, words, source });
+      // Skip a line that only had a comment, and the callout line that Obsidian may put above a schedule.
+      const shouldSkip = (words === '' && originalLine !== '') || words.startsWith('[!sr');
+      if (!shouldSkip) this.add(index, leaf, { ...overrides, words, source });
       for (const comment of comments.get(lineOffset) ?? []) this.addComment(comment);
       if (maskCodeAndFormulas(words).includes('<!--')) this.addOpenMark(index, '<!--');
       if (/^(?:[QA]: *)?\$\$$/.test(words)) this.addOpenMark(index, '$$');
     }
   }
 
+  /**
+   * Adds the block that starts at line `index`, with its list nesting and marker. `leaf` is `undefined` for a line that
+   * isn't in the syntax tree.
+   */
   private add(index: number, leaf: MarkdownLeaf | undefined, overrides: Partial<MarkdownBlock>): void {
     const { items = [], isQuoted = false, from = index } = leaf ?? {};
     const line = this.getLine(index);
@@ -157,13 +165,19 @@ export const LABEL_BEFORE_FENCE = /^[QA]: *(?=```|~~~)/;
 
 const measureIndent = (line: string): number => (/^[\s>]*/.exec(line)?.[0] ?? '').replaceAll('\t', '    ').length;
 
-/** A heading in a blockquote or a nested list is part of an answer, so it's treated as ordinary text. */
+/**
+ * A heading in a blockquote or a nested list is part of an answer, so it's treated as ordinary text, as is an empty
+ * one.
+ */
 const getHeadingFields = ({ level, items, isQuoted, content }: MarkdownLeaf): Partial<MarkdownBlock> =>
   isQuoted || items.length > 1 || content === '' ? {} : { kind: 'heading', level };
 
 const MAX_UNDERLINED_HEADING_CHARACTERS = 100;
 
-/** Decks also end a side with `---` and often omit the blank line above it, which makes the text parse as a heading. */
+/**
+ * Whether underlined text is really a heading. Decks also end a side with `---` and often omit the blank line above it,
+ * which makes the side parse as a heading.
+ */
 function isUnderlinedHeading({ content, level }: MarkdownLeaf, above: MarkdownBlock | undefined): boolean {
   if (content.includes('\n')) return false;
   if (level === 1 || looksLikeQuestion(content)) return true;

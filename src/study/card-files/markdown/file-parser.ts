@@ -39,6 +39,9 @@ function findCommentEnd(state: StateBlock, from: number): number {
 
 /**
  * A block rule for an HTML comment that's on lines of its own. It can contain anything, including commented-out cards.
+ *
+ * Like every markdown-it block rule, this returns whether it matches. Unless `isSilent` is set, it also adds a token
+ * and advances `state.line`.
  */
 function parseCommentBlock(state: StateBlock, startLine: number, endLine: number, isSilent: boolean): boolean {
   const start = getLineStart(state, startLine);
@@ -60,8 +63,10 @@ function parseCommentBlock(state: StateBlock, startLine: number, endLine: number
  */
 function parseFormulaBlock(state: StateBlock, startLine: number, endLine: number, isSilent: boolean): boolean {
   const content = getLineText(state, startLine);
+  // The line must have an odd number of `$$` outside inline code, so that the last one opens a formula.
   if (!content.includes('$$') || content.replaceAll(/`[^`]*`/g, '').split('$$').length % 2 === 1) return false;
   let lastLine = startLine + 1;
+  // Look for the closing `$$`, but give up at a blank line or a heading.
   while (lastLine < endLine && !/^$|^#{1,6} |\$\$/.test(getLineText(state, lastLine))) lastLine++;
   if (lastLine === endLine || !getLineText(state, lastLine).includes('$$')) return false;
   if (isSilent) return true;

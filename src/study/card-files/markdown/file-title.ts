@@ -2,8 +2,8 @@ import type { RawCard } from './block.ts';
 import type { MarkdownFile } from './markdown-file.ts';
 
 /**
- * Returns the deck name or title from the file's front matter. Falls back on its opening heading, if all the cards are
- * under that heading, and then on an empty string.
+ * Returns the deck name or title from the file's front matter. Falls back on the opening heading, if it's the only
+ * level-1 heading and isn't part of a card, and then on ''.
  */
 export function findFileTitle({ frontMatter, blocks }: MarkdownFile, rawCards: readonly RawCard[]): string {
   const declaredTitle = ['cards-deck', 'deck', 'title', 'name']
@@ -17,12 +17,15 @@ export function findFileTitle({ frontMatter, blocks }: MarkdownFile, rawCards: r
     : stripMarkup(firstBlock.words.slice(0, 300));
 }
 
-/** Only finds a string that's on the same line as its key. */
+/**
+ * Returns the string on the same line as `key`, without quotes or a trailing comment. Any other kind of value gives ''.
+ */
 function getFrontMatterValue(frontMatter: string, key: string): string {
   const value = new RegExp(`^${key} ?[:=](.{0,300})`, 'im').exec(frontMatter)?.[1]?.trim() ?? '';
   return /^(["'])(.*)\1/.exec(value)?.[2] ?? value.replace(/^[[{|>#].*| #.*/, '');
 }
 
+/** Removes images and hashtags, and reduces links, emphasis and inline code to their text. */
 const stripMarkup = (heading: string): string =>
   heading
     .replaceAll(/!\[[^\]]*\]\([^)]*\)|\s#\p{L}\S*/gu, '')

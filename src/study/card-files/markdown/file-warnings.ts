@@ -14,6 +14,9 @@ import type { MarkdownFile } from './markdown-file.ts';
 import { isMarkdownQuestion } from './question-lines.ts';
 import { isPropertyLine } from './tagged-cards.ts';
 
+/**
+ * Warnings point to a `SourceRow`. For Markdown, that's the first line's number and up to three blocks as a preview.
+ */
 export function blocksToSourceRow(blocks: readonly MarkdownBlock[], fileName: string): SourceRow {
   const previewBlocks = blocks.filter((block) => !isHorizontalRule(block)).slice(0, 3);
   const number = previewBlocks[0]?.number ?? 1;
@@ -51,6 +54,7 @@ export function* buildFileWarnings(
   const usedLineNumbers = new Set(rawCards.flatMap((rawCard) => rawCard.blocks).map(({ number }) => number));
   const isUnusedProse = (block: MarkdownBlock | undefined): boolean =>
     block !== undefined && !usedLineNumbers.has(block.number) && isProse(block);
+  // A passage is a run of unused prose up to a blank line, except that a heading stays with the text below it.
   const startsPassage = (block: MarkdownBlock, index: number): boolean =>
     !isUnusedProse(block) ||
     !isUnusedProse(blocks[index - 1]) ||
@@ -58,13 +62,17 @@ export function* buildFileWarnings(
   for (const passage of splitBlocksAt(blocks, startsPassage)) {
     if (isUnusedProse(passage[0])) yield { row: blocksToSourceRow(passage, fileName), kind: 'noCard' };
   }
+  // `convertRawCard` reports the comments that are on a card.
   for (const [number, texts] of comments) {
     const detail = usedLineNumbers.has(number) ? '' : texts.filter(isMeaningfulComment).join(' ').trim().slice(0, 300);
     if (detail !== '') yield { row: createRow(Math.max(1, number), ''), kind: 'aside', detail };
   }
 }
 
-/** Section headings, table headers, tags and properties only structure the file, so they don't count as prose. */
+/**
+ * Whether the learner should be told if this block isn't on a card. Table headers, tags, properties and headings that
+ * aren't questions only structure the file, so they don't count.
+ */
 function isProse(block: MarkdownBlock): boolean {
   if (block.kind === 'heading') return isMarkdownQuestion(block.words);
   if (block.kind === 'head' || isTagLine(block) || isPropertyLine(block)) return false;

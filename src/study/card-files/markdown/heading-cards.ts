@@ -20,24 +20,30 @@ export const findCardsBelowLines = (
 ): readonly RawCard[] =>
   questionLines.size === 0 ? [] : buildSectionCards(blocks, QUESTION_LINE_LEVEL, questionLines);
 
+/**
+ * Splits the blocks at each heading of `questionLevel` or above, and makes a card from each section. If there are
+ * `questionLines`, only they start cards, and headings just end them.
+ */
 function buildSectionCards(
   blocks: readonly MarkdownBlock[],
-  level: number,
+  questionLevel: number,
   questionLines: ReadonlySet<MarkdownBlock>,
 ): readonly RawCard[] {
   const getLevel = (block: MarkdownBlock): number => (questionLines.has(block) ? QUESTION_LINE_LEVEL : block.level);
-  const sections = splitBlocksAt(blocks, (block) => getLevel(block) > 0 && getLevel(block) <= level);
+  const sections = splitBlocksAt(blocks, (block) => getLevel(block) > 0 && getLevel(block) <= questionLevel);
   const ancestors = mapAncestorHeadings(sections.map(([heading]) => heading));
   return sections.flatMap(([heading, ...body], index) => {
     if (questionLines.size > 0 && !questionLines.has(heading)) return [];
     const [question, restOfLine] = questionLines.has(heading) ? splitQuestionLine(heading) : [heading.words, ''];
     const answer = buildAnswer(heading, restOfLine, body);
     const hasSubsections = (sections[index + 1]?.[0].level ?? 0) > getLevel(heading);
+    // A heading with subsections is only a card if it's a question and has an answer of its own.
     if (hasSubsections && (answer === '' || !isMarkdownQuestion(question))) return [];
     return { blocks: [heading, ...body], question, answer, topic: headingPathToTag(ancestors.get(heading)) };
   });
 }
 
+/** Matches a navigation link on its own line, such as `[Back to top](#top)`. */
 const BACK_TO_TOP_PATTERN = /^[*_]{0,2}\[[^\]]{0,20}\b(?:top|contents)\]\(#[\w-]*\)[*_]{0,2}$/i;
 
 /** `restOfLine` is the text that follows the question on the same line. */
@@ -49,8 +55,9 @@ function buildAnswer(heading: MarkdownBlock, restOfLine: string, blocks: readonl
 }
 
 /**
- * Returns the heading level with the most questions or, if few headings are questions, with the most distinct titles.
- * Subheadings inside answers tend to repeat the same titles, such as "Example".
+ * Returns the heading level with the most questions, counting only levels where at least half the headings are
+ * questions. Ties go to the level with the most distinct titles, because subheadings inside answers tend to repeat
+ * titles such as "Example".
  */
 function guessQuestionLevel(blocks: readonly MarkdownBlock[]): number {
   const headings = blocks.filter(({ level }) => level > 0);

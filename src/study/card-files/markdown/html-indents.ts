@@ -3,7 +3,10 @@
  */
 const BLOCK_TAG_PATTERN = /^\s*<\/?(?:div|p|center|details|summary)(?:\s[^<>]*)?>/;
 
-/** As in CommonMark, an HTML block starts with a tag at the beginning of a line, and ends at a blank line. */
+/**
+ * Removes the indent inside `<div>`, `<details>` and similar elements. As in CommonMark, an HTML block starts with a
+ * tag at the beginning of a line, and ends at a blank line.
+ */
 export function dedentHtmlBlocks(side: string): string {
   if (!side.includes('<')) return side;
   let isInHtml = false;

@@ -30,10 +30,14 @@ export function isMarkdown(file: TextFile): boolean {
   return classifyText(fenced ? { name: '', text: fenced.text } : file) !== 'rows';
 }
 
-/** Whether only the text's layout distinguishes it from rows. Releases up to 1.4.0 read such text as a table. */
+/**
+ * Whether the text is plain questions and answers, which only their layout distinguishes from rows. Releases up to
+ * 1.4.0 read such text as a table.
+ */
 export const isOnlyPlainQuiz = (file: TextFile): boolean =>
   !hasMarkdownExtension(file.name) && classifyText(file) === 'plainQuiz';
 
+/** Classifies the text from a sample of its start. `plainQuiz` means questions and answers with no Markdown syntax. */
 function classifyText({ name, text }: TextFile): 'rows' | 'markdown' | 'plainQuiz' {
   const { blocks, parseNextChunk } = openMarkdownFile(text.slice(0, SAMPLE_CHARACTERS));
   // Parse the whole sample, which fills `blocks`.
@@ -41,6 +45,7 @@ function classifyText({ name, text }: TextFile): 'rows' | 'markdown' | 'plainQui
   const isAnki = readHeaders(blocks.slice(0, 20).map(({ source }) => source)).isAnki;
   if (isAnki || blocks.every(({ kind }) => kind === 'code')) return 'rows';
   const headings = blocks.filter(({ level }) => level > 0);
+  // A lone Markdown table is read as rows, even in a `.md` file.
   if (headings.length < 2 && fractionWhere(blocks, ({ source }) => source.startsWith('|')) > 0.6) return 'rows';
   if (hasMarkdownExtension(name)) return 'markdown';
   if (/\.[ct]sv$/i.test(name) || fractionWhere(blocks, ({ maskedText }) => /\S\t/.test(maskedText)) > 0.3) {
@@ -58,6 +63,7 @@ function suggestsMarkdown(block: MarkdownBlock): boolean {
   return isHeading || isObsidianDivider(block) || hasDeckTag(block) || /^<details\b/i.test(maskedText);
 }
 
+/** Whether any card has explicit syntax, or most of the text parses as Obsidian cards or as questions with answers. */
 function hasMarkdownCards(blocks: readonly MarkdownBlock[]): boolean {
   const findAnsweredCards = (style: keyof typeof cardFindersByStyle) =>
     cardFindersByStyle[style](blocks, '').filter(({ answer }) => answer !== '');

@@ -6,42 +6,50 @@ import { hasQuizOptions, parseSideLabel } from './labels.ts';
 import { buildSideText } from './side-text.ts';
 
 export function findLabelledCards(blocks: readonly MarkdownBlock[]): readonly RawCard[] {
-  const cards: MarkdownBlock[][] = [];
-  let currentCard: MarkdownBlock[] | undefined;
+  const blocksByCard: MarkdownBlock[][] = [];
+  let currentBlocks: MarkdownBlock[] | undefined;
   let isInAnswer = false;
   const hasClozes = blocks.some(isClozeCard);
+  // Each section runs from one question label to the next. It either starts a card or continues the current one.
   for (const section of splitBlocksAt(blocks, (block) => parseSideLabel(block, 'question') !== null)) {
-    if (currentCard === undefined || startsCard(section, cards[0]?.[0] ?? section[0])) {
-      currentCard = [];
-      cards.push(currentCard);
+    if (currentBlocks === undefined || startsCard(section, blocksByCard[0]?.[0] ?? section[0])) {
+      currentBlocks = [];
+      blocksByCard.push(currentBlocks);
       isInAnswer = false;
     }
     const hasAnswer = section.some(isAnswerLabel);
     for (const block of section) {
       const isLabel = isAnswerLabel(block);
-      const isCloze = hasClozes && startsWithC(block) && (hasBlankLineAbove(block) || hasBrackets(block));
-      if (currentCard?.[0] && !isLabel && (isInAnswer || !hasAnswer) && (isCloze || endsCard(block, currentCard[0]))) {
-        currentCard = undefined;
+      const startsClozeCard = hasClozes && startsWithC(block) && (hasBlankLineAbove(block) || hasBrackets(block));
+      // A card can't end before its answer label, if it has one. Blocks after its end are dropped until the next card.
+      if (
+        currentBlocks?.[0] &&
+        !isLabel &&
+        (isInAnswer || !hasAnswer) &&
+        (startsClozeCard || endsCard(block, currentBlocks[0]))
+      ) {
+        currentBlocks = undefined;
       }
       isInAnswer ||= isLabel;
-      currentCard?.push(block);
+      currentBlocks?.push(block);
     }
   }
-  const areTagsCommon = fractionWhere(cards, (card) => card.some(isTagField)) > 0.5;
-  return cards.map((card) => {
+  const areTagsCommon = fractionWhere(blocksByCard, (cardBlocks) => cardBlocks.some(isTagField)) > 0.5;
+  return blocksByCard.map((cardBlocks) => {
     // Releases up to 1.1.0 ended every card at "C: ", even if it was one of the question's options.
-    const legacyEnd = card.findIndex((block) => startsWithC(block));
-    const wasTruncated = legacyEnd > 0 && (card.slice(0, legacyEnd).some(isAnswerLabel) || !card.some(isAnswerLabel));
-    const rawCard = endAtClosingDetails(buildLabelledCard(card, areTagsCommon), areTagsCommon);
+    const legacyEnd = cardBlocks.findIndex((block) => startsWithC(block));
+    const wasTruncated =
+      legacyEnd > 0 && (cardBlocks.slice(0, legacyEnd).some(isAnswerLabel) || !cardBlocks.some(isAnswerLabel));
+    const rawCard = endAtClosingDetails(buildLabelledCard(cardBlocks, areTagsCommon), areTagsCommon);
     return wasTruncated
-      ? { ...rawCard, formerQuestion: buildLabelledCard(card.slice(0, legacyEnd), true).question }
+      ? { ...rawCard, formerQuestion: buildLabelledCard(cardBlocks.slice(0, legacyEnd), true).question }
       : rawCard;
   });
 }
 
 /**
  * A card that starts inside a `<details>` element ends with that element. Releases up to 1.4.0 ran on into the next
- * one.
+ * element.
  */
 function endAtClosingDetails(rawCard: RawCard, areTagsCommon: boolean): RawCard {
   const { blocks, question, answer } = rawCard;
@@ -53,6 +61,7 @@ function endAtClosingDetails(rawCard: RawCard, areTagsCommon: boolean): RawCard 
 }
 
 const startsWithC = ({ maskedText }: MarkdownBlock): boolean => maskedText.startsWith('C: ');
+/** Whether the line has `[text]` that's neither a link nor an index such as `a[0]`. */
 const hasBrackets = ({ maskedText }: MarkdownBlock): boolean => /(?:^|\W)\[[^[\]]+\](?!\()/.test(maskedText);
 
 /**
@@ -65,8 +74,8 @@ const isClozeCard = (block: MarkdownBlock, index: number): boolean =>
 const isAnswerLabel = (block: MarkdownBlock): boolean => parseSideLabel(block, 'answer') !== null;
 
 /**
- * Whether a question label starts a new card while the previous card is still open. `firstLabel` is the file's first
- * question label.
+ * Whether a question label starts a new card while the previous card is still open. A label needs less evidence if it's
+ * written like `firstLabel`, the file's first question label.
  */
 function startsCard(
   [block, ...below]: readonly [MarkdownBlock, ...MarkdownBlock[]],
@@ -103,6 +112,7 @@ export function findAnswerLabelIndex(blocks: readonly MarkdownBlock[]): number {
   return wordLabelIndex !== undefined && hasQuizOptions(linesBetween.join('\n')) ? wordLabelIndex : firstLabelIndex;
 }
 
+/** Returns one side's Markdown, without the label on its first block. */
 export function extractLabelledSide(
   [labelBlock, ...below]: readonly MarkdownBlock[],
   side: 'question' | 'answer',
@@ -116,7 +126,10 @@ export const isTagField = ({ maskedText }: MarkdownBlock): boolean => /^Tags: /i
 export const parseTagField = (block: MarkdownBlock | undefined): readonly string[] =>
   block?.words.slice('Tags:'.length).match(/[^\s,#]+/g) ?? [];
 
-/** Unless most cards have tags, a line of prose such as "Tags: names that never move" is part of the answer. */
+/**
+ * Splits a card's blocks into its question, answer and tags. Unless most cards have tags, a line of prose such as
+ * "Tags: names that never move" stays in the card's text.
+ */
 function buildLabelledCard(cardBlocks: readonly MarkdownBlock[], areTagsCommon: boolean): RawCard {
   const isProse = ({ words }: MarkdownBlock): boolean => /(?: \p{L}+){3}/u.test(words);
   const tagField = cardBlocks.findLast((block) => isTagField(block) && (areTagsCommon || !isProse(block)));

@@ -9,8 +9,9 @@ export interface SideLabel {
 }
 
 /**
- * Matches one of `names`, optionally numbered or bold, followed by its punctuation. The group `alone` matches if the
- * name is on its own, with no punctuation.
+ * Matches one of `names`, optionally numbered or bold, followed by a colon or, after a number, by `.` or `)`. Examples
+ * are `Q:`, `**Question**:` and `Q1.`. The group `alone` matches if the name has nothing after it. Group 1 is the bold
+ * marker.
  */
 const buildLabelPattern = (names: string): RegExp =>
   new RegExp(
@@ -23,6 +24,7 @@ const labelPatterns = {
   answer: buildLabelPattern('A|Answer|Back|Back Extra|Antwort|Ans'),
 };
 
+/** Returns `null` if the block doesn't start with a label for this side. */
 export function parseSideLabel(
   { words, level }: Pick<MarkdownBlock, 'words' | 'level'>,
   side: keyof typeof labelPatterns,
@@ -40,13 +42,17 @@ export function parseSideLabel(
   };
 }
 
-/** In a quiz, "A:" is the first option, and "B:" follows it. */
+/** Whether a line starts with "B:", "B." or "B)", in which case "A:" is a quiz's first option and not a label. */
 export const hasQuizOptions = (text: string): boolean => /^[\s>*_-]{0,40}B[*_]{0,2}[:.)]/m.test(text);
 
-/** In "A: Atomicity" followed by "C: Consistency", the letter is part of the answer and not a label. */
+/**
+ * Whether lines start with other letters too, as in "A: Atomicity" followed by "C: Consistency". The "A:" is then part
+ * of the answer and not a label.
+ */
 export const isLetteredList = (text: string): boolean =>
   hasQuizOptions(text) || /^[*_]{0,2}[C-PR-Z][*_]{0,2}:\W/m.test(text);
 
+/** Removes a leading label such as "A:" or "Answer:". "Back:" and the "A:" of a lettered list are kept. */
 export function stripAnswerLabel(answer: string): string {
   const [firstLine = ''] = answer.split('\n', 1);
   // Neither `a:hover`, `a1.large` nor `A:\` begins with a label.

@@ -18,6 +18,7 @@ export interface MarkdownLeaf {
   /** The index of the first line of each enclosing list item, outermost first. */
   readonly items: readonly number[];
   readonly isQuoted: boolean;
+  /** The cells of a table row. Empty for other kinds. */
   readonly cells: readonly string[];
   /** Whether this is an unclosed code fence. */
   readonly isOpen: boolean;
@@ -72,6 +73,7 @@ function collectLeaves(
   return leaves;
 }
 
+/** Returns the fields of the leaf that starts at `tokens[index]`, or `undefined` if that token doesn't start one. */
 function readLeaf(
   tokens: readonly Token[],
   index: number,
@@ -108,8 +110,8 @@ function readRowCells(tokens: readonly Token[], start: number): readonly string[
 }
 
 /**
- * A fence also counts as unclosed if it contains another fence's opening line, because it was only closed by that other
- * fence's closing line.
+ * Whether a code fence is unclosed. That includes a fence that contains another's opening line, such as "```js",
+ * because it was only closed by that other fence's closing line.
  */
 function isOpenFence({ content, markup, map }: Token): boolean {
   const isMissingClosingFence = map !== null && content.split('\n').length === map[1] - map[0];

@@ -10,7 +10,10 @@ import { canEndExpression, isWordCharacter, isOnlyLetters } from './word-boundar
  */
 export const maskText = ({ length }: string): string => '\0'.repeat(length);
 
-/** `maskedText` is `text` with the ranges that must not be escaped masked out. */
+/**
+ * Puts a backslash before each symbol that Markdown would misread. `maskedText` is `text` with the ranges that must not
+ * be escaped masked out by `maskText`.
+ */
 export function escapeLiteralSymbols(text: string, maskedText: string): string {
   const { prose, dollarOffsets } = maskCodeAndFormulas(maskedText);
   const literalBackslashes = findLiteralBackslashes(prose);
@@ -61,6 +64,7 @@ function maskCodeAndFormulas(text: string): { readonly prose: string; readonly d
       isClosed && !isFormula(tex, text[index - 1], text.slice(tokenPattern.lastIndex, tokenPattern.lastIndex + 3));
     hasFalseFormula ||= isFalseFormula;
     if (matchedText === '$' || isFalseFormula || (tex !== undefined && !isClosed)) {
+      // The opening `$` is literal. Resume straight after it, because the closing one may open a real formula.
       dollarOffsets.push(index);
       tokenPattern.lastIndex = index + 1;
       continue;
@@ -78,15 +82,18 @@ function maskCodeAndFormulas(text: string): { readonly prose: string; readonly d
 const isProse = (text: string): boolean => /[a-z]{3} [a-z]{3}/i.test(text) && !/[\\^_{=+<>]/.test(text);
 
 /**
- * Guesses whether `$tex$` is a formula. One that touches a word usually needs TeX syntax, as in `H$_2$O`, or a suffix,
- * as in `$n$th`.
+ * Guesses whether `$tex$` is a formula, given the character `before` it and the first few `after` it. One that touches
+ * a word usually needs TeX syntax, as in `H$_2$O`, or a suffix, as in `$n$th`.
  */
 function isFormula(tex: string, before: string | undefined, after: string): boolean {
+  // A TeX command, or a leading subscript or superscript, unless it's a path such as `$HOME\bin`.
   if (/\\[a-z{}]|^[_^].{0,20}$/i.test(tex) && !/^[A-Z_]{3,}\\/.test(tex)) return true;
   if (isWordCharacter(before) && !/^\(.*\)$|^\w(?:[_^]\w)?$/.test(tex)) return false;
   if (/[\w)}]\^/.test(tex)) return true;
+  // Shell syntax, as in `$USER/$HOST` or `$?,$!`.
   if (/.["/]$|^[#?@]./.test(tex)) return false;
   const hasSuffix = /^(?:th|st|nd|rd|s)\b/.test(after) && /[\w)}]$/.test(tex);
+  // The closing `$` may really start a variable, as in `$name`, `${name}` or `$(command)`.
   const startsVariableName =
     isWordCharacter(after[0]) || /^(?:\{|_\w)/.test(after) || (after[0] === '(' && /^\(|[:=+,;-]$/.test(tex));
   return hasSuffix || !startsVariableName;
@@ -127,6 +134,7 @@ function findLiteralEmphasis(prose: string): readonly number[] {
     const opener = openers.get(delimiter.charAt(0));
     const before = prose[index - 1] ?? ' ';
     const after = prose[index + delimiter.length] ?? ' ';
+    // A blank line or a new list item ends any open emphasis.
     if (delimiter.startsWith('\n')) openers = new Map();
     else if (opener && isFlanking(delimiter, before, after)) {
       const isLiteral = !isEmphasis(prose, opener, run);
@@ -162,14 +170,17 @@ function isEmphasis(prose: string, opener: DelimiterRun, closer: DelimiterRun): 
   const after = prose.slice(end, end + 2);
   const opensInWord = canEndExpression(before.at(-1));
   const closesInWord = isWordCharacter(after[0]);
+  // `__name__` is bold, unless it's a well-known identifier or looks like a member or a call.
   if (opener.delimiter === '__' && /^\w+$/.test(inside)) {
     return !DUNDER_NAME_PATTERN.test(inside) && !/\w\.$/.test(before) && !/^(?:\(|\.\w)/.test(after);
   }
   // Vocabulary lists often make part of a word bold.
   if (isOnlyLetters(inside) && opener.delimiter === '**' && closer.delimiter === '**') return true;
+  // Double delimiters are literal in `2**n**m`, `x**2**(y)` or a glob such as `src/**/a/**`.
   if (opener.delimiter.length > 1 && closer.delimiter.length > 1) {
     return !(opensInWord && (closesInWord || after[0] === '(')) && !(before.endsWith('/') && inside.startsWith('/'));
   }
+  // A single delimiter that touches a word may only emphasise letters, and only one of the pair may touch a word.
   if (opensInWord) return isOnlyLetters(inside) && !closesInWord;
   if (closesInWord) return isOnlyLetters(inside) && !/\S$/.test(before);
   return !areWildcards(before, inside, after);

@@ -39,7 +39,7 @@ export interface MarkdownReadOptions {
 }
 
 export interface StyleGuess {
-  /** The styles that we guessed for the files. Empty if they all look like documents instead of decks. */
+  /** The styles that we guessed for the files. Empty if no style fits any of them. */
   readonly guessed: readonly MarkdownStyle[];
   /** The number of cards that each style would produce. Styles that produce none are omitted. */
   readonly counts: ReadonlyMap<MarkdownStyle, number>;
@@ -53,9 +53,13 @@ interface ScannedFile {
   readonly name: string;
   readonly file: MarkdownFile;
   readonly rawCards: readonly RawCard[];
+  /** Whether the file seems to come from Obsidian or Logseq. */
   readonly isVault: boolean;
 }
 
+/**
+ * Fails with `tooMany` if the files exceed `MAX_IMPORT_CARDS`, and with `unknownMarkdown` if no style finds any cards.
+ */
 export async function readMarkdownCards(
   files: readonly TextFile[],
   options: MarkdownReadOptions,
@@ -69,16 +73,18 @@ export async function readMarkdownCards(
     const pause: YieldWithProgress = (fraction) => options.pause((index + fraction) / files.length / 2);
     const file = openMarkdownFile(text);
     if (!(await parseWithinCardLimit(remainingCards, name, file, { ...options, pause }))) return failed('tooMany');
-    const markedByStyle = await findCardsInEachStyle(name, file, () => pause(1));
-    // Questions without a question mark are weak evidence, so they only decide the style if nothing else does.
+    const markedCardsByStyle = await findCardsInEachStyle(name, file, () => pause(1));
+    // "Marked" cards leave out plain lines that have no question mark. Such lines are weak evidence, so they only
+    // decide the style if nothing else does.
     const guessedStyle =
-      guessMarkdownStyle(name, file, markedByStyle) ?? (isPlainQuiz(markedByStyle.lines, file.blocks) ? 'lines' : null);
+      guessMarkdownStyle(name, file, markedCardsByStyle) ??
+      (isPlainQuiz(markedCardsByStyle.lines, file.blocks) ? 'lines' : null);
     const style = options.style ?? guessedStyle;
     const mayBeLines = guessedStyle === null || guessedStyle === 'lines' || style === 'lines';
-    const lines = mayBeLines
-      ? addUnmarkedCards(markedByStyle.lines, file.blocks, options.doubtfulLines)
-      : markedByStyle.lines;
-    const cardsByStyle = { ...markedByStyle, lines };
+    const lineCards = mayBeLines
+      ? addUnmarkedCards(markedCardsByStyle.lines, file.blocks, options.doubtfulLines)
+      : markedCardsByStyle.lines;
+    const cardsByStyle = { ...markedCardsByStyle, lines: lineCards };
     const rawCards = style === null ? [] : cardsByStyle[style];
     remainingCards -= countResultingCards(rawCards);
     if (remainingCards < 0) return failed('tooMany');
@@ -146,7 +152,7 @@ async function convertFiles(
   const cards: FileCard[] = [];
   const warnings: ImportWarning[] = [];
   const images: (readonly [SourceRow, string])[] = [];
-  const items = new Map(files.flatMap(({ file }) => collectReferenceTargets(file.blocks)));
+  const referenceTargets = new Map(files.flatMap(({ file }) => collectReferenceTargets(file.blocks)));
   for (const [fileIndex, { name, file, rawCards, isVault }] of files.entries()) {
     for (const [cardIndex, rawCard] of rawCards.entries()) {
       await pause((1 + (fileIndex + cardIndex / rawCards.length) / files.length) / 2);
@@ -156,7 +162,13 @@ async function convertFiles(
         if (id !== undefined && !path.startsWith('data:')) images.push([row, path]);
         return id;
       };
-      const result = await convertRawCard(rawCard, row, { file, now, findImage: findAndRecordImage, items, isVault });
+      const result = await convertRawCard(rawCard, row, {
+        file,
+        now,
+        findImage: findAndRecordImage,
+        items: referenceTargets,
+        isVault,
+      });
       if (result.card) cards.push(result.card);
       warnings.push(...result.remarks);
     }
@@ -170,7 +182,7 @@ async function convertFiles(
   };
 }
 
-/** Tags each card with the headings above it. */
+/** Tags each card with the headings above it, apart from those that are questions or part of a card. */
 function addTopicTags(rawCards: readonly RawCard[], blocks: readonly MarkdownBlock[]): readonly RawCard[] {
   const cardBlocks = new Set(rawCards.flatMap((rawCard) => rawCard.blocks));
   const ancestors = mapAncestorHeadings(

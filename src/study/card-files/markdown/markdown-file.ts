@@ -12,28 +12,29 @@ export interface MarkdownFile extends Pick<BlockCollector, 'blocks' | 'comments'
 
 const LINES_PER_CHUNK = 2000;
 
+/** Only reads the front matter. `blocks` starts empty, so call `parseNextChunk` until it returns 1. */
 export function openMarkdownFile(text: string): MarkdownFile {
   const lines = splitIntoCleanLines(text);
-  const { frontMatter, end } = parseFrontMatter(lines);
-  const collector = new BlockCollector(lines, end);
+  const { frontMatter, end: frontMatterEnd } = parseFrontMatter(lines);
+  const collector = new BlockCollector(lines, frontMatterEnd);
   const lastCommentEnd = lines.findLastIndex((line) => line.includes('-->'));
-  let from = end;
+  let chunkStart = frontMatterEnd;
   const parseNextChunk = (): number => {
-    for (let chunkSize = LINES_PER_CHUNK; from < lines.length; chunkSize *= 2) {
-      const to = findChunkEnd(lines, from + chunkSize);
+    for (let chunkSize = LINES_PER_CHUNK; chunkStart < lines.length; chunkSize *= 2) {
+      const chunkEnd = findChunkEnd(lines, chunkStart + chunkSize);
       const chunk = lines
-        .slice(from, to)
+        .slice(chunkStart, chunkEnd)
         .map((line) => line.replace(LABEL_BEFORE_FENCE, ''))
         .join('\n');
       const leaves = parseMarkdownLeaves(`${chunk}\n`);
-      const endsInComment = to <= lastCommentEnd && chunk.lastIndexOf('<!--') > chunk.lastIndexOf('-->');
+      const endsInComment = chunkEnd <= lastCommentEnd && chunk.lastIndexOf('<!--') > chunk.lastIndexOf('-->');
       // If the chunk ends inside a code fence or a comment, retry with one twice the size.
-      if (to < lines.length && (leaves.at(-1)?.isOpen || endsInComment)) continue;
-      collector.addLeaves(leaves, from, to);
-      from = to;
+      if (chunkEnd < lines.length && (leaves.at(-1)?.isOpen || endsInComment)) continue;
+      collector.addLeaves(leaves, chunkStart, chunkEnd);
+      chunkStart = chunkEnd;
       break;
     }
-    return Math.min(1, from / lines.length);
+    return Math.min(1, chunkStart / lines.length);
   };
   return {
     frontMatter,
@@ -45,8 +46,8 @@ export function openMarkdownFile(text: string): MarkdownFile {
 }
 
 /**
- * Ends a chunk before an unindented line that starts a block or, if there's none for a long way, before any line that
- * isn't in a list or table.
+ * Returns the index of the line after the chunk: the first unindented line from `minEnd` on that starts a block. If
+ * there's none for a long way, any unindented line will do, except a table row or a line such as `---`.
  */
 function findChunkEnd(lines: readonly string[], minEnd: number): number {
   for (let index = minEnd; index < lines.length; index++) {
@@ -92,6 +93,7 @@ function parseFrontMatter(lines: readonly string[]): { readonly frontMatter: str
   const firstLine = innerLines.find((line) => line !== '') ?? '';
   const isFrontMatter =
     /^(?:---|\+\+\+)$/.test(topLines[openingIndex] ?? '') &&
+    // The first line must be `key:` or `key =`, but not a question label or an Obsidian `::` card.
     /^(?!(?:Q|Question|Front) ?:)[\p{L}\d_"-]+ ?(?::(?!:)|=)/iu.test(firstLine) &&
     innerLines.every((line) => /^(?:[\p{L}\d_" -]+[:=]|[\s#[\]-]|$)/u.test(line));
   return isFrontMatter ? { frontMatter: innerLines.join('\n'), end: closingIndex + 1 } : { frontMatter: '', end: 0 };

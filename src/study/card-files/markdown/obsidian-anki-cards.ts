@@ -22,7 +22,7 @@ export const findObsidianAnkiCards = (blocks: readonly MarkdownBlock[]): readonl
     const noteBlocks = end < 0 ? section : section.slice(0, end + 1);
     const tagField = noteBlocks.findLast(isTagField);
     const contentBlocks = noteBlocks.slice(1).filter((block) => block !== tagField && block.maskedText !== 'END');
-    // The line with the note type may be missing.
+    // Skip the line with the note type. It's missing if the answer label is already the second line.
     const fields = findAnswerLabelIndex(contentBlocks) === 1 ? contentBlocks : contentBlocks.slice(1);
     const isReversed = /reversed/i.test(contentBlocks[0]?.words ?? '');
     return { blocks: noteBlocks, tags: parseTagField(tagField), isReversed, ...extractNoteSides(fields) };
@@ -30,6 +30,7 @@ export const findObsidianAnkiCards = (blocks: readonly MarkdownBlock[]): readonl
 
 const FIELD_NAME_PATTERN = /^\p{L}[\p{L}\p{N} ]{0,30}:(?: |$)/u;
 
+/** Uses the answer label if there is one, then named fields, and finally a one-line split at " A: ". */
 function extractNoteSides(fields: readonly MarkdownBlock[]): Pick<RawCard, 'question' | 'answer' | 'labels'> {
   const answerIndex = findAnswerLabelIndex(fields);
   const labelledQuestion = extractLabelledSide(

@@ -8,19 +8,22 @@ import { buildSideText, blocksToMarkdown } from './side-text.ts';
 import { isPropertyLine } from './tagged-cards.ts';
 import { isHighlight } from './word-boundaries.ts';
 
+/** A line with `?` separates a question from its answer. `??` does the same for a reversed card. */
 export const isObsidianDivider = ({ maskedText }: MarkdownBlock): boolean => maskedText === '?' || maskedText === '??';
 
 /** Matches `==text==`, optionally followed by `^[hint]` and by a footnote number such as `[^1]`. */
 const HIGHLIGHT_PATTERN = /==([^\s=](?:(?:[^=]|=[^=])*?[^\s=])?)==(?:\^\[([^[\]]*)\])?(?:\[\^(\d{1,3})\])?/g;
+/** Matches `#flashcards` or `#flashcards/deck/subdeck`, and captures the deck's path. */
 const DECK_TAG_PATTERN = /(?:^|\s)#flashcards?(?:\/([^\s#]+))?(?=\s|$)/gi;
 
 export const hasDeckTag = ({ maskedText }: MarkdownBlock): boolean => maskedText.search(DECK_TAG_PATTERN) >= 0;
 
+/** Consecutive blocks that are parsed together: usually a paragraph. */
 type Passage = readonly MarkdownBlock[];
 
 /**
- * Splits the blocks at blank lines, rules, tag lines and headings. In a file that ends its cards with `+++`, an answer
- * can contain blank lines.
+ * Splits the blocks at blank lines, rules, tag lines and headings. A blank line or heading next to a `?` divider stays
+ * in its passage. In a file that ends its cards with `+++`, an answer runs on until that marker.
  */
 export function splitIntoPassages(blocks: readonly MarkdownBlock[]): readonly Passage[] {
   const hasEndMarkers = blocks.some(({ maskedText }) => maskedText === '+++');
@@ -52,11 +55,11 @@ export function findObsidianCards(blocks: readonly MarkdownBlock[]): readonly Ra
     while ((remainingDeckTags.at(-1)?.number ?? Infinity) <= (rawCard.blocks[0]?.number ?? 0)) {
       deckTag = remainingDeckTags.pop();
     }
-    const paths = Array.from(
+    const deckPaths = Array.from(
       deckTag?.maskedText.slice(0, 1000).matchAll(DECK_TAG_PATTERN) ?? [],
       ([, path = '']) => path,
     );
-    const tags = paths.filter(Boolean).map((path) => path.replaceAll('/', '::'));
+    const tags = deckPaths.filter(Boolean).map((path) => path.replaceAll('/', '::'));
     const { question, formerQuestion } = rawCard;
     const legacyFields = formerQuestion !== undefined && { formerQuestion: stripDeckTags(formerQuestion) };
     return { ...rawCard, question: stripDeckTags(question), ...legacyFields, tags };
@@ -66,8 +69,9 @@ export function findObsidianCards(blocks: readonly MarkdownBlock[]): readonly Ra
 const stripDeckTags = (question: string): string => question.replaceAll(DECK_TAG_PATTERN, '').trim();
 
 /**
- * Parses each passage into cards. A table needs a blank line above it, so that blank line doesn't end the card's side,
- * and the passages on either side of it are joined.
+ * Parses each passage into cards. A table needs a blank line above it, which splits the passage. So if a card with a
+ * `?` divider starts with a table or is followed by one, we rejoin the neighbouring passage, unless that has cards of
+ * its own.
  */
 function parsePassages(passages: readonly Passage[]): readonly RawCard[] {
   const cardsByPassage = passages.map(parsePassage);
@@ -93,6 +97,10 @@ function parsePassages(passages: readonly Passage[]): readonly RawCard[] {
   });
 }
 
+/**
+ * A passage with a divider is one card. Otherwise, each `::` line is a card, and the other lines form one cloze card if
+ * they contain highlights or clozes.
+ */
 function parsePassage(passage: Passage): readonly RawCard[] {
   const dividerIndex = passage.findIndex(isObsidianDivider);
   const divider = passage[dividerIndex];
@@ -123,6 +131,7 @@ function parsePassage(passage: Passage): readonly RawCard[] {
   ];
 }
 
+/** Finds every `==text==`, including those that are really two comparisons, as in `i==n or a==b`. */
 const findEqualsPairs = ({ maskedText }: MarkdownBlock): readonly RegExpExecArray[] => [
   ...maskedText.matchAll(HIGHLIGHT_PATTERN),
 ];
@@ -139,6 +148,7 @@ function buildQuestion(blocks: Passage): string {
     : blocksToMarkdown(blocks);
 }
 
+/** Parses `question::answer`, or `question:::answer` for a reversed card. Returns one card or none. */
 function parseInlineCard(block: MarkdownBlock): readonly RawCard[] {
   if (block.kind !== 'text' || containsCloze(block.maskedText) || isPropertyLine(block)) return [];
   // Prefer colons that follow a space or a question mark, so that "What does std::move do? :: It casts" splits
@@ -157,6 +167,7 @@ function convertToClozes(blocks: Passage, findMatches: typeof findHighlights): s
     const chunks: string[] = [];
     let copiedUpTo = 0;
     for (const { 0: matchedText, 1: inside = '', 2: hint, 3: footnoteNumber, index } of findMatches(block)) {
+      // The match is from `maskedText`, so take the real text from `words`, skipping the opening `==`.
       const clozeText = insertClozeBreaks(block.words.slice(index + 2, index + 2 + inside.length));
       const hintSuffix = hint ? `::${insertClozeBreaks(hint.replaceAll('\0', ''))}` : '';
       clozeCount = Math.min(clozeCount + 1, 999);

@@ -9,11 +9,12 @@ export function findParagraphCards(blocks: readonly MarkdownBlock[]): readonly R
   // If there are no blank lines, questions and answers alternate. Otherwise, a one-line paragraph takes the next
   // paragraph as its answer.
   const isAlternating = !textBlocks.slice(1).some(hasBlankLineAbove);
-  let lastStart = -2;
+  let lastStartIndex = -2;
   const startsCard = (block: MarkdownBlock, index: number): boolean => {
+    // The block after a question is always its answer. `lastStartIndex` starts at -2 so that block 0 passes this test.
     const isStart =
-      index > lastStart + 1 && (index === 0 || isAlternating || hasBlankLineAbove(block)) && block.kind === 'text';
-    if (isStart) lastStart = index;
+      index > lastStartIndex + 1 && (index === 0 || isAlternating || hasBlankLineAbove(block)) && block.kind === 'text';
+    if (isStart) lastStartIndex = index;
     return isStart;
   };
   return splitBlocksAt(textBlocks, startsCard).map(([firstBlock, ...below]) => ({

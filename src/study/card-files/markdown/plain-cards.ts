@@ -10,7 +10,10 @@ import { type UnmarkedQuestion, findUnmarkedQuestions } from './unmarked-questio
 /** The learner's decision about all the lines that could be either a question or part of an answer. */
 export type AmbiguousLinesChoice = 'questions' | 'answers';
 
-/** `markedCards` are the cards found by the `lines` style, which were the only ones that releases up to 1.4.0 found. */
+/**
+ * Returns the cards of the `lines` style, with extra cards for plain questions that have no question mark.
+ * `markedCards` are the cards without those extras, which were the only ones that releases up to 1.4.0 found.
+ */
 export function addUnmarkedCards(
   markedCards: readonly RawCard[],
   blocks: readonly MarkdownBlock[],
@@ -25,10 +28,11 @@ export function addUnmarkedCards(
   if (candidates.length === 0) return markedCards;
   const isAccepted = ({ confidence }: UnmarkedQuestion): boolean =>
     confidence === 'certain' || (ambiguousLinesChoice ? ambiguousLinesChoice === 'questions' : confidence === 'likely');
-  const acceptedByLine = new Map(
+  const questionBlocksByFirstLine = new Map(
     candidates.filter(isAccepted).map(({ blocks: candidateBlocks }) => [candidateBlocks[0], candidateBlocks]),
   );
-  for (const [firstBlock, ...otherBlocks] of acceptedByLine.values()) {
+  // A question can span several lines, and only its first line starts a card.
+  for (const [firstBlock, ...otherBlocks] of questionBlocksByFirstLine.values()) {
     for (const block of otherBlocks) questionLines.delete(block);
     questionLines.add(firstBlock);
   }
@@ -37,7 +41,7 @@ export function addUnmarkedCards(
   );
   return findCardsBelowLines(blocks, questionLines).map((rawCard) => {
     const firstBlock = rawCard.blocks[0] as MarkdownBlock;
-    const questionBlocks = acceptedByLine.get(firstBlock) ?? [firstBlock];
+    const questionBlocks = questionBlocksByFirstLine.get(firstBlock) ?? [firstBlock];
     const legacyCard = markedCardsByLine.get(questionBlocks.at(-1) ?? firstBlock);
     const sides = questionBlocks.length > 1 ? splitSides(rawCard, questionBlocks.length) : rawCard;
     return {
@@ -55,7 +59,7 @@ const splitSides = ({ blocks }: RawCard, questionBlockCount: number): Pick<RawCa
   answer: stripAnswerLabel(blocksToMarkdown(blocks.slice(questionBlockCount))),
 });
 
-/** If most of the questions contain one of these separators, they're more likely to be table rows. */
+/** If at least half the questions contain one of these separators, they're more likely to be table rows. */
 const SEPARATOR_PATTERN = /[\t,;|:=~–—→⇒⟶↔•]|\s[-/>]\s|[-#*@/\\>%^&]{2}/;
 const MAX_LINES_PER_CARD = 8;
 

@@ -6,9 +6,13 @@ import { type MarkdownBlock, hasBlankLineAbove } from './block.ts';
 export const isMarkdownQuestion = (text: string): boolean =>
   looksLikeQuestion(text.replace(/(?:[*_\\ ]|<\/?b>|<br ?\/?>){1,9}$/, ''));
 
+/** Matches a line that starts with bold text: `**title**rest` or `__title__rest`. */
 const BOLD_LINE_PATTERN = /^(?<sign>\*\*|__)(?<title>(?:(?!\k<sign>).){1,2000})\k<sign>(?<rest>.*)$/;
 
-/** Returns the line's question, without its number or bold markers, and any text that follows it on the same line. */
+/**
+ * Splits a line that starts in bold into its question, without a number or bold markers, and the text after it. Text
+ * may only follow if the bold part is a question. Any other line is returned whole, apart from a trailing line break.
+ */
 export function splitQuestionLine({ words }: MarkdownBlock): readonly [question: string, rest: string] {
   const { title, rest = '' } = BOLD_LINE_PATTERN.exec(words)?.groups ?? {};
   const afterTitle = rest.replace(/^\s*(?:<br ?\/?>|\\$|[-–—:](?= |$))?\s*/, '');
@@ -19,6 +23,7 @@ export function splitQuestionLine({ words }: MarkdownBlock): readonly [question:
 }
 
 const isQuestion = (block: MarkdownBlock): boolean => isMarkdownQuestion(splitQuestionLine(block)[0]);
+/** Whether the block is unquoted text that's either outside any list or the first line of a top-level item. */
 export const isTopLevelText = ({ kind, isQuoted, depth, marker }: MarkdownBlock): boolean =>
   kind === 'text' && !isQuoted && depth === Number(marker !== '');
 
@@ -62,7 +67,10 @@ const lineFindersByFormat: Readonly<Record<string, (blocks: readonly MarkdownBlo
     }),
 };
 
-/** Returns the question lines for whichever format finds the most answered questions. */
+/**
+ * Returns the question lines for whichever format finds the most answered questions. Returns an empty set if fewer than
+ * half of that format's lines have an answer.
+ */
 export function findQuestionLines(blocks: readonly MarkdownBlock[]): ReadonlySet<MarkdownBlock> {
   const candidates = Object.values(lineFindersByFormat).map((findLines) => {
     const lines = findLines(blocks);
@@ -75,6 +83,7 @@ export function findQuestionLines(blocks: readonly MarkdownBlock[]): ReadonlySet
     return {
       lineSet,
       answeredCount: answeredLines.length,
+      // As with headings, question marks only count if at least half the lines have one.
       questionCount: questionCount >= lines.length / 2 ? questionCount : 0,
     };
   });

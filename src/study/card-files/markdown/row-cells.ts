@@ -21,7 +21,10 @@ const splitCells = (row: string): readonly string[] => row.trim().replace(/^\|/,
 export const countTableColumns = (delimiterRow: string): number =>
   splitCells(delimiterRow.replace(/^[\s>]+/, '')).length;
 
-/** Returns `null` if the row has no more than `width` cells. */
+/**
+ * Fits a row with too many cells into `width` columns. First it treats pipes in code, formulas and links as text, and
+ * then it joins any extra cells onto the last one. Returns `null` if the row has no text beyond `width` cells.
+ */
 export function splitOverflowingRow(line: string, width: number): RowCells | null {
   const isOverflowing = (cells: readonly string[]): boolean => cells.slice(width).some((cell) => cell.trim() !== '');
   const row = line.replaceAll('\\|', PIPE_PLACEHOLDER);

@@ -9,7 +9,7 @@ import type { MarkdownBlock } from './block.ts';
 /** The plug-in gives this due date to a new card whose siblings already have schedules. */
 const NEW_CARD_DATE = '2000-01-01';
 
-/** Returns `NaN` for anything but an ISO 8601 date or timestamp. */
+/** Converts an ISO 8601 date or timestamp to a study day. Returns `NaN` for any other text. */
 function parseStudyDay(text: string, { offset }: Instant): number {
   // oxlint-disable-next-line no-restricted-globals -- This converts a given date and does not read the clock.
   const time = /^\d{4}-\d\d-\d\d(?:T[\d:.]+(?:Z|[+-][\d:]+))?$/.test(text) ? Date.parse(text) : Number.NaN;
@@ -31,6 +31,7 @@ export function parseObsidianSchedules(comment: string, now: Instant): readonly 
       if (values[0] === NEW_CARD_DATE) return null;
       const isFsrs = values[0] === 'fsrs';
       const [due = '', interval, easeOrStability, difficulty, state] = values.slice(Number(isFsrs));
+      // FSRS state 0 is a new card.
       if (isFsrs && state === '0') return null;
       const dueDay = parseStudyDay(due, now);
       const intervalDays = Number(interval);
@@ -38,6 +39,7 @@ export function parseObsidianSchedules(comment: string, now: Instant): readonly 
       const strength = isFsrs
         ? { ease: 0, stability: Number(easeOrStability), difficulty: Number(difficulty) }
         : { ease: Number(easeOrStability) / 100 };
+      // `undefined` marks an invalid entry, which makes the whole comment invalid. `null` is a new card.
       if (![dueDay, intervalDays, ...Object.values(strength)].every(Number.isFinite)) return undefined;
       return toImportedMemory(
         { dueDay, intervalDays, lastDay: lastReviewDay || dueDay - intervalDays, ...strength },
@@ -47,7 +49,7 @@ export function parseObsidianSchedules(comment: string, now: Instant): readonly 
   return memories.includes(undefined) ? null : memories.map((memory) => memory ?? null);
 }
 
-/** Returns `null` for a new card, and `undefined` if the card's properties can't be parsed. */
+/** Returns `null` if the card has no due date, and `undefined` if its due date can't be parsed. */
 export function parseLogseqSchedule(blocks: readonly MarkdownBlock[], now: Instant): ImportedMemory | null | undefined {
   const getProperty = (name: string): string =>
     blocks

@@ -9,14 +9,19 @@ export interface LabelledSide {
   readonly text: string;
 }
 
+/** Matches an opening HTML tag, emphasis delimiters, or a blockquote or heading marker. */
 const OPENING_MARK_PATTERN =
   /<(?:b|strong|i|em|u|p|h[1-6]|span|div|blockquote)(?: [^<>]{0,200})?>|\*{1,3}|_{1,3}|> |#{1,6} /gi;
 const OPTIONAL_EMOJI = /(?:\p{Extended_Pictographic}\uFE0F? ?)?/u.source;
+/** Matches up to four opening marks and a short word that may be a label, as in `**Q1` or `<b>💡 Answer`. */
 const LABEL_START_PATTERN = new RegExp(
   `^${OPTIONAL_EMOJI}(?<marks>(?:(?:${OPENING_MARK_PATTERN.source})\\s*){0,4})${OPTIONAL_EMOJI}(?<label>[a-z]{1,8}(?: ?\\d{1,4})?)(?![\\p{L}\\p{N}])`,
   'iu',
 );
 
+/**
+ * Splits `**Q1:** Why?` into "Q1" and "Why?". Returns the text unchanged if it has no label, or nothing but a label.
+ */
 export function splitSideLabel(text: string, side: 'question' | 'answer', isOtherSideLabelled = false): LabelledSide {
   const unlabelled = { label: '', text };
   const match = LABEL_START_PATTERN.exec(text.trimStart());
@@ -24,6 +29,7 @@ export function splitSideLabel(text: string, side: 'question' | 'answer', isOthe
   const name = parseSideLabel({ words: `${label}:`, level: 0 }, side)?.name;
   if (!match || name === undefined) return unlabelled;
   const openMarks = marks.match(OPENING_MARK_PATTERN) ?? [];
+  // The label's formatting can close before its punctuation (`**Q**:`) or after it (`**Q:**`).
   const afterName = consumeClosingMarks(text.trimStart().slice(match[0].length), openMarks);
   const [punctuation = ''] = /^(?: ?[:：](?!:)|[.)])/.exec(afterName.rest) ?? [];
   const { rest, stillOpen } = consumeClosingMarks(afterName.rest.slice(punctuation.length), afterName.stillOpen);
@@ -41,7 +47,10 @@ export function splitSideLabel(text: string, side: 'question' | 'answer', isOthe
   return { label, text: marksToKeep.join('') + content };
 }
 
-/** `A.` and `Back:` can also begin an ordinary answer, so they only count as labels if the question has one too. */
+/**
+ * Whether an apparent label is really answer text. A lettered list's "A" always is. `A.` and `Back:` can also begin an
+ * ordinary answer, so they only count as labels if the question has one too.
+ */
 function isPartOfAnswer(name: string, punctuation: string, answer: string, isOtherSideLabelled: boolean): boolean {
   if (name === 'a' && isLetteredList(answer)) return true;
   return !isOtherSideLabelled && (/[.)]/.test(punctuation) || name === 'back');

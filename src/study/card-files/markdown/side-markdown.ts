@@ -45,15 +45,20 @@ const MIN_WRAP_COLUMN = 60;
 
 /** Parses a Markdown table cell. Like an Anki field, it stays plain text unless it has formatting. */
 export async function parseMarkdownSide(cell: string, findImage: FindImage): Promise<ParsedSide> {
-  const lost: string[] = [];
-  const undrawn: string[] = [];
-  const rewritten = await rewriteSideMarkdown(cell, { findImage, isVault: false, lost, undrawn });
+  const missingImages: string[] = [];
+  const unsupportedEffects: string[] = [];
+  const rewritten = await rewriteSideMarkdown(cell, {
+    findImage,
+    isVault: false,
+    lost: missingImages,
+    undrawn: unsupportedEffects,
+  });
   const isPlain = plainTextToMarkdown(rewritten) === rewritten || !/[*_$<[\\~&]/.test(rewritten);
   const text = isPlain ? rewritten : escapeLeadingBlockMarker(rewritten);
   return {
     plain: { text, unescaped: text, media: [] },
-    lost,
-    undrawn,
+    lost: missingImages,
+    undrawn: unsupportedEffects,
     words: stripHtmlMarkup(
       cell.replaceAll(/!?\[\[[^[\]]*\]\]|!\[[^[\]]*\]\([^()]*\)|<summary>(?:answer|solution)<\/summary>/gi, ' '),
     ),
@@ -63,7 +68,7 @@ export async function parseMarkdownSide(cell: string, findImage: FindImage): Pro
 
 /**
  * Escapes a leading `>`, `#`, bullet or rule on a side that starts in a table cell or after a label, where it's literal
- * text. The marker is kept if a later line continues the list or quote.
+ * text. It isn't escaped if a later line starts with the same marker, as in a real list or quote.
  */
 export function escapeLeadingBlockMarker(side: string): string {
   const [marker = ''] = /^(?:>|#{1,6}(?=\s|$)|[-+*](?=\s|$)|[-*_]{3,}(?=\n|$))/.exec(side) ?? [];
@@ -73,6 +78,7 @@ export function escapeLeadingBlockMarker(side: string): string {
   return marker === '' || continuesBelow ? side : escapeMarkdown(marker) + side.slice(marker.length);
 }
 
+/** The named groups of a `SPECIAL_SYNTAX_PATTERN` match. */
 type MatchGroups = Partial<Record<string, string>>;
 
 interface RewriteContext {
@@ -85,7 +91,10 @@ interface RewriteContext {
   readonly undrawn: string[];
 }
 
-/** `followingText` is the rest of the card, which may close a tag that this side opens. */
+/**
+ * Replaces each match of `SPECIAL_SYNTAX_PATTERN` with Markdown that our cards support, and then escapes symbols that
+ * are meant literally. `followingText` is the rest of the card, which may close a tag that this side opens.
+ */
 export async function rewriteSideMarkdown(
   sourceSide: string,
   context: RewriteContext,
@@ -95,8 +104,8 @@ export async function rewriteSideMarkdown(
   const isInCode = createIndentedCodeTest(side);
   const lastClosingOffsets = findLastClosingTags(side + followingText);
   const pattern = new RegExp(SPECIAL_SYNTAX_PATTERN);
-  /** `maskedChunks` mirrors `chunks`, but masks the Markdown that we generated, so that its symbols aren't escaped. */
   const chunks: string[] = [];
+  /** Mirrors `chunks`, but masks the Markdown that we generated, so that its symbols aren't escaped. */
   const maskedChunks: string[] = [];
   let copiedUpTo = 0;
   for (let match = pattern.exec(side); match; match = pattern.exec(side)) {
@@ -109,6 +118,7 @@ export async function rewriteSideMarkdown(
       pattern.lastIndex = index + 1;
       continue;
     }
+    // The pattern only matches a container's opening tag, so extend the match to the whole element.
     if (container !== undefined) pattern.lastIndex = findElementEnd(side, container, index);
     const sourceText = side.slice(index, pattern.lastIndex);
     const isWrapped = groups['wrap'] !== undefined && isWrappedAt(side, index);
@@ -128,9 +138,11 @@ export async function rewriteSideMarkdown(
     chunks.join('') + side.slice(copiedUpTo),
     maskedChunks.join('') + side.slice(copiedUpTo),
   );
+  // Drop leading blank lines, or an indent that's too small to be a code block.
   return text.trimEnd().replace(/^\s*\n|^ {1,3}(?! )/, '');
 }
 
+/** Calls `escapeLiteralSymbols` with indented code masked too. Text that's too long for a card is left alone. */
 function preserveLiteralSymbols(text: string, maskedText: string): string {
   if (text.length > MAX_CARD_CHARACTERS || !/[$*_~\\]|\]\(/.test(text)) return text;
   const isInCode = createIndentedCodeTest(text);
@@ -193,7 +205,10 @@ function findElementEnd(side: string, name: string, from: number): number {
   return side.length;
 }
 
-/** Returns a function that tests whether an offset is inside an indented code block. Call it with ascending offsets. */
+/**
+ * Returns a function that tests whether an offset is inside an indented code block. If the side has any indented line,
+ * fenced blocks count too. Call the function with ascending offsets.
+ */
 function createIndentedCodeTest(side: string): (index: number) => boolean {
   if (!/^(?: {4}|\t)/m.test(side)) return () => false;
   const lineStarts = [0, ...Array.from(side.matchAll(/\n/g), ({ index }) => index + 1)];
@@ -207,10 +222,13 @@ function createIndentedCodeTest(side: string): (index: number) => boolean {
   };
 }
 
+/** Whether the line is long enough at `index` for a line break there to be a hard wrap. */
 const isWrappedAt = (side: string, index: number): boolean =>
   index >= MIN_WRAP_COLUMN && !side.slice(index - MIN_WRAP_COLUMN, index).includes('\n');
 
-/** Rewrites HTML elements and local images, and returns `undefined` for anything else. */
+/**
+ * Rewrites whole HTML elements and local images, and returns `undefined` for anything else. A missing image gives ''.
+ */
 async function rewriteHtmlOrImage(
   sourceText: string,
   groups: MatchGroups,
@@ -231,12 +249,16 @@ async function rewriteHtmlOrImage(
   return id === undefined ? '' : imageMarkdown(id, description);
 }
 
+/** Rewrites a single tag. An unsupported tag is dropped, but `</p>` and `</div>` still end the line. */
 function rewriteTag(name: string, slash: string, nextCharacter: string): string {
   if (name in supportedTagByName) return `<${slash}${supportedTagByName[name]}>`;
   if (name === 'hr') return '\n\n---\n\n';
   return slash && nextCharacter !== '\n' && (name === 'p' || name === 'div') ? '\n' : '';
 }
 
+/**
+ * Rewrites wiki links, summaries, highlights, single tags and formulas. Returns `undefined` to keep the text as it is.
+ */
 function rewriteSyntax(groups: MatchGroups, nextCharacter: string): string | undefined {
   const { page, summary, opening, doubled, inline, display, highlight, slash = '', name } = groups;
   if (page !== undefined) return page;

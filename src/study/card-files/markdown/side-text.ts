@@ -15,17 +15,17 @@ const trimHorizontalRules = (blocks: readonly MarkdownBlock[]): readonly Markdow
     blocks.findLastIndex((block) => !isHorizontalRule(block)) + 1,
   );
 
-const joinLines = (lines: readonly string[]): string => lines.join('\n').replace(/^\n+/, '');
+const joinWithoutLeadingBlanks = (lines: readonly string[]): string => lines.join('\n').replace(/^\n+/, '');
 
 /**
- * Drops leading and trailing horizontal rules and removes the common indent, unless the indent is what makes the blocks
- * code.
+ * Joins the blocks, without leading and trailing horizontal rules or their common indent. A side that's entirely
+ * indented code keeps its indent.
  */
 export function blocksToMarkdown(allBlocks: readonly MarkdownBlock[]): string {
   const blocks = trimHorizontalRules(allBlocks);
   const lines = blocksToLines(blocks);
   const isIndentedCode = blocks.every(({ kind, source }) => kind === 'code' && !/^\s*(?:```|~~~)/.test(source));
-  return joinLines(isIndentedCode ? lines : dedentLines(lines));
+  return joinWithoutLeadingBlanks(isIndentedCode ? lines : dedentLines(lines));
 }
 
 export function dedentLines(lines: readonly string[]): readonly string[] {
@@ -38,16 +38,18 @@ export function dedentLines(lines: readonly string[]): readonly string[] {
 
 const QUOTE_MARKER_PATTERN = /^\s*> ?/;
 
-/**
- * Lifts the blocks in `below` out of the list item or blockquote that `first` is in, by removing its indent and quote
- * markers.
- */
-export function unnestBlocks(first: MarkdownBlock, below: readonly MarkdownBlock[]): readonly MarkdownBlock[] {
-  const stripQuoteMarker = (line: string): string => (first.isQuoted ? line.replace(QUOTE_MARKER_PATTERN, '') : line);
-  const itemPrefix = /^\s*(?:(?:[-*+]|\d{1,9}[.)])\s+)?/.exec(stripQuoteMarker(first.source))?.[0] ?? '';
+/** Removes the list indent and quote marker of `firstBlock` from each of the following blocks. */
+export function unnestBlocks(
+  firstBlock: MarkdownBlock,
+  followingBlocks: readonly MarkdownBlock[],
+): readonly MarkdownBlock[] {
+  const stripQuoteMarker = (line: string): string =>
+    firstBlock.isQuoted ? line.replace(QUOTE_MARKER_PATTERN, '') : line;
+  const itemPrefix = /^\s*(?:(?:[-*+]|\d{1,9}[.)])\s+)?/.exec(stripQuoteMarker(firstBlock.source))?.[0] ?? '';
+  // Remove at most the width of the item's bullet and indent, capped at 100 characters.
   const indentPattern = new RegExp(`^[ \\t]{0,${Math.min(itemPrefix.length, 100)}}`);
-  if (itemPrefix === '' && !first.isQuoted) return below;
-  return below.map((block) => ({
+  if (itemPrefix === '' && !firstBlock.isQuoted) return followingBlocks;
+  return followingBlocks.map((block) => ({
     ...block,
     source: block.source
       .split('\n')
@@ -56,10 +58,16 @@ export function unnestBlocks(first: MarkdownBlock, below: readonly MarkdownBlock
   }));
 }
 
-/** Builds a side that starts with `words` (taken from the block `first`) and continues with the blocks in `below`. */
-export function buildSideText(first: MarkdownBlock, words: string, below: readonly MarkdownBlock[]): string {
-  const rest = unnestBlocks(first, below);
-  return blocksToMarkdown(words === '' ? rest : [{ ...first, kind: 'text', source: words }, ...rest]).trimEnd();
+/** Builds a side from `openingText`, which is taken from `firstBlock` and may be '', and the blocks that follow it. */
+export function buildSideText(
+  firstBlock: MarkdownBlock,
+  openingText: string,
+  followingBlocks: readonly MarkdownBlock[],
+): string {
+  const rest = unnestBlocks(firstBlock, followingBlocks);
+  return blocksToMarkdown(
+    openingText === '' ? rest : [{ ...firstBlock, kind: 'text', source: openingText }, ...rest],
+  ).trimEnd();
 }
 
 /** Serialises the nested items of an outline. A single item loses its bullet. */
@@ -68,5 +76,6 @@ export function outlineToMarkdown(blocks: readonly MarkdownBlock[]): string {
     line.replace(/^\t+/, ({ length }) => '  '.repeat(length)),
   );
   const text = dedentLines(lines).join('\n').trim();
+  // It's a single item if it starts with a bullet and every later line is indented or blank.
   return /^[-*+] /.test(text) && !/\n\S/.test(text) ? text.replaceAll(/^(?:[-*+] | {2})/gm, '') : text;
 }

@@ -10,6 +10,7 @@ export const findSlideCards = (blocks: readonly MarkdownBlock[]): readonly RawCa
 
 const isPause = ({ maskedText }: MarkdownBlock): boolean => maskedText === '. . .';
 
+/** Returns a card for each slide that has a pause. */
 function splitIntoSlides(
   blocks: readonly MarkdownBlock[],
   startsSlide: (block: MarkdownBlock) => boolean,
@@ -25,7 +26,10 @@ function splitIntoSlides(
   });
 }
 
-/** An answer can have headings too, so only a heading that's no deeper than the question's starts a new slide. */
+/**
+ * Splits a slide further at its headings. An answer can have headings too, so only a heading that's no deeper than the
+ * question's starts a new slide.
+ */
 function splitAtHeadings(slide: RawCard): readonly RawCard[] {
   const { blocks, question, answer } = slide;
   const title =

@@ -20,7 +20,10 @@ export function findTableCards(blocks: readonly MarkdownBlock[]): readonly RawCa
   });
 }
 
-/** Any extra columns are added below the answer, each prefixed with its name. */
+/**
+ * Returns a function that turns a row into a card. Any extra columns are added below the answer, each prefixed with its
+ * name.
+ */
 function createRowParser(columnNames: readonly string[], topic: string): (row: MarkdownBlock) => RawCard {
   const roles = columnNames.map(findColumnRole);
   const findColumn = (...candidateRoles: ColumnRole[]): number | undefined =>
@@ -39,13 +42,13 @@ function createRowParser(columnNames: readonly string[], topic: string): (row: M
   return (row) => {
     const overflowingRow = splitOverflowingRow(row.words, row.cells.length);
     const cells = (overflowingRow ?? row).cells.slice(0, MAX_IMPORT_COLUMNS);
-    const buildAnswer = (column: number): string => {
+    const buildAnswer = (mainColumn: number): string => {
       const extraLines = cells.flatMap((cell, index) =>
-        cell === '' || [questionColumn, column, tagsColumn].includes(index)
+        cell === '' || [questionColumn, mainColumn, tagsColumn].includes(index)
           ? []
           : `${columnNames[index]?.slice(0, 60) || index + 1}: ${cell}`,
       );
-      return [cells[column] ?? '', ...extraLines].join('\n').trim();
+      return [cells[mainColumn] ?? '', ...extraLines].join('\n').trim();
     };
     return {
       blocks: [row],
