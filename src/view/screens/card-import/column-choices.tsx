@@ -20,15 +20,20 @@ const columnRoles = [
   ['tags', 'Tags'],
 ] as const;
 
-/** Lets the learner correct our guesses about a table: each column's role, the separator, the header row and HTML. */
+/**
+ * Lets the learner correct our guesses about a table: each column's role, the separator, the header row and HTML. If
+ * we're unsure about either of the last two, `ParsingChoices` asks about it instead.
+ */
 export function ColumnChoices({ model, guesses }: { readonly model: ImportModel; readonly guesses: TableGuesses }) {
-  const { table, samples, columns } = guesses;
+  const { table, samples, columns: columnsByNoteType } = guesses;
   const tableWithChoices = { ...table, ...model.choices.value };
+  // An Anki text export can mix several note types. Each has its own column mapping, and one is edited at a time.
   const [selectedNoteType, setSelectedNoteType] = useState('');
   const noteTypes = [...samples.keys()].slice(0, 100);
   const noteType = samples.has(selectedNoteType) ? selectedNoteType : (noteTypes[0] ?? '');
-  const mapping = model.choices.value.columns?.get(noteType) ?? columns.get(noteType);
+  const mapping = model.choices.value.columns?.get(noteType) ?? columnsByNoteType.get(noteType);
   const choose = (change: ImportChoices) => void model.choose(change);
+  // Each option is labelled with its column's name or, failing that, its first non-blank sample cell.
   const columnOptions = table.names.map((name, column) => {
     const example = samples.get(noteType)?.find(({ cells }) => cells[column]?.trim())?.cells[column] ?? '';
     const label = name || parseField(example.slice(0, 2000), table.isHtml).text;
@@ -36,7 +41,8 @@ export function ColumnChoices({ model, guesses }: { readonly model: ImportModel;
   });
   const assignRole = (oldMapping: ColumnMapping, role: keyof ColumnMapping, column: number) => {
     // A column can only have one role, so if another role is using it, the two roles swap columns. That's also how the
-    // learner swaps question and answer. A column index of -1 means none.
+    // learner swaps question and answer. -1 means no column. `ALL_OTHER_COLUMNS` (-2) is only valid for `remark`, so a
+    // displaced role gets -1 instead.
     const displacedRole = columnRoles.find(
       ([candidateRole]) => column >= 0 && oldMapping[candidateRole] === column,
     )?.[0];
@@ -110,10 +116,17 @@ export function LabelledCheckbox({ label, isChecked, onChange }: LabelledCheckbo
 }
 
 /** Describes how the table was split, where its column names came from, and which columns aren't imported. */
-export function describeTableGuesses({ table, columns, unused }: TableGuesses): string {
+export function describeTableGuesses({
+  table,
+  columns: columnsByNoteType,
+  unused: unusedColumns,
+}: TableGuesses): string {
   const quote = (name: string): string => `“${truncateWithEllipsis(name, 30)}”`;
-  const unusedNames = unused.map((column) => (table.names[column] ? quote(table.names[column]) : `${column + 1}`));
-  const { question = -1, answer = -1, remark = -1 } = columns.get('') ?? {};
+  const unusedNames = unusedColumns.map((column) =>
+    table.names[column] ? quote(table.names[column]) : `${column + 1}`,
+  );
+  // The key '' is for rows without a note type. `table.hasKeys` means that the column names are JSON keys.
+  const { question = -1, answer = -1, remark = -1 } = columnsByNoteType.get('') ?? {};
   const [questionKey, answerKey, remarkKey] = [question, answer, remark].map((column) => table.names[column]);
   const sentences = [
     isCustomSeparator(table.separator) && `Each line is split at ${quote(table.separator.trim())}.`,

@@ -15,32 +15,37 @@ interface DeckChoicesProps {
 /** A longer list of decks would push the cards out of view, so it starts collapsed. */
 const MAX_DECKS_TO_START_OPEN = 4;
 
+/** Lets the learner choose which decks of an Anki package to import. */
 export function DeckChoices({ model, decks, mustDeselect }: DeckChoicesProps) {
-  const excludedDecks = new Set(model.choices.value.leftOutDecks);
+  const excludedDeckNames = new Set(model.choices.value.leftOutDecks);
   const [startsOpen] = useState(mustDeselect || decks.length <= MAX_DECKS_TO_START_OPEN);
   const setExcludedDecks = (names: readonly string[]): void => void model.choose({ leftOutDecks: names });
   // As in Anki, a deck includes its subdecks, which are named "Parent::Child".
-  const setDeckIncluded = (deck: string, isIncluded: boolean): void =>
+  const setDeckIncluded = (deckName: string, isIncluded: boolean): void =>
     setExcludedDecks(
       decks
         .map(({ name }) => name)
-        .filter((name) => (`${name}::`.startsWith(`${deck}::`) ? !isIncluded : excludedDecks.has(name))),
+        .filter((name) => (`${name}::`.startsWith(`${deckName}::`) ? !isIncluded : excludedDeckNames.has(name))),
     );
   return (
-    <CollapsibleRow title="Decks" end={`${decks.length - excludedDecks.size} of ${decks.length}`} isOpen={startsOpen}>
+    <CollapsibleRow
+      title="Decks"
+      end={`${decks.length - excludedDeckNames.size} of ${decks.length}`}
+      isOpen={startsOpen}
+    >
       <div role="group" aria-label="Decks">
-        {decks.map(({ name, cards }) => (
+        {decks.map(({ name, cards: cardCount }) => (
           <LabelledCheckbox
             key={name}
-            label={`${name.replaceAll('::', ' › ')} (${cards})`}
-            isChecked={!excludedDecks.has(name)}
+            label={`${name.replaceAll('::', ' › ')} (${cardCount})`}
+            isChecked={!excludedDeckNames.has(name)}
             onChange={(isChecked) => setDeckIncluded(name, isChecked)}
           />
         ))}
       </div>
       {decks.length > 2 && (
-        <Button onClick={() => setExcludedDecks(excludedDecks.size > 0 ? [] : decks.map(({ name }) => name))}>
-          {excludedDecks.size > 0 ? 'Select all' : 'Select none'}
+        <Button onClick={() => setExcludedDecks(excludedDeckNames.size > 0 ? [] : decks.map(({ name }) => name))}>
+          {excludedDeckNames.size > 0 ? 'Select all' : 'Select none'}
         </Button>
       )}
     </CollapsibleRow>

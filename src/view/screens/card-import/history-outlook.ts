@@ -5,16 +5,19 @@ import { estimateReviewMinutes } from '#study/scheduling/review-time.ts';
 import type { StudyDay } from '#study/scheduling/study-day.ts';
 import type { PlannedSchedule } from '#device/services/cards/import-plan.ts';
 
-/** Describes how importing these schedules would affect the learner's reviews over the next few days. */
+/**
+ * Describes how importing these schedules would affect the learner's reviews: how many cards would be due at once, and
+ * whether they'd fit in the time limit.
+ */
 export function describeHistoryOutlook(
   schedules: readonly PlannedSchedule[],
   settings: Settings,
   today: StudyDay,
 ): string {
-  const activeMemories = schedules.flatMap(({ after }) => (after.memory && !after.isSuspended ? after.memory : []));
+  const activeMemoryStates = schedules.flatMap(({ after }) => (after.memory && !after.isSuspended ? after.memory : []));
   const suspendedCount = schedules.filter(({ after }) => after.isSuspended).length;
   const dueDatesText = `Each card keeps its due date${suspendedCount > 0 ? `, and ${formatCount(suspendedCount, 'card stays', 'cards stay')} suspended` : ''}.`;
-  const dueCount = activeMemories.filter(({ dueDay }) => dueDay <= today).length;
+  const dueCount = activeMemoryStates.filter(({ dueDay }) => dueDay <= today).length;
   if (dueCount === 0) return dueDatesText;
   const backlogText = `${dueDatesText} ${formatCount(dueCount, 'card is', 'cards are')} due now`;
   const limitMinutes = getReviewMinutes(settings, today);

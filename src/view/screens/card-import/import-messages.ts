@@ -1,4 +1,7 @@
-/** The text that the import screen shows: errors, warnings about rows, and summaries of the preview and the result. */
+/**
+ * The text that the import screen shows: errors, warnings about rows, and summaries of the preview and the result. A
+ * "row" is one entry in the source: a table row, a JSON item, an Anki note or a Markdown passage.
+ */
 import { formatCount } from '#base/plural.ts';
 import { formatList } from '#base/format-list.ts';
 import {
@@ -104,7 +107,7 @@ const skippedRowReasons: Readonly<Record<SkippedRowKind, string>> = {
   tooLong: `is longer than a card’s limit of ${formatNumber(MAX_CARD_CHARACTERS)} characters, or has too many tags`,
 };
 
-/** How an imported card differs from its row. These phrases follow the row's location too. */
+/** Warnings about rows that are imported with a change or a caveat. These phrases follow the row's location too. */
 const alteredRowReasons: Readonly<Record<AlteredRowKind, string>> = {
   media: 'is imported without',
   webPicture: 'has an image on a website, which its card only links to',
@@ -152,17 +155,21 @@ const mediaLossPhrases = {
   missing: 'an image that is missing or can’t be read',
 };
 
+/** Matches text that Anki reads aloud, audio and video file extensions, and YouTube and Vimeo links. */
 const isAudioOrVideo = (name: string): boolean =>
   name.startsWith(SPOKEN_TEXT) ||
   /\.(?:mp[34]|m4[av]|og[agv]|opus|wav|flac|aac|spx|3gp|webm|mov|mkv|avi|mpe?g)$|youtu\.?be|vimeo/i.test(name);
 
-/** Returns why a media file was left out. `largeImages` holds the names of the images that are over the size limit. */
-function getMediaLossKind(name: string, largeImages: ReadonlySet<string>): keyof typeof mediaLossPhrases {
+/** Returns why a media file was left out. */
+function getMediaLossKind(name: string, largeImageNames: ReadonlySet<string>): keyof typeof mediaLossPhrases {
   if (isAudioOrVideo(name)) return 'sound';
-  return largeImages.has(name) ? 'large' : 'missing';
+  return largeImageNames.has(name) ? 'large' : 'missing';
 }
 
-/** Warnings that a card may be wrong or incomplete come first, and those that only affect its appearance come last. */
+/**
+ * Each kind's sort order. Warnings that a card may be wrong or incomplete come first, and those that only affect its
+ * appearance come last. Kinds that aren't listed get `DEFAULT_RANK`.
+ */
 const warningRanks: Partial<Record<ImportWarning['kind'], number>> = {
   openCode: 0,
   field: 0,
@@ -184,16 +191,20 @@ const warningRanks: Partial<Record<ImportWarning['kind'], number>> = {
 const DEFAULT_RANK = 3;
 const AUDIO_OR_VIDEO_RANK = 4;
 
-/** Returns a warning's sort order. The lower the rank, the more important the warning. */
+/**
+ * Returns a warning's sort order, where lower is more important. Losing only sound or video matters less than losing an
+ * image.
+ */
 export function getWarningRank({ kind, media = [] }: ImportWarning): number {
   if (kind === 'media' && media.every(isAudioOrVideo)) return AUDIO_OR_VIDEO_RANK;
   return warningRanks[kind] ?? DEFAULT_RANK;
 }
 
+/** Returns the message for one warning, such as "Row 3 has no answer." */
 export function describeImportWarning(
   { row, kind, detail, media = [], others: similarCount = 0 }: ImportWarning,
   source: ImportSource,
-  largeImages: ReadonlySet<string>,
+  largeImageNames: ReadonlySet<string>,
 ): string {
   const fileSuffix = source.kind !== 'package' && source.files.length > 1 ? ` of ${row.file}` : '';
   if (kind === 'otherList') {
@@ -203,26 +214,31 @@ export function describeImportWarning(
   const rowNoun = rowNouns[source.kind];
   const rowLocation =
     kind === 'unknownFile' ? row.file || 'The text' : `${capitalisedRowNouns[source.kind]} ${row.number}${fileSuffix}`;
+  // Use the source's own word for a row, as in "repeats an earlier note".
   const reason = { ...skippedRowReasons, ...alteredRowReasons }[kind].replace(/ row$/, ` ${rowNoun}`);
   const mediaLosses =
     kind === 'media'
-      ? ` ${formatList([...new Set(media.map((name) => mediaLossPhrases[getMediaLossKind(name, largeImages)]))])}`
+      ? ` ${formatList([...new Set(media.map((name) => mediaLossPhrases[getMediaLossKind(name, largeImageNames)]))])}`
       : '';
   const similarRowsText = similarCount > 0 ? ` The same goes for ${formatCount(similarCount, `more ${rowNoun}`)}.` : '';
   return `${rowLocation} ${reason}${mediaLosses}${detail ? ` (${truncateWithEllipsis(detail, 200)})` : ''}.${similarRowsText}`;
 }
 
-/** Summarises what the import loses, most serious first, because the full list of warnings may be long. */
+/**
+ * Summarises what the import loses, most serious first, because the full list of warnings may be long. It ends by
+ * saying how many images are included. Returns '' if there's nothing to say.
+ */
 export function summariseImportLosses(
   warnings: readonly ImportWarning[],
   imageCount: number,
   source: ImportSource,
-  largeImages: ReadonlySet<string>,
+  largeImageNames: ReadonlySet<string>,
 ): string {
   const countRows = (...kinds: readonly ImportWarning['kind'][]): number =>
     new Set(warnings.filter(({ kind }) => kinds.includes(kind)).map(({ row }) => row)).size;
   const countMediaLosses = (lossKind: keyof typeof mediaLossPhrases): number =>
-    warnings.filter(({ media = [] }) => media.some((name) => getMediaLossKind(name, largeImages) === lossKind)).length;
+    warnings.filter(({ media = [] }) => media.some((name) => getMediaLossKind(name, largeImageNames) === lossKind))
+      .length;
   const rowNoun = rowNouns[source.kind];
   const describeRows = (rowCount: number, problem: string): string | false =>
     rowCount > 0 && `${formatCount(rowCount, `${rowNoun} has`, `${rowNoun}s have`)} ${problem}.`;
@@ -230,7 +246,7 @@ export function summariseImportLosses(
   const occlusionCount = countRows('occlusion');
   const openCodeWarning = warnings.find(({ kind }) => kind === 'openCode');
   const sentences = [
-    openCodeWarning && describeImportWarning(openCodeWarning, source, largeImages),
+    openCodeWarning && describeImportWarning(openCodeWarning, source, largeImageNames),
     describeRows(countRows('ambiguousOption'), 'an answer that could mean more than one option'),
     describeRows(countRows('unknownOption', 'noCorrectOption'), 'no option that’s marked as correct'),
     describeRows(countRows('openFold'), 'collapsed text that stays visible in a question'),
@@ -253,7 +269,10 @@ export function summariseImportLosses(
   return sentences.filter(Boolean).join(' ');
 }
 
-/** If the cut would split a surrogate pair, such as an emoji, its first half is dropped too. */
+/**
+ * Cuts `text` to `maxLength` and appends "…", unless it already fits. It never leaves half a surrogate pair, such as
+ * part of an emoji.
+ */
 export const truncateWithEllipsis = (text: string, maxLength: number): string =>
   text.length > maxLength ? `${text.slice(0, maxLength).replace(/[\ud800-\udbff]$/, '')}…` : text;
 
@@ -262,13 +281,14 @@ export const truncateWithEllipsis = (text: string, maxLength: number): string =>
  * counts the cards that it might change as added, so they're described as "new or changed".
  */
 export function describeImportPreview(
-  { texts, doubt: possibleUpdate }: ImportPlan,
+  { texts: plannedTexts, doubt: possibleUpdate }: ImportPlan,
   skippedRowCount: number,
   { kind }: ImportSource,
 ): string {
-  const total = texts.reduce((sum, { cards }) => sum + cards, 0);
+  const total = plannedTexts.reduce((sum, { cards: cardCount }) => sum + cardCount, 0);
+  // Cards with a conflict are left out of these counts. They're reported last, as the remainder of `total`.
   const { added, restored, updated, unchanged, kept, deleted } = countCardsByOutcome(
-    texts.filter(({ conflict }) => !conflict),
+    plannedTexts.filter(({ conflict }) => !conflict),
   );
   const skippedRowsText =
     skippedRowCount === 0
@@ -289,10 +309,12 @@ export function describeImportPreview(
   return `Found ${formatCount(total, 'card')}: ${formatList(labelledCounts.map(([label, count]) => `${count} ${label}`))}.${skippedRowsText}`;
 }
 
+/** Summarises what a finished import did, such as "Added 12 cards to your reviews. Restored 1 card." */
 export function describeImportResult(plan: ImportPlan): string {
   const { added, restored, updated, kept, deleted } = countCardsByOutcome(plan.texts);
   const { cardsToSuspend = [] } = plan;
   const { length: scheduleCount } = listPlannedSchedules(plan);
+  // Cards without an answer count as added, but they start suspended, so they're reported separately.
   const unansweredCount = plan.texts.filter(({ suspensionChanges }) =>
     suspensionChanges.some(({ after }) => after.isSuspended),
   ).length;

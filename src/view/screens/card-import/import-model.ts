@@ -30,6 +30,7 @@ export interface ImportedStep {
   readonly plan: ImportPlan;
   /** The IDs of the images that this import added to the device. */
   readonly newImageIds: readonly string[];
+  /** A sentence about how quickly the cards without a history will be added to the reviews. */
   readonly pace: ImportPreviewData['pace'];
 }
 
@@ -52,15 +53,16 @@ export function createImportModel(services: Services) {
   const operation = signal<RunningOperation | null>(null);
   /** The error message to show. It's wrapped in a new object each time, so that a repeated error is announced again. */
   const error = signal<{ readonly message: string } | null>(null);
+  /** The learner's choices about how to read the source. Changing one means reading it again. */
   const choices = signal<ImportChoices>({});
   /** Aborts the read in progress when a newer one starts. */
   let readController = new AbortController();
 
   /** Pasted text is saved as a draft until it's imported, because Back leaves the screen, even from the preview. */
   const draft = openDraft<string>('pasted rows');
-  const pasted = signal('');
-  const paste = (text: string): void => {
-    pasted.value = text;
+  const pastedText = signal('');
+  const setPastedText = (text: string): void => {
+    pastedText.value = text;
     if (text === '') draft.remove();
     else draft.save(text);
   };
@@ -71,12 +73,16 @@ export function createImportModel(services: Services) {
     const message = isParserMissing
       ? await describeDownloadFailure(services.device, describeImportError(importError))
       : describeImportError(importError);
-    // The learner may have chosen another file while we were asking the host whether it has a new version.
+    // `describeDownloadFailure` makes a network request, during which the learner may have chosen another file.
     if (isParserMissing && abortSignal.aborted) return;
     operation.value = null;
     error.value = { message };
   };
 
+  /**
+   * Reads the input with these choices and shows its preview, cancelling any earlier read. `knownImages` are the images
+   * found by the previous read of the same input.
+   */
   const readAndPreview = async (
     input: ImportInput,
     newChoices: ImportChoices,
@@ -89,16 +95,16 @@ export function createImportModel(services: Services) {
       void (!abortSignal.aborted && (operation.value = { label: 'Reading', fraction }));
     [choices.value, error.value] = [newChoices, null];
     onProgress(0);
-    const source = await openImportSource(input, newChoices.legacyEncoding);
-    if (!source.ok) return void (!abortSignal.aborted && showError(source.error));
-    const preview = await loadImportPreview(services, source.value, newChoices, {
+    const sourceResult = await openImportSource(input, newChoices.legacyEncoding);
+    if (!sourceResult.ok) return void (!abortSignal.aborted && showError(sourceResult.error));
+    const previewResult = await loadImportPreview(services, sourceResult.value, newChoices, {
       knownImages,
       onProgress,
       signal: abortSignal,
     });
     if (abortSignal.aborted) return;
-    if (!preview.ok) return showError(preview.error);
-    step.value = { kind: 'preview', input, source: source.value, preview: preview.value };
+    if (!previewResult.ok) return showError(previewResult.error);
+    step.value = { kind: 'preview', input, source: sourceResult.value, preview: previewResult.value };
     operation.value = null;
   };
 
@@ -110,52 +116,57 @@ export function createImportModel(services: Services) {
     return (fraction: number) => void (operation.value = { label, fraction: from + (to - from) * fraction });
   };
 
+  /** Imports `plan`, which is the preview's plan with the learner's choices applied, and then shows the result. */
   const apply = async ({ input, source, preview }: PreviewStep, plan: ImportPlan) => {
     if (operation.value) return;
     startProgress('Importing');
     const imagesToStore = selectPlanImages(plan, preview.images);
     const fileName = typeof input === 'string' ? '' : source.name;
     const imageIds = imagesToStore.map(({ id }) => id);
-    const newImageIds = await withInterruptionTracking({ kind: 'import', fileName, imageIds }, () =>
+    const importResult = await withInterruptionTracking({ kind: 'import', fileName, imageIds }, () =>
       writeImport(source, plan, imagesToStore),
     );
-    if (!newImageIds.ok) {
-      // Another page may have changed the cards since the plan was made, so build the preview again.
-      if (typeof newImageIds.error === 'object' && newImageIds.error.kind === 'interrupted') {
+    if (!importResult.ok) {
+      // Another tab may have changed the cards while this page was frozen, so build the preview again.
+      if (typeof importResult.error === 'object' && importResult.error.kind === 'interrupted') {
         await readAndPreview(input, choices.value, preview.images);
       }
-      return showError(newImageIds.error);
+      return showError(importResult.error);
     }
-    if (typeof input === 'string') paste('');
+    if (typeof input === 'string') setPastedText('');
     [step.value, operation.value] = [
-      { kind: 'imported', input, plan, newImageIds: newImageIds.value, pace: preview.pace },
+      { kind: 'imported', input, plan, newImageIds: importResult.value, pace: preview.pace },
       null,
     ];
   };
 
-  /** Stores the images and then the cards. Resolves with the IDs of the images that weren't already on the device. */
+  /**
+   * Stores the images and then the cards, and resolves with the IDs of the images that weren't already on the device.
+   * If writing the cards fails, those images are removed again.
+   */
   const writeImport = async (source: ImportSource, plan: ImportPlan, imagesToStore: readonly NamedImage[]) => {
     // Split the progress bar between the two phases. Storing an image takes about as long as writing twenty cards.
     const imageShare = (20 * imagesToStore.length) / Math.max(1, 20 * imagesToStore.length + plan.texts.length);
-    const newImageIds = await storeImportImages(
+    const newImageIdsResult = await storeImportImages(
       services,
       source,
       imagesToStore,
       startProgress('Importing', 0, imageShare),
     );
-    if (!newImageIds.ok) return newImageIds;
+    if (!newImageIdsResult.ok) return newImageIdsResult;
     const writeResult = await applyImport(services, plan, startProgress('Importing', imageShare));
-    if (writeResult.ok) return newImageIds;
-    await services.images.remove(newImageIds.value);
+    if (writeResult.ok) return newImageIdsResult;
+    await services.images.remove(newImageIdsResult.value);
     return writeResult;
   };
 
+  /** Undoes the import, and removes any of its new images that no card uses. Pasted text goes back into the field. */
   const undo = async ({ input, plan, newImageIds }: ImportedStep) => {
     if (operation.value) return;
     const undoResult = await runInterruptibleAction(() => undoImport(services, plan, startProgress('Undoing')));
     if (!undoResult.ok) return showError(undoResult.error);
     await removeUnusedImages(services, newImageIds);
-    if (typeof input === 'string') paste(input);
+    if (typeof input === 'string') setPastedText(input);
     [step.value, operation.value] = [{ kind: 'undone' }, null];
   };
 
@@ -166,10 +177,11 @@ export function createImportModel(services: Services) {
     operation,
     error,
     choices,
-    pasted,
-    paste,
+    pasted: pastedText,
+    paste: setPastedText,
     /** Restores the draft. Call this after the first render, because the field is empty in the prerendered page. */
-    restorePasted: () => void (pasted.value = draft.restored ?? ''),
+    restorePasted: () => void (pastedText.value = draft.restored ?? ''),
+    /** Reads the chosen files or pasted text and shows the preview, discarding any earlier choices. */
     open: (input: ImportInput) => readAndPreview(input, { updates: updatedImportId.value }),
     /** Changes some of the learner's choices, and rebuilds the preview with them. */
     choose: async (change: ImportChoices) => {
@@ -180,6 +192,7 @@ export function createImportModel(services: Services) {
     },
     apply,
     undo,
+    /** Returns to the first step, unless an import or undo is being written. */
     startAgain: () => {
       if (isWriting()) return;
       readController.abort();

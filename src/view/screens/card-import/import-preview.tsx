@@ -1,3 +1,10 @@
+/**
+ * The preview step: what the import would do, and the learner's choices about it.
+ *
+ * A plan has one entry in `texts` for each card text: a question and answer that may produce several cards. Choices
+ * about how to read the file go to the model, which builds a new plan. Choices about merging are kept here and applied
+ * on top of that plan.
+ */
 import { type Signal, useSignal } from '@preact/signals';
 import { useMemo, useState } from 'preact/hooks';
 import { formatCount } from '#base/plural.ts';
@@ -37,15 +44,19 @@ import { ChangedCards, NewerVersionChoice, RewordedCardChoices } from './update-
 export function ImportPreview({ model, step }: { readonly model: ImportModel; readonly step: PreviewStep }) {
   const { source, preview } = step;
   const { remarks: warnings, guesses, decks = [], isTooMany: hasTooManyCards = false } = preview;
+  // The keys of the card texts for which the learner has reversed the default outcome (see `MergeChoices`).
   const [overriddenKeys, setOverriddenKeys] = useState<ReadonlySet<string>>(new Set());
   // People don't share a whole Anki collection (.colpkg), so its history is most likely the learner's own.
   const [importsHistory, setImportsHistory] = useState(/\.colpkg$/i.test(source.name));
+  // The learner's answers to "This is the same card" for reworded card texts.
   const [isSameCardByKey, setIsSameCardByKey] = useState<ReadonlyMap<string, boolean>>(new Map());
   const [suspendsUnmatched, setSuspendsUnmatched] = useState(false);
-  // This is a signal so that typing doesn't re-render the preview's cards.
+  // The deck name, or `null` until the learner edits it. It's a signal so that typing doesn't re-render the preview.
   const typedName = useSignal<string | null>(null);
   const rewordedTexts = useMemo(() => listRewordedTexts(preview.plan), [preview]);
   const unpairedKeys = useMemo(() => findUnpairedKeys(preview.plan, isSameCardByKey), [preview, isSameCardByKey]);
+  // The choices are applied in three stages. `plan` separates the reworded pairs that are different cards,
+  // `planWithChoices` adds the merge and suspend choices, and `finalPlan` drops the review history if it isn't wanted.
   const plan = useMemo(() => unpairTexts(preview.plan, unpairedKeys), [preview, unpairedKeys]);
   const planWithChoices = useMemo(
     () => applyAlternativeOutcomes(suspendsUnmatched ? suspendUnmatchedCards(plan) : plan, overriddenKeys),
@@ -57,17 +68,23 @@ export function ImportPreview({ model, step }: { readonly model: ImportModel; re
   );
   const schedules = useMemo(() => listPlannedSchedules(planWithChoices), [planWithChoices]);
   const imageCount = useMemo(() => selectPlanImages(planWithChoices, preview.images).length, [planWithChoices]);
-  const { updated, kept } = useMemo(() => countCardsByOutcome(planWithChoices.texts), [planWithChoices]);
+  const { updated: updatedCount, kept: keptCount } = useMemo(
+    () => countCardsByOutcome(planWithChoices.texts),
+    [planWithChoices],
+  );
   const changedTexts = useMemo(() => listChangedTexts(planWithChoices), [planWithChoices]);
   const awaitsAnswer = plan.doubt?.needsAnswer === true;
   const summary = useMemo(
     () => describeImportPreview(plan, warnings.filter(isSkippedRowWarning).length, source),
     [plan],
   );
+  // These are the deck's unsuspended cards that are no longer in the file.
   const unmatchedCount = getUnmatchedTexts(step, plan).flatMap(({ cards }) => cards).length;
+  // Whether the import rewrites the question of an existing card, and the new question has a cloze.
   const changesClozes = plan.texts.some(
     ({ mine, outcome }) => mine && outcome.edit?.texts?.['prompt']?.includes('{{c'),
   );
+  // If no cards were found, open the sections that may help to fix that.
   const [startsOpen] = useState(plan.texts.length === 0);
   return (
     <>
@@ -75,13 +92,13 @@ export function ImportPreview({ model, step }: { readonly model: ImportModel; re
         <p class="kicker">{source.name}</p>
         <AnnouncedResult>{hasTooManyCards ? TOO_MANY_CARDS_MESSAGE : summary}</AnnouncedResult>
         {plan.continuedName !== undefined && <p>This updates your deck “{plan.continuedName}”.</p>}
-        {updated > 0 && (
+        {updatedCount > 0 && (
           <p>
             Changed cards keep their schedules and your edits
             {changesClozes && ', but a blank with a different answer starts over'}.
           </p>
         )}
-        {updated === 0 && kept > 0 && <p>Your edits and tags stay as they are.</p>}
+        {updatedCount === 0 && keptCount > 0 && <p>Your edits and tags stay as they are.</p>}
         <p class="quiet">
           {guesses && describeTableGuesses(guesses)} {decks.length > 0 && 'Decks become tags.'}{' '}
           {summariseImportLosses(warnings, imageCount, source, new Set(preview.largeImages))}
@@ -138,9 +155,19 @@ export function ImportPreview({ model, step }: { readonly model: ImportModel; re
 }
 
 /** Reads the signal in a component of its own, so that typing doesn't re-render the whole preview. */
-function NameField({ typed, suggested }: { readonly typed: Signal<string | null>; readonly suggested: string }) {
+function NameField({
+  typed: typedName,
+  suggested: suggestedName,
+}: {
+  readonly typed: Signal<string | null>;
+  readonly suggested: string;
+}) {
   return (
-    <DeckNameField value={typed.value ?? suggested} placeholder={suggested} onInput={(name) => (typed.value = name)} />
+    <DeckNameField
+      value={typedName.value ?? suggestedName}
+      placeholder={suggestedName}
+      onInput={(name) => (typedName.value = name)}
+    />
   );
 }
 
@@ -157,6 +184,7 @@ const encodings = [
   ['utf-8', 'UTF-8'],
 ] as const;
 
+/** The encoding menu for a text file that isn't valid Unicode, and a checkbox for a file that contains course cards. */
 function FileChoices({
   model,
   step: { source, preview },

@@ -19,7 +19,7 @@ import { ImportStatus, AnnouncedResult } from './import-status.tsx';
 import { describeImportResult } from './import-messages.ts';
 
 export const importScreen: Screen<null> = {
-  // The preview needs the course's deck. Loading it here means that the page shows an error if it's unavailable.
+  // The preview needs the course's cards. Loading them here means that the page shows an error if they're unavailable.
   load: (_params, content) => content.deck().then(() => null),
   title: () => 'Import cards',
   View: ImportView,
@@ -42,8 +42,8 @@ function ImportView() {
     else if (hasLeftStart.current) pageRef.current?.querySelector('h1')?.focus();
   }, [step.kind]);
   return (
-    // The Orca screen reader jumps to any `select` that appears, unless it's in the same article as the focused
-    // element.
+    // This is an `<article>` because the Orca screen reader jumps to any `select` that appears, unless it's in the same
+    // article as the focused element.
     <article class={`page ${styles.page}`} ref={pageRef}>
       <PageHeader
         title={model.updatedImportId.value ? 'Update cards' : 'Import cards'}
@@ -70,12 +70,14 @@ function ImportView() {
 const MAX_RING_NODES = 24;
 const hues = ['indigo', 'amber', 'teal'] as const;
 
+/** The last step: what was imported, with a link to the deck and a button to undo the import. */
 function ImportResult({ model, step }: { readonly model: ImportModel; readonly step: ImportedStep }) {
   const { plan } = step;
   const isBusy = useComputed(() => model.operation.value !== null).value;
-  const { added, restored, updated } = countCardsByOutcome(plan.texts);
+  const { added: addedCount, restored: restoredCount, updated: updatedCount } = countCardsByOutcome(plan.texts);
+  // True if the learner came from a deck's "Update from a file" link, and the file did update an existing deck.
   const isUpdate = model.updatedImportId.value !== undefined && plan.continuedName !== undefined;
-  const cardCount = added + restored + updated;
+  const cardCount = addedCount + restoredCount + updatedCount;
   return (
     <>
       <div class={`stack ${styles.end}`}>
@@ -89,7 +91,7 @@ function ImportResult({ model, step }: { readonly model: ImportModel; readonly s
         />
         <AnnouncedResult>{describeImportResult(plan)}</AnnouncedResult>
         {renamesDeck(plan) && <p class="read">The deck is now called “{plan.deckName}”.</p>}
-        {added > listPlannedSchedules(plan).length && (
+        {addedCount > listPlannedSchedules(plan).length && (
           <p class="read">{step.pace} To go through all of them now, open your cards and choose Cram.</p>
         )}
       </div>

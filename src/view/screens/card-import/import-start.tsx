@@ -41,9 +41,11 @@ const drawing: Drawing = {
   wires: supportedFormats.map(([from, hue]) => ({ from, to: 'cards', hue, isCurved: true, message: { along: 0.4 } })),
 };
 
+/** The first step, where the learner chooses or drops files, or pastes text. */
 export function ImportStart({ model }: { readonly model: ImportModel }) {
   const isBusy = model.operation.value !== null;
   const pastedText = model.pasted.value;
+  // The paste section opens once there's text, such as a restored draft, and stays open if that text is cleared.
   const [hadText, setHadText] = useState(false);
   if (pastedText !== '' && !hadText) setHadText(true);
   useDroppedFiles((files) => void model.open(files));

@@ -38,7 +38,10 @@ export function ImportStatus({ model }: { readonly model: ImportModel }) {
   );
 }
 
-/** Shows the result of a step. It takes the focus when it appears, and is announced when its text changes. */
+/**
+ * Shows the result of a step. When it appears, it scrolls the page to the top and takes the focus. Later changes to its
+ * text are announced to screen readers.
+ */
 export function AnnouncedResult({ children }: { readonly children: string }) {
   const paragraphRef = useRef<HTMLParagraphElement>(null);
   const hasMounted = useRef(false);

@@ -33,10 +33,10 @@ export async function loadImportPreview(
   choices: ImportChoices,
   options: SourcePreviewOptions,
 ): Promise<Result<ImportPreviewData, StorageError | SourcePreviewError>> {
-  const preview = await previewSource(services, source, choices, options);
-  if (!preview.ok) return preview;
+  const previewResult = await previewSource(services, source, choices, options);
+  if (!previewResult.ok) return previewResult;
   const settings = await readSettings(services.progress);
   const today = toStudyDay(services.clock.now());
-  const outlook = describeHistoryOutlook(listPlannedSchedules(preview.value.plan), settings, today);
-  return ok({ ...preview.value, outlook, pace: describeNewCardPace(settings, today) });
+  const outlook = describeHistoryOutlook(listPlannedSchedules(previewResult.value.plan), settings, today);
+  return ok({ ...previewResult.value, outlook, pace: describeNewCardPace(settings, today) });
 }

@@ -1,3 +1,7 @@
+/**
+ * The learner's choices about merging a file with cards that they already have. A `PlannedText` is the plan for one
+ * card text: a question and answer that may produce several cards.
+ */
 import { useState } from 'preact/hooks';
 import { formatCount } from '#base/plural.ts';
 import { cardSideToPlainText } from '#content/own-cards/card-plain-text.ts';
@@ -22,22 +26,25 @@ const CONFLICTS_PER_PAGE = 20;
 
 interface MergeChoicesProps {
   readonly plan: ImportPlan;
-  /** The keys of the card texts for which the learner has chosen the alternative outcome. */
+  /**
+   * The keys of the card texts for which the learner has reversed the default: they took the file's version, restored a
+   * deleted card, or kept the longer text.
+   */
   readonly overriddenKeys: ReadonlySet<string>;
   readonly onChange: (overriddenKeys: ReadonlySet<string>) => void;
 }
 
 /**
- * Offers to restore deleted cards and to keep text that the file shortens, and asks about cards that both the learner
- * and the file have changed. In a conflict, the learner's version wins by default.
+ * Offers to restore deleted cards, and to keep the existing text where the file's is much shorter. It also asks about
+ * cards that both the learner and the file have changed. In such a conflict, the learner's version wins by default.
  */
 export function MergeChoices({ plan, overriddenKeys, onChange }: MergeChoicesProps) {
   const [visibleCount, setVisibleCount] = useState(CONFLICTS_PER_PAGE);
   const conflicts = plan.texts.filter(({ conflict }) => conflict);
   const deletedTexts = plan.texts.filter(({ conflict, outcome }) => !conflict && outcome.kind === 'deleted');
   const shortenedTexts = listShortenedTexts(plan);
-  const setOverridden = (texts: readonly PlannedText[], isOverridden: boolean): void => {
-    const keys = new Set(texts.map(({ key }) => key));
+  const setOverridden = (plannedTexts: readonly PlannedText[], isOverridden: boolean): void => {
+    const keys = new Set(plannedTexts.map(({ key }) => key));
     onChange(
       new Set(isOverridden ? [...overriddenKeys, ...keys] : [...overriddenKeys].filter((key) => !keys.has(key))),
     );
@@ -77,12 +84,12 @@ export function MergeChoices({ plan, overriddenKeys, onChange }: MergeChoicesPro
               {areAllOverridden ? 'Keep mine for all' : 'Use the file’s for all'}
             </Button>
           )}
-          {conflicts.slice(0, visibleCount).map((text) => (
+          {conflicts.slice(0, visibleCount).map((plannedText) => (
             <ConflictChoice
-              key={text.key}
-              text={text}
-              usesFileVersion={overriddenKeys.has(text.key)}
-              onChoose={(usesFileVersion) => setOverridden([text], usesFileVersion)}
+              key={plannedText.key}
+              text={plannedText}
+              usesFileVersion={overriddenKeys.has(plannedText.key)}
+              onChoose={(usesFileVersion) => setOverridden([plannedText], usesFileVersion)}
             />
           ))}
           {conflicts.length > visibleCount && (
@@ -102,27 +109,32 @@ interface ConflictChoiceProps {
   readonly onChoose: (usesFileVersion: boolean) => void;
 }
 
+/**
+ * Shows both versions of the fields that conflict, and asks which to keep. For a deleted card, it asks whether to
+ * restore it.
+ */
 function ConflictChoice({
-  text: { mine = {}, conflict = {}, outcome },
+  text: { mine: localFields = {}, conflict: conflictingFileFields = {}, outcome },
   usesFileVersion,
   onChoose,
 }: ConflictChoiceProps) {
   const isDeleted = outcome.kind === 'deleted';
   const conflictingFields = Object.keys(fieldLabels).filter(
-    (field) => field in conflict && conflict[field] !== mine[field],
+    (field) => field in conflictingFileFields && conflictingFileFields[field] !== localFields[field],
   );
-  const question = getSideVersion(mine, 'prompt');
-  const fileVersion = { ...mine, ...outcome.edit?.texts, ...conflict };
-  const renderVersion = (title: string, texts: FieldTexts, otherTexts: FieldTexts) => (
+  const prompt = getSideContent(localFields, 'prompt');
+  // The file's version is the existing card, plus the file's uncontested edits, plus its side of the conflict.
+  const fileVersion = { ...localFields, ...outcome.edit?.texts, ...conflictingFileFields };
+  const renderVersion = (title: string, fields: FieldTexts, otherFields: FieldTexts) => (
     <>
       <strong>{title}</strong>{' '}
       {conflictingFields.map((field) => (
         <div key={field} class={styles.version}>
           <span class="quiet">{fieldLabels[field]}:</span>{' '}
-          {['prompt', 'answer'].includes(field) && texts[field] ? (
-            <CardSideDiffView side={getSideVersion(texts, field)} other={getSideVersion(otherTexts, field)} />
+          {['prompt', 'answer'].includes(field) && fields[field] ? (
+            <CardSideDiffView side={getSideContent(fields, field)} other={getSideContent(otherFields, field)} />
           ) : (
-            texts[field] || 'none'
+            fields[field] || 'none'
           )}{' '}
         </div>
       ))}
@@ -131,13 +143,17 @@ function ConflictChoice({
   return (
     <OptionList
       legend={
-        <bdi>
-          {truncateWithEllipsis(cardSideToPlainText(fillClozes(parseClozes(question.text)), question.markup), 200)}
-        </bdi>
+        <bdi>{truncateWithEllipsis(cardSideToPlainText(fillClozes(parseClozes(prompt.text)), prompt.markup), 200)}</bdi>
       }
       options={[
-        { id: 'mine', text: isDeleted ? <strong>Leave it deleted</strong> : renderVersion('Mine', mine, fileVersion) },
-        { id: 'file', text: renderVersion(isDeleted ? 'Restore with changes' : 'The file’s', fileVersion, mine) },
+        {
+          id: 'mine',
+          text: isDeleted ? <strong>Leave it deleted</strong> : renderVersion('Mine', localFields, fileVersion),
+        },
+        {
+          id: 'file',
+          text: renderVersion(isDeleted ? 'Restore with changes' : 'The file’s', fileVersion, localFields),
+        },
       ]}
       chosen={usesFileVersion ? 'file' : 'mine'}
       onChoose={(id) => onChoose(id === 'file')}
@@ -145,11 +161,12 @@ function ConflictChoice({
   );
 }
 
-const getSideVersion = (texts: FieldTexts, field: string): SideVersion => ({
-  text: texts[field] ?? '',
-  markup: texts['markup'] === 'markdown' ? 'markdown' : '',
+const getSideContent = (fields: FieldTexts, field: string): SideVersion => ({
+  text: fields[field] ?? '',
+  markup: fields['markup'] === 'markdown' ? 'markdown' : '',
 });
 
+/** This also decides which conflicting fields are shown, and in what order. */
 const fieldLabels: FieldTexts = {
   prompt: 'Question',
   answer: 'Answer',

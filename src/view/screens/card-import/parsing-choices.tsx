@@ -1,6 +1,6 @@
 /**
- * Questions about how to parse a file that only the learner can answer for certain. Until they do, our guess is
- * selected.
+ * Questions about how to parse a file, which only the learner can answer for certain. Each one only appears if it
+ * applies to the file, and starts with our guess selected.
  */
 import { formatCount } from '#base/plural.ts';
 import type { StyleGuess } from '#study/card-files/markdown/markdown-cards.ts';
@@ -35,15 +35,15 @@ export function ParsingChoices({
   readonly model: ImportModel;
   readonly preview: ImportPreviewData;
 }) {
-  const { styles: styleGuess, guesses, unanswered: unansweredCount } = preview;
+  const { styles: styleGuess, guesses: tableGuesses, unanswered: unansweredCount } = preview;
   return (
     <>
       {styleGuess && <StyleChoice model={model} styleGuess={styleGuess} />}
       <AmbiguousLinesChoice model={model} warnings={preview.remarks} />
       <NotationChoice model={model} warnings={preview.remarks} />
-      {guesses && <SeparatorChoice model={model} table={guesses.table} />}
-      {guesses && <FirstRowChoice model={model} table={guesses.table} />}
-      {guesses?.table.isHtmlGuessed && <HtmlChoice model={model} table={guesses.table} />}
+      {tableGuesses && <SeparatorChoice model={model} table={tableGuesses.table} />}
+      {tableGuesses && <FirstRowChoice model={model} table={tableGuesses.table} />}
+      {tableGuesses?.table.isHtmlGuessed && <HtmlChoice model={model} table={tableGuesses.table} />}
       {unansweredCount > 0 && (
         <LabelledCheckbox
           label={`Import ${formatCount(unansweredCount, 'card')} without an answer (suspended)`}
@@ -55,6 +55,9 @@ export function ParsingChoices({
   );
 }
 
+/**
+ * Asks which style of cards the Markdown uses. We guess a style for each file, so there may be none, one or several.
+ */
 function StyleChoice({ model, styleGuess }: { readonly model: ImportModel; readonly styleGuess: StyleGuess }) {
   const { guessed: guessedStyles, counts: cardCounts } = styleGuess;
   const onlyStyle = guessedStyles.length === 1 ? guessedStyles[0] : undefined;
@@ -80,6 +83,10 @@ function StyleChoice({ model, styleGuess }: { readonly model: ImportModel; reado
   );
 }
 
+/**
+ * Asks how to read Markdown lines that could either start a card or continue an answer. It stays on screen once the
+ * learner has chosen, even if no such warnings remain.
+ */
 function AmbiguousLinesChoice({
   model,
   warnings,
@@ -88,8 +95,8 @@ function AmbiguousLinesChoice({
   readonly warnings: ImportPreviewData['remarks'];
 }) {
   const ambiguousLines = warnings.filter(({ kind }) => kind === 'readAsQuestion' || kind === 'readAsAnswer');
-  const { doubtfulLines } = model.choices.value;
-  if (ambiguousLines.length === 0 && doubtfulLines === undefined) return null;
+  const { doubtfulLines: ambiguousLinesChoice } = model.choices.value;
+  if (ambiguousLines.length === 0 && ambiguousLinesChoice === undefined) return null;
   const example = `“${truncateWithEllipsis(ambiguousLines[0]?.row.cells[0] ?? '', 60)}”`;
   const linesText =
     ambiguousLines.length === 1 ? example : `${formatCount(ambiguousLines.length, 'line')}, such as ${example},`;
@@ -101,7 +108,7 @@ function AmbiguousLinesChoice({
         { id: 'questions', text: 'Always as a question' },
         { id: 'answers', text: 'Always as part of an answer' },
       ]}
-      chosen={doubtfulLines ?? ''}
+      chosen={ambiguousLinesChoice ?? ''}
       onChoose={(id) => void model.choose({ doubtfulLines: id === 'questions' || id === 'answers' ? id : undefined })}
     />
   );
@@ -114,6 +121,10 @@ const notations = [
   { id: 'text', text: 'The answer itself' },
 ] as const;
 
+/**
+ * Asks what a multiple-choice answer key means, if some key could refer to several options or the learner has already
+ * chosen.
+ */
 function NotationChoice({
   model,
   warnings,

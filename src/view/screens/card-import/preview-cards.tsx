@@ -29,6 +29,7 @@ export function PreviewCards({ step }: { readonly step: PreviewStep }) {
   );
 }
 
+/** Lets the cards inside it show images that haven't been imported yet. */
 export function PreviewImagesProvider({
   step,
   children,
@@ -57,6 +58,7 @@ function withPreviewImages({ source, preview }: PreviewStep, services: Services)
 }
 
 function PreviewCard({ card: { text } }: { readonly card: FileCard }) {
+  // One card text can produce several cards: one for each direction or cloze. Only the first is previewed.
   const variants = listCardVariants(text);
   const details = [
     variants.length > 1 ? `Creates ${variants.length} cards` : '',
@@ -75,8 +77,8 @@ function PreviewCard({ card: { text } }: { readonly card: FileCard }) {
 }
 
 /**
- * Shortens a card side to between `minLength` and three times that. It cuts at a line break if it can, because half a
- * link or formula would show up as raw markup.
+ * Shortens a long card side. It cuts at the first line break between `minLength` and three times that, because half a
+ * link or formula would show up as raw markup. If there isn't one, it cuts at three times `minLength`.
  */
 function truncateSide(side: string, minLength: number): string {
   const lineEnd = side.indexOf('\n', minLength);

@@ -48,12 +48,16 @@ export function PreviewFooter({ model, step, plan, typedName, awaitsAnswer }: Pr
   );
 }
 
-/** Returns the label for the main button, or `null` if the plan would change nothing. */
+/** Returns the label for the main button, or `null` if the plan has nothing to import. It ignores the deck's name. */
 function getImportButtonLabel(plan: ImportPlan): string | null {
-  const { texts, cardsToSuspend = [] } = plan;
-  const { added, restored, updated } = countCardsByOutcome(texts);
+  const { texts: plannedTexts, cardsToSuspend = [] } = plan;
+  const { added, restored, updated } = countCardsByOutcome(plannedTexts);
   if (added + restored + updated > 0) return `Import ${formatCount(added + restored + updated, 'card')}`;
   if (listPlannedSchedules(plan).length > 0) return 'Import history';
-  if (texts.some(({ conflict, outcome }) => conflict && outcome.kind === 'kept')) return 'Keep mine';
-  return cardsToSuspend.length > 0 || changesImportMembership(plan) || texts.some(({ pair }) => pair) ? 'Import' : null;
+  if (plannedTexts.some(({ conflict, outcome }) => conflict && outcome.kind === 'kept')) return 'Keep mine';
+  // No card's text would change, but the import may still suspend cards, change which cards belong to the deck, or
+  // record that a row in the file matches a stored card with another key (`pair`).
+  return cardsToSuspend.length > 0 || changesImportMembership(plan) || plannedTexts.some(({ pair }) => pair)
+    ? 'Import'
+    : null;
 }

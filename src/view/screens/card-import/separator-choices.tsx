@@ -10,6 +10,7 @@ interface SeparatorProps {
   readonly table: TableGuesses['table'];
 }
 
+/** Returns a standard separator's name, or any other separator in quotes. */
 const formatSeparator = (separator: string): string =>
   [...standardSeparators].find(([, character]) => character === separator)?.[0] ?? `“${separator.trim()}”`;
 
@@ -30,6 +31,9 @@ export function SeparatorChoice({ model, table }: SeparatorProps) {
   );
 }
 
+/**
+ * A menu of separators, and a field for typing another. Clearing the field goes back to the first detected separator.
+ */
 export function SeparatorFields({ model, table }: SeparatorProps) {
   const currentSeparator = model.choices.value.separator ?? table.separator;
   const separators = new Set([...standardSeparators.values(), ...table.separators, currentSeparator]);

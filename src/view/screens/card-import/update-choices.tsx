@@ -1,4 +1,7 @@
-/** The learner's choices about a file that's a newer version of an earlier import. */
+/**
+ * The learner's choices about a file that's a newer version of an earlier import. A `PlannedText` is the plan for one
+ * card text: a question and answer that may produce several cards.
+ */
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 import { formatCount } from '#base/plural.ts';
@@ -20,11 +23,12 @@ import { truncateWithEllipsis } from './import-messages.ts';
  * matched by its ID may only be changed once the learner has said yes.
  */
 export function NewerVersionChoice({ model, plan }: { readonly model: ImportModel; readonly plan: ImportPlan }) {
-  const { continues } = model.choices.value;
-  // Once the learner has answered, the new plan may no longer contain the question, so remember it to keep it on
-  // screen.
+  // This is the ID of the import that the file updates, '' if it's a different deck, or `undefined` until the learner
+  // answers.
+  const { continues: continuedImportId } = model.choices.value;
+  // After the learner answers, the rebuilt plan may have no `doubt`. Remember it, so that the question stays on screen.
   const [answeredUpdate, setAnsweredUpdate] = useState<ImportPlan['doubt']>();
-  const possibleUpdate = continues === undefined ? plan.doubt : answeredUpdate;
+  const possibleUpdate = continuedImportId === undefined ? plan.doubt : answeredUpdate;
   if (!possibleUpdate) return null;
   return (
     <OptionList
@@ -33,7 +37,7 @@ export function NewerVersionChoice({ model, plan }: { readonly model: ImportMode
         { id: possibleUpdate.id, text: 'Yes, update those cards' },
         { id: '', text: 'No, it’s a different deck' },
       ]}
-      chosen={continues ?? null}
+      chosen={continuedImportId ?? null}
       onChoose={(id) => {
         setAnsweredUpdate(possibleUpdate);
         void model.choose({ continues: id });
@@ -42,10 +46,11 @@ export function NewerVersionChoice({ model, plan }: { readonly model: ImportMode
   );
 }
 
+/** Describes how the file compares with the earlier import. Returns '' or sentences with a trailing space. */
 function describeUpdateEvidence({
-  changed,
-  changedById,
-  reworded,
+  changed: changedCount,
+  changedById: changedByIdCount,
+  reworded: rewordedCount,
   lacking: missingCount,
   hasIds,
   hasMatch,
@@ -53,8 +58,9 @@ function describeUpdateEvidence({
   const changeText = hasIds ? 'the same ID or question but different text' : 'the same question but a different answer';
   const reasons = [
     !hasMatch && 'No card matches exactly. ',
-    changed + changedById > 0 && `${formatCount(changed + changedById, 'card has', 'cards have')} ${changeText}. `,
-    reworded > 0 && `${formatCount(reworded, 'card looks', 'cards look')} reworded. `,
+    changedCount + changedByIdCount > 0 &&
+      `${formatCount(changedCount + changedByIdCount, 'card has', 'cards have')} ${changeText}. `,
+    rewordedCount > 0 && `${formatCount(rewordedCount, 'card looks', 'cards look')} reworded. `,
     hasMatch && missingCount > 0 && `The file is missing ${formatCount(missingCount, 'card')} from an earlier import. `,
   ];
   return reasons.filter(Boolean).join('');
@@ -68,10 +74,14 @@ interface RewordedCardChoicesProps {
   readonly onChange: (isSameCardByKey: ReadonlyMap<string, boolean>) => void;
 }
 
-export function RewordedCardChoices({ reworded, unpairedKeys, onChange }: RewordedCardChoicesProps) {
-  if (reworded.length === 0) return null;
+/**
+ * Shows each stored card that the file seems to have reworded, paired with its new wording, and asks whether the two
+ * are the same card. Ambiguous pairs come first.
+ */
+export function RewordedCardChoices({ reworded: rewordedTexts, unpairedKeys, onChange }: RewordedCardChoicesProps) {
+  if (rewordedTexts.length === 0) return null;
   const isAmbiguous = ({ pair }: PlannedText): boolean => pair?.rewording?.isDoubtful === true;
-  const ambiguousTexts = reworded.filter(isAmbiguous);
+  const ambiguousTexts = rewordedTexts.filter(isAmbiguous);
   const areAllChecked = ambiguousTexts.every(({ key }) => !unpairedKeys.has(key));
   const toggleAll = (): void => {
     onChange(new Map(ambiguousTexts.map(({ key }) => [key, !areAllChecked])));
@@ -79,7 +89,7 @@ export function RewordedCardChoices({ reworded, unpairedKeys, onChange }: Reword
   };
   return (
     <section class="stack">
-      <h2 class={styles.heading}>{formatCount(reworded.length, 'reworded card')}</h2>
+      <h2 class={styles.heading}>{formatCount(rewordedTexts.length, 'reworded card')}</h2>
       <p class="quiet">
         {ambiguousTexts.length > 0 && 'A pair starts unticked if it may well be two different cards. '}
         If a pair is unticked, your card stays as it is, and the file’s card is added.
@@ -89,7 +99,10 @@ export function RewordedCardChoices({ reworded, unpairedKeys, onChange }: Reword
           onClick={toggleAll}
         >{`${areAllChecked ? 'Untick' : 'Tick'} those ${ambiguousTexts.length} pairs`}</Button>
       )}
-      <PagedList name="Reworded cards" texts={[...ambiguousTexts, ...reworded.filter((text) => !isAmbiguous(text))]}>
+      <PagedList
+        name="Reworded cards"
+        texts={[...ambiguousTexts, ...rewordedTexts.filter((text) => !isAmbiguous(text))]}
+      >
         {(text) => (
           <RewordedPair
             text={text}
@@ -102,13 +115,16 @@ export function RewordedCardChoices({ reworded, unpairedKeys, onChange }: Reword
   );
 }
 
-export function ChangedCards({ changed }: { readonly changed: readonly PlannedText[] }) {
-  if (changed.length === 0) return null;
+/** Shows the old and new versions of the cards that the import changes without asking. */
+export function ChangedCards({ changed: changedTexts }: { readonly changed: readonly PlannedText[] }) {
+  if (changedTexts.length === 0) return null;
   return (
     <section class="stack">
       <h2 class={styles.heading}>What changes</h2>
-      <PagedList name="Changed cards" texts={changed}>
-        {({ mine = {}, outcome }) => <VersionDiff before={mine} after={{ ...mine, ...outcome.edit?.texts }} />}
+      <PagedList name="Changed cards" texts={changedTexts}>
+        {({ mine: localFields = {}, outcome }) => (
+          <VersionDiff before={localFields} after={{ ...localFields, ...outcome.edit?.texts }} />
+        )}
       </PagedList>
     </section>
   );
@@ -150,6 +166,7 @@ interface RewordedPairProps {
 
 function RewordedPair({ text: { pair, outcome }, isSame, onChoose }: RewordedPairProps) {
   if (!pair?.rewording) return null;
+  // `isShared` means that the card also belongs to another import.
   const { last: previousVersion, now: newVersion, isShared } = pair.rewording;
   const question = truncateWithEllipsis(
     cardSideToPlainText(fillClozes(parseClozes(newVersion.prompt)), newVersion.markup),

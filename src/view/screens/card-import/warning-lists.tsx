@@ -13,6 +13,10 @@ import { isSkippedRowWarning, getWarningRank, describeImportWarning, truncateWit
 const INITIAL_ITEM_COUNT = 10;
 const ITEMS_PER_PAGE = 200;
 
+/**
+ * Returns the deck's card texts that are no longer in the file. If the file has too many cards, it wasn't read, so none
+ * count as missing.
+ */
 export const getUnmatchedTexts = ({ preview }: PreviewStep, plan: ImportPlan): ImportPlan['unmatched'] =>
   preview.isTooMany ? [] : plan.unmatched;
 
@@ -45,9 +49,9 @@ export function WarningLists({ step, plan, startsOpen }: WarningListsProps) {
       <WarningList
         title="Much shorter"
         entries={listShortenedTexts(plan)}
-        toListItem={({ mine = {}, outcome }) => {
-          const { answer = '' } = { ...mine, ...outcome.edit?.texts };
-          const question = truncateWithEllipsis(cardSideToPlainText(mine['prompt'] ?? '', 'markdown'), 120);
+        toListItem={({ mine: localFields = {}, outcome }) => {
+          const { answer = '' } = { ...localFields, ...outcome.edit?.texts };
+          const question = truncateWithEllipsis(cardSideToPlainText(localFields['prompt'] ?? '', 'markdown'), 120);
           return [question, answer && `The file’s answer: ${cardSideToPlainText(answer, 'markdown')}`];
         }}
       />
@@ -63,6 +67,7 @@ export function WarningLists({ step, plan, startsOpen }: WarningListsProps) {
 /** Focuses the first item that "Show more" has added, because the button itself may have disappeared. */
 const focusItem = (item: HTMLElement | null) => item?.focus();
 
+/** Returns the warnings about rows that weren't skipped, most important first. */
 const listWarningsWorthChecking = (warnings: readonly ImportWarning[]): readonly ImportWarning[] =>
   warnings.filter((warning) => !isSkippedRowWarning(warning)).sort((a, b) => getWarningRank(a) - getWarningRank(b));
 

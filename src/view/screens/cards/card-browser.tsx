@@ -22,6 +22,7 @@ import { SelectionBar } from './selection-bar.tsx';
 interface CardListProps {
   readonly model: CardsModel;
   readonly modules: readonly ModuleSummary[];
+  /** Called with a card's ID to open that card. */
   readonly onPress: (id: string) => void;
 }
 
@@ -52,6 +53,7 @@ export function CardBrowser({ model, modules, onPress, decks, onFilter }: CardBr
     const retiredText = retiredCount > 0 ? ` and ${formatCount(retiredCount, 'retired card')}` : '';
     announce(formatCount(model.matchingCards.value.length, 'card') + retiredText);
   };
+  // A filter control also calls `onFilter`. The search field doesn't, so clearing a search brings the decks back.
   const onChange = (change: Partial<CardFilter>): void => {
     onFilter();
     updateFilter(change);
@@ -75,6 +77,7 @@ export function CardBrowser({ model, modules, onPress, decks, onFilter }: CardBr
   );
 }
 
+/** The cards that match the filter, below any retired cards that match the search. */
 function MatchingCards({
   model,
   modules,
@@ -129,7 +132,10 @@ function ReviewButton({ model }: Pick<CardListProps, 'model'>): VNode | null {
   );
 }
 
-/** Shows the top of a very long list while the rest is loading. */
+/**
+ * Shows the first page of a very long list while the rest is loading. That page only has the learner's newest own
+ * cards, so any filter other than "Mine" has to wait for the full list.
+ */
 function FirstRows({ model, modules, onPress }: CardListProps): VNode | null {
   const firstPage = model.firstPage.value;
   const query = serialiseCardFilter(model.filter.value);

@@ -1,5 +1,6 @@
 /**
- * The changes that can be applied to many cards at once. A change that offers Undo also supplies the events for that.
+ * The changes that can be applied to many cards at once. Each builds the log events that make the change and, if it
+ * offers Undo, the events that reverse it.
  */
 import { formatCount } from '#base/plural.ts';
 import { getOwnCardKey } from '#content/own-cards/own-card-id.ts';
@@ -18,23 +19,27 @@ export interface CardChange {
   readonly doneMessage: string;
   /** Returns the events to write. `version` identifies the change, so `undo` must be given the same one. */
   readonly events: (version: string) => readonly EventBody[];
+  /** Returns the events that reverse the change. Absent if the change doesn't offer Undo. */
   readonly undo?: (version: string) => readonly EventBody[];
 }
 
-/** Returns the changes that apply to at least one of these cards. */
+/**
+ * Returns the changes that apply to at least one of these cards. Deleted cards can only be restored, and course cards
+ * can't be deleted.
+ */
 export function listCardChanges(
   cards: readonly ListedCard[],
-  rows: ReadonlyMap<string, CardRow>,
+  cardRowsById: ReadonlyMap<string, CardRow>,
 ): readonly CardChange[] {
   const existingCards = cards.filter(({ isDeleted }) => !isDeleted);
   const selectIds = (predicate: (row: CardRow | undefined) => boolean) =>
-    existingCards.map(({ card }) => card.id).filter((id) => predicate(rows.get(id)));
+    existingCards.map(({ card }) => card.id).filter((id) => predicate(cardRowsById.get(id)));
   const activeIds = selectIds((row) => row?.isSuspended !== true);
   const suspendedIds = selectIds((row) => row?.isSuspended === true);
   const startedIds = selectIds((row) => Boolean(row?.memory));
   const ownTexts = collectOwnTexts(existingCards);
   const deletedTexts = collectOwnTexts(cards.filter(({ isDeleted }) => isDeleted));
-  /** Adds the count to a button's label, unless the change is for a single card. */
+  /** Adds the count to a button's label, unless the list has a single card and the change affects only that card. */
   const formatLabel = (verb: string, count: number) =>
     cards.length === 1 && count === 1 ? verb : `${verb} (${formatCount(count, 'card')})`;
   const changes: readonly (CardChange | false)[] = [
@@ -82,8 +87,9 @@ const buildCardEvents = (
 ): readonly EventBody[] => ids.map((card) => ({ kind, card }));
 
 /**
- * Returns the distinct texts behind the learner's own cards in this list, and how many cards those texts produce in
- * total. Deleting a text deletes all of its cards.
+ * Returns the distinct card texts (`writings`) behind the learner's own cards in this list, and the number of cards
+ * that they produce (`cards`). One text can produce several cards, one for each direction or cloze, and deleting it
+ * deletes them all. Only own cards have a `text` property.
  */
 function collectOwnTexts(listedCards: readonly ListedCard[]) {
   const cardsByKey = new Map(

@@ -25,11 +25,13 @@ import { ChangeButtons } from './change-buttons.tsx';
 interface CardDetailsProps {
   readonly listed: ListedCard;
   readonly collection: CardList['collection'];
+  /** The names of the imported decks that contain the card. */
   readonly deckNames: readonly string[];
   readonly onApply: (change: CardChange) => void;
   readonly onClose: () => void;
 }
 
+/** The labels for the fields that `ConflictResolver` shows if the card was edited on two devices. */
 const fieldLabels = {
   prompt: 'Question',
   answer: 'Answer',
@@ -40,13 +42,13 @@ const fieldLabels = {
 };
 
 /** A dialog for one card, with its answer, its history, the paragraph that teaches it, and its actions. */
-export function CardDetails({ listed, collection, deckNames, onApply, onClose }: CardDetailsProps) {
-  const { card, isDeleted, importLabel } = listed;
+export function CardDetails({ listed: listedCard, collection, deckNames, onApply, onClose }: CardDetailsProps) {
+  const { card, isDeleted, importLabel } = listedCard;
   const { progress } = useServices();
   const row = collection.rows.get(card.id);
   const status = getCardStatus(card, row, collection.today);
   const [savedMessage, setSavedMessage] = useState('');
-  const { open, dialog } = useCardDialog(setSavedMessage);
+  const { open: openCardDialog, dialog: cardDialog } = useCardDialog(setSavedMessage);
   const [history, setHistory] = useState<CardHistory>([]);
   useEffect(() => {
     // Hide the history if the card hasn't been started, or has had a major revision since it was last graded.
@@ -61,7 +63,7 @@ export function CardDetails({ listed, collection, deckNames, onApply, onClose }:
       <Dialog title={isOwn ? 'Your card' : 'Card'} isOpen onClose={onClose}>
         <CardFace card={getCardWording(card, row)} isShown />
         <p class="quiet">
-          {describeListedCard(listed, collection)}
+          {describeListedCard(listedCard, collection)}
           {status.kind === 'learning' && ` · estimated recall ${Math.round(status.recall * 100)}\u00a0%`}
         </p>
         {deckNames.map((name) => (
@@ -96,15 +98,17 @@ export function CardDetails({ listed, collection, deckNames, onApply, onClose }:
           )}
         </div>
         <div class="buttons even">
-          {!isDeleted && <Button onClick={() => open({ kind: 'edit', card, row })}>Edit</Button>}
-          {!isOwn && <Button onClick={() => open({ kind: 'report', what: 'card', reported: card })}>Report</Button>}
+          {!isDeleted && <Button onClick={() => openCardDialog({ kind: 'edit', card, row })}>Edit</Button>}
+          {!isOwn && (
+            <Button onClick={() => openCardDialog({ kind: 'report', what: 'card', reported: card })}>Report</Button>
+          )}
         </div>
-        <ChangeButtons changes={listCardChanges([listed], collection.rows)} onApply={onApply} />
+        <ChangeButtons changes={listCardChanges([listedCard], collection.rows)} onApply={onApply} />
         <p class="quiet" role="status">
           {savedMessage}
         </p>
       </Dialog>
-      {dialog}
+      {cardDialog}
     </>
   );
 }

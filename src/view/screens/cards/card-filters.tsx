@@ -41,6 +41,10 @@ export function CardFilters(props: CardFiltersProps) {
   return useMemo(() => <FilterControls {...props} />, [props.list, module, concept, tag, from, show]);
 }
 
+/**
+ * A row of toggles for the common filters, and a collapsible panel with a menu each for `show` (the card's state),
+ * `from` (its origin), `concept` and `tag`.
+ */
 function FilterControls({ modules, list, filter, onChange }: CardFiltersProps) {
   const isWide = useMediaQuery('(min-width: 1100px)');
   // A wide window opens the menus, but narrowing it doesn't close them.
@@ -50,6 +54,7 @@ function FilterControls({ modules, list, filter, onChange }: CardFiltersProps) {
   const concepts = useMemo(() => toConceptOptions(list?.collection.deck.concepts ?? []), [list?.collection.deck]);
   const hasOptionalCards = list?.collection.deck.cards.some(({ isDeeper }) => isDeeper);
   const selectedImport = list?.imports.find((deckImport) => importDeckId(deckImport) === filter.from);
+  // Pressing a toggle sets the filter `name` to `value`, or clears it if it already has that value.
   const renderToggle = (name: keyof typeof filter, value: string, label: string, isFromMenu = false) => (
     <Button
       isPressed={filter[name] === value}
@@ -69,6 +74,8 @@ function FilterControls({ modules, list, filter, onChange }: CardFiltersProps) {
         ...coursePartOptions.filter(([from]) => hasOptionalCards || from === filter.from),
         ['mine', 'Mine'],
         [writtenDeck.id, writtenDeck.name],
+        // The menu has no entries for choosing a section, key concept or import, except for one that's already
+        // selected.
         ...modules
           .flatMap(({ sections, deeper }) => [...sections, ...deeper])
           .map(({ id, title }) => [`section:${id}`, title] as const)
@@ -86,6 +93,7 @@ function FilterControls({ modules, list, filter, onChange }: CardFiltersProps) {
       ],
     },
   } as const;
+  // Leave out any menu that only has its "any" option.
   const menuNames = (['show', 'from', 'concept', 'tag'] as const).filter((name) => menus[name].options.length > 1);
   // An active filter mustn't be hidden in the collapsed menus, so each gets a toggle unless it already has one.
   const activeMenuNames = menuNames.filter(
@@ -148,7 +156,9 @@ interface YourCardsProps {
   readonly onChoose: (filter: Partial<CardFilter>) => void;
 }
 
-/** Shortcuts to the cards that the learner has written, edited or suspended, if there are any. */
+/**
+ * Shortcuts to the learner's own cards, and to the cards that they've edited or suspended. Empty groups are left out.
+ */
 function YourCards({ list: { cards, own: ownCards, collection }, onChoose }: YourCardsProps) {
   const rows = cards.flatMap(({ card, isDeleted }) => (isDeleted ? [] : (collection.rows.get(card.id) ?? [])));
   const groups = [

@@ -19,14 +19,15 @@ interface CardRowsProps {
   readonly query: string;
   /** The IDs of the selected cards, or `null` if the learner isn't selecting cards. */
   readonly selectedIds: ReadonlySet<string> | null;
+  /** Called with a card's ID when its row is pressed or, while selecting, when its checkbox changes. */
   readonly onPress: (id: string) => void;
   /** Set on a deck's page, so that the rows don't repeat what the page already says. */
   readonly deck?: NamedDeck;
 }
 
 export function CardRows({ cards, modules, collection, query, selectedIds, onPress, deck }: CardRowsProps) {
-  const { list: listRef, count, showMore } = useVisibleRows<HTMLUListElement>(query, CARDS_PER_PAGE);
-  const visibleCards = cards.slice(0, count);
+  const { list: listRef, count: visibleCount, showMore } = useVisibleRows<HTMLUListElement>(query, CARDS_PER_PAGE);
+  const visibleCards = cards.slice(0, visibleCount);
   const nextPageSize = Math.min(cards.length - visibleCards.length, 5 * CARDS_PER_PAGE);
   return (
     <>

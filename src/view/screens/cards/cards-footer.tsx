@@ -52,8 +52,8 @@ export function CardsFooter({ model, children }: CardsFooterProps) {
 }
 
 /**
- * Shows the outcome of a change without shifting the list. It takes the focus, because the button that was pressed has
- * disappeared.
+ * Shows "Saving…" and then the outcome of a change, without shifting the list. The outcome takes the focus, because the
+ * button that was pressed has disappeared.
  */
 function OutcomeNotice({ model }: { readonly model: CardsModel }) {
   const outcome = model.outcome.value;

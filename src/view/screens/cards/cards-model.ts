@@ -32,6 +32,7 @@ export type CardsModel = ReturnType<typeof createCardsModel>;
 
 export function createCardsModel(services: Services) {
   const { progress, clock } = services;
+  /** `null` until the cards have loaded. */
   const list = signal<CardList | null>(null);
   /** The first page of a very long list. It's shown until `list` has loaded. */
   const firstPage = signal<FirstCardPage | null>(null);
@@ -44,8 +45,10 @@ export function createCardsModel(services: Services) {
   const matchingCards = computed(() => (list.value ? filterCards(list.value, filter.value) : []));
   const queue = createWriteQueue(services, (failure) => (error.value = failure));
 
+  /** The learner's own cards from the last load. They're reused until one of them changes in the log. */
   let cachedOwnCards: CardList['own'] | undefined;
   const load = createLatestLoader(async (isLatest) => {
+    // Wait for any events that an earlier page left in the journal, so that the list reflects them.
     await queue.leftoversWritten;
     if (firstPage.value === null && list.value === null) firstPage.value = await readFirstCardPage(services);
     const result = await readCardList(services, cachedOwnCards);
@@ -54,6 +57,10 @@ export function createCardsModel(services: Services) {
     else [list.value, cachedOwnCards] = [result.value, result.value.own];
   });
 
+  /**
+   * Queues the events, and shows `successOutcome` once they're written. After a failure, `isWriting` stays true until a
+   * retry succeeds.
+   */
   const write = (events: readonly EventBody[], successOutcome: ChangeOutcome): Promise<unknown> => {
     isWriting.value = true;
     const finish = () => {
@@ -65,7 +72,8 @@ export function createCardsModel(services: Services) {
       const result = await runInterruptibleAction(() => progress.append(events, clock.now()));
       if (result.ok) finish();
       if (result.ok || result.error.kind !== 'interrupted') return result;
-      // Report success so that the change leaves the queue. Otherwise, the next write would repeat it.
+      // The page was frozen during the write. Show that as the outcome, but report success to the queue, or its next
+      // run would repeat the change.
       [isWriting.value, outcome.value] = [false, { message: describeStorageError(result.error) }];
       return ok(null);
     });
@@ -85,6 +93,7 @@ export function createCardsModel(services: Services) {
       const ids = selectedIds.value;
       return ids ? matchingCards.value.filter(({ card }) => ids.has(card.id)) : matchingCards.value;
     }),
+    /** Loads the list and keeps it up to date. Returns a function that stops watching. */
     watch: () => {
       // Subscribe first, so that the cache is cleared before the reload that follows a change to the learner's cards.
       const stopListening = progress.subscribe((kinds) => {
@@ -96,11 +105,13 @@ export function createCardsModel(services: Services) {
         stopLoading();
       };
     },
+    /** Selects or deselects a card. */
     toggle: (id: string) => {
       const ids = new Set(selectedIds.value);
       if (!ids.delete(id)) ids.add(id);
       selectedIds.value = ids;
     },
+    /** Writes a change and ends the selection. The outcome offers Undo if the change supports it. */
     apply: async ({ events, undo, doneMessage }: CardChange) => {
       const version = createVersionId(services);
       selectedIds.value = null;

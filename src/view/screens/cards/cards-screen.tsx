@@ -30,7 +30,7 @@ import { useCardsUrl } from './use-cards-url.ts';
 
 export const cardsScreen: Screen<CardsData> = {
   load: async (_params, content) => {
-    // The model reads the deck itself. Loading it here too means that the page shows an error if it's unavailable.
+    // The third result is unused. Loading the course's cards here makes the page show an error if they're unavailable.
     const [{ modules }, { concepts }] = await Promise.all([content.track(), content.concepts(), content.deck()]);
     return { modules, keyConcepts: concepts.filter(({ isKey }) => isKey) };
   },
@@ -41,25 +41,28 @@ export const cardsScreen: Screen<CardsData> = {
 function CardsView({ data }: { readonly data: CardsData }): VNode {
   const { modules } = data;
   const model = useScreenModel(createCardsModel);
-  const { view, stayInList, openId, setOpenId } = useCardsUrl(model);
+  const { view, stayInList: keepCardListOpen, openId: openCardId, setOpenId: setOpenCardId } = useCardsUrl(model);
   const list = model.list.value;
   const filter = model.filter.value;
-  const decks = useMemo(
+  const allDecks = useMemo(
     () => [...listConceptDecks(data), deeperDeck, writtenDeck, ...(list ? toNamedImportDecks(list) : [])],
     [list],
   );
-  const deck = decks.find(({ id }) => id === filter.deck);
-  const title = { decks: 'Flashcards', deck: deck?.name ?? 'Deck', browser: 'All cards' }[view];
+  const selectedDeck = allDecks.find(({ id }) => id === filter.deck);
+  // The view 'decks' is the deck list, 'deck' is one deck's page, and 'browser' is the list of all cards.
+  const title = { decks: 'Flashcards', deck: selectedDeck?.name ?? 'Deck', browser: 'All cards' }[view];
   useEffect(() => void (document.title = formatDocumentTitle(title)), [title]);
-  const newCard = useNewCard(model, deck);
+  const newCardDialog = useNewCardDialog(model, selectedDeck);
+  // While a very long list is loading, cards can already be opened from its first page.
   const { collection, own: ownCards } = list ?? model.firstPage.value ?? {};
-  const openCard = openId === '' ? undefined : (list?.cards ?? ownCards)?.find(({ card }) => card.id === openId);
+  const displayedCard =
+    openCardId === '' ? undefined : (list?.cards ?? ownCards)?.find(({ card }) => card.id === openCardId);
   return (
-    // The Orca screen reader jumps to any `select` that appears, unless it's in the same article as the focused
-    // element.
+    // This is an `<article>` because the Orca screen reader jumps to any `select` that appears, unless it's in the same
+    // article as the focused element.
     <article
       class={`page ${styles.screen}`}
-      data-hue={deck?.hue ?? modules.find(({ id }) => id === filter.module)?.hue}
+      data-hue={selectedDeck?.hue ?? modules.find(({ id }) => id === filter.module)?.hue}
       data-columns
     >
       {view !== 'deck' && (
@@ -71,7 +74,7 @@ function CardsView({ data }: { readonly data: CardsData }): VNode {
               <Button variant="quiet" href={href('/cards/import/')}>
                 Import
               </Button>
-              <Button variant="quiet" onClick={newCard.open}>
+              <Button variant="quiet" onClick={newCardDialog.open}>
                 New card
               </Button>
             </div>
@@ -79,26 +82,31 @@ function CardsView({ data }: { readonly data: CardsData }): VNode {
         />
       )}
       {view === 'deck' && (
-        <DeckPage key={filter.deck} {...{ model, data, deck }} onOpenCard={setOpenId} onNewCard={newCard.open} />
+        <DeckPage
+          key={filter.deck}
+          {...{ model, data, deck: selectedDeck }}
+          onOpenCard={setOpenCardId}
+          onNewCard={newCardDialog.open}
+        />
       )}
       {view !== 'deck' && (
         <CardBrowser
           {...{ model, modules }}
           decks={view === 'decks' && <DeckList {...{ model, data }} />}
-          onPress={setOpenId}
-          onFilter={stayInList}
+          onPress={setOpenCardId}
+          onFilter={keepCardListOpen}
         />
       )}
-      {newCard.dialog}
-      {collection && openCard && (
+      {newCardDialog.dialog}
+      {collection && displayedCard && (
         <CardDetails
-          key={openId}
-          listed={openCard}
+          key={openCardId}
+          listed={displayedCard}
           collection={collection}
-          deckNames={list ? listCardDeckNames(openCard.card, list) : []}
-          onClose={() => setOpenId('')}
+          deckNames={list ? listCardDeckNames(displayedCard.card, list) : []}
+          onClose={() => setOpenCardId('')}
           onApply={(change) => {
-            setOpenId('');
+            setOpenCardId('');
             void model.apply(change);
           }}
         />
@@ -108,24 +116,25 @@ function CardsView({ data }: { readonly data: CardsData }): VNode {
 }
 
 /** Provides the "New card" dialog, which is prefilled with the concept and tag of the current list. */
-function useNewCard(
+function useNewCardDialog(
   model: CardsModel,
-  deck: NamedDeck | undefined,
+  selectedDeck: NamedDeck | undefined,
 ): { readonly open: () => void; readonly dialog: VNode | null } {
-  const { from, concept, tag } = model.filter.value;
+  const { from: origin, concept, tag } = model.filter.value;
   const { open, dialog } = useCardDialog((message) => {
-    // Clear the other filters, because they could hide the new card.
-    if (!deck) {
+    // Outside a deck's page, keep only the filters that the new card is expected to match. Both 'mine' (all own cards)
+    // and `writtenDeck` (those that weren't imported) include it.
+    if (!selectedDeck) {
       model.filter.value = {
         ...emptyCardFilter,
-        from: ['mine', writtenDeck.id].includes(from) ? from : '',
+        from: ['mine', writtenDeck.id].includes(origin) ? origin : '',
         concept,
         tag,
       };
     }
-    model.outcome.value = { message, deckPath: deck === writtenDeck ? undefined : getDeckPath(writtenDeck) };
+    model.outcome.value = { message, deckPath: selectedDeck === writtenDeck ? undefined : getDeckPath(writtenDeck) };
     scrollTo(0, 0);
   });
-  const initialValues = { concept: deck?.concept?.id ?? concept, tags: tag === '' ? [] : [tag] };
+  const initialValues = { concept: selectedDeck?.concept?.id ?? concept, tags: tag === '' ? [] : [tag] };
   return { open: () => open({ kind: 'new', start: initialValues }), dialog };
 }

@@ -8,7 +8,10 @@ interface ChangeButtonsProps {
   readonly onApply: (change: CardChange) => void;
 }
 
-/** Shows a button for each change. A change that has a warning asks for confirmation first. */
+/**
+ * Shows a button for each change. A change that has a warning asks for confirmation first. Only Reset has one, which is
+ * why the confirm button says "Yes, reset".
+ */
 export function ChangeButtons({ changes, onApply }: ChangeButtonsProps) {
   const [pendingChange, setPendingChange] = useState<CardChange | null>(null);
   const warningRef = useRef<HTMLParagraphElement>(null);

@@ -1,3 +1,4 @@
+/** The notices in a cram round: how much is left, and the break between two batches of cards. */
 import { formatCount } from '#base/plural.ts';
 import { CRAM_BATCH_SIZE, type CramState, countFinishedCramCards, hasCramBatches } from '#study/scheduling/cram.ts';
 import { SECONDS_PER_CARD } from '#study/scheduling/review-time.ts';
@@ -23,7 +24,10 @@ function describeRemainingCards(cram: CramState): string {
   return `${formatCount(remainingCount, 'card')} to go, ${formatTimeEstimate(remainingCount)}${hasCramBatches(remainingCount) ? ` in batches of ${CRAM_BATCH_SIZE}` : ''}.`;
 }
 
-/** Appears above the first card of a visit, and says how long the rest of the round will take. */
+/**
+ * Says how long the rest of the round will take. A new round may also offer the optional cards, and a resumed one
+ * offers to start again.
+ */
 export function CramOutlook({ cram, model }: CramProgressProps) {
   if (cram.answered === 0) {
     return (

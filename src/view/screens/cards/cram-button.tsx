@@ -20,23 +20,29 @@ export function CramButton({ model }: { readonly model: CardsModel }) {
   const filter = model.filter.value;
   const targetCards = model.targetCards.value;
   const isSelecting = model.selectedIds.value !== null;
-  const cards = list ? filterCrammableCards(targetCards, list.collection, isSelecting || filter.show === 'away') : [];
+  // Suspended cards only count if they're selected, or if the list is showing suspended cards ('away').
+  const crammableCards = list
+    ? filterCrammableCards(targetCards, list.collection, isSelecting || filter.show === 'away')
+    : [];
   if (isSelecting) {
     const handOverSelection = () =>
       handOverSelectedCards(
         navigation,
         targetCards.map(({ card }) => card.id),
       );
-    return cards.length === 0 ? (
+    return crammableCards.length === 0 ? (
       <Button isDisabled>Cram</Button>
     ) : (
       <Button href={href(`/cards/cram/${SELECTED_CARDS_QUERY}`)} onClick={handOverSelection}>
-        Cram {formatCount(cards.length, 'card')}
+        Cram {formatCount(crammableCards.length, 'card')}
       </Button>
     );
   }
-  if (cards.length === 0) return null;
-  const initialCards = shouldStartWithCore(filter) ? cards.filter(({ card }) => !('isDeeper' in card)) : cards;
+  if (crammableCards.length === 0) return null;
+  // The count leaves out optional cards (`isDeeper`) if the round will start without them.
+  const initialCards = shouldStartWithCore(filter)
+    ? crammableCards.filter(({ card }) => !('isDeeper' in card))
+    : crammableCards;
   return (
     <Button variant="quiet" href={href(`/cards/cram/${serialiseCardFilter(filter)}`)}>
       {/* This row is too narrow on a phone for another number, so only screen readers get the count. */}

@@ -1,5 +1,9 @@
 /**
- * The model for a cram round. It doesn't change any schedules, and is saved on the device so that it can be resumed.
+ * The model for a cram round: one pass through a set of cards, in which missed cards repeat until they're known.
+ * Cramming never changes review schedules. Unfinished rounds are saved on the device, so that they can be resumed.
+ *
+ * A filtered round covers whatever the URL's filter selects, while a fixed round has a set list of cards. Cards from
+ * optional ("Go deeper") sections have `isDeeper`, and a round with `isCore` leaves them out.
  */
 import { computed } from '@preact/signals';
 import { answerCram, endsCramBatch, getCurrentCramIndex, startCram } from '#study/scheduling/cram.ts';
@@ -20,6 +24,7 @@ import { saveCramRound, loadCramRound, type CramRound } from './saved-rounds.ts'
 
 interface CramScreenState {
   readonly collection: CardList['collection'] | null;
+  /** Every card that isn't deleted, by ID, whether or not it's in the round. */
   readonly cards: ReadonlyMap<string, StudyCard>;
   readonly round: CramRound | null;
   /** The IDs of the cards that the URL selects and that belong to optional sections. */
@@ -36,8 +41,8 @@ interface CramScreenState {
 const MAX_UNDO_STEPS = 20;
 
 /**
- * Only unfinished rounds are saved on the device, so the history entry is what lets a finished round's result survive a
- * reload.
+ * Keeps the round in history state, so that a finished round's result survives a reload. localStorage only holds
+ * unfinished rounds.
  */
 const ROUND_KEY: HistoryStateKey<CramRound> = { name: 'cramRound' };
 
@@ -55,67 +60,86 @@ export function createCramModel(services: Services) {
     isOnBreak: false,
     error: null,
   });
-  /** When the learner last revealed or answered a card. It's used to ignore double taps. */
+  /** When the learner last revealed or answered a card, on the `pageAgeMs` clock. It's used to ignore double taps. */
   let lastTapAtMs = 0;
   let isScreenOpen = true;
-  let query = '';
+  /** The URL's query string. It selects the cards, and is also the key that the round is saved under. */
+  let urlQuery = '';
   /** The IDs of all the cards that the URL selects, in cramming order. */
   let candidateIds: readonly string[] = [];
   /** The saved round as JSON, as this tab last saw it. Another tab may have changed it since. */
   let lastSeenRoundJson: string | undefined;
-  const updateRound = (round: CramRound, undoStack: readonly CramRound[], isOnBreak = false) => {
+  /** Shows the round with its answer hidden, and saves it to localStorage and the history entry. */
+  const commitRound = (round: CramRound, undoStack: readonly CramRound[], isOnBreak = false) => {
     set({ round, undoStack, isShown: false, isOnBreak });
-    saveCramRound(query, round);
-    lastSeenRoundJson = JSON.stringify(loadCramRound(query));
+    saveCramRound(urlQuery, round);
+    // Saving may trim or delete the round, so read back what was stored.
+    lastSeenRoundJson = JSON.stringify(loadCramRound(urlQuery));
     navigation.setEntryState(ROUND_KEY, round);
   };
+  /** Whether another tab has saved a different round for this URL. Deleting the saved round doesn't count. */
   const hasChangedInOtherTab = (): boolean => {
-    const savedRound = loadCramRound(query);
+    const savedRound = loadCramRound(urlQuery);
     return savedRound !== undefined && JSON.stringify(savedRound) !== lastSeenRoundJson;
   };
-  const startFixedRound = (ids: readonly string[], past: readonly CramRound[] = []) =>
-    updateRound({ ids, cram: startCram(ids.length), followsFilter: false }, past);
-  const selectIds = (isCore = false) =>
-    isCore ? candidateIds.filter((id) => !state.value.optionalIds.has(id)) : candidateIds;
-  const startFilteredRound = (isCore = false, past: readonly CramRound[] = []) => {
-    const ids = selectIds(isCore);
-    updateRound({ ids, cram: startCram(ids.length), followsFilter: true, isCore }, past);
+  const startFixedRound = (ids: readonly string[], undoStack: readonly CramRound[] = []) =>
+    commitRound({ ids, cram: startCram(ids.length), followsFilter: false }, undoStack);
+  const listCandidateIds = (excludesOptional = false) =>
+    excludesOptional ? candidateIds.filter((id) => !state.value.optionalIds.has(id)) : candidateIds;
+  const startFilteredRound = (isCore = false, undoStack: readonly CramRound[] = []) => {
+    const ids = listCandidateIds(isCore);
+    commitRound({ ids, cram: startCram(ids.length), followsFilter: true, isCore }, undoStack);
   };
 
   const writeQueue = createWriteQueue(services, (error) => set({ error }));
-  let markedDay: StudyDay | undefined;
-  /** Marks today as a study day in the calendar, unless another answer has already done so. */
+  let lastMarkedDay: StudyDay | undefined;
+  /**
+   * Logs `cardsCrammed`, so that today counts as a study day, unless today's row already has `hasOtherAnswers`. It only
+   * checks once a day.
+   */
   const markStudyDay = async (): Promise<void> => {
     const today = toStudyDay(services.clock.now());
-    if (markedDay === today) return;
-    markedDay = today;
-    const row = await services.progress.row('day', String(today));
-    if (!row.ok || !row.value?.hasOtherAnswers) await writeQueue.write([{ kind: 'cardsCrammed' }]);
+    if (lastMarkedDay === today) return;
+    lastMarkedDay = today;
+    const dayRowResult = await services.progress.row('day', String(today));
+    if (!dayRowResult.ok || !dayRowResult.value?.hasOtherAnswers) await writeQueue.write([{ kind: 'cardsCrammed' }]);
   };
 
+  /**
+   * Reads the cards and picks the round to show. It prefers the round in memory, then the saved one, then the one in
+   * the history entry, and otherwise starts a new one. It runs again when a card's text changes or another tab saves
+   * the round.
+   */
   const load = async () => {
-    const list = await readCardList(services);
+    const listResult = await readCardList(services);
     if (!isScreenOpen) return;
-    if (!list.ok) return set({ error: list.error });
-    const cards = new Map(list.value.cards.flatMap(({ card, isDeleted }) => (isDeleted ? [] : [[card.id, card]])));
-    if (!state.value.round) query = navigation.currentUrl().query;
-    const ids = selectCardsToCram(list.value, query, navigation.entryState(SELECTED_CARDS_KEY));
+    if (!listResult.ok) return set({ error: listResult.error });
+    const cards = new Map(
+      listResult.value.cards.flatMap(({ card, isDeleted }) => (isDeleted ? [] : [[card.id, card]])),
+    );
+    if (!state.value.round) urlQuery = navigation.currentUrl().query;
+    const selectedIds = selectCardsToCram(listResult.value, urlQuery, navigation.entryState(SELECTED_CARDS_KEY));
     // A formatted card is blank until its parser has loaded.
-    await preloadCardRenderers([...ids, ...(loadCramRound(query)?.ids ?? [])].flatMap((id) => cards.get(id) ?? []));
+    await preloadCardRenderers(
+      [...selectedIds, ...(loadCramRound(urlQuery)?.ids ?? [])].flatMap((id) => cards.get(id) ?? []),
+    );
     if (!isScreenOpen) return;
-    candidateIds = ids;
+    candidateIds = selectedIds;
     const optionalIds = new Set(candidateIds.filter((id) => 'isDeeper' in (cards.get(id) ?? {})));
-    set({ collection: list.value.collection, cards, optionalIds, error: null });
-    const savedRound = loadCramRound(query);
+    set({ collection: listResult.value.collection, cards, optionalIds, error: null });
+    const savedRound = loadCramRound(urlQuery);
+    // If another tab has moved on, drop this tab's round in favour of the saved one. This must come before
+    // `lastSeenRoundJson` is updated, because the check compares against it.
     if (hasChangedInOtherTab()) set({ round: null, undoStack: [], isShown: false, isOnBreak: false });
     lastSeenRoundJson = JSON.stringify(savedRound);
     const round =
       state.value.round ??
-      (savedRound ? extendRound(savedRound, selectIds(savedRound.isCore)) : navigation.entryState(ROUND_KEY));
-    if (!round && query === SELECTED_CARDS_QUERY) startFixedRound(candidateIds);
-    else if (!round) startFilteredRound(shouldStartWithCore(parseCardFilter(query)));
+      (savedRound ? extendRound(savedRound, listCandidateIds(savedRound.isCore)) : navigation.entryState(ROUND_KEY));
+    // With no round to resume, start one. Otherwise, resume it, unless one of its unfinished cards has been deleted. In
+    // that case, start a fixed round with the unfinished cards that remain.
+    if (!round && urlQuery === SELECTED_CARDS_QUERY) startFixedRound(candidateIds);
+    else if (!round) startFilteredRound(shouldStartWithCore(parseCardFilter(urlQuery)));
     else if (listUnfinishedIds(round).every((id) => cards.has(id))) set({ round });
-    // A card has been deleted in the meantime, so start a new round with the remaining unfinished cards.
     else startFixedRound(listUnfinishedIds(round).filter((id) => cards.has(id)));
   };
 
@@ -125,10 +149,12 @@ export function createCramModel(services: Services) {
       await load();
       await writeQueue.flush();
     },
+    /** The card to show, or `undefined` if there's no round yet or it's finished. */
     card: computed(() => {
       const { round, cards } = state.value;
       return round ? cards.get(round.ids[getCurrentCramIndex(round.cram) ?? -1] ?? '') : undefined;
     }),
+    /** Loads the round and keeps it up to date. Returns a function that stops watching. */
     watch: () => {
       const stopWatchingLog = loadAndWatch(services.progress, load, ['ownCard', 'wording']);
       const stopWatchingStorage = onWindowEvents({ storage: () => void (hasChangedInOtherTab() && load()) });
@@ -138,6 +164,7 @@ export function createCramModel(services: Services) {
         stopWatchingStorage();
       };
     },
+    /** Reveals the current card's answer. */
     show: () => {
       lastTapAtMs = services.pageAgeMs();
       set({ isShown: true });
@@ -147,22 +174,23 @@ export function createCramModel(services: Services) {
       if (!round || !isShown || isDoubleTap(lastTapAtMs, services.pageAgeMs())) return;
       const cram = answerCram(round.cram, isKnown);
       lastTapAtMs = services.pageAgeMs();
-      updateRound({ ...round, cram }, [...undoStack, round].slice(-MAX_UNDO_STEPS), endsCramBatch(round.cram, cram));
+      commitRound({ ...round, cram }, [...undoStack, round].slice(-MAX_UNDO_STEPS), endsCramBatch(round.cram, cram));
       void markStudyDay();
     },
     nextBatch: () => {
       if (!isDoubleTap(lastTapAtMs, services.pageAgeMs())) set({ isOnBreak: false });
     },
+    /** Goes back one step, unless that would bring back a card that has since been deleted. */
     undo: () => {
       const { undoStack, cards } = state.value;
       const round = undoStack.at(-1);
-      if (round && listUnfinishedIds(round).every((id) => cards.has(id))) updateRound(round, undoStack.slice(0, -1));
+      if (round && listUnfinishedIds(round).every((id) => cards.has(id))) commitRound(round, undoStack.slice(0, -1));
     },
     /** Restarts the round. This can be undone, just like an answer. */
     startAgain: () => {
       const { round, cards } = state.value;
       if (!round) return;
-      if (query !== SELECTED_CARDS_QUERY) startFilteredRound(round.isCore, [round]);
+      if (urlQuery !== SELECTED_CARDS_QUERY) startFilteredRound(round.isCore, [round]);
       else {
         startFixedRound(
           round.ids.filter((id) => cards.has(id)),
@@ -174,12 +202,13 @@ export function createCramModel(services: Services) {
     addOptional: () => {
       const { round, undoStack } = state.value;
       if (round) {
-        updateRound(
+        commitRound(
           extendRound({ ...round, isCore: false }, candidateIds),
           [...undoStack, round].slice(-MAX_UNDO_STEPS),
         );
       }
     },
+    /** Starts a fixed round with just the cards that were missed in this one. */
     repeatMissed: () => {
       const { round, cards } = state.value;
       if (round) {
@@ -196,6 +225,7 @@ function extendRound(round: CramRound, matchingIds: readonly string[]): CramRoun
   return { ...round, ids, cram: { ...round.cram, size: ids.length } };
 }
 
+/** Returns the IDs of the cards that are waiting for a retry, followed by those that haven't been asked yet. */
 const listUnfinishedIds = ({ ids, cram }: CramRound): readonly string[] => [
   ...cram.retries.flatMap(({ place: index }) => ids[index] ?? []),
   ...ids.slice(cram.next),

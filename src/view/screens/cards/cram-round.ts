@@ -12,7 +12,10 @@ import { getCardStatus } from '#device/services/cards/card-status.ts';
 import type { HistoryStateKey, NavigationService } from '#device/services/device/navigation-service.ts';
 import { saveCramRound, loadCramRound } from './saved-rounds.ts';
 
-/** A selection can be too long for a URL, so the card list passes the IDs in the round's history entry instead. */
+/**
+ * The query string for a round of hand-picked cards. A selection can be too long for a URL, so the card list passes the
+ * IDs in the round's history entry instead, under `SELECTED_CARDS_KEY`.
+ */
 export const SELECTED_CARDS_QUERY = '?ticked';
 export const SELECTED_CARDS_KEY: HistoryStateKey<readonly string[]> = { name: 'tickedCards' };
 
@@ -26,7 +29,7 @@ export function handOverSelectedCards(navigation: NavigationService, ids: readon
   }
 }
 
-/** Drops deleted cards. Suspended cards are only included if the learner has asked for them specifically. */
+/** Drops deleted cards and, unless `includesSuspended` is set, suspended ones. */
 export const filterCrammableCards = (
   cards: readonly ListedCard[],
   { rows }: CardList['collection'],
@@ -41,8 +44,8 @@ export const shouldStartWithCore = (filter: CardFilter): boolean =>
   serialiseCardFilter({ ...filter, module: '' }) === '';
 
 /**
- * Lower ranks go first. Each group has a range that's 1 wide: often missed cards start at 0, unseen cards at 2, and
- * other seen cards at 3.
+ * Lower ranks go first. Often missed cards rank from 0 to 1, unseen cards from 2 to 3, other seen cards from 3 to 4,
+ * and unseen optional cards at 5. A suspended card is ranked as if it were unseen.
  */
 const SEEN_RANK = 3;
 const OPTIONAL_RANK = 5;
@@ -69,8 +72,8 @@ export function selectCardsToCram(
     const status = getCardStatus(card, row, today);
     if (status.kind === 'learning') return status.recall + (isWeakCard(row) ? 0 : SEEN_RANK);
     if ('isDeeper' in card) return OPTIONAL_RANK;
-    // Cards from the same text give away each other's answers, so keep them apart: every text's first card comes
-    // before any second card, and so on.
+    // One card text can produce several cards (front and back, or clozes), which give away each other's answers. To
+    // keep them apart, all first cards rank 2, all second cards 2.5, and so on towards 3.
     const variant = isOwnCardId(card.id) ? getOwnCardVariant(card.id) : 'front';
     const variantNumber = typeof variant === 'number' ? variant : { front: 1, back: 2 }[variant];
     return SEEN_RANK - 1 / variantNumber;

@@ -32,7 +32,7 @@ import type { CramRound } from './saved-rounds.ts';
 
 export const cramScreen: Screen<TrackIndex> = {
   isFocused: true,
-  // The model reads the deck itself. Loading it here too means that the page shows an error if it's unavailable.
+  // The second result is unused. Loading the course's cards here makes the page show an error if they're unavailable.
   load: async (_params, content) => (await Promise.all([content.track(), content.deck()]))[0],
   title: () => 'Cram',
   View: CramView,
@@ -45,6 +45,7 @@ function CramView({ data: { modules } }: { readonly data: TrackIndex }) {
   const card = model.card.value;
   // The prerendered page has no round, and mustn't depend on the URL.
   const returnPage = getFilterReturnPage(parseCardFilter(round ? navigation.currentUrl().query : ''));
+  // Don't prompt the learner to update the app in the middle of a round.
   useEffect(() => (card ? navigation.holdUpdates() : undefined), [card !== undefined]);
   const undo = () => {
     if (undoStack.length > 0) announceUndo();
@@ -90,34 +91,41 @@ function buildBatchDots(cram: CramState): readonly ProgressDot[] {
 }
 
 function CurrentCard({ card, model }: { readonly card: StudyCard; readonly model: CramModel }) {
-  const { collection, isShown, round, undoStack } = model.state.value;
-  const { open, dialog } = useCardDialog();
+  const { collection, isShown: isAnswerRevealed, round, undoStack } = model.state.value;
+  const { open: openCardDialog, dialog: cardDialog } = useCardDialog();
   const row = collection?.rows.get(card.id);
   const isRetry = round?.cram.retries.some(({ place: index }) => round.ids[index] === card.id);
   // The concept's name often gives away the answer, so it's hidden until the answer is revealed.
-  const conceptName = isShown ? collection?.deck.concepts.find(({ id }) => id === card.concept)?.name : undefined;
+  const conceptName = isAnswerRevealed
+    ? collection?.deck.concepts.find(({ id }) => id === card.concept)?.name
+    : undefined;
   return (
     <>
       <CardSurface kicker={conceptName ?? (isRetry ? 'Retry' : 'Question')}>
-        <CardFace card={getCardWording(card, row)} isShown={isShown} takesFocus />
-        <CardOrigin card={card} row={row} isShown={isShown} sources={collection?.deck.sources ?? []} />
-        {isShown && (
+        <CardFace card={getCardWording(card, row)} isShown={isAnswerRevealed} takesFocus />
+        <CardOrigin card={card} row={row} isShown={isAnswerRevealed} sources={collection?.deck.sources ?? []} />
+        {isAnswerRevealed && (
           <div class={styles.cardActions}>
-            <Button variant="quiet" onClick={() => open({ kind: 'edit', card, row })}>
+            <Button variant="quiet" onClick={() => openCardDialog({ kind: 'edit', card, row })}>
               Edit
             </Button>
             {!('text' in card) && (
-              <Button variant="quiet" onClick={() => open({ kind: 'report', what: 'card', reported: card })}>
+              <Button variant="quiet" onClick={() => openCardDialog({ kind: 'report', what: 'card', reported: card })}>
                 Report
               </Button>
             )}
           </div>
         )}
       </CardSurface>
-      {dialog}
+      {cardDialog}
       <Footer hint="Cramming doesn’t affect your schedule" keys={undoStack.length > 0 && 'Z: undo'}>
         <div class="buttons even" data-whole>
-          <RecallButtons isShown={isShown} isFirst={undoStack.length === 0} show={model.show} answer={model.answer} />
+          <RecallButtons
+            isShown={isAnswerRevealed}
+            isFirst={undoStack.length === 0}
+            show={model.show}
+            answer={model.answer}
+          />
         </div>
       </Footer>
     </>
@@ -134,15 +142,15 @@ interface CramResultProps {
 }
 
 function CramResult({ round, model, backTo }: CramResultProps) {
-  const { size, missed } = round.cram;
-  const knownText = `${size - missed.length} of ${formatCount(size, 'card')}`;
+  const { size, missed: missedIndexes } = round.cram;
+  const knownText = `${size - missedIndexes.length} of ${formatCount(size, 'card')}`;
   // A round with a fixed list of cards may be repeating an earlier round's misses, so we can't say "on the first try".
   const scoreText = round.followsFilter
     ? `You knew ${knownText} on the first try`
     : `In this round, you knew ${knownText} straight away`;
   const headingRef = useFocus<HTMLHeadingElement>();
   const nodes = Array.from({ length: Math.min(size, MAX_RING_NODES) }, (_, index) => ({
-    isLit: !missed.includes(index),
+    isLit: !missedIndexes.includes(index),
   }));
   return (
     <>
@@ -152,20 +160,20 @@ function CramResult({ round, model, backTo }: CramResultProps) {
         <div class={styles.ending}>
           <Milestone ring={{ nodes, centre: { seal: true } }} title="All done" headingRef={headingRef}>
             {scoreText}
-            {missed.length > 0 &&
-              `, and ${missed.length === size ? 'each of them' : 'the rest'} twice in a row afterwards`}
+            {missedIndexes.length > 0 &&
+              `, and ${missedIndexes.length === size ? 'each of them' : 'the rest'} twice in a row afterwards`}
             . Your schedule hasn’t changed.
           </Milestone>
         </div>
       )}
       <Footer>
-        {missed.length > 0 && (
+        {missedIndexes.length > 0 && (
           <Button variant="go" onClick={model.repeatMissed}>
-            Cram the {formatCount(missed.length, 'missed card')} again
+            Cram the {formatCount(missedIndexes.length, 'missed card')} again
           </Button>
         )}
         <AddOptionalCardsButton model={model} />
-        <Button variant={missed.length > 0 ? 'plain' : 'go'} href={href(backTo)} returns>
+        <Button variant={missedIndexes.length > 0 ? 'plain' : 'go'} href={href(backTo)} returns>
           Done
         </Button>
       </Footer>

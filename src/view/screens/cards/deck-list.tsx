@@ -39,22 +39,26 @@ interface DeckListProps {
 }
 
 /**
- * Lists all decks, each with its share of today's review. The counts are left out while a very long card list is still
- * loading.
+ * Lists the decks, each with the number of its cards in today's review: the learner's own, one for each key concept,
+ * and "Go deeper". While a very long card list is still loading, it only shows the key concepts, without counts.
  */
 export function DeckList({ model, data }: DeckListProps): VNode | null {
   const list = model.list.value;
-  const counts = useMemo(() => (list ? countCardsByDeck(list) : new Map<string, DeckCounts>()), [list]);
+  const countsByDeckId = useMemo(() => (list ? countCardsByDeck(list) : new Map<string, DeckCounts>()), [list]);
   if (!list && !model.firstPage.value) return null;
-  const deeperCounts = counts.get(deeperDeck.id);
-  const total = [...counts.values()].reduce((sum, { cards }) => sum + cards, 0);
+  const deeperCounts = countsByDeckId.get(deeperDeck.id);
+  const totalCardCount = [...countsByDeckId.values()].reduce((sum, { cards: cardCount }) => sum + cardCount, 0);
   return (
     <>
       <div class={styles.decks} role="group" aria-label="Decks">
         <RowList>
-          {list ? <OwnDecks {...{ list, counts }} /> : <p class={`quiet ${styles.loading}`}>Loading your decks…</p>}
+          {list ? (
+            <OwnDecks {...{ list, counts: countsByDeckId }} />
+          ) : (
+            <p class={`quiet ${styles.loading}`}>Loading your decks…</p>
+          )}
         </RowList>
-        <ConceptTiles {...{ data, list, counts }} />
+        <ConceptTiles {...{ data, list, counts: countsByDeckId }} />
         <RowList>
           {deeperCounts && (
             <DeckRow deck={deeperDeck} today={deeperCounts.today}>
@@ -64,7 +68,7 @@ export function DeckList({ model, data }: DeckListProps): VNode | null {
           )}
           <LinkRow href={href(`/cards/${ALL_CARDS_QUERY}`)}>
             <b class={styles.name}>Browse all cards </b>
-            <span class="quiet">Search and filter{list && ` ${formatCount(total, 'card')}`}</span>
+            <span class="quiet">Search and filter{list && ` ${formatCount(totalCardCount, 'card')}`}</span>
           </LinkRow>
         </RowList>
       </div>
@@ -78,15 +82,16 @@ interface OwnDecksProps {
   readonly counts: ReadonlyMap<string, DeckCounts>;
 }
 
-function OwnDecks({ list, counts }: OwnDecksProps): VNode {
+/** The learner's decks: the cards that they wrote, if there are any, and then each imported deck. */
+function OwnDecks({ list, counts: countsByDeckId }: OwnDecksProps): VNode {
   const importedDecks = useMemo(() => toNamedImportDecks(list), [list]);
-  const decks = counts.has(writtenDeck.id) ? [writtenDeck, ...importedDecks] : importedDecks;
+  const decks = countsByDeckId.has(writtenDeck.id) ? [writtenDeck, ...importedDecks] : importedDecks;
   return (
     <>
       {decks.map((deck) => {
-        const { today, cards: cardCount } = counts.get(deck.id) ?? emptyDeckCounts;
+        const { today: todayCount, cards: cardCount } = countsByDeckId.get(deck.id) ?? emptyDeckCounts;
         return (
-          <DeckRow key={deck.id} {...{ deck, today }}>
+          <DeckRow key={deck.id} {...{ deck, today: todayCount }}>
             {deck.imported && 'Imported · '}
             {cardCount > 0 ? formatCount(cardCount, 'card') : 'all its cards count in older decks'}
           </DeckRow>
@@ -101,18 +106,19 @@ interface ConceptTilesProps extends Pick<OwnDecksProps, 'counts'> {
   readonly list: CardList | null;
 }
 
-function ConceptTiles({ data, list, counts }: ConceptTilesProps): VNode {
+/** A tile for each key concept's deck, with the learner's level in that concept. */
+function ConceptTiles({ data, list, counts: countsByDeckId }: ConceptTilesProps): VNode {
   const levels = useMemo(() => list && computeConceptLevels(list.collection), [list]);
   const renderStatus = (conceptId: string, { today: todayCount, cards: cardCount }: DeckCounts): ComponentChildren => {
     if (!list || !levels) return null;
-    // An earlier module can introduce a few of a concept's cards. If any are due, "Not started" would be misleading, so
-    // show the number of cards instead.
+    // Without a level, the meter says "Not started". But an earlier module can introduce a few of a concept's cards,
+    // and if any of those are due, that would be misleading. In that case, show the number of cards instead.
     if (levels.has(conceptId) || (todayCount === 0 && !hasDueCard(conceptId, list))) {
       return <LevelMeter level={levels.get(conceptId)} />;
     }
     return formatCount(cardCount, 'card');
   };
-  const decks = listConceptDecks(data).filter(({ id }) => !list || counts.has(id));
+  const decks = listConceptDecks(data).filter(({ id }) => !list || countsByDeckId.has(id));
   return (
     <ul class={gridStyles.above}>
       {decks.map((deck) => (
@@ -125,8 +131,8 @@ function ConceptTiles({ data, list, counts }: ConceptTilesProps): VNode {
             title={deck.name}
             note={
               <span class={styles.standing}>
-                {renderStatus(deck.concept?.id ?? '', counts.get(deck.id) ?? emptyDeckCounts)}
-                <TodayBadge count={counts.get(deck.id)?.today ?? 0} />
+                {renderStatus(deck.concept?.id ?? '', countsByDeckId.get(deck.id) ?? emptyDeckCounts)}
+                <TodayBadge count={countsByDeckId.get(deck.id)?.today ?? 0} />
               </span>
             }
           />
@@ -136,8 +142,8 @@ function ConceptTiles({ data, list, counts }: ConceptTilesProps): VNode {
   );
 }
 
-const hasDueCard = (conceptId: string, { collection: { deck, rows, today } }: CardList): boolean =>
-  listStartedCardRows(getConceptCards(deck, conceptId), rows).some(
+const hasDueCard = (conceptId: string, { collection: { deck: courseDeck, rows, today } }: CardList): boolean =>
+  listStartedCardRows(getConceptCards(courseDeck, conceptId), rows).some(
     (row) => !row.isSuspended && isDueBy(row, today, today),
   );
 
@@ -148,8 +154,8 @@ interface DeckRowProps {
   readonly children: ComponentChildren;
 }
 
-const DeckRow = ({ deck, today, children }: DeckRowProps): VNode => (
-  <LinkRow href={href(getDeckPath(deck))} end={today > 0 ? <TodayBadge count={today} /> : undefined}>
+const DeckRow = ({ deck, today: todayCount, children }: DeckRowProps): VNode => (
+  <LinkRow href={href(getDeckPath(deck))} end={todayCount > 0 ? <TodayBadge count={todayCount} /> : undefined}>
     <b class={styles.name}>
       <bdi>{deck.name}</bdi>{' '}
     </b>

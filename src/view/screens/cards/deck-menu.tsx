@@ -26,6 +26,7 @@ const importDialogs = { remove: RemoveDeckDialog, split: SplitDeckDialog };
 /** The "Deck options" menu, and the dialogs that it opens. */
 export function DeckMenu({ model, list, deck, onNewCard, onClose }: DeckMenuProps): VNode {
   const { navigation } = useServices();
+  // `ask` opens one of the dialogs in place of the menu. They're all for imported decks only, except for 'export'.
   const [activeDialog, ask] = useState<'export' | 'rename' | keyof typeof importDialogs>();
   const { imported } = deck;
   if (activeDialog === 'export') return <ExportSelectionDialog {...{ model, onClose }} />;

@@ -42,7 +42,7 @@ export function DeckPage({ model, data, deck, onOpenCard, onNewCard }: DeckPageP
   const [isMenuOpen, setMenuOpen] = useState(false);
   // The cards in today's review come first.
   const sortedCards = useMemo(() => {
-    const plannedIds = new Set(list ? getPlannedReviewCards(list.collection).map(({ card }) => card) : []);
+    const plannedIds = new Set(list ? getPlannedReviewCards(list.collection).map(({ card: cardId }) => cardId) : []);
     return [
       ...matchingCards.filter(({ card }) => plannedIds.has(card.id)),
       ...matchingCards.filter(({ card }) => !plannedIds.has(card.id)),
@@ -99,11 +99,19 @@ interface DeckProps {
   readonly list: CardList;
 }
 
-/** `listedCount` exceeds the deck's own count if an older import shares some of the listed cards. */
+/**
+ * Shows the deck's counts and links. `listedCount` is the number of cards on the page. It exceeds the deck's own count
+ * if an older import shares some of them, because a shared card counts towards the oldest deck.
+ */
 function DeckSummary({ deck, list, listedCount }: DeckProps & { readonly listedCount: number }): VNode {
-  const { today, started, cards } = useMemo(() => countCardsByDeck(list), [list]).get(deck.id) ?? emptyDeckCounts;
+  // The names `today` and `started` are shown to the learner, as the labels of these counts.
+  const {
+    today,
+    started,
+    cards: cardCount,
+  } = useMemo(() => countCardsByDeck(list), [list]).get(deck.id) ?? emptyDeckCounts;
   const { concept, imported } = deck;
-  const sharedCount = listedCount - cards;
+  const sharedCount = listedCount - cardCount;
   return (
     <div class={styles.summary}>
       {concept?.drawing && (
@@ -113,7 +121,7 @@ function DeckSummary({ deck, list, listedCount }: DeckProps & { readonly listedC
       )}
       <RowList>
         <ul class={styles.counts} aria-label="Counts">
-          {Object.entries({ today, started, [pluralise(cards, 'card')]: cards }).map(([name, count]) => (
+          {Object.entries({ today, started, [pluralise(cardCount, 'card')]: cardCount }).map(([name, count]) => (
             <li key={name}>
               <b>{count}</b> <span class="quiet">{name}</span>
             </li>
@@ -146,6 +154,7 @@ function UpdateRow({ imported: { id, label } }: { readonly imported: DeckImport 
   );
 }
 
+/** The deck's main action, which is normally its review. Cram is offered beside it, unless Cram is the main action. */
 function DeckActions({ model, list, deck: { concept } }: DeckProps & { readonly model: CardsModel }): VNode | null {
   const filter = model.filter.value;
   const matchingCards = model.matchingCards.value;

@@ -23,8 +23,8 @@ interface RenameDeckDialogProps extends ImportedDeckProps {
 const NAME_MISSING_MESSAGE = 'Enter a name for the deck.';
 
 export function RenameDeckDialog({ model, imported, name, onClose }: RenameDeckDialogProps): VNode {
-  // Snapshot the deck when the dialog opens. If sync brings in another name while the learner is typing, they haven't
-  // seen it, so saving mustn't replace it.
+  // Snapshot the deck when the dialog opens. A rename only replaces the names in the snapshot, so it can't overwrite a
+  // name that arrives by sync while the learner is typing.
   const [snapshot] = useState({ imported, name: getStoredDeckName(imported) ?? name });
   const [typedName, setTypedName] = useState(snapshot.name);
   const [wasSubmitted, setSubmitted] = useState(false);

@@ -20,13 +20,14 @@ export function describeListedCard(
   collection: CardList['collection'],
   currentDeck?: NamedDeck,
 ): string {
-  const { rows, today, deck } = collection;
+  const { rows, today, deck: courseDeck } = collection;
   const row = rows.get(card.id);
   const status = getCardStatus(card, row, today);
+  // The learner's text for this card: the whole of an own card, or their rewording of a course card.
   const writing = 'text' in card ? card.writing : row?.wording;
   const newLabel = isInPlannedReview(collection, card.id) ? 'new today' : 'new';
   const unscheduledLabel = status.kind === 'suspended' ? 'suspended' : newLabel;
-  const topic = findConceptName(deck, card.concept) ?? formatDeckTag(card);
+  const topic = findConceptName(courseDeck, card.concept) ?? formatDeckTag(card);
   const statusLabel = row && status.kind === 'learning' ? describeDueStatus(collection, row) : unscheduledLabel;
   return [
     !currentDeck && 'text' in card && 'Mine',

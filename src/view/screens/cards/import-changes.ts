@@ -1,4 +1,9 @@
-/** The changes that apply to a whole import: removing, splitting and renaming it. All of them can be undone. */
+/**
+ * The changes that apply to a whole imported deck: removing, splitting and renaming it. All of them can be undone.
+ *
+ * An import has a set of card texts, identified by `keys`. Each is stored as a writing and may produce several cards,
+ * and several imports can share one. An `importChanged` event adds card texts (`holds`) or removes them (`releases`).
+ */
 import { computeChecksum } from '#base/checksum.ts';
 import { formatCount } from '#base/plural.ts';
 import { getOwnCardKey } from '#content/own-cards/own-card-id.ts';
@@ -15,15 +20,18 @@ import { type CardList, type ListedCard, getOwnCardWritings } from '#device/serv
 import type { CardChange } from './card-changes.ts';
 import { getImportDeckName } from './named-decks.ts';
 
+/** Returns the import's cards, except for deleted ones. */
 export const listImportCards = ({ keys }: DeckImport, { own: ownCards }: CardList): readonly ListedCard[] =>
   ownCards.filter(({ card, isDeleted }) => !isDeleted && keys.has(getOwnCardKey(card.id)));
 
 export interface ImportRemoval extends CardChange {
+  /** The cards that the removal deletes. */
   readonly deleted: readonly ListedCard[];
   /** How many of the import's cards are kept because another import has them too. */
   readonly sharedCount: number;
 }
 
+/** Removes the import, and deletes those of its cards that no other import has. */
 export function buildRemovalChange(deckImport: DeckImport, list: CardList): ImportRemoval {
   const cards = listImportCards(deckImport, list);
   const exclusiveKeys = new Set(listExclusiveImportKeys(deckImport, list.imports));
@@ -52,10 +60,11 @@ export function buildRemovalChange(deckImport: DeckImport, list: CardList): Impo
 
 /** Splits an import into parts, grouping its card texts by the file that first added them. */
 export function splitImportByFile({ keys, order }: DeckImport, { own: ownCards }: CardList): readonly DeckImport[] {
-  const parts = new Map<string, DeckImport & { readonly keys: Set<string> }>();
+  const partsByVersion = new Map<string, DeckImport & { readonly keys: Set<string> }>();
   for (const writing of getOwnCardWritings(ownCards).filter(({ key }: WritingRow) => keys.has(key))) {
+    // `version` identifies the run of the importer that added this text, so it's the key to group by.
     const { version = '', text: label = '' } = findImportLabel(writing) ?? {};
-    const part = parts.get(version) ?? {
+    const part = partsByVersion.get(version) ?? {
       id: computeChecksum(`part ${version}`),
       label,
       names: [],
@@ -64,12 +73,15 @@ export function splitImportByFile({ keys, order }: DeckImport, { own: ownCards }
       order,
     };
     part.keys.add(writing.key);
-    parts.set(version, part);
+    partsByVersion.set(version, part);
   }
-  return [...parts.values()];
+  return [...partsByVersion.values()];
 }
 
-/** If the deck has a stored name, its parts keep that name and are numbered. */
+/**
+ * Replaces the import with one deck for each file. If it has a stored name, the new decks keep that name and are
+ * numbered.
+ */
 export function buildSplitChange(deckImport: DeckImport, list: CardList): CardChange {
   const name = getImportDeckName(deckImport, list);
   const parts = splitImportByFile(deckImport, list);

@@ -19,10 +19,15 @@ interface ImportDialogProps {
   readonly onClose: () => void;
 }
 
+/**
+ * Asks the learner to confirm removing an imported deck, and says how many of the affected cards they've studied or
+ * edited.
+ */
 export function RemoveDeckDialog({ deckImport, list, onApply, onClose }: ImportDialogProps) {
   const { progress } = useServices();
   const removal = useMemo(() => buildRemovalChange(deckImport, list), [deckImport]);
-  // `undefined` while loading, and 'unknown' if the log couldn't be read.
+  // The keys of the card texts that the learner has edited: `undefined` while loading, or 'unknown' if the log couldn't
+  // be read.
   const [editedKeys, setEditedKeys] = useState<ReadonlySet<string> | 'unknown'>();
   useEffect(
     () => void readEditedKeys(progress).then((result) => setEditedKeys(result.ok ? result.value : 'unknown')),
@@ -56,6 +61,7 @@ export function RemoveDeckDialog({ deckImport, list, onApply, onClose }: ImportD
 }
 
 const formatReviewedCount = (count: number): string => `you’ve reviewed ${count === 0 ? 'none' : count}`;
+/** Returns a phrase with a leading space, ready to follow `formatReviewedCount`. */
 const formatEditedCount = ({ length }: readonly unknown[]): string => ` and edited ${length === 0 ? 'none' : length}`;
 
 export function SplitDeckDialog({ deckImport, list, onApply, onClose }: ImportDialogProps) {

@@ -17,12 +17,16 @@ export interface CardsData {
 export interface NamedDeck {
   readonly id: string;
   readonly name: string;
+  /** Only set for a key concept's deck. */
   readonly concept?: Concept;
   readonly hue?: Hue | undefined;
+  /** Only set for an imported deck. */
   readonly imported?: DeckImport;
 }
 
+/** The deck of the course's optional cards. */
 export const deeperDeck: NamedDeck = { id: DEEPER_DECK_ID, name: DEEPER_DECK_NAME };
+/** The deck of the learner's own cards that weren't imported. */
 export const writtenDeck: NamedDeck = { id: WRITTEN_DECK_ID, name: WRITTEN_DECK_NAME };
 
 export const getDeckPath = ({ id }: NamedDeck): string => `/cards/${serialiseCardFilter({ deck: id })}`;

@@ -1,4 +1,7 @@
-/** A card search also covers the learner's own wording of retired cards, which are no longer in the list. */
+/**
+ * A retired card is one that a course update has removed. It's no longer in the list, but if the learner had reworded
+ * it, a search still finds their wording.
+ */
 import type { VNode } from 'preact';
 import { formatCount } from '#base/plural.ts';
 import { RowList } from '#view/features/page/collapsible-row.tsx';

@@ -5,6 +5,7 @@ import { writeWebStorage, readWebStorage } from '#device/services/device/web-sto
 export interface CramRound {
   /** The IDs of the round's cards, in order. The indexes in `cram` refer to this list. */
   readonly ids: readonly string[];
+  /** The learner's progress through `ids`. */
   readonly cram: CramState;
   /**
    * Whether the round covers whatever its URL's filter selects. If so, only the IDs of the cards asked so far are
@@ -17,6 +18,7 @@ export interface CramRound {
 
 type SavedRound = readonly [query: string, round: CramRound];
 
+/** Saving one more round drops the one that was saved longest ago. */
 const MAX_SAVED_ROUNDS = 8;
 
 export const loadCramRound = (query: string): CramRound | undefined =>

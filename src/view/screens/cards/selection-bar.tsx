@@ -11,6 +11,7 @@ interface SelectionBarProps {
   readonly children?: ComponentChildren;
 }
 
+/** The row above the cards, with their count and the buttons for selecting them. */
 export function SelectionBar({ model, children }: SelectionBarProps): VNode {
   const { matchingCards, selectedIds, targetCards: selectedCards } = model;
   const areAllSelected = selectedCards.value.length === matchingCards.value.length;

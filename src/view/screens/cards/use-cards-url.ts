@@ -11,6 +11,7 @@ import { SELECTED_CARDS_KEY } from './cram-round.ts';
 export const ALL_CARDS_QUERY = '?all';
 
 interface CardsUrlState {
+  /** 'decks' is the deck list, 'deck' is one deck's page, and 'browser' is the list of all cards. */
   readonly view: 'decks' | 'deck' | 'browser';
   /** Keeps the card list open even if its filter is cleared. */
   readonly stayInList: () => void;
@@ -25,43 +26,46 @@ interface CardsUrlState {
  */
 export function useCardsUrl(model: CardsModel): CardsUrlState {
   const { navigation } = useServices();
-  const [openId, setOpenId] = useState<string>();
-  const [hasQuery, setHasQuery] = useState(false);
+  // This is `undefined` until the URL has been read, so that we don't overwrite the URL with the initial, empty filter.
+  const [openCardId, setOpenCardId] = useState<string>();
+  // While this is set, an empty filter shows all cards instead of the deck list.
+  const [keepsCardListOpen, setKeepsCardListOpen] = useState(false);
   const applyUrl = ({ query }: UrlParts): void => {
-    const selectedIds = navigation.entryState(SELECTED_CARDS_KEY);
+    const savedSelectedIds = navigation.entryState(SELECTED_CARDS_KEY);
     model.filter.value = parseCardFilter(query);
     model.outcome.value = null;
-    setHasQuery(query !== '');
-    model.selectedIds.value = selectedIds ? new Set(selectedIds) : null;
-    setOpenId(new URLSearchParams(query).get('card') ?? '');
+    setKeepsCardListOpen(query !== '');
+    model.selectedIds.value = savedSelectedIds ? new Set(savedSelectedIds) : null;
+    setOpenCardId(new URLSearchParams(query).get('card') ?? '');
   };
   useLayoutEffect(() => applyUrl(navigation.currentUrl()), []);
-  const hasReadUrl = openId !== undefined;
+  const hasReadUrl = openCardId !== undefined;
   const selectedIds = model.selectedIds.value;
-  const urlParams = { ...model.filter.value, card: openId ?? '' };
-  const query = serialiseCardFilter(urlParams) || (hasQuery || selectedIds ? ALL_CARDS_QUERY : '');
+  const urlParams = { ...model.filter.value, card: openCardId ?? '' };
+  const query = serialiseCardFilter(urlParams) || (keepsCardListOpen || selectedIds ? ALL_CARDS_QUERY : '');
   useUrlSync({ query: hasReadUrl ? query : undefined, onChange: applyUrl });
   useLayoutEffect(() => {
     if (hasReadUrl) navigation.setEntryState(SELECTED_CARDS_KEY, selectedIds ? [...selectedIds] : undefined);
   }, [selectedIds]);
   useRetiredCardRedirect(model, urlParams.card);
-  const view = urlParams.deck === '' ? 'browser' : 'deck';
+  const viewIfFiltered = urlParams.deck === '' ? 'browser' : 'deck';
   return {
-    view: query === '' ? 'decks' : view,
-    stayInList: () => setHasQuery(true),
+    view: query === '' ? 'decks' : viewIfFiltered,
+    stayInList: () => setKeepsCardListOpen(true),
     openId: urlParams.card,
-    setOpenId,
+    setOpenId: setOpenCardId,
   };
 }
 
 /**
- * Redirects a link to a card that a course update has retired. The Progress tab shows why, and the learner's wording.
+ * If the URL opens a card that the learner has studied or edited, but a course update has since retired, this redirects
+ * to the card's entry in the Progress tab. That shows why it was retired, and the learner's wording.
  */
-function useRetiredCardRedirect(model: CardsModel, openId: string): void {
+function useRetiredCardRedirect(model: CardsModel, openCardId: string): void {
   const { navigation } = useServices();
   const collection = model.list.value?.collection;
-  const isRetired = collection !== undefined && findRetiredCards(collection).some(({ id }) => id === openId);
+  const isRetired = collection !== undefined && findRetiredCards(collection).some(({ id }) => id === openCardId);
   useLayoutEffect(() => {
-    if (isRetired) navigation.replace(getRetiredCardPath(openId));
+    if (isRetired) navigation.replace(getRetiredCardPath(openCardId));
   }, [isRetired]);
 }

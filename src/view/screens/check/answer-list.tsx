@@ -37,25 +37,25 @@ export function AnswerList(props: AnswerListProps): VNode {
 }
 
 /**
- * Lists either the correct or the missed answers. Each idea is a true statement, so a miss gets no cross or "wrong"
- * label, which would make the statement look false.
+ * Lists either the correct or the missed answers, each linking to its question. An entry's label is a true statement of
+ * the idea tested, so a miss gets no cross or "wrong" marker, which would make that statement look false.
  */
 function AnswerGroup({ model, attempt, areRight }: AnswerListProps & { readonly areRight: boolean }): VNode {
   const { bank } = model.state.value;
   return (
     <ul class="lines" aria-label={areRight ? 'What you got right' : MISSED_HEADING}>
-      {attempt.answers.map(({ item: id, isRight }, index) => {
+      {attempt.answers.map(({ item: itemId, isRight }, index) => {
         if (isRight !== areRight) return null;
-        const item = model.itemWithId(id);
+        const item = model.itemWithId(itemId);
         return (
-          <li key={id}>
+          <li key={itemId}>
             <a href={`#${attempt.attempt}/${index + 1}`} data-miss={isRight ? undefined : index + 1}>
               <span>
                 <b>
                   {item && bank.keyConceptNames[item.card]}
                   {WORD_SEPARATOR}
                 </b>
-                {item ? getQuestionLabel(item) : `${describeMissingQuestion(id, bank)}.`}
+                {item ? getQuestionLabel(item) : `${describeMissingQuestion(itemId, bank)}.`}
               </span>
               <Icon name="chevron" />
             </a>

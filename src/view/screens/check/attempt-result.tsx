@@ -17,18 +17,19 @@ import { getResultReadingList, CheckResultActions, type CheckResultProps } from 
 
 /** Shows an attempt's result: the score, the ideas that were missed, and what to do next. */
 export function AttemptResult(props: CheckResultProps): VNode {
-  const { unread, model, attempt } = props;
+  const { unread: unreadSections, model, attempt } = props;
   const headingRef = useRef<HTMLHeadingElement>(null);
   const { right: correctCount, of: questionCount, passed } = getAttemptResult(attempt);
   const passTitle = correctCount === questionCount ? 'A perfect score' : 'Passed';
-  const isAfterPass = !passed && hasPassedEarlier(attempt, model.state.value.attempts ?? []);
-  const failTitle = isAfterPass ? 'Below the pass mark' : 'Not passed yet';
+  const isFailedRetakeAfterPass = !passed && hasPassedEarlier(attempt, model.state.value.attempts ?? []);
+  const failTitle = isFailedRetakeAfterPass ? 'Below the pass mark' : 'Not passed yet';
   const summary =
-    describeCheckResult(attempt.answers, passed) + (isAfterPass ? ' Your earlier pass still counts.' : '');
+    describeCheckResult(attempt.answers, passed) + (isFailedRetakeAfterPass ? ' Your earlier pass still counts.' : '');
   const readingList = getResultReadingList(props);
   useLayoutEffect(() => {
     window.scrollTo(0, 0);
-    // If the learner is coming back from a missed question, return to its place in the list.
+    // If the learner is coming back from a missed question, focus its link in the list. `data-miss` holds the
+    // question's number.
     const missedLink = document.querySelector<HTMLElement>(`[data-miss="${model.state.value.previousPage}"]`);
     (missedLink ?? headingRef.current)?.focus({ preventScroll: !missedLink });
   }, []);
@@ -43,7 +44,7 @@ export function AttemptResult(props: CheckResultProps): VNode {
           title={`${passed ? passTitle : failTitle}: ${correctCount} of ${questionCount}`}
           headingRef={headingRef}
         >
-          {passed && unread.length > 0 ? describeTestedOut(attempt.module, unread) : summary}
+          {passed && unreadSections.length > 0 ? describeTestedOut(attempt.module, unreadSections) : summary}
           {!passed && <RetakeNotice attempt={attempt} />}
         </Milestone>
       </div>
@@ -70,14 +71,20 @@ export function AttemptResult(props: CheckResultProps): VNode {
   );
 }
 
-/** This is a live region because its text appears late: the plan only reflects the result once it has been saved. */
+/**
+ * Says when to retake a check that was failed today. It's a live region because its text appears late: the day's
+ * overview only updates once the result has been saved.
+ */
 function RetakeNotice({ attempt }: { readonly attempt: CheckRow }): VNode {
-  const day = useDay();
-  const module = day && findModuleFailedToday(attempt, day);
-  return <span aria-live="polite">{module && ` ${describeRetake(module, day)}`}</span>;
+  const dayOverview = useDay();
+  const module = dayOverview && findModuleFailedToday(attempt, dayOverview);
+  return <span aria-live="polite">{module && ` ${describeRetake(module, dayOverview)}`}</span>;
 }
 
-/** Whether the learner had already passed by the time of this attempt. `attempts` is sorted newest first. */
+/**
+ * Whether an older attempt passed. Only call this for a failed attempt, because a pass would match itself. `attempts`
+ * is sorted newest first, so `findLast` finds whichever came first: this attempt or a pass.
+ */
 function hasPassedEarlier({ attempt: attemptId }: CheckRow, attempts: readonly CheckRow[]): boolean {
   const oldestMatch = attempts.findLast((row) => row.attempt === attemptId || row.result?.passed);
   return oldestMatch?.result?.passed === true;

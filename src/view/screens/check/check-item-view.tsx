@@ -23,53 +23,69 @@ interface CheckItemViewProps {
 }
 
 /** Shows one question in the check. Once it's been answered, it also shows the verdict and the explanation. */
-export function CheckItemView({ bank, model, open, onNext }: CheckItemViewProps) {
-  const { given: submittedAnswer, isVariant } = open;
+export function CheckItemView({ bank, model, open: openItem, onNext }: CheckItemViewProps) {
+  const { given: submittedAnswer, isVariant: isExtraQuestion } = openItem;
   const itemIds = model.state.value.attempt?.items ?? [];
-  const position = `Question ${itemIds.indexOf(open.item.id) + 1} of ${itemIds.length}`;
+  const position = `Question ${itemIds.indexOf(openItem.item.id) + 1} of ${itemIds.length}`;
+  // A scored question is submitted by choosing a confidence, so for those this only moves the focus to the buttons.
   const submit = () => {
-    if (isVariant) model.answerVariant();
+    if (isExtraQuestion) model.answerVariant();
     else if (model.response.value !== undefined) focusConfidenceButtons();
   };
-  useShortcuts(submittedAnswer || isVariant ? { ' ': submittedAnswer ? onNext : submit } : {});
-  const comesBack = useReturnDescription(open);
+  // Space continues after an answer, or submits an extra question.
+  useShortcuts(submittedAnswer || isExtraQuestion ? { ' ': submittedAnswer ? onNext : submit } : {});
+  const returnTimeText = useReturnDescription(openItem);
   return (
     <>
       <ItemQuestion
-        open={open}
-        comesBack={comesBack}
-        kicker={isVariant ? 'Extra question · not scored' : undefined}
+        open={openItem}
+        comesBack={returnTimeText}
+        kicker={isExtraQuestion ? 'Extra question · not scored' : undefined}
         position={position}
         onChange={model.change}
         onSubmit={submit}
       />
       {submittedAnswer ? (
-        <AfterAnswerActions bank={bank} model={model} open={open} onNext={onNext} />
+        <AfterAnswerActions bank={bank} model={model} open={openItem} onNext={onNext} />
       ) : (
-        <SubmitButtons model={model} isVariant={isVariant} />
+        <SubmitButtons model={model} isVariant={isExtraQuestion} />
       )}
     </>
   );
 }
 
 /**
- * Describes when a missed question will come back in a review, or returns `null`. A question that was already answered
- * when it opened may have been missed days ago. Extra questions aren't saved, so they never come back.
+ * Describes when a missed question will come back in a review, such as "tomorrow". Returns `null` if it wasn't missed,
+ * if it won't come back, or while the cards are loading. Extra questions aren't saved, so they never come back.
  */
-function useReturnDescription({ item, given: submittedAnswer, isVariant }: OpenCheckItem): string | null {
+function useReturnDescription({
+  item,
+  given: submittedAnswer,
+  isVariant: isExtraQuestion,
+}: OpenCheckItem): string | null {
   const collection = useCollection();
-  const wasAnswered = useMemo(() => submittedAnswer !== null, [item.id]);
-  if (!collection || isVariant || submittedAnswer?.isRight !== false) return null;
-  return wasAnswered ? describeCardReturn(collection, item.card) : describeMissedQuestionReturn(collection, item.card);
+  // A question that was already answered when it opened may have been missed days ago, so use its card's schedule. A
+  // new miss may not be in the log yet.
+  const wasAnsweredOnOpen = useMemo(() => submittedAnswer !== null, [item.id]);
+  if (!collection || isExtraQuestion || submittedAnswer?.isRight !== false) return null;
+  return wasAnsweredOnOpen
+    ? describeCardReturn(collection, item.card)
+    : describeMissedQuestionReturn(collection, item.card);
 }
 
 /**
  * The buttons that submit the answer. The learner submits by saying how sure they are. An extra question doesn't ask
  * for that, so it has a single Submit button.
  */
-function SubmitButtons({ model, isVariant }: { readonly model: CheckModel; readonly isVariant: boolean }) {
+function SubmitButtons({
+  model,
+  isVariant: isExtraQuestion,
+}: {
+  readonly model: CheckModel;
+  readonly isVariant: boolean;
+}) {
   const isDisabled = model.response.value === undefined;
-  if (isVariant) {
+  if (isExtraQuestion) {
     return (
       <StudyFooter canScroll>
         <Button variant="go" isDisabled={isDisabled} onClick={model.answerVariant}>
@@ -88,13 +104,15 @@ function SubmitButtons({ model, isVariant }: { readonly model: CheckModel; reado
 function AfterAnswerActions({ bank, model, open: { item }, onNext }: CheckItemViewProps) {
   const { attempt } = model.state.value;
   // Memoised because this may generate a drill, which is too slow to repeat on every write to the log.
-  const variant = useMemo(model.variant, [item.id]);
+  const extraQuestion = useMemo(model.variant, [item.id]);
   const isLast = attempt !== null && findNextItem(attempt, bank) === undefined;
   return (
     <>
-      {variant && (
-        <Button onClick={() => model.askVariant(variant)}>
-          {testsSameFact(item, variant) ? 'Try another like it' : `Try another on “${bank.concepts[item.concept]}”`}
+      {extraQuestion && (
+        <Button onClick={() => model.askVariant(extraQuestion)}>
+          {testsSameFact(item, extraQuestion)
+            ? 'Try another like it'
+            : `Try another on “${bank.concepts[item.concept]}”`}
         </Button>
       )}
       <StudyFooter

@@ -15,15 +15,17 @@ export interface OpenCheckItem extends OpenItem {
   readonly isVariant: boolean;
 }
 
-/** The choices are shuffled with the attempt's ID as the seed, so the item looks the same every time it's shown. */
+/**
+ * Returns an item that's ready to be answered. Its choices are shuffled with the attempt's ID as the seed, so it looks
+ * the same every time it's shown in that attempt.
+ */
 export function createOpenCheckItem(attempt: CheckRow, item: Item, isVariant: boolean): OpenCheckItem {
   const arrangedChoices = arrangeItemChoices(item, hashText(attempt.attempt));
   return { item, isVariant, shown: arrangedChoices, draft: emptyAnswerDraft, given: null };
 }
 
 /**
- * Reopens an item with its stored answer. The options are marked with the current answer key, so the answer is marked
- * again to make the verdict agree with them. Returns `undefined` if the ID now belongs to a different kind of question.
+ * Reopens an item with its stored answer. Returns `undefined` if the ID now belongs to a different kind of question.
  */
 export function restoreAnsweredItem(attempt: CheckRow, item: Item, answer: CheckAnswer): OpenCheckItem | undefined {
   // Up to release 1.5.0, the linearizable-reads drills were hot-spot questions with the same options.
@@ -34,6 +36,8 @@ export function restoreAnsweredItem(attempt: CheckRow, item: Item, answer: Check
       ? { ...storedResponse, kind: item.kind }
       : storedResponse;
   if (response.kind !== item.kind) return undefined;
+  // The answer key may have changed since. The options are shown with the current key, so mark the answer again to make
+  // the verdict agree with them. If the verdict changes, `countsAs` keeps the one that was scored.
   const currentMark = markResponse(item, response);
   const countsAs = answer.isRight ? 'right' : 'wrong';
   const submittedAnswer =

@@ -39,13 +39,13 @@ export type CheckModel = ReturnType<typeof createCheckModel>;
 
 export function createCheckModel(services: Services, bank: CheckBank, sections: readonly SectionSummary[] = []) {
   const { progress, clock } = services;
-  const module = bank.module.id;
+  const moduleId = bank.module.id;
   const { state, set } = createModelState(createInitialCheckState(bank));
   const queue = createWriteQueue(services, (error) => set({ error }));
 
-  // No content is passed for the checksum, because only the open question matters and the visit has its own digest of
-  // that.
-  const visitRecord = openVisitRecord<CheckVisit>(services.navigation, `check ${module}`, null);
+  // The visit record lets the open question and its draft survive Back or a reload. It gets no content to checksum
+  // (`null`), because the visit has its own digest of the only question that matters.
+  const visitRecord = openVisitRecord<CheckVisit>(services.navigation, `check ${moduleId}`, null);
   state.subscribe((currentState) => {
     const visit = toCheckVisit(currentState);
     if (visit) visitRecord.save(visit);
@@ -65,13 +65,17 @@ export function createCheckModel(services: Services, bank: CheckBank, sections: 
     });
   };
 
-  /** Reloads the current attempt from the log, because another tab or device may have continued it. */
+  /**
+   * Reloads the current attempt from the log, because another tab or device may have continued it. `reducer` combines
+   * the stored attempt with the one on screen. If no attempt is on screen, this reloads the list of attempts instead.
+   */
   const syncWithLog = async (reducer = mergeStoredAttempt): Promise<void> => {
     const { attempts, attempt } = state.value;
     if (attempts === null) return;
     if (attempt === null) return readAttempts();
-    const standing = await readStanding(services);
-    const storedAttempt = standing.ok && standing.value.checks.find((row) => row.attempt === attempt.attempt);
+    const standingResult = await readStanding(services);
+    const storedAttempt =
+      standingResult.ok && standingResult.value.checks.find((row) => row.attempt === attempt.attempt);
     // If an answer is still being saved, that write will change the log and trigger this function again.
     if (!storedAttempt || state.value.unsavedCount > 0) return;
     if (state.value.attempt?.attempt === attempt.attempt) {
@@ -79,16 +83,17 @@ export function createCheckModel(services: Services, bank: CheckBank, sections: 
     }
   };
 
+  /** Reads this module's attempts, the passed modules and the sections' reading status from the log. */
   const readAttempts = async () => {
-    const [standing, days] = await Promise.all([readStanding(services), progress.rows('day')]);
+    const [standingResult, dayRowsResult] = await Promise.all([readStanding(services), progress.rows('day')]);
     // The learner can take a check even if the log cannot be read. A notice explains the error.
-    if (!standing.ok) return set({ attempts: [], error: standing.error });
-    const { sections: sectionRows, checks, passed } = standing.value;
-    const attempts = checks.filter((row) => row.module === module).map((row) => replaceRemovedItems(row, bank));
+    if (!standingResult.ok) return set({ attempts: [], error: standingResult.error });
+    const { sections: sectionRows, checks, passed: passedModules } = standingResult.value;
+    const attempts = checks.filter((row) => row.module === moduleId).map((row) => replaceRemovedItems(row, bank));
     set({
       attempts: attempts.toReversed(),
-      history: { checks, days: days.ok ? days.value : [] },
-      passedModules: passed,
+      history: { checks, days: dayRowsResult.ok ? dayRowsResult.value : [] },
+      passedModules,
       readSections: new Set(sectionRows.filter(({ isRead }) => isRead).map(({ section }) => section)),
       skippedSections: new Set(sectionRows.filter(({ isSkipped }) => isSkipped).map(({ section }) => section)),
       error: null,
@@ -100,6 +105,7 @@ export function createCheckModel(services: Services, bank: CheckBank, sections: 
   /** False if the attempt's next item is a drill and the drills failed to load. */
   const canResume = (attempt: CheckRow) =>
     findNextItem(attempt, getUsableBank(state.value))?.id === findNextItem(attempt, bank)?.id;
+  /** Continues the unfinished attempt, if there is one, and restores what the learner had entered. */
   const resume = () => {
     const attempt = findOpenAttempt(state.value.attempts ?? []);
     if (!attempt || !canResume(attempt)) return;
@@ -108,14 +114,16 @@ export function createCheckModel(services: Services, bank: CheckBank, sections: 
   };
 
   /**
-   * Shows what the URL's fragment refers to when the screen opens. After Back or a reload, the fragment is the last
-   * answered item's ID, or empty if a question was waiting for its answer.
+   * Shows what the URL's fragment refers to when the screen opens. "continue" resumes the unfinished attempt. After
+   * Back or a reload, the fragment is what `getCheckFragment` last returned, which is empty if a question was waiting
+   * for its answer.
    */
   const openInitialFragment = (fragment: string) => {
     const visit = visitRecord.isReturn() ? visitRecord.read() : undefined;
-    const wasAsking = fragment === '' && isVisitForAttempt(findOpenAttempt(state.value.attempts ?? []), visit);
-    if (fragment === 'continue' || wasAsking) return resume();
+    const wasAwaitingAnswer = fragment === '' && isVisitForAttempt(findOpenAttempt(state.value.attempts ?? []), visit);
+    if (fragment === 'continue' || wasAwaitingAnswer) return resume();
     const fragmentState = openCheckFragment(state.value, fragment);
+    // While an extra question is open, the fragment is still the last answered item's ID, so check the visit too.
     set(
       fragmentState.attempt?.answers.at(-1)?.item === fragment
         ? restoreCheckVisit(fragmentState, visit)
@@ -126,6 +134,7 @@ export function createCheckModel(services: Services, bank: CheckBank, sections: 
   return {
     state,
     fragment: computed(() => getCheckFragment(state.value)),
+    /** The response that the learner is about to submit, or `undefined` if it's incomplete. */
     response: computed(() => getDraftResponse(state.value)),
     /** Loads the drills and reads the log, then shows whatever the URL's fragment refers to. */
     load: async (fragment: string) => {
@@ -139,13 +148,14 @@ export function createCheckModel(services: Services, bank: CheckBank, sections: 
     openFragment,
     itemWithId: (id: string) => findCheckItem(state.value, id),
     missedItems: ({ answers }: CheckRow): readonly Item[] =>
-      answers.flatMap(({ item, isRight }) => (isRight ? [] : (findCheckItem(state.value, item) ?? []))),
+      answers.flatMap(({ item: itemId, isRight }) => (isRight ? [] : (findCheckItem(state.value, itemId) ?? []))),
     /** Records an answer from retrying the missed questions. It's practice, so the attempt's score doesn't change. */
     answerAgain: ({ id, card }: Item, isRight: boolean) =>
-      void queue.write([{ kind: 'questionAnswered', item: id, module, card, isRight }]),
+      void queue.write([{ kind: 'questionAnswered', item: id, module: moduleId, card, isRight }]),
+    /** Marks these sections as known without the learner reading them. */
     markKnown: (sectionIds: readonly string[]) =>
       void queue.write([
-        ...sectionIds.map((section) => ({ kind: 'sectionMarked', section, module, isKnown: true }) as const),
+        ...sectionIds.map((section) => ({ kind: 'sectionMarked', section, module: moduleId, isKnown: true }) as const),
         ...buildSplitSectionEvents(sections, sectionIds),
       ]),
     /** Starts a new attempt with newly drawn items, and shows the first one. */
@@ -160,16 +170,18 @@ export function createCheckModel(services: Services, bank: CheckBank, sections: 
         clock.now().at,
         drillFactory,
       );
-      void queue.write([{ kind: 'checkStarted', attempt: attempt.attempt, module, items: attempt.items }]);
+      void queue.write([{ kind: 'checkStarted', attempt: attempt.attempt, module: moduleId, items: attempt.items }]);
       applyTransition(enterAttempt(state.value, attempt, clock.now().at));
     },
     canResume,
     resume,
     change: (draftChange: Partial<AnswerDraft>) => set(updateAnswerDraft(state.value, draftChange)),
     answer: (confidence: Confidence) => applyTransition(submitCheckAnswer(state.value, confidence, clock.now().at)),
+    /** Returns the extra question (a "variant") to offer after a wrong answer, or `null` if there isn't one. */
     variant: () => findOfferedVariant(state.value),
     askVariant: (item: Item) => set(askVariant(state.value, item)),
     answerVariant: () => set(answerVariant(state.value)),
+    /** Moves on to the next question or the result, but only once the open question has been answered. */
     next: () => {
       if (state.value.open?.given) applyTransition(askNextItem(state.value, clock.now().at));
     },
@@ -181,7 +193,8 @@ export function createCheckModel(services: Services, bank: CheckBank, sections: 
 }
 
 /**
- * Updates the screen when another tab or device has continued the same attempt. The answers on screen are kept, so that
+ * Updates the screen when another tab or device has continued the same attempt. If the stored attempt has finished with
+ * a different result, it replaces the one on screen. Otherwise, answers may be added but are never replaced, so that
  * events arriving late from another device can't spoil an attempt that's going well.
  *
  * Only call this when every answer on screen has been saved.

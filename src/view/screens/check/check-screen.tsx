@@ -37,7 +37,7 @@ export const checkScreen: Screen<CheckData> = {
     const [bank, { modules }] = await Promise.all([content.check(module), content.track()]);
     if (!bank) return undefined;
     const moduleIndex = modules.findIndex(({ id }) => id === module);
-    const otherModules = modules.filter(({ id, items }) => id !== module && items > 0);
+    const otherModules = modules.filter(({ id, items: itemCount }) => id !== module && itemCount > 0);
     return {
       bank,
       sections: modules[moduleIndex]?.sections ?? [],
@@ -53,17 +53,22 @@ export const checkScreen: Screen<CheckData> = {
 function CheckView({ data: { bank, sections, deeper, hasRevisionSheet, otherModules } }: { readonly data: CheckData }) {
   const services = useServices();
   const model = useScreenModel(() => createCheckModel(services, bank, [...sections, ...deeper]));
-  const { open, attempt, unsavedCount, page, passedModules, readSections, error } = model.state.value;
-  const isLastCheck = otherModules.every(({ id }) => passedModules.has(id));
-  const unread = sections.filter(({ id }) => readSections?.has(id) === false);
-  const isOpen = open !== null;
-  const isSaving = !isOpen && unsavedCount > 0 && error === null;
-  const finishedAttempt = !open && !isSaving ? attempt : null;
+  const { open: openItem, attempt, unsavedCount, page, passedModules, readSections, error } = model.state.value;
+  const areOtherChecksPassed = otherModules.every(({ id }) => passedModules.has(id));
+  // `readSections` is `null` if it isn't known, in which case no section counts as unread.
+  const unreadSections = sections.filter(({ id }) => readSections?.has(id) === false);
+  const isQuestionOpen = openItem !== null;
+  const isSaving = !isQuestionOpen && unsavedCount > 0 && error === null;
+  const finishedAttempt = !openItem && !isSaving ? attempt : null;
   const isRevisitingQuestions = finishedAttempt !== null && page !== 'result';
+  // Passing the last remaining check completes the course, so go to the course's closing page instead of the result.
   const handleNext =
-    isLastCheck && isFirstPassSaved(model.state.value) ? () => services.navigation.go('/you/finished/') : model.next;
+    areOtherChecksPassed && isFirstPassSaved(model.state.value)
+      ? () => services.navigation.go('/you/finished/')
+      : model.next;
   useCheckFragmentSync(model);
-  const showsQuestion = isOpen || isRevisitingQuestions;
+  const showsQuestion = isQuestionOpen || isRevisitingQuestions;
+  // Don't prompt the learner to update the app while a question is on screen.
   useEffect(() => (showsQuestion ? services.navigation.holdUpdates() : undefined), [showsQuestion]);
 
   return (
@@ -72,30 +77,30 @@ function CheckView({ data: { bank, sections, deeper, hasRevisionSheet, otherModu
       header={
         <PageHeader
           title={`Check ${bank.module.id}`}
-          isHeading={!open && !isRevisitingQuestions}
+          isHeading={!openItem && !isRevisitingQuestions}
           back={{ path: `/learn/${bank.module.id}/`, name: bank.module.title }}
           end={finishedAttempt ? undefined : `pass mark ${MIN_CORRECT_TO_PASS} of ${ITEMS_PER_CHECK}`}
         />
       }
-      progress={open && <AttemptProgress model={model} open={open} />}
+      progress={openItem && <AttemptProgress model={model} open={openItem} />}
     >
       <ContinuedElsewhereNotice model={model} />
-      {open && (
+      {openItem && (
         <CheckItemView
-          key={`${attempt?.attempt} ${open.item.id}`}
+          key={`${attempt?.attempt} ${openItem.item.id}`}
           bank={bank}
           model={model}
-          open={open}
+          open={openItem}
           onNext={handleNext}
         />
       )}
       {/* The result appears once it's been saved. If saving fails, it appears with a notice that says so. */}
       {isSaving && <p class="quiet">Saving your answers.</p>}
       {finishedAttempt && page === 'result' && (
-        <AttemptResult key={finishedAttempt.attempt} unread={unread} model={model} attempt={finishedAttempt} />
+        <AttemptResult key={finishedAttempt.attempt} unread={unreadSections} model={model} attempt={finishedAttempt} />
       )}
       {finishedAttempt && page === 'retry' && (
-        <RetryMissed key={finishedAttempt.attempt} unread={unread} model={model} attempt={finishedAttempt} />
+        <RetryMissed key={finishedAttempt.attempt} unread={unreadSections} model={model} attempt={finishedAttempt} />
       )}
       {finishedAttempt && typeof page === 'number' && (
         <PastAnswer
@@ -106,7 +111,7 @@ function CheckView({ data: { bank, sections, deeper, hasRevisionSheet, otherModu
           number={page}
         />
       )}
-      {!open && !attempt && <CheckStart {...{ unread, bank, hasRevisionSheet, model }} />}
+      {!openItem && !attempt && <CheckStart {...{ unread: unreadSections, bank, hasRevisionSheet, model }} />}
       <StorageNotice error={error} onRetry={() => void model.retry()} />
     </StudyFrame>
   );
@@ -115,6 +120,7 @@ function CheckView({ data: { bank, sections, deeper, hasRevisionSheet, otherModu
 /** Explains why the screen has moved on by itself: the attempt was continued in another tab or on another device. */
 function ContinuedElsewhereNotice({ model }: { readonly model: CheckModel }) {
   const { isContinuedElsewhere, attempt, page } = model.state.value;
+  // `page` is also 'result' during an attempt, so the notice only hides on a finished attempt's other pages.
   const isShown = isContinuedElsewhere && attempt !== null && page === 'result';
   const message = attempt?.result
     ? 'You finished this check in another tab or on another device.'
@@ -124,10 +130,11 @@ function ContinuedElsewhereNotice({ model }: { readonly model: CheckModel }) {
 }
 
 /** Shows the attempt's progress. The dots only count answers that have been saved. */
-function AttemptProgress({ model, open }: { readonly model: CheckModel; readonly open: OpenCheckItem }) {
+function AttemptProgress({ model, open: openItem }: { readonly model: CheckModel; readonly open: OpenCheckItem }) {
   const { attempt, unsavedCount } = model.state.value;
   if (!attempt) return null;
-  const index = attempt.items.indexOf(open.item.id);
+  const index = attempt.items.indexOf(openItem.item.id);
+  // An extra question isn't one of the attempt's items, so it keeps the number of the last answered question.
   const questionNumber = index < 0 ? attempt.answers.length : index + 1;
   const savedCount = attempt.answers.length - unsavedCount;
   return (
