@@ -3,11 +3,12 @@
  */
 import { findElementsByTag, type HtmlElement, type HtmlNode, getTextContent } from './html-tree.ts';
 
+/** Uses the formula's TeX annotation if it has one, then its `alttext`, and only otherwise converts the elements. */
 export function mathMlToTex(math: HtmlElement): string {
   const texAnnotation = findElementsByTag([math], /^annotation$/).find(({ attributes }) =>
     attributes['encoding']?.includes('tex'),
   );
-  // Two closing braces in a row would end a cloze.
+  // Two closing braces in a row would end a cloze, so add a space between them, and after a final one.
   return (texAnnotation ? getTextContent(texAnnotation) : (math.attributes['alttext'] ?? nodeToTex(math))).replaceAll(
     /\}(?=\}|$)/g,
     '} ',
@@ -48,6 +49,7 @@ function nodeToTex(node: HtmlNode): string {
   const { name, attributes, children } = node;
   if (name.startsWith('annotation')) return '';
   if (name === 'mtext' || name === 'ms') return `\\text{${escapeTex(getTextContent(node))}}`;
+  // TeX would set a name such as "sin" as a product of italic variables.
   if (name === 'mi' && /^\p{L}{2}/u.test(getTextContent(node))) return `\\mathrm{${escapeTex(getTextContent(node))}}`;
   const childrenTex = children.filter((child) => typeof child !== 'string' || child.trim() !== '').map(nodeToTex);
   const template = templatesByElement.get(name);

@@ -34,8 +34,8 @@ export function ownCardToAnkiNote(key: string, text: CardText, fileNames: ImageF
 }
 
 /**
- * Wraps code in HTML tags for Anki, provided that it imports back as the same text. Otherwise, keeps every character as
- * typed.
+ * Escapes the text as HTML, and converts its backticks to code tags. If that wouldn't import back as the same text,
+ * returns a verbatim field instead, which keeps every character as typed.
  */
 function plainTextToHtml(text: string): string {
   const escaped = text
@@ -43,6 +43,7 @@ function plainTextToHtml(text: string): string {
     .replaceAll('<', '&lt;')
     .replaceAll('>', '&gt;')
     // Control characters would make the file look binary, and U+FFFD would make it look like a different encoding.
+    // Quotation marks are escaped too, as is a bracket that would start an Anki tag such as `[sound:`.
     .replaceAll(/["\uFFFD]|(?![\n\u0080-\u009f])\p{Cc}|\[(?=sound:|anki:|\[type:)/gu, toHtmlEntity);
   const withCodeTags = escaped
     .replaceAll(/\n?```\n([^]*?)\n```\n?/g, '<pre>$1</pre>')

@@ -6,8 +6,8 @@ export interface QuotedRow {
   /** The index of the row's last line, since a quoted cell can contain line breaks. */
   readonly lastLineIndex: number;
   /**
-   * The cells as they'd be if a cell that merely starts with a quotation were unquoted too. Stored imports may have
-   * been parsed that way.
+   * The cells as earlier releases parsed them, when they also unquoted a cell that merely starts with a quotation. Only
+   * set if the row has a misplaced quotation mark. A stored card's key may be derived from these cells.
    */
   readonly formerCells?: readonly string[];
 }
@@ -24,7 +24,10 @@ interface ScanResult extends QuotedRow {
 /** If a quoted cell is still open after this many lines, its opening quotation mark is treated as a stray one. */
 const MAX_ROW_LINES = 4096;
 
-/** A row that can't be unquoted ends at its first line, so that a stray quotation mark doesn't corrupt other rows. */
+/**
+ * Parses the row that starts at `firstLineIndex`. A row that can't be unquoted ends at its first line, so that a stray
+ * quotation mark doesn't corrupt other rows.
+ */
 export function parseQuotedRow(lines: readonly string[], firstLineIndex: number, separator: string): QuotedRow {
   const legacyRow = readRow(lines, firstLineIndex, separator, false);
   return legacyRow.hasStray
@@ -32,6 +35,9 @@ export function parseQuotedRow(lines: readonly string[], firstLineIndex: number,
     : legacyRow;
 }
 
+/**
+ * Scans the row, allowing for spaces before its quoted cells. If the scan fails, splits just the first line instead.
+ */
 function readRow(
   lines: readonly string[],
   firstLineIndex: number,
@@ -49,7 +55,8 @@ function readRow(
 }
 
 /**
- * With `shouldKeepQuotations`, a cell keeps any outer quotation marks that are part of its text and not CSV quoting.
+ * Reads cells by the CSV rules, in which `""` inside a quoted cell is one quotation mark. With `shouldKeepQuotations`,
+ * a cell keeps any outer quotation marks that are part of its text and not CSV quoting.
  */
 function scanRow(
   lines: readonly string[],
@@ -61,7 +68,8 @@ function scanRow(
   let lastLineIndex = firstLineIndex;
   let line = lines[firstLineIndex] ?? '';
   let hasStray = false;
-  // Concatenated files can have a byte order mark in the middle.
+  // Each iteration reads one cell, from `offset` to `end`. Skip a byte order mark, which concatenated files can have at
+  // the start of any line.
   for (
     let offset = line.startsWith('\uFEFF') ? 1 : 0, end = 0;
     offset <= line.length;
@@ -76,6 +84,7 @@ function scanRow(
     let earlierLines = '';
     let contentStart = offset + 1;
     let quoteOffset = offset;
+    // Look for the closing quotation mark, moving on to later lines if necessary. `end` stays -1 until it's found.
     for (end = -1; end < 0;) {
       quoteOffset = line.indexOf('"', quoteOffset + 1);
       if (quoteOffset < 0) {
@@ -91,8 +100,8 @@ function scanRow(
         hasStray ||= end < 0;
       }
     }
-    // Keeping the quotation means rescanning the rest of the line, which would be too slow in a row with very many
-    // cells.
+    // Keeping a quotation means rescanning the rest of the line. That would be too slow in a row with very many cells,
+    // so it's only done for the columns that can be imported.
     const literalCell =
       shouldKeepQuotations && cells.length < MAX_IMPORT_COLUMNS
         ? findCellWithQuotation(line.slice(offset, end), separator)
@@ -100,7 +109,8 @@ function scanRow(
     if (literalCell !== undefined) end = offset + literalCell.length;
     cells.push(literalCell ?? (earlierLines + line.slice(contentStart, quoteOffset)).replaceAll('""', '"'));
   }
-  // People often forget to double the quotation marks inside a quoted cell.
+  // People often forget to double the quotation marks inside a quoted cell, so tolerate that in a row that has one line
+  // and several cells.
   const isReadable = !hasStray || (lastLineIndex === firstLineIndex && cells.length > 1);
   return isReadable ? { cells, lastLineIndex, hasStray } : { cells, lastLineIndex, problem: 'stray' };
 }
@@ -112,10 +122,11 @@ function scanRow(
 const LEADING_QUOTATION_PATTERN = /^"(?:[^"]*[^\s"(=[{]|[^"])?"(?![\p{L}\p{N}"])/u;
 
 /**
- * `text` starts and ends with a quotation mark. If those are part of the content and not CSV quoting, returns the first
- * cell of `text` with its quotation marks intact.
+ * `text` starts and ends with a quotation mark. If those are part of the content, returns the first cell of `text` with
+ * its quotation marks intact. Returns `undefined` if they're CSV quoting.
  */
 function findCellWithQuotation(text: string, separator: string): string | undefined {
+  // If every inner quotation mark is doubled, this is valid CSV.
   if (!text.trimEnd().slice(1, -1).replaceAll('""', '').includes('"')) return undefined;
   // People don't type tabs into a cell, so this tab must be a separator.
   if (separator === '\t' && text.includes('\t')) return text.slice(0, text.indexOf('\t'));
@@ -136,7 +147,10 @@ function findCellEnd(line: string, quoteOffset: number, separator: string): numb
   return end;
 }
 
-/** Handles hand-written files, which can have spaces between a comma and the following quotation mark. */
+/**
+ * Like `scanRow`, but first removes any spaces between a separator and an opening quotation mark, as found in
+ * hand-written files.
+ */
 function scanPaddedRow(
   lines: readonly string[],
   firstLineIndex: number,
@@ -144,6 +158,7 @@ function scanPaddedRow(
   shouldKeepQuotations: boolean,
 ): ScanResult {
   const paddedCellPattern = new RegExp(`(^|${separator}) *("[^"]*(?:""[^"]*)*(?:" *(?=${separator}|\\n|$)|$))`, 'g');
+  // We don't know how many lines the row has, so keep doubling the count until no quoted cell is left open.
   for (let lineCount = 1; ; lineCount *= 2) {
     const text = lines.slice(firstLineIndex, firstLineIndex + lineCount).join('\n');
     const row = scanRow(

@@ -1,4 +1,7 @@
-/** Builds cards from a table's rows, with a warning for everything that's left out. */
+/**
+ * Builds cards from a table's rows, with warnings about rows and content that can't be imported. Names with `former` or
+ * `legacy` describe what earlier releases made of the same row, so that a re-import can recognise their cards.
+ */
 import { plainTextToMarkdown } from '#content/own-cards/markdown-escapes.ts';
 import { OWN_CARD_GUID_PREFIX } from '#content/own-cards/own-card-id.ts';
 import { type CardText, emptyCardText, listPromptVariants, listCardVariants } from '#content/own-cards/own-card.ts';
@@ -39,15 +42,18 @@ import { type CardTable, hasSheetHeader } from './card-table.ts';
 /** A note type's name is the only way to tell whether it has a reverse card, and Anki translates those names. */
 const REVERSED_TYPE_PATTERN =
   /revers|invers|inverti|umgekehrt|gegenrichtung|beide richtungen|omgekeerd|omvän|odwr|obrácen|fordított|käänt|ters kart|обратн|зворот|反転|裏表|反向|翻转|翻轉|正反|역방향|반대/i;
+/** Matches "optional" in those translations, as in "Basic (optional reversed card)". */
 const OPTIONAL_TYPE_PATTERN =
   /optio|opci|opcj|opzion|facultat|facoltat|wahlweise|valfri|volitel|выбор|необ|任意|可选|可選|選用|선택/i;
+/** Whether the text has a formula in Anki's syntax: `\(…\)`, `\[…\]`, `[latex]`, `[$]` or `[$$]`. */
 const hasFormula = (text: string): boolean =>
   /\\\((?:[^\\]|\\[^()]){0,40000}\\\)|\\\[(?:[^\\]|\\[^[\]]){0,40000}\\\]|\[latex\]|\[\$\$?\]/.test(
     text.replaceAll('\\\\', ''),
   );
 
 /**
- * `columnsByType` has the column mapping for each note type. Resolves to `null` as soon as there are too many cards.
+ * `columnsByType` has the column mapping for each note type, and rows of any other type are skipped. Resolves to `null`
+ * as soon as there are more than `MAX_IMPORT_CARDS` cards.
  */
 export async function buildCardsFromRows(
   table: CardTable,
@@ -59,6 +65,7 @@ export async function buildCardsFromRows(
   const warnings: ImportWarning[] = [...table.remarks];
   const quizRows = resolveQuizRows(table, columnsByType);
   const context = { table, findImage, quizRows, fields: listFieldColumns(table), guidColumn: findGuidColumn(table) };
+  // This can exceed `cards.length`, because each cloze number and each direction counts as a card.
   let cardCount = 0;
   for (const [index, row] of table.rows.entries()) {
     if (index % 50 === 0) await pause(index / table.rows.length);
@@ -92,8 +99,9 @@ function appendAnswerLine(text: CardText, line = ''): CardText {
 }
 
 /**
- * Quizlet doesn't quote multi-line answers, so a row with one cell may continue the previous answer. Spreadsheets and
- * Anki put a tab in every row.
+ * Whether the row is another line of the previous answer. Quizlet doesn't quote multi-line answers, so they become rows
+ * with one cell, whereas spreadsheets and Anki put a tab in every row. A line that starts with `#`, ends in a question
+ * mark or has a cloze never counts.
  */
 const continuesAnswer = (table: CardTable, { cells }: SourceRow): boolean =>
   (table.separator === '\t' ? !hasSheetHeader(table) : isCustomSeparator(table.separator)) &&
@@ -141,14 +149,17 @@ async function convertRow(
   const { prompt, answer } = cardContent;
   const isCloze = listPromptVariants(prompt)[0] !== 'front';
   const isUnanswered = answer === '' && !isCloze;
+  // The question if it's empty, or else the answer if it's missing, or else `false`.
   const emptySide = prompt === '' ? sides[0] : isUnanswered && sides[1];
-  const lost = sides.flatMap((side) => side.lost);
-  if (emptySide && emptySide.lost.length > 0) return { remarks: [createMediaWarning(row, 'onlyMedia', lost)] };
+  const lostMedia = sides.flatMap((side) => side.lost);
+  if (emptySide && emptySide.lost.length > 0) return { remarks: [createMediaWarning(row, 'onlyMedia', lostMedia)] };
   if (prompt === '') return { remarks: [{ row, kind: 'noQuestion' }] };
   const isReversed = !isUnanswered && !isCloze && hasReverseCard(noteType, cells[fields[2] ?? -1]);
   const tags = parseExportedTags(collectRowTags(cells, columns, guid, table), guid);
   const text = { ...emptyCardText, ...cardContent, isReversed, ...tags };
   const formerCells = row.formerCells ?? cells;
+  // The question's current and legacy cells. Outside Markdown, both are the legacy cell, so that the card's identity
+  // doesn't change.
   const questionCells = [table.isMarkdown ? cells : formerCells, formerCells].map(
     (rowCells) => rowCells[columns.question] ?? '',
   );
@@ -167,8 +178,9 @@ async function convertRow(
 }
 
 /**
- * In a table that isn't HTML or Markdown, a `<details>` element at the end of the question is still treated as HTML. In
- * the middle of a sentence, it's what the question is about.
+ * Splits a `<details>` element off the question, or returns `null` if there's none or the table is explicitly plain
+ * text. If the table isn't HTML or Markdown, the element is only moved if it ends the question, because in the middle
+ * of a sentence it's what the question is about.
  */
 async function findCollapsibleQuestion(
   cell: string,
@@ -184,8 +196,8 @@ async function findCollapsibleQuestion(
     : { ...collapsible, folded: [], hasUnmovedCollapsible: true };
 }
 
-/** Whether earlier releases parsed this row differently. */
-function wasMisread({ cells, formerCells }: SourceRow, { isMarkdown, isHtmlGuessed }: CardTable): boolean {
+/** Whether earlier releases may have parsed this row differently. */
+function wasParsedDifferently({ cells, formerCells }: SourceRow, { isMarkdown, isHtmlGuessed }: CardTable): boolean {
   if (formerCells) return !isMarkdown;
   return isHtmlGuessed && cells.some((cell) => escapeUnclosedTags(cell) !== cell);
 }
@@ -197,13 +209,17 @@ async function buildLegacyText(
   context: TableContext,
 ): Promise<FileCard['formerText']> {
   const quiz = context.quizRows.get(row);
-  if (!quiz && !wasMisread(row, context.table)) return undefined;
+  if (!quiz && !wasParsedDifferently(row, context.table)) return undefined;
   const table = quiz ? context.table : { ...context.table, isHtmlGuessed: false };
   const { cells } = handleExtraCells(table, quiz ? row : { ...row, cells: row.formerCells ?? row.cells }, columns);
   const sides = await parseRowSides(cells, quiz?.formerColumns ?? columns, false, { ...context, table });
   return combineSides(sides, false, table.isHtml);
 }
 
+/**
+ * Returns `names` for a repeat of the header row, `occlusion` for an image occlusion note, and `null` for a row to
+ * import.
+ */
 function findSkipReason(
   { cells }: SourceRow,
   { hasNames, names }: CardTable,
@@ -229,6 +245,7 @@ async function parseRowSides(
   return sides;
 }
 
+/** Joins the result of `parseRowSides` into a card's text, with any extra cells below the answer. */
 function combineSides(
   sides: readonly ParsedSide[],
   isOwnCard: boolean,
@@ -244,9 +261,10 @@ function combineSides(
 const hasReverseCard = (noteType: string, thirdField = ''): boolean =>
   REVERSED_TYPE_PATTERN.test(noteType) && (!OPTIONAL_TYPE_PATTERN.test(noteType) || thirdField.trim() !== '');
 
+/** Returns the file's tags, the row's tags and a tag for the row's deck. */
 function collectRowTags(cells: readonly string[], columns: ColumnMapping, guid: string, table: CardTable): string[] {
   const { headers } = table;
-  // Quorum's own exports put all cards into one deck.
+  // Quorum's own exports put all cards into one deck, so its name wouldn't be a useful tag.
   const deck = guid.startsWith('quorum-')
     ? ''
     : cells[getDeclaredColumn(headers, 'deck')]?.trim() || getHeaderValue(headers, 'deck');
@@ -261,6 +279,7 @@ function buildCardWarnings(
   text: CardText,
   isOwnCard: boolean,
 ): readonly ImportWarning[] {
+  // For an exported own card, only report missing media.
   const warnings = buildSideWarnings(row, isOwnCard ? sides.map(({ plain, lost }) => ({ plain, lost })) : sides, text);
   const hasTypedFormula = text.markup === '' && [text.prompt, text.answer].some(hasFormula);
   return hasTypedFormula ? [...warnings, { row, kind: 'formula' }] : warnings;
@@ -279,8 +298,9 @@ async function parseCell(
 }
 
 /**
- * Without a GUID, a row's identity is its question as every release has parsed it, unescaped, and not as the card now
- * displays it.
+ * Returns the values that identify the card across imports. Without a GUID, that's the note type and the question. The
+ * question comes from `parseField`, whose output is the same in every release, and only falls back to the displayed
+ * `prompt` if that's empty.
  */
 function getIdentities(
   guid: string,
@@ -309,8 +329,8 @@ function getIdentities(
 }
 
 /**
- * A row with more cells than the others has an unquoted separator, most likely in its answer. The extra cells are
- * joined onto the last column if that's the answer or tags, and are otherwise dropped. Both produce a warning.
+ * Returns the row's cells, and a warning if it has too many. Extra cells come from an unquoted separator, most likely
+ * in the answer. They're joined onto the last column if that's the answer or tags, and are otherwise ignored.
  */
 function handleExtraCells(
   { separator, typicalColumnCount, headers }: CardTable,
@@ -321,6 +341,8 @@ function handleExtraCells(
   if (row.isJoined) return { cells, extraCellsWarning: { row, kind: 'joined' } satisfies ImportWarning };
   const extraCells = dropBlankCells(cells.slice(typicalColumnCount));
   const isExtraColumnMapped = Object.values(columns).some((column) => column >= typicalColumnCount);
+  // Extra cells aren't treated as a mistake if one is mapped, if the separator is a tab, or if each row names its own
+  // note type.
   if (
     extraCells.length === 0 ||
     isExtraColumnMapped ||
@@ -341,7 +363,8 @@ function handleExtraCells(
 }
 
 /**
- * Strips clozes from an answer. The back of an exported card may also repeat its front, which our cards already show.
+ * Strips the cloze markup from an answer, and removes a repeat of the question: an exported card's back may include its
+ * front, which our cards already show.
  */
 function cleanAnswer(back: string, front: string, isHtml: boolean): string {
   const answer = stripClozes(back);
@@ -351,8 +374,9 @@ function cleanAnswer(back: string, front: string, isHtml: boolean): string {
 }
 
 /**
- * Tags are separated by spaces. A spreadsheet may use commas or semicolons instead, and then "load balancing" is one
- * tag.
+ * Splits a cell into tags. They're normally separated by spaces, but a topic column, or a cell with commas or
+ * semicolons, is split only at those, so "load balancing" becomes "load-balancing". A column that the file's headers
+ * declare as tags is always split at spaces.
  */
 function parseTagCell(cell: string, { headers, names }: CardTable, column: number): readonly string[] {
   const isTopic = findColumnRole(names[column] ?? '') === 'topic';

@@ -12,13 +12,16 @@ export const standardSeparators: ReadonlyMap<string, string> = new Map([
   ['space', ' '],
 ]);
 
-/** Whether the separator is a non-standard one. It's empty for JSON, which has no separator. */
+/** Whether the separator is a non-standard one. False for '', which is what a JSON file has. */
 export const isCustomSeparator = (separator: string): boolean =>
   separator !== '' && !standardSeparatorSet.has(separator);
 
 const standardSeparatorSet: ReadonlySet<string> = new Set(standardSeparators.values());
 
-/** How strongly each separator counts as evidence. Sentences contain commas, dashes and colons, but not tabs. */
+/**
+ * Multipliers for each separator's regularity score. Sentences contain commas, dashes and colons, but not tabs. The
+ * weights close to 1 break near-ties.
+ */
 const separatorWeights = [
   ['\t', 2],
   [';', 1.02],
@@ -31,19 +34,20 @@ const separatorWeights = [
 const SAMPLE_LINES = 300;
 const SAMPLE_LINE_CHARACTERS = 5000;
 
-export const sampleLines = (lines: readonly string[], from: number): readonly string[] =>
-  lines.slice(from, from + SAMPLE_LINES).map((line) => line.slice(0, SAMPLE_LINE_CHARACTERS));
+export const sampleLines = (lines: readonly string[], firstLineIndex: number): readonly string[] =>
+  lines.slice(firstLineIndex, firstLineIndex + SAMPLE_LINES).map((line) => line.slice(0, SAMPLE_LINE_CHARACTERS));
 
-/** Returns the standard separator that produces the most regular table, or a tab if none produces a table at all. */
-export function guessSeparator(lines: readonly string[], from: number): string {
-  const sample = sampleLines(lines, from);
+/** Returns the standard separator that produces the most regular table, or a tab if none scores highly enough. */
+export function guessSeparator(lines: readonly string[], firstLineIndex: number): string {
+  const sample = sampleLines(lines, firstLineIndex);
   const isClozeList = fractionWhere(dropBlankCells(sample), containsCloze) > 0.5;
   const scores = separatorWeights
     .filter(([separator]) => !isClozeList || separator !== ':')
     .map(([separator, weight]) => ({ separator, score: weight * scoreRegularity(sample, separator) }))
     .sort((a, b) => b.score - a.score);
   const best = scores[0];
-  // A cloze sentence doesn't need a second cell, so its commas may be just punctuation.
+  // A cloze sentence doesn't need a second cell, so its commas may be just punctuation. A list of clozes therefore
+  // needs a higher score, unless quoted cells or a header row show that it's a table.
   const isQuoted = sample.some((line) => line.startsWith('"'));
   const hasNames = best !== undefined && hasBothSideNames(sample[0]?.split(best.separator) ?? []);
   return best && best.score > (isClozeList && !isQuoted && !hasNames ? 0.55 : 0.1) ? best.separator : '\t';
@@ -55,12 +59,14 @@ function scoreRegularity(lines: readonly string[], separator: string): number {
     (row) => dropBlankCells(row).length > 0,
   );
   const typicalWidth = findMostCommon(rows.map(({ length }) => length).filter((length) => length > 1));
+  // A space after a comma, semicolon or colon suggests that it's punctuation.
   const isProse = (cell: string) => ',;:'.includes(separator) && cell.startsWith(' ');
   // An unbalanced quotation mark or a broken cloze suggests that the line was split in the wrong place.
   const isSplitMidCell = (cell: string) => /^"[^"]*$|^[^"]*"$|"[,;\t]"|\{\{c\d+$/.test(cell);
   const splitRows = rows.filter(({ length }) => length > 1);
   // A few sentences with a comma don't make the lines around them a table.
   if (splitRows.length < rows.length / 3 && splitRows.every((cells) => cells.some(isProse))) return 0;
+  // A row scores 1, reduced for an unusual width, for looking like prose and for being split in the wrong place.
   const scores = rows.map((cells) => {
     if (cells.length < 2) return 0;
     return (

@@ -8,6 +8,7 @@ export type ImageFileNames = ReadonlyMap<string, string>;
 export const escapeCardHtml = (text: string): string =>
   text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;').replaceAll('"', '&quot;');
 
+/** With `isRevealed`, clozes show their text in bold. Otherwise, they're shown as a placeholder in square brackets. */
 export function renderSideHtml(
   segments: readonly SideSegment[],
   isRevealed: boolean,
@@ -45,6 +46,7 @@ export function renderSideHtml(
     .join('');
 }
 
+/** Returns a link's `href`, a custom list marker or a list's `start`, with a leading space, or '' if none applies. */
 function renderAttribute({ href, start = 1, marker }: CardElement): string {
   if (href) return ` href="${escapeCardHtml(href)}"`;
   if (marker) return ` style="list-style-type:'${marker} '"`;

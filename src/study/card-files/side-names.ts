@@ -5,6 +5,7 @@
  */
 import { normaliseColumnName, findColumnRole } from './column-names.ts';
 
+/** Column indexes. */
 export interface SideColumns {
   readonly question: number;
   readonly answer: number;
@@ -12,9 +13,9 @@ export interface SideColumns {
 
 /** Returns the question and answer columns, if this row names both. */
 export function findSideColumns(cells: readonly string[]): SideColumns | undefined {
-  const sides = cells.map(detectSide);
-  const question = sides.indexOf('question');
-  const answer = sides.indexOf('answer');
+  const sideByColumn = cells.map(detectSide);
+  const question = sideByColumn.indexOf('question');
+  const answer = sideByColumn.indexOf('answer');
   return question >= 0 && answer >= 0 ? { question, answer } : undefined;
 }
 
@@ -43,6 +44,7 @@ const FILLER_PATTERN =
 
 function detectSide(cell: string): keyof SideColumns | undefined {
   if (cell.length > 40) return undefined;
+  // Ignore punctuation, spaces and any note in parentheses, as in "Front (English)".
   const fullName = normaliseColumnName(cell).replaceAll(/\(.*\)|[\s*:._-]/g, '');
   const name = fullName.replaceAll(FILLER_PATTERN, '');
   // "Side one" names a side, but "one" on its own could be a vocabulary word.

@@ -17,9 +17,9 @@ export function buildSideWarnings(
   const cardText = [prompt, answer, ...macroDefinitions].join(' ');
   const lostMedia = sides.flatMap((side) => side.lost);
   const hiddenText = sides.map((side) => side.hidden ?? '').join(' ');
-  const missingWords = findLostWords(sides.map(({ words = '' }) => words).join(' '), `${cardText} ${hiddenText}`);
+  const lostWords = findLostWords(sides.map(({ words = '' }) => words).join(' '), `${cardText} ${hiddenText}`);
   const warnings: ImportWarning[] = lostMedia.length > 0 ? [createMediaWarning(row, 'media', lostMedia)] : [];
-  if (missingWords.length > 0) warnings.push({ row, kind: 'missing', detail: missingWords.join(' ') });
+  if (lostWords.length > 0) warnings.push({ row, kind: 'missing', detail: lostWords.join(' ') });
   if (hiddenText.trim() !== '' && findLostWords(hiddenText, cardText).length > 0) {
     warnings.push({ row, kind: 'hidden', detail: hiddenText.replaceAll(/\s+/g, ' ').trim().slice(0, 300) });
   }

@@ -40,9 +40,9 @@ export interface ParsedSide {
   readonly markdown?: Omit<FieldText, 'media'>;
   /** The names of the images and sounds that were left out. */
   readonly lost: readonly string[];
-  /** All the text that the file has for this side, used to check that no words were lost. */
+  /** All the text that the file has for this side, used to check that the card hasn't lost any words. */
   readonly words?: string;
-  /** The part of that text that the file's styles hide. */
+  /** The part of `words` that the file's styles hide. */
   readonly hidden?: string;
   /** Visual effects in the HTML that a card can't reproduce. */
   readonly undrawn?: readonly string[];
@@ -64,19 +64,24 @@ export function createFinalSide(text: string, markup: CardText['markup']): Parse
 /** Anki reads this text aloud instead of displaying it. */
 const TEXT_TO_SPEECH_PATTERN = /\[anki:tts\b[^[\]]*\]((?:(?!\[\/?anki:tts)[^]){0,40000})\[\/anki:tts\]/g;
 
+/**
+ * Parses an HTML field as both plain text and Markdown, and keeps the Markdown only if the plain text would lose
+ * something. Also records what neither can show, for the import's warnings.
+ */
 export async function parseHtmlSide(
   field: string,
   findImage: FindImage,
   styling: StyleContext = emptyStyleContext,
 ): Promise<ParsedSide> {
   if (!mayHaveFormatting(field)) return parsePlainSide(field, true);
-  const lost: string[] = [];
-  const withoutAudio = extractSounds(field, lost).replaceAll(TEXT_TO_SPEECH_PATTERN, (_, spokenText: string) => {
-    lost.push(`${SPOKEN_TEXT}: ${parseField(spokenText, true).unescaped.slice(0, 100)}`);
+  const lostMedia: string[] = [];
+  const withoutAudio = extractSounds(field, lostMedia).replaceAll(TEXT_TO_SPEECH_PATTERN, (_, spokenText: string) => {
+    lostMedia.push(`${SPOKEN_TEXT}: ${parseField(spokenText, true).unescaped.slice(0, 100)}`);
     return '';
   });
   const html = convertFormulasToTags(withoutAudio);
   const { nodes, hidden, undrawn, colours, hadLineNumbers } = extractVisibleHtml(parseHtml(html), styling);
+  // Plain text keeps formulas as they were typed, so it needs a separate parse if any were converted.
   const plain = htmlToPlainText(
     withoutAudio,
     html === withoutAudio ? nodes : extractVisibleHtml(parseHtml(withoutAudio), styling).nodes,
@@ -84,27 +89,34 @@ export async function parseHtmlSide(
   const imageIdsBySrc = new Map<string, string>();
   for (const { name, attributes } of findElementsByTag(nodes, /^(?:img|audio|video|svg|iframe|object|embed)$/)) {
     const { src = '' } = attributes;
-    // Text copied from GitHub has a decorative icon in each heading.
+    // Web images don't need importing. An `aria-hidden` element is decorative, like the icon in each heading copied
+    // from GitHub.
     if ((name === 'img' && isHttpUrl(src)) || attributes['aria-hidden'] === 'true') continue;
     const id =
       name === 'img' ? ((await findImage(src.replaceAll('\u00a0', ' '))) ?? (await findImage(src))) : undefined;
-    if (id === undefined) lost.push(getMediaName(src));
+    if (id === undefined) lostMedia.push(getMediaName(src));
     else imageIdsBySrc.set(src, id);
   }
-  const withClozeBreaks = htmlToMarkdown(html, nodes, imageIdsBySrc).replace(
+  // Convert to Markdown, and drop any horizontal rules at the start or end.
+  const markdownWithClozeBreaks = htmlToMarkdown(html, nodes, imageIdsBySrc).replace(
     /^(?:---(?:\n+|$))+|(?:\n\n---){1,5}$/g,
     '',
   );
-  const markdown = { text: escapeClozeBreaks(withClozeBreaks), unescaped: stripClozeBreaks(withClozeBreaks) };
+  const markdown = {
+    text: escapeClozeBreaks(markdownWithClozeBreaks),
+    unescaped: stripClozeBreaks(markdownWithClozeBreaks),
+  };
+  // A side with a URL is always Markdown.
   const isPlain = isSameAsPlain(markdown.text, plain.text) && !/https?:\/\//.test(plain.text);
+  // Code line numbers are left out on purpose, so numbers mustn't be reported as lost words.
   const words = hadLineNumbers ? stripHtmlMarkup(html).replaceAll(/\b\d+\b/g, '') : stripHtmlMarkup(html);
-  const side = { plain, lost, words, hidden, undrawn, ...(!isPlain && { markdown }) };
+  const side = { plain, lost: lostMedia, words, hidden, undrawn, ...(!isPlain && { markdown }) };
   return isSyntaxHighlighting(colours, stripClozes(plain.unescaped)) ? side : { ...side, colours };
 }
 
 /**
  * For a file that we only guessed to be HTML. A cell that doesn't look like HTML itself may be about markup, so its tag
- * names count as words that mustn't be lost.
+ * names are added to `words`, which causes a warning if the card drops them.
  */
 export async function parseGuessedHtmlSide(cell: string, findImage: FindImage): Promise<ParsedSide> {
   const side = await parseHtmlSide(escapeUnclosedTags(cell), findImage);
@@ -112,6 +124,7 @@ export async function parseGuessedHtmlSide(cell: string, findImage: FindImage): 
   return { ...side, words: stripHtmlMarkup(cell.replaceAll(/<|&(?!#?\w+;)/g, ' ')) };
 }
 
+/** A quick test that lets unformatted fields skip the Markdown conversion. */
 function mayHaveFormatting(field: string): boolean {
   if (field.startsWith(VERBATIM_PREFIX)) return false;
   // A style may preserve these lines' indents, which plain text would collapse.
@@ -119,24 +132,32 @@ function mayHaveFormatting(field: string): boolean {
   return hasIndents || /<|\\[([]|\[(?:\$|latex|anki:tts)|https?:/i.test(field);
 }
 
-/** Parses a side that Quorum exported. Only formatted sides contain block elements, and images are looked up by ID. */
+/**
+ * Parses a side that Quorum exported. If its original Markdown is embedded in the cell, that's used as it is, and its
+ * images are looked up by ID. Otherwise, the side only counts as formatted if it has a block element or an image.
+ */
 export async function parseExportedSide(cell: string, findImage: FindImage): Promise<ParsedSide> {
-  const text = extractEmbeddedMarkdown(cell);
-  if (text === null) {
+  const embeddedMarkdown = extractEmbeddedMarkdown(cell);
+  if (embeddedMarkdown === null) {
     return /<(?:p|ul|ol|table|h3|blockquote|img)\b/.test(cell)
       ? parseHtmlSide(cell, findImage)
       : parsePlainSide(cell, true);
   }
-  const lost: string[] = [];
-  for (const id of findImageIds(text)) if ((await findImage(id)) !== id) lost.push(id);
-  return { plain: parseField(cell, true), markdown: { text, unescaped: text }, lost };
+  const lostImageIds: string[] = [];
+  for (const id of findImageIds(embeddedMarkdown)) if ((await findImage(id)) !== id) lostImageIds.push(id);
+  return {
+    plain: parseField(cell, true),
+    markdown: { text: embeddedMarkdown, unescaped: embeddedMarkdown },
+    lost: lostImageIds,
+  };
 }
 
 export const isEmptySide = ({ plain, markdown }: ParsedSide): boolean => (markdown ?? plain).text === '';
 
 /**
- * Converts all the sides to the same markup. Only a question can have clozes, so only `text` keeps the cloze escapes.
- * `isExact` means that the sides come from Quorum's own export, so their formulas stay as they were typed.
+ * Converts all the sides to the same markup: Markdown if any side needs it, and otherwise plain text (''). TeX macros
+ * are expanded too, unless `isExact` says that the sides come from Quorum's own export and must stay as they were
+ * typed.
  */
 export function unifyMarkup(
   sides: readonly ParsedSide[],
@@ -151,9 +172,13 @@ export function unifyMarkup(
       markdown ?? { text: plainTextToMarkdown(plain.text), unescaped: plainTextToMarkdown(plain.unescaped) },
   );
   if (isExact) return { markup: 'markdown', texts };
-  const expanded = expandTexMacros(texts.map(({ text }) => text));
-  const unescaped = expandTexMacros(texts.map((side) => side.unescaped));
-  return { markup: 'markdown', texts: expanded.map((text, index) => ({ text, unescaped: unescaped[index] ?? '' })) };
+  const expandedTexts = expandTexMacros(texts.map(({ text }) => text));
+  const expandedUnescapedTexts = expandTexMacros(texts.map((side) => side.unescaped));
+  return {
+    markup: 'markdown',
+    texts: expandedTexts.map((text, index) => ({ text, unescaped: expandedUnescapedTexts[index] ?? '' })),
+  };
 }
 
+/** Replaces each cloze with the text that it hides. */
 export const stripClozes = (text: string): string => (text.includes('{{c') ? fillClozes(parseClozes(text)) : text);

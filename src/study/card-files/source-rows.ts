@@ -21,38 +21,43 @@ export interface SourceRow {
   readonly quiz?: QuizItem | undefined;
 }
 
-/** Starts at the line index `from`. With `hasComments`, a line that starts with `#` is never unquoted. */
+/**
+ * Yields a row for each line from `firstLineIndex`, or for several lines if a quoted cell spans them. With
+ * `hasComments`, quotation marks are ordinary text in a line that starts with `#`.
+ */
 export function* parseDelimitedRows(
   lines: readonly string[],
   separator: string,
-  from = 0,
+  firstLineIndex = 0,
   hasComments = false,
 ): Generator<SourceRow> {
-  for (let line = from, number = from + 1; line < lines.length; number++) {
-    const text = lines[line] ?? '';
-    const isUnquoted = !text.includes('"') || (hasComments && text.startsWith('#'));
-    const { cells, lastLineIndex, formerCells }: QuotedRow = isUnquoted
-      ? { cells: text.split(separator), lastLineIndex: line }
-      : parseQuotedRow(lines, line, separator);
-    yield { number, cells, line, ...(formerCells && { formerCells }) };
-    line = lastLineIndex + 1;
+  for (let lineIndex = firstLineIndex, number = firstLineIndex + 1; lineIndex < lines.length; number++) {
+    const text = lines[lineIndex] ?? '';
+    const canSplitDirectly = !text.includes('"') || (hasComments && text.startsWith('#'));
+    const { cells, lastLineIndex, formerCells }: QuotedRow = canSplitDirectly
+      ? { cells: text.split(separator), lastLineIndex: lineIndex }
+      : parseQuotedRow(lines, lineIndex, separator);
+    yield { number, cells, line: lineIndex, ...(formerCells && { formerCells }) };
+    lineIndex = lastLineIndex + 1;
   }
 }
 
 /** In a Markdown table, a backslash escapes a pipe, and quotation marks are ordinary text. */
-export function* parseMarkdownRows(lines: readonly string[], from: number): Generator<SourceRow> {
-  let width = Infinity;
-  for (let line = from; line < lines.length; line++) {
-    const text = lines[line] ?? '';
-    if (isDelimiterRow(text)) width = countTableColumns(text);
-    else if (text.trim() === '' || isDelimiterRow(lines[line + 1] ?? '')) width = Infinity;
-    const overflowingRow = splitOverflowingRow(text, width);
+export function* parseMarkdownRows(lines: readonly string[], firstLineIndex: number): Generator<SourceRow> {
+  // The number of columns in the current table, or `Infinity` until its delimiter row (`|---|---|`) is reached.
+  let headerWidth = Infinity;
+  for (let lineIndex = firstLineIndex; lineIndex < lines.length; lineIndex++) {
+    const text = lines[lineIndex] ?? '';
+    if (isDelimiterRow(text)) headerWidth = countTableColumns(text);
+    else if (text.trim() === '' || isDelimiterRow(lines[lineIndex + 1] ?? '')) headerWidth = Infinity;
+    const overflowingRow = splitOverflowingRow(text, headerWidth);
+    // `\0` takes the place of each escaped pipe while the line is split.
     const cells = (
       overflowingRow ? addOuterEmptyCells(text, overflowingRow.cells) : text.replaceAll('\\|', '\0').split('|')
     ).map(restorePipes);
     const legacyRow = parseQuotedRow([text.replaceAll('\\|', '\0')], 0, '|');
     const formerCells = (legacyRow.formerCells ?? legacyRow.cells).map(restorePipes);
-    yield { number: line + 1, line, cells, formerCells, isJoined: overflowingRow?.isJoined === true };
+    yield { number: lineIndex + 1, line: lineIndex, cells, formerCells, isJoined: overflowingRow?.isJoined === true };
   }
 }
 

@@ -10,7 +10,10 @@ interface Macro {
   readonly body: string;
 }
 
-/** Code and escaped characters come first, because a dollar sign in them doesn't start a formula. */
+/**
+ * Captures a formula's delimiter (`$` or `$$`) and its TeX. Code and escaped characters are matched first, without
+ * captures, because a dollar sign in them doesn't start a formula.
+ */
 const FORMULA_PATTERN = /```[^]*?(?:```|$)|`[^`\n]*`|\\[^]|(\$\$?)((?:\\[^]|[^\\$])+)\1/g;
 /**
  * Matches a macro definition up to its body. The groups capture `Operator` (from `\DeclareMathOperator`), the macro's
@@ -22,7 +25,10 @@ const DEFINITION_PATTERN =
 /** A macro can be recursive, so a formula that needs more expansions than this is left as it was typed. */
 const MAX_EXPANSIONS = 200;
 
-/** `sides` holds the Markdown of one card's sides, in reading order. */
+/**
+ * Returns the sides with their macros expanded and the definitions removed. `sides` holds the Markdown of one card's
+ * sides, in reading order, because a macro applies to the formulas after its definition.
+ */
 export function expandTexMacros(sides: readonly string[]): readonly string[] {
   if (!sides.some((side) => side.search(DEFINITION_PATTERN) >= 0)) return sides;
   const macros = new Map<string, Macro>();
@@ -30,8 +36,10 @@ export function expandTexMacros(sides: readonly string[]): readonly string[] {
     if (delimiter === undefined || tex.length > MAX_FORMULA_CHARACTERS) return matchedText;
     const expandedTex = expandMacros(extractDefinitions(tex, macros), macros);
     if (expandedTex === null || expandedTex === tex) return matchedText;
+    // A formula that only defined macros is removed, along with its delimiters.
     return expandedTex.trim() && delimiter + expandedTex.trim() + delimiter;
   };
+  // A removed formula can leave whitespace at the start of a side.
   return sides.map((side) => side.replaceAll(FORMULA_PATTERN, rewriteFormula).replace(/^ ?\n*/, ''));
 }
 
@@ -47,19 +55,23 @@ function extractDefinitions(tex: string, macros: Map<string, Macro>): string {
     4: parameterMarkers = '',
     index,
   } of tex.matchAll(DEFINITION_PATTERN)) {
+    // Skip a definition that's inside the body of the previous one.
     if (index < copiedUpTo) continue;
-    const group = readArgument(tex, index + header.length);
-    if (group === null) break;
-    const rawBody = group.text.replaceAll('{{c0::}}', '');
+    const bodyArgument = readArgument(tex, index + header.length);
+    if (bodyArgument === null) break;
+    // Remove the empty clozes that were inserted as escapes (see `cloze-escapes.ts`).
+    const rawBody = bodyArgument.text.replaceAll('{{c0::}}', '');
     const body = operator ? `\\${operator.replace('Operator', 'operatorname')}{${rawBody}}` : rawBody;
     macros.set(name, { parameters: Number(parameterCount ?? parameterMarkers.length / 2), body });
     remainingTex += tex.slice(copiedUpTo, index);
-    copiedUpTo = group.end;
+    copiedUpTo = bodyArgument.end;
   }
   return remainingTex + tex.slice(copiedUpTo);
 }
 
-/** Returns `null` if an argument is missing or the expansion exceeds a limit. */
+/**
+ * Returns the formula with every macro expanded, or `null` if an argument is missing or the expansion exceeds a limit.
+ */
 function expandMacros(formula: string, macros: ReadonlyMap<string, Macro>): string | null {
   const commandPattern = /\\(?:[a-zA-Z]+|[^])/g;
   let tex = formula;
@@ -80,14 +92,19 @@ function expandMacros(formula: string, macros: ReadonlyMap<string, Macro>): stri
     const body = `${macro.body} `
       .replaceAll(/\}(?=\})/g, '} ')
       .replaceAll(/#(\d)/g, (_, position: string) => (args[Number(position) - 1] ?? '').replace(/\}$/, '} '));
+    // After `_` or `^`, braces keep the whole expansion in the subscript or superscript.
     const isSubOrSuperscript = /[_^]/.test(tex[match.index - 1] ?? '');
     tex = tex.slice(0, match.index) + (isSubOrSuperscript ? `{${body}} ` : body) + tex.slice(end);
+    // Continue from the start of the expansion, which may use other macros.
     commandPattern.lastIndex = match.index;
   }
   return tex;
 }
 
-/** Reads one TeX argument, which is either a group in braces or a single command or character. */
+/**
+ * Reads one TeX argument, which is either a group in braces or a single command or character. Returns its text without
+ * the braces and the offset after it, or `null` if it's missing or unclosed.
+ */
 function readArgument(tex: string, from: number): { readonly text: string; readonly end: number } | null {
   const tokenPattern = /\\(?:[a-zA-Z]+|[^])|\S/g;
   tokenPattern.lastIndex = from;

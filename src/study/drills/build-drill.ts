@@ -9,8 +9,8 @@ import { SIMPLE_SENTENCE_BOUNDARY } from '#content/questions/question-text.ts';
 import type { DrillFamily } from './family.ts';
 
 /**
- * Builds the drill that an item's metadata identifies. This imports every family, so screens get it through
- * `loadDrills`.
+ * Builds the drill that an item's metadata identifies. With `isFresh`, withdrawn questions are skipped, so the result
+ * may have a different ID. This file imports every family, so screens load it lazily through `loadDrills`.
  */
 export function buildDrillFromMetadata(metadata: ItemMetadata, { isFresh }: DrillOptions = {}): Item {
   const drill = parseDrillId(metadata.id, drillFamilies);

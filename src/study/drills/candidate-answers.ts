@@ -6,9 +6,13 @@ import type { Random } from '#base/random.ts';
 import type { ItemOption } from '#content/questions/item.ts';
 import { randomIntBetween, sampleUntil } from './sampling.ts';
 
+/** `id` becomes the option's ID, and `why` its explanation. */
 type Answer = readonly [id: string, value: string | number, why: string];
 
-/** The correct answer comes first, followed by the wrong ones, most tempting first. An empty value is never offered. */
+/**
+ * The correct answer comes first, followed by the wrong ones, most tempting first. A wrong answer is never offered if
+ * its value is '' or repeats an earlier answer's.
+ */
 export type CandidateAnswers = readonly [Answer, ...Answer[]];
 
 /** `mistakes` holds the IDs of the wrong answers to offer. */
@@ -17,10 +21,10 @@ export type WithMistakes<Situation> = Situation & { readonly mistakes: readonly 
 const MISTAKE_COUNT = 2;
 
 /**
- * Draws a situation and picks the wrong answers to offer, so that the correct answer is equally often the smallest, the
- * middle and the largest option. Strings are compared by length, with ties broken at random.
+ * Draws a situation and picks the wrong answers to offer, so that the correct answer is about equally often the
+ * smallest, the middle and the largest option. Strings are compared by length, with ties broken at random.
  *
- * `draw` is told how many wrong answers need to be smaller than the correct one.
+ * `draw` is told how many of the wrong answers need to be smaller than the correct one: 0, 1 or 2.
  */
 export function sampleWithMistakes<Situation>(
   random: Random,
@@ -50,6 +54,10 @@ export function sampleWithMistakes<Situation>(
   );
 }
 
+/**
+ * Returns the correct answer, followed by the wrong answers whose IDs are in `mistakes`. `unit` is appended to each
+ * value.
+ */
 export const buildAnswerOptions = (answers: CandidateAnswers, mistakes: readonly string[], unit = ''): ItemOption[] =>
   answers
     .map(([id, value, why], index) => ({ id, text: `${value}${unit}`, isRight: index === 0, why }))

@@ -5,32 +5,34 @@ import type { ItemMetadata } from '#content/questions/item.ts';
 import { buildDrillMetadata, drillLevels } from '#study/assessment/drill-metadata.ts';
 
 interface DueCard {
+  /** The card's ID. */
   readonly card: string;
-  /** The number of consecutive recent review days on which the learner got the card right first time. */
+  /** The number of study days on which the card was graded since the last day with an Again or Hard grade. */
   readonly daysKnown: number;
 }
 
 /**
- * Once a card is known, every second review of it can be a drill, one level harder each time. A drill takes much longer
- * than a card, so only the first eligible card in a review gets one. The result's `card` is the card being replaced.
+ * Once a card is known, every second review of it can be a drill, one level harder each time, up to level 3. A drill
+ * takes much longer than a card, so only the first eligible card in a review gets one. Returns that drill's metadata,
+ * whose `card` is the card being replaced, or `undefined` if no card is eligible.
  */
 export function chooseCardDrill(
   dueCards: readonly DueCard[],
   families: readonly DrillFamilySummary[],
   seed: number,
 ): ItemMetadata | undefined {
-  for (const { card, daysKnown } of dueCards) {
-    const family = families.find(({ cards }) => cards.includes(card));
-    if (!family || !isDrillDue(card, daysKnown)) continue;
+  for (const { card: cardId, daysKnown } of dueCards) {
+    const family = families.find(({ cards }) => cards.includes(cardId));
+    if (!family || !isDrillDue(cardId, daysKnown)) continue;
     const level = drillLevels[Math.floor((daysKnown - 1) / 2)] ?? 3;
-    return { ...buildDrillMetadata(family, level, seed), card };
+    return { ...buildDrillMetadata(family, level, seed), card: cardId };
   }
   return undefined;
 }
 
 /**
- * The hash makes about half the cards start one review later. Without misses, all cards reach the same count together,
- * so they would otherwise all skip their drills in the same months.
+ * True at every second value of `daysKnown`. The hash makes about half the cards start one review later. Without it,
+ * cards that are never missed would stay in step, so some months would have no drills at all.
  */
-const isDrillDue = (card: string, daysKnown: number): boolean =>
-  daysKnown > 0 && (daysKnown + hashText(card)) % 2 === 1;
+const isDrillDue = (cardId: string, daysKnown: number): boolean =>
+  daysKnown > 0 && (daysKnown + hashText(cardId)) % 2 === 1;

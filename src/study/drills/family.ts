@@ -7,14 +7,21 @@ import type { Random } from '#base/random.ts';
 import type { DrillFamilySummary } from '#content/compiled.ts';
 import type { Item, ItemOf } from '#content/questions/item.ts';
 
-/** A situation is plain data, so that a test can work out the answer from it independently. */
+/**
+ * A situation is the plain data behind one drill, such as a set of logs, so that a test can work out the answer
+ * independently.
+ */
 export interface DrillFamily<Situation = unknown> extends Pick<DrillFamilySummary, 'id' | 'title'> {
-  /** Generates a random situation for the level. */
+  /**
+   * Generates a random situation for the level (the difficulty, from 1 to 3). The log only stores a drill's ID, which
+   * holds its seed, so changing the number or order of `random` calls changes what stored IDs refer to.
+   */
   draw(random: Random, level: DrillLevel): Situation;
   /** Turns a situation into a question. */
   ask(situation: Situation): DrillQuestion;
   /**
-   * Whether fresh drills skip this situation. `draw` still generates it, because stored IDs must keep their questions.
+   * Whether newly generated drills skip this situation. `draw` still generates it, because stored IDs must keep their
+   * questions.
    */
   isWithdrawn?(situation: Situation): boolean;
 }

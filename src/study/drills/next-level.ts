@@ -6,7 +6,8 @@ export interface DrillAnswer {
 }
 
 /**
- * The level drops after a miss. It only rises after two correct answers in a row, because one could be a lucky guess.
+ * Returns the level for the next drill, given the answers so far, oldest first. It starts at 1 and drops after a miss.
+ * It only rises after two correct answers in a row at the current level, because one could be a lucky guess.
  */
 export function chooseNextLevel(answers: readonly DrillAnswer[]): DrillLevel {
   const lastAnswer = answers.at(-1);

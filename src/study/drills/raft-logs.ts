@@ -10,7 +10,10 @@ export const createLogEntries = (term: number, count: number): TermLog => new Ar
 
 type CellMark = Grid['rows'][number]['cells'][number]['mark'];
 
-/** Log indexes start at 1, as in the lessons. */
+/**
+ * Builds a grid with a row for each server's log. `getMark` is called with log indexes that start at 1, as in the
+ * lessons.
+ */
 export const buildLogGrid = (logs: readonly TermLog[], getMark?: (index: number, log: TermLog) => CellMark): Grid => ({
   caption: `${RAFT_TERMS_CAPTION}, by index`,
   columns: Array.from({ length: Math.max(...logs.map((log) => log.length)) }, (_, index) => `${index + 1}`),

@@ -10,7 +10,10 @@ export const pickRandom = <Value>(random: Random, values: readonly Value[]): Val
 
 const MAX_ATTEMPTS = 10_000;
 
-/** Rejection sampling: draws until the result is acceptable, for example until it has an answer chosen in advance. */
+/**
+ * Rejection sampling: draws until the result is acceptable, for example until it has an answer chosen in advance.
+ * Throws after `MAX_ATTEMPTS` draws.
+ */
 export function sampleUntil<Value>(draw: () => Value, isAcceptable: (value: Value) => boolean): Value {
   for (let attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
     const value = draw();

@@ -2,9 +2,16 @@
 import { type MarkdownBlock, type RawCard, hasBlankLineAbove, splitBlocksAt, takeBlocksUntil } from './block.ts';
 import { outlineToMarkdown, blocksToMarkdown } from './side-text.ts';
 
+/**
+ * Matches `#card`, `#card-reverse`, `#card/reverse` or `[[card]]`. The `end` group captures punctuation directly before
+ * the tag, as in "Why?#card", so that it can be put back when the tag is removed.
+ */
 const CARD_TAG_PATTERN = /(?:^|\s|(?<end>[?？.!:)}]))(?:#card(?<reverse>[-/]reverse)?|#?\[\[card\]\])(?=\s|$)/;
 
-/** Logseq's clozes aren't numbered, and one card hides them all. Two backslashes introduce a hint. */
+/**
+ * Matches `{{cloze text}}`. Logseq's clozes aren't numbered, and one card hides them all. Two backslashes introduce a
+ * hint.
+ */
 const LOGSEQ_CLOZE_PATTERN = /\{\{cloze ((?:(?!\{\{cloze )[^]){1,2000}?)\}\}/g;
 
 /** Logseq and Dataview write metadata as `key:: value`, which looks just like an inline Obsidian card. */
@@ -13,21 +20,22 @@ export const isPropertyLine = ({ maskedText }: MarkdownBlock): boolean =>
     maskedText,
   );
 
+/** Returns a card for each tagged block. The tagged block is the question, and the blocks below it are the answer. */
 export const findTaggedCards = (blocks: readonly MarkdownBlock[]): readonly RawCard[] =>
   splitBlocksAt(blocks, ({ maskedText }) => CARD_TAG_PATTERN.test(maskedText)).map(([taggedBlock, ...below]) => {
     const body = takeBlocksUntil(below, (block) => endsCard(block, taggedBlock));
     const contentBlocks = body.filter((block) => !isPropertyLine(block));
-    const title = taggedBlock.words.replace(CARD_TAG_PATTERN, '$<end>').trim();
-    const isOutline = taggedBlock.marker !== '';
+    const taggedText = taggedBlock.words.replace(CARD_TAG_PATTERN, '$<end>').trim();
+    const isListItem = taggedBlock.marker !== '';
     // In an outline, the lines above the first nested item are still part of the question.
-    const answerIndex = isOutline
+    const answerIndex = isListItem
       ? Math.max(
           0,
           contentBlocks.findIndex(({ marker }) => marker !== ''),
         )
       : 0;
-    const questionText = `${title}\n${outlineToMarkdown(contentBlocks.slice(0, answerIndex))}`.trim();
-    const answer = isOutline ? outlineToMarkdown(contentBlocks.slice(answerIndex)) : blocksToMarkdown(contentBlocks);
+    const questionText = `${taggedText}\n${outlineToMarkdown(contentBlocks.slice(0, answerIndex))}`.trim();
+    const answer = isListItem ? outlineToMarkdown(contentBlocks.slice(answerIndex)) : blocksToMarkdown(contentBlocks);
     const tagList = body.find(({ maskedText }) => maskedText.startsWith('tags:: '))?.words.slice('tags::'.length);
     return {
       blocks: [taggedBlock, ...body],
@@ -35,7 +43,7 @@ export const findTaggedCards = (blocks: readonly MarkdownBlock[]): readonly RawC
         LOGSEQ_CLOZE_PATTERN,
         (_, clozeText: string) => `{{c1::${clozeText.replace(/\s\\\\\s?/, '::')}}}`,
       ),
-      formerQuestion: title.replaceAll('{{cloze ', '{{c1::'),
+      formerQuestion: taggedText.replaceAll('{{cloze ', '{{c1::'),
       answer: answer.replaceAll(
         LOGSEQ_CLOZE_PATTERN,
         (_, clozeText: string) => `<mark>${clozeText.replace(/\s\\\\\s?([^]*)/, ' ($1)')}</mark>`,
@@ -46,7 +54,9 @@ export const findTaggedCards = (blocks: readonly MarkdownBlock[]): readonly RawC
   });
 
 /**
- * Outlines are often indented differently from what the parser expects, so any deeper line counts as part of the item.
+ * Whether `block` is past the end of the card. A list item's card includes every line that's indented further, because
+ * outlines are often indented differently from what the parser expects. Any other card ends at a heading or, unless the
+ * tagged block is itself a heading, at a blank line.
  */
 function endsCard(block: MarkdownBlock, taggedBlock: MarkdownBlock): boolean {
   if (taggedBlock.marker !== '') return block.source.search(/\S/) <= taggedBlock.source.search(/\S/);
@@ -71,6 +81,7 @@ export function collectReferenceTargets(
 }
 
 const UUID_SOURCE = '[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}';
+/** Matches `{{embed ((uuid))}}` or `((uuid))`, with the UUID in group 1 or group 2 respectively. */
 export const BLOCK_REFERENCE_PATTERN = new RegExp(
   String.raw`\{\{embed \(\((${UUID_SOURCE})\)\) ?\}\}|\(\((${UUID_SOURCE})\)\)`,
   'g',

@@ -16,6 +16,9 @@ export interface UnmarkedQuestion {
   readonly confidence: 'certain' | 'likely' | 'unlikely';
 }
 
+/**
+ * Consecutive blocks that are treated as a unit: a line, a paragraph or a group of paragraphs, depending on the layout.
+ */
 type Passage = readonly [MarkdownBlock, ...MarkdownBlock[]];
 type MarkedQuestions = ReadonlySet<MarkdownBlock>;
 
@@ -25,7 +28,10 @@ const MIN_LAYOUT_FRACTION = 0.8;
 const MIN_WRAPPED_LINE_CHARACTERS = 60;
 const MAX_QUESTION_CHARACTERS = 300;
 
-/** `markedLines` are the lines that are already known to be questions, because they end in a question mark. */
+/**
+ * Works out which layout the file uses, and returns the extra questions that this layout implies. `markedLines` are the
+ * lines that are already known to be questions, because they end in a question mark.
+ */
 export function findUnmarkedQuestions(
   blocks: readonly MarkdownBlock[],
   markedLines: MarkedQuestions,
@@ -33,18 +39,26 @@ export function findUnmarkedQuestions(
   const groups = splitPassages(blocks, (block, above) => block.emptyLinesAbove > 1 || isHorizontalRule(above));
   if (isOneCardPerGroup(groups, markedLines)) return findInGroups(groups, markedLines);
   const paragraphs = splitPassages(blocks, (block, above) => hasBlankLineAbove(block) || isHorizontalRule(above));
-  const hasBlankLines = paragraphs.some((paragraph, index) => isText(paragraph) && isText(paragraphs[index - 1]));
+  const hasBlankLines = paragraphs.some(
+    (paragraph, index) => isTextPassage(paragraph) && isTextPassage(paragraphs[index - 1]),
+  );
   if (!hasBlankLines) {
     const lines = splitPassages(blocks, () => true);
     return findInEvenlySpaced(lines, markedLines);
   }
   const questionParagraphs =
-    markedLines.size > 0 ? paragraphs.filter(([firstLine]) => markedLines.has(firstLine)) : paragraphs.filter(isText);
+    markedLines.size > 0
+      ? paragraphs.filter(([firstLine]) => markedLines.has(firstLine))
+      : paragraphs.filter(isTextPassage);
+  // If most question paragraphs have several lines, the answers must start directly below their questions.
   const areAnswersAttached = fractionWhere(questionParagraphs, ({ length }) => length > 1) > 0.5;
   return areAnswersAttached ? findInParagraphs(paragraphs, markedLines) : findInEvenlySpaced(paragraphs, markedLines);
 }
 
-/** Horizontal rules are dropped, and each heading is a passage of its own. */
+/**
+ * Starts a new passage wherever `startsPassage` is true, and around every heading and horizontal rule. Passages that
+ * start with a rule are dropped.
+ */
 function splitPassages(
   blocks: readonly MarkdownBlock[],
   startsPassage: (block: MarkdownBlock, above: MarkdownBlock) => boolean,
@@ -62,43 +76,51 @@ function splitPassages(
   return splitBlocksAt(blocks, isBoundary).filter(([firstLine]) => !isHorizontalRule(firstLine));
 }
 
-const isText = (passage: Passage | undefined): boolean => passage?.[0].level === 0;
+/** Whether the passage exists and isn't a heading. */
+const isTextPassage = (passage: Passage | undefined): boolean => passage?.[0].level === 0;
 const isPlainLine = (block: MarkdownBlock): boolean =>
   isTopLevelText(block) && block.marker === '' && block.words !== '';
 
 /** Whether double blank lines or rules divide the file into cards, as opposed to sections or the sides of cards. */
 function isOneCardPerGroup(passages: readonly Passage[], markedLines: MarkedQuestions): boolean {
-  const groups = passages.filter(isText);
+  const groups = passages.filter(isTextPassage);
   const groupsWithQuestion = groups.filter((group) => group.some((block) => markedLines.has(block)));
   return (
-    passages.some((group, index) => isText(group) && isText(passages[index - 1])) &&
+    // At least two groups are adjacent, so it isn't only headings that divide the file.
+    passages.some((group, index) => isTextPassage(group) && isTextPassage(passages[index - 1])) &&
+    // Few groups contain more than one known question.
     groupsWithQuestion.length >= MIN_LAYOUT_FRACTION * markedLines.size &&
+    // Most groups have room for both a question and an answer. The first is skipped.
     fractionWhere(groups.slice(1), ({ length }) => length > 1) >= MIN_LAYOUT_FRACTION
   );
 }
 
 /** For a file whose cards are separated by double blank lines or rules, so that each group starts with a question. */
 function findInGroups(groups: readonly Passage[], markedLines: MarkedQuestions): readonly UnmarkedQuestion[] {
-  const isAnswerApart =
-    fractionWhere(groups.filter(isText), ([, next]) => next !== undefined && hasBlankLineAbove(next)) > 0.5;
+  const hasBlankLineBeforeAnswers =
+    fractionWhere(groups.filter(isTextPassage), ([, next]) => next !== undefined && hasBlankLineAbove(next)) > 0.5;
   return groups.flatMap((group, index): UnmarkedQuestion | [] => {
     const [firstLine, ...below] = group;
     const above = groups[index - 1];
+    // A group that follows an unanswered question is that question's answer.
     if (!isPlainLine(firstLine) || markedLines.has(firstLine) || endsWithQuestion(above, markedLines)) return [];
-    const continuation = isAnswerApart
+    // If a blank line marks where answers start, a question can span several lines.
+    const questionContinuation = hasBlankLineBeforeAnswers
       ? takeBlocksUntil(below, (block) => hasBlankLineAbove(block) || block.kind !== 'text')
       : [];
-    const next = below[continuation.length];
-    if (next && markedLines.has(next)) {
+    const blockAfterQuestion = below[questionContinuation.length];
+    if (blockAfterQuestion && markedLines.has(blockAfterQuestion)) {
       // A sentence above a question gives it context, but at the top of a section it's more likely to introduce the
       // section.
-      const givesContext = isText(above) && /[.:]$/.test((continuation.at(-1) ?? firstLine).words);
-      return givesContext ? { blocks: [firstLine, ...continuation, next], confidence: 'likely' } : [];
+      const givesContext = isTextPassage(above) && /[.:]$/.test((questionContinuation.at(-1) ?? firstLine).words);
+      return givesContext
+        ? { blocks: [firstLine, ...questionContinuation, blockAfterQuestion], confidence: 'likely' }
+        : [];
     }
-    if (!next) return isPrompt(firstLine) ? { blocks: [firstLine], confidence: 'likely' } : [];
+    if (!blockAfterQuestion) return isWordedAsQuestion(firstLine) ? { blocks: [firstLine], confidence: 'likely' } : [];
     return {
-      blocks: [firstLine, ...continuation],
-      confidence: isText(above) || isPrompt(firstLine) ? 'certain' : 'likely',
+      blocks: [firstLine, ...questionContinuation],
+      confidence: isTextPassage(above) || isWordedAsQuestion(firstLine) ? 'certain' : 'likely',
     };
   });
 }
@@ -111,8 +133,10 @@ const endsWithQuestion = (passage: Passage | undefined, markedLines: MarkedQuest
  * a continuation of an answer.
  */
 function findInParagraphs(paragraphs: readonly Passage[], markedLines: MarkedQuestions): readonly UnmarkedQuestion[] {
-  const isRegular = fractionWhere(paragraphs.filter(isText), ({ length }) => length > 1) >= MIN_LAYOUT_FRACTION;
-  const isUnmarkedList = markedLines.size === 0 && paragraphs.filter(isText).every(({ length }) => length === 2);
+  const areMostlyMultiLine =
+    fractionWhere(paragraphs.filter(isTextPassage), ({ length }) => length > 1) >= MIN_LAYOUT_FRACTION;
+  const isOnlyUnmarkedPairs =
+    markedLines.size === 0 && paragraphs.filter(isTextPassage).every(({ length }) => length === 2);
   return paragraphs.flatMap(([firstLine, secondLine], index): UnmarkedQuestion | [] => {
     if (
       !secondLine ||
@@ -122,10 +146,13 @@ function findInParagraphs(paragraphs: readonly Passage[], markedLines: MarkedQue
     ) {
       return [];
     }
-    if (isUnmarkedList && couldBeQuestion(firstLine)) return { blocks: [firstLine], confidence: 'certain' };
-    if (isPrompt(firstLine)) return promptToQuestion(firstLine);
+    if (isOnlyUnmarkedPairs && couldBeQuestion(firstLine)) return { blocks: [firstLine], confidence: 'certain' };
+    if (isWordedAsQuestion(firstLine)) return promptToQuestion(firstLine);
     if (!couldBeQuestion(firstLine)) return [];
-    return { blocks: [firstLine], confidence: isRegular && !firstLine.words.endsWith(':') ? 'likely' : 'unlikely' };
+    return {
+      blocks: [firstLine],
+      confidence: areMostlyMultiLine && !firstLine.words.endsWith(':') ? 'likely' : 'unlikely',
+    };
   });
 }
 
@@ -135,9 +162,11 @@ function findInParagraphs(paragraphs: readonly Passage[], markedLines: MarkedQue
  */
 function findInEvenlySpaced(passages: readonly Passage[], markedLines: MarkedQuestions): readonly UnmarkedQuestion[] {
   const questions: UnmarkedQuestion[] = [];
+  // The passages of the current card, starting with its question. Empty before the first question and after a heading.
   let cardPassages: Passage[] = [];
-  // A card with an even number of passages could really be several question-and-answer pairs.
-  const endCard = (): void => {
+  // A card with an even number of passages could really be several question-and-answer pairs, so this adds its third,
+  // fifth and later odd passages as unlikely questions, if they could be questions at all.
+  const addAlternatingQuestions = (): void => {
     const couldAlternate = cardPassages.length % 2 === 0;
     for (const [index, [firstLine, secondLine]] of cardPassages.entries()) {
       if (
@@ -155,17 +184,22 @@ function findInEvenlySpaced(passages: readonly Passage[], markedLines: MarkedQue
   for (const [index, passage] of passages.entries()) {
     const [firstLine] = passage;
     const next = passages[index + 1];
-    const isAnswered = passage.length > 1 || (next !== undefined && isText(next) && !markedLines.has(next[0]));
+    const isAnswered = passage.length > 1 || (next !== undefined && isTextPassage(next) && !markedLines.has(next[0]));
+    // The passage directly after a one-line question is its answer, however it's worded.
     const isFirstAnswer = cardPassages.length === 1 && cardPassages[0]?.length === 1;
     const isUnmarkedQuestion =
-      !markedLines.has(firstLine) && isAnswered && !isFirstAnswer && isPlainLine(firstLine) && isPrompt(firstLine);
-    if (isUnmarkedQuestion || markedLines.has(firstLine) || !isText(passage)) {
-      endCard();
-      cardPassages = isText(passage) ? [passage] : [];
+      !markedLines.has(firstLine) &&
+      isAnswered &&
+      !isFirstAnswer &&
+      isPlainLine(firstLine) &&
+      isWordedAsQuestion(firstLine);
+    if (isUnmarkedQuestion || markedLines.has(firstLine) || !isTextPassage(passage)) {
+      addAlternatingQuestions();
+      cardPassages = isTextPassage(passage) ? [passage] : [];
     } else if (cardPassages.length > 0) cardPassages.push(passage);
     if (isUnmarkedQuestion) questions.push(promptToQuestion(firstLine));
   }
-  endCard();
+  addAlternatingQuestions();
   return questions;
 }
 
@@ -186,7 +220,7 @@ const PROMPT_PATTERN = new RegExp(
   'i',
 );
 
-const isPrompt = ({ maskedText }: MarkdownBlock): boolean =>
+const isWordedAsQuestion = ({ maskedText }: MarkdownBlock): boolean =>
   maskedText.length <= MAX_QUESTION_CHARACTERS &&
   (PROMPT_PATTERN.test(maskedText) || QUESTION_WITH_NOTE_PATTERN.test(maskedText) || isMarkdownQuestion(maskedText));
 
@@ -196,6 +230,7 @@ const promptToQuestion = (line: MarkdownBlock): UnmarkedQuestion => ({
     QUESTION_WITH_NOTE_PATTERN.test(line.maskedText) || isMarkdownQuestion(line.maskedText) ? 'certain' : 'likely',
 });
 
+/** Whether the line is short, plain and not hard-wrapped, however it's worded. */
 function couldBeQuestion(line: MarkdownBlock): boolean {
   const { length } = line.words;
   const isWrapped = length >= MIN_WRAPPED_LINE_CHARACTERS && !/[.:!…。]$/.test(line.words);

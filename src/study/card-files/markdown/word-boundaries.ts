@@ -22,7 +22,10 @@ export const isOnlyLetters = (text: string): boolean => /^[\p{L}\p{M}]+$/u.test(
 export function isHighlight(text: string, index: number, inside: string): boolean {
   const before = text[index - 1] ?? '';
   const after = text[index + inside.length + '===='.length] ?? '';
+  // Rule out `===`, and a `==` directly before a closing bracket or quotation mark.
   if (before === '=' || /^(?:[)\]]|["']\s)/.test(inside)) return false;
+  // After an identifier, as in `i==n`, it's only a highlight if it covers just the last letters of a word.
   if (canEndExpression(before)) return isOnlyLetters(inside) && !isWordCharacter(after);
+  // A highlight that ends in the middle of a word can't contain spaces.
   return !isWordCharacter(after) || !/\s/.test(inside);
 }

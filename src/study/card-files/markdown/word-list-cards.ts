@@ -13,13 +13,14 @@ const countContentLines = (blocks: readonly MarkdownBlock[]): number =>
   );
 
 /**
- * Ordinary answers sometimes contain an equals sign, so this finds no cards unless at least half the lines have one.
+ * Returns a card for each `term=definition` line. Ordinary answers sometimes contain an equals sign too, so this
+ * returns no cards unless at least half the lines make one.
  */
 export function findWordListCards(blocks: readonly MarkdownBlock[]): readonly RawCard[] {
   let topic = '';
   const rawCards = blocks.flatMap((block): RawCard | [] => {
     if (block.level > 0) topic = headingToTag(block);
-    // The first `=`, unless it's part of an operator such as `==`, `<=` or `=>`.
+    // Split at the first `=`. If that's part of an operator such as `==`, `<=` or `=>`, the line isn't a card.
     const equalsIndex =
       block.kind === 'text' ? /^[^=]*[^<>!=](?==[^=>])/.exec(block.maskedText)?.[0].length : undefined;
     if (equalsIndex === undefined) return [];
@@ -41,6 +42,7 @@ export function isWordList(blocks: readonly MarkdownBlock[], rawCards: readonly 
     MIN_CARDS_PER_HEADING * Math.max(1, headings.length),
     countContentLines(blocks) * MIN_CARD_LINE_FRACTION,
   );
+  // A definition usually has several words, unlike the value of a setting.
   const proseCards = rawCards.filter(({ answer }) => /\p{L}{2} \p{L}{2}/u.test(answer));
   return rawCards.length >= minCards && proseCards.length >= rawCards.length / 2;
 }

@@ -4,6 +4,7 @@ export interface QuizOption {
   readonly text: string;
   /** The letter, number or ID that the file gives the option. */
   readonly label?: string | undefined;
+  /** Only set if the file flags each option as correct or not. */
   readonly isCorrect?: boolean;
   readonly explanation?: string | undefined;
 }

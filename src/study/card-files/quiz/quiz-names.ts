@@ -24,12 +24,13 @@ export const parseOptionLabel = (name: string): string | undefined =>
 export const isOptionColumnName = (name: string): boolean =>
   isOptionListName(name) || parseOptionLabel(name) !== undefined;
 
-/** Whether the names include both a question and its options. */
+/** Whether the names include both a question and its options. A one-character name such as "A" isn't enough. */
 export const hasQuizNames = (names: readonly string[]): boolean =>
   names.some((name) => findColumnRole(name) === 'question') &&
   names.some((name) => name.trim().length > 1 && isOptionColumnName(name));
 
 const KEY_SUFFIX_SOURCE = '(?:index|indexes|indices|idx|ids?|keys?|letters?|number|no)';
+/** Matches normalised names such as "correct", "correctanswer" and "answerindex", but not a plain "answer". */
 const ANSWER_KEY_NAME_PATTERN = new RegExp(
   `^(?:(?:correct|right)(?:answer|ans|option|choice|response)?s?${KEY_SUFFIX_SOURCE}?|(?:answer|solution)${KEY_SUFFIX_SOURCE}|ans|richtig(?:eantwort)?|(?:respuesta)?correcta)$`,
 );

@@ -21,7 +21,9 @@ export function createQuizItemParser(names: readonly string[]): (values: readonl
     parseOptionLabel(name) ? { label: parseOptionLabel(name), index } : [],
   );
   if (listColumn < 0 && optionColumns.length < 2) return () => undefined;
-  // Without an answer key, "answers" are all correct, and "options" next to a description are a command's options.
+  // A row with no answer key or flags is still a quiz if its columns have names like "options", "choices" or A, B, C.
+  // Otherwise it needs a key, because "answers" may all be correct, and "options" next to a description are a command's
+  // options.
   const needsKey =
     names.some((name) => findColumnRole(name) === 'meaning') ||
     !(
@@ -29,6 +31,7 @@ export function createQuizItemParser(names: readonly string[]): (values: readonl
       names.join('').includes('ABC')
     );
   return (values) => {
+    // The options are either listed in one column, or have a column each.
     const listedOptions = isAnswerText(names[listColumn], values[listColumn])
       ? []
       : parseOptionList(values[listColumn] ?? '');
@@ -37,6 +40,7 @@ export function createQuizItemParser(names: readonly string[]): (values: readonl
         ? listedOptions
         : optionColumns.map(({ label, index }) => parseOption(values[index] ?? '', label));
     if (options.filter(({ text }) => text !== '').length < 2 || options.length > MAX_OPTIONS) return undefined;
+    // Use the first key column that this row fills in, or -1 if there's none.
     const keyColumn = keyColumns.find((index) => parseAnswerKey(values[index] ?? '', options).length > 0) ?? -1;
     if (keyColumn < 0 && needsKey && options.every(({ isCorrect }) => isCorrect === undefined)) return undefined;
     return {
@@ -47,6 +51,10 @@ export function createQuizItemParser(names: readonly string[]): (values: readonl
   };
 }
 
+/**
+ * Parses a JSON object as a multiple-choice question, or returns `undefined` if it isn't one. It needs a list of
+ * options, or a key for a second option, such as "B" or "option2".
+ */
 export const parseQuizItem = ({ keys, values }: JsonContainer): QuizItem | undefined =>
   keys && keys.length <= 100 && keys.some((key) => isOptionListName(key) || /^[b2]$/.test(parseOptionLabel(key) ?? ''))
     ? createQuizItemParser(keys)(values)
@@ -93,6 +101,7 @@ function parseOption(value: JsonValue, label?: string): QuizOption {
   const findField = (pattern: RegExp, excludedIndex = -1): number =>
     names.findIndex((name, index) => index !== excludedIndex && pattern.test(name));
   const flagIndex = findField(/^(?:is)?(?:correct[ao]?|right|true|richtig)(?:answer|option|choice)?$|^isanswer$/);
+  // In order of preference. The last pattern accepts any field except "id".
   const textFieldPatterns = [
     /text$|^(?:content|body|title)$/,
     /^(?:answer|option|choice)$/,
@@ -113,7 +122,10 @@ function parseOption(value: JsonValue, label?: string): QuizOption {
   };
 }
 
-/** An answer key can also be one boolean per option, or a copy of the correct option. */
+/**
+ * Returns the key's texts, letters or numbers. Besides one of those or a list of them, a key can be one boolean per
+ * option, or a copy of the correct option's object.
+ */
 function parseAnswerKey(value: JsonValue, options: readonly QuizOption[]): readonly string[] {
   if (isJsonContainer(value) && value.values.length > 1 && value.values.every(isBoolean)) {
     return value.values.flatMap((flag, index) =>

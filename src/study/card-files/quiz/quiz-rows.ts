@@ -8,21 +8,27 @@ import type { QuizItem } from './quiz-item.ts';
 import { findAnswerKeyColumns } from './quiz-names.ts';
 
 export interface QuizRow {
+  /** The row's cells, with the answer and possibly the question rewritten. */
   readonly cells: readonly string[];
+  /** The warnings about this row. */
   readonly remarks: readonly ImportWarning[];
   /** The columns that releases up to 1.5.0 built this row's card from. */
   readonly formerColumns: ColumnMapping;
 }
 
-/** Returns an entry for each row whose cells can't be used as they are. */
+/**
+ * Returns an entry for each row whose cells can't be used as they are. Only the first column mapping in `columnsByType`
+ * is used.
+ */
 export function resolveQuizRows(
   table: CardTable,
   columnsByType: ReadonlyMap<string, ColumnMapping>,
 ): ReadonlyMap<SourceRow, QuizRow> {
   const quizRows = new Map<SourceRow, QuizRow>();
-  const [[type, columns] = ['', undefined]] = columnsByType;
+  const [[noteType, columns] = ['', undefined]] = columnsByType;
   if (!columns || columns.answer < 0 || !table.rows.some(({ quiz }) => quiz)) return quizRows;
-  const sample = sampleRowsByNoteType(table).get(type) ?? [];
+  const sample = sampleRowsByNoteType(table).get(noteType) ?? [];
+  // False if the learner has picked a different answer column.
   const isAnswerColumnGuessed = columns.answer === guessColumns(table, sample).answer;
   const legacyColumns = isAnswerColumnGuessed ? guessPlainColumns(table, sample) : columns;
   const items = table.rows.map(({ quiz, cells }) =>
@@ -32,7 +38,8 @@ export function resolveQuizRows(
     items.filter((item) => item !== undefined),
     table.notation,
   );
-  const answerColumns = [
+  // The places to look for an open-ended question's answer, in order.
+  const fallbackAnswerColumns = [
     columns.answer,
     ...(isAnswerColumnGuessed ? [...findAnswerKeyColumns(table.names), legacyColumns.answer] : []),
   ];
@@ -47,7 +54,7 @@ export function resolveQuizRows(
       quizRows.set(row, { cells, formerColumns, remarks: [createQuizWarning(row, item, solutions)] });
     } else if (!cells[columns.answer]?.trim()) {
       // An open-ended question in a multiple-choice table has its answer in a different column.
-      cells[columns.answer] = dropBlankCells(answerColumns.map((column) => cells[column] ?? ''))[0] ?? '';
+      cells[columns.answer] = dropBlankCells(fallbackAnswerColumns.map((column) => cells[column] ?? ''))[0] ?? '';
       quizRows.set(row, { cells, formerColumns, remarks: [] });
     }
   }
@@ -73,7 +80,10 @@ const ASKS_ABOUT_OPTIONS_PATTERN =
 const REFERS_TO_OPTIONS_PATTERN =
   /\b(?:all|none|both|neither) of (?:the above|these|them)\b|^(?:both )?[a-d] and [b-e]\W*$/i;
 
-/** Returns the question and the answer. The question only lists the options if the card makes no sense without them. */
+/**
+ * Returns the question and the answer. The question only lists the options if the card makes no sense without them. The
+ * answer is the solutions if there are any, or else the raw answer key, or else all the options.
+ */
 function buildSides(
   question: string,
   item: QuizItem,
@@ -101,7 +111,10 @@ function createQuizWarning(row: SourceRow, { key }: QuizItem, solutions: readonl
   return { row, kind: solutions.length === 0 ? 'unknownOption' : 'ambiguousOption', detail: key.join(', ') };
 }
 
-/** Releases up to 1.5.0 only understood a letter that names a column. */
+/**
+ * Returns the column that releases up to 1.5.0 took the answer from. They only understood an answer key that was a
+ * letter naming an option's column, and otherwise used the key's own column.
+ */
 function findLegacyAnswerColumn(
   { names }: CardTable,
   cells: readonly string[],

@@ -20,18 +20,24 @@ export interface PairedCase {
 const BALANCED_PAIR_SHARE = 0.8;
 
 /**
- * "Already safe" is correct in a third of the drills. Most drills offer a pair in which either option can be correct,
- * depending on the configuration, and each is then correct equally often. A level's cases are listed on first use.
+ * Returns a family's `draw` function, which picks one of the level's cases. "Already safe" is correct in a third of the
+ * drills. Most drills offer a pair in which either option can be correct, depending on the configuration, and each is
+ * then correct equally often.
  */
 export function createBalancedSampler<Case extends PairedCase>(listCases: (level: DrillLevel) => readonly Case[]) {
+  // Caches the result of `groupByPairAndAnswer` for each level.
   const pairsByLevel = new Map<DrillLevel, readonly (readonly (readonly Case[])[])[]>();
   return (random: Random, level: DrillLevel): Case => {
     const pairs = pairsByLevel.get(level) ?? groupByPairAndAnswer(listCases(level));
     pairsByLevel.set(level, pairs);
+    // The correct answer: the first option (0), the second option (1) or "already safe" (2).
     const answerIndex = pickRandom(random, [0, 1, 2]);
-    const balancedPairs = pairs.filter(([first, second]) => first?.length && second?.length);
+    const balancedPairs = pairs.filter(
+      ([firstOptionCases, secondOptionCases]) => firstOptionCases?.length && secondOptionCases?.length,
+    );
     const selectCases = (pairList: typeof pairs) =>
       pairList.map((pair) => pair[answerIndex] ?? []).filter(({ length }) => length > 0);
+    // Pick a pair first and then one of its cases, so that pairs with many cases aren't favoured.
     return pickRandom(random, pickRandom(random, selectCases(random() < BALANCED_PAIR_SHARE ? balancedPairs : pairs)));
   };
 }

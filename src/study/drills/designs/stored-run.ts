@@ -2,7 +2,10 @@ import { assert } from '#base/assert.ts';
 import stored from './stored-runs.json' with { type: 'json' };
 import type { DrillConfig, DrillSubject } from './subject.ts';
 
-/** The stored search results for one subject. */
+/**
+ * The search results for one subject, which `npm run content:drills` writes. A run is a sequence of events that ends in
+ * a threat's harm.
+ */
 export interface StoredRuns {
   /** The description of each run that the search found. */
   readonly texts: readonly string[];
@@ -29,5 +32,6 @@ export function findStoredRun(
   );
   const textIndex = runsByModel[model]?.found[threat]?.[configIndex];
   assert(textIndex !== undefined, `the runs of ${model} are stored`);
+  // An index of -1 gives `undefined`.
   return runsByModel[model]?.texts[textIndex];
 }

@@ -1,7 +1,7 @@
 /**
- * A subject is the small part of a design model that a module's main steps teach, described in their terms. It contains
- * no verdicts: `npm run content:drills` searches each of its configurations and stores the runs, so drills don't have
- * to load a model.
+ * A subject is the small part of a design model (such as the lock or PostgreSQL model) that a module's main steps
+ * teach, worded as in those steps. It doesn't say which configurations are safe: `npm run content:drills` searches each
+ * one and stores the results, so drills don't have to load a model.
  */
 
 export interface DrillSubject<Threat extends string = string> {
@@ -9,9 +9,11 @@ export interface DrillSubject<Threat extends string = string> {
   readonly model: string;
   /** The text that opens every question. */
   readonly scene: string;
+  /** The caption of the grid that shows the configuration. */
   readonly caption: string;
   /** Model settings that are the same in every drill, listed only if they differ from the model's defaults. */
   readonly fixed: DrillConfig;
+  /** The settings that vary between drills. */
   readonly settings: readonly SubjectSetting[];
   readonly threats: Readonly<Record<Threat, SubjectThreat>>;
 }
@@ -20,7 +22,9 @@ export interface DrillSubject<Threat extends string = string> {
 export type DrillConfig = Readonly<Record<string, string>>;
 
 interface SubjectSetting {
+  /** The setting's ID in the model. */
   readonly id: string;
+  /** The label of its row in the grid. */
   readonly name: string;
   /** Ordered from weakest to strongest. */
   readonly choices: readonly SubjectChoice[];
@@ -36,13 +40,13 @@ export interface SubjectChoice {
   /** Whether the choice prevents one harm but causes another, so it must never be the correct answer. */
   readonly isBadAdvice?: boolean;
   /**
-   * Whether the choice is only safe from the faults that a question happens to ask about, so fresh drills never endorse
-   * it.
+   * Whether the choice is only safe from the faults that a question happens to ask about. A drill whose answer endorses
+   * it is withdrawn (see `DrillFamily.isWithdrawn`).
    */
   readonly isFragile?: boolean;
 }
 
-/** A harm, and the faults that can lead to it. */
+/** A harm (a bad outcome, such as a lost write), and the faults that can lead to it. */
 export interface SubjectThreat {
   /** The ID of the design model's question about this harm. */
   readonly question: string;
@@ -64,6 +68,7 @@ export const listSubjectConfigs = ({ settings }: DrillSubject): readonly DrillCo
     [{}],
   );
 
+/** Whether the configuration can be asked about for all of these threats (see `isUnclearIn`). */
 export const isUnambiguousCase = (subject: DrillSubject, config: DrillConfig, threats: readonly string[]): boolean =>
   !threats.some((threat) => subject.threats[threat]?.isUnclearIn?.(config));
 

@@ -22,18 +22,24 @@ interface Requirement<Threat extends string = string> {
   /** The requirement is met if none of these threats can occur. */
   readonly threats: readonly Threat[];
   readonly levels: readonly DrillLevel[];
-  /** Settings that a colleague might also propose weakening, because the requirement involves a trade-off. */
+  /**
+   * The IDs of settings for which weaker choices are proposed too, because the requirement involves a trade-off. For
+   * other settings, only stronger choices are proposed.
+   */
   readonly mayWeaken?: readonly string[];
 }
 
 export interface ChangeCase extends PairedCase {
+  /** The configuration that the question shows. */
   readonly setUp: DrillConfig;
   readonly demand: Requirement;
+  /** The two changes on offer, in the order of `pair`. */
   readonly changes: readonly ProposedChange[];
 }
 
 /** A choice offered as an option in a question. */
 interface ProposedChange extends SubjectChoice {
+  /** The setting's ID and the new value, as in `commit-remote-apply`. */
   readonly id: string;
   readonly proposal: string;
   /** The configuration with this change applied. */
@@ -50,7 +56,9 @@ export function createWhichChangeFamily<Threat extends string>(
     draw: createBalancedSampler((level) =>
       requirements
         .filter(({ levels }) => levels.includes(level))
-        .flatMap((demand) => listSubjectConfigs(subject).flatMap((setUp) => listCases(subject, setUp, demand))),
+        .flatMap((requirement) =>
+          listSubjectConfigs(subject).flatMap((config) => listCases(subject, config, requirement)),
+        ),
     ),
     ask: (changeCase) => ({
       kind: 'single',
@@ -64,27 +72,34 @@ export function createWhichChangeFamily<Threat extends string>(
 }
 
 /** Returns the configuration that you end up with if you follow the correct answer. */
-const getEndorsedConfig = ({ setUp, changes, right }: ChangeCase): DrillConfig =>
-  changes.find(({ id }) => id === right)?.after ?? setUp;
+const getEndorsedConfig = ({ setUp: config, changes, right }: ChangeCase): DrillConfig =>
+  changes.find(({ id }) => id === right)?.after ?? config;
 
 const joinRules = ({ threats }: DrillSubject, requirement: Requirement): string =>
   [...new Set(requirement.threats.map((threat) => threats[threat]?.rule))].join(' ');
 
+/**
+ * Describes a run in which one of the requirement's threats occurs, or returns `undefined` if the requirement is met.
+ */
 const findViolatingRun = (subject: DrillSubject, config: DrillConfig, { threats }: Requirement): string | undefined =>
   threats.map((threat) => findStoredRun(subject, config, threat)).find((run) => run !== undefined);
 
-function listCases(subject: DrillSubject, setUp: DrillConfig, demand: Requirement): readonly ChangeCase[] {
-  const isMet = (config: DrillConfig) => findViolatingRun(subject, config, demand) === undefined;
-  return listUnorderedPairs(listProposedChanges(subject, setUp, demand)).flatMap((changes): ChangeCase[] => {
+/**
+ * Returns a case for each pair of changes that makes a fair question: no configuration involved is unclear, and either
+ * the requirement is already met or exactly one change meets it, and that change isn't bad advice.
+ */
+function listCases(subject: DrillSubject, config: DrillConfig, requirement: Requirement): readonly ChangeCase[] {
+  const isMet = (candidateConfig: DrillConfig) => findViolatingRun(subject, candidateConfig, requirement) === undefined;
+  return listUnorderedPairs(listProposedChanges(subject, config, requirement)).flatMap((changes): ChangeCase[] => {
     if (
-      ![setUp, ...changes.map(({ after }) => after)].every((config) =>
-        isUnambiguousCase(subject, config, demand.threats),
+      ![config, ...changes.map(({ after }) => after)].every((candidateConfig) =>
+        isUnambiguousCase(subject, candidateConfig, requirement.threats),
       )
     ) {
       return [];
     }
-    const changeCase = { setUp, demand, changes, pair: [changes[0].id, changes[1].id] as const };
-    if (isMet(setUp)) return [{ ...changeCase, right: null }];
+    const changeCase = { setUp: config, demand: requirement, changes, pair: [changes[0].id, changes[1].id] as const };
+    if (isMet(config)) return [{ ...changeCase, right: null }];
     const [fix, secondFix] = changes.filter(({ after }) => isMet(after));
     return fix && !secondFix && !fix.isBadAdvice ? [{ ...changeCase, right: fix.id }] : [];
   });
@@ -106,15 +121,18 @@ const listProposedChanges = (
     });
   });
 
-function buildOptions(subject: DrillSubject, { setUp, demand, changes, right }: ChangeCase): ItemOption[] {
+function buildOptions(
+  subject: DrillSubject,
+  { setUp: config, demand: requirement, changes, right }: ChangeCase,
+): ItemOption[] {
   const explainChange = ({ after }: ProposedChange): string => {
-    const run = findViolatingRun(subject, after, demand);
+    const run = findViolatingRun(subject, after, requirement);
     if (run !== undefined) return `${right === null ? 'This makes things worse.' : 'This isn’t enough.'} ${run}`;
     return right === null
       ? 'You don’t need this change, because the current settings already meet the requirement.'
       : 'This change meets the requirement, whatever the order of events.';
   };
-  const run = findViolatingRun(subject, setUp, demand);
+  const run = findViolatingRun(subject, config, requirement);
   return [
     ...changes.map((change) => ({
       id: change.id,

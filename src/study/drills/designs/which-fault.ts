@@ -19,7 +19,9 @@ interface Concern<Threat extends string> {
   readonly levels: readonly DrillLevel[];
 }
 
+/** `pair` and `right` hold threat IDs. */
 export interface FaultCase extends PairedCase {
+  /** The configuration that the question shows. */
   readonly setUp: DrillConfig;
 }
 
@@ -28,10 +30,15 @@ export function createWhichFaultFamily<Threat extends string>(
   subject: DrillSubject<Threat>,
   concerns: readonly Concern<NoInfer<Threat>>[],
 ): DrillFamily<FaultCase> {
+  // A configuration only makes a fair question if at most one of the two threats can occur.
   const listCases = (pair: readonly [Threat, Threat]) =>
-    listSubjectConfigs(subject).flatMap((setUp) => {
-      const [right = null, secondThreat] = pair.filter((threat) => findStoredRun(subject, setUp, threat) !== undefined);
-      return secondThreat === undefined && isUnambiguousCase(subject, setUp, pair) ? [{ setUp, pair, right }] : [];
+    listSubjectConfigs(subject).flatMap((config) => {
+      const [possibleThreat = null, secondThreat] = pair.filter(
+        (threat) => findStoredRun(subject, config, threat) !== undefined,
+      );
+      return secondThreat === undefined && isUnambiguousCase(subject, config, pair)
+        ? [{ setUp: config, pair, right: possibleThreat }]
+        : [];
     });
   return {
     ...identity,
@@ -40,26 +47,31 @@ export function createWhichFaultFamily<Threat extends string>(
         listCases,
       ),
     ),
-    ask({ setUp, pair, right }) {
+    ask({ setUp: config, pair, right }) {
       const offeredConcerns = concerns.filter(({ threat }) => pair.includes(threat));
       const options = offeredConcerns.map(({ threat, text }) => ({
         id: threat,
         text,
         isRight: threat === right,
-        why: findStoredRun(subject, setUp, threat) ?? `These settings rule that out. ${subject.threats[threat].rule}`,
+        why: findStoredRun(subject, config, threat) ?? `These settings rule that out. ${subject.threats[threat].rule}`,
       }));
-      const neitherExplanation = 'With these settings, neither can happen, whatever the order of events.';
+      const alreadySafeExplanation = 'With these settings, neither can happen, whatever the order of events.';
       const correctOption = options.find(({ isRight }) => isRight);
-      const why = correctOption ? `One of them can happen. ${correctOption.why}` : neitherExplanation;
+      const neitherOptionExplanation = correctOption
+        ? `One of them can happen. ${correctOption.why}`
+        : alreadySafeExplanation;
       const concernsToExplain = offeredConcerns.filter(({ threat }) => right === null || threat === right);
       return {
         kind: 'single',
         prompt: `${subject.scene} Two colleagues raise concerns. Which of these can happen if nothing else fails?`,
-        grid: buildConfigGrid(subject, setUp),
-        options: [...options, { id: 'already-safe', text: 'Neither of them', isRight: right === null, why }],
+        grid: buildConfigGrid(subject, config),
+        options: [
+          ...options,
+          { id: 'already-safe', text: 'Neither of them', isRight: right === null, why: neitherOptionExplanation },
+        ],
         solution: { text: [...new Set(concernsToExplain.map(({ threat }) => subject.threats[threat].rule))].join(' ') },
       };
     },
-    isWithdrawn: ({ setUp, right }) => right === null && hasFragileChoice(subject, setUp),
+    isWithdrawn: ({ setUp: config, right }) => right === null && hasFragileChoice(subject, config),
   };
 }

@@ -20,13 +20,14 @@ interface Delivery {
   readonly entries: TermLog;
 }
 
+/** Asks what a Raft follower's log holds after it handles one `AppendEntries` message. */
 export const appendEntries: DrillFamily<WithMistakes<Delivery>> = {
   id: 'append-entries',
   title: 'What’s in the log after this AppendEntries?',
 
   draw(random, level) {
-    // Each of these mistakes reverses the follower's decision, so picking one also decides whether the message is
-    // accepted.
+    // `skips-the-check` is only offered if the follower rejects the message, and `rejects-a-conflict` only if it
+    // accepts it. Requiring one at random makes both outcomes equally likely.
     const requiredMistake = pickRandom(random, ['skips-the-check', 'rejects-a-conflict']);
     return sampleWithMistakes(
       random,
@@ -65,6 +66,8 @@ function drawDelivery(random: Random, level: DrillLevel): Delivery {
   const conflictingTerm = level > 1 && random() < 0.5 ? sentTerm + 1 : sentTerm - 1;
   const term = level === 1 ? sentTerm : sentTerm + 2;
   const currentTerm = level === 3 ? term + randomIntBetween(random, -1, 1) : term;
+  // Adding 1 points at a conflicting entry, so the follower rejects the message. That's skipped if the sender's term is
+  // stale, so that there's only one reason to reject it.
   const prevLogIndex = sharedPrefix.length + (currentTerm > term ? 0 : randomIntBetween(random, 0, 1));
   return {
     log: [...sharedPrefix, ...createLogEntries(conflictingTerm, randomIntBetween(random, 1, 4))],
@@ -85,6 +88,7 @@ function findRejectionReason({ log, currentTerm, term, prevLogIndex, prevLogTerm
     : `its entry ${prevLogIndex} has term ${localTerm}, not term ${prevLogTerm}`;
 }
 
+/** Returns the follower's log if it accepts the message. */
 const applyEntries = ({ log, prevLogIndex, entries }: Delivery): TermLog => [...log.slice(0, prevLogIndex), ...entries];
 const createAnswer = (id: string, log: TermLog, why: string) => [id, log.join(', '), why] as const;
 

@@ -9,10 +9,12 @@ interface Queue {
   /** Level 1 states the capacity directly, and level 3 describes a stall instead of stating the backlog. */
   readonly level: DrillLevel;
   readonly workers: number;
+  /** How long one worker takes for one job. */
   readonly workMs: number;
   /** How long a job took before the stall. It only differs from `workMs` at level 3. */
   readonly usualWorkMs: number;
   readonly arrivalsPerSecond: number;
+  /** The number of jobs waiting. */
   readonly backlog: number;
 }
 
@@ -26,11 +28,12 @@ const MAX_CLEAR_SECONDS = 600;
 /** A longer time wouldn't be a tempting wrong answer. */
 const MAX_MISTAKE_SECONDS = 3600;
 
+/** Asks how long a job queue takes to empty while new jobs keep arriving. */
 export const clearTheBacklog: DrillFamily<WithMistakes<Queue>> = {
   id: 'clear-the-backlog',
   title: 'When will this backlog clear?',
 
-  // "Never" is always offered, and it's correct as often as each of the two times (the shorter and the longer).
+  // "Never" is always offered, along with two times. Each of the three options is correct equally often.
   draw(random, level) {
     const correctAnswer = pickRandom(random, ['never', 'shorter', 'longer'] as const);
     const mistakeCount = correctAnswer === 'never' ? 2 : 1;
@@ -86,6 +89,7 @@ function drawQueue(random: Random, level: DrillLevel, isOverloaded: boolean): Qu
     usualWorkMs: level === 3 ? workMs / 2 : workMs,
     arrivalsPerSecond,
     backlog:
+      // At level 3, the backlog comes from a stall of 30 to 180 seconds.
       level === 3 ? arrivalsPerSecond * 30 * randomIntBetween(random, 1, 6) : 600 * randomIntBetween(random, 2, 20),
   };
 }
@@ -98,13 +102,20 @@ const computeStallSeconds = ({ backlog, arrivalsPerSecond }: Queue): number => b
 const computeSecondsToClear = (queue: Queue, capacity = computeCapacity(queue)): number =>
   queue.backlog / Math.max(0, capacity - queue.arrivalsPerSecond);
 
+/**
+ * Whether the arrival rate is a whole number, and the backlog clears either never or in a whole number of seconds up to
+ * `MAX_CLEAR_SECONDS`.
+ */
 function hasRoundFigures(queue: Queue): boolean {
   const seconds = computeSecondsToClear(queue);
   const isRound = seconds === Infinity || (Number.isInteger(seconds) && seconds <= MAX_CLEAR_SECONDS);
   return isRound && Number.isInteger(queue.arrivalsPerSecond);
 }
 
-/** Lists the mistakes available at this level, keeping only those that give a distinct whole number of seconds. */
+/**
+ * Lists the mistakes available at this level that give a whole number of seconds, up to `MAX_MISTAKE_SECONDS`, and
+ * differ from the correct answer and from each other.
+ */
 function listMistakes(queue: Queue): readonly Mistake[] {
   const { level, workers, workMs, usualWorkMs, arrivalsPerSecond, backlog } = queue;
   const capacity = computeCapacity(queue);

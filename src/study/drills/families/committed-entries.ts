@@ -13,12 +13,15 @@ import { createLogEntries, buildLogGrid, type TermLog } from '../raft-logs.ts';
 import { serverName } from '../server-name.ts';
 
 interface Cluster {
+  /** The leader's current term. */
   readonly term: number;
+  /** The leader's commit index before it hears from its followers. Log indexes start at 1. */
   readonly commitIndex: number;
   /** The first log is the leader's. */
   readonly logs: readonly [TermLog, ...TermLog[]];
 }
 
+/** Asks how far a Raft leader can advance its commit index, given each server's log. */
 export const committedEntries: DrillFamily<WithMistakes<Cluster>> = {
   id: 'committed-entries',
   title: 'Which entries are committed in these logs?',
@@ -29,8 +32,8 @@ export const committedEntries: DrillFamily<WithMistakes<Cluster>> = {
       (smallerCount) =>
         sampleUntil(
           () => drawCluster(random, level),
-          // An entry from an earlier term is always on a majority. From level 2, it stays uncommitted in one drill out
-          // of three.
+          // In every drill, an uncommitted entry from an earlier term has reached a majority. From level 2, that entry
+          // stays uncommitted in a third of the drills: those where the correct answer is to be the smallest option.
           (cluster) =>
             findMajorityIndex(cluster) > cluster.commitIndex &&
             (computeCommitIndex(cluster) !== findMajorityIndex(cluster)) === (level > 1 && smallerCount === 0),
@@ -62,7 +65,8 @@ export const committedEntries: DrillFamily<WithMistakes<Cluster>> = {
 };
 
 /**
- * As in figure 8 of the Raft paper, a rival may have been leader between A's two terms without replicating its entries.
+ * A was leader two terms ago, and is leader again now. From level 2, one follower was leader in between without
+ * replicating its entries, as in figure 8 of the Raft paper.
  */
 function drawCluster(random: Random, level: DrillLevel): Cluster {
   const term = randomIntBetween(random, 4, 6);
@@ -80,16 +84,20 @@ function drawCluster(random: Random, level: DrillLevel): Cluster {
   return { term, commitIndex: sharedPrefix.length, logs: [leaderLog, ...shuffle(followerLogs, random)] };
 }
 
+/** Returns the names of the servers that have the leader's entry at this index, including the leader. */
 const listServersWithEntry = ({ logs }: Cluster, index: number): readonly string[] =>
   logs.flatMap((log, server) => (log[index - 1] === logs[0][index - 1] ? [serverName(server)] : []));
 
+/** Returns the index of the last entry in the leader's log that's on at least `minReplicas` servers. */
 const findLastReplicatedIndex = (cluster: Cluster, minReplicas: number): number =>
   1 + cluster.logs[0].findLastIndex((_, index) => listServersWithEntry(cluster, index + 1).length >= minReplicas);
 
+/** The number of servers is always odd. */
 const getMajority = ({ logs }: Cluster): number => (logs.length + 1) / 2;
 /** Returns the index of the last entry in the leader's log that's on a majority of the servers. */
 const findMajorityIndex = (cluster: Cluster): number => findLastReplicatedIndex(cluster, getMajority(cluster));
 
+/** Raft only advances the commit index to an entry from the leader's current term. */
 function computeCommitIndex(cluster: Cluster): number {
   const index = findMajorityIndex(cluster);
   return cluster.logs[0][index - 1] === cluster.term ? index : cluster.commitIndex;

@@ -3,6 +3,7 @@ import { randomIntBetween, sampleUntil, pickRandom } from '../sampling.ts';
 import type { DrillFamily } from '../family.ts';
 import { serverName } from '../server-name.ts';
 
+/** A version vector: the number of changes seen from each replica. */
 type Vector = readonly number[];
 
 interface Versions {
@@ -13,6 +14,7 @@ interface Versions {
 const outcomes = ['ann', 'ben', 'both'] as const;
 const displayNames = { ann: 'Ann', ben: 'Ben' } as const;
 
+/** Asks whether one of two version vectors includes the other, or whether they're concurrent and both must be kept. */
 export const compareVectors: DrillFamily<Versions> = {
   id: 'compare-vectors',
   title: 'Are these version vectors ordered or concurrent?',

@@ -12,19 +12,23 @@ import type { DrillLevel } from '#study/assessment/drill-metadata.ts';
 import type { DrillFamily } from '../family.ts';
 
 interface Attempt {
+  /** The idempotency key. */
   readonly key: string;
+  /** The hours since the first attempt. It's always 0 below level 3, so no key expires. */
   readonly hour: number;
   /** Which message the network lost. `answer` is the response. */
   readonly lost: 'request' | 'answer' | 'nothing';
 }
 interface Payment {
   readonly attempts: readonly Attempt[];
+  /** Whether the question says that keys expire after `KEY_LIFETIME_HOURS`. */
   readonly forgetsKeys: boolean;
 }
 
 const KEY_LIFETIME_HOURS = 24;
 const lostMessageLabels = { request: 'request', answer: 'response', nothing: 'nothing' };
 
+/** Asks how many of a payment's attempts are charged, given their idempotency keys and which messages were lost. */
 export const countTheCharges: DrillFamily<WithMistakes<Payment>> = {
   id: 'count-the-charges',
   title: 'How many times was the customer charged?',
@@ -69,6 +73,7 @@ export const countTheCharges: DrillFamily<WithMistakes<Payment>> = {
 function drawPayment(random: Random, level: DrillLevel): Payment {
   const keys = shuffle(['a7', 'c2', 'e9', 'f4', 'b5'], random);
   const length = level === 1 ? 3 : 4;
+  // At level 1, either every attempt has a new key or none does.
   const newKeyProbability = { 1: randomIntBetween(random, 0, 1), 2: 0.5, 3: 0.1 }[level];
   let keyIndex = 0;
   let hour = 0;
@@ -76,6 +81,7 @@ function drawPayment(random: Random, level: DrillLevel): Payment {
     if (random() < newKeyProbability) keyIndex++;
     // Using multiples of five means that no attempt arrives exactly when its key expires.
     if (level === 3 && index > 0) hour += 5 * randomIntBetween(random, 1, 5);
+    // Only the last attempt can get a response, because the app wouldn't retry after that.
     const lost = pickRandom(random, ['request', 'answer', index === length - 1 ? 'nothing' : 'answer'] as const);
     return { key: keys[keyIndex] as string, hour, lost };
   });
@@ -84,6 +90,7 @@ function drawPayment(random: Random, level: DrillLevel): Payment {
 
 const filterArrived = (attempts: readonly Attempt[]) => attempts.filter(({ lost }) => lost !== 'request');
 
+/** Returns the attempts that charge the card: those whose key hasn't been charged within its lifetime. */
 function findCharges(attempts: readonly Attempt[], keyLifetimeHours = KEY_LIFETIME_HOURS): readonly Attempt[] {
   const charges: Attempt[] = [];
   for (const attempt of attempts) {

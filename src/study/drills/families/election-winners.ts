@@ -8,14 +8,19 @@ import { serverName } from '../server-name.ts';
 const SERVER_COUNT = 5;
 const MAJORITY = 3;
 
-/** A situation consists of the logs of the servers that are up. */
+/**
+ * Asks which Raft servers could win an election. A situation consists of the logs of the servers that are up. A log's
+ * array also identifies its server, so no two servers may share one.
+ */
 export const electionWinners: DrillFamily<readonly TermLog[]> = {
   id: 'election-winners',
   title: 'Which of these servers can win the election?',
 
   draw(random, level) {
+    // A third of the drills must be misleading at level 1, two thirds at level 2, and all of them at level 3.
     const mustMislead = randomIntBetween(random, 1, 3) <= level;
     return sampleUntil(
+      // Levels 1 to 3 have three to five servers up, and one to three possible winners.
       () => simulateThreeTerms(random).slice(0, level + 2),
       (logs) => {
         const winners = findPossibleWinners(logs);
@@ -65,6 +70,8 @@ const findPossibleWinners = (logs: readonly TermLog[]): readonly TermLog[] =>
 function simulateThreeTerms(random: Random): readonly TermLog[] {
   let logs = Array.from({ length: SERVER_COUNT }, (): TermLog => [1]);
   for (const term of [1, 2, 3]) {
+    // Each term's leader adds entries, and each follower has a 30% chance of receiving some of them. No log grows
+    // beyond `term + 4` entries.
     const leaderLog = pickRandom(random, findPossibleWinners(logs));
     const addedCount = randomIntBetween(random, 1, term === 1 ? 3 : Math.min(2, term + 4 - leaderLog.length));
     logs = logs.map((log) => {

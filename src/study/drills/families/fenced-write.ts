@@ -17,6 +17,7 @@ const outcomes = [
   { id: 'neither', text: 'Neither x nor y', accepts: [false, false] },
 ];
 
+/** Asks which of two writes a storage service accepts, given the fencing tokens that it has seen. */
 export const fencedWrite: DrillFamily<readonly LockEvent[]> = {
   id: 'fenced-write',
   title: 'Is this write fenced off?',
@@ -24,6 +25,7 @@ export const fencedWrite: DrillFamily<readonly LockEvent[]> = {
   draw(random, level) {
     const { id, accepts } = pickRandom(random, outcomes);
     const matchesOutcome = (events: readonly LockEvent[]) => findMisjudgedWrites(events, accepts).length === 0;
+    // At level 3, the answer must change if the read is removed, unless both writes are accepted anyway.
     const mustReadMatter = level === 3 && id !== 'both';
     return sampleUntil(
       () => drawEvents(random, level),
@@ -35,7 +37,7 @@ export const fencedWrite: DrillFamily<readonly LockEvent[]> = {
   ask(events) {
     const verdicts = getAskedWrites(events).map(
       (write) =>
-        `${write.name} has token ${write.token}, and the highest token seen before it is ${findHighestTokenBefore(events, write).token}, so it’s ${isAccepted(events, write) ? 'accepted' : 'rejected'}.`,
+        `${write.name} has token ${write.token}, and the highest token seen before it is ${findHighestTokenEvent(events, write).token}, so it’s ${isAccepted(events, write) ? 'accepted' : 'rejected'}.`,
     );
     return {
       kind: 'single',
@@ -73,20 +75,21 @@ const getAskedWrites = (events: readonly LockEvent[]) =>
   events.filter(({ name }) => name === 'Write x' || name === 'Write y');
 const getEventsBefore = (events: readonly LockEvent[], write: LockEvent) => events.slice(0, events.indexOf(write));
 
-/** Returns the earlier event with the highest token that the storage service has seen. */
-const findHighestTokenBefore = (events: readonly LockEvent[], write: LockEvent): LockEvent =>
+/** Returns the event with the highest token among those that reached the storage service before this write. */
+const findHighestTokenEvent = (events: readonly LockEvent[], write: LockEvent): LockEvent =>
   getEventsBefore(events, write)
     .filter(({ name }) => name !== 'Lock granted')
     .reduce((highest, event) => (event.token > highest.token ? event : highest));
 
 const isAccepted = (events: readonly LockEvent[], write: LockEvent): boolean =>
-  write.token >= findHighestTokenBefore(events, write).token;
+  write.token >= findHighestTokenEvent(events, write).token;
 
+/** Returns the writes for which `accepts` is wrong. */
 const findMisjudgedWrites = (events: readonly LockEvent[], accepts: readonly boolean[]) =>
   getAskedWrites(events).filter((write, index) => isAccepted(events, write) !== accepts[index]);
 
 function explainWrite(events: readonly LockEvent[], write: LockEvent): string {
-  const { name, token } = findHighestTokenBefore(events, write);
+  const { name, token } = findHighestTokenEvent(events, write);
   if (write.token < token) {
     return `${write.name} is too late, because the storage service remembers token ${token} from ${name === 'Read' ? 'the read' : 'an earlier write'}.`;
   }

@@ -14,10 +14,12 @@ interface Store {
   readonly standIns: number;
 }
 interface StoreComparison {
+  /** Whether the question asks for the one store whose read can be stale, or the one whose read can't. */
   readonly asksForStale: boolean;
   readonly stores: readonly Store[];
 }
 
+/** Shows three leaderless stores, and asks in which one a quorum read can (or can't) miss the latest write. */
 export const findTheStaleRead: DrillFamily<StoreComparison> = {
   id: 'find-the-stale-read',
   title: 'Can this quorum read be stale?',
@@ -28,7 +30,7 @@ export const findTheStaleRead: DrillFamily<StoreComparison> = {
     const drawMatchingStore = (isStale: boolean) =>
       sampleUntil(
         () => drawStore(random, level, level === 1 ? sharedReplicaCount : randomIntBetween(random, 3, 7)),
-        // After level 1, a single replica makes the difference.
+        // From level 2, each store is borderline: changing R by one would change the answer.
         (store) =>
           level === 1
             ? canMissWrite(store) === isStale
@@ -42,7 +44,7 @@ export const findTheStaleRead: DrillFamily<StoreComparison> = {
   },
 
   ask({ asksForStale, stores }) {
-    const isSloppy = stores.some(({ standIns }) => standIns > 0);
+    const isSloppy = stores.some(({ standIns: fallbackCount }) => fallbackCount > 0);
     const correctStore = stores.find((store) => canMissWrite(store) === asksForStale) as Store;
     const getStoreName = (store: Store) => `Store ${serverName(stores.indexOf(store))}`;
     return {
@@ -74,33 +76,49 @@ export const findTheStaleRead: DrillFamily<StoreComparison> = {
   },
 };
 
-function drawStore(random: Random, level: DrillLevel, machines: number): Store {
-  const writeQuorum = randomIntBetween(random, level === 3 ? 2 : 1, machines - 1);
-  const standIns = level === 3 ? Math.min(writeQuorum - 1, randomIntBetween(random, 1, 2)) : 0;
-  return { machines, writeQuorum, readQuorum: randomIntBetween(random, 1, machines), standIns };
+function drawStore(random: Random, level: DrillLevel, replicaCount: number): Store {
+  const writeQuorum = randomIntBetween(random, level === 3 ? 2 : 1, replicaCount - 1);
+  const fallbackCount = level === 3 ? Math.min(writeQuorum - 1, randomIntBetween(random, 1, 2)) : 0;
+  return {
+    machines: replicaCount,
+    writeQuorum,
+    readQuorum: randomIntBetween(random, 1, replicaCount),
+    standIns: fallbackCount,
+  };
 }
 
 /** Returns how many replicas may not have received the write yet. */
-const countStaleReplicas = ({ machines, writeQuorum, standIns }: Store) => machines - writeQuorum + standIns;
+const countStaleReplicas = ({ machines: replicaCount, writeQuorum, standIns: fallbackCount }: Store) =>
+  replicaCount - writeQuorum + fallbackCount;
 const canMissWrite = (store: Store) => store.readQuorum <= countStaleReplicas(store);
 
 function explainStore(store: Store): string {
-  const { machines, readQuorum } = store;
-  const staleText = `${countStaleReplicas(store)} of the ${machines} replicas can be missing the write`;
+  const { machines: replicaCount, readQuorum } = store;
+  const staleText = `${countStaleReplicas(store)} of the ${replicaCount} replicas can be missing the write`;
   if (!canMissWrite(store)) {
     return `${getFreshReadIntro(store)} ${staleText}, so at least one of the ${readQuorum} responses includes it.`;
   }
   return `${getStaleReadIntro(store)}: ${staleText}, and the read waits for just ${readQuorum}.`;
 }
 
-function getFreshReadIntro({ machines, writeQuorum, readQuorum, standIns }: Store): string {
-  if (standIns > 0) return 'Even with fallback nodes, at most';
-  if (2 * Math.min(writeQuorum, readQuorum) <= machines) return 'R and W don’t both have to be majorities: at most';
+function getFreshReadIntro({
+  machines: replicaCount,
+  writeQuorum,
+  readQuorum,
+  standIns: fallbackCount,
+}: Store): string {
+  if (fallbackCount > 0) return 'Even with fallback nodes, at most';
+  if (2 * Math.min(writeQuorum, readQuorum) <= replicaCount) return 'R and W don’t both have to be majorities: at most';
   return 'At most';
 }
 
-function getStaleReadIntro({ machines, writeQuorum, readQuorum, standIns }: Store): string {
-  if (standIns > 0) return 'Fallback nodes don’t help the read';
-  if (readQuorum + writeQuorum === machines) return 'It isn’t enough for R + W to equal N';
+function getStaleReadIntro({
+  machines: replicaCount,
+  writeQuorum,
+  readQuorum,
+  standIns: fallbackCount,
+}: Store): string {
+  if (fallbackCount > 0) return 'Fallback nodes don’t help the read';
+  if (readQuorum + writeQuorum === replicaCount) return 'It isn’t enough for R + W to equal N';
   return 'These quorums don’t have to overlap';
 }

@@ -8,19 +8,27 @@ interface Write {
   readonly colour: string;
   /** The real time of the write, in seconds. */
   readonly second: number;
+  /** How far the server's clock is ahead of real time. Negative if it's behind. */
   readonly skewSeconds: number;
+  /** The version of the row that the server read before writing. */
   readonly readVersion: number;
   /** The colour of an earlier write that this write's server had already received, if any. */
   readonly received: string | null;
 }
 interface Banner {
+  /**
+   * How conflicts are resolved: by the servers' own clocks, by a version check on one leader, or by hybrid logical
+   * clocks.
+   */
   readonly rule: 'clock' | 'version' | 'hybrid';
+  /** Whether the grid shows `readVersion`. At level 2 it does so even for the `clock` rule, where it's irrelevant. */
   readonly showsVersions: boolean;
   /** The row's version before the first write. */
   readonly version: number;
   readonly writes: readonly Write[];
 }
 
+/** Asks which of three conflicting writes survives. */
 export const keepOneWrite: DrillFamily<Banner> = {
   id: 'keep-one-write',
   title: 'Which of these writes survives?',
@@ -36,6 +44,8 @@ export const keepOneWrite: DrillFamily<Banner> = {
         return (
           findSurvivor(banner) === banner.writes[winnerIndex] &&
           new Set(timestamps).size === timestamps.length &&
+          // With hybrid clocks, at least one timestamp must come from a received write and not from the server's own
+          // clock.
           (rule !== 'hybrid' || !timestamps.every(Number.isInteger))
         );
       },
@@ -102,12 +112,16 @@ function drawWrites(random: Random, rule: Banner['rule'], version: number): read
   return writes;
 }
 
+/** Returns the row's version after these writes. A write only increments it if it read the current version. */
 const computeVersionAfter = (initialVersion: number, writes: readonly Write[]) =>
   writes.reduce((version, { readVersion }) => version + Number(readVersion === version), initialVersion);
 const isAccepted = ({ version, writes }: Banner, index: number) =>
   writes[index]?.readVersion === computeVersionAfter(version, writes.slice(0, index));
 
-/** The fractional part represents the counter that a hybrid logical clock adds to the time. */
+/**
+ * Returns the later of the server's clock time and one tick after the write that the server had received. The 0.25
+ * represents one tick of a hybrid logical clock's counter.
+ */
 function computeTimestamp(banner: Banner, { second, skewSeconds, received }: Write): number {
   const receivedWrite = banner.writes.find(({ colour }) => colour === received);
   return Math.max(second + skewSeconds, receivedWrite ? computeTimestamp(banner, receivedWrite) + 0.25 : 0);

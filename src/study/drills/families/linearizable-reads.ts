@@ -11,7 +11,10 @@ interface Operation {
   readonly value: number;
 }
 
-/** The value starts at `first`, and each write increments it. */
+/**
+ * The value starts at `first`, and each write increments it. `reads` has one read per person, in the order of
+ * `readers`.
+ */
 interface History {
   readonly first: number;
   readonly writes: readonly Operation[];
@@ -20,33 +23,35 @@ interface History {
 
 const readers = ['Ann', 'Ben', 'Eva'];
 
+/** Shows two writes and three reads on a timeline, and asks which read returned a stale value. */
 export const linearizableReads: DrillFamily<History> = {
   id: 'linearizable-reads',
   title: 'Which operation breaks linearizability?',
 
   draw(random, level) {
-    const first = randomIntBetween(random, 1, 7);
+    const initialValue = randomIntBetween(random, 1, 7);
     const writes = [
-      { at: 0, until: 2, value: first + 1 },
-      { at: level === 3 ? 4 : 6, until: 8, value: first + 2 },
+      { at: 0, until: 2, value: initialValue + 1 },
+      { at: level === 3 ? 4 : 6, until: 8, value: initialValue + 2 },
     ];
-    const staleIndex = randomIntBetween(random, 0, readers.length - 1);
+    // The stale read is equally likely to start first, second or third.
+    const staleStartRank = randomIntBetween(random, 0, readers.length - 1);
     const reads = sampleUntil(
       () => drawReads(random, level, writes),
       (candidates) =>
-        candidates.toSorted((a, b) => a.at - b.at).findIndex((read) => isStale(writes, read)) === staleIndex,
+        candidates.toSorted((a, b) => a.at - b.at).findIndex((read) => isStale(writes, read)) === staleStartRank,
     );
-    return { first, writes, reads };
+    return { first: initialValue, writes, reads };
   },
 
-  ask({ first, writes, reads }) {
+  ask({ first: initialValue, writes, reads }) {
     const namedReads = reads.map((read, readerIndex) => ({ ...read, name: readers[readerIndex] as string }));
     const staleRead = namedReads.find((read) => isStale(writes, read)) as (typeof namedReads)[number];
     const missedValue = getLastAcknowledgedValue(writes, staleRead);
     const picture = buildPicture(writes, reads);
     return {
       kind: 'single',
-      text: `A value starts at ${first}. Each bar runs from request to response.`,
+      text: `A value starts at ${initialValue}. Each bar runs from request to response.`,
       prompt: 'Which read breaks linearizability?',
       picture,
       options: namedReads.map((read) => ({
@@ -76,13 +81,13 @@ function drawReads(random: Random, level: DrillLevel, writes: readonly Operation
     sampleUntil(() => drawRead(random, writes), predicate);
   const hasNoOverlap = (read: Operation) => findOverlappingWrites(writes, read).length === 0;
   const staleRead = sampleRead((read) => isStale(writes, read) && (level > 1 || hasNoOverlap(read)));
-  // Each level adds one more valid read that overlaps a write.
+  // Of the two valid reads, none overlaps a write at level 1, one does at level 2, and both do at level 3.
   const validReads = sampleUntil(
     () =>
       [level === 1, level < 3].map((mustNotOverlap) =>
         sampleRead((read) => !isStale(writes, read) && hasNoOverlap(read) === mustNotOverlap),
       ),
-    // If two reads contradicted each other, either of them could be blamed.
+    // A later read mustn't return an older value than an earlier one, or either of them could be blamed.
     (reads) => reads.every((a) => reads.every((b) => a.until > b.at || a.value <= b.value)),
   );
   return shuffle([staleRead, ...validReads], random);
@@ -93,9 +98,13 @@ function drawRead(random: Random, writes: readonly Operation[]): Operation {
   const at = 2 * randomIntBetween(random, 0, 4) + 1;
   const until = Math.min(11, at + 2 * randomIntBetween(random, 1, 2));
   const startedWrites = writes.filter((write) => write.at < until);
+  // The read returns the initial value, or that of any write that starts before the read ends.
   return { at, until, value: (startedWrites.at(-1)?.value ?? 0) - randomIntBetween(random, 0, startedWrites.length) };
 }
 
+/**
+ * Returns the value of the last write that finished before the read started, or 0 (below every real value) if none did.
+ */
 const getLastAcknowledgedValue = (writes: readonly Operation[], read: Operation): number =>
   writes.findLast(({ until }) => until < read.at)?.value ?? 0;
 const isStale = (writes: readonly Operation[], read: Operation): boolean =>

@@ -7,11 +7,15 @@ import type { DrillFamily } from '../family.ts';
 
 const people = ['Ann', 'Ben'] as const;
 
+/**
+ * One step on a person's replica. A `sync` merges in both directions, and a `send` only from `who` to the other person.
+ */
 type CartChange = { readonly who: (typeof people)[number] } & (
   | { readonly kind: 'add' | 'remove'; readonly product: string }
   | { readonly kind: 'sync' | 'send'; readonly product?: never }
 );
 interface Carts {
+  /** The products that both replicas contain at the start. */
   readonly products: readonly string[];
   readonly steps: readonly CartChange[];
 }
@@ -21,6 +25,10 @@ const exchangeLegends = {
   send: ' At “send”, only the receiver merges the sender’s state.',
 };
 
+/**
+ * Asks what an OR-Set (observed-remove set) contains after two replicas merge. Each addition gives its product a new
+ * tag, and a removal only deletes the tags that its replica has seen.
+ */
 export const mergeTheCarts: DrillFamily<Carts> = {
   id: 'merge-the-carts',
   title: 'What’s in this set after the merge?',
@@ -69,7 +77,8 @@ export const mergeTheCarts: DrillFamily<Carts> = {
 const formatStep = ({ kind, product }: CartChange) => (product ? `${kind === 'add' ? '+' : '−'}${product}` : kind);
 
 /**
- * One person adds a product that the other removes. After level 1, there's a sync or a send between those two steps.
+ * One person adds a product and the other removes it. From level 2, there's a sync or a send between those two steps.
+ * Random additions and removals then bring the total to four steps, or five at level 3.
  */
 function drawSteps(random: Random, level: DrillLevel, products: readonly string[]): readonly CartChange[] {
   const product = pickRandom(random, products);
@@ -112,6 +121,10 @@ function hasSeen(steps: readonly CartChange[], laterIndex: number, earlierIndex:
 const findStepIndexes = (steps: readonly CartChange[], kind: CartChange['kind'], product: string) =>
   steps.map((_, index) => index).filter((index) => steps[index]?.kind === kind && steps[index].product === product);
 
+/**
+ * Returns the product's first tag that no removal has seen, or `undefined` if the product is gone. Only the tags and
+ * removals that pass `isVisible` count.
+ */
 function findSurvivingTag(steps: readonly CartChange[], product: string, isVisible = (_step: number) => true) {
   const removals = findStepIndexes(steps, 'remove', product).filter(isVisible);
   return [INITIAL_TAG, ...findStepIndexes(steps, 'add', product)].find(

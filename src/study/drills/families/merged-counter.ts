@@ -11,6 +11,7 @@ import type { DrillLevel } from '#study/assessment/drill-metadata.ts';
 import type { DrillFamily } from '../family.ts';
 import { serverName } from '../server-name.ts';
 
+/** A grow-only counter's state: one count per replica, which add up to its value. */
 type Counts = readonly number[];
 /** The indexes of the sending and receiving replicas, where A is 0. */
 type Merge = readonly [from: number, to: number];
@@ -27,6 +28,7 @@ const bToA: Merge = [1, 0];
 const cToA: Merge = [2, 0];
 const cToB: Merge = [2, 1];
 
+/** Asks what replica A's grow-only counter (a CRDT) shows after one or two merges. */
 export const mergedCounter: DrillFamily<WithMistakes<Counter>> = {
   id: 'merged-counter',
   title: 'What does this counter show after these merges?',
@@ -35,7 +37,7 @@ export const mergedCounter: DrillFamily<WithMistakes<Counter>> = {
     const draw = () => drawCounter(random, level);
     if (level < 3) return sampleWithMistakes(random, draw, listAnswers);
     // With a stock, options are displayed as a distance from zero ("3 in stock" or "3 oversold"), and those distances
-    // mustn't give the answer away either.
+    // mustn't give the answer away either. So pick in advance how many wrong options are closer to zero.
     const closerCount = randomIntBetween(random, 0, 2);
     return sampleUntil(
       () => sampleWithMistakes(random, draw, listAnswers),
@@ -92,6 +94,7 @@ function drawCounter(random: Random, level: DrillLevel): Counter {
   const ownCounts = Array.from({ length: level === 2 ? 3 : 2 }, () =>
     level === 3 ? randomIntBetween(random, 3, 5) : randomIntBetween(random, 7, 9),
   );
+  // Each replica knows its own count, but is 1 to 4 behind on the others.
   const copies = ownCounts.map((_, replica) =>
     ownCounts.map(
       (count, entry) => count - (entry === replica ? 0 : randomIntBetween(random, 1, Math.min(4, count - 1))),
@@ -124,6 +127,7 @@ const takeMaximum = (local: Counts, incoming: Counts): Counts =>
 const formatTotal = (total: number, stock?: number): string =>
   stock === undefined ? `${total} likes` : `${Math.abs(stock - total)} ${total > stock ? 'oversold' : 'in stock'}`;
 
+/** Returns the receiver's new state. `from` is the sender's index. The wrong answers come from incorrect rules. */
 type MergeRule = (local: Counts, incoming: Counts, from: number) => Counts;
 
 /** Returns replica A's final state if every merge follows this rule. */

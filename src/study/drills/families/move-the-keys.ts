@@ -25,6 +25,7 @@ interface Ring {
 const RING_SIZE = 100;
 const KEY_COUNT = 6;
 
+/** Asks how many keys move when a server joins or leaves a consistent-hashing ring. */
 export const moveTheKeys: DrillFamily<WithMistakes<Ring>> = {
   id: 'move-the-keys',
   title: 'How many keys move on this ring?',
@@ -32,13 +33,15 @@ export const moveTheKeys: DrillFamily<WithMistakes<Ring>> = {
   draw: (random, level) => sampleWithMistakes(random, () => drawRing(random, level), listAnswers),
 
   ask(ring) {
-    const { changing, isJoining, copies, mistakes } = ring;
-    const movedKeys = findAffectedKeys(ring, clockwiseDistance, copies);
-    const ruleText = copies === 1 ? 'belongs to the next server point' : 'is replicated on the next two servers';
+    const { changing, isJoining, copies: replicationFactor, mistakes } = ring;
+    const movedKeys = findAffectedKeys(ring, clockwiseDistance, replicationFactor);
+    const ruleText =
+      replicationFactor === 1 ? 'belongs to the next server point' : 'is replicated on the next two servers';
     const changeText = isJoining
       ? `A server joins at ${changing[0]}`
       : `The server at points ${changing.join(' and ')} leaves`;
-    const question = copies === 1 ? 'How many of these keys move?' : 'How many of these keys are copied to it?';
+    const question =
+      replicationFactor === 1 ? 'How many of these keys move?' : 'How many of these keys are copied to it?';
     return {
       kind: 'single',
       text: `A ring runs clockwise from 0 to ${RING_SIZE - 1} and wraps around. Each key ${ruleText} after its hash. ${changeText}.`,
@@ -46,7 +49,7 @@ export const moveTheKeys: DrillFamily<WithMistakes<Ring>> = {
       picture: buildPicture(ring, []),
       options: buildAnswerOptions(listAnswers(ring), mistakes, ` of ${KEY_COUNT}`),
       solution: {
-        text: `Go clockwise from each key and check whether this server is ${copies === 1 ? 'the first one' : 'one of the first two'} you reach. ${movedKeys.length === 0 ? 'That isn’t true for any key' : `That’s true for ${movedKeys.length > 1 ? 'keys' : 'key'} ${formatList(movedKeys)}`}.`,
+        text: `Go clockwise from each key and check whether this server is ${replicationFactor === 1 ? 'the first one' : 'one of the first two'} you reach. ${movedKeys.length === 0 ? 'That isn’t true for any key' : `That’s true for ${movedKeys.length > 1 ? 'keys' : 'key'} ${formatList(movedKeys)}`}.`,
         picture: buildPicture(ring, movedKeys),
       },
     };
@@ -68,7 +71,8 @@ function buildPicture(
     kind: 'network',
     meaning: `Before the change, the ring has server points at ${formatList(servers)}, and keys at ${formatList(keys)}.`,
     caption: `Servers are filled, and keys are open. The dashed server ${isJoining ? 'joins' : 'leaves'}.`,
-    // The built-in ring layout would take seven rows, which is too tall for a phone.
+    // The built-in ring layout would take seven rows, which is too tall for a phone. This one runs along the top row,
+    // through one point on the right, back along the bottom row and through one point on the left.
     places: [
       ids.slice(0, topRowLength).join(' '),
       `${ids.at(-1)} . . . . . ${ids[topRowLength]}`,
@@ -90,14 +94,19 @@ function buildPicture(
 
 const getPointId = (point: number): string => `point-${point}`;
 
+/**
+ * At level 1 a server joins, at level 2 a server with two points leaves, and at level 3 one joins a ring with two
+ * replicas per key.
+ */
 function drawRing(random: Random, level: DrillLevel): Ring {
   const positions = shuffle([...Array(RING_SIZE).keys()], random);
-  const take = (count: number) => sortAscending(positions.splice(0, count));
+  // Each call removes its positions from the pool, so no two points coincide.
+  const takePositions = (count: number) => sortAscending(positions.splice(0, count));
   return {
-    staying: take(level === 1 ? 3 : 4),
-    changing: take(level === 2 ? 2 : 1),
+    staying: takePositions(level === 1 ? 3 : 4),
+    changing: takePositions(level === 2 ? 2 : 1),
     isJoining: level !== 2,
-    keys: take(KEY_COUNT),
+    keys: takePositions(KEY_COUNT),
     copies: level === 3 ? 2 : 1,
   };
 }
@@ -127,17 +136,17 @@ const findAffectedKeys = (
   );
 
 function listAnswers(ring: Ring): CandidateAnswers {
-  const { staying, changing, keys, copies } = ring;
-  const countKeys = (distance: DistanceFunction, replicaCount = copies) =>
+  const { staying, changing, keys, copies: replicationFactor } = ring;
+  const countKeys = (distance: DistanceFunction, replicaCount = replicationFactor) =>
     findAffectedKeys(ring, distance, replicaCount).length;
   const neighbours = changing.flatMap((point) => findNearestPoints(point, staying, clockwiseDistance, 1));
   const neighbourKeys = keys.filter((key) =>
-    findNearestPoints(key, staying, clockwiseDistance, copies).some((point) => neighbours.includes(point)),
+    findNearestPoints(key, staying, clockwiseDistance, replicationFactor).some((point) => neighbours.includes(point)),
   );
   const firstPointKeys = findAffectedKeys(
     { ...ring, changing: changing.slice(0, 1), staying: [...staying, ...changing.slice(1)] },
     clockwiseDistance,
-    copies,
+    replicationFactor,
   );
   return [
     [

@@ -7,13 +7,16 @@ import type { DrillFamily } from '../family.ts';
 import { serverName } from '../server-name.ts';
 
 interface ChatEvent {
+  /** The server's index, where A is 0. */
   readonly server: number;
   readonly verb: 'sends' | 'gets' | 'saves';
+  /** The name of the message or of the saved value. A `sends` event and its `gets` event have the same name. */
   readonly name: string;
 }
 interface Chat {
   /** Each server's clock value before the first event. */
   readonly counts: readonly number[];
+  /** All the events, in the order in which they really happen. */
   readonly events: readonly ChatEvent[];
   /** The indexes of the events that the learner has to put in order. */
   readonly asked: readonly number[];
@@ -29,6 +32,7 @@ interface StampedEvent extends ChatEvent {
 const ASKED_EVENT_COUNT = 4;
 const MAX_EVENTS_PER_SERVER = 3;
 
+/** Asks the learner to sort four events by their Lamport timestamps. */
 export const orderByLamport: DrillFamily<Chat> = {
   id: 'order-by-lamport',
   title: 'How do Lamport clocks order these events?',
@@ -68,30 +72,32 @@ function buildPicture(chat: Chat, shouldShowTimestamps: boolean): PictureOf<'seq
   const events = assignTimestamps(chat);
   const formatLabel = (event: StampedEvent): string =>
     formatAction(event) + (shouldShowTimestamps ? ` at ${event.timestamp}` : '');
-  const describeHistory = (count: number, server: number): string =>
-    `${serverName(server)} starts at ${count}, then ${formatList(events.filter((event) => event.server === server).map(formatLabel))}.`;
+  const describeHistory = (initialClock: number, server: number): string =>
+    `${serverName(server)} starts at ${initialClock}, then ${formatList(events.filter((event) => event.server === server).map(formatLabel))}.`;
   return {
     kind: 'sequence',
     meaning: chat.counts.map(describeHistory).join(' '),
-    lanes: chat.counts.map((count, server) => ({
+    lanes: chat.counts.map((initialClock, server) => ({
       id: getLaneId(server),
       label: serverName(server),
-      note: `starts at ${count}`,
+      note: `starts at ${initialClock}`,
     })),
+    // A send and its arrival are drawn as one arrow, so arrivals have no entry of their own.
     events: events
       .filter(({ verb }) => verb !== 'gets')
       .map((event) => {
         const { name, server, timestamp } = event;
         const arrival = events.find((candidate) => candidate.verb === 'gets' && candidate.name === name);
         if (!arrival) return { id: name, at: getLaneId(server), label: formatLabel(event) };
-        const previous = events
+        // The receiver's last event while the message was in flight, if any.
+        const eventBeforeArrival = events
           .slice(events.indexOf(event), events.indexOf(arrival))
           .findLast((candidate) => candidate.server === arrival.server);
         return {
           from: getLaneId(server),
           to: getLaneId(arrival.server),
           label: shouldShowTimestamps ? `${name} sent at ${timestamp}, arrives at ${arrival.timestamp}` : name,
-          ...(previous && { arrivesAfter: previous.name }),
+          ...(eventBeforeArrival && { arrivesAfter: eventBeforeArrival.name }),
         };
       }),
   };
@@ -99,6 +105,10 @@ function buildPicture(chat: Chat, shouldShowTimestamps: boolean): PictureOf<'seq
 
 const getLaneId = (server: number): string => serverName(server).toLowerCase();
 
+/**
+ * Draws one message per level, and inserts local saves at random. The last two arrivals (or the only one) are always
+ * asked about.
+ */
 function drawChat(random: Random, level: DrillLevel): Chat {
   const serverCount = level === 1 ? 2 : 3;
   const events: ChatEvent[] = [];
@@ -115,14 +125,14 @@ function drawChat(random: Random, level: DrillLevel): Chat {
       name,
     });
   }
-  const counts = [0, 1, 2].slice(0, serverCount).map(() => randomIntBetween(random, 0, 8));
+  const initialClocks = [0, 1, 2].slice(0, serverCount).map(() => randomIntBetween(random, 0, 8));
   const arrivals = events.filter(({ verb }) => verb === 'gets').slice(-2);
   const otherEvents = shuffle(
     events.filter(({ verb }) => verb !== 'gets'),
     random,
   );
   return {
-    counts,
+    counts: initialClocks,
     events,
     asked: arrivals
       .concat(otherEvents)
@@ -131,10 +141,12 @@ function drawChat(random: Random, level: DrillLevel): Chat {
   };
 }
 
-function assignTimestamps({ counts, events }: Chat): readonly StampedEvent[] {
+function assignTimestamps({ counts: initialClocks, events }: Chat): readonly StampedEvent[] {
   const stampedEvents: StampedEvent[] = [];
   for (const { server, verb, name } of events) {
-    const clockBefore = stampedEvents.findLast((event) => event.server === server)?.timestamp ?? counts[server] ?? 0;
+    const clockBefore =
+      stampedEvents.findLast((event) => event.server === server)?.timestamp ?? initialClocks[server] ?? 0;
+    // Only an arrival has the same name as an earlier event, which is its send.
     const messageTimestamp = stampedEvents.find((event) => event.name === name)?.timestamp ?? 0;
     stampedEvents.push({
       server,
@@ -149,8 +161,8 @@ function assignTimestamps({ counts, events }: Chat): readonly StampedEvent[] {
 }
 
 /**
- * The timestamps must all differ. From level 2, one message must be ahead of its receiver's clock, and at level 3
- * another must be behind.
+ * Every server must have between one and `MAX_EVENTS_PER_SERVER` events, and the asked events must have distinct
+ * timestamps. From level 2, one message must be ahead of its receiver's clock, and at level 3 another must be behind.
  */
 function isWorthAsking(chat: Chat, level: DrillLevel): boolean {
   const eventCounts = chat.counts.map((_, server) => chat.events.filter((event) => event.server === server).length);

@@ -10,28 +10,33 @@ interface Proposal {
 }
 
 interface Attempt {
+  /** The total number of acceptors, including those that haven't replied. */
   readonly acceptors: number;
   readonly ballot: number;
   /** The value that the proposer would like to propose. */
   readonly wish: string;
   /**
-   * The proposal that each promise reports as last accepted. There's never more than a bare majority of promises,
-   * because the proposer could otherwise choose among them.
+   * The proposal that each promise reports as last accepted, or `null` if its acceptor hasn't accepted any. There's
+   * never more than a bare majority of promises, because the proposer could otherwise choose among them.
    */
   readonly reports: readonly (Proposal | null)[];
 }
 
 const values = ['db2', 'db3', 'db4'];
 
+/** Asks which value a Paxos proposer must propose, given the promises that it has received. */
 export const paxosValue: DrillFamily<Attempt> = {
   id: 'paxos-value',
   title: 'Which value can this Paxos proposer use?',
 
   draw(random, level) {
-    const [wish, firstValue, secondValue] = shuffle(values, random) as [string, string, string];
+    const [preferredValue, firstValue, secondValue] = shuffle(values, random) as [string, string, string];
     const oldProposal = { ballot: randomIntBetween(random, 1, 4), value: firstValue };
     const newerProposal = { ballot: oldProposal.ballot + randomIntBetween(random, 1, 3), value: secondValue };
-    const highestProposal = { ballot: newerProposal.ballot + 1, value: pickRandom(random, [wish, firstValue]) };
+    const highestProposal = {
+      ballot: newerProposal.ballot + 1,
+      value: pickRandom(random, [preferredValue, firstValue]),
+    };
     const reports = {
       1: [null, pickRandom(random, [null, oldProposal, newerProposal])],
       2: [null, oldProposal, newerProposal],
@@ -40,28 +45,29 @@ export const paxosValue: DrillFamily<Attempt> = {
     return {
       acceptors: 2 * reports.length - 1,
       ballot: highestProposal.ballot + randomIntBetween(random, 1, 3),
-      wish,
+      wish: preferredValue,
+      // A quarter of the drills drop one promise, which leaves the proposer short of a majority.
       reports: shuffle(reports, random).slice(random() < 0.25 ? 1 : 0),
     };
   },
 
   ask(attempt) {
-    const { acceptors, ballot, wish, reports } = attempt;
+    const { acceptors: acceptorCount, ballot, wish: preferredValue, reports } = attempt;
     const highestProposal = findHighestProposal(attempt);
     const canPropose = hasMajority(attempt);
-    const promisesText = `With ${reports.length} of ${acceptors} promises, the proposer`;
+    const promisesText = `With ${reports.length} of ${acceptorCount} promises, the proposer`;
     const choiceText = highestProposal
       ? `The highest ballot reported is ${highestProposal.ballot}, so it has to propose ${highestProposal.value}.`
-      : `No acceptor reports a value, so it can propose its own, ${wish}.`;
+      : `No acceptor reports a value, so it can propose its own, ${preferredValue}.`;
     return {
       kind: 'single',
-      prompt: `A Paxos proposer wants ${wish} and has sent *Prepare* for ballot ${ballot} to all ${acceptors} acceptors. So far, it has only these promises. What does it propose now?`,
+      prompt: `A Paxos proposer wants ${preferredValue} and has sent *Prepare* for ballot ${ballot} to all ${acceptorCount} acceptors. So far, it has only these promises. What does it propose now?`,
       grid: buildGrid(attempt),
       options: [
         ...values.map((value) => ({
           id: value,
           text: value,
-          isRight: canPropose && value === (highestProposal?.value ?? wish),
+          isRight: canPropose && value === (highestProposal?.value ?? preferredValue),
           why: explainValue(attempt, value),
         })),
         {
@@ -83,7 +89,7 @@ export const paxosValue: DrillFamily<Attempt> = {
   },
 };
 
-const hasMajority = ({ acceptors, reports }: Attempt): boolean => 2 * reports.length > acceptors;
+const hasMajority = ({ acceptors: acceptorCount, reports }: Attempt): boolean => 2 * reports.length > acceptorCount;
 
 const findHighestProposal = ({ reports }: Attempt): Proposal | undefined =>
   reports.filter((report) => report !== null).toSorted((a, b) => b.ballot - a.ballot)[0];

@@ -7,7 +7,7 @@ import type { DrillFamily } from '../family.ts';
 import { serverName } from '../server-name.ts';
 
 interface Cluster {
-  /** The number of members in each zone. */
+  /** The number of members in each zone. At level 1, the whole cluster is one zone. */
   readonly zones: readonly number[];
   /** The number of members that crash, not counting those in a failed zone. */
   readonly crashes: number;
@@ -16,9 +16,11 @@ interface Cluster {
 interface Comparison {
   readonly clusters: readonly Cluster[];
   readonly losesZone: boolean;
+  /** Whether the question asks for the one cluster that keeps its majority, or the one that loses it. */
   readonly asksForSurvivor: boolean;
 }
 
+/** Shows three etcd clusters, and asks which one can (or can't) still accept writes after some failures. */
 export const quorumFailures: DrillFamily<Comparison> = {
   id: 'quorum-failures',
   title: 'Which failures does this quorum survive?',
@@ -27,11 +29,13 @@ export const quorumFailures: DrillFamily<Comparison> = {
     const asksForSurvivor = random() < 0.5;
     const losesZone = level > 1;
     const clusters: Cluster[] = [];
+    // The third cluster is a second wrong option. Each cluster has a different size, and is left with either a bare
+    // majority or one member too few.
     for (const shouldSurvive of [true, false, !asksForSurvivor]) {
       const isAcceptable = (cluster: Cluster) => {
-        const { members, left, majority } = computeQuorum(cluster, losesZone);
-        const isNewSize = clusters.every((otherCluster) => countMembers(otherCluster) !== members);
-        return isNewSize && members <= 9 && left === (shouldSurvive ? majority : majority - 1);
+        const { members: memberCount, left: runningCount, majority } = computeQuorum(cluster, losesZone);
+        const isNewSize = clusters.every((otherCluster) => countMembers(otherCluster) !== memberCount);
+        return isNewSize && memberCount <= 9 && runningCount === (shouldSurvive ? majority : majority - 1);
       };
       clusters.push(sampleUntil(() => drawCluster(random, level), isAcceptable));
     }
@@ -42,7 +46,8 @@ export const quorumFailures: DrillFamily<Comparison> = {
     const quorums = clusters.map((cluster) => computeQuorum(cluster, losesZone));
     const extraCrashText = clusters[0]?.crashes ? ' and one more member elsewhere' : '';
     const survivorTexts = quorums.map(
-      ({ left, members }, index) => `${serverName(index)} still has ${left} of ${members}`,
+      ({ left: runningCount, members: memberCount }, index) =>
+        `${serverName(index)} still has ${runningCount} of ${memberCount}`,
     );
     return {
       kind: 'single',
@@ -57,14 +62,14 @@ export const quorumFailures: DrillFamily<Comparison> = {
           cells: toGridCells(losesZone ? zones : [...zones, crashes]),
         })),
       },
-      options: quorums.map(({ members, left, majority }, index) => ({
+      options: quorums.map(({ members: memberCount, left: runningCount, majority }, index) => ({
         id: `cluster-${index}`,
         text: serverName(index),
-        isRight: asksForSurvivor ? left >= majority : left < majority,
+        isRight: asksForSurvivor ? runningCount >= majority : runningCount < majority,
         why:
-          2 * left === members
-            ? `It stops accepting writes, because exactly half isn’t a majority: it needs ${majority} of its ${members} members.`
-            : `It ${left < majority ? 'stops' : 'keeps'} accepting writes, because it needs ${majority} of its ${members} members and has ${left} left.`,
+          2 * runningCount === memberCount
+            ? `It stops accepting writes, because exactly half isn’t a majority: it needs ${majority} of its ${memberCount} members.`
+            : `It ${runningCount < majority ? 'stops' : 'keeps'} accepting writes, because it needs ${majority} of its ${memberCount} members and has ${runningCount} left.`,
       })),
       solution: {
         text: `A cluster needs more than half of all its members, including any that are down. ${losesZone ? `Without the largest zone${extraCrashText}` : 'Here'}, ${formatList(survivorTexts)}.`,
@@ -73,6 +78,7 @@ export const quorumFailures: DrillFamily<Comparison> = {
   },
 };
 
+/** Level 1 has only crashes, level 2 has three zones and no crashes, and level 3 has four zones and one crash. */
 const drawCluster = (random: Random, level: DrillLevel): Cluster =>
   level === 1
     ? { zones: [randomIntBetween(random, 3, 9)], crashes: randomIntBetween(random, 1, 5) }
@@ -82,7 +88,7 @@ const countMembers = ({ zones }: Cluster): number => zones.reduce((total, count)
 
 /** `left` is the number of members still running after the failures. The zone that fails is the largest. */
 function computeQuorum(cluster: Cluster, losesZone: boolean) {
-  const members = countMembers(cluster);
-  const left = members - cluster.crashes - (losesZone ? Math.max(...cluster.zones) : 0);
-  return { members, left, majority: Math.floor(members / 2) + 1 };
+  const memberCount = countMembers(cluster);
+  const runningCount = memberCount - cluster.crashes - (losesZone ? Math.max(...cluster.zones) : 0);
+  return { members: memberCount, left: runningCount, majority: Math.floor(memberCount / 2) + 1 };
 }

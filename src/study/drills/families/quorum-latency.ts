@@ -19,6 +19,7 @@ interface Follower {
 
 interface Workload {
   readonly followers: readonly Follower[];
+  /** The number of writes to commit. */
   readonly writes: number;
   /** Whether each write needs the result of the previous one. */
   readonly isChain: boolean;
@@ -27,6 +28,7 @@ interface Workload {
 /** Round-trip times from a leader in Frankfurt, rounded so that they're easy to multiply mentally. */
 const roundTripsMs = { Paris: 10, Stockholm: 20, Madrid: 30, Virginia: 90, Mumbai: 120, Oregon: 150, Tokyo: 240 };
 
+/** Asks how long a Raft leader takes to commit several writes, given the round-trip times to its followers. */
 export const quorumLatency: DrillFamily<WithMistakes<Workload>> = {
   id: 'quorum-latency',
   title: 'How long does this quorum take across these regions?',
@@ -43,14 +45,14 @@ export const quorumLatency: DrillFamily<WithMistakes<Workload>> = {
     ),
 
   ask(workload) {
-    const { followers, writes, isChain, mistakes } = workload;
+    const { followers, writes: writeCount, isChain, mistakes } = workload;
     const quorum = findFastestQuorum(workload);
     const waitMs = getSlowestMs(quorum);
     const workText = isChain
-      ? `${writes} writes, each needing the result of the one before`
-      : `${writes} independent writes that arrive together`;
+      ? `${writeCount} writes, each needing the result of the one before`
+      : `${writeCount} independent writes that arrive together`;
     const totalText = isChain
-      ? `The writes run one after another, which takes ${writes} × ${waitMs} = ${writes * waitMs} ms.`
+      ? `The writes run one after another, which takes ${writeCount} × ${waitMs} = ${writeCount * waitMs} ms.`
       : 'The writes can all be in flight at the same time.';
     return {
       kind: 'single',
@@ -66,6 +68,8 @@ export const quorumLatency: DrillFamily<WithMistakes<Workload>> = {
 };
 
 function drawWorkload(random: Random, level: DrillLevel): Workload {
+  // At level 3, one of the two nearest followers is down, and usually a second follower too. The indexes are in order
+  // of distance.
   const downIndexes = level === 3 ? [randomIntBetween(random, 0, 1), randomIntBetween(random, 0, 3)] : [];
   const followers = shuffle(Object.entries(roundTripsMs), random)
     .slice(0, level === 1 ? 2 : 4)
@@ -77,14 +81,15 @@ function drawWorkload(random: Random, level: DrillLevel): Workload {
 const findNearest = (followers: readonly Follower[], count: number) =>
   followers.toSorted((a, b) => a.roundTripMs - b.roundTripMs).slice(0, count);
 const filterRunning = (followers: readonly Follower[]) => followers.filter(({ isDown }) => !isDown);
+/** Returns the nearest running followers that form a majority together with the leader. */
 const findFastestQuorum = ({ followers }: Workload) => findNearest(filterRunning(followers), followers.length / 2);
 const getSlowestMs = (followers: readonly Follower[]) => Math.max(...followers.map(({ roundTripMs }) => roundTripMs));
 
 function listAnswers(workload: Workload): CandidateAnswers {
-  const { followers, writes, isChain } = workload;
+  const { followers, writes: writeCount, isChain } = workload;
   const runningFollowers = filterRunning(followers);
   const acksNeeded = followers.length / 2;
-  const rounds = isChain ? writes : 1;
+  const rounds = isChain ? writeCount : 1;
   const waitMs = getSlowestMs(findFastestQuorum(workload));
   const computeTotalMs = (candidates: readonly Follower[], count: number) =>
     rounds * getSlowestMs(findNearest(candidates, count));
@@ -96,7 +101,7 @@ function listAnswers(workload: Workload): CandidateAnswers {
           waitMs,
           'That’s the time for one write, but each write has to be committed before the next can start.',
         ]
-      : ['one-at-a-time', writes * waitMs, 'The leader doesn’t have to commit one write before it sends the next.'],
+      : ['one-at-a-time', writeCount * waitMs, 'The leader doesn’t have to commit one write before it sends the next.'],
     [
       'nearest-is-enough',
       computeTotalMs(runningFollowers, 1),

@@ -15,14 +15,16 @@ interface Partition {
   readonly writeAt: Side;
   /** The side that receives the read. */
   readonly readAt: Side;
-  /** Whether the question states that the write was acknowledged. */
+  /** Whether the question states that the write was acknowledged. If so, the write's side must have a majority. */
   readonly tellsOutcome: boolean;
+  /** Whether the read needs a majority, as etcd's default read does, or is served from the member's local data. */
   readonly isLinearizable: boolean;
   readonly prices: { readonly old: number; readonly new: number };
 }
 
 const outcomes = ['old', 'new', 'error'] as const;
 
+/** Asks what an etcd read returns during a network partition: the old price, the new price or an error. */
 export const readDuringACut: DrillFamily<Partition> = {
   id: 'read-during-a-cut',
   title: 'What does a read return during this partition?',
@@ -37,14 +39,14 @@ export const readDuringACut: DrillFamily<Partition> = {
   },
 
   ask(partition) {
-    const { members, crashed, writeAt, readAt, tellsOutcome, isLinearizable, prices } = partition;
-    const hasCrash = crashed[readAt] > 0;
+    const { members, crashed, writeAt: writeSide, readAt: readSide, tellsOutcome, isLinearizable, prices } = partition;
+    const hasCrash = crashed[readSide] > 0;
     const writeText = tellsOutcome
-      ? `${writeAt} then acknowledges a change to ${prices.new}`
-      : `A client spends a minute asking ${writeAt} to write ${prices.new}, which needs a majority`;
+      ? `${writeSide} then acknowledges a change to ${prices.new}`
+      : `A client spends a minute asking ${writeSide} to write ${prices.new}, which needs a majority`;
     return {
       kind: 'single',
-      prompt: `A price in etcd is ${prices.old} when a day-long partition starts. ${writeText}. ${hasCrash ? `Then a member in ${readAt} crashes. ` : ''}An hour later, what does ${isLinearizable ? 'a default read' : 'a serializable (local) read'} get from a running member in ${readAt}?`,
+      prompt: `A price in etcd is ${prices.old} when a day-long partition starts. ${writeText}. ${hasCrash ? `Then a member in ${readSide} crashes. ` : ''}An hour later, what does ${isLinearizable ? 'a default read' : 'a serializable (local) read'} get from a running member in ${readSide}?`,
       grid: {
         caption: 'The two sides when the partition begins',
         columns: ['Members'],
@@ -57,7 +59,7 @@ export const readDuringACut: DrillFamily<Partition> = {
         why: id === 'error' ? explainError(partition) : explainPrice(partition, id),
       })),
       solution: {
-        text: `A majority of ${members.West + members.East} is ${getMajority(partition)}. ${writeAt} had ${members[writeAt]} of the members, so the write ${isWriteCommitted(partition) ? 'took effect on that side' : 'didn’t take effect'}. ${isLinearizable ? `A default read needs a majority too, and ${readAt} has ${countRunningOnReadSide(partition)} running.` : `A serializable read doesn’t need a majority, so it returns whichever price ${readAt} has.`}`,
+        text: `A majority of ${members.West + members.East} is ${getMajority(partition)}. ${writeSide} had ${members[writeSide]} of the members, so the write ${isWriteCommitted(partition) ? 'took effect on that side' : 'didn’t take effect'}. ${isLinearizable ? `A default read needs a majority too, and ${readSide} has ${countRunningOnReadSide(partition)} running.` : `A serializable read doesn’t need a majority, so it returns whichever price ${readSide} has.`}`,
       },
     };
   },
@@ -67,13 +69,13 @@ function drawPartition(random: Random, level: DrillLevel): Partition {
   const clusterSize = pickRandom(random, level === 1 ? [3, 5, 7] : [4, 5, 6, 7]);
   const minSideSize = level === 3 ? 2 : 1;
   const westSize = randomIntBetween(random, minSideSize, clusterSize - minSideSize);
-  const readAt = pickRandom(random, sides);
+  const readSide = pickRandom(random, sides);
   const oldPrice = 5 * randomIntBetween(random, 4, 16);
   return {
     members: { West: westSize, East: clusterSize - westSize },
-    crashed: { West: 0, East: 0, [readAt]: level === 3 ? 1 : 0 },
-    writeAt: level === 3 && random() < 0.6 ? readAt : pickRandom(random, sides),
-    readAt,
+    crashed: { West: 0, East: 0, [readSide]: level === 3 ? 1 : 0 },
+    writeAt: level === 3 && random() < 0.6 ? readSide : pickRandom(random, sides),
+    readAt: readSide,
     tellsOutcome: level === 1,
     isLinearizable: random() < 0.5,
     prices: { old: oldPrice, new: oldPrice + pickRandom(random, [-5, 5]) },
@@ -81,7 +83,8 @@ function drawPartition(random: Random, level: DrillLevel): Partition {
 }
 
 const getMajority = ({ members }: Partition) => Math.floor((members.West + members.East) / 2) + 1;
-const countRunningOnReadSide = ({ members, crashed, readAt }: Partition) => members[readAt] - crashed[readAt];
+const countRunningOnReadSide = ({ members, crashed, readAt: readSide }: Partition) =>
+  members[readSide] - crashed[readSide];
 const isWriteCommitted = (partition: Partition) => partition.members[partition.writeAt] >= getMajority(partition);
 
 function computeReadOutcome(partition: Partition): (typeof outcomes)[number] {

@@ -11,6 +11,7 @@ import { randomIntBetween, pickRandom } from '../sampling.ts';
 import type { DrillLevel } from '#study/assessment/drill-metadata.ts';
 import type { DrillFamily } from '../family.ts';
 
+/** The session guarantee that covers each kind of earlier operation. */
 const guarantees = { write: 'read-your-writes', read: 'monotonic reads' };
 type OperationKind = keyof typeof guarantees;
 
@@ -25,10 +26,12 @@ interface Thread {
    * The session guarantees on offer: a session's reads must not fall behind its own earlier operations of these kinds.
    */
   readonly promised: readonly OperationKind[];
+  /** The name of the session whose next read the question asks about. */
   readonly reader: string;
   readonly steps: readonly SessionOperation[];
 }
 
+/** Asks for the fewest comments that a session's next read could show, given the forum's session guarantees. */
 export const readInASession: DrillFamily<WithMistakes<Thread>> = {
   id: 'read-in-a-session',
   title: 'What can this client see next?',
@@ -36,7 +39,7 @@ export const readInASession: DrillFamily<WithMistakes<Thread>> = {
   draw: (random, level) => sampleWithMistakes(random, () => drawThread(random, level), listAnswers),
 
   ask(thread) {
-    const { promised, reader, steps, mistakes } = thread;
+    const { promised: guaranteedKinds, reader, steps, mistakes } = thread;
     const isDevice = reader !== 'Ann';
     const readerText = isDevice ? `her ${reader.toLowerCase()}` : reader;
     const decisiveStep = findBindingSteps(thread).at(-1) as SessionOperation;
@@ -53,7 +56,7 @@ export const readInASession: DrillFamily<WithMistakes<Thread>> = {
     });
     return {
       kind: 'single',
-      prompt: `A forum only guarantees ${formatList(promised.map((kind) => `*${guarantees[kind]}*`))}.${isDevice ? ' Each of Ann’s devices has its own session.' : ''} What’s the smallest number of comments ${readerText} could see next?`,
+      prompt: `A forum only guarantees ${formatList(guaranteedKinds.map((kind) => `*${guarantees[kind]}*`))}.${isDevice ? ' Each of Ann’s devices has its own session.' : ''} What’s the smallest number of comments ${readerText} could see next?`,
       grid: buildGrid(),
       options: buildAnswerOptions(listAnswers(thread), mistakes),
       solution: {
@@ -70,29 +73,33 @@ function drawThread(random: Random, level: DrillLevel): Thread {
     string,
   ];
   const kinds = ['write', 'read'] as const;
-  const promised = level > 1 && random() < 0.35 ? kinds : [pickRandom(random, kinds)];
+  const guaranteedKinds = level > 1 && random() < 0.35 ? kinds : [pickRandom(random, kinds)];
   const operations = [reader, otherSession].flatMap((session) => kinds.map((kind) => ({ session, kind })));
   const steps: SessionOperation[] = [];
   let newestComment = randomIntBetween(random, 3, 30);
   for (const { session, kind } of shuffle(operations.slice(0, level === 1 ? 3 : 4), random)) {
     newestComment += randomIntBetween(random, 1, 3);
     const lag = kind === 'read' && level > 1 ? randomIntBetween(random, 0, 2) : 0;
+    // A read may lag behind the newest comment, but not so far that it breaks its own session's guarantees.
     steps.push({
       session,
       kind,
-      comment: Math.max(newestComment - lag, getHighestComment(findBindingSteps({ promised, reader: session, steps }))),
+      comment: Math.max(
+        newestComment - lag,
+        getHighestComment(findBindingSteps({ promised: guaranteedKinds, reader: session, steps })),
+      ),
     });
   }
-  return { promised, reader, steps };
+  return { promised: guaranteedKinds, reader, steps };
 }
 
 const getHighestComment = (steps: readonly SessionOperation[]) => Math.max(0, ...steps.map(({ comment }) => comment));
 /** Returns the reader's own steps that its next read is guaranteed to reflect. */
-const findBindingSteps = ({ promised, reader, steps }: Thread) =>
-  steps.filter(({ session, kind }) => session === reader && promised.includes(kind));
+const findBindingSteps = ({ promised: guaranteedKinds, reader, steps }: Thread) =>
+  steps.filter(({ session, kind }) => session === reader && guaranteedKinds.includes(kind));
 
 function listAnswers(thread: Thread): CandidateAnswers {
-  const { promised, reader, steps } = thread;
+  const { promised: guaranteedKinds, reader, steps } = thread;
   const minComments = getHighestComment(findBindingSteps(thread));
   const createOwnStepAnswer = (kind: OperationKind, verb: string, otherVerb: string) => {
     const comment = getHighestComment(findBindingSteps({ reader, steps, promised: [kind] }));
@@ -107,7 +114,7 @@ function listAnswers(thread: Thread): CandidateAnswers {
     [
       'promised',
       minComments,
-      `Showing fewer would break ${promised.length > 1 ? 'a' : 'the'} guarantee, and nothing requires the forum to show more.`,
+      `Showing fewer would break ${guaranteedKinds.length > 1 ? 'a' : 'the'} guarantee, and nothing requires the forum to show more.`,
     ],
     createOwnStepAnswer('write', 'posted', 'saw'),
     createOwnStepAnswer('read', 'saw', 'posted'),

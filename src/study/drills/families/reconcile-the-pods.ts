@@ -15,7 +15,10 @@ interface Change {
   readonly of: 'pods' | 'wanted';
   /** The amount of the change, which is negative for a decrease. */
   readonly by: number;
-  /** How many times the notification of this change was delivered. */
+  /**
+   * How many times the notification of this change was delivered. With a stale cache, 1 means that the cache has the
+   * change, and 0 that it doesn't yet.
+   */
   readonly arrivals: number;
 }
 interface Scenario {
@@ -33,6 +36,7 @@ const problemDescriptions = {
 };
 const problemByLevel = { 1: 'down', 2: 'news', 3: 'cache' } as const;
 
+/** Asks how many pods a controller creates after some changes, when it reconciles the desired and the actual state. */
 export const reconcileThePods: DrillFamily<WithMistakes<Scenario>> = {
   id: 'reconcile-the-pods',
   title: 'What does this controller do next?',
@@ -49,29 +53,30 @@ export const reconcileThePods: DrillFamily<WithMistakes<Scenario>> = {
     ),
 
   ask(scenario) {
-    const { trouble, start, changes, mistakes } = scenario;
-    const deliveryLabels = trouble === 'cache' ? ['delayed', 'in the cache'] : ['lost', 'delivered', 'delivered twice'];
+    const { trouble: problem, start: initialPodCount, changes, mistakes } = scenario;
+    // Indexed by a change's `arrivals`.
+    const deliveryLabels = problem === 'cache' ? ['delayed', 'in the cache'] : ['lost', 'delivered', 'delivered twice'];
     const formatChange = ({ of, by }: Change, index: number) =>
       of === 'wanted'
-        ? `you want ${start + sumChanges(changes.slice(0, index + 1), of)}`
+        ? `you want ${initialPodCount + sumChanges(changes.slice(0, index + 1), of)}`
         : `${Math.abs(by)} ${by < 0 ? 'deleted' : 'added'}`;
     return {
       kind: 'single',
-      prompt: `You want ${start} pods, and ${start} exist. ${problemDescriptions[trouble]} How many pods does it now decide to create?`,
+      prompt: `You want ${initialPodCount} pods, and ${initialPodCount} exist. ${problemDescriptions[problem]} How many pods does it now decide to create?`,
       grid: {
         caption: 'What happens to the pods, in order',
-        columns: trouble === 'down' ? ['Change'] : ['Change', 'Notification'],
+        columns: problem === 'down' ? ['Change'] : ['Change', 'Notification'],
         rows: changes.map((change, index) => ({
           name: `Step ${index + 1}`,
           cells: toGridCells([
             formatChange(change, index),
-            ...(trouble === 'down' ? [] : [deliveryLabels[change.arrivals] as string]),
+            ...(problem === 'down' ? [] : [deliveryLabels[change.arrivals] as string]),
           ]),
         })),
       },
       options: buildAnswerOptions(listAnswers(scenario), mistakes),
       solution: {
-        text: `According to ${trouble === 'cache' ? 'its cache' : 'the current state'}, you want ${start + sumChanges(getVisibleChanges(scenario), 'wanted')} pods and have ${start + sumChanges(getVisibleChanges(scenario), 'pods')}, so the controller creates ${computeShortfall(getVisibleChanges(scenario)) || 'none'}.${trouble === 'cache' ? ' It will check again once the cache has caught up.' : ''}`,
+        text: `According to ${problem === 'cache' ? 'its cache' : 'the current state'}, you want ${initialPodCount + sumChanges(getVisibleChanges(scenario), 'wanted')} pods and have ${initialPodCount + sumChanges(getVisibleChanges(scenario), 'pods')}, so the controller creates ${computeShortfall(getVisibleChanges(scenario)) || 'none'}.${problem === 'cache' ? ' It will check again once the cache has caught up.' : ''}`,
       },
     };
   },
@@ -79,7 +84,9 @@ export const reconcileThePods: DrillFamily<WithMistakes<Scenario>> = {
 
 function drawScenario(random: Random, level: DrillLevel): Scenario {
   const length = level + 1;
+  // Exactly one change, the first or the second, is to the desired number of pods.
   const scaleIndex = randomIntBetween(random, 0, 1);
+  // At level 3, only this many of the changes have reached the cache.
   const cachedCount = randomIntBetween(random, 2, 3);
   const getPossibleAmounts = (index: number): readonly number[] => {
     if (index === scaleIndex) return [-2, -1, 1, 2];
@@ -96,10 +103,12 @@ function drawScenario(random: Random, level: DrillLevel): Scenario {
 
 const sumChanges = (changes: readonly Change[], target: Change['of']) =>
   changes.reduce((total, change) => total + (change.of === target ? change.by : 0), 0);
+/** The desired number of pods minus the actual number, which start out equal. Negative if there are too many pods. */
 const computeShortfall = (changes: readonly Change[]) => sumChanges(changes, 'wanted') - sumChanges(changes, 'pods');
 const countPodsToCreate = (changes: readonly Change[]) => Math.max(0, computeShortfall(changes));
-const getVisibleChanges = ({ trouble, changes }: Scenario) =>
-  changes.filter(({ arrivals }) => trouble !== 'cache' || arrivals > 0);
+/** Returns the changes that the controller can see. It only misses some if it reads a stale cache. */
+const getVisibleChanges = ({ trouble: problem, changes }: Scenario) =>
+  changes.filter(({ arrivals }) => problem !== 'cache' || arrivals > 0);
 
 function listAnswers(scenario: Scenario): CandidateAnswers {
   const visibleChanges = getVisibleChanges(scenario);

@@ -33,6 +33,7 @@ const questions = {
 };
 const questionByLevel = { 1: 'now', 2: 'wrongly', 3: 'ever' } as const;
 
+/** Asks which servers a timeout-based failure detector suspects or, from level 2, which it suspects wrongly. */
 export const suspectAServer: DrillFamily<WithMistakes<Cluster>> = {
   id: 'suspect-a-server',
   title: 'Which servers will be marked as down?',
@@ -71,12 +72,12 @@ function drawCluster(random: Random, level: DrillLevel): Cluster {
   // No silence is exactly as long as the timeout, because either answer would then be defensible.
   const drawSilence = (timeoutProbability: number) =>
     timeout + randomIntBetween(random, 1, 3) * (random() < timeoutProbability ? 1 : -1);
-  const servers = Array.from({ length: 4 }, (_, server): Server => {
+  const servers = Array.from({ length: 4 }, (_, serverIndex): Server => {
     const state = pickRandom(random, ['crashed', 'crashed', 'paused', 'cut off', 'running'] as const);
     const lastHeartbeat = now - drawSilence(level === 3 ? 0.3 : 0.55);
     const previousHeartbeat = lastHeartbeat - drawSilence(state === 'crashed' ? 0 : 0.5);
     return {
-      name: serverName(server),
+      name: serverName(serverIndex),
       state,
       heardAt: level === 3 ? [previousHeartbeat - drawSilence(0), previousHeartbeat, lastHeartbeat] : [lastHeartbeat],
     };
@@ -86,6 +87,10 @@ function drawCluster(random: Random, level: DrillLevel): Cluster {
 
 const formatNames = (servers: readonly Server[]) => formatList(servers.map(({ name }) => name));
 const isAlive = ({ state }: Server) => state !== 'crashed';
+/**
+ * Returns the longest time without a heartbeat, including the time since the last one. Below level 3 there's only one
+ * heartbeat, so this is the current silence.
+ */
 const getLongestSilence = ({ now }: Cluster, { heardAt }: Server) =>
   Math.max(...heardAt.map((time, index) => (heardAt[index + 1] ?? now) - time));
 const findTimedOut = (cluster: Cluster) =>

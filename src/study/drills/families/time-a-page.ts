@@ -24,6 +24,7 @@ interface Page {
   readonly calls: readonly Call[];
 }
 
+/** Asks how long a page takes to load when some of its calls depend on others. The answer is the critical path. */
 export const timeAPage: DrillFamily<WithMistakes<Page>> = {
   id: 'time-a-page',
   title: 'How long does this page take to load?',
@@ -49,6 +50,7 @@ export const timeAPage: DrillFamily<WithMistakes<Page>> = {
 
 function drawPage(random: Random, level: DrillLevel): Page {
   const names = Array.from({ length: level === 1 ? 3 : 4 }, (_, index) => serverName(index));
+  // At level 3, one call runs in a loop. At other levels, -1 matches no call.
   const loopIndex = level === 3 ? randomIntBetween(random, 1, 3) : -1;
   const drawCall = (name: string, index: number): Call => ({
     name,
@@ -57,6 +59,7 @@ function drawPage(random: Random, level: DrillLevel): Page {
         ? randomIntBetween(random, 2, 8)
         : 10 * randomIntBetween(random, level === 1 || index === 0 ? 10 : 3, 16),
     times: index === loopIndex ? 10 * randomIntBetween(random, 2, 4) : 1,
+    // A call depends on at most one earlier call at level 1, and otherwise on at most two.
     needs: names
       .slice(0, index)
       .filter(() => random() < 0.45)
@@ -76,7 +79,10 @@ const sumDurationsMs = (calls: readonly Call[]) =>
 const pickSlowest = (chains: readonly (readonly Call[])[]) =>
   chains.toSorted((a, b) => sumDurationsMs(b) - sumDurationsMs(a))[0] ?? [];
 
-/** Returns the slowest chain of dependent calls that ends with one of `finalCalls`. */
+/**
+ * Returns the slowest chain of dependent calls that ends with one of `finalCalls`, first call first. The recursion ends
+ * at a call that needs nothing.
+ */
 const findSlowestChain = (calls: readonly Call[], finalCalls = calls): readonly Call[] =>
   pickSlowest(
     finalCalls.map((finalCall) =>
