@@ -18,13 +18,16 @@ export type ImportRequest =
 
 export type ImportReply =
   | { readonly kind: 'progress'; readonly fraction: number }
+  /** Asks the page for a media file of at most `mostBytes` bytes. */
   | { readonly kind: 'medium'; readonly name: string; readonly mostBytes: number }
   | PreviewChunk
+  /** The preview's planned texts and warnings are missing from this, because they've already been sent in chunks. */
   | { readonly kind: 'done'; readonly answer: PreviewResult<TextImportError> };
 
 const reply = (message: ImportReply): void => postMessage(message);
 
 let lastReportedFraction = 0;
+/** Throttles progress reports to one per 1%. */
 async function reportProgress(fraction: number): Promise<void> {
   if (fraction - lastReportedFraction >= 0.01) reply({ kind: 'progress', fraction: (lastReportedFraction = fraction) });
 }

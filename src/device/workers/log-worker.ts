@@ -18,7 +18,10 @@ export interface LogNames {
 
 export type RestoreRequest = LogNames & { readonly file: Blob | string };
 
-/** The page sends the event bodies in batches, followed by one request that appends them all. */
+/**
+ * The page sends the event bodies in batches, followed by one request that appends them all. `token` is the idempotency
+ * key for `ProgressStore.append`.
+ */
 export type AppendRequest =
   | { readonly bodies: readonly EventBody[] }
   | (LogNames & { readonly time: Instant; readonly token: string });

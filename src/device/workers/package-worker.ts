@@ -46,6 +46,7 @@ export type PackageReply =
 const reply = (message: PackageReply): void => postMessage(message);
 
 let lastReportedFraction = 0;
+/** Throttles progress reports to one per 1%. */
 function onProgress(fraction: number): void {
   if (fraction - lastReportedFraction >= 0.01) reply({ kind: 'progress', fraction: (lastReportedFraction = fraction) });
 }

@@ -42,6 +42,7 @@ export type ProtocolSearchResult = SearchAnswer | InconclusiveResult;
 export type SearchWorkerRequest = ProtocolSearchRequest | ProofRequest | PathRequest;
 export type SearchWorkerResult = ProtocolSearchResult | RoundProofResult | PathSearchResult;
 
+/** The search worker's replies: any number of progress reports, and then the answer. */
 export type SearchReply =
   | { readonly kind: 'progress'; readonly progress: SearchProgress }
   | { readonly kind: 'answer'; readonly answer: SearchWorkerResult };
@@ -59,13 +60,15 @@ export async function* searchProtocol(
     return { kind: 'failed', why: `${entry.name}: ${describeVariationError(exampleResult.error)}.` };
   }
   const answer = yield* searchWithShownFaults(exampleResult.value, limit, shownMoves, sliceSize);
-  const missing = entry.brokenRules[variation.broken ?? ''];
-  return answer.kind === 'found' && missing !== undefined ? { ...answer, missing } : answer;
+  const brokenRuleDescription = entry.brokenRules[variation.broken ?? ''];
+  return answer.kind === 'found' && brokenRuleDescription !== undefined
+    ? { ...answer, missing: brokenRuleDescription }
+    : answer;
 }
 
 /**
- * Searches the example as it is, and then again with the faults that the learner has seen. The first search is small
- * enough for any phone, and may already find an invariant violation.
+ * Searches the example as it is and, if its invariants hold, again with the faults that the learner has seen. The first
+ * search is small enough for any phone. If the second reaches the limit, we return the first one's answer.
  */
 async function* searchWithShownFaults(
   example: ProtocolExample<AnyProtocol>,

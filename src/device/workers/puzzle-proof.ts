@@ -17,7 +17,7 @@ export interface ProofRequest {
 
 /** Asks whether a player can still reach the goal, and how. */
 export interface PathRequest extends ProofRequest {
-  /** The moves made so far. */
+  /** The moves made so far. Only this kind of request has this field, so `runSearchRequest` tests for it. */
   readonly made: readonly number[];
 }
 

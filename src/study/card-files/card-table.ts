@@ -1,6 +1,9 @@
 /**
- * Parses a file's text into a table: its rows, its column names and whatever its headers declare. Nothing in this
- * folder accesses files or the log. `columns.ts` chooses the columns, and `row-cards.ts` builds the cards.
+ * Parses a file's text into a table: its rows, its column names and whatever its headers declare. Headers are lines
+ * such as `#separator:tab` at the top of the file, whereas the header row is the row of column names.
+ *
+ * Nothing in this folder accesses files or the log. `columns.ts` chooses the columns, and `row-cards.ts` builds the
+ * cards.
  */
 import { failed, ok, type Result } from '#base/result.ts';
 import { isHeaderRow, looksLikeColumnNames, hasBothSideNames } from './column-names.ts';
@@ -43,7 +46,10 @@ export interface TableChoices {
 
 export interface CardTable extends Required<Omit<TableChoices, 'notation'>>, Pick<TableChoices, 'notation'> {
   readonly headers: FileHeaders;
-  /** The plausible separators, regardless of the learner's choice. For JSON, this and `separator` are empty. */
+  /**
+   * The plausible separators, most likely first, regardless of the learner's choice. For JSON, this and `separator` are
+   * empty.
+   */
   readonly separators: readonly string[];
   /** Whether the column names are the keys of JSON objects. */
   readonly hasKeys: boolean;
@@ -64,10 +70,11 @@ export interface CardTable extends Required<Omit<TableChoices, 'notation'>>, Pic
   readonly sideColumns: SideColumns | undefined;
   /** For a JSON file, the name of the deck that contains its cards. */
   readonly title?: string;
-  /** The number of cells in a typical row. */
+  /** The number of column names or, if there are none to go by, the most common number of cells in a row. */
   readonly typicalColumnCount: number;
   /** Whether there's any text beyond the last column that we read. */
   readonly hasMoreColumns: boolean;
+  /** The rows below any title and header row. */
   readonly rows: readonly SourceRow[];
   readonly remarks: readonly ImportWarning[];
 }
@@ -115,6 +122,7 @@ interface ParsedRows extends Pick<CardTable, 'headers' | 'separator' | 'separato
   readonly keys?: readonly string[];
 }
 
+/** Separates any title and header row from the cards' rows, and guesses whether the cells are HTML. */
 export function buildCardTable(file: ParsedRows, choices: TableChoices): CardTable {
   const { all: allRows, keys, headers, separator, separators, isMarkdown } = file;
   const declaredNames = keys ?? headers.values.get('columns')?.split(separator);
@@ -165,12 +173,14 @@ export function buildCardTable(file: ParsedRows, choices: TableChoices): CardTab
 export const hasSheetHeader = ({ hasNames, sideColumns }: Pick<CardTable, 'hasNames' | 'sideColumns'>): boolean =>
   hasNames && !sideColumns;
 
+/** Like `findTableStart`, but also handles JSON, and the header rows that only `findSideColumns` recognises. */
 function analyseHeaderRow({ all: allRows, keys, headers }: ParsedRows, hasNamesChoice: boolean | undefined) {
   if (keys) return { first: 0, hasNames: true, sideColumns: undefined };
   const sideColumns = hasNamesChoice === false ? undefined : findHeaderSideColumns(allRows, headers);
   return { ...findTableStart(allRows, headers, sideColumns ? true : hasNamesChoice), sideColumns };
 }
 
+/** Returns the question and answer columns of a header row that `findTableStart` alone would take for a card. */
 function findHeaderSideColumns(rows: readonly SourceRow[], headers: FileHeaders): SideColumns | undefined {
   const { first: firstRowIndex, hasNames } = findTableStart(rows, headers, undefined);
   // Anki's own exports declare these columns, and never have a header row.
@@ -222,11 +232,13 @@ async function readNonEmptyRows(
   return { all: allRows, remarks: warnings };
 }
 
+/** Looks for the row of dashes below a Markdown table's header row, such as `|---|:-:|`, in the first 50 lines. */
 const isMarkdownTable = (lines: readonly string[], separator: string, { isAnki }: FileHeaders): boolean =>
   separator === '|' &&
   !isAnki &&
   lines.slice(0, 50).some((line) => /^[\s|:]*-[\s|:-]*\|[\s:-]*$/.test(line.slice(0, 300)));
 
+/** Returns the first row's cells if they might be column names, but not certainly. The learner can then choose. */
 function findAmbiguousFirstRow(
   rows: readonly SourceRow[],
   firstRowIndex: number,
@@ -272,12 +284,14 @@ function findTableStart(rows: readonly SourceRow[], headers: FileHeaders, hasNam
   const metadataColumns = (['notetype', 'deck', 'tags'] as const).map((role) => getDeclaredColumn(headers, role));
   const fields = topRows[0]?.filter((_, column) => !metadataColumns.includes(column)) ?? [];
   if (headers.isAnki) return { first: 0, hasNames: hasNamesChoice ?? (!hasQuorumGuid && hasBothSideNames(fields)) };
+  // A row that names both sides, or a quiz's columns, is the header row, unless there's a card above it.
   const headerIndex = topRows.findIndex((cells) => hasBothSideNames(cells) || hasQuizNames(cells));
   const looksLikeCard = (cells: readonly string[]) =>
     dropBlankCells(cells).length > 1 && cells.some((cell) => /[?？]/.test(cell));
   if (headerIndex >= 0 && hasNamesChoice !== false && !topRows.slice(0, headerIndex).some(looksLikeCard)) {
     return { first: headerIndex, hasNames: true };
   }
+  // Otherwise the table starts at the first row with several cells or a cloze. Anything above that is a title.
   const firstRowIndex = Math.max(
     0,
     topRows.findIndex((cells) => dropBlankCells(cells).length > 1 || cells.some(containsCloze)),
@@ -290,9 +304,13 @@ function findTableStart(rows: readonly SourceRow[], headers: FileHeaders, hasNam
   };
 }
 
-/** Old Anki exports don't declare their HTML. In a spreadsheet, an occasional tag is more likely to be literal text. */
-function isProbablyHtml(rows: readonly SourceRow[], headers: FileHeaders, mayBeExport: boolean): boolean {
+/**
+ * Guesses whether the cells are HTML. Old Anki exports don't declare their HTML, so one row with a tag is enough for a
+ * possible export. In a spreadsheet, an occasional tag is more likely to be literal text, so we require 30% of the
+ * rows, and at least three.
+ */
+function isProbablyHtml(rows: readonly SourceRow[], headers: FileHeaders, mayBeAnkiExport: boolean): boolean {
   const sample = rows.slice(0, 1000);
   const htmlFraction = fractionWhere(sample, ({ cells }) => cells.some(looksLikeHtml));
-  return headers.isAnki || mayBeExport ? htmlFraction > 0 : htmlFraction >= 0.3 && htmlFraction * sample.length > 2;
+  return headers.isAnki || mayBeAnkiExport ? htmlFraction > 0 : htmlFraction >= 0.3 && htmlFraction * sample.length > 2;
 }

@@ -18,7 +18,10 @@ export function getClozeBreak(before: string, after: string): string {
   return [':\0:', '}\0}', '{\0{', '{{\0c'].some((splitSyntax) => boundary.includes(splitSyntax)) ? CLOZE_BREAK : '';
 }
 
-/** Inserts a break between repeated colons or closing braces, and after a final one in case another follows. */
+/**
+ * Inserts a break between repeated colons or closing braces, and after one at the end, in case the next text starts
+ * with another.
+ */
 export const insertClozeBreaks = (text: string): string => text.replaceAll(/([:}])(?=\1|$)/g, `$1${CLOZE_BREAK}`);
 
 export const stripClozeBreaks = (text: string): string => text.replaceAll(CLOZE_BREAK, '');

@@ -23,6 +23,7 @@ export async function readCollapsibleQuestion(
   const split = splitAtCollapsibles(source);
   if (!split) return null;
   const visibleSide = await parseSide(split.shown);
+  // If the whole question is collapsed, moving it would leave no question.
   if (isEmptySide(visibleSide)) return { shown: visibleSide, folded: [], hasUnmovedCollapsible: true };
   const collapsedSides: ParsedSide[] = [];
   for (const content of split.folded) collapsedSides.push(await parseSide(content));
@@ -49,9 +50,15 @@ export function moveCollapsedToAnswer(expanded: CardSides, question: Collapsible
   return { markup, prompt, answer: dropBlankCells([answer, ...textsToAppend]).join('\n\n') };
 }
 
+/**
+ * Ignores bold markers, backslashes and spacing. The surrounding spaces stop `includes` from matching part of a word.
+ */
 const normaliseForComparison = (text: string): string => ` ${text.replaceAll(/\*\*|\\/g, '')} `.replaceAll(/\s+/g, ' ');
 
-/** `backSource` is the source text of the answer, which a reverse card shows as its question. */
+/**
+ * Warns if collapsed content is now visible in a question (`openFold`), or else if it was moved to the answer
+ * (`movedFold`). `backSource` is the source text of the answer, which a reverse card shows as its question.
+ */
 export function buildCollapsibleWarnings(
   row: SourceRow,
   question: CollapsibleQuestion | null,

@@ -15,18 +15,20 @@ export interface CollapsibleSplit {
 export const isClosedDetails = ({ name, attributes }: HtmlElement): boolean =>
   name === 'details' && !('open' in attributes);
 
-/** Returns `null` if the side has no closed `<details>` element. */
+/** Returns `null` if `findCollapsibles` finds no collapsed content in the side. */
 export function splitAtCollapsibles(side: string): CollapsibleSplit | null {
   const collapsibles = /<details/i.test(side) ? findCollapsibles(side) : [];
   if (collapsibles.length === 0) return null;
   const movableCollapsibles = collapsibles.filter(
     ({ content }) => !containsCloze(content) && !content.includes('data-cloze'),
   );
+  // The text before, between and after the collapsibles that we move.
   const surroundingTexts = [0, ...movableCollapsibles.map(({ to }) => to)].map((from, index) =>
     side.slice(from, movableCollapsibles[index]?.from),
   );
   const hasQuestionOutside = surroundingTexts.some((text) => stripTags(text) !== '' || /<img/i.test(text));
   const parts = movableCollapsibles.map(({ opening, summary, content }) => {
+    // If there's no question outside the collapsibles, a summary stays as the question even if it looks like a label.
     const [label, hintLabel] = (hasQuestionOutside && SUMMARY_LABEL_PATTERN.exec(stripTags(summary))) || [];
     if (!label) return { shown: summary && `${opening}${summary}</details>`, folded: content };
     return { shown: '', folded: hintLabel ? `<div>${stripTags(summary)}</div>\n${content}` : content };
@@ -65,9 +67,14 @@ interface Collapsible {
 const TOKEN_PATTERN =
   /(```|~~~)[^]*?\1|`[^`\n]+`|<!--[^]*?(?:-->|$)|<script\b[^]*?(?:<\/script>|$)|\{\{c[\d,]+::|\}\}|<\/?details(?:\s[^<>]*)?>/gi;
 
-/** Only finds the outermost ones, and skips any inside a cloze deletion, since the cloze already hides them. */
+/**
+ * Finds the outermost closed `<details>` elements that have content. Skips any inside a cloze deletion, since the cloze
+ * already hides them.
+ */
 function findCollapsibles(side: string): readonly Collapsible[] {
   const collapsibles: Collapsible[] = [];
+  // `from` and `opening` describe the collapsible that we're inside. `depth` counts its open `<details>` tags, and is 0
+  // outside one.
   let from = 0;
   let opening = '';
   let depth = 0;
@@ -94,12 +101,16 @@ function findCollapsibles(side: string): readonly Collapsible[] {
   return collapsibles.filter(({ content }) => stripTags(content) !== '' || /<img/i.test(content));
 }
 
-/** Ignores elements that come from an Anki template, because `card-layout.ts` has already handled those. */
+/**
+ * Whether the tag opens a closed `<details>`. Those from an Anki template don't count, because `card-layout.ts` has
+ * already handled them.
+ */
 function isCollapsibleStart(tag: string): boolean {
   const [element] = parseHtml(`${tag}</details>`);
   return typeof element === 'object' && isClosedDetails(element) && !(TEMPLATE_ATTRIBUTE in element.attributes);
 }
 
+/** Separates a `<details>` element's own summary from its content. The summary is '' if there isn't one. */
 function splitOffSummary(innerHtml: string): Pick<Collapsible, 'summary' | 'content'> {
   const summaryStart = innerHtml.search(/<summary[\s>]/i);
   const closingTagStart = innerHtml.search(/<\/summary\s*>/i);

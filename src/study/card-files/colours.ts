@@ -29,7 +29,10 @@ const COLOUR_NAMES_BY_HUE = {
  */
 const MIN_CHROMA = 60;
 
-/** Returns '' for black, white, grey and anything that isn't a colour. */
+/**
+ * Returns a name such as 'red'. Returns '' for black, white, grey, a nearly transparent colour, and anything that we
+ * don't recognise.
+ */
 export function getHueName(colour: string): string {
   const channels = parseRgbChannels(colour);
   if (channels === null) {
@@ -37,10 +40,14 @@ export function getHueName(colour: string): string {
   }
   const [red = 0, green = 0, blue = 0, alpha = 1] = channels;
   if (alpha < 0.2 || Math.max(red, green, blue) - Math.min(red, green, blue) < MIN_CHROMA) return '';
+  // The colour's angle on the colour wheel, with red at 0°, green at 120° and blue at 240°.
   const degrees = ((Math.atan2(Math.sqrt(3) * (green - blue), 2 * red - green - blue) * 180) / Math.PI + 360) % 360;
   return HUE_RANGES.find(([upperBound]) => degrees < upperBound)?.[1] ?? '';
 }
 
+/**
+ * Parses a 3- or 6-digit hex colour, `rgb()` or `rgba()` into `[red, green, blue, alpha?]`. Otherwise returns `null`.
+ */
 function parseRgbChannels(colour: string): readonly number[] | null {
   const hex = /^#?([\da-f]{3}|[\da-f]{6})$/.exec(colour)?.[1];
   if (hex) {
@@ -58,6 +65,7 @@ const CODE_KEYWORD_PATTERN =
 export function isSyntaxHighlighting(wordsByHue: ReadonlyMap<string, string>, text: string): boolean {
   if (wordsByHue.size === 0) return false;
   const hasKeyword = [...wordsByHue.values()].some((words) => CODE_KEYWORD_PATTERN.test(words));
+  // A coloured keyword is enough if the text also has code-like punctuation, such as `f(`, `=` or ` --flag`.
   if (hasKeyword && /\w\(|[={*]|;$| --?\w|["']$/m.test(text)) return true;
   // The code may come after a question or an explanation.
   const lines = text.split('\n', 200);

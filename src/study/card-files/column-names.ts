@@ -3,8 +3,10 @@ import { findLanguageCode } from './language-names.ts';
 import { dropBlankCells, containsCloze, fractionWhere } from './source-rows.ts';
 
 /**
- * Roles are listed from most to least certain. For example, a `term` is only the question if no column is a `question`.
- * An underscore represents a space.
+ * The column names that suggest each role, separated by whitespace. An underscore represents a space.
+ *
+ * `term` and `meaning` are weaker than `question` and `answer`: a `term` is only the question if no column is a
+ * `question`. `other` covers common names that have none of these roles.
  */
 const NAMES_BY_ROLE = {
   question: `question q front prompt frage vorderseite recto pregunta anverso frente pergunta domanda fronte vraag voorkant
@@ -29,6 +31,7 @@ const NAMES_BY_ROLE = {
 
 export type ColumnRole = keyof typeof NAMES_BY_ROLE;
 
+/** Converts to lower case and removes accents. */
 export const normaliseColumnName = (text: string): string =>
   text
     .toLowerCase()
@@ -48,6 +51,7 @@ export function findColumnRole(cell: string): ColumnRole | undefined {
     .replaceAll(/\(.*\)|[*:._]/g, ' ')
     .trim()
     .replace(/^(?:#|correct|card|the)\s*(?=\S)| +(?:text|side)$/g, '');
+  // If the name isn't listed, try it without a plural ending: "s", or "n" as in the German "Fragen".
   return ROLES_BY_NAME.get(name) ?? (name.length > 3 ? ROLES_BY_NAME.get(name.replace(/[sn]$/, '')) : undefined);
 }
 
@@ -78,6 +82,7 @@ export function isHeaderRow(cells: readonly string[], rowsBelow: readonly (reado
     return true;
   }
   if (differsFromRowsBelow(cells, rowsBelow)) return true;
+  // The weaker evidence below only counts if every cell is just one or two words.
   if (!nonEmptyCells.every((cell) => /^[\p{L}\p{M}_#]+(?: [\p{L}\p{M}]+)?$/u.test(cell.trim()))) return false;
   if (recognisedCells.some((cell) => findColumnRole(cell) === 'question' || findColumnRole(cell) === 'answer')) {
     return true;
@@ -125,8 +130,10 @@ function isNumberedHeader(nonEmptyCells: readonly string[], rowsBelow: readonly 
 
 const MIN_ROWS_TO_COMPARE = 5;
 const countWords = (cell: string): number => cell.trim().slice(0, 200).split(/\s+/).length;
+/** Whether the cell has no letters from other scripts. Only its start is checked. */
 const isLatin = (cell: string): boolean => !/[^\P{L}\p{Script=Latin}]/u.test(cell.slice(0, 200));
 
+/** Whether the cell could be a column name: up to three words, and not a sentence or a cloze. */
 const isLabel = (cell: string): boolean =>
   cell.length <= 40 &&
   countWords(cell) <= 3 &&

@@ -61,8 +61,8 @@ interface ColumnEvidence {
 }
 
 /**
- * For multiple-choice questions, the answer column is the answer key or, if the correct options are flagged instead,
- * the first column of options.
+ * Guesses the mapping for one note type. For multiple-choice questions, the answer column is the answer key or, if the
+ * correct options are flagged instead, the first column of options.
  */
 export function guessColumns(table: CardTable, sample: readonly SourceRow[]): ColumnMapping {
   const columns = guessPlainColumns(table, sample);
@@ -74,16 +74,16 @@ export function guessColumns(table: CardTable, sample: readonly SourceRow[]): Co
 
 /** The guess for a table without multiple-choice questions. */
 export function guessPlainColumns(table: CardTable, sample: readonly SourceRow[]): ColumnMapping {
-  const fields = listFieldColumns(table);
+  const fieldColumns = listFieldColumns(table);
   const getCells = (column: number) => dropBlankCells(sample.map(({ cells }) => cells[column]?.slice(-500) ?? ''));
   // If there's a column called "Answer", one called "A" is a quiz's first option, so one-letter names sort last.
-  const rankedFields = fields.toSorted(
+  const rankedFields = fieldColumns.toSorted(
     (a, b) => Number(table.names[a]?.length === 1) - Number(table.names[b]?.length === 1),
   );
   const findNamedColumn = (...roles: ColumnRole[]) =>
     roles.flatMap((role) => rankedFields.filter((column) => findColumnRole(table.names[column] ?? '') === role))[0];
   const evidence: ColumnEvidence = {
-    fields,
+    fields: fieldColumns,
     namedQuestion: table.sideColumns?.question ?? findNamedColumn('question', 'term'),
     namedAnswer: table.sideColumns?.answer ?? findNamedColumn('answer', 'meaning'),
     namedTags: findNamedColumn('tags', 'topic'),
@@ -95,6 +95,7 @@ export function guessPlainColumns(table: CardTable, sample: readonly SourceRow[]
   const getQuestionFraction = (column: number) => fractionWhere(getCells(column), looksLikeQuestion);
   const isOrderKnown =
     table.headers.isAnki || evidence.namedAnswer !== undefined || evidence.namedQuestion !== undefined;
+  // If nothing declares the order, swap the sides when only the supposed answers look like questions.
   const isSwapped = !isOrderKnown && getQuestionFraction(answer) > 0.5 && getQuestionFraction(question) === 0;
   return {
     ...(isSwapped ? { question: answer, answer: question } : { question, answer }),
@@ -103,41 +104,49 @@ export function guessPlainColumns(table: CardTable, sample: readonly SourceRow[]
   };
 }
 
+/** Chooses the question column and then the answer column. Each is -1 if there's no candidate. */
 function guessSides(evidence: ColumnEvidence): Pick<ColumnMapping, 'question' | 'answer'> {
-  const { fields, namedQuestion, namedAnswer, namedTags, getCells, isMostlyFilled } = evidence;
+  const { fields: fieldColumns, namedQuestion, namedAnswer, namedTags, getCells, isMostlyFilled } = evidence;
   const isUnassigned = (column: number) => column !== namedAnswer && column !== namedTags;
-  const textColumns = fields.filter((column) => column !== namedTags && getCells(column).some(hasWords));
-  const availableColumns = (textColumns.length < 2 ? fields : textColumns).filter(isUnassigned);
-  // A column of numbers or topics often comes before the question.
+  const textColumns = fieldColumns.filter((column) => column !== namedTags && getCells(column).some(hasWords));
+  const availableColumns = (textColumns.length < 2 ? fieldColumns : textColumns).filter(isUnassigned);
+  // Unless a column is named as the answer, the last one isn't a candidate, because the answer has to follow.
   const candidates = (namedAnswer === undefined ? availableColumns.slice(0, -1) : availableColumns).filter(
     isMostlyFilled,
   );
+  // A column of numbers or topics often comes before the question, so prefer one with questions or with varied text.
   const question =
     namedQuestion ??
     candidates.find((column) => fractionWhere(getCells(column), looksLikeQuestion) > 0.5) ??
     candidates.find((column) => textColumns.length > 2 && isVaried(getCells(column))) ??
     availableColumns[0] ??
-    fields.find(isUnassigned) ??
+    fieldColumns.find(isUnassigned) ??
     -1;
   const laterColumns = availableColumns.filter((column) => column > question);
   const isCloze = fractionWhere(getCells(question), (cell) => cell.includes('{{c')) > 0.5;
+  // A cloze card's extra text is often empty, so its answer is simply the next field.
   const nextColumn = isCloze
-    ? fields.find((column) => column > question && column !== namedTags)
+    ? fieldColumns.find((column) => column > question && column !== namedTags)
     : laterColumns.find(isMostlyFilled);
   return {
     question,
-    answer: namedAnswer ?? nextColumn ?? laterColumns[0] ?? fields.find((column) => column > question) ?? -1,
+    answer: namedAnswer ?? nextColumn ?? laterColumns[0] ?? fieldColumns.find((column) => column > question) ?? -1,
   };
 }
 
-function guessTags(table: CardTable, { fields, namedTags, getCells }: ColumnEvidence, lastSideColumn: number): number {
+/** Returns the declared or named tags column, or else the last column if it looks like tags, or else -1. */
+function guessTags(
+  table: CardTable,
+  { fields: fieldColumns, namedTags, getCells }: ColumnEvidence,
+  lastSideColumn: number,
+): number {
   const declaredColumn = getDeclaredColumn(table.headers, 'tags');
   if (declaredColumn >= 0) return declaredColumn;
   if (namedTags !== undefined) return namedTags;
   const lastColumn = table.separator === '\t' ? table.names.length - 1 : table.typicalColumnCount - 1;
   return !hasSheetHeader(table) &&
     lastColumn > lastSideColumn &&
-    fields.includes(lastColumn) &&
+    fieldColumns.includes(lastColumn) &&
     looksLikeTags(getCells(lastColumn))
     ? lastColumn
     : -1;
@@ -154,13 +163,14 @@ export function findUnusedColumns(
     Object.values(columnsByType.get(getNoteTypeName(table, row)) ?? {}).some(
       (mappedColumn) => mappedColumn === column || mappedColumn === ALL_OTHER_COLUMNS,
     );
-  // In any other file, a row with more cells than usual gets its own warning.
+  // Unless the file has tabs or a note type column, a row with more cells than usual gets its own warning instead.
   const allowsUnevenRows = table.separator === '\t' || getDeclaredColumn(table.headers, 'notetype') >= 0;
   return listFieldColumns(table)
     .filter((column) => allowsUnevenRows || column < table.typicalColumnCount)
     .filter((column) => table.rows.some((row) => row.cells[column]?.trim() && !isUsed(row, column)));
 }
 
+/** Whether the cell has anything besides images and sounds. */
 const hasWords = (cell: string): boolean => cell.replaceAll(/<img[^>]*>|\[sound:[^\]]*\]/g, '').trim() !== '';
 
 /** Whether the cells are neither serial numbers nor a few repeated values. */

@@ -18,11 +18,13 @@ const PROPERTY_ALIASES: ReadonlyMap<string, string> = new Map([
 
 const MAX_VALUE_LENGTH = 300;
 
+/** Parses text such as "color: red; margin: 0 !important". Unsupported properties are dropped. */
 export const parseCssDeclarations = (text: string): readonly CssDeclaration[] =>
   text.split(';').flatMap((declaration) => {
     const [name = '', rawValue = ''] = declaration.split(':', 2);
     const property = name.trim().toLowerCase();
     const value = rawValue.slice(0, MAX_VALUE_LENGTH).replace(/!.*/s, '').trim();
+    // A quoted list marker, as in `list-style: "A)"`, keeps its case.
     const isCustomMarker = property.startsWith('list-style') && /^["']/.test(value);
     const longhands = expandShorthand(
       PROPERTY_ALIASES.get(property) ?? property,
@@ -35,6 +37,7 @@ export const parseCssDeclarations = (text: string): readonly CssDeclaration[] =>
     ]);
   });
 
+/** Returns the supported properties that a declaration sets, which may be none. */
 function expandShorthand(property: string, value: string): CssStyle {
   if (SUPPORTED_PROPERTY_PATTERN.test(property)) return { [property]: value };
   if (property === 'list-style') return { 'list-style-type': extractListType(value) };
@@ -50,6 +53,7 @@ function expandShorthand(property: string, value: string): CssStyle {
   return { [`${property}-left`]: value.split(/\s+/)[3] ?? '0' };
 }
 
+/** Returns the marker type from a `list-style` value, such as "square" from "square inside". */
 function extractListType(shorthand: string): string {
   if (/^["']/.test(shorthand)) return shorthand;
   const words = shorthand.split(/\s+/).filter((word) => /^(?!inside|outside)[a-z-]+$/.test(word));
@@ -66,7 +70,7 @@ const PIXELS_PER_UNIT: Readonly<Record<string, number>> = {
   mm: 3.8,
 };
 
-/** Returns 0 for anything that isn't a positive length. */
+/** Converts a length such as "2em" to pixels. Returns 0 for a negative length, or a unit that isn't listed above. */
 export function parsePixels(length = ''): number {
   const [, number = '', unit = ''] = /^(\d+|\d*\.\d+)(px|pt|r?em|in|[cm]m)$/.exec(length) ?? [];
   return Number(number) * (PIXELS_PER_UNIT[unit] ?? 0);

@@ -14,6 +14,7 @@ type Selector = readonly (readonly string[])[];
 interface CssRule {
   readonly selector: Selector;
   readonly specificity: number;
+  /** The rule's position in its stylesheet. Between rules of equal specificity, the later one wins. */
   readonly order: number;
   readonly declarations: readonly CssDeclaration[];
 }
@@ -78,6 +79,10 @@ export const COUNTER_PROPERTY = 'counter';
 /** A pseudo-property for the text that a rule generates before or after an element. */
 export const CONTENT_PROPERTY = 'content';
 
+/**
+ * Returns a rule for each supported selector of a block. For a pseudo-element such as `::before`, only its counter or
+ * generated text is kept, as a pseudo-property of the element itself.
+ */
 function parseBlockRules({ head, body }: CssBlock): readonly Pick<CssRule, 'selector' | 'declarations'>[] {
   const counter = /counter\([\w-]+(?:, ?([\w-]+))?\)/.exec(body);
   const declarations: readonly CssDeclaration[] = counter
@@ -104,6 +109,7 @@ function parseSelector(text: string): readonly Selector[] {
   return [steps.map((step) => step.split(/(?=[.#])/).map((key) => (/^[.#]/.test(key) ? key : key.toLowerCase())))];
 }
 
+/** An ID outweighs classes, and a class outweighs tag names, as in CSS. */
 const computeSpecificity = (selector: Selector): number =>
   selector.flat().reduce((sum, key) => sum + ({ '#': 10_000, '.': 100, '>': 0 }[key.charAt(0)] ?? 1), 0);
 
@@ -111,7 +117,10 @@ const computeSpecificity = (selector: Selector): number =>
 export const getSelectorKeys = ({ name, attributes: { id, class: classes = '' } }: HtmlElement): ReadonlySet<string> =>
   new Set([name, ...(id ? [`#${id}`] : []), ...(classes.match(/\S+/g) ?? []).map((className) => `.${className}`)]);
 
-/** `path` has the selector keys of each element, from the outermost one down to `element`. */
+/**
+ * Returns the properties that are set on the element itself, without inherited ones. `path` has the selector keys of
+ * each element, from the outermost one down to `element`.
+ */
 export function computeElementStyle(
   element: HtmlElement,
   path: StyleContext['outer'],
@@ -155,6 +164,10 @@ function getDefaultStyle({ name, attributes }: HtmlElement): Record<string, stri
   return style;
 }
 
+/**
+ * Matches the steps from right to left, moving up `path` from its last element. A descendant step takes the nearest
+ * ancestor that matches, without backtracking.
+ */
 function matchesSelector(selector: Selector, path: StyleContext['outer']): boolean {
   let pathIndex = path.length - 1;
   let mustMatchDirectly = true;

@@ -1,6 +1,6 @@
 /**
- * Computes the keys of imported card texts. (A card text is like an Anki note: it produces one card per direction or
- * cloze number.)
+ * Computes the keys of imported card texts. A card text is like an Anki note: it produces one card per direction or
+ * cloze number. A row is one entry of the file being imported.
  *
  * A key is derived from the row's identity, which is its GUID or else its question, so several card texts can share an
  * identity. `match-cards.ts` decides which of them a row matches.
@@ -24,6 +24,7 @@ export interface KeyedCard extends FileRow {
 }
 
 export interface FileRows {
+  /** The rows that still need to be matched to stored card texts. */
   readonly rows: readonly FileRow[];
   /** The indexes of cards that are exact duplicates of an earlier card in the file. */
   readonly repeated: readonly number[];
@@ -66,19 +67,21 @@ export function parseExportedKey(identity: string): string | undefined {
   return /^[a-z0-9-]{1,40}$/.test(key) ? key : undefined;
 }
 
+/** The key of the first row with this identity, unless that row comes from Quorum's own export. */
 const computeFirstKey = (identity: string): string => computeChecksum(`0 ${identity}`);
 
 /**
- * The first file to use an identity numbers the rows that have it, from 0. Every release does this, so all devices
- * derive the same keys from that file.
+ * Computes the key of the row that is number `occurrence` (from 0) among a file's rows with this identity. Every
+ * release numbers the rows of the first file to use an identity this way, so all devices derive the same keys. A GUID
+ * from Quorum's own export already contains the key for occurrence 0.
  */
 export const computeNumberedKey = (identity: string, occurrence: number): string =>
   (occurrence === 0 && parseExportedKey(identity)) || computeChecksum(`${occurrence} ${identity}`);
 
 /**
- * Computes a key for a card whose identity is already used by a different card text. The key starts with that
- * identity's first key, so the card can still be found after its answer changes. A card whose answer has changed may
- * also be using the key that we try first, so we rehash until we find a free one.
+ * Computes a key for a card whose identity is already used by a different card text, as `<first key>-<checksum of both
+ * sides>`. The prefix lets us find the card after its answer changes. Such a card keeps its old checksum, so the key
+ * may be taken, and we rehash until we find a free one.
  */
 export function computeCollisionKey({ identity, text }: IncomingCard, isTaken: (key: string) => boolean): string {
   let checksum = computeChecksum(JSON.stringify([text.prompt, text.answer]));
@@ -95,11 +98,11 @@ export interface IdentityCandidates {
 }
 
 /**
- * Returns a function that finds an identity's candidates. Its `rowCount` is the number of rows with that identity in
- * the current file, but earlier files may have had more.
+ * Returns a function that finds an identity's candidates. That function's `rowCount` is the number of rows with the
+ * identity in the current file. `allWritings` is `stored` plus the card texts of undone imports.
  */
 export function createCandidateFinder(
-  writings: StoredTexts,
+  allWritings: StoredTexts,
   stored: StoredTexts,
   { pairings }: ImportsRow,
 ): (identity: string, rowCount: number) => IdentityCandidates {
@@ -115,9 +118,10 @@ export function createCandidateFinder(
   return (identity, rowCount) => {
     const keys =
       collisionKeysByFirstKey.size === 0 ? [] : [...(collisionKeysByFirstKey.get(computeFirstKey(identity)) ?? [])];
+    // Earlier files may have had more rows with this identity, so continue past `rowCount` until a key is unused.
     for (let occurrence = 0; ; occurrence++) {
       const key = computeNumberedKey(identity, occurrence);
-      if (occurrence >= rowCount && !writings.has(key) && !pairsByRowKey.has(key)) break;
+      if (occurrence >= rowCount && !allWritings.has(key) && !pairsByRowKey.has(key)) break;
       keys.push(key);
     }
     const pairedKeys = keys.flatMap((rowKey) => (pairsByRowKey.get(rowKey) ?? []).map(({ key }) => key));
@@ -126,8 +130,8 @@ export function createCandidateFinder(
 }
 
 /**
- * If the learner already has an Anki note as a single card text, this returns the unsplit note, because a cloze that
- * moved to another card text would lose its schedule.
+ * Returns the unsplit note if the learner already has this Anki note as a single card text, because a cloze that moved
+ * to another card text would lose its schedule. Otherwise returns `card`.
  */
 function unsplitIfStoredWhole(card: IncomingCard, stored: StoredTexts): IncomingCard {
   if (card.split === undefined) return card;
@@ -139,8 +143,8 @@ function unsplitIfStoredWhole(card: IncomingCard, stored: StoredTexts): Incoming
 }
 
 /**
- * Keeps two-way notes in the form that the learner already has: one reversed card text, or two separate ones. `backs`
- * lists the indexes of the cards that were merged into the preceding card as its reverse.
+ * Keeps two-way notes in the form that the learner already has: one reversed card text, or two separate ones. A card
+ * that becomes the reverse of the preceding card is left out of `cards`, and its index is listed in `backs`.
  */
 export function reconcileReversedCards<Card extends KeyedCard>(
   keyedCards: readonly Card[],
@@ -171,6 +175,7 @@ function matchStoredReversal(
   writing: WritingRow | undefined,
   stored: StoredTexts,
 ): IncomingCard {
+  // Stored as two card texts: leave the reverse card and its schedule out of this one.
   if (card.backIdentity !== undefined && stored.has(computeFirstKey(card.backIdentity))) {
     const schedules = (card.schedules ?? []).filter(({ part }) => part !== 'back');
     return { ...card, text: { ...card.text, isReversed: false }, schedules };
@@ -179,6 +184,7 @@ function matchStoredReversal(
     return card;
   }
   if (stored.has(computeFirstKey(nextCard.identity))) return card;
+  // Stored as one reversed card text: `nextCard` becomes its reverse card.
   const backSchedules = (nextCard.schedules ?? []).map((schedule) => ({ ...schedule, part: 'back' as const }));
   return {
     ...card,

@@ -28,6 +28,7 @@ export interface PlanOptions extends Omit<ImportContext, 'declaredName' | 'conti
 }
 
 interface SourceCards extends TextCards {
+  /** Only set for an Anki package. */
   readonly decks?: readonly PackageDeck[];
   /** True if the selected decks have too many cards, in which case none were read. */
   readonly isTooMany?: boolean;
@@ -36,7 +37,9 @@ interface SourceCards extends TextCards {
 export interface CardsPreview extends Omit<SourceCards, 'cards' | 'declaredName'> {
   /** The first few cards that the import adds or changes without asking the learner. */
   readonly firstCards: readonly FileCard[];
+  /** Whether there are more such cards than `firstCards` shows. */
   readonly hasMoreCards: boolean;
+  /** Whether the source has unedited course cards, as exported by Quorum. */
   readonly hasCourseCards: boolean;
   /** The number of rows without an answer, whether or not they're imported. */
   readonly unanswered: number;
@@ -47,9 +50,10 @@ export type PreviewResult<ReadError> = Result<CardsPreview, ReadError | StorageE
 
 const SAMPLE_CARD_COUNT = 3;
 
-/** The share of the total time that's spent reading the source. The rest is spent planning. */
+/** The fraction of the progress bar that reading the source takes up. Planning takes the rest. */
 const READING_TIME_SHARE = 0.7;
 
+/** Reads the source, plans its import, and collects the warnings that apply, in file order. */
 export async function previewCards<ReadError>(
   readSource: (pause: YieldWithProgress) => Promise<Result<SourceCards, ReadError>>,
   options: PlanOptions,
@@ -60,6 +64,7 @@ export async function previewCards<ReadError>(
   if (!source.ok) return source;
   const { cards: answeredCards, remarks: sourceWarnings, declaredName, ...sourceDetails } = source.value;
   const { includesCourseCards, includesUnanswered, continues, updates } = options.choices;
+  // The warning about a row without an answer carries the card that the row would produce.
   const unansweredCards = sourceWarnings.flatMap(({ row, card }) =>
     card ? { ...card, row, text: { ...card.text, isReversed: false }, schedules: [] } : [],
   );
@@ -67,36 +72,37 @@ export async function previewCards<ReadError>(
   const cards = includesUnanswered ? [...answeredCards, ...unansweredCards] : answeredCards;
   if (cards.length > MAX_IMPORT_CARDS) return failed('tooMany');
 
-  const courseGuids = new Set(options.courseCards.map((id) => `quorum-${id}`));
+  const courseCardGuids = new Set(options.courseCards.map((id) => `quorum-${id}`));
   const courseDuplicates = cards.filter(
-    (card) => courseGuids.has(card.identity) && !card.text.tags.includes(EDITED_TAG),
+    (card) => courseCardGuids.has(card.identity) && !card.text.tags.includes(EDITED_TAG),
   );
-  const skippedRows = new Map<SourceRow, ImportWarning['kind']>(
+  const skipReasonsByRow = new Map<SourceRow, ImportWarning['kind']>(
     includesCourseCards ? [] : courseDuplicates.map(({ row }) => [row, 'ofCourse']),
   );
   const rowsMissingMedia = new Set(sourceWarnings.filter(({ kind }) => kind === 'media').map(({ row }) => row));
   const incoming = cards
-    .filter(({ row }) => !skippedRows.has(row))
+    .filter(({ row }) => !skipReasonsByRow.has(row))
     .map((card) => (rowsMissingMedia.has(card.row) ? { ...card, lacksPictures: true } : card));
   const pauseWhilePlanning: YieldWithProgress = (fraction) =>
     pause(READING_TIME_SHARE + (1 - READING_TIME_SHARE) * fraction);
   const plan = await planImport(log, incoming, { ...options, declaredName, continues, updates }, pauseWhilePlanning);
   if (!plan.ok) return plan;
   for (const kind of ['repeated', 'tooLong', 'known'] as const) {
-    for (const { row } of plan.value[kind].flatMap((index) => incoming[index] ?? [])) skippedRows.set(row, kind);
+    for (const { row } of plan.value[kind].flatMap((index) => incoming[index] ?? [])) skipReasonsByRow.set(row, kind);
   }
 
   // A note can produce several card texts. Its warnings apply as long as at least one of them is imported.
   const plannedTextsByRow = new Map(plan.value.texts.map((text) => [incoming[text.index]?.row, text]));
-  const isMediaOnDevice = ({ row, kind, media = [] }: ImportWarning): boolean =>
+  // A warning about missing media doesn't apply if the stored card already has that many images to keep.
+  const isMediaAlreadyStored = ({ row, kind, media = [] }: ImportWarning): boolean =>
     kind === 'media' && (plannedTextsByRow.get(row)?.keptPictures ?? 0) >= media.length;
   const shouldKeepWarning = (warning: ImportWarning): boolean =>
     !(includesUnanswered && warning.card) &&
-    (plannedTextsByRow.has(warning.row) || !skippedRows.has(warning.row)) &&
-    !isMediaOnDevice(warning);
+    (plannedTextsByRow.has(warning.row) || !skipReasonsByRow.has(warning.row)) &&
+    !isMediaAlreadyStored(warning);
   const warnings = [
     ...[...sourceWarnings, ...buildWebImageWarnings(answeredCards)].filter(shouldKeepWarning),
-    ...Array.from(skippedRows, ([row, kind]) => ({ row, kind })),
+    ...Array.from(skipReasonsByRow, ([row, kind]) => ({ row, kind })),
   ].sort(({ row: a }, { row: b }) => {
     if (a.file === b.file) return a.number - b.number;
     return (a.file ?? '') < (b.file ?? '') ? -1 : 1;

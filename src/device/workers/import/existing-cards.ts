@@ -35,10 +35,10 @@ export async function readExistingCards(
 }
 
 /** Whether the learner has this card text or has deleted it. An undone import is treated as if it never happened. */
-function isOwnedOrDeletedByLearner(row: WritingRow): boolean {
-  if (!isWritingDeleted(row)) return hasWritingContent(row);
-  const undoVersions = row.versions
+function isOwnedOrDeletedByLearner(writing: WritingRow): boolean {
+  if (!isWritingDeleted(writing)) return hasWritingContent(writing);
+  const undoVersions = writing.versions
     .filter(({ field }) => field === IMPORT_FIELD)
     .map(({ version }) => toUndoVersion(version));
-  return row.deletions.some(({ version }) => !undoVersions.includes(version));
+  return writing.deletions.some(({ version }) => !undoVersions.includes(version));
 }

@@ -12,6 +12,9 @@ export interface PreviousImportGuess {
   readonly isLikely: boolean;
 }
 
+/**
+ * Returns the most likely import, or `undefined` if none has the file's name, or a card or identity in common with it.
+ */
 export function guessPreviousImport(
   name: string,
   matching: CardMatchResult,
@@ -27,7 +30,7 @@ export function guessPreviousImport(
   );
   const scoredImports = imports.map((previousImport) => {
     const sharedCardCount = [...previousImport.keys].filter((key) => inFile.has(key)).length;
-    // An identical card counts twice as much as one that only has the same question.
+    // A card that's matched in the file counts twice as much as one that only shares an identity with a new card.
     const score =
       2 * sharedCardCount + [...previousImport.keys].filter((key) => collidingKeys.has(key) && !inFile.has(key)).length;
     const hasSameName =

@@ -1,6 +1,10 @@
 /**
- * Reconstructs from the log what each card's row contained when it was last imported. The first import writes the whole
- * row as the card's text. Later imports add a `rowsImported` event, because by then the card may differ from its row.
+ * Reconstructs from the log what the file said about each card text at its last import. That's the base of the
+ * three-way merge in `import-merge.ts`. Here a row is one entry of an imported file, and a side is its question or
+ * answer.
+ *
+ * After a first import, the row is simply the card's initial text. A re-import logs changed rows in a `rowsImported`
+ * event, because by then the learner may have edited the card.
  */
 import { computeChecksum } from '#base/checksum.ts';
 import { OWN_CARD_GUID_PREFIX } from '#content/own-cards/own-card-id.ts';
@@ -15,17 +19,18 @@ import { IMPORT_FIELD, type FieldTexts } from '#study/progress/writing/writing.t
  */
 export const mergedFields = ['prompt', 'answer', 'reversed', 'concept'] as const;
 
+/** The import history of one card text, since it was last created. */
 export interface TextHistory {
   /**
-   * The last imported rows, keyed by `ImportedRow.row`. A card can be imported both from its original file and from the
-   * learner's own export, and those rows differ.
+   * The row at the latest re-import, by row key (see `getLastImportedRow`). There can be two, because a card can be
+   * imported both from its original file and from the learner's own export.
    */
   readonly rows: Map<string, ImportedRow>;
-  /** The row that the card was created from. It's the fallback if `rows` has no later entry. */
+  /** The row that the card was created from. It's the fallback if `rows` has no entry for a row key. */
   readonly first: ImportedRow;
   /** Every field value that may have been typed by hand since the card was created. */
   readonly typed: Set<string>;
-  /** Every question and answer that the card or its rows have ever had, oldest first. */
+  /** Every question and answer that the card or its rows have had since the card was last created, oldest first. */
   readonly sides: Readonly<Record<SideName, string[]>>;
   /**
    * True if two devices created the card from rows with different answers before they synced, and it hasn't been
@@ -38,13 +43,16 @@ export const SIDES = ['prompt', 'answer'] as const;
 export type SideName = (typeof SIDES)[number];
 export type SideTexts = Readonly<Record<SideName, string>>;
 
-/** Returns a card text's row as it was last imported. `rowKey` is the value of `ImportedRow.row`. */
+/**
+ * Returns a card text's row as it was last imported, or an empty row if there's no history. `rowKey` is the card text's
+ * key or, for a row from Quorum's own export, its GUID (that key with a prefix).
+ */
 export const getLastImportedRow = (history: TextHistory | undefined, rowKey: string): ImportedRow =>
   history?.rows.get(rowKey) ?? history?.first ?? createImportedRow(rowKey, {});
 
 /**
- * Returns the sides that the file had at the last import. If an older release only stored a side's checksum, this falls
- * back to the side from the first import.
+ * Returns the sides that the file had at the last import. A row stores checksums, so this looks for the latest version
+ * of each side that matches. If none does (older releases didn't always log the text), it uses the original side.
  */
 export function getLastImportedSides(history: TextHistory | undefined, rowKey: string): SideTexts {
   const { checksums } = getLastImportedRow(history, rowKey);
@@ -55,10 +63,11 @@ export function getLastImportedSides(history: TextHistory | undefined, rowKey: s
   return { prompt: findImportedSide('prompt'), answer: findImportedSide('answer') };
 }
 
-export const createImportedRow = (rowKey: string, texts: FieldTexts): ImportedRow => ({
+/** Builds the snapshot of a row that the log stores: a checksum of each merged field, and the tags. */
+export const createImportedRow = (rowKey: string, fields: FieldTexts): ImportedRow => ({
   row: rowKey,
-  checksums: Object.fromEntries(mergedFields.map((field) => [field, computeChecksum(texts[field] ?? '')])),
-  tags: texts['tags'] ?? '',
+  checksums: Object.fromEntries(mergedFields.map((field) => [field, computeChecksum(fields[field] ?? '')])),
+  tags: fields['tags'] ?? '',
 });
 
 /** Builds the histories of the card texts with these keys. `events` must be the whole log, in order. */
@@ -67,20 +76,24 @@ export function buildTextHistories(
   events: readonly LogEvent[],
 ): ReadonlyMap<string, TextHistory> {
   const knownEvents = events.filter(isKnownEvent);
+  // A version is the ID that an import's events share. These IDs tell imports and their undos from other edits.
   const undoneVersions = new Set(knownEvents.flatMap((event) => (event.kind === 'importUndone' ? event.version : [])));
-  const recordedVersions = new Set([
+  const importOrUndoVersions = new Set([
     ...knownEvents.flatMap((event) => (event.kind === 'rowsImported' ? event.version : [])),
     ...Array.from(undoneVersions, toUndoVersion),
   ]);
   const histories = new Map<string, TextHistory>();
   const applyTextsWritten = ({ edits, version }: EventOf<'textsWritten'>): void => {
-    for (const { key, texts, revives } of edits) {
+    for (const { key, texts, revives: undoneDeletions } of edits) {
       if (!texts || !keys.has(key)) continue;
       const history = histories.get(key);
+      // Only an import that creates the card sets `IMPORT_FIELD`. If that happens again, the history starts afresh.
       if (!history || texts[IMPORT_FIELD]) {
         const sides = { prompt: [texts['prompt'] ?? ''], answer: [texts['answer'] ?? ''] };
-        const conflictsWithHistory = history !== undefined && !revives && history.sides.answer[0] !== sides.answer[0];
-        const hasConflictingRows = conflictsWithHistory || (history?.hasConflictingRows === true && !revives);
+        // Creating an existing card without undeleting it means that two devices imported it before they synced.
+        const hasConflictingAnswer =
+          history !== undefined && !undoneDeletions && history.sides.answer[0] !== sides.answer[0];
+        const hasConflictingRows = hasConflictingAnswer || (history?.hasConflictingRows === true && !undoneDeletions);
         histories.set(key, {
           rows: new Map(),
           first: createImportedRow(key, texts),
@@ -91,49 +104,51 @@ export function buildTextHistories(
         continue;
       }
       addSides(history, texts);
-      if (!recordedVersions.has(version)) applyUnrecordedEdit(history, { key, texts }, edits.length > 1);
+      if (!importOrUndoVersions.has(version)) applyManualOrLegacyEdit(history, { key, texts }, edits.length > 1);
     }
   };
   for (const event of knownEvents) {
     if (event.kind === 'textsWritten' && event.of === 'ownCard') applyTextsWritten(event);
     if (event.kind !== 'rowsImported' || undoneVersions.has(event.version)) continue;
-    for (const row of event.rows) {
-      const history = histories.get(row.row.replace(OWN_CARD_GUID_PREFIX, ''));
+    for (const importedRow of event.rows) {
+      // `importedRow.row` is the row key. Without the export prefix, it's the card text's key.
+      const history = histories.get(importedRow.row.replace(OWN_CARD_GUID_PREFIX, ''));
       if (!history) continue;
-      history.rows.set(row.row, row);
+      history.rows.set(importedRow.row, importedRow);
       history.hasConflictingRows = false;
-      if (row.sides) addSides(history, row.sides);
+      if (importedRow.sides) addSides(history, importedRow.sides);
     }
   }
   return histories;
 }
 
-function addSides({ sides }: TextHistory, texts: FieldTexts): void {
+function addSides({ sides }: TextHistory, fields: FieldTexts): void {
   for (const side of SIDES) {
-    const text = texts[side];
+    const text = fields[side];
     if (text !== undefined) sides[side].push(text);
   }
 }
 
 /**
- * Applies an edit that has no `rowsImported` event, so it was either typed by hand or imported by release 1.0.0c, which
- * doesn't record re-imports. We recognise those imports because they change several card texts at once (`isBatch`),
- * which the editor never does. That release's undo is a batch too, and may restore text that the learner typed.
+ * Updates the history for an edit that has no `rowsImported` event:
+ * - An edit to one card text was probably typed by hand, so its values are added to `typed`.
+ * - An edit to several (`isBatch`) can't come from the editor. It's a re-import or an undo by release 1.0.0c, which
+ * didn't record rows, so it updates the row. Values in `typed` are skipped, because an undo may restore them.
  *
  * When in doubt we treat a value as the learner's, which at worst means asking them an unnecessary question.
  */
-function applyUnrecordedEdit(
-  { rows, first, typed }: TextHistory,
+function applyManualOrLegacyEdit(
+  { rows: rowsByKey, first: originalRow, typed: typedValues }: TextHistory,
   { key, texts = {} }: WritingEdit,
   isBatch: boolean,
 ): void {
   for (const field of mergedFields) {
     const text = texts[field];
     if (text === undefined) continue;
-    if (!isBatch) typed.add(text);
-    else if (!typed.has(text)) {
-      const lastRow = rows.get(key) ?? first;
-      rows.set(key, { ...lastRow, checksums: { ...lastRow.checksums, [field]: computeChecksum(text) } });
+    if (!isBatch) typedValues.add(text);
+    else if (!typedValues.has(text)) {
+      const lastRow = rowsByKey.get(key) ?? originalRow;
+      rowsByKey.set(key, { ...lastRow, checksums: { ...lastRow.checksums, [field]: computeChecksum(text) } });
     }
   }
 }

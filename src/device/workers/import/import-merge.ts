@@ -11,6 +11,7 @@ import { mergedFields, SIDES } from './import-history.ts';
 interface MergeVersions {
   /** The merge base: the row as it was last imported. */
   readonly last: ImportedRow;
+  /** The row as the file has it now. */
   readonly file: FieldTexts;
   /** The learner's current version of the card. */
   readonly mine: FieldTexts;
@@ -26,33 +27,34 @@ export interface MergedText {
 }
 
 /**
- * Both sides of a card use the same markup. If one version is Markdown and the other is plain text, any side taken from
- * the plain version is converted so that it looks the same as before.
+ * Merges the file's changes into the learner's card. A card's question and answer (its sides) share one markup, so if
+ * one version is Markdown and the other is plain text, we convert the plain one to Markdown before merging.
  */
 export function mergeText(versions: MergeVersions): MergedText {
   const { file, mine } = versions;
   if ((file[MARKUP_FIELD] ?? '') === (mine[MARKUP_FIELD] ?? '')) return mergeFields(versions, file, mine);
-  const fileSides = toMarkdownFields(file);
-  const mySides = toMarkdownFields(mine);
-  const { texts, conflicts } = mergeFields(versions, fileSides, mySides);
+  const fileAsMarkdown = toMarkdownFields(file);
+  const mineAsMarkdown = toMarkdownFields(mine);
+  const { texts, conflicts } = mergeFields(versions, fileAsMarkdown, mineAsMarkdown);
   const hasSameSidesAs = (version: FieldTexts): boolean => SIDES.every((side) => texts[side] === version[side]);
   const pickSidesAndMarkup = (version: FieldTexts): FieldTexts =>
     Object.fromEntries([...SIDES, MARKUP_FIELD].map((field) => [field, version[field] ?? '']));
-  if (hasSameSidesAs(fileSides)) {
+  // If both merged sides come from one version, use that version's original text and markup, without conversion.
+  if (hasSameSidesAs(fileAsMarkdown)) {
     return {
       texts: {
         ...texts,
-        ...pickSidesAndMarkup(hasSameSidesAs(mySides) && !isUneditedPlainCard(versions) ? mine : file),
+        ...pickSidesAndMarkup(hasSameSidesAs(mineAsMarkdown) && !isUneditedPlainCard(versions) ? mine : file),
       },
       conflicts,
     };
   }
-  if (!hasSameSidesAs(mySides)) return { texts, conflicts };
+  if (!hasSameSidesAs(mineAsMarkdown)) return { texts, conflicts };
   // The learner's card stays exactly as it is, unless they choose one of the file's sides.
   const hasSideConflict = SIDES.some((side) => side in conflicts);
   return {
     texts: { ...texts, ...pickSidesAndMarkup(mine) },
-    conflicts: hasSideConflict ? { ...pickSidesAndMarkup(mySides), ...conflicts } : conflicts,
+    conflicts: hasSideConflict ? { ...pickSidesAndMarkup(mineAsMarkdown), ...conflicts } : conflicts,
   };
 }
 
@@ -70,8 +72,8 @@ const toMarkdownFields = (texts: FieldTexts): FieldTexts =>
       };
 
 /**
- * `file` and `mine` have the same markup. `originals` holds both versions before any conversion, which we need in order
- * to tell who changed what.
+ * Merges field by field. `file` and `mine` have the same markup. `originals` holds both versions before any conversion,
+ * because those are what the checksums in `last` can be compared with.
  */
 function mergeFields({ last, typed, ...originals }: MergeVersions, file: FieldTexts, mine: FieldTexts): MergedText {
   const texts: Record<string, string> = { ...mine, tags: mergeTags(last.tags, file['tags'], mine['tags']) };
@@ -81,14 +83,19 @@ function mergeFields({ last, typed, ...originals }: MergeVersions, file: FieldTe
     const myValue = mine[field] ?? '';
     // Most files have no concepts, so an empty one doesn't clear the concept that the learner has set.
     if (fileValue === myValue || (field === 'concept' && fileValue === '')) continue;
+    // The file hasn't changed this field, so the learner's value stays.
     if (computeChecksum(originals.file[field] ?? '') === last.checksums[field]) continue;
+    // If only the file has changed it, take the file's value. If both have, it's a conflict, unless the file just has a
+    // value that the learner once typed.
     if (computeChecksum(originals.mine[field] ?? '') === last.checksums[field]) texts[field] = fileValue;
     else if (fileValue === '' || !typed.has(originals.file[field] ?? '')) conflicts[field] = fileValue;
   }
+  // Accept the merge if it's a valid card whichever version wins the conflicts, or if an input was already invalid.
   if ([texts, { ...texts, ...conflicts }].every(isValidCard) || !isValidCard(file) || !isValidCard(mine)) {
     return { texts, conflicts };
   }
   // The changes are incompatible, for example because one version removes the clozes and the other removes the answer.
+  // So the learner has to choose one version as a whole.
   const { prompt = '', answer = '', reversed = '' } = file;
   return { texts: { ...mine, tags: texts['tags'] ?? '' }, conflicts: { ...conflicts, prompt, answer, reversed } };
 }
@@ -101,7 +108,10 @@ function mergeTags(last: string, file = '', mine = ''): string {
   return [...new Set([...keptTags, ...[...fileTags].filter((tag) => !lastTags.has(tag))])].join(' ');
 }
 
-/** A row can add tags or a reverse card to a card text that's shared with another import, but can't remove either. */
+/**
+ * Adds the tags and reverse card of the `last` row to `text`. A row can add either to a card text that's shared with
+ * another import, but can't remove them.
+ */
 export const keepTagsAndReversal = (text: CardText, last: ImportedRow): CardText => ({
   ...text,
   tags: [...new Set([...parseTags(last.tags), ...text.tags])],

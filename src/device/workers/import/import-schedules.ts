@@ -13,7 +13,7 @@ export interface PlannedSchedule {
 }
 
 export interface ExistingSchedules {
-  /** The row of each card, by card ID. */
+  /** Each card's current state, by card ID. */
   readonly rows: ReadonlyMap<string, CardRow>;
   /** The last imported schedule of each card, by card ID. */
   readonly imported: ReadonlyMap<string, ImportedSchedule>;
@@ -29,24 +29,30 @@ export function collectImportedSchedules(events: readonly LogEvent[]): ExistingS
   return schedules;
 }
 
+/** Returns the schedule changes for the cards of one card text (`key`). Cards with nothing to change are left out. */
 export const planSchedules = (
   key: string,
   schedules: readonly PartSchedule[],
   { rows, imported }: ExistingSchedules,
 ): readonly PlannedSchedule[] =>
   schedules.flatMap(({ part, memory, isSuspended }) => {
-    const card = ownCardId(key, part);
-    const row = rows.get(card);
-    const lastImported = imported.get(card);
+    const cardId = ownCardId(key, part);
+    const cardRow = rows.get(cardId);
+    const lastImported = imported.get(cardId);
     // Never overwrite the schedule of a card that has been graded in Quorum.
-    if (row && row.reps > 0) return [];
+    if (cardRow && cardRow.reps > 0) return [];
     const isNewer = memory !== null && isNewerMemory(memory, lastImported?.memory);
     const hasSuspensionChanged = isSuspended !== (lastImported?.isSuspended ?? false);
     if (!isNewer && !hasSuspensionChanged) return [];
-    const currentMemory = row?.memory ? (lastImported?.memory ?? null) : null;
+    // The card hasn't been graded, so any memory state that it has came from the last import.
+    const currentMemory = cardRow?.memory ? (lastImported?.memory ?? null) : null;
     return {
-      after: { card, memory: isNewer ? memory : currentMemory, ...(hasSuspensionChanged && { isSuspended }) },
-      before: { card, memory: currentMemory, ...(hasSuspensionChanged && { isSuspended: row?.isSuspended ?? false }) },
+      after: { card: cardId, memory: isNewer ? memory : currentMemory, ...(hasSuspensionChanged && { isSuspended }) },
+      before: {
+        card: cardId,
+        memory: currentMemory,
+        ...(hasSuspensionChanged && { isSuspended: cardRow?.isSuspended ?? false }),
+      },
     };
   });
 

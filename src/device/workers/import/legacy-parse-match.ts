@@ -1,8 +1,8 @@
-/** Recognises cards that releases up to 1.1.0 misread, by dropping some of their symbols or truncating them. */
+/** Recognises stored cards that releases up to 1.1.0 misread, by dropping symbols or truncating the card. */
 import { stripOverlines } from '#study/card-files/html-effects.ts';
 import type { ComparableText } from './normalise-text.ts';
 
-/** Those releases mistook some of these characters for markup or labels, and escaped fewer characters. */
+/** Removes whitespace and the characters that those releases mistook for markup or labels, or escaped differently. */
 const stripAmbiguousMarkup = (text: string): string => text.replaceAll(/^A: |<\/?mark>|==|\[\[|\]\]|[“”\\\s]/gm, '');
 
 /**

@@ -1,7 +1,7 @@
 /**
- * Matches each row of a file to a stored card text. A row matches a card from any import if it has the same ID, or the
- * same question and answer. The question alone is only enough within the import that the file is a newer version of,
- * and the same goes for an ID that several decks use.
+ * Matches each row of a file to a stored card text (`card-keys.ts` explains the terms). A row matches a card from any
+ * import if it has the same ID, or the same question and answer. The question alone is only enough within the import
+ * that the file is a newer version of, and the same goes for an ID that several decks use.
  */
 import { groupBy } from '#base/group-by.ts';
 import type { YieldWithProgress } from '#study/card-files/limits.ts';
@@ -44,7 +44,7 @@ export interface MatchedCard extends KeyedCard {
   readonly ownKey?: string;
 }
 
-/** The rows that share an identity (or did in a text export without GUIDs), and the stored card texts that have it. */
+/** The rows that share an identity, or a former identity, and the stored card texts that they could match. */
 interface IdentityGroup extends IdentityCandidates {
   readonly rows: readonly FileRow[];
   /**
@@ -71,7 +71,12 @@ interface MatchState {
   readonly step: () => Promise<void> | undefined;
 }
 
-/** `isAnotherDeck` means the learner has said that the file doesn't update any import, so an ID alone isn't a match. */
+/**
+ * Matches rows in three passes: by identity, by former identity, and then by content alone. Rows that are left get a
+ * new key. Matching by question alone happens later, in `matchChangedCards`.
+ *
+ * `isAnotherDeck` means the learner has said that the file doesn't update any import, so an ID alone isn't a match.
+ */
 export async function matchCards(
   file: FileRows,
   existing: ExistingCards,
@@ -98,6 +103,7 @@ export async function matchCards(
   await matchByContent({ rows: leftoverRows, own: importedKeys, paired: [] }, ANY_IDENTITY_STRATEGIES, state);
 
   const leftoverRowSet = new Set(leftoverRows);
+  // Leftover rows need a key even if they've just been matched, because it becomes their `ownKey`.
   const needsKey = (row: FileRow): boolean => leftoverRowSet.has(row) || !state.matchesByIndex.has(row.index);
   const newKeys = await assignNewKeys(rowsByIdentity, groups, needsKey, state);
   const cards = file.rows.map((row): MatchedCard => {
@@ -111,8 +117,9 @@ export async function matchCards(
 type RowsByIdentity = ReadonlyMap<string, readonly FileRow[]>;
 
 /**
- * Only the former identities of `unmatchedRows` get a group, but each group includes every row with that identity,
- * because that shows whether a question is repeated.
+ * Groups rows by former identity, such as the one that a row would have had in a text export without GUIDs. Only the
+ * former identities of `unmatchedRows` get a group, but each group includes every row with that identity, because that
+ * shows whether a question is repeated.
  */
 function groupByFormerIdentity(rows: readonly FileRow[], unmatchedRows: readonly FileRow[]): RowsByIdentity {
   const getFormerIdentities = ({ card }: FileRow): readonly string[] => card.formerIdentities ?? [];
@@ -123,7 +130,7 @@ function groupByFormerIdentity(rows: readonly FileRow[], unmatchedRows: readonly
   return rowsByIdentity;
 }
 
-/** Skips identities that don't have any stored card text. */
+/** Builds a group for each identity that has at least one stored card text as a candidate. */
 async function buildIdentityGroups(
   rowsByIdentity: RowsByIdentity,
   imports: ImportsRow,
@@ -132,7 +139,7 @@ async function buildIdentityGroups(
   const { writings, stored } = state.existing;
   if (stored.size === 0) return [];
   const findCandidates = createCandidateFinder(writings, stored, imports);
-  // An identity's stem is the identity without the number in front of its question.
+  // An identity's stem is the identity without the number in front of its question, which starts on its second line.
   const getStem = (identity: string): string =>
     identity.replace(/\n.*/, (line) => `\n${stripLeadingNumber(line.slice(1))}`);
   // Built lazily, because it's only needed for rows that have changed.
@@ -168,12 +175,14 @@ function selectGroupsWithReliableIds(
   existing: ExistingCards,
 ): readonly IdentityGroup[] {
   const groupsWithIds = groups.filter(({ rows }) => rows.every(({ card }) => card.hasId));
+  // More stored card texts than rows with this ID means that another deck has used it too.
   const isIdReused = ({ rows, own }: IdentityGroup): boolean =>
     !parseExportedKey(rows[0]?.card.identity ?? '') &&
     own.filter((key) => !wasRemovedWithImport(key, existing)).length > rows.length;
   return groupsWithIds.some(isIdReused) ? [] : groupsWithIds;
 }
 
+/** Matches rows to the card texts in their own group. Only `groupsWithIds` may be matched by ID alone. */
 async function matchByIdentity(
   groups: readonly IdentityGroup[],
   groupsWithIds: readonly IdentityGroup[],
@@ -187,6 +196,7 @@ async function matchByIdentity(
   }
   for (const group of groups) await matchByContent(group, SAME_IDENTITY_STRATEGIES, state);
   const isUnmatched = ({ index }: FileRow): boolean => !state.matchesByIndex.has(index);
+  // The rows that are left have changed, but their ID can still identify them.
   for (const group of groupsWithIds.filter(({ paired }) => paired.length === 0)) {
     for (const [row, key] of matchChangedRows(group, group.own, isUnmatched, state)) recordMatch(state, row, key, 'id');
   }
@@ -226,7 +236,7 @@ const SAME_IDENTITY_STRATEGIES: readonly MatchStrategy[] = [
   },
 ];
 
-/** Matches each unmatched row to one of the candidate card texts that has the same question and answer. */
+/** Matches unmatched rows to candidate card texts with the same question and answer, trying each strategy in turn. */
 async function matchByContent(
   { rows, own, paired }: Omit<IdentityGroup, 'isNumbered'>,
   strategies: readonly MatchStrategy[],
@@ -241,6 +251,7 @@ async function matchByContent(
     for (const row of rows.filter(({ index }) => !matchesByIndex.has(index)).reverse()) {
       await step();
       const signature = getRowSignature(row);
+      // Append the row to its signature's list, or start the list if there isn't one.
       if (signature !== undefined && !rowsBySignature.get(signature)?.push(row)) rowsBySignature.set(signature, [row]);
     }
     if (rowsBySignature.size === 0) continue;
@@ -255,7 +266,7 @@ async function matchByContent(
   }
 }
 
-/** Returns the key that each row gets if it turns out to be a new card, by row index. */
+/** Returns a new key for each row that `needsKey`, by row index. */
 async function assignNewKeys(
   rowsByIdentity: RowsByIdentity,
   groups: readonly IdentityGroup[],
@@ -280,9 +291,9 @@ async function assignNewKeys(
 }
 
 /**
- * Finds the card texts of an import (`importKeys`) whose question is still in the file, and returns their keys by row
- * index. Such a match takes priority over an identical card in another import, because it has the schedule that the
- * learner has built up for that row.
+ * Matches rows whose content has changed to the card texts of one import (`importKeys`) that have the same identity,
+ * which usually means the same question. Returns the keys by row index. Such a match takes priority over an identical
+ * card in another import, because it has the schedule that the learner has built up for that row.
  */
 export function matchChangedCards(
   { cards, groups, inFile }: CardMatchResult,
@@ -293,21 +304,24 @@ export function matchChangedCards(
     cards.filter(({ key, foundBy }) => foundBy === 'id' || importKeys.has(key)).map(({ index }) => index),
   );
   const isUnmatched = ({ index }: FileRow): boolean => !settledIndexes.has(index);
-  const keyByRow = new Map<number, string>();
+  const keysByRowIndex = new Map<number, string>();
   for (const group of groups) {
     const keys = [...group.own, ...group.paired].filter((key) => importKeys.has(key));
     for (const [{ index }, key] of matchChangedRows(group, keys, isUnmatched, { existing, inFile })) {
-      if (!keyByRow.has(index)) keyByRow.set(index, key);
+      if (!keysByRowIndex.has(index)) keysByRowIndex.set(index, key);
     }
   }
   // A card text that has been paired has several identities, so two rows may claim it. In that case, neither gets it.
-  const rowsByKey = groupBy(keyByRow, ([, key]) => key);
-  return new Map([...keyByRow].filter(([, key]) => rowsByKey.get(key)?.length === 1));
+  const claimsByKey = groupBy(keysByRowIndex, ([, key]) => key);
+  return new Map([...keysByRowIndex].filter(([, key]) => claimsByKey.get(key)?.length === 1));
 }
 
 type RowAndKey = readonly [FileRow, string];
 
-/** Matches a group's unmatched rows to those `keys` that haven't been found in the file yet. Position is never used. */
+/**
+ * Matches a group's unmatched rows to those `keys` that haven't been found in the file yet, even though their content
+ * differs. A row's position in the file is never used.
+ */
 function matchChangedRows(
   { rows, paired, isNumbered }: IdentityGroup,
   keys: readonly string[],
@@ -328,8 +342,10 @@ function matchChangedRows(
   const [firstRow] = unmatchedRows;
   const [firstKey] = unmatchedKeys;
   if (!firstRow || !firstKey) return [];
+  // One row and one card text belong together, unless their shared identity only reflects a position.
   if (rows.length === 1 && distinctKeys.length === 1 && !isNumbered()) return [[firstRow, firstKey]];
 
+  // Otherwise we need more evidence. There are four kinds, and the first one to claim a row or a key wins.
   const keyByText = new Map(unmatchedKeys.map((key) => [getComparisonKey(getLastText(key)), key]));
   const byFormerText = unmatchedRows.flatMap((row): RowAndKey[] => {
     const key = row.card.formerText && keyByText.get(getComparisonKey(row.card.formerText));

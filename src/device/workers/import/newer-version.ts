@@ -23,6 +23,7 @@ import {
   listTextVersions,
 } from './stored-texts.ts';
 
+/** A row and a stored card text that may be two wordings of the same card. */
 export interface RewordedPair extends Pick<Rewording, 'isDoubtful' | 'isShared'> {
   /** The row's index in the list of incoming cards. */
   readonly index: number;
@@ -30,7 +31,9 @@ export interface RewordedPair extends Pick<Rewording, 'isDoubtful' | 'isShared'>
 }
 
 export interface ImportVersionDiff {
+  /** The file's cards, now including those that match one of this import's card texts by question alone. */
   readonly cards: readonly MatchedCard[];
+  /** Rows that look like a rewording of a missing card text, or that would change one shared with another import. */
   readonly pairs: readonly RewordedPair[];
   /** The keys of card texts that belong only to this import and aren't in the file, even as a reworded pair. */
   readonly gone: readonly string[];
@@ -60,6 +63,7 @@ export async function diffAgainstImport(
       : matchedCard;
   });
   const reconciledCards = reconcileReversedCards(cards, existing.stored).cards;
+  // A changed card text that another import also has becomes a doubtful pair, so the learner has to opt in.
   const sharedPairs = reconciledCards.flatMap(({ index }) => {
     const key = changedKeysByIndex.get(index);
     return key === undefined || exclusiveKeys.has(key) ? [] : { index, key, isDoubtful: true, isShared: true };
@@ -94,6 +98,7 @@ export async function diffAgainstImport(
   };
 }
 
+/** Whether the row was matched by ID, and its content differs from both the last imported and the current version. */
 function isChangedById({ key, card, foundBy }: MatchedCard, existing: ExistingCards): boolean {
   if (foundBy !== 'id' || getLastImportedChecksums(key, existing).includes(computeTextChecksums(card.text))) {
     return false;
@@ -108,7 +113,10 @@ interface ImportVersions {
   readonly existing: ExistingCards;
 }
 
-/** `missingKeys` are the card texts that are no longer in the file. We compare their last imported versions. */
+/**
+ * Pairs added cards with similar card texts that are no longer in the file (`missingKeys`), comparing them with the
+ * last imported versions.
+ */
 async function findRewordedPairs(
   addedCards: readonly MatchedCard[],
   missingKeys: readonly string[],
@@ -127,6 +135,8 @@ async function findRewordedPairs(
     const oldTokens = oldTokenLists[pairing.old];
     const newTokens = newTokenLists[pairing.next];
     if (!oldCard || !newCard || !oldTokens || !newTokens) return [];
+    // With the same answer, a pair is doubtful if the question's meaning may have changed. With a different answer,
+    // it's doubtful if the question differs too, or if several cards have that question.
     const isDoubtful =
       normaliseAnswer(oldCard.text) === normaliseAnswer(newCard.text)
         ? mayDifferInMeaning(oldTokens, newTokens)
@@ -140,11 +150,11 @@ const getUnnumberedQuestion = (text: ComparableText): string => stripLeadingNumb
 
 /** Finds questions that the file or the import has more than once, so only their answers tell the cards apart. */
 function findRepeatedQuestions({ cards, previousImport, existing }: ImportVersions): ReadonlySet<string> {
-  const versions = [
+  const textLists = [
     cards.map(({ card }) => card.text),
     Array.from(previousImport.keys, (key) => getLastImportedText(key, existing)),
   ];
-  const questionGroups = versions.flatMap((texts) => [
+  const questionGroups = textLists.flatMap((texts) => [
     ...groupBy<string, ComparableText>(texts, getUnnumberedQuestion),
   ]);
   return new Set(questionGroups.filter(([, texts]) => texts.length > 1).map(([question]) => question));

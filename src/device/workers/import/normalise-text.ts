@@ -9,7 +9,7 @@ export type ComparableText = Pick<CardText, 'markup' | 'prompt' | 'answer'>;
 
 const FORMATTING_PATTERN = new RegExp(
   [
-    // Code, formulas, and `*` or `_` inside a word are left as they are.
+    // Code, formulas, and `*` or `_` directly after a letter or digit are left as they are.
     /(?<kept>```[^]*?```|`[^`\n]+`|\$\$[^$]+\$\$|\$[^\s$][^$\n]*\$|[\p{L}\p{N}][*_]+)/u,
     // A backslash escape, or a space or tab written as an entity.
     /\\(?<escaped>[!-/:-@[-`{-~])|&#(?<indent>32|9);/,
@@ -23,6 +23,7 @@ const FORMATTING_PATTERN = new RegExp(
   'gu',
 );
 
+/** Removes emphasis and resolves escapes. Each named group of `FORMATTING_PATTERN` is one case. */
 function stripFormatting(markdown: string): string {
   let plainText = '';
   let offset = 0;
@@ -35,7 +36,10 @@ function stripFormatting(markdown: string): string {
   return plainText + markdown.slice(offset);
 }
 
-/** Collapses whitespace, but keeps line breaks and indentation, because they're significant in code. */
+/**
+ * Strips Markdown formatting, and collapses spaces and blank lines. Line breaks and indentation stay, because they're
+ * significant in code.
+ */
 const normaliseSide = (side: string, markup: ComparableText['markup']): string =>
   (markup === 'markdown' ? stripFormatting(side) : side)
     .replaceAll(/(\S)(?:[^\S\n]{2,}|[^\S\n ])/g, '$1 ')

@@ -19,6 +19,7 @@ interface Candidate extends CardPairing {
 
 /** A term that occurs in more old cards than this is too common to identify any of them. */
 const MAX_CARDS_PER_TERM = 30;
+/** Only the start of a card is indexed: half this many words from each side. */
 const MAX_WORDS_PER_CARD = 100;
 const MAX_CANDIDATES_PER_CARD = 5;
 /** A card's best match must beat the runner-up's similarity by at least this much. */
@@ -52,10 +53,14 @@ export async function pairCards(
   return candidates.filter((candidate) => bestForOldCards.has(candidate) && bestForNewCards.has(candidate));
 }
 
-/** Whole sides and pairs of adjacent words count as terms too, because a deck may have a very small vocabulary. */
+/**
+ * Returns the terms to index a card by. Besides single words, these are the whole card, each whole side and the first
+ * pairs of adjacent words in the question, because a deck may have a very small vocabulary.
+ */
 function listSearchTerms({ question, answer }: CardTokens): ReadonlySet<string> {
   const words = [...question.slice(0, MAX_WORDS_PER_CARD / 2), ...answer.slice(0, MAX_WORDS_PER_CARD / 2)];
   const bigrams = question.slice(1, MAX_WORDS_PER_CARD / 5).map((word, index) => `${question[index]} ${word}`);
+  // The prefixes keep a question distinct from an answer with the same text.
   const sides = [`?${question.join(' ')}`, `!${answer.join(' ')}`];
   return new Set([sides.join('\n'), ...sides, ...words, ...bigrams]);
 }
@@ -76,13 +81,13 @@ function findClosestOldCards(
 }
 
 /** Returns the best candidate for each old card or each new card, unless the runner-up is nearly as good. */
-function selectClearWinners(candidates: readonly Candidate[], list: 'old' | 'next'): ReadonlySet<Candidate> {
+function selectClearWinners(candidates: readonly Candidate[], field: 'old' | 'next'): ReadonlySet<Candidate> {
   const bestByIndex = new Map<number, Candidate>();
   const contestedIndexes = new Set<number>();
   for (const candidate of candidates.toSorted((a, b) => b.similarity - a.similarity)) {
-    const leader = bestByIndex.get(candidate[list]);
-    if (leader === undefined) bestByIndex.set(candidate[list], candidate);
-    else if (leader.similarity - candidate.similarity < MIN_SIMILARITY_LEAD) contestedIndexes.add(candidate[list]);
+    const leader = bestByIndex.get(candidate[field]);
+    if (leader === undefined) bestByIndex.set(candidate[field], candidate);
+    else if (leader.similarity - candidate.similarity < MIN_SIMILARITY_LEAD) contestedIndexes.add(candidate[field]);
   }
-  return new Set([...bestByIndex.values()].filter((candidate) => !contestedIndexes.has(candidate[list])));
+  return new Set([...bestByIndex.values()].filter((candidate) => !contestedIndexes.has(candidate[field])));
 }

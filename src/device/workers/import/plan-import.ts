@@ -1,4 +1,7 @@
-/** Works out what an import would do to each of the learner's cards. It doesn't read any files or save anything. */
+/**
+ * Works out what an import would do to each of the learner's cards. It doesn't read any files or save anything.
+ * `card-keys.ts` explains the terms row, card text and identity.
+ */
 import { computeChecksum } from '#base/checksum.ts';
 import { ok, type Result } from '#base/result.ts';
 import type { IncomingCard } from '#study/card-files/file-card.ts';
@@ -59,8 +62,9 @@ export interface PossibleUpdate
   readonly changed: number;
   /** How many card texts would change only if the learner confirms the update, because a row looks like a rewording. */
   readonly reworded: number;
+  /** Whether any of the file's rows has an ID (a GUID). */
   readonly hasIds: boolean;
-  /** Whether the learner must answer before the import can go ahead. */
+  /** Whether the learner must say if the file is a newer version before the import can go ahead. */
   readonly needsAnswer: boolean;
 }
 
@@ -74,10 +78,14 @@ export interface ImportPlan {
   readonly impliedName: string;
   /** The deck's current name. Absent for a new deck. */
   readonly continuedName?: string;
-  /** The keys of the planned card texts that don't belong to this import yet. Handwritten cards are never included. */
+  /**
+   * The keys of the planned card texts that this import gains. Cards that the learner added manually are never
+   * included.
+   */
   readonly holds: readonly string[];
   /** The keys of card texts to remove from this import. They stay in the other imports that contain them. */
   readonly releases?: readonly string[];
+  /** What happens to each card text in the file, apart from the skipped ones. */
   readonly texts: readonly PlannedText[];
   /** The indexes of incoming cards that are skipped as exact duplicates of an earlier card in the file. */
   readonly repeated: readonly number[];
@@ -88,13 +96,21 @@ export interface ImportPlan {
    * learner has or has deleted.
    */
   readonly known: readonly number[];
+  /** The card texts that belong only to the import being updated, and are no longer in the file. */
   readonly unmatched: readonly UnmatchedText[];
   /** The IDs of the cards that the learner has chosen to suspend. */
   readonly cardsToSuspend?: readonly string[];
-  /** An update to ask the learner about. Absent if they've already confirmed it, or if it would make no difference. */
+  /**
+   * An earlier import that the file may update, to ask the learner about. Absent if there's none, if they've already
+   * answered, or if the answer would make no difference.
+   */
   readonly doubt?: PossibleUpdate;
 }
 
+/**
+ * Matches the file's rows to stored card texts, decides whether the file updates an earlier import, and then plans each
+ * card text.
+ */
 export async function planImport(
   log: LogReader,
   incoming: readonly IncomingCard[],
@@ -106,7 +122,7 @@ export async function planImport(
   const existing = existingResult.value;
   const writings = [...existing.stored.values()];
   const imports = buildDeckImports(writings, existing.importsRow);
-  const decks = selectImportsWithCards(imports, writings);
+  const importsWithCards = selectImportsWithCards(imports, writings);
   const file = classifyFileRows(incoming, existing.stored);
   const matching = await matchCards(file, existing, existing.importsRow, context.continues === '', pause);
   const guess = findPreviousImport(context, matching, imports);
@@ -114,7 +130,7 @@ export async function planImport(
     guess &&
     (await diffAgainstImport(matching, guess.previousImport, imports, existing, (fraction) => pause(fraction / 2)));
   const { continuedImport, confirmedDiff, possibleUpdate } =
-    guess && diff ? decideUpdate(context, guess, diff, decks) : NO_UPDATE;
+    guess && diff ? decideUpdate(context, guess, diff, importsWithCards) : NO_UPDATE;
 
   const { cards, backs } = reconcileReversedCards((confirmedDiff ?? matching).cards, existing.stored);
   const label = formatImportLabel(
@@ -134,11 +150,11 @@ export async function planImport(
     version: context.version,
     import: plannedImport,
     deckName: continuedImport
-      ? suggestDeckName(continuedImport, decks)
-      : suggestDeckName(plannedImport, decks, context.declaredName),
-    impliedName: getStoredDeckName(plannedImport) ?? resolveDeckName(plannedImport, decks),
+      ? suggestDeckName(continuedImport, importsWithCards)
+      : suggestDeckName(plannedImport, importsWithCards, context.declaredName),
+    impliedName: getStoredDeckName(plannedImport) ?? resolveDeckName(plannedImport, importsWithCards),
     ...(continuedImport && {
-      continuedName: getStoredDeckName(continuedImport) ?? resolveDeckName(continuedImport, decks),
+      continuedName: getStoredDeckName(continuedImport) ?? resolveDeckName(continuedImport, importsWithCards),
     }),
     holds: texts
       .map(({ key }) => key)
@@ -152,6 +168,9 @@ export async function planImport(
   });
 }
 
+/**
+ * Returns the import that the learner named, or else our guess. Returns `undefined` if they said it's a different deck.
+ */
 function findPreviousImport(
   context: ImportContext,
   matching: CardMatchResult,
@@ -172,11 +191,15 @@ interface UpdateDecision {
 
 const NO_UPDATE: UpdateDecision = {};
 
+/**
+ * Decides whether the file joins the earlier import, and whether to ask the learner. Without their confirmation, it
+ * only joins if the guess is likely and there's nothing that they must be asked.
+ */
 function decideUpdate(
   { continues, updates }: ImportContext,
   { previousImport, isLikely }: PreviousImportGuess,
   diff: ImportVersionDiff,
-  decks: readonly DeckImport[],
+  importsWithCards: readonly DeckImport[],
 ): UpdateDecision {
   const { id } = previousImport;
   const { cards, pairs, hasMatch, lacking, changedById, replaced } = diff;
@@ -190,7 +213,7 @@ function decideUpdate(
   const mayBeAnotherDeck = (changedById > 0 && !hasMatch) || (isLikely && lacking + replaced > 0);
   const needsAnswer = changedCards.length + rewordedCount > 0 || updates === id || mayBeAnotherDeck;
   const hasIds = cards.some(({ card }) => card.hasId);
-  const deckName = resolveDeckName(previousImport, decks);
+  const deckName = resolveDeckName(previousImport, importsWithCards);
   const possibleUpdate = {
     id,
     deckName,
@@ -203,12 +226,13 @@ function decideUpdate(
     needsAnswer,
   };
   if (!isLikely || needsAnswer) return { possibleUpdate };
+  // The file joins by default. If cards would change by ID, the learner can still say that it's a different deck.
   return changedById > 0 ? { continuedImport: previousImport, possibleUpdate } : { continuedImport: previousImport };
 }
 
 /**
- * The ID is derived from the file where possible, so that two devices that import it before syncing end up with one
- * import.
+ * Derives the ID from the file's name and keys, so that two devices that import it before syncing end up with one
+ * import. For pasted text, or if that ID is taken, it's derived from `version` instead.
  */
 function computeNewImportId(
   { name, version }: ImportContext,
@@ -227,12 +251,12 @@ function isWrittenByHand(key: string, { stored }: ExistingCards): boolean {
 }
 
 /** Returns a list of one, or an empty list if the card text is deleted or has no content. */
-function buildUnmatchedText(key: string, { stored, rows }: ExistingCards): readonly UnmatchedText[] {
+function buildUnmatchedText(key: string, { stored, rows: cardRows }: ExistingCards): readonly UnmatchedText[] {
   const writing = stored.get(key);
   if (!hasWritingContent(writing)) return [];
   const text = writingToCardText(writing);
   const cardIds = listCardVariants(text).map((variant) => ownCardId(key, variant));
-  return [{ prompt: text.prompt, cards: cardIds.filter((cardId) => rows.get(cardId)?.isSuspended !== true) }];
+  return [{ prompt: text.prompt, cards: cardIds.filter((cardId) => cardRows.get(cardId)?.isSuspended !== true) }];
 }
 
 interface PlanningContext {
@@ -262,6 +286,7 @@ async function planTexts(
   return { texts, tooLong };
 }
 
+/** Plans a row against the card text with its key. Returns `null` if the text is too long. */
 function planMatch(
   matchedCard: MatchedCard,
   { existing, label, keysInOtherImports }: PlanningContext,
@@ -286,6 +311,10 @@ function buildSharedText({ key, card, foundBy }: MatchedCard, existing: Existing
   return lastText.markup === 'markdown' ? { ...text, ...lastText } : text;
 }
 
+/**
+ * Plans a possible rewording both ways, so that the learner can choose: as an update of the paired card text, and as a
+ * separate card (`apart`). Returns `null` if the text is too long for either.
+ */
 function planPair(
   matchedCard: MatchedCard,
   { key, isDoubtful, isShared }: RewordedPair,

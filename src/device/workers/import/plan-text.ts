@@ -1,4 +1,4 @@
-/** Works out what an import would do to one card text. */
+/** Works out what an import would do to one card text. `card-keys.ts` explains the terms row and card text. */
 import type { IncomingCard } from '#study/card-files/file-card.ts';
 import { measureCardLength, MAX_CARD_CHARACTERS } from '#content/own-cards/card-limit.ts';
 import { OWN_CARD_GUID_PREFIX } from '#content/own-cards/own-card-id.ts';
@@ -22,9 +22,14 @@ import { type ExistingSchedules, type PlannedSchedule, planSchedules } from './i
 import { renumberClozes } from './renumber-clozes.ts';
 import { type RestoreImagesResult, restoreMissingImages } from './restore-images.ts';
 
-/** The import's effect on one card text. `kept` means the card only differs from its row by the learner's edits. */
+/** The import's effect on one card text. */
 export interface TextOutcome {
+  /**
+   * `kept` means that the card differs from its row but isn't changed, usually because the learner edited it. `deleted`
+   * means that the learner deleted it and it stays deleted, and `restored` that it's undeleted.
+   */
   readonly kind: 'added' | 'restored' | 'updated' | 'unchanged' | 'kept' | 'deleted';
+  /** The edit to write to the log, or `null` if nothing changes. */
   readonly edit: WritingEdit | null;
 }
 
@@ -40,11 +45,11 @@ export interface PlannedText {
   /** The outcome if the learner chooses the file's version, restores a deleted card, or keeps their longer text. */
   readonly alternativeOutcome?: TextOutcome;
   /**
-   * The file's version of each field that both the file and the learner have changed. For a deleted card, it has every
-   * field.
+   * The file's version of each field that both the file and the learner have changed. For a deleted card, it's only set
+   * if restoring would change a side, and then has every field.
    */
   readonly conflict?: FieldTexts;
-  /** The row to record in the log. Absent if the log already has this version of it. */
+  /** The row to record in the log. Absent for a new card, or if the row hasn't changed since the last import. */
   readonly row?: ImportedRow;
   readonly schedules: readonly PlannedSchedule[];
   /**
@@ -65,6 +70,7 @@ export interface RowPairing {
   readonly rewording?: Rewording;
 }
 
+/** The details that the learner needs to decide whether a row is a rewording of a stored card text. */
 export interface Rewording {
   /** True if they could well be different cards. The pair then starts out unselected, so the learner has to opt in. */
   readonly isDoubtful: boolean;
@@ -76,7 +82,10 @@ export interface Rewording {
   readonly now: ComparableText;
   /** The plan to use if the learner says that these are different cards. */
   readonly apart: PlannedText;
-  /** The card text that is no longer in the file if the learner says that these are different cards. */
+  /**
+   * The card text that goes missing from the file if the learner says that these are different cards. A list of one, or
+   * empty if it's shared or deleted.
+   */
   readonly unmatched: readonly UnmatchedText[];
 }
 
@@ -98,7 +107,10 @@ export interface ExistingCards extends ExistingSchedules {
   readonly removals: ReadonlySet<string>;
 }
 
-/** `label` is the import label for a new card text. Returns `null` if the text is too long. */
+/**
+ * Plans the edit and schedules for one row. Returns `null` if the text is too long. `label` is the import label for a
+ * new card text, and `isPaired` means that the row is planned as a rewording of the stored one.
+ */
 export function planText(
   keyedCard: KeyedCard,
   existing: ExistingCards,
@@ -106,13 +118,14 @@ export function planText(
   isPaired = false,
 ): PlannedText | null {
   const { index, key } = keyedCard;
-  const stored = existing.stored.get(key);
-  const { card, restoredCount: keptImageCount } = stored
+  const writing = existing.stored.get(key);
+  const { card, restoredCount: keptImageCount } = writing
     ? alignWithStoredCard(keyedCard, existing.histories.get(key), isPaired)
     : { card: keyedCard.card, restoredCount: 0 };
-  const editPlan = stored ? planMerge(stored, card, existing) : planNew(key, existing.writings.get(key), card, label);
+  const editPlan = writing ? planMerge(writing, card, existing) : planNew(key, existing.writings.get(key), card, label);
   if (isTooLong(card.text, editPlan)) return null;
   const shouldSuspend = isUnanswered(card.text);
+  // A new card without an answer starts suspended. An existing one is unsuspended when it gains an answer.
   const changesSuspension = editPlan.mine === undefined ? shouldSuspend : !shouldSuspend && isUnanswered(editPlan.mine);
   return {
     key,
@@ -146,7 +159,10 @@ function alignWithStoredCard(
 const isUnanswered = ({ prompt = '', answer = '' }: Partial<Record<'prompt' | 'answer', string>>): boolean =>
   answer === '' && listPromptVariants(prompt)[0] === 'front';
 
-/** A card that an earlier release accepted may be over the limit, as long as it doesn't grow and fits in an event. */
+/**
+ * Whether the card exceeds the length limits. A stored card may already be over them, because an earlier release
+ * accepted it. That's allowed as long as it doesn't grow, and its changes fit in 90% of an event.
+ */
 function isTooLong(text: CardText, { mine, outcome, alternativeOutcome, row }: EditPlan): boolean {
   const tagLength = text.tags.join(' ').length;
   if (mine === undefined) {
@@ -162,6 +178,7 @@ function isTooLong(text: CardText, { mine, outcome, alternativeOutcome, row }: E
   );
 }
 
+/** The part of a `PlannedText` that concerns the card's text, rather than its schedules. */
 type EditPlan = Omit<PlannedText, 'key' | 'index' | 'cards' | 'schedules' | 'suspensionChanges'>;
 
 const planNew = (key: string, writing: WritingRow | undefined, { text }: IncomingCard, label: string): EditPlan => ({
@@ -171,45 +188,47 @@ const planNew = (key: string, writing: WritingRow | undefined, { text }: Incomin
   },
 });
 
+/** Plans the three-way merge of a row into a stored card text, which may have been deleted. */
 function planMerge(
-  stored: WritingRow,
+  writing: WritingRow,
   { identity, text }: IncomingCard,
   { histories, removals }: ExistingCards,
 ): EditPlan {
-  const { key } = stored;
+  const { key } = writing;
   const history = histories.get(key);
-  const undeletedRow = isWritingDeleted(stored) ? { ...stored, deletions: [] } : stored;
+  const undeletedWriting = isWritingDeleted(writing) ? { ...writing, deletions: [] } : writing;
   const file = cardTextToFields(text);
-  const mine = cardTextToFields(writingToCardText(undeletedRow));
-  const row = createImportedRow(identity === OWN_CARD_GUID_PREFIX + key ? identity : key, file);
-  const lastRow = getLastImportedRow(history, row.row);
+  const mine = cardTextToFields(writingToCardText(undeletedWriting));
+  const newRow = createImportedRow(identity === OWN_CARD_GUID_PREFIX + key ? identity : key, file);
+  const lastRow = getLastImportedRow(history, newRow.row);
   const { texts, conflicts } = mergeText({ last: lastRow, file, mine, typed: history?.typed ?? new Set() });
   const hasRowChanged =
-    lastRow.tags !== row.tags ||
-    Object.entries(row.checksums).some(([field, checksum]) => lastRow.checksums[field] !== checksum);
+    lastRow.tags !== newRow.tags ||
+    Object.entries(newRow.checksums).some(([field, checksum]) => lastRow.checksums[field] !== checksum);
   // If the file has changed a side but the card doesn't take it, the row records that side, as no other event would.
   const unappliedSides = SIDES.filter(
-    (side) => texts[side] !== file[side] && lastRow.checksums[side] !== row.checksums[side],
+    (side) => texts[side] !== file[side] && lastRow.checksums[side] !== newRow.checksums[side],
   );
   const recordedSides = unappliedSides.length > 0 && {
     sides: Object.fromEntries(unappliedSides.map((side) => [side, file[side]])),
   };
-  const basePlan = { mine, ...(hasRowChanged && { row: { ...row, ...recordedSides } }) };
-  const keepMineEdit = buildWritingEdit(key, undeletedRow, texts);
-  const takeFileEdit = buildWritingEdit(key, undeletedRow, { ...texts, ...conflicts });
-  if (!isWritingDeleted(stored)) {
+  const basePlan = { mine, ...(hasRowChanged && { row: { ...newRow, ...recordedSides } }) };
+  const keepMineEdit = buildWritingEdit(key, undeletedWriting, texts);
+  const takeFileEdit = buildWritingEdit(key, undeletedWriting, { ...texts, ...conflicts });
+  if (!isWritingDeleted(writing)) {
     return { ...basePlan, ...buildMergeOutcomes({ file, mine, texts, conflicts }, keepMineEdit, takeFileEdit) };
   }
   // A learner who removes an import and then imports its file again wants the cards back.
-  if (stored.deletions.every(({ version }) => removals.has(version))) {
-    return { ...basePlan, outcome: { kind: 'restored', edit: { ...keepMineEdit, ...buildUndeleteEdit(stored) } } };
+  if (writing.deletions.every(({ version }) => removals.has(version))) {
+    return { ...basePlan, outcome: { kind: 'restored', edit: { ...keepMineEdit, ...buildUndeleteEdit(writing) } } };
   }
-  const isReworded = SIDES.some((side) => takeFileEdit?.texts?.[side] !== undefined);
+  // The learner deleted this card, so it stays deleted unless they choose to restore it.
+  const wouldChangeSides = SIDES.some((side) => takeFileEdit?.texts?.[side] !== undefined);
   return {
     ...basePlan,
-    ...(isReworded && { conflict: { ...texts, ...conflicts } }),
+    ...(wouldChangeSides && { conflict: { ...texts, ...conflicts } }),
     outcome: { kind: 'deleted', edit: null },
-    alternativeOutcome: { kind: 'restored', edit: { ...takeFileEdit, ...buildUndeleteEdit(stored) } },
+    alternativeOutcome: { kind: 'restored', edit: { ...takeFileEdit, ...buildUndeleteEdit(writing) } },
   };
 }
 

@@ -32,6 +32,7 @@ export function sendPreviewChunks<ReadError>(
   return ok({ ...preview.value, plan: { ...plan, texts: [] }, remarks: [] });
 }
 
+/** The page's counterpart of `sendPreviewChunks`: puts the chunks back into the preview. */
 export function mergePreviewChunks<ReadError>(
   partialPreview: PreviewResult<ReadError>,
   chunks: readonly PreviewChunk[],

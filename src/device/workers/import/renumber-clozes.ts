@@ -19,6 +19,7 @@ export interface ClozeHistory {
 
 const MAX_CLOZE_NUMBER = 999;
 
+/** Returns the file's card with its clozes, and their schedules, renumbered to match the stored card. */
 export function renumberClozes(card: IncomingCard, history: ClozeHistory): IncomingCard {
   const { prompt } = card.text;
   if (prompt === history.lastPrompt || !prompt.includes('{{c')) return card;
@@ -44,6 +45,7 @@ function assignClozeNumbers(
 ): ReadonlyMap<number, number> {
   const unclaimedAnswers = new Map(getClozeAnswers(lastPrompt));
   const newNumbers = new Map<number, number>();
+  // Runs one pass over the clozes that have no new number yet. `chooseNumber` returns `undefined` to skip a cloze.
   const assignWith = (chooseNumber: (number: number, answer: string) => number | undefined): void => {
     for (const [number, answer] of answers) {
       const newNumber = newNumbers.has(number) ? undefined : chooseNumber(number, answer);
@@ -73,7 +75,10 @@ function assignClozeNumbers(
   return newNumbers;
 }
 
-/** A newer parser may find more in a cloze than an older one did, such as an image, or drop leftover markup. */
+/**
+ * Whether two cloze answers may be the same text, parsed differently. A newer parser may find more in a cloze than an
+ * older one did, such as an image, or drop leftover markup.
+ */
 function isSameAnswerReparsed(oldAnswer: string | undefined, answer: string): boolean {
   if (oldAnswer === undefined) return false;
   if (isLegacyParseOf(oldAnswer, answer)) return true;

@@ -31,6 +31,7 @@ export function restoreMissingImages(card: IncomingCard, previous: SideTexts): R
       isMissing(id) ? '' : image,
     );
     const isOtherwiseUnchanged = previousWithoutMissing.replaceAll(/\s/g, '') === markdown.replaceAll(/\s/g, '');
+    // If only the images are missing, they keep their old positions. Otherwise they're appended.
     return isOtherwiseUnchanged ? previous[side] : [markdown, ...missingImages].join('\n\n').trimStart();
   };
   const restoredText = {

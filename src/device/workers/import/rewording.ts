@@ -30,7 +30,10 @@ const TOKEN_PATTERN = new RegExp(
   'gu',
 );
 
-/** Image IDs count as tokens, so a side that only has an image can still be recognised. */
+/**
+ * Splits a side into words and symbols. Image IDs count as tokens, so a side that only has an image can still be
+ * recognised. The leading space lets `TOKEN_PATTERN` match an option at the very start.
+ */
 export const tokeniseSide = (side: string): readonly string[] => [
   ...(` ${side}`.replaceAll(IGNORED_TEXT_PATTERN, ' ').match(TOKEN_PATTERN) ?? []).map((token) => token.trimStart()),
   ...findImageIds(side),
@@ -43,7 +46,10 @@ const MIN_DISTINCTIVE_ANSWER_WORDS = 4;
 /** An answer this long can identify a card even if it has changed slightly. */
 const MIN_LONG_ANSWER_WORDS = 12;
 
-/** Returns a score from 0 (different cards) to 2 (the same words on both sides). */
+/**
+ * Returns the sum of both sides' word overlaps, up to 2, or 0 if they seem to be different cards. The more the question
+ * has changed, the more closely the answer has to match.
+ */
 export function computeSimilarity(oldCard: CardTokens, newCard: CardTokens): number {
   const question = compareWords(oldCard.question, newCard.question);
   const answer = compareWords(oldCard.answer, newCard.answer);
@@ -54,7 +60,8 @@ export function computeSimilarity(oldCard: CardTokens, newCard: CardTokens): num
   const hasDifferentNumber = answer.removed.some(hasDigit) && answer.added.some(hasDigit);
   if (hasDifferentNumber) return 0;
   if (!hasReplacedWords && question.overlap >= 0.6 && answer.overlap >= 0.6) return score;
-  // From here on, only the answer can show that the two questions mean the same thing.
+  // From here on, only the answer can show that the two questions mean the same thing. It can't if the question lost a
+  // number, or a word that the answer lost too.
   const hasDifferentSubject = question.removed.some((word) => answer.removed.includes(word) || hasDigit(word));
   if (hasDifferentSubject) return 0;
   const answerWordCount = Math.min(oldCard.answer.filter(isWord).length, newCard.answer.filter(isWord).length);
@@ -68,7 +75,7 @@ const NEGATING_PREFIX = /^(?:un|non|in|im|dis|a)/i;
 
 /**
  * Whether two similar-looking questions differ in a way that often changes the meaning: by a negation or a number, or
- * only in punctuation, word order or the case of a short word.
+ * only in symbols, case or word order.
  */
 export function mayDifferInMeaning({ question: oldWords }: CardTokens, { question: newWords }: CardTokens): boolean {
   const { removed, added } = compareWords(oldWords, newWords);
@@ -79,7 +86,9 @@ export function mayDifferInMeaning({ question: oldWords }: CardTokens, { questio
     NEGATING_PREFIX.test(word) && lowercaseWords.has(word.replace(NEGATING_PREFIX, '').toLowerCase());
   if (changedWords.some(isOpposite)) return true;
   const toLowercaseText = (words: readonly string[]): string => words.filter(isWord).join(' ').toLowerCase();
+  // The questions only count as different here if the changes are just symbols or case.
   if (changedWords.length > 0) return toLowercaseText(removed) === toLowercaseText(added);
+  // No content words have changed, so check whether their order has.
   const joinSharedWords = (words: readonly string[], otherWords: readonly string[]): string => {
     const otherWordSet = new Set(otherWords);
     return words.filter((word) => otherWordSet.has(word) && isContentWord(word)).join(' ');
@@ -126,8 +135,8 @@ function compareWords(oldWords: readonly string[], newWords: readonly string[]):
 const hasDigit = (word: string): boolean => /\p{N}/u.test(word);
 
 /**
- * Whether two words differ by one letter, or by swapping two adjacent letters. A different first letter makes a
- * different word, as in "sync" and "async".
+ * Whether two words differ by one letter, or by swapping two adjacent letters. Short words and numbers don't count. A
+ * different first letter makes a different word, as in "sync" and "async".
  */
 function isTypo(a: string, b: string): boolean {
   const maxLength = Math.max(a.length, b.length);

@@ -25,7 +25,7 @@ export function getLastImportedText(key: string, existing: ExistingCards): Compa
   return { markup, ...(history?.hasConflictingRows ? { prompt, answer } : getLastImportedSides(history, key)) };
 }
 
-/** A row is the same card if it matches either the last imported version or the learner's edited version. */
+/** Returns the last imported version and, if it differs, the learner's current one. A row may match either. */
 export function listTextVersions(key: string, existing: ExistingCards): readonly ComparableText[] {
   const lastText = getLastImportedText(key, existing);
   const currentText = getCurrentText(key, existing);
@@ -36,12 +36,16 @@ export function listTextVersions(key: string, existing: ExistingCards): readonly
 
 const CHECKSUM_FIELDS = ['prompt', 'answer', 'reversed'] as const;
 
+/** Returns a signature of the text, in the form that `getLastImportedChecksums` uses. */
 export function computeTextChecksums(text: CardText): string {
   const fields = cardTextToFields(text);
   return CHECKSUM_FIELDS.map((field) => computeChecksum(fields[field])).join(' ');
 }
 
-/** For some rows the log only has checksums, not text. Returns a list of one, or none if the card's rows conflict. */
+/**
+ * Returns the signature of the last imported row, which works even if the log only has its checksums and not its text.
+ * It's a list of one, or empty if the card's rows conflict.
+ */
 export function getLastImportedChecksums(key: string, { histories }: ExistingCards): readonly string[] {
   const history = histories.get(key);
   const { checksums } = getLastImportedRow(history, key);
@@ -59,9 +63,9 @@ export function wasRemovedWithImport(key: string, { stored, removals }: Existing
 }
 
 /**
- * Sorts card texts that match a row equally well, best first. Older releases don't know about pairs and create a
- * duplicate, so the card text that the row was paired with comes first, unless only the other one has been reviewed or
- * edited.
+ * Sorts card texts that match a row equally well, best first. Those that have been reviewed or edited come first, and
+ * those removed with their import come last. On a tie, a card text that the row was paired with wins, because older
+ * releases don't know about pairs and create a duplicate.
  */
 export function sortByMatchPreference(
   keys: readonly string[],

@@ -64,7 +64,9 @@ export interface TextCards extends FileCards {
   readonly images: readonly NamedImage[];
   /** The names of the images that are too large to import. */
   readonly largeImages: readonly string[];
+  /** Only set for a table or JSON. */
   readonly guesses?: TableGuesses;
+  /** Only set for Markdown. */
   readonly styles?: StyleGuess;
 }
 
@@ -83,6 +85,7 @@ export async function readTextCards(
   } = createImageFinder(readMediaFile, knownImages);
   const { style, doubtfulLines } = choices;
   const text = files[0]?.text ?? '';
+  // If the text is a chat reply with its cards in code fences, only the fenced text is read.
   const fencedCards = files.length === 1 ? findFencedCards(text) : null;
   const cardFiles = fencedCards ? files.map((file) => ({ ...file, text: fencedCards.text })) : files;
   const result: Awaited<CardsResultPromise> = await (kind === 'markdown'
@@ -124,6 +127,9 @@ export async function readTextCards(
 }
 
 /**
+ * Decides whether cards take the identities that earlier releases gave them. They never do if the learner has chosen
+ * the columns.
+ *
  * `outsideFenceWarnings` lists the text outside a chat reply's code fences. If there's none, 1.5.0 parsed the cards
  * correctly.
  */

@@ -22,26 +22,30 @@ let sqlitePromise: ReturnType<typeof initSqlite> | undefined;
 /** Rejects if SQLite can't be downloaded or isn't allowed to run. */
 export const loadSqlite = (): ReturnType<typeof initSqlite> => (sqlitePromise ??= initSqlite());
 
+/** Opens the database in memory, and modifies `bytes` to do so. The caller must `close` the result. */
 export async function openCollection(bytes: Uint8Array, now: Instant): Promise<OpenCollection> {
   const database = await openDatabase(bytes);
   const selectRows = (sql: string): readonly SqlValue[][] => database.selectArrays(sql);
-  const [[createdAt, settings, models, decks] = []] = selectRows('SELECT crt, conf, models, decks FROM col');
+  // `crt` is the creation time in seconds. The other three columns hold JSON, and are only used in schema 11.
+  const [[createdAtSeconds, legacySettings, legacyNoteTypes, legacyDecks] = []] = selectRows(
+    'SELECT crt, conf, models, decks FROM col',
+  );
   const isLegacy = selectRows("SELECT 1 FROM sqlite_schema WHERE name = 'notetypes'").length === 0;
   const readSetting = (key: 'creationOffset' | 'rollover', fallback: number): number => {
     const value = isLegacy
-      ? (parseJson(settings) as Partial<Record<string, number>>)[key]
+      ? (parseJson(legacySettings) as Partial<Record<string, number>>)[key]
       : selectRows(`SELECT CAST(val AS text) FROM config WHERE key = '${key}'`)[0]?.[0];
     return Number.isFinite(Number(value ?? Number.NaN)) ? Number(value) : fallback;
   };
   // Anki's offset is in minutes behind UTC, whereas ours is in minutes ahead.
   const offsetMinutes = -readSetting('creationOffset', -now.offset);
   return {
-    firstDay: Math.floor((toNumber(createdAt) * 1000 + offsetMinutes * 60_000) / DAY_MS),
+    firstDay: Math.floor((toNumber(createdAtSeconds) * 1000 + offsetMinutes * 60_000) / DAY_MS),
     rolloverHour: readSetting('rollover', 4) % 24,
-    noteTypes: isLegacy ? parseLegacyNoteTypes(models) : readNoteTypes(selectRows),
+    noteTypes: isLegacy ? parseLegacyNoteTypes(legacyNoteTypes) : readNoteTypes(selectRows),
     deckNames: new Map(
       isLegacy
-        ? Object.entries(parseJson(decks) as Record<string, { name: string }>).map(([id, { name }]) => [
+        ? Object.entries(parseJson(legacyDecks) as Record<string, { name: string }>).map(([id, { name }]) => [
             Number(id),
             toText(name),
           ])
@@ -83,6 +87,7 @@ async function openDatabase(bytes: Uint8Array): Promise<Database> {
 /** A note type as schema 11 stores it, in JSON. `qfmt` and `afmt` are the question and answer templates. */
 interface LegacyNoteType {
   readonly name: string;
+  /** 0 is a standard note type, and 1 is a cloze type. */
   readonly type: number;
   readonly css?: string;
   readonly flds: readonly { readonly name: string }[];
@@ -109,7 +114,10 @@ const parseLegacyNoteTypes = (models: SqlValue | undefined): AnkiCollection['not
     ),
   );
 
-/** Schema 18 stores each `config` as a protobuf message, and the field numbers come from Anki's `.proto` files. */
+/**
+ * Schema 18 stores each `config` as a protobuf message, with field numbers from Anki's `.proto` files. In a template, 1
+ * is the front and 2 is the back. In a note type, 1 is the kind (1 for cloze) and 3 is the CSS.
+ */
 function readNoteTypes(selectRows: (sql: string) => readonly SqlValue[][]): AnkiCollection['noteTypes'] {
   const parseConfig = (value: SqlValue | undefined): ReturnType<typeof parseProtobufFields> =>
     parseProtobufFields(value instanceof Uint8Array ? value : new Uint8Array());
@@ -136,15 +144,17 @@ function* readNotes(database: Database, deckIds: ReadonlySet<number>): Generator
   // Some tools that generate packages omit the columns that they don't need.
   const columnOrZero = (table: string, name: string): string =>
     database.selectValues(`SELECT name FROM pragma_table_info('${table}')`).includes(name) ? name : '0';
+  // In the review log, an entry's `id` is its time in ms. Ease 0 means a manual change, and type 3 without a factor
+  // means cramming. Neither counts as a review.
   const isCrammingSql = `${columnOrZero('revlog', 'type')} = 3 AND ${columnOrZero('revlog', 'factor')} = 0`;
-  // In the review log, ease 0 means a manual change, and type 3 without a factor means cramming.
   const lastReviewTimes = new Map(
     database
       .selectArrays(`SELECT cid, max(id) FROM revlog WHERE ease > 0 AND NOT (${isCrammingSql}) GROUP BY cid`)
       .map(([cardId, time]) => [cardId, toNumber(time)]),
   );
-  // A manual change (type 4) without a factor resets the card. A card that was exported without its review log still
-  // has its review count in `reps`.
+  // Find the cards that were only scheduled by hand: those with no review since their last reset, and those with no
+  // review at all. A reset is a manual change (type 4) without a factor. We check `reps` too, because a card that was
+  // exported without its review log still has its review count there.
   const lastResetSql = `max(iif(${columnOrZero('revlog', 'type')} = 4 AND ${columnOrZero('revlog', 'factor')} = 0, id, 0))`;
   const manuallyScheduledIds = new Set(
     database.selectValues(`SELECT cid FROM revlog GROUP BY cid HAVING min(ease) = 0 AND (
@@ -152,9 +162,10 @@ function* readNotes(database: Database, deckIds: ReadonlySet<number>): Generator
       OR (max(ease) = 0 AND cid IN (SELECT id FROM cards WHERE ${columnOrZero('cards', 'reps')} = 0)))`),
   );
   const cardsByNote = new Map<SqlValue | undefined, AnkiCard[]>();
-  const sql = `SELECT id, nid, data, ord, ${DECK_SQL}, ${DUE_SQL}, type, queue, ivl, factor, ${columnOrZero('cards', 'flags')} FROM cards
+  // Studied cards come first. New cards (type 0) follow, ordered by `due`, which is their position in the queue.
+  const cardsSql = `SELECT id, nid, data, ord, ${DECK_SQL}, ${DUE_SQL}, type, queue, ivl, factor, ${columnOrZero('cards', 'flags')} FROM cards
     ORDER BY iif(type, 0, ${DUE_SQL}), nid, ord`;
-  for (const [id, noteId, data, ...numbers] of database.selectArrays(sql)) {
+  for (const [id, noteId, data, ...numbers] of database.selectArrays(cardsSql)) {
     const [ord = 0, deck = 0, due = 0, type = 0, queue = 0, intervalDays = 0, factor = 0, flags = 0] =
       numbers.map(toNumber);
     const cards = cardsByNote.get(noteId) ?? [];
@@ -162,6 +173,7 @@ function* readNotes(database: Database, deckIds: ReadonlySet<number>): Generator
     const lastReviewAt = lastReviewTimes.get(id) ?? 0;
     cards.push({
       id: toNumber(id),
+      // The flag's colour is in the lowest three bits.
       flag: flags & 7,
       ord,
       deck,

@@ -6,6 +6,10 @@ import { getBytesFields, parseProtobufFields, getNumberField, getStringField } f
 
 configure({ useWebWorkers: false });
 
+/**
+ * `notPackage` means that the ZIP file has no Anki database, `newerPackage` that its format is too new for us, and
+ * `unreadable` that the browser couldn't read the file.
+ */
 export type PackageError =
   | 'notPackage'
   | 'damagedPackage'
@@ -25,7 +29,7 @@ export class PackageReadError extends Error {
 }
 
 export interface PackageArchive {
-  /** Reads the SQLite database. */
+  /** Reads the bytes of the SQLite database. Throws a `PackageReadError` if it's too large. */
   readonly collection: () => Promise<Uint8Array>;
   /** Reads an image or sound. Resolves to `undefined` if the package doesn't have it, or `null` if it's too large. */
   readonly readMediaFile: (name: string, maxBytes: number) => Promise<Uint8Array | null | undefined>;
@@ -43,6 +47,7 @@ export async function openArchive(file: Blob): Promise<PackageArchive> {
   const entries = new Map(zipEntries.flatMap((entry) => (entry.directory ? [] : [[entry.filename, entry] as const])));
   const metaEntry = entries.get('meta');
   const mediaListEntry = entries.get('media');
+  // Generations count from 1. Field 1 of the `meta` entry declares it, and otherwise the newest database name decides.
   const declaredGeneration =
     metaEntry && getNumberField(parseProtobufFields((await readEntry(metaEntry, false, 1000)) ?? new Uint8Array()), 1);
   const generation = declaredGeneration || DATABASE_NAMES.findLastIndex((name) => entries.has(name)) + 1;
@@ -50,6 +55,7 @@ export async function openArchive(file: Blob): Promise<PackageArchive> {
   if (generation > DATABASE_NAMES.length) throw new PackageReadError('newerPackage');
   const databaseEntry = entries.get(DATABASE_NAMES[generation - 1] ?? '');
   if (databaseEntry === undefined) throw new PackageReadError('damagedPackage');
+  // Generation 3 compresses its entries with zstd, and its media list is protobuf instead of JSON.
   const hasZstd = generation === 3;
   const entryNamesByMediaName = parseMediaList(
     mediaListEntry && (await readEntry(mediaListEntry, hasZstd, MAX_MEDIA_LIST_BYTES)),
@@ -71,6 +77,7 @@ export async function openArchive(file: Blob): Promise<PackageArchive> {
 /** Maps the name that notes use for each image or sound to the name of its ZIP entry. */
 function parseMediaList(list: Uint8Array | null | undefined, isProtobuf: boolean): ReadonlyMap<string, string> {
   if (!list?.length) return new Map();
+  // Entries are named "0", "1" and so on. The protobuf list has one message per entry, with the media name in field 1.
   const pairs = isProtobuf
     ? getBytesFields(parseProtobufFields(list), 1).map(
         (message, index) => [String(index), getStringField(parseProtobufFields(message), 1)] as const,

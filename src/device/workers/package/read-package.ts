@@ -14,6 +14,7 @@ export interface PackageReadOptions {
   readonly file: Blob;
   /** The names of the decks that the learner has deselected. */
   readonly leftOutDecks: readonly string[];
+  /** The images found the last time this package was read. */
   readonly knownImages: readonly NamedImage[];
   readonly now: Instant;
 }
@@ -27,7 +28,10 @@ export interface PackageDeck {
 export interface PackageCards extends FileCards {
   /** Every deck that has cards, sorted by name. */
   readonly decks: readonly PackageDeck[];
-  /** True if the selected decks have too many cards. None are read then, and the learner can select fewer decks. */
+  /**
+   * True if the selected decks have too many cards. In that case no cards are read, and the learner is asked to select
+   * fewer decks.
+   */
   readonly isTooMany: boolean;
   readonly images: readonly NamedImage[];
   /** The names of the images that are too large to import. */
@@ -46,14 +50,19 @@ export async function readPackage(
     const allDecks = listDecks(collection);
     const excludedNames = new Set(leftOutDecks);
     const selectedDecks = allDecks.filter(({ name }) => !excludedNames.has(name));
-    const totalCardCount = selectedDecks.reduce((sum, { cards }) => sum + cards, 0);
-    const isTooMany = totalCardCount > MAX_IMPORT_CARDS;
+    const totalCardCount = selectedDecks.reduce((sum, { cards: cardCount }) => sum + cardCount, 0);
+    const exceedsCardLimit = totalCardCount > MAX_IMPORT_CARDS;
     const {
       find: findImage,
       found: getFoundImages,
       tooLarge: getLargeImageNames,
     } = createImageFinder(archive.readMediaFile, knownImages);
-    const context = { collection, now, findImage, decks: new Set(isTooMany ? [] : selectedDecks.map(({ id }) => id)) };
+    const context = {
+      collection,
+      now,
+      findImage,
+      decks: new Set(exceedsCardLimit ? [] : selectedDecks.map(({ id }) => id)),
+    };
     const cards: FileCard[] = [];
     const warnings: ImportWarning[] = [];
     let noteNumber = 0;
@@ -68,7 +77,7 @@ export async function readPackage(
       cards,
       remarks: condenseWarnings(warnings),
       declaredName: findCommonDeckName(selectedDecks.map(({ name }) => name)),
-      isTooMany,
+      isTooMany: exceedsCardLimit,
       images: getFoundImages(),
       largeImages: getLargeImageNames(),
       decks: allDecks.map(({ name, cards: cardCount }) => ({ name, cards: cardCount })),

@@ -43,7 +43,10 @@ export interface AnkiCard {
   readonly ord: number;
   /** The ID of the card's home deck, even while the card is in a filtered deck. */
   readonly deck: number;
-  /** The due date in the home deck: days since `firstDay`, or UTC seconds while the card is in the learning steps. */
+  /**
+   * The due date in the home deck: days since `firstDay`, or UTC seconds while the card is in the learning steps. For a
+   * new card, it's a position in the queue.
+   */
   readonly due: number;
   /** 0 is new, 1 is learning, 2 is review and 3 is relearning. */
   readonly type: number;
@@ -53,13 +56,16 @@ export interface AnkiCard {
   readonly factor: number;
   /** JSON that holds the card's memory state if the learner uses FSRS. */
   readonly data: string;
-  /** UTC ms, or 0 if the package has no review log. */
+  /** UTC ms, or 0 if the package's review log has no review of this card. */
   readonly lastReviewAt: number;
   /** True if the card has only been rescheduled manually, and not reviewed, since it was created or last reset. */
   readonly isOnlyMovedByHand?: boolean;
 }
 
-/** Tags can't contain spaces or commas. Every collection has a deck called Default, so that name isn't worth a tag. */
+/**
+ * Converts a deck's name to a tag, which can't contain spaces or commas. Returns '' for Default, because every
+ * collection has a deck with that name.
+ */
 export const deckNameToTag = (name: string): string =>
   name === 'Default'
     ? ''

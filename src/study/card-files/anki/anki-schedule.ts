@@ -9,9 +9,9 @@ import type { AnkiCard, AnkiCollection } from './anki-collection.ts';
 const TIMESTAMP_THRESHOLD = 1e9;
 
 /**
- * Whether a card was given a due date without being reviewed, so it has no memory state. With FSRS, Anki leaves the
- * interval of such a card at 0. Without FSRS, it sets the interval to the delay, and only the card's history shows the
- * difference.
+ * Whether a card was given a due date without being reviewed, so it's a review card (type 2) with no stability (`s`).
+ * With FSRS, Anki leaves the interval of such a card at 0. Without FSRS, it sets the interval to the delay, and only
+ * the card's history shows the difference.
  */
 export function isScheduledWithoutReview({
   type,
@@ -24,7 +24,7 @@ export function isScheduledWithoutReview({
   return type === 2 && isUnreviewed && parseCardData(data)['s'] === undefined;
 }
 
-/** Returns `null` for a new card. */
+/** Returns `null` for a new card, or one that was scheduled without being reviewed. */
 export function convertAnkiSchedule(
   card: AnkiCard,
   { firstDay, rolloverHour }: AnkiCollection,
@@ -43,6 +43,8 @@ export function convertAnkiSchedule(
     decay = 0.5,
   } = parseCardData(card.data);
   const reviewedAt = lastReviewSeconds === undefined ? card.lastReviewAt : lastReviewSeconds * 1000;
+  // Without a review time, assume that it was one interval before the due day, or one day for a card that's in
+  // learning.
   const lastDay = reviewedAt > 0 ? toAnkiDay(reviewedAt) : dueDay - (card.type === 2 ? intervalDays : 1);
   const stability =
     storedStability ??

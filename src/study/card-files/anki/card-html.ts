@@ -16,7 +16,7 @@ export interface CardHtml {
   /** The names of the fields that appear on either side. */
   readonly fields: readonly string[];
   readonly hasScript: boolean;
-  /** True if every field on the front is empty. Anki doesn't show such a card. */
+  /** True if every field on the front is empty and the front has no script. Anki doesn't show such a card. */
   readonly isEmpty: boolean;
 }
 
@@ -25,7 +25,7 @@ interface FieldValues {
   readonly values: ReadonlyMap<string, string>;
   /** The names of the fields that aren't empty. */
   readonly filledFields: ReadonlySet<string>;
-  /** The cloze number to render. Only set if the note's clozes don't all share one card text. */
+  /** The cloze number to render. If absent, all clozes are rendered. */
   readonly gap?: number;
 }
 
@@ -35,11 +35,12 @@ export function renderCardHtml(
   design: NoteTypeDesign,
   fieldValues: FieldValues,
 ): CardHtml {
+  // Anki treats `c1`, `c2` and so on as a filled field on the card with that number, so `{{#c1}}` works.
   const isFilled = (field: string): boolean => field === `c${design.number}` || fieldValues.filledFields.has(field);
-  const hasText = (segment: TemplateSegment): boolean =>
+  const hasContent = (segment: TemplateSegment): boolean =>
     typeof segment === 'string' || segment.field === 'FrontSide' || isFilled(segment.field);
-  const frontSegments = resolveConditionals(front, isFilled).filter(hasText);
-  const backSegments = resolveConditionals(back, isFilled).filter(hasText);
+  const frontSegments = resolveConditionals(front, isFilled).filter(hasContent);
+  const backSegments = resolveConditionals(back, isFilled).filter(hasContent);
   const layout = getCardLayout(frontSegments, backSegments, design);
   const renderSide = ({ segments, styling }: SideLayout, isFront: boolean): SideHtml => ({
     html: segments
@@ -61,6 +62,9 @@ export function renderCardHtml(
 
 export const isEmptyField = (html: string): boolean => html.replaceAll(/<\/?(?:br|div) ?\/?>/gi, '').trim() === '';
 
+/**
+ * Applies Anki's filters to a field. Unknown filters are ignored. Clozes aren't hidden here, but stay as cloze syntax.
+ */
 function renderField(
   { field, filters }: FieldReplacement,
   { values, gap: clozeNumber }: FieldValues,

@@ -1,6 +1,10 @@
 /**
- * Decides which parts of its templates a card shows. In Anki, the back of a card replaces the front, so it usually
- * repeats it. Our cards show the answer below the question, so we remove that repetition from the back.
+ * Decides which parts of an Anki template appear on the card. In Anki, the back of a card replaces the front, so it
+ * usually repeats it. Our cards show the answer below the question, so we remove that repetition from the back.
+ *
+ * A side is a list of segments, each of which is literal HTML or a field's placeholder. `template-parts.ts` parses them
+ * into a tree of parts, whose leaves are text, fields and childless elements. We select the leaves to keep, and turn
+ * those back into segments.
  */
 import type { ParsedStylesheet, StyleContext } from '../css-rules.ts';
 import { type TemplateLeaf, serialiseTemplateParts, parseTemplateParts } from './template-parts.ts';
@@ -16,7 +20,7 @@ interface CardLayout {
   readonly back: SideLayout;
 }
 
-/** The note type's styling and behaviour, which apply to its templates. */
+/** The note type's styling and behaviour, plus the number of the card that's being laid out. */
 export interface NoteTypeDesign {
   readonly sheet: ParsedStylesheet;
   /** Whether a script or a tap could reveal content that's initially hidden. */
@@ -29,6 +33,7 @@ export interface NoteTypeDesign {
 
 const MAX_CACHED_LAYOUTS = 200;
 
+/** Returns the segments to show on each side. The result is cached, since most notes of a type have the same layout. */
 export function getCardLayout(
   frontSegments: readonly TemplateSegment[],
   backSegments: readonly TemplateSegment[],
@@ -40,68 +45,76 @@ export function getCardLayout(
   return layout;
 }
 
-const isFrontSide = (segment: TemplateSegment | undefined): boolean =>
+const isFrontSidePlaceholder = (segment: TemplateSegment | undefined): boolean =>
   typeof segment === 'object' && segment.field === 'FrontSide';
+/** Identifies a field together with its filters, as in "Text:cloze". Returns '' for a leaf without a field. */
 const getFieldKey = ({ field }: TemplateLeaf): string => (field ? [field.field, ...field.filters].join(':') : '');
 const collectFieldNames = (leaves: readonly TemplateLeaf[]): ReadonlySet<string> =>
   new Set(leaves.flatMap(({ field }) => field?.field ?? []));
 const hasFilter = ({ field }: TemplateLeaf, filter: string): boolean => field?.filters.includes(filter) === true;
-/** Whether the learner would type or reveal this field on the front. We show such fields on the back instead. */
+/** True for `{{type:…}}` and `{{hint:…}}`, which Anki has the learner type or reveal. We move them to the back. */
 const belongsOnBack = (leaf: TemplateLeaf): boolean => hasFilter(leaf, 'type') || hasFilter(leaf, 'hint');
 
 function computeLayout(
   frontSegments: readonly TemplateSegment[],
   backSegments: readonly TemplateSegment[],
-  { sheet, canRevealHidden, number }: NoteTypeDesign,
+  { sheet: stylesheet, canRevealHidden, number: cardNumber }: NoteTypeDesign,
 ): CardLayout {
   // The elements that Anki puts around a card, which the note type's CSS may select.
-  const outer = [['html'], ['body', '.card', `.card${number}`], ['div', '#qa']].map((keys) => new Set(keys));
-  const styling = { sheets: [sheet], outer };
-  const frontSideIndex = backSegments.findIndex(isFrontSide);
+  const ancestors = [['html'], ['body', '.card', `.card${cardNumber}`], ['div', '#qa']].map(
+    (selectorKeys) => new Set(selectorKeys),
+  );
+  const styling = { sheets: [stylesheet], outer: ancestors };
+  const frontSideIndex = backSegments.findIndex(isFrontSidePlaceholder);
   const front = parseTemplateParts(
-    frontSegments.filter((segment) => !isFrontSide(segment)),
+    frontSegments.filter((segment) => !isFrontSidePlaceholder(segment)),
     styling,
   );
-  // Expand the first `{{FrontSide}}` to a copy of the front, between two markers so that we can find it again.
+  // Expand the first `{{FrontSide}}` to a copy of the front, and drop any others. The placeholder itself goes before
+  // and after the copy, so that `removeRepeatedFront` can find it.
   const back = parseTemplateParts(
     backSegments.flatMap((segment, index) => {
       if (index === frontSideIndex) return [segment, ...frontSegments, segment];
-      return isFrontSide(segment) ? [] : [segment];
+      return isFrontSidePlaceholder(segment) ? [] : [segment];
     }),
     styling,
   );
   const questionLeaves = selectQuestionLeaves(front.leaves);
   const clozeFields = collectFieldNames(questionLeaves.filter((leaf) => hasFilter(leaf, 'cloze')));
+  // Our cards reveal a cloze in the question itself, so the back doesn't need its own copy of the cloze field.
   const backEntries = [...removeRepeatedFront(back.leaves, questionLeaves)].filter(
     ([leaf]) => !(hasFilter(leaf, 'cloze') && clozeFields.has(leaf.field?.field ?? '')),
   );
   const visibleBackLeaves = backEntries.flatMap(([leaf]) => (leaf.cover ? [] : leaf));
   const shownFields = new Set(collectFieldNames([...questionLeaves, ...visibleBackLeaves]));
-  const needsAnswer = clozeFields.size === 0 && collectFieldNames(visibleBackLeaves).size === 0;
+  const backLacksAnswer = clozeFields.size === 0 && collectFieldNames(visibleBackLeaves).size === 0;
+  // Whether a leaf has a field that isn't shown yet but should be. A hidden field only counts if the learner could
+  // reveal it in Anki, or if there'd be no answer otherwise. The result changes as `shownFields` grows below.
   const shouldAddField = ({ field, cover }: TemplateLeaf): boolean =>
     field !== undefined &&
-    !isFrontSide(field) &&
+    !isFrontSidePlaceholder(field) &&
     !shownFields.has(field.field) &&
-    (!cover || cover.isCollapsible || canRevealHidden || needsAnswer);
-  // Backs often hide extra fields behind buttons, but our cards show them straight away.
+    (!cover || cover.isCollapsible || canRevealHidden || backLacksAnswer);
+  // Backs often hide extra fields behind buttons. Reveal every collapsed `<details>`, and any other hidden container
+  // that has a field to add.
   const revealedContainers = new Set(
     backEntries.flatMap(([leaf]) => (leaf.cover?.isCollapsible || shouldAddField(leaf) ? [leaf.cover] : [])),
   );
   const answerLeaves = new Map(backEntries.filter(([{ cover }]) => !cover || revealedContainers.has(cover)));
   for (const field of collectFieldNames([...answerLeaves.keys()])) shownFields.add(field);
   // Append any fields that still aren't shown, such as a hint from the front.
-  const extras: TemplateSegment[] = [];
+  const extraSegments: TemplateSegment[] = [];
   for (const leaf of [...front.leaves, ...back.leaves]) {
     if (!shouldAddField(leaf)) continue;
     shownFields.add(leaf.field?.field ?? '');
-    extras.push('<div>', ...leaf.pieces, '</div>');
+    extraSegments.push('<div>', ...leaf.pieces, '</div>');
   }
   return {
     front: {
       segments: serialiseTemplateParts(front.parts, new Map(questionLeaves.map((leaf) => [leaf, leaf.pieces]))),
       styling: front.styling,
     },
-    back: { segments: [...serialiseTemplateParts(back.parts, answerLeaves), ...extras], styling: back.styling },
+    back: { segments: [...serialiseTemplateParts(back.parts, answerLeaves), ...extraSegments], styling: back.styling },
   };
 }
 
@@ -112,6 +125,7 @@ function computeLayout(
 function selectQuestionLeaves(leaves: readonly TemplateLeaf[]): readonly TemplateLeaf[] {
   const candidates = leaves.filter((leaf) => !belongsOnBack(leaf));
   const clozeLeaves = candidates.filter(({ field }) => field && isClozeReplacement(field));
+  // Anki's special fields, such as `Deck`, don't count as a question.
   const noteFieldLeaves = candidates.filter(
     ({ field }) => field && !/^(?:Tags|Type|Deck|Subdeck|Card|CardID|CardFlag)$/.test(field.field),
   );
@@ -123,40 +137,46 @@ function selectQuestionLeaves(leaves: readonly TemplateLeaf[]): readonly Templat
 /**
  * Returns the back's leaves and their segments, without the `{{FrontSide}}` copy or any leading part that repeats the
  * front.
+ *
+ * If the back has a divider (`<hr id=answer>`) with no new field above it, everything up to the divider is dropped.
+ * Otherwise the repetition ends with the last of the leading fields that the question also has.
  */
 function removeRepeatedFront(
   backLeaves: readonly TemplateLeaf[],
   questionLeaves: readonly TemplateLeaf[],
 ): ReadonlyMap<TemplateLeaf, readonly TemplateSegment[]> {
-  const copyStart = backLeaves.findIndex(({ field }) => isFrontSide(field));
-  const copyEnd = backLeaves.findLastIndex(({ field }) => isFrontSide(field));
+  const copyStart = backLeaves.findIndex(({ field }) => isFrontSidePlaceholder(field));
+  const copyEnd = backLeaves.findLastIndex(({ field }) => isFrontSidePlaceholder(field));
+  // Remove the copy, but keep the placeholder at `copyStart` to mark where it was.
   const leaves = backLeaves.filter((_, index) => index <= copyStart || index > copyEnd);
-  const answerLineIndex = leaves.findIndex(({ isAnswerLine }) => isAnswerLine);
-  const unrepeatedFields = questionLeaves.map(getFieldKey).filter(Boolean);
+  const dividerIndex = leaves.findIndex(({ isAnswerLine }) => isAnswerLine);
+  const questionFieldsToMatch = questionLeaves.map(getFieldKey).filter(Boolean);
   let lastRepeatedIndex = -1;
   let hasNewField = false;
-  for (const [index, leaf] of leaves.slice(0, answerLineIndex < 0 ? undefined : answerLineIndex).entries()) {
+  // Scan the visible fields above the divider, if any, and stop at the first one that isn't in the question.
+  for (const [index, leaf] of leaves.slice(0, dividerIndex < 0 ? undefined : dividerIndex).entries()) {
     if (!leaf.field || (leaf.cover && index !== copyStart)) continue;
-    const fieldIndex = unrepeatedFields.indexOf(getFieldKey(leaf));
+    const fieldIndex = questionFieldsToMatch.indexOf(getFieldKey(leaf));
     hasNewField = fieldIndex < 0 && index !== copyStart;
     if (hasNewField) break;
     lastRepeatedIndex = index;
-    if (index === copyStart && answerLineIndex < 0) break;
-    if (fieldIndex >= 0 && answerLineIndex < 0) unrepeatedFields.splice(fieldIndex, 1);
+    // Without a divider, the repetition ends at the copy, and each of the question's fields can only be repeated once.
+    if (index === copyStart && dividerIndex < 0) break;
+    if (fieldIndex >= 0 && dividerIndex < 0) questionFieldsToMatch.splice(fieldIndex, 1);
   }
-  if (answerLineIndex >= 0 && !hasNewField) lastRepeatedIndex = answerLineIndex;
+  if (dividerIndex >= 0 && !hasNewField) lastRepeatedIndex = dividerIndex;
   // The back of "{{A}} or {{B}}?" may consist of just one of those fields, which is then the answer, not a repetition.
-  const isChoice =
-    answerLineIndex < 0 &&
+  const isEitherOrQuestion =
+    dividerIndex < 0 &&
     copyStart < 0 &&
     !hasNewField &&
-    unrepeatedFields.length > 0 &&
+    questionFieldsToMatch.length > 0 &&
     !questionLeaves.some((leaf) => hasFilter(leaf, 'cloze'));
-  if (isChoice) lastRepeatedIndex = -1;
+  if (isEitherOrQuestion) lastRepeatedIndex = -1;
   const remainingLeaves = new Map(
     leaves
       .slice(lastRepeatedIndex + 1)
-      .flatMap((leaf) => (isFrontSide(leaf.field) ? [] : [[leaf, leaf.pieces] as const])),
+      .flatMap((leaf) => (isFrontSidePlaceholder(leaf.field) ? [] : [[leaf, leaf.pieces] as const])),
   );
   const lastRepeatedLeaf = leaves[lastRepeatedIndex];
   if (lastRepeatedLeaf?.field && lastRepeatedIndex !== copyStart) {
@@ -170,7 +190,10 @@ function removeRepeatedFront(
   return remainingLeaves;
 }
 
-/** Removes repeated text after the question's last field, such as the question mark in "What is {{Term}}?". */
+/**
+ * Removes the text at the start of `remainingLeaves` that repeats the question's ending, such as the question mark in
+ * "What is {{Term}}?". `questionEnding` is the question's leaves after the last repeated field.
+ */
 function dropRepeatedEnding(
   remainingLeaves: Map<TemplateLeaf, readonly TemplateSegment[]>,
   questionEnding: readonly TemplateLeaf[],
@@ -186,6 +209,7 @@ function dropRepeatedEnding(
     ) {
       return;
     }
+    // This leaf continues differently, so trim the repeated part and stop.
     if (text !== questionText) {
       return void remainingLeaves.set(leaf, [text.slice(questionText.trimEnd().length), ...leaf.pieces.slice(1)]);
     }

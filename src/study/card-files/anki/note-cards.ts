@@ -29,6 +29,7 @@ export interface NoteReadContext {
   readonly now: Instant;
 }
 
+/** A `NoteText` whose HTML has been converted to our card text formats. */
 interface ParsedNoteText extends Omit<NoteText, 'front' | 'back'> {
   readonly front: ParsedSide;
   readonly back: ParsedSide;
@@ -39,7 +40,10 @@ interface ParsedNoteText extends Omit<NoteText, 'front' | 'back'> {
   readonly exported: string;
 }
 
-/** `noteNumber` is the note's position in the package, counting from 1. */
+/**
+ * Returns the note's card texts that have a card in a selected deck. `noteNumber` is the note's position in the
+ * package, counting from 1.
+ */
 export async function readNoteCards(
   note: PackageNote,
   noteNumber: number,
@@ -47,51 +51,55 @@ export async function readNoteCards(
 ): Promise<FileCards> {
   const noteType = context.collection.noteTypes.get(note.type);
   const firstField = parseField(note.fields[0] ?? '', true).unescaped;
+  // Warnings refer to a table row, so make one up that shows the note's number and the start of its first field.
   const row = { number: noteNumber, line: 0, cells: [firstField.slice(0, 200)] };
   if (noteType === undefined) return { cards: [], remarks: [{ row, kind: 'noTemplate' }] };
   if (isOcclusion(note, noteType)) return { cards: [], remarks: [{ row, kind: 'occlusion' }] };
-  const texts: ParsedNoteText[] = [];
-  for (const text of buildNoteTexts(note, noteType, context.collection)) {
-    texts.push(await parseNoteText(text, note, noteType, context));
+  const noteTexts: ParsedNoteText[] = [];
+  for (const unparsedText of buildNoteTexts(note, noteType, context.collection)) {
+    noteTexts.push(await parseNoteText(unparsedText, note, noteType, context));
   }
-  const split = await buildSplit(texts, note, noteType, firstField, context);
+  const split = await buildSplit(noteTexts, note, noteType, firstField, context);
   const cards: FileCard[] = [];
   const warnings: ImportWarning[] = [];
-  for (const text of mergeMirroredTemplates(texts)) {
-    if (![...text.cards.values()].some(({ deck }) => context.decks.has(deck))) continue;
+  for (const noteText of mergeMirroredTemplates(noteTexts)) {
+    if (![...noteText.cards.values()].some(({ deck }) => context.decks.has(deck))) continue;
     // Each card text gets its own row object, because later steps tell rows apart by object identity.
     const cardRow = { ...row };
-    const cardText = buildCardText(text, note, noteType, context);
-    const expandedText = text.collapsibleQuestion
-      ? buildCardText({ ...text, collapsibleQuestion: null }, note, noteType, context)
+    const cardText = buildCardText(noteText, note, noteType, context);
+    // The same card with its collapsed sections left in the question, as earlier releases imported it.
+    const expandedText = noteText.collapsibleQuestion
+      ? buildCardText({ ...noteText, collapsibleQuestion: null }, note, noteType, context)
       : cardText;
-    const skipReason = findSkipReason(text, cardText, noteType);
+    const skipReason = findSkipReason(noteText, cardText, noteType);
     const card = {
-      identity: text.identity,
+      identity: noteText.identity,
       hasId: true,
-      formerIdentities: listFormerIdentities(text, note, noteType, firstField),
+      formerIdentities: listFormerIdentities(noteText, note, noteType, firstField),
       ...(split && { split }),
-      ...(text.cards.get('front')?.ord === 1 && { backOf: note.guid }),
+      // A card of the second template (`ord` 1) may be the reverse of the first, whose identity is the GUID.
+      ...(noteText.cards.get('front')?.ord === 1 && { backOf: note.guid }),
       ...(cardText.isReversed && { backIdentity: `${note.guid}\n1` }),
       text: cardText,
-      ...(text.collapsibleQuestion && { formerText: expandedText }),
-      schedules: convertSchedules(text, cardText, context),
+      ...(noteText.collapsibleQuestion && { formerText: expandedText }),
+      schedules: convertSchedules(noteText, cardText, context),
     };
+    // A card without an answer travels with its warning, so that the learner can import it anyway. Other skip reasons
+    // are reported once per note, because several templates often fail for the same reason.
     if (skipReason === 'noAnswer') warnings.push({ row: cardRow, kind: skipReason, card });
-    // Several templates of a note often fail for the same reason.
     else if (!warnings.some(({ kind }) => kind === skipReason)) {
-      warnings.push(...buildWarnings(text, expandedText, cardRow, skipReason));
+      warnings.push(...buildWarnings(noteText, expandedText, cardRow, skipReason));
     }
     if (skipReason !== null) continue;
     cards.push({ ...card, row: cardRow });
     warnings.push(
-      ...buildCollapsibleWarnings(cardRow, text.collapsibleQuestion, text.backHtml, expandedText, cardText),
+      ...buildCollapsibleWarnings(cardRow, noteText.collapsibleQuestion, noteText.backHtml, expandedText, cardText),
     );
   }
   const [firstCard] = cards;
   if (firstCard) {
     warnings.push(
-      ...findUnshownFields(note, noteType, texts).map(
+      ...findUnshownFields(note, noteType, noteTexts).map(
         (detail) => ({ row: firstCard.row, kind: 'field', detail }) as const,
       ),
     );
@@ -101,38 +109,38 @@ export async function readNoteCards(
 
 /** Lists the identities that the card would have in a text export without GUIDs, with and without its note type. */
 function listFormerIdentities(
-  text: ParsedNoteText,
+  noteText: ParsedNoteText,
   note: PackageNote,
   noteType: NoteType,
   firstField: string,
 ): readonly string[] {
-  const fronts = text.identity === note.guid && firstField !== '' ? [firstField] : [];
-  return [...new Set([...fronts, text.exported])]
+  const fronts = noteText.identity === note.guid && firstField !== '' ? [firstField] : [];
+  return [...new Set([...fronts, noteText.exported])]
     .filter(Boolean)
     .flatMap((front) => [`${noteType.name}\n${front}`, `\n${front}`]);
 }
 
 /** For a note that earlier releases imported as a single card text, returns the data needed to keep it that way. */
 async function buildSplit(
-  texts: readonly ParsedNoteText[],
+  noteTexts: readonly ParsedNoteText[],
   note: PackageNote,
   noteType: NoteType,
   firstField: string,
   context: NoteReadContext,
 ): Promise<IncomingCard['split']> {
-  if (!texts[0]?.whole) return undefined;
-  const parsedWhole = await parseNoteText(texts[0].whole, note, noteType, context);
-  const text = buildCardText(parsedWhole, note, noteType, context);
+  if (!noteTexts[0]?.whole) return undefined;
+  const parsedWhole = await parseNoteText(noteTexts[0].whole, note, noteType, context);
+  const cardText = buildCardText(parsedWhole, note, noteType, context);
   const formerIdentities = listFormerIdentities(parsedWhole, note, noteType, firstField);
   return {
     whole: {
       identity: note.guid,
       hasId: true,
       formerIdentities,
-      text,
-      schedules: convertSchedules(parsedWhole, text, context),
+      text: cardText,
+      schedules: convertSchedules(parsedWhole, cardText, context),
     },
-    laterParts: texts.slice(1).map(({ identity }) => identity),
+    laterParts: noteTexts.slice(1).map(({ identity }) => identity),
   };
 }
 
@@ -143,22 +151,30 @@ const isOcclusion = ({ fields }: PackageNote, noteType: NoteType): boolean =>
   noteType.fields.includes('Question Mask');
 
 /** Returns the names of the fields whose content doesn't appear on any of the note's cards. */
-function findUnshownFields(note: PackageNote, noteType: NoteType, texts: readonly ParsedNoteText[]): readonly string[] {
+function findUnshownFields(
+  note: PackageNote,
+  noteType: NoteType,
+  noteTexts: readonly ParsedNoteText[],
+): readonly string[] {
   const usedFields = new Set([
-    ...texts.flatMap(({ fields }) => fields),
+    ...noteTexts.flatMap(({ fields }) => fields),
     ...parseNoteType(noteType).conditionOnlyFields,
   ]);
   let visibleText: string | undefined;
   return note.fields.flatMap((field, index) => {
     const name = noteType.fields[index] ?? `number ${index + 1}`;
     if (usedFields.has(name) || field === '') return [];
-    visibleText ??= texts.map(({ front, back }) => `${front.plain.text} ${back.plain.text}`).join(' ');
+    visibleText ??= noteTexts.map(({ front, back }) => `${front.plain.text} ${back.plain.text}`).join(' ');
     return /<img|\[sound:/.test(field) || findLostWords(stripHtmlMarkup(field), visibleText).length > 0 ? name : [];
   });
 }
 
+/**
+ * Parses the HTML of both sides. If the first template leaves a side blank without its scripts, this uses the note's
+ * fields directly instead.
+ */
 async function parseNoteText(
-  text: NoteText,
+  noteText: NoteText,
   note: PackageNote,
   noteType: NoteType,
   { findImage }: NoteReadContext,
@@ -167,7 +183,7 @@ async function parseNoteText(
   const parseSide = ({ html, styling }: SideHtml): Promise<ParsedSide> =>
     parseHtmlSide(noteType.isCloze ? html : html.replaceAll(/\{(?=\{c\d)/g, '{<!-- -->'), findImage, styling);
   const parseSides = async (html: Pick<CardHtml, 'front' | 'back' | 'fields'>): Promise<ParsedNoteText> => ({
-    ...text,
+    ...noteText,
     fields: html.fields,
     front: await parseSide(html.front),
     back: await parseSide(html.back),
@@ -177,30 +193,30 @@ async function parseNoteText(
     backHtml: html.back.html,
     exported: parseField(html.front.html, true).unescaped,
   });
-  const parsed = await parseSides(text);
+  const parsed = await parseSides(noteText);
   const isBlank = (side: ParsedSide): boolean => isEmptySide(side) && side.lost.length === 0;
   const needsScript = parsed.hasScript && (isBlank(parsed.front) || (isBlank(parsed.back) && !noteType.isCloze));
-  return needsScript && text.identity === note.guid ? parseSides(buildFallbackHtml(note, noteType)) : parsed;
+  return needsScript && noteText.identity === note.guid ? parseSides(buildFallbackHtml(note, noteType)) : parsed;
 }
 
 /** If the second template swaps the first one's question and answer, the two become a single reversed card text. */
-function mergeMirroredTemplates(texts: readonly ParsedNoteText[]): readonly ParsedNoteText[] {
-  const [firstText, secondText, ...rest] = texts;
+function mergeMirroredTemplates(noteTexts: readonly ParsedNoteText[]): readonly ParsedNoteText[] {
+  const [firstText, secondText, ...rest] = noteTexts;
   const firstCard = firstText?.cards.get('front');
   const secondCard = secondText?.cards.get('front');
-  if (!firstText || !secondText || firstCard?.ord !== 0 || secondCard?.ord !== 1) return texts;
+  if (!firstText || !secondText || firstCard?.ord !== 0 || secondCard?.ord !== 1) return noteTexts;
   const getSideText = ({ markdown, plain }: ParsedSide): string => (markdown ?? plain).text;
   if (
     getSideText(firstText.front) !== getSideText(secondText.back) ||
     getSideText(firstText.back) !== getSideText(secondText.front)
   ) {
-    return texts;
+    return noteTexts;
   }
   return [{ ...firstText, cards: new Map([...firstText.cards, ['back', secondCard]]) }, ...rest];
 }
 
 function buildCardText(
-  { front, back, collapsibleQuestion, cards, onlyGaps }: ParsedNoteText,
+  { front, back, collapsibleQuestion, cards, onlyGaps: keptClozeNumbers }: ParsedNoteText,
   note: PackageNote,
   noteType: NoteType,
   { collection }: NoteReadContext,
@@ -218,13 +234,16 @@ function buildCardText(
     ...emptyCardText,
     ...parseExportedTags([...tags], note.guid),
     markup,
-    prompt: onlyGaps ? keepOnlyClozes(parseClozes(prompt), onlyGaps) : prompt,
+    prompt: keptClozeNumbers ? keepOnlyClozes(parseClozes(prompt), keptClozeNumbers) : prompt,
     answer: noteType.isCloze ? stripClozes(answer) : answer,
     isReversed: cards.has('back'),
   };
 }
 
-/** All other clozes get the number 0, which shows their text and doesn't produce a card. */
+/**
+ * Serialises the nodes. Clozes that aren't in `keptNumbers` get the number 0, which shows their text and doesn't
+ * produce a card.
+ */
 const keepOnlyClozes = (nodes: readonly ClozeNode[], keptNumbers: ReadonlySet<number>): string =>
   nodes
     .map((node) => {
@@ -234,25 +253,27 @@ const keepOnlyClozes = (nodes: readonly ClozeNode[], keptNumbers: ReadonlySet<nu
     })
     .join('');
 
+/** Returns the reason why this card text can't be imported, or `null` if it can. `noGap` means that it has no cloze. */
 function findSkipReason(
   { front, back, isEmpty }: ParsedNoteText,
-  text: CardText,
+  cardText: CardText,
   { isCloze }: NoteType,
 ): ImportWarning['kind'] | null {
-  if (isEmpty && !isCloze && text.prompt !== '') return 'emptyFront';
-  if (text.prompt === '') return front.lost.length > 0 ? 'onlyMedia' : 'noQuestion';
-  if (isCloze) return listCardVariants(text)[0] === 'front' ? 'noGap' : null;
-  if (text.answer === '') return back.lost.length > 0 ? 'onlyMedia' : 'noAnswer';
+  if (isEmpty && !isCloze && cardText.prompt !== '') return 'emptyFront';
+  if (cardText.prompt === '') return front.lost.length > 0 ? 'onlyMedia' : 'noQuestion';
+  if (isCloze) return listCardVariants(cardText)[0] === 'front' ? 'noGap' : null;
+  if (cardText.answer === '') return back.lost.length > 0 ? 'onlyMedia' : 'noAnswer';
   return null;
 }
 
+/** Returns one warning for a skipped card text, or the warnings about what an imported one loses. */
 function buildWarnings(
   { front, back, hasScript, cards }: ParsedNoteText,
-  text: CardText,
+  cardText: CardText,
   row: SourceRow,
   skipReason: ImportWarning['kind'] | null,
 ): readonly ImportWarning[] {
-  const variants = new Set(listCardVariants(text));
+  const variants = new Set(listCardVariants(cardText));
   // Anki keeps the card for a deleted cloze until the user runs Empty Cards.
   const deletedClozes = [...cards.keys()]
     .filter((variant) => !variants.has(variant))
@@ -262,19 +283,20 @@ function buildWarnings(
   if (skipReason === 'onlyMedia') return [createMediaWarning(row, skipReason, [...front.lost, ...back.lost])];
   if (skipReason !== null) return [{ row, kind: skipReason }];
   return [
-    ...buildSideWarnings(row, [front, back], text),
+    ...buildSideWarnings(row, [front, back], cardText),
     ...([...cards.values()].some(isScheduledWithoutReview) ? [{ row, kind: 'schedule' } as const] : []),
     ...(deletedClozes === '' ? [] : [{ row, kind: 'emptyCard', detail: deletedClozes } as const]),
     ...(hasScript ? [{ row, kind: 'script' } as const] : []),
   ];
 }
 
+/** Returns a schedule for each card that has a memory state or is suspended. */
 const convertSchedules = (
   { cards }: ParsedNoteText,
-  text: CardText,
+  cardText: CardText,
   { collection, now }: NoteReadContext,
 ): readonly PartSchedule[] =>
-  listCardVariants(text).flatMap((variant) => {
+  listCardVariants(cardText).flatMap((variant) => {
     const card = cards.get(variant);
     const memory = card ? convertAnkiSchedule(card, collection, now) : null;
     return card && (memory || card.isSuspended) ? { part: variant, memory, isSuspended: card.isSuspended } : [];

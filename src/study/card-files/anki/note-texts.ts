@@ -20,10 +20,14 @@ import {
 export interface NoteText extends CardHtml {
   /** The GUID for the first template, as in a text export. Other templates add a number to the GUID. */
   readonly identity: string;
+  /** The Anki cards that this text produces, by direction or cloze number. */
   readonly cards: ReadonlyMap<CardVariant, AnkiCard>;
-  /** The cloze numbers that produce cards from this text. Only set if the note's clozes span several texts. */
+  /** The cloze numbers that produce cards from this text. If absent, they all do. */
   readonly onlyGaps?: ReadonlySet<number>;
-  /** The single card text that earlier releases made from all the clozes, since they gave each one the same back. */
+  /**
+   * The single card text that earlier releases made from all the clozes. Only set if the clozes share a front but their
+   * backs may differ, which those releases ignored.
+   */
   readonly whole?: NoteText;
 }
 
@@ -45,6 +49,7 @@ export function parseNoteType(noteType: NoteType): ParsedNoteType {
     templates,
     conditionOnlyFields: new Set(noteType.fields.filter((name) => isConditionOnlyField(templates.flat(), name))),
     sheet: parseCardStylesheet(noteType.css),
+    // Look for a script, an event handler such as `onclick=`, or a CSS rule that depends on interaction.
     canRevealHidden: sources.some((text) =>
       /<script|\son[a-z]{4,12}=|:(?:hover|checked|target|focus|active)/i.test(text),
     ),
@@ -54,7 +59,7 @@ export function parseNoteType(noteType: NoteType): ParsedNoteType {
   return parsed;
 }
 
-/** Anki tolerates stray commas in a cloze's list of numbers. */
+/** Removes stray commas from a cloze's list of numbers, as in `{{c1,::`, because Anki tolerates them. */
 const normaliseClozeNumbers = (field: string): string =>
   field.replaceAll(/\{\{c([\d,]+)::/g, (match, numberList: string) => {
     const numbers = numberList.split(',').filter(Boolean);
@@ -92,6 +97,7 @@ export function buildNoteTexts(
       CardID: String(card.id),
       CardFlag: `flag${card.flag}`,
     };
+    // This overwrites the previous card's special fields. A note's own field with the same name takes priority.
     for (const [name, text = ''] of Object.entries(specialFields).filter(
       ([specialName]) => !noteFieldNames.has(specialName),
     )) {
@@ -121,6 +127,8 @@ export function buildNoteTexts(
   const [front = [], back = []] = templates[0] ?? [];
   const conditionalClozes = new Set(findConditionalClozes([...front, ...back]));
   const whole = { ...renderCard(firstCard), identity: note.guid, cards: indexByCloze(note.cards) };
+  // All clozes have the same front, unless the template tests for a cloze number or has several cloze fields on the
+  // front.
   const hasSharedFront = conditionalClozes.size === 0 && front.filter(isClozeReplacement).length < 2;
   // Whether a back-only field contains just some of the note's clozes, so that their backs differ.
   const variesByCloze = ({ field }: FieldReplacement): boolean => {
@@ -147,6 +155,7 @@ function groupCardsBySharedText(
   fields: readonly string[],
   conditionalClozes: ReadonlySet<number>,
 ): readonly (readonly [AnkiCard, ...AnkiCard[]])[] {
+  // The values are keys such as " 0 2", which lists the indexes of the fields that contain the cloze.
   const fieldIndexesByCloze = new Map<number, string>();
   for (const [index, field] of fields.entries()) {
     for (const clozeNumber of findClozeNumbers(field)) {
@@ -165,8 +174,8 @@ function groupCardsBySharedText(
 }
 
 /**
- * For a template that shows nothing without its scripts: the first non-empty field is the question, and the rest are
- * the answer.
+ * Builds a card directly from the fields, for a template that shows nothing without its scripts. The first non-empty
+ * field is the question, and the rest are the answer.
  */
 export function buildFallbackHtml(
   { fields }: PackageNote,

@@ -16,7 +16,9 @@ export interface HiddenContainer {
 
 /** Text, a field, or an element without children, such as an image or a horizontal rule. */
 export interface TemplateLeaf {
+  /** The segments that make up the leaf's HTML. */
   readonly pieces: readonly TemplateSegment[];
+  /** The leaf's first field, if any. In an element such as `<img>`, it's inside an attribute. */
   readonly field?: FieldReplacement | undefined;
   /** The outermost element that hides this leaf, if any. */
   readonly cover?: HiddenContainer | undefined;
@@ -24,12 +26,15 @@ export interface TemplateLeaf {
   readonly isAnswerLine?: boolean;
 }
 
+/** A node of the tree: a leaf, or an element with its opening tag, closing tag and children. */
 type TemplatePart =
   | TemplateLeaf
   | { readonly open: readonly TemplateSegment[]; readonly close: string; readonly parts: readonly TemplatePart[] };
 
 export interface TemplateParts {
+  /** The tree's top-level nodes. */
   readonly parts: readonly TemplatePart[];
+  /** All of the tree's leaves, in document order. */
   readonly leaves: readonly TemplateLeaf[];
   readonly styling: StyleContext;
 }
@@ -50,10 +55,14 @@ export function parseTemplateParts(segments: readonly TemplateSegment[], outerSt
   );
   const nodes = parseHtml(htmlChunks.join(''));
   const styling = addEmbeddedStylesheet(nodes, outerStyling);
-  const path: ReadonlySet<string>[] = [...styling.outer];
+  // The selector keys of the element that's being visited and its ancestors, outermost first.
+  const elementPath: ReadonlySet<string>[] = [...styling.outer];
   const leaves: TemplateLeaf[] = [];
+  // After splitting at the delimiter, every second chunk is the index of a field's segment.
   const resolvePlaceholders = (text: string): readonly TemplateSegment[] =>
-    text.split(PLACEHOLDER_DELIMITER).map((part, index) => (index % 2 === 0 ? part : (segments[Number(part)] ?? '')));
+    text
+      .split(PLACEHOLDER_DELIMITER)
+      .map((chunk, index) => (index % 2 === 0 ? chunk : (segments[Number(chunk)] ?? '')));
   const addLeaf = (
     leafSegments: readonly TemplateSegment[],
     cover?: HiddenContainer,
@@ -76,26 +85,29 @@ export function parseTemplateParts(segments: readonly TemplateSegment[], outerSt
     }
     const hasField = (): boolean => getTextContent(node).includes(PLACEHOLDER_DELIMITER);
     if (/^(?:script|style|head|title|rp)$/.test(node.name) || (node.name === 'button' && !hasField())) return [];
-    path.push(getSelectorKeys(node));
-    const isHiddenByStyle = node.name === 'template' || isInvisible(computeElementStyle(node, path, styling.sheets));
+    elementPath.push(getSelectorKeys(node));
+    const isHiddenByStyle =
+      node.name === 'template' || isInvisible(computeElementStyle(node, elementPath, styling.sheets));
     const isCollapsed = isClosedDetails(node);
     // A summary that contains a field is part of the question. Any other summary is just a label for its `<details>`.
     const isQuestionSummary = node.name === 'summary' && outerCover?.isCollapsible === true && hasField();
     const cover = isQuestionSummary
       ? undefined
       : (outerCover ?? (isHiddenByStyle || isCollapsed ? { isCollapsible: !isHiddenByStyle } : undefined));
+    // These elements only matter for their content, so they become plain `<div>`s.
     const name = /^(?:button|template|textarea)$/.test(node.name) ? 'div' : node.name;
     const open = resolvePlaceholders(buildOpeningTag(name, node));
     const close = `</${name}>`;
     const part = LEAF_TAG_PATTERN.test(name)
       ? addLeaf(name === 'br' ? open : [...open, close], cover, name === 'hr' && node.attributes['id'] === 'answer')
       : { open, close, parts: node.children.flatMap((child) => visit(child, cover)) };
-    path.pop();
+    elementPath.pop();
     return [part];
   };
   return { parts: nodes.flatMap((node) => visit(node)), leaves, styling };
 }
 
+/** Drops event handlers (`on…`) and the ID of an `<hr>`, and marks the element as coming from the template. */
 function buildOpeningTag(name: string, { attributes }: HtmlElement): string {
   const keptAttributes = Object.entries(attributes).filter(
     ([key]) => /^(?!on)[\w-]+$/.test(key) && !(name === 'hr' && key === 'id'),

@@ -20,23 +20,26 @@ export type ParsedTemplate = readonly Token[];
  */
 const EMPTY_SCRIPT = '<script></script>';
 
+/** Splits a template into literal text and tags. Comments are removed, and scripts are emptied. */
 export function parseTemplate(template: string): ParsedTemplate {
   // A template that starts with this directive uses `<%` and `%>` instead of braces.
   const ALT_DELIMITER_DIRECTIVE = '{{=<% %>=}}';
   const text = template.trimStart().startsWith(ALT_DELIMITER_DIRECTIVE)
     ? template.replace(ALT_DELIMITER_DIRECTIVE, '').replaceAll('<%', '{{').replaceAll('%>', '}}')
     : template;
+  // The split captures the inside of each tag, so every second chunk is a tag.
   return text
     .replaceAll(/<!--[^]*?(?:-->|$)|(<script)\b[^]*?(?:<\/script>|$)/gi, (_, script?: string) =>
       script ? EMPTY_SCRIPT : '',
     )
     .split(/\{\{\{?([^{}]*)\}\}/)
-    .map((part, index) => (index % 2 === 0 ? part : parseTag(part.trim())));
+    .map((chunk, index) => (index % 2 === 0 ? chunk : parseTag(chunk.trim())));
 }
 
 function parseTag(tag: string): Token {
   const sign = tag[0];
   if (sign === '#' || sign === '^' || sign === '/') return { sign, condition: tag.slice(1).trim() };
+  // In `{{a:b:Field}}`, the field comes last and the filters apply from right to left.
   const [field = '', ...filters] = tag.split(':').reverse();
   return { field, filters: [...new Set(filters)] };
 }
@@ -50,6 +53,7 @@ export function resolveConditionals(
   isFilled: (field: string) => boolean,
 ): readonly TemplateSegment[] {
   const segments: TemplateSegment[] = [];
+  // For each open conditional, whether its content is shown.
   const conditionStack: boolean[] = [];
   const countsByField = new Map<string, number>();
   for (const token of template) {
@@ -83,5 +87,6 @@ export const isConditionOnlyField = (templates: readonly ParsedTemplate[], name:
   );
 };
 
+/** Whether the token is `{{cloze:Field}}`. `{{type:cloze:Field}}` doesn't count, because it's an input box. */
 export const isClozeReplacement = (token: Token): token is FieldReplacement =>
   typeof token !== 'string' && 'filters' in token && token.filters.includes('cloze') && !token.filters.includes('type');
