@@ -10,12 +10,16 @@ import { getLastReviewDay } from './rhythm.ts';
 export interface DueCards {
   /** The course's due cards, in teaching order. */
   readonly course: readonly ReviewCard[];
-  /** The learner's own due cards, most urgent first. */
+  /** The learner's own due cards: those studied here first, then imported ones, each in order of due day. */
   readonly own: readonly ReviewCard[];
-  /** How many own cards are due, including those waiting for the next weekly review. */
+  /** The length of `own` plus the own cards that are waiting for the next weekly review. */
   readonly ownCount: number;
-  /** The keys of the own-card texts that already have a card due or seen today. Their sibling cards have to wait. */
+  /**
+   * The keys of the own-card texts that already have a card due, graded or postponed today. A text's other cards
+   * (siblings) have to wait.
+   */
   readonly busyTexts: ReadonlySet<string>;
+  /** The missed questions to ask again. Their cards are in `course`. */
   readonly missed: readonly MissedQuestion[];
 }
 
@@ -23,12 +27,13 @@ export interface DueCards {
 export const getDueCutoffDay = ({ settings, today }: Collection): StudyDay => getLastReviewDay(settings, today);
 
 /**
- * An imported backlog can be huge, so imported cards are only added while there are fewer than `maxOwnCards` own cards.
+ * Returns the cards that are due on or before the day `dueBy`. An imported backlog can be huge, so imported cards are
+ * only added while there are fewer than `backlogFillLimit` own cards.
  */
 export function gatherDueCards(
   collection: Collection,
   dueBy: StudyDay,
-  maxOwnCards: number,
+  backlogFillLimit: number,
   missed = getDueMisses(collection, dueBy),
 ): DueCards {
   const { today } = collection;
@@ -36,7 +41,7 @@ export function gatherDueCards(
     getOwnCardRows(collection),
     iterateImportedDueDays(collection),
     today,
-    maxOwnCards,
+    backlogFillLimit,
   );
   const isDueByCutoff = (row: ReviewCard): boolean => isDueBy(row, dueBy, today);
   return {
@@ -51,16 +56,16 @@ export function gatherDueCards(
 export const sumDueCards = ({ course, own }: DueCards): number => course.length + own.length;
 
 /**
- * Counts the due cards regardless of the daily limit. It scans the whole imported backlog, so it isn't called on the
- * path to the first card.
+ * Counts the due cards regardless of the daily limit. Missed questions use the normal cutoff day, whatever `dueBy` is.
+ * This scans the whole imported backlog, so it's too slow to call before showing the first card.
  */
 export const countDueCards = (collection: Collection, dueBy = getDueCutoffDay(collection)): number =>
   sumDueCards(gatherDueCards(collection, dueBy, Infinity, getDueMisses(collection, getDueCutoffDay(collection))));
 
 /**
  * Returns the course's due cards in teaching order. A card with a missed question is due whatever its schedule says,
- * even if it has never been started. It gets `dueDay: 0`, making it the most overdue, so that a full review doesn't
- * drop it.
+ * even if it has never been started. That card gets `dueDay: 0`, making it the most overdue, so that it isn't left out
+ * when time is short.
  */
 export function listDueCourseCards(collection: Collection, missed: readonly MissedQuestion[]): readonly ReviewCard[] {
   const { deck, rows, today } = collection;
@@ -80,8 +85,8 @@ const unstartedCardDefaults = {
 };
 
 /**
- * Returns the cards whose last review grade today was Again. That grade promises that the card will return soon, even
- * if the learner leaves the review in between.
+ * Returns the IDs of the cards whose last review grade today was Again, unless they've since been suspended or
+ * postponed. That grade promises that the card will return soon, even if the learner leaves the review in between.
  */
 export function listCardsToRetry(collection: Collection): readonly string[] {
   const { rows, today } = collection;

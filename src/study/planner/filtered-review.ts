@@ -1,7 +1,8 @@
 /**
- * Builds the review for one deck, tag or other filter on the card list. Normally, that's the matching cards in today's
- * review. If none match, it becomes extra study: as in Anki, the matching cards get a daily time limit and new-card
- * limit of their own. The grades are ordinary grades, so Today counts them afterwards.
+ * Builds the review for one deck, tag or other filter on the card list. Normally, that's the part of today's review
+ * that matches the filter. If none of the matching cards is in today's review, they're offered as extra study, with
+ * their own time and new-card limits, as in Anki. Grades from extra study are recorded as usual, and count towards the
+ * totals on the Today screen.
  */
 import type { MissedQuestion } from '#study/progress/projections/rows.ts';
 import { countCardSlots } from '#study/scheduling/review-time.ts';
@@ -24,8 +25,8 @@ export interface FilteredReview extends Review {
 }
 
 /**
- * `cardIds` are the cards that match the filter. `introducedCount` is how many of the cards introduced today count
- * against this review's new-card limit.
+ * `cardIds` are the cards that match the filter. `introducedCount` is how much of this review's new-card limit has
+ * already been used today.
  */
 export function buildFilteredReview(
   collection: Collection,
@@ -64,8 +65,8 @@ export function isNewToday(collection: Collection, cardId: string): boolean {
 }
 
 /**
- * Returns a copy of the collection in which only these cards have schedules, so that any function that counts due cards
- * can be run on a subset.
+ * Returns a copy of the collection with `rows`, `ownCards` and the missed questions restricted to `cardIds`, for
+ * counting the due cards in a subset. `studyRows.cardRows` stays complete.
  */
 export function narrowCollection(collection: Collection, cardIds: ReadonlySet<string>): Collection {
   const { studyRows } = collection;
@@ -101,9 +102,9 @@ function selectExtraCards(
   slots: number,
   maxNewCards: number,
 ): readonly QueuedCard[] {
-  const { cards, settings, today } = collection;
+  const { cards: courseCards, settings, today } = collection;
   const { fullReview, importedDue, unstartedOwnIds } = getCandidates(collection);
-  const matchesFilter = ({ card }: { readonly card: string }): boolean => cardIds.has(card);
+  const matchesFilter = ({ card: cardId }: { readonly card: string }): boolean => cardIds.has(cardId);
   const matchingImported = importedDue.filter(([id]) => cardIds.has(id));
   const ownSelection = selectDueOwnCards(
     getOwnCardRows(collection).filter(matchesFilter),
@@ -111,10 +112,10 @@ function selectExtraCards(
     today,
     slots,
   );
-  const due = [...listDueCourseCards(collection, fullReview.missed).filter(matchesFilter), ...ownSelection.due];
+  const dueCards = [...listDueCourseCards(collection, fullReview.missed).filter(matchesFilter), ...ownSelection.due];
   // New course cards come from the full review, because the course decides which ones are ready to be introduced.
-  const newCourseCards = fullReview.entries.flatMap(({ card, isNew }) =>
-    isNew && cardIds.has(card) && cards.has(card) ? card : [],
+  const newCourseCards = fullReview.entries.flatMap(({ card: cardId, isNew }) =>
+    isNew && cardIds.has(cardId) && courseCards.has(cardId) ? cardId : [],
   );
   const newOwnCards = selectNewOwnCards(
     collection,
@@ -123,5 +124,5 @@ function selectExtraCards(
     ownSelection.busyTexts,
   );
   const newCards = [...newCourseCards, ...newOwnCards].slice(0, maxNewCards);
-  return interleaveGroups(fillSlots({ due, newCards }, slots, today), collection);
+  return interleaveGroups(fillSlots({ due: dueCards, newCards }, slots, today), collection);
 }

@@ -1,3 +1,4 @@
+/** `card` and `concept` are IDs. */
 export interface CardWithConcept {
   readonly card: string;
   readonly concept: string;
@@ -11,7 +12,7 @@ export type LookAlikes = ReadonlyMap<string, readonly string[]>;
  * adjacent if that's unavoidable, and then only at the end. When there's a choice, concepts that are often confused are
  * placed next to each other. Cards of the same concept keep their order.
  *
- * `previousConcept` is the concept of the card that comes just before this list.
+ * `previousConcept` is the concept of the card that comes just before this list, or empty if there isn't one.
  */
 export function interleaveConcepts<Card extends CardWithConcept>(
   cards: readonly Card[],
@@ -33,6 +34,7 @@ export function interleaveConcepts<Card extends CardWithConcept>(
     const pile = findLargestPile(lookAlikePiles) ?? largestPile;
     result.push(pile.cards.shift() as Card);
     lastConcept = pile.concept;
+    // Move the pile to the end of the list, or drop it if it's empty.
     piles = piles.filter((candidate) => candidate !== pile);
     if (pile.cards.length > 0) piles.push(pile);
   }

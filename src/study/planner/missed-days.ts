@@ -11,8 +11,8 @@ import { DAYS_PER_WEEK } from './rhythm.ts';
 const MISSED_DAYS_BEFORE_ASKING = 2;
 
 /**
- * Whether the learner has missed at least two chosen days in the past week. Only days since they last set the
- * deadline's date or weekdays count.
+ * Whether the learner has missed at least two of their chosen study weekdays in the past week. Only days since they
+ * last set the deadline's date or weekdays count, and it's false if they haven't chosen any weekdays.
  */
 export function hasMissedChosenDays(
   { settings, days }: Pick<StudyRows, 'settings' | 'days'>,

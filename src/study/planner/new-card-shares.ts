@@ -1,10 +1,12 @@
 /**
- * Divides the day's new-card limit between the deadline's cards, the other course cards and the learner's own cards.
+ * Decides how many of the day's new cards come from each source: the deadline's cards, the other course cards and the
+ * learner's own cards.
  */
 
 export interface NewCardSource<Card = string> {
   /** The cards that can be introduced, in order. */
   readonly cards: readonly Card[];
+  /** How many cards from this source have already been introduced today. */
   readonly introducedToday: number;
 }
 
@@ -19,28 +21,33 @@ export interface NewCardSources<Card = string> {
 /**
  * Returns the cards to introduce during the rest of the day. The deadline's cards come first, and count as course
  * cards. After that, course cards and own cards alternate, so each side gets half of `dailyLimit`, plus any that the
- * other side doesn't use. A deadline never takes the own cards' half.
+ * other side doesn't use.
+ *
+ * The total can exceed `dailyLimit`, because the deadline gets all it needs but never takes the own cards' half. With a
+ * limit of 10, a deadline that needs 8 cards still leaves room for 5 own cards.
  */
 export function allocateNewCards<Card>(
-  { planned, course, own }: NewCardSources<Card>,
+  { planned: deadline, course, own }: NewCardSources<Card>,
   dailyLimit: number,
 ): readonly Card[] {
-  const chosenCards = planned.cards.slice(0, Math.max(0, planned.perDay - planned.introducedToday));
-  const plannedCount = planned.introducedToday + chosenCards.length;
-  let courseCount = Math.min(plannedCount, Math.ceil(dailyLimit / 2)) + course.introducedToday;
+  const chosenCards = deadline.cards.slice(0, Math.max(0, deadline.perDay - deadline.introducedToday));
+  const deadlineCount = deadline.introducedToday + chosenCards.length;
+  // The deadline's cards are charged at most half of the limit.
+  let courseShareUsed = Math.min(deadlineCount, Math.ceil(dailyLimit / 2)) + course.introducedToday;
   let ownCount = own.introducedToday;
-  let courseSlotsLeft = dailyLimit - plannedCount - course.introducedToday;
+  let limitMinusCourseCards = dailyLimit - deadlineCount - course.introducedToday;
   const courseCards = course.cards.slice(0, dailyLimit);
   const ownCards = own.cards.slice(0, dailyLimit);
-  while (courseCount + ownCount < dailyLimit) {
-    const canTakeCourse = courseSlotsLeft > ownCount && courseCards.length > 0;
-    const isCourseTurn = canTakeCourse && (courseCount <= ownCount || ownCards.length === 0);
+  while (courseShareUsed + ownCount < dailyLimit) {
+    // Other course cards are only added while the true total, counting every deadline card, is below the limit.
+    const canTakeCourse = limitMinusCourseCards > ownCount && courseCards.length > 0;
+    const isCourseTurn = canTakeCourse && (courseShareUsed <= ownCount || ownCards.length === 0);
     const card = (isCourseTurn ? courseCards : ownCards).shift();
     if (card === undefined) break;
     chosenCards.push(card);
     if (isCourseTurn) {
-      courseCount++;
-      courseSlotsLeft--;
+      courseShareUsed++;
+      limitMinusCourseCards--;
     } else ownCount++;
   }
   return chosenCards;

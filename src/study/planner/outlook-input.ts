@@ -15,7 +15,7 @@ import { buildReview } from './review.ts';
 export function buildOutlookInput(collection: Collection): OutlookInput {
   const { rows, settings, today } = collection;
   const { leftMs, forgetting } = buildReview(collection);
-  const cards = [...collection.deck.cards, ...collection.ownCards.map((id) => ({ id, rev: undefined }))].flatMap(
+  const startedCards = [...collection.deck.cards, ...collection.ownCards.map((id) => ({ id, rev: undefined }))].flatMap(
     (card) => {
       const row = rows.get(card.id);
       if (!row?.memory || row.isSuspended || row.major < getMajorRevision(card)) return [];
@@ -27,15 +27,19 @@ export function buildOutlookInput(collection: Collection): OutlookInput {
       };
     },
   );
-  const toLearn = countNewDeadlineCards(collection);
-  const unplanned = listUnstartedCourseCards(collection).length - toLearn;
-  const newCardCounts = { toLearn, unplanned, ownToLearn: listUnstartedOwnCards(collection).length };
+  const deadlineCardCount = countNewDeadlineCards(collection);
+  const otherCourseCardCount = listUnstartedCourseCards(collection).length - deadlineCardCount;
+  const newCardCounts = {
+    toLearn: deadlineCardCount,
+    unplanned: otherCourseCardCount,
+    ownToLearn: listUnstartedOwnCards(collection).length,
+  };
   const { readyBy, readyByWeekdays, retention, reviewOn, newCardsPerDay, reviewMinutesPerDay } = settings;
-  const pace = { readyBy, readyByWeekdays, retention, reviewOn, newCardsPerDay, reviewMinutesPerDay };
+  const paceSettings = { readyBy, readyByWeekdays, retention, reviewOn, newCardsPerDay, reviewMinutesPerDay };
   return {
-    ...pace,
+    ...paceSettings,
     ...newCardCounts,
-    cards,
+    cards: startedCards,
     today,
     introducedToday: getIntroducedToday(collection).planned,
     leftMs,

@@ -19,34 +19,36 @@ const importedCardDefaults = {
 };
 
 /**
- * Returns the due cards, most urgent first, with at most one per card text. `busyTexts` holds the keys of the texts
- * that have a card in the result, or had one graded or postponed today.
+ * Returns the due cards, with at most one per card text: those in `rows` first, then imported ones, each in order of
+ * due day. `busyTexts` holds the keys of the texts that have a card in the result, or had one graded or postponed
+ * today.
  *
- * An imported backlog only fills the list up to `maxCards`. Otherwise, a card that was missed yesterday would have to
- * wait behind the whole backlog.
+ * `importedDueDays` must be sorted earliest first, and only fills the list up to `backlogFillLimit`. Otherwise,
+ * `fillSlots`, which takes the most overdue cards first, could put the whole backlog ahead of a card that was missed
+ * yesterday.
  */
 export function selectDueOwnCards(
   rows: readonly ReviewCard[],
   importedDueDays: Iterable<readonly [string, StudyDay]>,
   today: StudyDay,
-  maxCards: number,
+  backlogFillLimit: number,
 ): { readonly due: readonly ReviewCard[]; readonly busyTexts: ReadonlySet<string> } {
-  const rowsSeenToday = rows.filter(({ lastDay, buriedUntil }) => lastDay === today || isBuried(buriedUntil, today));
-  const busyTexts = new Set(rowsSeenToday.map(({ card }) => getOwnCardKey(card)));
+  const rowsHandledToday = rows.filter(({ lastDay, buriedUntil }) => lastDay === today || isBuried(buriedUntil, today));
+  const usedTextKeys = new Set(rowsHandledToday.map(({ card }) => getOwnCardKey(card)));
   const due: ReviewCard[] = [];
-  const addUnlessBusy = (row: ReviewCard): void => {
-    if (!busyTexts.has(getOwnCardKey(row.card))) due.push(row);
-    busyTexts.add(getOwnCardKey(row.card));
+  const addUnlessSiblingUsed = (row: ReviewCard): void => {
+    if (!usedTextKeys.has(getOwnCardKey(row.card))) due.push(row);
+    usedTextKeys.add(getOwnCardKey(row.card));
   };
   rows
     .filter((row) => isDueOn(row, today))
     .sort((a, b) => (a.dueDay ?? 0) - (b.dueDay ?? 0) || (a.card < b.card ? -1 : 1))
-    .forEach(addUnlessBusy);
+    .forEach(addUnlessSiblingUsed);
   for (const [card, dueDay] of importedDueDays) {
-    if (dueDay > today || due.length >= maxCards) break;
-    addUnlessBusy({ ...importedCardDefaults, card, dueDay });
+    if (dueDay > today || due.length >= backlogFillLimit) break;
+    addUnlessSiblingUsed({ ...importedCardDefaults, card, dueDay });
   }
-  return { due, busyTexts };
+  return { due, busyTexts: usedTextKeys };
 }
 
 /** Yields `[cardId, dueDay]` for each card that's still on its imported schedule, earliest first. */
@@ -57,9 +59,10 @@ export function* iterateImportedDueDays({
 }: Collection): Generator<readonly [string, StudyDay]> {
   if (!ownDeck?.imported) return;
   const { dueDays, suspended } = ownDeck.imported;
-  // Removing a cloze deletion deletes its card, even though the card text still exists.
+  // `dueDays` may list cards that have been deleted, or whose cloze has been removed, so check that each still exists.
   const existingIds = new Set(ownCards);
   for (const [card, day] of dueDays) {
+    // The imported schedule applies if the card has no loaded row, or if only imports have changed its row.
     if (existingIds.has(card) && !suspended.has(card) && (rows.get(card)?.isOnlyImported ?? !rows.has(card))) {
       yield [card, day];
     }
@@ -67,21 +70,22 @@ export function* iterateImportedDueDays({
 }
 
 /**
- * Returns the next own cards to introduce, with at most one per card text and none from `busyTexts`.
+ * Returns up to `count` own cards to introduce next, with at most one per card text and none from `usedTextKeys`.
  *
- * Handwritten cards come first. The imports then go round-robin, starting with a different import each day, so that a
- * small one doesn't have to wait until a larger one is learned. The cards in `introduced` count as turns already taken
- * today, so reviewing one import's share doesn't give it part of another import's.
+ * Cards that the learner added by hand come first. The imports then go round-robin, starting with a different import
+ * each day, so that a small one doesn't have to wait until a larger one is learned. The cards already introduced today
+ * count as turns taken, so rebuilding the queue doesn't give an import extra turns.
  */
 export function selectNewOwnCards(
   { studyRows: { ownDeck }, today }: Collection,
   count: number,
   isNew: (cardId: string) => boolean,
-  busyTexts: ReadonlySet<string>,
-  introduced: ReadonlySet<string> = new Set(),
+  usedTextKeys: ReadonlySet<string>,
+  idsIntroducedToday: ReadonlySet<string> = new Set(),
 ): readonly string[] {
-  const excludedKeys = new Set([...busyTexts, ...(ownDeck?.deleted ?? [])]);
-  const [handwritten, ...imports] = (ownDeck?.groups ?? []).map(({ cards }) => {
+  const excludedKeys = new Set([...usedTextKeys, ...(ownDeck?.deleted ?? [])]);
+  // The first group always holds the cards added by hand, and each further group is one import.
+  const [manuallyAdded, ...imports] = (ownDeck?.groups ?? []).map(({ cards }) => {
     const newCards: string[] = [];
     for (const card of cards) {
       if (newCards.length >= count) break;
@@ -91,7 +95,7 @@ export function selectNewOwnCards(
     }
     return {
       newCards,
-      turnsTaken: introduced.size > 0 ? cards.filter((card) => introduced.has(card)).length : 0,
+      turnsTaken: idsIntroducedToday.size > 0 ? cards.filter((card) => idsIntroducedToday.has(card)).length : 0,
     };
   });
   const activeImports = imports.filter(({ newCards, turnsTaken }) => newCards.length + turnsTaken > 0);
@@ -99,9 +103,10 @@ export function selectNewOwnCards(
     .flatMap(({ newCards, turnsTaken }, importIndex) =>
       newCards.map((card, turn) => ({
         card,
+        // Order by round first, and then by the import's place in today's rotation.
         position: (turnsTaken + turn) * activeImports.length + ((importIndex + today) % activeImports.length),
       })),
     )
     .sort((a, b) => a.position - b.position);
-  return [...(handwritten?.newCards ?? []), ...roundRobin.map(({ card }) => card)].slice(0, Math.max(0, count));
+  return [...(manuallyAdded?.newCards ?? []), ...roundRobin.map(({ card }) => card)].slice(0, Math.max(0, count));
 }

@@ -33,7 +33,8 @@ export function interleaveGroups(groups: CardGroups, { cards, deck }: ConceptLoo
 }
 
 /**
- * Inserts the retries after the first few cards, where they would have been if the learner had stayed in the review.
+ * Inserts the retries (card IDs) after the first few cards, where they would have been if the learner had stayed in the
+ * review. It skips those already in `entries`, and adds none if there's no time left.
  */
 export function insertRetryCards(
   entries: readonly QueuedCard[],

@@ -15,8 +15,9 @@ export const isFirstSitting = ({ studyRows, today }: Collection): boolean =>
   studyRows.cardRows.every(({ reviewDay }) => reviewDay !== today);
 
 /**
- * A question would give away the check if the module hasn't been passed yet, or if an unfinished attempt was worked on
- * today.
+ * Whether a card can get a question: it's a main card that's been known for `MIN_DAYS_KNOWN` days and has no missed
+ * question. Its module must also be passed, with no unfinished attempt worked on today, or the question would give away
+ * the check.
  */
 export function isReadyForQuiz(collection: Collection, card: DeckCard): boolean {
   const { studyRows, rows, today } = collection;
@@ -39,5 +40,6 @@ export function findQuizQuestion(collection: Collection, card: DeckCard, bank: C
   ];
   const stepItems = bank.items.filter((item) => item.card === card.id && item.teaches === card.paragraph);
   const candidates = excludeTwinsOf(excludedIds, stepItems).filter(({ id }) => !excludedIds.includes(id));
+  // `reps` is how often the card has been graded. An empty list gives `undefined`.
   return candidates[(collection.rows.get(card.id)?.reps ?? 0) % candidates.length];
 }

@@ -6,6 +6,10 @@ import type { DayOverview } from './day-overview.ts';
 import { COURSE_DAYS_BEFORE_RETAKE, findOnlyFailureDay } from './retake.ts';
 import { buildDayPlan } from './tasks.ts';
 
+/**
+ * `afterReading` means once the module's unread sections are done, `afterTwoDays` means after
+ * `COURSE_DAYS_BEFORE_RETAKE` course days, and `afterOtherSteps` means after the other remaining steps.
+ */
 export type RetakeTime = 'afterReading' | 'tomorrow' | 'afterTwoDays' | 'afterOtherSteps';
 
 /** Assumes that the module hasn't been passed, and that its check was failed today. */

@@ -9,8 +9,9 @@ import { findNextStepInModule, type CourseStep } from '#study/progress/course/ne
 export const COURSE_DAYS_BEFORE_RETAKE = 2;
 
 /**
- * A check that has been failed once comes back after two more course days, by which time the reviews have gone over its
- * mistakes. Finishing any step dismisses the retake, so neither failing it again nor ignoring it holds up the course.
+ * Returns the check to retake today, or `null`. A check that has been failed once comes back after two more course
+ * days, by which time the reviews have gone over its mistakes. Finishing any step dismisses the retake, so neither
+ * failing it again nor ignoring it holds up the course.
  */
 export function findEarlyRetake(standing: Standing, days: readonly DayRow[], now: Instant): CourseStep | null {
   const today = toStudyDay(now);
@@ -44,15 +45,15 @@ export const isRetake = (step: CourseStep, standing: Standing, now: Instant): bo
   listFailureDays(step, standing, now).length > 0;
 
 /**
- * Today requires each check at most once a day. Otherwise, a deadline's last day would never end for a learner who
- * keeps failing.
+ * Whether the step is a check that was failed today. The Today screen requires each check at most once a day, or a
+ * deadline's last day would never end for a learner who keeps failing.
  */
 export const isFailedToday = (step: CourseStep, standing: Standing, now: Instant): boolean =>
   listFailureDays(step, standing, now).includes(toStudyDay(now));
 
 /**
- * Returns the day of each finished attempt at the step's check. They're all failures, because a passed check is never a
- * step.
+ * Returns the day of each finished attempt at the step's check, or nothing for a section. They're all failures, because
+ * a passed check is never a step. Only attempts whose `turn` (rank by recency) is above `afterTurn` count.
  */
 function listFailureDays(
   step: Pick<CourseStep, 'kind' | 'module'>,

@@ -35,6 +35,7 @@ export function findNextReview(collection: Collection): Collection | undefined {
 export function findNextDueDay(collection: Collection): StudyDay {
   const { rows, settings, today } = collection;
   const [firstImported] = iterateImportedDueDays(collection);
+  // `firstImported` is `[cardId, dueDay]`.
   let earliestDay = firstImported ? getReviewDayForDueDay(settings, firstImported[1], today + 1) : Infinity;
   for (const row of rows.values()) {
     if (isCardRowCurrent(collection, row)) {
@@ -57,6 +58,7 @@ export function findCardReturnDay(
   const scheduledDay = getEffectiveDueDay(row, today);
   if (scheduledDay === null || row.isSuspended) return null;
   const misses = getOpenMisses(collection).filter(({ card }) => card === row.card);
+  // A missed question brings its card back the next day, even if the card isn't due.
   const dueDay = Math.min(scheduledDay, ...misses.map(({ day }) => day + 1));
   return getReviewDayForDueDay(
     settings,
@@ -75,7 +77,10 @@ export function describeDueStatus(collection: Collection, row: CardRow): string 
   return day > collection.today ? `due ${describeDue(day, collection.today)}` : 'waiting for its turn';
 }
 
-/** Describes when a missed or postponed card will come back, such as "tomorrow". Returns `null` if it won't. */
+/**
+ * Describes when a missed or postponed card will come back, such as "tomorrow". Returns `null` if the card is suspended
+ * or has no row.
+ */
 export function describeCardReturn(collection: Collection, cardId: string): string | null {
   const { rows, settings, today } = collection;
   const row = rows.get(cardId);
@@ -84,7 +89,7 @@ export function describeCardReturn(collection: Collection, cardId: string): stri
   return isInPlannedReview({ ...collection, today: day }, cardId) ? describeDue(day, today) : LATER_REVIEW_TEXT;
 }
 
-/** Like `describeCardReturn`, for several cards. It only names a day if they all come back on the same one. */
+/** Like `describeCardReturn`, for several cards. If their descriptions differ, it returns "in later reviews". */
 export function describeAllCardsReturn(collection: Collection, cardIds: readonly string[]): string | null {
   const [firstDescription = null, ...otherDescriptions] = new Set(
     cardIds.map((cardId) => describeCardReturn(collection, cardId)),

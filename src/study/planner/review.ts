@@ -44,6 +44,7 @@ export interface ReviewOptions {
   readonly isExtra?: boolean;
 }
 
+/** Returns the day's review, with the retries left over from earlier today inserted. */
 export function buildReview(collection: Collection, { maxCards, isExtra }: ReviewOptions = {}): Review {
   const { entries, due, time } = isExtra ? buildQueue(collection, true) : getReviewQueue(collection);
   return {
@@ -84,6 +85,7 @@ function gatherCards(collection: Collection, isExtra: boolean): GatheredCards {
   const time = isExtra ? getFullDayBudget(collection) : getRemainingBudget(collection);
   const due = gatherDueCards(collection, isExtra ? collection.today : getDueCutoffDay(collection), time.slots);
   const newCards = isExtra || isRestDay(collection, due) ? [] : gatherNewCards(collection, due, time.slots);
+  // A new card with a missed question is already among the due cards.
   return { time, due, newCards: newCards.filter((id) => due.missed.every(({ card }) => card !== id)) };
 }
 
@@ -94,13 +96,14 @@ function limitToTimeBudget(collection: Collection, { time, due, newCards }: Gath
   const newCourseCards = newCards.filter((id) => !isOwnCardId(id));
   const ownSlots = countOwnCardSlots(time, due.course.length + newCourseCards.length);
   const dueOwnCards = due.own.slice(0, ownSlots);
+  // New own cards only get the own slots that the due ones leave free.
   const excessOwnCards = newCards.filter(isOwnCardId).slice(ownSlots - dueOwnCards.length);
-  const gradedDays = studyRows.days.filter(({ graded, day }) => graded > 0 && !isImpossibleDay(day, today));
+  const daysWithGrades = studyRows.days.filter(({ graded, day }) => graded > 0 && !isImpossibleDay(day, today));
   const candidates = {
     due: [...due.course, ...dueOwnCards],
     newCards: newCards.filter((id) => !excessOwnCards.includes(id)),
     early: newCourseCards.slice(0, getEarlyCardLimit(collection)),
-    isGentle: isAfterBreak(gradedDays, today),
+    isGentle: isAfterBreak(daysWithGrades, today),
   };
   return fillSlots(candidates, time.slots, today);
 }
@@ -115,15 +118,16 @@ function orderCards(
   missed: readonly MissedQuestion[],
 ): readonly QueuedCard[] {
   const { studyRows, settings, today } = collection;
-  const isReturning = isBackFromBreak(studyRows.days, today, isWeekly(settings, today));
-  const missedCards = new Set(missed.map(({ card }) => card));
-  const getRank = ({ card }: QueuedCard): number => Number(missedCards.has(card) === isReturning);
+  const isReturningFromBreak = isBackFromBreak(studyRows.days, today, isWeekly(settings, today));
+  const missedCardIds = new Set(missed.map(({ card }) => card));
+  // Rank 0 sorts first. That's the missed questions' cards normally, and all the other cards after a break.
+  const getRank = ({ card }: QueuedCard): number => Number(missedCardIds.has(card) === isReturningFromBreak);
   return interleaveGroups(groups, collection).toSorted((a, b) => getRank(a) - getRank(b));
 }
 
 /**
- * Whether today is between two weekly reviews, and so gets no new cards. A weekly review that's done late still gets
- * its new cards, even after its last due card has been graded.
+ * Whether today is between two weekly reviews with no cards left over, and so gets no new cards. A weekly review that's
+ * done late still gets its new cards, even after its last due card has been graded.
  */
 function isRestDay(collection: Collection, due: DueCards): boolean {
   const { studyRows, today } = collection;

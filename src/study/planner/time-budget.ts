@@ -15,6 +15,7 @@ export interface ReviewTimeBudget {
   readonly totalSlots: number;
   /** The number of slots left. */
   readonly slots: number;
+  /** How many course cards have been graded or postponed today. */
   readonly courseSlotsUsed: number;
 }
 
@@ -25,25 +26,28 @@ export function createTimeBudget(leftMs: number): ReviewTimeBudget {
 export const getFullDayBudget = ({ settings, today }: Collection): ReviewTimeBudget =>
   createTimeBudget(getReviewMinutes(settings, today) * 60_000);
 
-/** A quick answer or a postponed card still uses up a whole slot. Otherwise, a finished review would fill up again. */
+/**
+ * Returns the time and slots left today. A quick answer or a postponed card still uses up a whole slot, because
+ * otherwise a finished review would fill up again.
+ */
 export function getRemainingBudget(collection: Collection): ReviewTimeBudget {
   const { studyRows, today } = collection;
   const { reviewMs = 0, graded = 0 } = studyRows.days.find(({ day }) => day === today) ?? {};
-  const { leftMs, totalSlots } = getFullDayBudget(collection);
+  const { leftMs: fullDayMs, totalSlots } = getFullDayBudget(collection);
   const postponedRows = getPostponedCardRows(collection);
   const cardMs = SECONDS_PER_CARD * 1000;
   return {
-    leftMs: leftMs - reviewMs,
+    leftMs: fullDayMs - reviewMs,
     totalSlots,
-    slots: countCardSlots(leftMs - Math.max(reviewMs, graded * cardMs) - postponedRows.length * cardMs),
+    slots: countCardSlots(fullDayMs - Math.max(reviewMs, graded * cardMs) - postponedRows.length * cardMs),
     courseSlotsUsed: getCourseCardRows(collection).filter((row) => row.lastDay === today || postponedRows.includes(row))
       .length,
   };
 }
 
 /**
- * Course cards keep half of the day's slots however many own cards are waiting. Own cards get all the slots that the
- * course doesn't need.
+ * Returns how many of the remaining slots own cards may use. Half of the day's slots are reserved for course cards,
+ * however many own cards are waiting, but own cards get any that the course doesn't need.
  */
 export const countOwnCardSlots = (
   { totalSlots, slots, courseSlotsUsed }: ReviewTimeBudget,
@@ -55,7 +59,7 @@ export interface ReviewCandidates {
   readonly due: readonly ReviewCard[];
   /** The IDs of the new cards. */
   readonly newCards: readonly string[];
-  /** The new cards that go first on a crowded day, instead of waiting behind the due ones. */
+  /** The new cards that go ahead of the ordinary due cards on a crowded day, instead of waiting behind them. */
   readonly early?: readonly string[];
   /** Whether to start the review with a few easy cards. */
   readonly isGentle?: boolean;
@@ -74,8 +78,9 @@ export function fillSlots(
   today: StudyDay,
 ): CardGroups {
   let slotsLeft = slots;
-  const take = (cards: readonly string[], isNew: boolean): readonly QueuedCard[] => {
-    const entries = cards.slice(0, slotsLeft).map((card) => ({ card, isNew }));
+  // Each call uses up slots, so the order of the calls below sets the priority.
+  const take = (cardIds: readonly string[], isNew: boolean): readonly QueuedCard[] => {
+    const entries = cardIds.slice(0, slotsLeft).map((card) => ({ card, isNew }));
     slotsLeft -= entries.length;
     return entries;
   };
@@ -84,8 +89,8 @@ export function fillSlots(
       rows.map(({ card }) => card),
       false,
     );
-  const getDueSince = ({ dueDay }: ReviewCard): number => Math.min(Math.max(0, dueDay ?? 0), today);
-  const sortedDue = due.toSorted((a, b) => getDueSince(a) - getDueSince(b));
+  const getClampedDueDay = ({ dueDay }: ReviewCard): number => Math.min(Math.max(0, dueDay ?? 0), today);
+  const sortedDue = due.toSorted((a, b) => getClampedDueDay(a) - getClampedDueDay(b));
   const ordinaryDue = sortedDue.filter((row) => !row.isSureAndWrong);
   const easyCards = isGentle ? pickEasiestCards(ordinaryDue, today) : [];
   const priorityGroups = [takeDue(sortedDue.filter((row) => row.isSureAndWrong)), takeDue(easyCards)];

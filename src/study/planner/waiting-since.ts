@@ -10,8 +10,8 @@ import { getNextReviewDay } from './rhythm.ts';
 
 /**
  * Returns the first day on which a card was waiting for review. New cards and missed questions have no due day, so it
- * returns 0 if there are any. Studying never moves the result later, because that would turn a finished five-card
- * review back into a full one.
+ * returns 0 if there are any, or if a question was answered today. Studying never moves the result later, because that
+ * would turn a review that was shortened after a break back into a full one.
  */
 export function findWaitingSince(collection: Collection): StudyDay {
   const { studyRows, settings, today } = collection;

@@ -25,6 +25,7 @@ export interface CardMemory {
   readonly latestDay: StudyDay | null;
   /** How many times the card has been graded. */
   readonly reps: number;
+  /** The last long gap between grades, which is kept in case it came from a wrong clock (see `last-gap.ts`). */
   readonly lastGap?: ReviewGap | undefined;
 }
 
@@ -52,7 +53,8 @@ export function computeNextMemory(model: MemoryModel, before: CardMemory, day: S
  * `session.ts` also repeats the card within the session.
  *
  * With `dueCounts`, this picks the day in the fuzz range that has the fewest due cards. Without it, the day is derived
- * from the card's ID. A replay must use the default `minGoodDays`, so that old logs keep their due days.
+ * from the card's ID and number of grades. `minGoodDays` is the shortest interval for Good. A replay must use its
+ * default, so that old logs keep their due days.
  */
 export function computeDueDay(
   model: MemoryModel,
@@ -86,15 +88,15 @@ export function computeDueDay(
 }
 
 /**
- * A card that's recalled on a later day than its last grade gets at least one day off. Otherwise, a few misses can
- * leave its stability so low that Good means "tomorrow" ten times in a row.
+ * Returns the shortest interval for Good. A card that's recalled on a later day than its last grade gets at least one
+ * day off. Otherwise, a few misses can leave its stability so low that Good means "tomorrow" ten times in a row.
  */
 export const getMinDaysAfterGood = (daysSinceGrade: number): number => (daysSinceGrade > 0 ? 2 : 1);
 
 /**
- * Whether a grade on `day` could have produced this due day, given the memory after the grade. The limit is more
- * generous than fuzz and load balancing need. It rejects due days that are wrong because the study day changed between
- * showing the button and pressing it, or because a file was forged.
+ * Whether a grade on `day` could have produced this due day, given the memory after the grade. The limit, twice the
+ * ideal interval plus a week, is more generous than fuzz and load balancing need. It rejects due days that are wrong
+ * because the study day changed between showing the button and pressing it, or because a file was forged.
  */
 export function isPlausibleDueDay(
   model: MemoryModel,

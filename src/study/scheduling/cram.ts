@@ -3,7 +3,10 @@
  * recalled it twice in a row. It has no access to memory states or due days, so cramming can never change them.
  */
 
-/** How many other answers come before a card returns: 3 after a miss, and 8 after the first recall that follows it. */
+/**
+ * How many other answers come before a card returns, indexed by its recalls since the last miss: 3 after the miss, and
+ * 8 after the first recall.
+ */
 const ANSWERS_BEFORE_RETRY = [3, 8] as const;
 
 /** The learner is offered a break after this many cards, unless only a few are left. */
@@ -34,6 +37,7 @@ export interface CramState {
 
 export const startCram = (size: number): CramState => ({ size, next: 0, answered: 0, retries: [], missed: [] });
 
+/** Returns the retry to show now: the first one, if it's due or there are no unseen cards left. */
 function getCurrentRetry({ retries: [firstRetry], answered, next, size }: CramState): Retry | undefined {
   return firstRetry && (firstRetry.dueAt <= answered || next >= size) ? firstRetry : undefined;
 }
@@ -46,6 +50,7 @@ export function getCurrentCramIndex(cram: CramState): number | undefined {
 /** Counts the cards that won't be shown again. */
 export const countFinishedCramCards = ({ next, retries }: CramState): number => next - retries.length;
 
+/** Returns the state after the learner answers the current card. */
 export function answerCram(cram: CramState, isRecalled: boolean): CramState {
   const index = getCurrentCramIndex(cram);
   if (index === undefined) return cram;

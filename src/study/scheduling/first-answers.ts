@@ -19,6 +19,7 @@ export const decodeFirstAnswer = (answer: number): { readonly day: StudyDay; rea
   isRecalled: answer % 2 !== 0,
 });
 
+/** Appends the answer unless the day already has one, keeping the latest `REVIEW_HISTORY_DAYS` entries. */
 export function recordFirstAnswer(answers: FirstAnswers, day: StudyDay, isRecalled: boolean): FirstAnswers {
   const isRepeat = answers.includes(encodeFirstAnswer(day, true)) || answers.includes(encodeFirstAnswer(day, false));
   return isRepeat ? answers : [...answers.slice(1 - REVIEW_HISTORY_DAYS), encodeFirstAnswer(day, isRecalled)];

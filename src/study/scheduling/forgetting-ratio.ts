@@ -16,7 +16,10 @@ export interface MissCounts {
  */
 const PRIOR_MISSES = 5;
 
-/** Returns the ratio of the learner's actual misses to their expected misses. It starts at 1. */
+/**
+ * Returns the ratio of the learner's actual misses to their expected misses. It starts at 1, and stays between 0.8 and
+ * 3.
+ */
 export function computeForgettingRatio(cards: readonly { readonly misses: MissCounts }[]): number {
   let actualMisses = PRIOR_MISSES;
   let expectedMisses = PRIOR_MISSES;

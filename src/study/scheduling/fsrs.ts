@@ -10,6 +10,7 @@ const algorithm = new FSRSAlgorithm({});
 /** FSRS-6 with its published weights. */
 export const fsrs: MemoryModel = {
   next: (state, elapsedDays, grade) => {
+    // ts-fsrs numbers the grades from 1 (Again) to 4 (Easy).
     const { stability, difficulty } = algorithm.next_state(state, elapsedDays, grades.indexOf(grade) + 1);
     return { stability, difficulty };
   },

@@ -25,12 +25,13 @@ const FUZZ_BANDS = [
  */
 export function computeFuzzRange(intervalDays: number, elapsedDays: number): DayRange {
   if (intervalDays < 2.5) return { minDays: intervalDays, maxDays: intervalDays };
-  const delta = FUZZ_BANDS.reduce(
+  // The fuzz in each direction: one day, plus a fraction of the part of the interval that falls in each band.
+  const fuzzDays = FUZZ_BANDS.reduce(
     (sum, { start, end, factor }) => sum + factor * Math.max(Math.min(intervalDays, end) - start, 0),
     1,
   );
-  const maxDays = Math.min(Math.round(intervalDays + delta), MAX_INTERVAL_DAYS);
-  const minDays = Math.max(2, Math.round(intervalDays - delta), intervalDays > elapsedDays ? elapsedDays + 1 : 0);
+  const maxDays = Math.min(Math.round(intervalDays + fuzzDays), MAX_INTERVAL_DAYS);
+  const minDays = Math.max(2, Math.round(intervalDays - fuzzDays), intervalDays > elapsedDays ? elapsedDays + 1 : 0);
   return { minDays: Math.min(minDays, maxDays), maxDays };
 }
 

@@ -24,13 +24,17 @@ const LONG_GAP_DAYS = 7;
 
 export const isInGap = ({ from, to }: ReviewGap, day: StudyDay): boolean => from <= day && day < to;
 
-/** Returns the gap to save after a grade on `day`. */
+/**
+ * Returns the gap to save after a grade on `day`: the one that has just ended if it's long enough, and otherwise the
+ * saved one.
+ */
 export function updateLastGap(
   { memory, lastGap }: { readonly memory: MemoryState | null; readonly lastGap?: ReviewGap | undefined },
   lastSeenDay: StudyDay | null,
   day: StudyDay,
 ): ReviewGap | undefined {
   if (memory === null || lastSeenDay === null) return undefined;
+  // Discard the saved gap if the clock has gone back to before its end.
   const previousGap = lastGap && day >= lastGap.to ? lastGap : undefined;
   const minDays = previousGap ? Math.min(previousGap.to - previousGap.from, LONG_GAP_DAYS) : MIN_GAP_DAYS;
   return day - lastSeenDay >= minDays ? { from: lastSeenDay, to: day, memory } : previousGap;

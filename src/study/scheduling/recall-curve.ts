@@ -19,12 +19,16 @@ export interface RecallCurve {
   readonly ahead: readonly RecallPoint[];
   /** One point for each day with grades, showing the recall just after them. */
   readonly reviews: readonly RecallPoint[];
+  /** The point on the day of the first grade. */
   readonly first: RecallPoint;
+  /** Today's point. */
   readonly now: RecallPoint;
+  /** The point at the end of the forecast. */
   readonly last: RecallPoint;
 }
 
 const MIN_FORECAST_DAYS = 7;
+/** How many line segments approximate the curve between two days with grades, or in the forecast. */
 const SEGMENTS_PER_DECAY = 16;
 
 /** Returns `null` if no card has been graded by `today`. */
@@ -44,13 +48,14 @@ export function buildRecallCurve(histories: readonly CardHistory[], today: Study
     Array.from({ length: SEGMENTS_PER_DECAY + 1 }, (_, step) =>
       computePoint(from + ((to - from) * step) / SEGMENTS_PER_DECAY, from),
     );
-  const lastDay = today + Math.max(MIN_FORECAST_DAYS, Math.round((today - firstDay) / 2));
+  // The forecast is half as long as the history, but at least a week.
+  const forecastEndDay = today + Math.max(MIN_FORECAST_DAYS, Math.round((today - firstDay) / 2));
   return {
     past: gradeDays.flatMap((day, index) => sampleDecay(day, gradeDays[index + 1] ?? today)),
-    ahead: sampleDecay(today, lastDay),
+    ahead: sampleDecay(today, forecastEndDay),
     reviews: gradeDays.map((day) => computePoint(day)),
     first: computePoint(firstDay),
     now: computePoint(today),
-    last: computePoint(lastDay, today),
+    last: computePoint(forecastEndDay, today),
   };
 }

@@ -75,11 +75,11 @@ export function gradeCurrentCard(session: Session, grade: Grade, elapsedMs = 0):
   if (current === undefined) return session;
   const willReturn = grade === 'again' && hasTimeForCard(session.leftMs);
   const waiting = willReturn ? rest.toSpliced(CARDS_BEFORE_RETRY, 0, { ...current, isNew: false }) : rest;
-  const isRetry = ({ card }: QueuedCard): boolean => card === current.card || getFirstGrades(session).has(card);
+  const wasAlreadyShown = ({ card }: QueuedCard): boolean => card === current.card || getFirstGrades(session).has(card);
   const step: SessionStep = { kind: 'graded', card: current.card, grade };
   const leftMs = session.leftMs - clampAnswerMs(elapsedMs);
   return {
-    waiting: hasTimeForCard(leftMs) ? waiting : waiting.filter(isRetry),
+    waiting: hasTimeForCard(leftMs) ? waiting : waiting.filter(wasAlreadyShown),
     leftMs,
     answered: session.answered + 1,
     past: { step, session },

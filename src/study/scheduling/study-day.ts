@@ -47,6 +47,7 @@ export function describeDue(day: StudyDay, today: StudyDay): string {
   const days = day - today;
   if (days <= 0) return 'today';
   if (days === 1) return 'tomorrow';
+  // Switch to weeks at two weeks, to months at eight weeks, and to years at 18 months.
   if (days < 14) return `in ${days} days`;
   if (days < 56) return `in ${Math.round(days / 7)} weeks`;
   if (days < 548) return `in ${Math.round(days / 30.44)} months`;

@@ -9,7 +9,8 @@ const VISIBLE_WORD_COUNT = 14;
 
 /**
  * Returns the best-matching passage, starting at its best sentence. If the title already contains every term, the page
- * is best read from the top, so this returns the first passage without an ID.
+ * is best read from the top, so this returns the first passage without an ID. It does the same if no passage matches,
+ * and returns `undefined` if there are no passages.
  */
 export function findBestPassage(
   { title, passages }: SearchDocument,
@@ -25,6 +26,7 @@ export function findBestPassage(
   if (terms.every(({ forms }) => getTermWeight(titleStems, forms) > 0)) return { text: firstPassage.text };
   const candidates = passages.flatMap((passage) => {
     const passageScore = scoreText(passage.text);
+    // Split after each ".", "?" or "!" that's followed by a space, using NUL as a temporary separator.
     const sentences = passageScore === 0 ? [] : passage.text.replaceAll(/([.?!]) /g, '$1\0').split('\0');
     // A question is unlikely to be the answer, so it scores less. A sentence in a relevant paragraph scores more.
     return sentences.map((sentence, index) => ({

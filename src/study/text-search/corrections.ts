@@ -22,8 +22,9 @@ const KEY_POSITIONS: ReadonlyMap<string, { readonly row: number; readonly column
 );
 
 /**
- * Returns up to two likely corrections. Long words can have two typos, while short words and words with digits are
- * never corrected. Swapping two adjacent letters counts as one typo.
+ * Returns up to two likely corrections, most frequent first. Words with digits or fewer than four letters are never
+ * corrected. A word of eight or more letters can have two typos, if no correction needs only one. Swapping two adjacent
+ * letters counts as one typo.
  */
 export function findTypoCorrections(vocabulary: Vocabulary, word: string): readonly string[] {
   if (word.length < 4 || /\d/.test(word)) return [];
@@ -50,12 +51,14 @@ export function findTypoCorrections(vocabulary: Vocabulary, word: string): reado
   return pickMostFrequentWords(vocabulary, plausibleMatches, 2);
 }
 
+/** Whether `typedWord` is more likely to be a typo for `candidate` than a different word. */
 function isLikelyMeant(
   typedWord: string,
   candidate: string,
   editDistance: number,
   candidateFrequency: number,
 ): boolean {
+  // A doubled or undoubled letter, as in "comit" for "commit".
   if (collapseRepeatedLetters(typedWord) === collapseRepeatedLetters(candidate)) return true;
   const isCommon = candidateFrequency >= MIN_COMMON_WORD_COUNT;
   // Extra letters before or after a complete word usually make a different word, as with "planet" and "plane".

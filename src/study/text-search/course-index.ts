@@ -11,6 +11,10 @@ import { stemWord, tokeniseWords } from './tokenise.ts';
 /** One field or passage of a `SearchDocument`. MiniSearch indexes each of these as a separate document. */
 export interface IndexedField {
   readonly searchDocument: SearchDocument;
+  /**
+   * Which property of the document the text comes from. `words` holds extra search terms that aren't shown as a
+   * passage.
+   */
   readonly role: 'title' | 'keywords' | 'words' | 'passage';
   readonly passage?: Passage;
   /** The field's stems, in the format that `stemText` returns. */
@@ -55,6 +59,7 @@ export function* buildSearchIndex(
     for (const keyword of searchDocument.keywords ?? []) addField(searchDocument, 'keywords', keyword);
     addField(searchDocument, 'words', searchDocument.words);
     for (const passage of searchDocument.passages) addField(searchDocument, 'passage', passage.text, passage);
+    // A section is much longer than the other documents, so yield after each one.
     if (index % DOCUMENTS_PER_SLICE === 0 || searchDocument.kind === 'section') yield;
   }
   return { fields, engine, vocabulary: SearchableMap.from<number>(wordCounts), synonyms };

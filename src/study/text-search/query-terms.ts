@@ -35,13 +35,20 @@ export interface QueryWord {
    * prefix.
    */
   readonly isMissing: boolean;
-  /** The word that's searched for instead of a missing word, if there is one. */
+  /**
+   * The course's closest word: one with the same stem, a completion or a typo correction. If the word is missing, this
+   * is what's searched for instead.
+   */
   readonly replacement: string | undefined;
 }
 
 /** Checks whether a word occurs in the learner's own notes and cards, which aren't in the vocabulary. */
 export type HasWord = (word: string) => boolean;
 
+/**
+ * Returns the query's distinct words, each with its forms. Stop words and single letters are dropped, unless that would
+ * leave nothing.
+ */
 export function parseSearchQuery(index: CourseSearchIndex, query: string, hasOwnWord: HasWord): readonly QueryWord[] {
   const typedWords = tokeniseWords(query);
   const significantWords = typedWords.filter(
@@ -60,6 +67,7 @@ export function parseSearchQuery(index: CourseSearchIndex, query: string, hasOwn
     );
     const term = matchedWords[0]?.forms;
     for (const form of synonymForms) if (term && !term.has(form.trim())) term.set(form.trim(), SYNONYM_WEIGHT);
+    // A word that belongs to a synonym group isn't missing, because its synonyms are searched for too.
     for (const queryWord of matchedWords) {
       if (matchedForm?.split(' ').includes(stemWord(queryWord.word))) queryWord.isMissing = false;
     }
@@ -68,11 +76,13 @@ export function parseSearchQuery(index: CourseSearchIndex, query: string, hasOwn
 }
 
 /**
- * The last word may still be incomplete, so it's always treated as a prefix too. Any other word is only completed or
- * corrected if the course doesn't contain it.
+ * Works out one query word's forms. The last word may still be incomplete, so it's treated as a prefix too. Any other
+ * word is only completed if the course doesn't contain it, and a word is only corrected if nothing else matches.
  */
 function parseWord({ vocabulary, synonyms }: CourseSearchIndex, word: string, isLast: boolean, hasOwnWord: HasWord) {
   const sameStemWords = findWordsWithSameStem(vocabulary, word);
+  // `isInCourse` is a loose match, on the stem or a synonym. `isFound` needs an inflection of the word itself, a
+  // completion of the last word, or a match in the learner's own text.
   const isInCourse =
     sameStemWords.length > 0 ||
     synonyms.some((group) => group.some((synonym) => tokeniseWords(synonym).includes(word)));
@@ -81,10 +91,12 @@ function parseWord({ vocabulary, synonyms }: CourseSearchIndex, word: string, is
     sameStemWords.some((candidate) => isInflectionOf(word, candidate)) ||
     (isLast && completions.length > 0) ||
     hasOwnWord(word);
+  // The course only has a much shorter word with this stem, which is a different word, so nothing should match.
   if (!isFound && word.length - (sameStemWords[0] ?? word).length > MAX_SUFFIX_LENGTH) {
     return { word, forms: new Map<string, number>(), isMissing: true, replacement: undefined };
   }
   const corrections = isFound || isInCourse || completions.length > 0 ? [] : findTypoCorrections(vocabulary, word);
+  // If two entries have the same form, the later one's weight wins.
   const forms = new Map<string, number>([
     ...completions.map((completion) => [stemWord(completion), COMPLETION_WEIGHT] as const),
     ...corrections.map((correction) => [stemWord(correction), 1] as const),
@@ -131,9 +143,11 @@ function getPatterns(term: QueryTerm): readonly WeightedPattern[] {
   return patterns;
 }
 
+/** Stemmed text has a space on both sides of each stem, so the spaces in a pattern act as word boundaries. */
 function toPattern(form: string): string {
   if (form.endsWith(PREFIX_MARKER)) return ` ${form.slice(0, -1)}`;
   return isUnspacedScript(form) ? form : ` ${form} `;
 }
 
+/** Whether the word starts with a letter from a script that doesn't put spaces between words. */
 export const isUnspacedScript = (word: string): boolean => word.search(UNSPACED_SCRIPT_PATTERN) === 0;

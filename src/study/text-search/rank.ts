@@ -7,6 +7,7 @@ import { queryStopWords, stemText, tokeniseWords } from './tokenise.ts';
 export interface SearchResults {
   /** The matching documents, best first. */
   readonly found: readonly SearchDocument[];
+  /** The weighted term for each entry in `words`, in the same order. */
   readonly terms: readonly WeightedTerm[];
   readonly words: readonly QueryWord[];
 }
@@ -58,9 +59,15 @@ const kindWeights: Record<SearchDocument['kind'], number> = {
  * similar cards from filling the list.
  */
 const REPEATED_KIND_DECAY = 0.93;
-/** For a long query, results that score less than this fraction of the best score are dropped. */
+/**
+ * Results that score less than this fraction of the best score are dropped, unless their title matches. It doesn't
+ * apply to a short query that has results matching every term.
+ */
 const MIN_SCORE_FRACTION = 0.3;
-/** For a query with up to this many terms, a result must match all of them, unless no result does. */
+/**
+ * A query is short if it has up to this many terms and no stop words. A result must then match every term, unless no
+ * result does.
+ */
 const MAX_SHORT_QUERY_TERMS = 2;
 
 /** For each matching document and each of its matching fields, the score of every query term. */
@@ -68,6 +75,7 @@ type MatchScores = Map<SearchDocument, Map<IndexedField, number[]>>;
 
 const emptyOwnTextSearch: OwnTextSearch = { hasWord: () => false, findCandidates: () => [] };
 
+/** Searches the course's index and the learner's own text, and ranks the results together. */
 export function searchCourse(
   index: CourseSearchIndex,
   query: string,
@@ -101,16 +109,21 @@ export function searchCourse(
   return { found: rankMatches(matches, query, terms), terms, words };
 }
 
-/** Returns the BM25 score of each field that contains a form of the term. */
+/**
+ * Returns the BM25 score of each field that contains a form of the term, scaled by that form's weight. The best form
+ * counts.
+ */
 function scoreFields({ engine, fields }: CourseSearchIndex, term: QueryTerm): ReadonlyMap<IndexedField, number> {
   const resultsByForm = [...term].map(([form, weight]) => {
     const hits = engine.search(form, { combineWith: 'AND' }).flatMap(({ id, score }) => {
       const field = fields[id as number] as IndexedField;
+      // MiniSearch matches a phrase's stems in any order, so check that they're adjacent.
       return field.stems.includes(` ${form} `) ? [{ field, score }] : [];
     });
     return { weight, hits, bestScore: hits[0]?.score ?? 0 };
   });
-  // Cap the scores, so that a rare synonym or completion can't outrank the word that was actually typed.
+  // Cap the scores at the best score of a full-weight form, so that a rare synonym or completion can't outrank the word
+  // that was actually typed. If no such form matches, there's no cap.
   const maxScore =
     Math.max(...resultsByForm.map(({ weight, bestScore }) => (weight === 1 ? bestScore : 0))) || Infinity;
   const scores = new Map<IndexedField, number>();
@@ -121,6 +134,7 @@ function scoreFields({ engine, fields }: CourseSearchIndex, term: QueryTerm): Re
   return scores;
 }
 
+/** Drops the weak matches, and sorts the rest by how well their title matches and then by score. */
 function rankMatches(matches: MatchScores, query: string, terms: readonly WeightedTerm[]): readonly SearchDocument[] {
   const typedWords = tokeniseWords(query);
   const stemmedQuery = stemText(query);
@@ -133,6 +147,7 @@ function rankMatches(matches: MatchScores, query: string, terms: readonly Weight
       titleScore: scoreTitleMatch(searchDocument, stemmedQuery, queryTerms),
     }))
     .filter(({ score }) => score > 0);
+  // Full coverage is 1, give or take floating-point error.
   const fullMatches = results.filter(({ coverage }) => coverage > 0.999);
   const minScore = MIN_SCORE_FRACTION * Math.max(...results.map(({ score }) => score));
   const relevantResults =
@@ -153,7 +168,8 @@ function rankMatches(matches: MatchScores, query: string, terms: readonly Weight
 
 /**
  * A document's score adds the score of the whole page to the score of its best field, because an answer is usually in
- * one place. `coverage` is the fraction of the terms that it matches, weighted by rarity.
+ * one place. `coverage` is the fraction of the terms that the document matches, weighted by rarity. `stemmedQuery` is
+ * `null` for a one-word query.
  */
 function scoreDocument(
   { kind }: SearchDocument,
@@ -162,9 +178,11 @@ function scoreDocument(
   stemmedQuery: string | null,
 ): { readonly score: number; readonly coverage: number } {
   const weightedScores = [...scoresByField].map(([{ role, stems }, scores]) => {
+    // A field that contains the whole query as a phrase counts double.
     const weight = roleWeights[role] * (stemmedQuery !== null && stems.includes(stemmedQuery) ? 2 : 1);
     return scores.map((score) => score * weight);
   });
+  // Each term scores its best field, plus a small bonus that grows with the number of fields that contain it.
   const pageScores = terms.map((_, termIndex) => {
     const scores = weightedScores.map((fieldScores) => fieldScores[termIndex] ?? 0).filter(Boolean);
     return scores.length === 0 ? 0 : Math.max(...scores) * (1 + 0.25 * Math.log(scores.length));
@@ -191,6 +209,7 @@ function scoreTitleMatch(
   if (stems === stemmedQuery) return 2;
   const titleStems = stems.trim().split(' ');
   const weights = titleStems.map((stem, index) => queryTerms[index]?.get(stem) ?? 0);
+  // The title has exactly the query's terms, in order, though some may be completions or synonyms.
   if (titleStems.length === queryTerms.length && !weights.includes(0)) return Math.min(...weights);
   // A prefix match doesn't count for cards, because their titles are questions, and many start the same way.
   return kind !== 'card' && stems.startsWith(stemmedQuery) ? 0.5 : 0;

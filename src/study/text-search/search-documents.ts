@@ -64,6 +64,7 @@ function listSectionPassages(section: Lesson): readonly Passage[] {
 }
 
 function cardToDocument({ id, prompt, answer, note, module }: DeckCard): SearchDocument {
+  // A cloze card has no `answer`. Its back is the prompt without the `{{ }}` markers, and its title hides the cloze.
   const back = [answer ?? prompt.replaceAll(/\{\{|\}\}/g, ''), note ?? ''].join(' ');
   return {
     kind: 'card',

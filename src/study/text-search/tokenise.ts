@@ -5,7 +5,8 @@ import { normaliseForSearch } from './find-words.ts';
 
 /**
  * Matches runs of letters in scripts such as Chinese, Japanese, Hebrew and Arabic, which don't put spaces between
- * words, or between a word and its article. A word in these scripts can therefore start anywhere.
+ * words, or between a word and its article. A word in these scripts can therefore start anywhere. The pattern takes
+ * every letter outside two ranges, which cover Latin, Greek, Cyrillic and a few others.
  */
 export const UNSPACED_SCRIPT_PATTERN = /[^\P{L}\0-\u058f\u1d00-\u2dff]+/gu;
 
@@ -17,6 +18,7 @@ export const tokeniseWords = (text: string): readonly string[] =>
   normaliseForSearch(text)
     .replaceAll(UNSPACED_SCRIPT_PATTERN, ' $& ')
     .replaceAll(/n't\b|\b'\w+/g, '')
+    // Close up a sum, so that "n + 1" becomes "n+1".
     .replaceAll(/\b(\w\w?) ?\+ ?(?=\w\b)/g, '$1+')
     .match(/\d+(\.\d+)+|\w\w?\+\w\b|[\p{L}\p{N}]+/gu) ?? [];
 
@@ -38,6 +40,7 @@ export function stemWord(word: string): string {
 export const isInflectionOf = (word: string, otherWord: string): boolean =>
   stripInflection(word) === stripInflection(otherWord);
 
+/** Reduces a word to a rough base form: "retries" and "retry" become "retr", and "stopped" becomes "stop". */
 const stripInflection = (word: string): string =>
   word
     .replaceAll('z', 's')

@@ -11,8 +11,8 @@ export const isAddedSince = ({ addedAt }: SectionSummary, finishedAt: number): b
 
 /**
  * Ranks an unread section for a learner who has finished the course. Lower ranks are offered first: sections added
- * since they finished, then step-by-step lessons, then articles, and finally the topic of the question on their first
- * visit.
+ * since they finished (0), step-by-step lessons (1), articles (2), and finally a section on the same topic as the
+ * question for first-time visitors (3).
  */
 export function rankSectionFamiliarity(section: SectionSummary, finishedAt: number): number {
   if (isAddedSince(section, finishedAt)) return 0;

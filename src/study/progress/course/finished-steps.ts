@@ -4,14 +4,15 @@ import { toStudyDay, type Instant } from '#study/scheduling/study-day.ts';
 import type { CheckRow } from '#study/progress/projections/rows.ts';
 import { compareByTurn, type Standing } from './standing.ts';
 
+/** `turn` ranks steps by how recently the learner worked on them. Higher is more recent. */
 export type FinishedStep = { readonly module: ModuleSummary; readonly turn: number } & (
   | { readonly kind: 'section'; readonly section: SectionSummary }
   | { readonly kind: 'check'; readonly result: NonNullable<CheckRow['result']> }
 );
 
 /**
- * Returns the steps oldest first, with only the latest attempt at each check. A section's row only records its last
- * visit, so a finished section that was merely reopened on that day is listed too.
+ * Returns the steps finished on the study day of `now`, oldest first, with only the latest attempt at each check. A
+ * section's row only records its last visit, so a finished section that was merely reopened on that day is listed too.
  */
 export function listStepsFinishedOn(now: Instant, { modules, sections, checks }: Standing): readonly FinishedStep[] {
   const isToday = (time: number): boolean => toStudyDay({ ...now, at: time }) === toStudyDay(now);

@@ -12,15 +12,17 @@ export interface ModuleProgress {
 }
 
 export function computeModuleProgress(
-  { sections, minutes }: ModuleSummary,
-  knownSections: ReadonlySet<string>,
+  { sections, minutes: moduleMinutes }: ModuleSummary,
+  knownSectionIds: ReadonlySet<string>,
 ): ModuleProgress {
-  const remainingSections = sections.filter(({ id }) => !knownSections.has(id));
-  const done = sections.length - remainingSections.length;
-  // Each section's minutes are rounded, so their sum can exceed the module's total.
+  const remainingSections = sections.filter(({ id }) => !knownSectionIds.has(id));
+  const doneCount = sections.length - remainingSections.length;
+  // Each section's minutes are rounded, so their sum can differ from the module's total. Use that total until a section
+  // is done, and never exceed it.
   const remainingMinutes = remainingSections.reduce((total, section) => total + section.minutes, 0);
   return {
-    done,
-    minutesLeft: done === 0 && remainingSections.length > 0 ? minutes : Math.min(minutes, remainingMinutes),
+    done: doneCount,
+    minutesLeft:
+      doneCount === 0 && remainingSections.length > 0 ? moduleMinutes : Math.min(moduleMinutes, remainingMinutes),
   };
 }

@@ -6,6 +6,10 @@ import type { Standing } from './standing.ts';
 
 export interface ModuleState extends ModuleProgress {
   readonly module: ModuleSummary;
+  /**
+   * `read` means that every core section is done but the check isn't passed. `outline` means that the module has only
+   * been outlined, not written.
+   */
   readonly state: 'outline' | 'new' | 'started' | 'read' | 'passed';
   readonly isPassed: boolean;
   /** `null` once nothing is left to do in the module. */
@@ -20,7 +24,7 @@ export function computeModuleState(module: ModuleSummary, standing: Standing): M
   const rowsBySection = new Map(sections.map((row) => [row.section, row]));
   const progress = computeModuleProgress(module, known);
   const isStarted = module.sections.some(({ id }) => rowsBySection.has(id));
-  const best = checks
+  const bestScore = checks
     .filter((check) => check.module === module.id && check.result !== null)
     .map((check) => check.result as NonNullable<CheckRow['result']>)
     .filter(({ passed }) => passed || !isPassed)
@@ -35,5 +39,5 @@ export function computeModuleState(module: ModuleSummary, standing: Standing): M
     return isStarted ? 'started' : 'new';
   };
   const next = findNextStepInModule(module, standing);
-  return { module, next, state: getState(), ...progress, isPassed, best };
+  return { module, next, state: getState(), ...progress, isPassed, best: bestScore };
 }

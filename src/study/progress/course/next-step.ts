@@ -1,4 +1,7 @@
-/** Chooses the next step of the course, based on what the learner has read and passed. */
+/**
+ * Chooses the next step of the course (a section or a check), based on what the learner has read and passed. A row's
+ * `turn` ranks it by how recently the learner worked on it, and higher is more recent.
+ */
 import type { ModuleSummary, SectionSummary } from '#content/compiled.ts';
 import { canStillPass } from '#study/assessment/check-result.ts';
 import type { CheckRow, SectionRow } from '#study/progress/projections/rows.ts';
@@ -16,6 +19,7 @@ export type CourseStep =
        */
       readonly at: number | null;
     }
+  // `open` is the unfinished attempt to continue, if there's one that can still be passed.
   | { readonly kind: 'check'; readonly module: ModuleSummary; readonly open: CheckRow | undefined };
 
 export const getCourseStepPath = (step: CourseStep): string =>
@@ -34,6 +38,10 @@ export function findNextCourseStep(modules: readonly ModuleSummary[], standing: 
   return steps.find((step) => !isDeferredCheck(step, standing)) ?? steps[0] ?? null;
 }
 
+/**
+ * Returns the index of the module to continue in. In order of preference, that's the module of an unfinished check
+ * that's more recent than any reading, the module read most recently, or the one after the last passed module.
+ */
 function findCurrentModuleIndex(modules: readonly ModuleSummary[], standing: Standing): number {
   const { open: openAttempts, passed, readingTurn } = standing;
   const attempt = [...openAttempts.values()]
@@ -45,7 +53,10 @@ function findCurrentModuleIndex(modules: readonly ModuleSummary[], standing: Sta
   return readingIndex >= 0 ? readingIndex : modules.findLastIndex(({ id }) => passed.has(id)) + 1;
 }
 
-/** Nothing in the course is locked, so a failed check is put off until the learner studies its module again. */
+/**
+ * Whether the step is a check that has been failed since its module was last studied, with no attempt to continue.
+ * Nothing in the course is locked, so such a check is put off until the learner studies the module again.
+ */
 function isDeferredCheck(step: CourseStep, standing: Standing): boolean {
   if (step.kind !== 'check' || step.open) return false;
   const readTurn = findLastWorkedSection(step.module, standing)?.turn ?? 0;
@@ -55,7 +66,7 @@ function isDeferredCheck(step: CourseStep, standing: Standing): boolean {
 /**
  * Returns an unfinished check if it can still be passed and the learner hasn't read anything since. Otherwise, the
  * order is: the section in progress or the one after the last section read, then any sections that were left out, then
- * the check.
+ * the check. Returns `null` if the module is passed, isn't fully written, or has no step left.
  */
 export function findNextStepInModule(module: ModuleSummary, standing: Standing): CourseStep | null {
   if (module.status !== 'complete' || standing.passed.has(module.id)) return null;
@@ -72,7 +83,10 @@ export function findNextStepInModule(module: ModuleSummary, standing: Standing):
   return nextUnread ? buildSectionStep(module, nextUnread, standing) : findPendingCheckStep(module, standing);
 }
 
-/** Returns the step that follows a section in course order, for a learner who is rereading that section. */
+/**
+ * Returns the step that follows a section in course order, for a learner who is rereading that section. A deeper
+ * section is only followed by its module's next deeper section. Returns `null` if nothing follows.
+ */
 export function findStepAfterSection(
   sectionId: string,
   modules: readonly ModuleSummary[],
@@ -94,6 +108,7 @@ export function buildSectionStep(module: ModuleSummary, section: SectionSummary,
   const row = sections.find((candidate) => candidate.section === section.id && !candidate.isRead);
   // A position saved by an older version may be past the section's current last step.
   const stepIndex = row ? Math.min(row.stepIndex ?? row.screen, section.steps) : null;
+  // A deeper section isn't in `module.sections`, so its number comes out as `null`.
   return { kind: 'section', module, section, number: module.sections.indexOf(section) + 1 || null, at: stepIndex };
 }
 
@@ -118,8 +133,8 @@ function findReadingPosition(module: ModuleSummary, standing: Standing): Standin
 }
 
 /**
- * A reading list marks several sections as skipped at the same instant, which says nothing about where the learner is
- * in the course.
+ * Whether a section was skipped together with others, at the same instant. A reading list does that, and it says
+ * nothing about where the learner is in the course.
  */
 const isFromReadingList = ({ isSkipped, lastAt }: SectionRow, { sections }: Standing): boolean =>
   isSkipped === true && sections.filter((row) => row.isSkipped && row.lastAt === lastAt).length > 1;

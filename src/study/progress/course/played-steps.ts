@@ -12,6 +12,7 @@ export const seenStepKey = (step: string): string => `seen:${step}`;
 
 /** Returns the steps that were answered or seen, in the form `section#step`. */
 export const getPlayedSteps = (rows: readonly PromptRow[]): ReadonlySet<string> =>
+  // Prompt keys look like `section#step:id` or `section#seen:id`. Both become `section#id`.
   new Set(rows.map(({ prompt }) => prompt.replace(/#(step|seen):/, '#')));
 
 /**

@@ -3,9 +3,10 @@ import { REPAIR_ROUND_ID } from '#content/puzzles/repair.ts';
 import type { PuzzleRow } from '#study/progress/projections/rows.ts';
 
 export interface PuzzleProgress {
-  /** Whether each round is solved. The repair counts as the last round. */
+  /** Whether each round is solved. If the puzzle has a repair stage, it counts as the last round. */
   readonly rounds: readonly boolean[];
   readonly isTried: boolean;
+  /** Whether every required round is solved. */
   readonly isSolved: boolean;
 }
 

@@ -19,6 +19,7 @@ export function addSecondHalfRows<Row extends SectionRow>(
   for (const { id, splitFrom = '' } of modules.flatMap(({ sections, deeper }) => [...sections, ...deeper])) {
     const originalRow = rows.get(splitFrom);
     if (!originalRow?.isRead || rows.get(id)?.isRead) continue;
+    // If the learner skipped the original and then took back the skip of the second half, that half stays unread.
     if (originalRow.isSkipped && rows.get(id)?.unskippedDay !== undefined) continue;
     if (!prompts.some(({ prompt }) => prompt === firstHalfPromptKey(splitFrom))) {
       rows.set(id, { ...originalRow, section: id });

@@ -34,6 +34,7 @@ export interface Standing {
   readonly open: ReadonlyMap<string, WithTurn<CheckRow>>;
   /** The `turn` of the most recently studied core section in any unpassed module, or 0 if there isn't one. */
   readonly readingTurn: number;
+  /** Whether at least one module is passed, and so is every module that has a check. */
   readonly isCoursePassed: boolean;
 }
 
@@ -46,9 +47,9 @@ interface StandingRows {
 
 export function computeStanding(modules: readonly ModuleSummary[], rows: StandingRows): Standing {
   const { prompts = [] } = rows;
-  const orderedRows = assignTurns(rows);
-  const { checks } = orderedRows;
-  const sections = addSecondHalfRows(orderedRows.sections, modules, prompts).toSorted(compareByTurn);
+  const rowsWithTurns = assignTurns(rows);
+  const { checks } = rowsWithTurns;
+  const sections = addSecondHalfRows(rowsWithTurns.sections, modules, prompts).toSorted(compareByTurn);
   const played = getPlayedSteps(prompts);
   const passed = new Set(checks.filter(({ result }) => result?.passed).map(({ module }) => module));
   const coveredSectionIds = modules
@@ -89,8 +90,8 @@ export const findLastWorkedSection = (
   );
 
 /**
- * Whether an attempt counts. With no answers or result, the learner only looked at the check. With no start time, the
- * attempt has only partly synced from another device.
+ * Whether an attempt counts, which needs a start time and either an answer or a result. With no answers or result, the
+ * learner only looked at the check. With no start time, the attempt has only partly synced from another device.
  */
 export const isAttemptListed = ({ startedAt, answers, result }: CheckRow): boolean =>
   startedAt > 0 && (answers.length > 0 || result !== null);
@@ -120,6 +121,7 @@ export function compareByTurn(a: WithTurn<object>, b: WithTurn<object>): number 
  */
 function assignTurns({ sections = [], checks = [], order }: StandingRows): Pick<Standing, 'sections' | 'checks'> {
   const { worked = [], started = [] } = order ?? {};
+  // `indexOf` gives -1 for a subject that isn't listed, so adding 2 makes 1 the lowest turn.
   const getTurn = (subject: string): number => worked.indexOf(subject) + 2;
   const getStartIndex = ({ attempt }: CheckRow): number => started.indexOf(attempt);
   return {
@@ -130,7 +132,10 @@ function assignTurns({ sections = [], checks = [], order }: StandingRows): Pick<
   };
 }
 
-/** A saved position isn't enough on its own, because older versions save one as soon as the section is opened. */
+/**
+ * Whether the section is unfinished, and the learner has moved past its first step or played the open one. A saved
+ * position isn't enough on its own, because older versions save one as soon as the section is opened.
+ */
 function isInProgress(section: SectionSummary, row: SectionRow, played: ReadonlySet<string>): boolean {
   return !row.isRead && ((row.stepIndex ?? row.screen) > 0 || played.has(toSectionLogKey(section, row.step ?? '')));
 }

@@ -31,6 +31,7 @@ export function resolveDeckNames(allDecks: readonly NameableDeck[]): ReadonlyMap
 export const resolveDeckName = (deck: NameableDeck, allDecks: readonly NameableDeck[]): string =>
   resolveDeckNames([deck, ...allDecks.filter(({ id }) => id !== deck.id)]).get(deck.id) ?? '';
 
+/** Returns the latest of the deck's stored names, or `undefined` if it has none. */
 export const getStoredDeckName = ({ names }: NameableDeck): string | undefined => names.at(-1)?.name;
 
 /**
@@ -50,6 +51,7 @@ export const formatNumberedName = (name: string, number: number): string =>
 
 export const normaliseDeckName = (rawName: string): string => rawName.replaceAll(/\s+/g, ' ').trim();
 
+/** Builds the event that renames a deck, replacing every name in `names`. */
 export const buildDeckNamedEvent = (
   { id, names }: Pick<DeckImport, 'id' | 'names'>,
   name: string,
@@ -62,13 +64,16 @@ export const buildDeckNamedEvent = (
   replaces: names.map((storedName) => storedName.version),
 });
 
-/** The name is Unicode-normalised, because an accent can be encoded differently in a file name than in typed text. */
+/**
+ * Returns the stored name or, failing that, a title made from the file name. It's Unicode-normalised, because an accent
+ * can be encoded differently in a file name than in typed text.
+ */
 const getBaseName = (deck: NameableDeck): string =>
   (getStoredDeckName(deck) ?? fileNameToTitle(parseImportLabelName(deck.label))).normalize();
 
 /**
- * Distinguishes decks with the same name by adding the file name, plus the import time if that isn't enough.
- * `sameNameDecks` includes `deck`.
+ * Distinguishes decks with the same name by adding the file name, plus the import time if that isn't enough. If none of
+ * them has a stored name, each just uses its import label. `sameNameDecks` includes `deck`.
  */
 function disambiguateName(deck: NameableDeck, sameNameDecks: readonly NameableDeck[]): string {
   if (sameNameDecks.length === 1) return getBaseName(deck);

@@ -1,6 +1,7 @@
 /**
- * Works out the learner's imports and which card texts each one contains. A card text can belong to several imports.
- * Older releases didn't record their imports, so those are reconstructed from the labels on their cards.
+ * Works out the learner's imports and which card texts each one contains. A card text is the stored source of one or
+ * more own cards, and can belong to several imports. Older releases didn't record their imports, so those "unrecorded"
+ * imports are reconstructed from the labels on their cards.
  */
 import { computeChecksum } from '#base/checksum.ts';
 import type { Instant } from '#study/scheduling/study-day.ts';
@@ -31,6 +32,7 @@ export const PASTED_IMPORT_NAME = 'Pasted rows';
 /** Returns the version ID for the edits that undo the import with this version. */
 export const toUndoVersion = (version: string): string => `${version}-undone`;
 
+/** Returns a label such as "team.csv, 2026-03-01 09:30", in local time. The name is cut to 60 characters. */
 export const formatImportLabel = (name: string, { at, offset }: Instant): string =>
   // oxlint-disable-next-line no-restricted-globals -- This converts a given time and does not read the clock.
   `${name.slice(0, 60)}, ${new Date(at + offset * 60_000).toISOString().slice(0, 16).replace('T', ' ')}`;
@@ -43,43 +45,50 @@ export const parseImportLabelTime = (label: string): string => LABEL_TIME_PATTER
 export const findImportLabel = ({ versions }: WritingRow): TextVersion | undefined =>
   versions.findLast(({ field, text }) => field === IMPORT_FIELD && text !== '');
 
+/** An import while `buildDeckImports` is assembling it. */
 interface ImportDraft {
   label: string;
   readonly keys: Set<string>;
+  /** The version IDs of the unrecorded imports that were combined into this one. */
   readonly unrecordedVersions: Set<string>;
 }
 
-/** Returns the imports, most recently updated first. */
-export function buildDeckImports(writings: readonly WritingRow[], row: ImportsRow): readonly DeckImport[] {
-  const { changes } = row;
+/** Returns the imports that contain at least one card text, most recently updated first. */
+export function buildDeckImports(writings: readonly WritingRow[], importsRow: ImportsRow): readonly DeckImport[] {
+  const { changes } = importsRow;
   const draftsById = new Map<string, ImportDraft>();
   const upsertDraft = (id: string, label: string): ImportDraft => {
     const draft = draftsById.get(id) ?? { label, keys: new Set(), unrecordedVersions: new Set() };
     draftsById.set(id, draft);
+    // Keep the label with the latest time.
     if (label !== draft.label && parseImportLabelTime(label) >= parseImportLabelTime(draft.label)) draft.label = label;
     return draft;
   };
+  // First, reconstruct the unrecorded imports. Those with the same file name become one import, but each paste stays
+  // separate.
   const recordedVersions = new Set(changes.map(({ version }) => version));
   for (const writing of writings) {
-    const label = findImportLabel(writing);
-    if (label === undefined || recordedVersions.has(label.version)) continue;
-    const name = parseImportLabelName(label.text);
+    const labelVersion = findImportLabel(writing);
+    if (labelVersion === undefined || recordedVersions.has(labelVersion.version)) continue;
+    const name = parseImportLabelName(labelVersion.text);
     const { keys, unrecordedVersions } = upsertDraft(
-      computeChecksum(name === PASTED_IMPORT_NAME ? label.version : name),
-      label.text,
+      computeChecksum(name === PASTED_IMPORT_NAME ? labelVersion.version : name),
+      labelVersion.text,
     );
     keys.add(writing.key);
-    unrecordedVersions.add(label.version);
+    unrecordedVersions.add(labelVersion.version);
   }
+  // Then apply the recorded changes, in log order.
   for (const change of changes) {
     const { keys } = upsertDraft(change.import, change.label);
     for (const key of change.holds) keys.add(key);
     for (const key of change.releases) keys.delete(key);
   }
+  // The sort is stable, so reversing before it puts the newer import first if two have the same time.
   return Array.from(draftsById, ([id, { label, keys, unrecordedVersions }], order) => ({
     id,
     label,
-    names: listCurrentDeckNames(id, row),
+    names: listCurrentDeckNames(id, importsRow),
     keys,
     isJoined: unrecordedVersions.size > 1,
     order,

@@ -14,8 +14,8 @@ import { MARKUP_FIELD, getFieldText, type WritingRow } from '#study/progress/wri
 const FORMATTING_PATTERNS = [/\(image:/, /\]\(|\*\*|\*\w[^*\n]*\*|~~|<\/[a-z]+>|^\|.*\|$|\$[^\s$][^$]*\$/m];
 
 /**
- * Like `applyWritingEdit`, but if an edit without a markup field would strip a side's formatting, the formatted version
- * is kept.
+ * Like `applyWritingEdit`, but if an edit from release 1.0.0c would strip a side's formatting, the formatted version is
+ * kept. Such an edit is recognised by its lack of a markup field.
  */
 export function applyCardEdit(row: WritingRow, edit: WritingEdit, event: EventOf<'textsWritten'>): WritingRow {
   const { texts = {}, replaces = [] } = edit;

@@ -106,6 +106,7 @@ function applyCorrections<Event extends LogEvent>(
 export function computeNextTick(events: readonly LogEvent[], corrections: readonly ClockCorrection[]): number {
   const lastEvent = sortEvents(events, corrections).at(-1);
   if (lastEvent === undefined) return 0;
+  // A correction that has seen the last event moves it back to the correction's own tick, if that's earlier.
   const applicableCorrections = corrections.filter(({ seen }) => lastEvent.seq <= (seen.get(lastEvent.device) ?? 0));
   return 1 + applicableCorrections.reduce((minTick, { tick }) => Math.min(minTick, tick), lastEvent.tick);
 }

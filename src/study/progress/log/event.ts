@@ -15,6 +15,7 @@ export interface EventHead extends Instant {
   /** Has the form `device-seq-nonce`. */
   readonly id: string;
   readonly device: string;
+  /** The event's sequence number on its device, starting at 1. */
   readonly seq: number;
   /**
    * Determines the event's position in the log (see `event-order.ts`). It's `at` or the log's last tick plus one,
@@ -55,6 +56,7 @@ export interface PuzzleAttemptFields {
   readonly puzzle: string;
   readonly round: string;
   readonly rung: PuzzleRung;
+  /** How many hints the player used. */
   readonly hints: number;
   /** How many times the player wrongly claimed that the round can't be solved. */
   readonly wrongClaims: number;
@@ -122,8 +124,11 @@ export type EventBody =
   | ({
       readonly kind: 'cardGraded';
       readonly card: string;
+      /** The card's major revision. */
       readonly major: number;
+      /** `recall` is a grade given outside a review. */
       readonly during: 'review' | 'recall';
+      /** How long the answer took. */
       readonly elapsedMs: number;
     } & GradeOutcome)
   /** `target` is the ID of the grade's event, and `day` is that grade's study day. */
@@ -155,8 +160,9 @@ export type EventBody =
   /** The learner skipped a section because they already know it, or undid that. */
   | { readonly kind: 'sectionMarked'; readonly section: string; readonly module: string; readonly isKnown: boolean }
   /**
-   * A guess before reading or a prediction before a run, which is never scored. `prompt` is `<section>#<block>`,
-   * `incident:<id>`, `incident:<id>#<question>`, `outage-week:<number>` or `hook`.
+   * An unscored answer, such as a guess before reading or a prediction before a run, or a marker that the learner has
+   * done something. `prompt` is `<section>#<block>`, `<section>#step:<id>`, `<section>#seen:<id>`,
+   * `first-half:<section>`, `incident:<id>`, `incident:<id>#<question>`, `outage-week:<number>` or `hook`.
    */
   | { readonly kind: 'promptAnswered'; readonly prompt: string; readonly choice: string; readonly isRight: boolean }
   /** The learner added a concept's cards to their reviews. `conceptDropped` undoes this. */
@@ -230,13 +236,14 @@ export type EventBody =
   /** Edits to writings of one kind. `version` identifies the texts and deletions that these edits add. */
   | {
       readonly kind: 'textsWritten';
+      /** The kind of writing that all the edits apply to. */
       readonly of: WritingKind;
       readonly version: string;
       readonly edits: readonly WritingEdit[];
     }
   /** The rows that had changed when a file was imported again. `version` matches the import's `textsWritten` events. */
   | { readonly kind: 'rowsImported'; readonly version: string; readonly rows: readonly ImportedRow[] }
-  /** Only affects cards that haven't been graded yet. */
+  /** Schedules from an imported file. They only affect cards that haven't been graded yet. */
   | { readonly kind: 'schedulesImported'; readonly cards: readonly ImportedSchedule[] }
   /**
    * Adds card texts to an import (`holds`) or removes them from it (`releases`), by key. `import` is the import's ID,
@@ -250,6 +257,7 @@ export type EventBody =
       readonly holds: readonly string[];
       readonly releases: readonly string[];
     }
+  /** Records which reworded rows of a re-imported file were matched to existing card texts. */
   | { readonly kind: 'cardsPaired'; readonly version: string; readonly pairs: readonly CardPair[] }
   /** Names an import's deck. `replaces` lists the versions of the deck's previous names that the device knew about. */
   | {

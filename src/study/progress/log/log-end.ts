@@ -58,6 +58,7 @@ export function stampEvents(
   { at, offset }: Instant,
   nonce: string,
 ): { readonly events: readonly ProgressEvent[]; readonly end: LogEnd } {
+  // Corrections take the tick `at`, and the other events follow on consecutive ticks.
   const firstTick = corrections.length > 0 ? at + 1 : Math.max(at, nextTick);
   const events = [...corrections, ...bodies].map((body, index) => {
     const seq = nextSeq + index;

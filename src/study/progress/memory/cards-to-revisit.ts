@@ -12,7 +12,8 @@ export interface DifficultCard {
 const MAX_CARDS_TO_REVISIT = 3;
 
 /**
- * Returns the cards that the learner was sure about but got wrong, followed by the weak cards, most often missed first.
+ * Returns the cards that the learner was sure about but got wrong, followed by the weak cards (see `isWeakCard`).
+ * Within each group, the most often missed come first. Suspended and revised cards are left out.
  */
 export function listDifficultCards(
   cards: readonly DeckCard[],
@@ -52,7 +53,10 @@ export function findMissedQuestionForCard(
   checks: readonly CheckRow[],
   missedQuestions: readonly MissedQuestion[],
 ): Pick<MissedQuestion, 'item' | 'module'> | undefined {
+  // Normally, that's the card's latest missed question, unless the card has been recalled on a later day.
   if (!isSureAndWrong) return missedQuestions.findLast((miss) => miss.card === card && miss.day >= knownDay);
+  // For a confidently wrong card, it's the latest check answer that was both sure and wrong. `missedCards` has one
+  // entry per wrong answer, so `index` counts only those.
   return checks
     .flatMap(({ module, answers, missedCards = [] }) =>
       answers

@@ -7,6 +7,7 @@ import { decodeFirstAnswer } from '#study/scheduling/first-answers.ts';
  */
 export function countMissStreak(rows: readonly CardRow[]): number {
   const answers = rows.flatMap(({ firstAnswers }) => firstAnswers.map(decodeFirstAnswer));
+  // This is `-Infinity` if there's no recall, so that every answer counts.
   const lastRecallDay = Math.max(...answers.filter(({ isRecalled }) => isRecalled).map(({ day }) => day));
   return answers.filter(({ day }) => day > lastRecallDay).length;
 }

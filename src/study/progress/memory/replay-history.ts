@@ -9,7 +9,7 @@ import type { CardRow } from '#study/progress/projections/rows.ts';
 /** A card is rarely graded this often, and a longer table or curve would be hard to read. */
 const MAX_HISTORY_GRADES = 24;
 
-/** Replays a card's events like `replaySubject`, but returns the card's stability after each grade. */
+/** Replays a card's events like `replaySubject`, but returns its latest grades, each with the stability after it. */
 export function replayCardHistory(
   cardId: string,
   events: readonly LogEvent[],

@@ -9,5 +9,6 @@ const MIN_MISSED_DAYS = 2;
  */
 export function isWeakCard(row: CardRow | undefined): boolean {
   if (row === undefined || row.missedDays < MIN_MISSED_DAYS) return false;
+  // `firstOfDay` covers the last three days on which the card was graded.
   return row.isMissedOnLastDay || row.firstOfDay.includes(false);
 }

@@ -19,6 +19,7 @@ export const checkProjection: Projection<'check'> = {
       const { module, device, card, item, objective, response, isRight, score, confidence } = event;
       if (row.result?.passed) return row;
       const logged = [...(row.logged ?? []), { device, card, item, objective, response, isRight, score, confidence }];
+      // After a fail, answers are only logged, in case a later finish passes with them.
       if (row.result !== null) return { ...row, logged };
       const firstAnswers = logged.filter(
         (answer) => answer === logged.find((candidate) => candidate.item === answer.item),
@@ -28,10 +29,12 @@ export const checkProjection: Projection<'check'> = {
     checkFinished: (row, finish) => {
       const { module, right, of, at } = finish;
       const passed = isPass(finish);
+      // A result can only change from a fail to a pass.
       if (row.result !== null && (row.result.passed || !passed)) return row;
-      const { logged = [], ...rest } = row;
+      // A pass is final, so it drops `logged`, and records when the module's cards were added to the reviews.
+      const { logged = [], ...rowWithoutLogged } = row;
       const finishedRow = {
-        ...rest,
+        ...rowWithoutLogged,
         ...(passed ? { added: getLogPosition(finish) } : { logged }),
         module,
         result: { right, of, passed, at },
@@ -41,11 +44,15 @@ export const checkProjection: Projection<'check'> = {
   },
 };
 
-/** Early releases marked a perfect score as a fail if an update had added an objective while the attempt was open. */
+/**
+ * Whether a finish counts as a pass. A perfect score overrides `passed`, because early releases marked it as a fail if
+ * an update had added an objective while the attempt was open.
+ */
 function isPass({ right, of, passed }: EventOf<'checkFinished'>): boolean {
   return right >= MIN_CORRECT_TO_PASS && (passed || right === of);
 }
 
+/** Replaces the row's `answers` and `missedCards` with those derived from the answers that count. */
 function withAnswers(
   { missedCards: _previousMissedCards, ...row }: CheckRow,
   countedAnswers: readonly LoggedAnswer[],

@@ -21,8 +21,8 @@ export function selectFinishingAnswers(
 }
 
 /**
- * A device only answers an item if it hasn't seen an answer to it, so if the finishing device has its own answer,
- * that's the one it counted.
+ * Returns the answer to `item` that the finishing device most likely counted. A device only answers an item if it
+ * hasn't seen an answer to it, so that's its own answer if it has one, and otherwise the first.
  */
 function findLikeliestAnswer(
   loggedAnswers: readonly LoggedAnswer[],
@@ -33,7 +33,10 @@ function findLikeliestAnswer(
   return answers.findLast((answer) => answer.device === device) ?? answers[0];
 }
 
-/** A device with another version of the course may have answered other items, which the finishing device never saw. */
+/**
+ * Keeps only as many answers as the finish counted, preferring the finishing device's. A device with another version of
+ * the course may have answered other items, which the finishing device never saw.
+ */
 function dropSurplusAnswers(
   answers: readonly LoggedAnswer[],
   { device, of: itemCount }: FinishEvent,
@@ -52,6 +55,7 @@ function reconcileWithScore(
   loggedAnswers: readonly LoggedAnswer[],
   correctCount: number,
 ): readonly LoggedAnswer[] {
+  // Positive if `answers` has too few correct answers, and negative if it has too many.
   let correctShortfall = correctCount - answers.filter(({ isRight }) => isRight).length;
   return answers.map((answer) => {
     const shouldSwap = answer.isRight ? correctShortfall < 0 : correctShortfall > 0;

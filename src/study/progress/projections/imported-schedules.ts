@@ -30,8 +30,8 @@ export function applyImportedSchedulesToCard(row: CardRow, { cards }: EventOf<'s
 }
 
 /**
- * Must give each card the same due day and suspension state that `applyImportedSchedulesToCard` gives a row that only
- * imports have changed.
+ * Updates the deck's index of imported schedules. It must give each card the same due day and suspension state that
+ * `applyImportedSchedulesToCard` gives a row that only imports have changed.
  */
 export function applyImportedSchedulesToDeck(row: OwnDeckRow, { cards }: EventOf<'schedulesImported'>): OwnDeckRow {
   const dueDays = new Map(row.imported?.dueDays);

@@ -1,5 +1,6 @@
 import type { Projection } from './projection.ts';
 
+/** Keeps the history of import changes, card pairings and deck names. An undo removes the entries with its version. */
 export const importsProjection: Projection<'imports'> = {
   initial: () => ({ changes: [], pairings: [], names: [] }),
   on: {

@@ -1,6 +1,7 @@
 /**
- * Maintains the list of the learner's own cards. The last change to each card text wins, so if one device edits a card
- * and another then deletes it, the card stays out of reviews until the learner chooses to keep it.
+ * Maintains the list of the learner's own cards. One card text can produce several cards (clozes, or a reversed card).
+ * The last change to each card text wins, so if one device edits a card and another then deletes it, the card stays out
+ * of reviews until the learner chooses to keep it.
  */
 import { getOwnCardKey, ownCardId } from '#content/own-cards/own-card-id.ts';
 import { listPromptVariants } from '#content/own-cards/own-card.ts';
@@ -27,20 +28,25 @@ export const ownDeckProjection: Projection<'ownDeck'> = {
   },
 };
 
-/** Records the handwritten cards that this event added, and forgets any that were added on another day. */
+/** If this event added cards by hand, records them in `lastWritten` and drops the entries from other days. */
 function withLastWritten(
   row: OwnDeckRow,
-  handwrittenIds: readonly string[],
+  manuallyAddedIds: readonly string[],
   event: EventOf<'textsWritten'>,
 ): OwnDeckRow {
   const previousIds = row.groups[0]?.cards ?? [];
   const added = getLogPosition(event);
-  const newIds = handwrittenIds.filter((card, index) => card !== previousIds[index] && !previousIds.includes(card));
+  // Most cards haven't moved, so comparing by index first avoids searching the list.
+  const newIds = manuallyAddedIds.filter((card, index) => card !== previousIds[index] && !previousIds.includes(card));
   if (newIds.length === 0) return row;
   const sameDayEntries = row.lastWritten?.filter((entry) => entry.added?.day === added.day) ?? [];
   return { ...row, lastWritten: [...sameDayEntries, ...newIds.map((card) => ({ card, added }))] };
 }
 
+/**
+ * Returns the groups after the edits. An edited text's cards keep their position, and a new text's go at the end of its
+ * group. The first group holds the cards added by hand, and the rest hold one import each, latest first.
+ */
 function updateGroups(
   previousGroups: OwnDeckRow['groups'],
   { edits, version }: EventOf<'textsWritten'>,

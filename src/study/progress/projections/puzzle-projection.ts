@@ -13,6 +13,7 @@ export const puzzleProjection: Projection<'puzzle'> = {
     puzzlePredicted: (row, event) =>
       updateRound(row, event, (round) => ({
         ...round,
+        // Only the first prediction counts.
         prediction: round.prediction ?? { choice: event.choice, isRight: event.isRight },
       })),
     puzzleAttempted: (row, event) => {

@@ -27,6 +27,7 @@ export const sectionProjection: Projection<'section'> = {
       added: added ?? getLogPosition(event),
     }),
     sectionMarked: (row, event) => {
+      // Marking has no effect on a section that has really been read.
       if (row.isRead && !row.isSkipped) return row;
       const { section, screen, added = getLogPosition(event) } = row;
       const { module, isKnown, at } = event;
@@ -40,6 +41,7 @@ export const promptProjection: Projection<'prompt'> = {
   initial: (prompt) => ({ prompt, choice: '', isRight: false }),
   on: {
     promptAnswered: (row, event) => ({
+      // This comes before the spread, so that an existing row keeps its first `added`.
       added: getLogPosition(event),
       ...row,
       choice: event.choice,

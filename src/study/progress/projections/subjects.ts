@@ -50,6 +50,7 @@ const subjectGetters: SubjectGetters = {
       ? [puzzleSubject, getDaySubject(event)]
       : [puzzleSubject, `card:${event.card}`, getDaySubject(event)];
   },
+  // Saving a position with no moves doesn't count as activity.
   puzzleAttempted: (event) => [`puzzle:${event.puzzle}`, ...(event.path.length > 0 ? [getDaySubject(event)] : [])],
   puzzleSolved: (event) => [`puzzle:${event.puzzle}`, getDaySubject(event)],
   textsWritten: ({ of, edits, at, offset }) => [
@@ -93,7 +94,10 @@ function hasUnknownWritingKind(event: LogEvent): boolean {
   return typeof writingKind === 'string' && !writingKinds.some((kind) => kind === writingKind);
 }
 
-/** An event that hasn't been validated yet may have no response at all. That makes it invalid, but not unknown. */
+/**
+ * Whether the response has fields besides `kind`, but none that this version knows as an answer form. An event that
+ * hasn't been validated yet may have no response at all, which makes it invalid but not unknown.
+ */
 function hasUnknownResponseForm(event: LogEvent): boolean {
   const { response } = event as { readonly response?: { readonly kind?: unknown } | null };
   if (typeof response?.kind !== 'string') return false;

@@ -13,6 +13,7 @@ export function applyTextsWritten(row: WritingRow, event: EventOf<'textsWritten'
     : applyWritingEdit(row, edit, event.version, event.at);
 }
 
+/** Applies a rewording from an older app version. Empty strings delete the wording. */
 export function applyCardReworded(row: WritingRow, event: EventOf<'cardReworded'>): WritingRow {
   const { prompt, answer } = event;
   if (prompt === '' && answer === '') return applyLegacyDeletion(row, event);

@@ -13,10 +13,14 @@ import { listFieldNames, type FieldTexts, type TextVersion, type LegacySave, typ
  */
 const MIN_COPIED_TEXT_LENGTH = 12;
 
-/** The version is derived from the text, so it doesn't change when a merge adds earlier saves. */
+/** A legacy text's version ID is its checksum, so it doesn't change when a merge adds earlier saves. */
 const computeVersion = (field: string, text: string): string => computeChecksum(`${field}\n${text}`);
 
 /**
+ * Applies a legacy save of `texts`, one field at a time. "This device" means the one that wrote the event. A text that
+ * was typed on this device replaces the versions that the device was showing, while a text that was copied from another
+ * device replaces nothing. The save also undoes this device's deletions, and is recorded in `row.older`.
+ *
  * `isSharedByRestore` means that a second device can only have got the writing by restoring a backup. That's true of a
  * design review, whose key is random, but not of a card's wording.
  */
@@ -36,9 +40,11 @@ export function applyLegacySave(
   for (const field of new Set([...savedTexts.keys(), ...listFieldNames(row)])) {
     const text = savedTexts.get(field) ?? '';
     const version = computeVersion(field, text);
+    // The field hasn't changed since this device's last save.
     if (lastSavedChecksums.includes(version)) continue;
     const currentVersions = row.versions.filter((existing) => existing.field === field);
-    // Whether this value came from another device's save, rather than being typed or cleared on this device.
+    // Whether this value came from another device's save, rather than being typed or cleared on this device. A blank
+    // counts as copied if some other device's last save has none of the field's current versions.
     const isCopied =
       text === ''
         ? otherDeviceSaves.some(
@@ -68,6 +74,7 @@ export function applyLegacySave(
     ...nextRow,
     older: {
       saves: [...narrowStillShown(otherDeviceSaves, checksums), { device, checksums, stillShown: checksums }],
+      // The existing origins come last, so that each text keeps its first save.
       origins: { ...newOrigins, ...origins },
     },
   };
@@ -90,6 +97,7 @@ export function applyLegacyDeletion(row: WritingRow, { id, device, at }: EventHe
 const narrowStillShown = (saves: readonly LegacySave[], checksums: readonly string[]): readonly LegacySave[] =>
   saves.map((save) => ({ ...save, stillShown: save.stillShown.filter((checksum) => checksums.includes(checksum)) }));
 
+/** A legacy deletion's version is its event's ID, which starts with the device's ID. */
 const listDeletionsByDevice = ({ deletions }: WritingRow, device: string): readonly string[] =>
   deletions.map(({ version }) => version).filter((id) => id.startsWith(`${device}-`));
 
@@ -108,8 +116,8 @@ function createWasShownPredicate(
 ): (existing: TextVersion) => boolean {
   const { saves, origins } = older ?? { saves: [], origins: {} };
   /**
-   * The first save of each text that was copied. A backup containing one of these also contained that device's earlier
-   * saves.
+   * For each text that's long enough to count as copied, the event that first saved it. A backup containing that event
+   * also contained the same device's earlier saves.
    */
   const copiedOrigins = Object.entries(texts ?? {}).flatMap(([field, text]) => {
     const origin = origins[computeVersion(field, text)];

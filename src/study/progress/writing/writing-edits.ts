@@ -46,6 +46,7 @@ export function buildWritingEdit(key: string, shownRow: WritingRow | undefined, 
 export const buildConflictResolutionEdit = (shownRow: WritingRow, texts: FieldTexts): WritingEdit =>
   buildReplacingEdit(shownRow, texts, () => true);
 
+/** Builds an edit that deletes the row's current versions. A concurrent edit from another device survives it. */
 export const buildDeleteEdit = ({ key, versions }: WritingRow): WritingEdit => ({
   key,
   deletes: [...new Set(versions.map(({ version }) => version))],
@@ -92,6 +93,7 @@ export function splitIntoEventBatches<Item>(items: readonly Item[]): readonly (r
   const batches: Item[][] = [];
   let charactersLeft = 0;
   for (const item of items) {
+    // Add 1 for the comma between items.
     const length = JSON.stringify(item).length + 1;
     if (length > charactersLeft || batches.at(-1)?.length === MAX_EDITS_PER_EVENT) {
       batches.push([]);
@@ -103,7 +105,10 @@ export function splitIntoEventBatches<Item>(items: readonly Item[]): readonly (r
   return batches;
 }
 
-/** This is idempotent: applying the same edit twice gives the same texts as applying it once. */
+/**
+ * Returns the row after an edit. `version` is the ID for the texts or deletion that the edit adds, and `at` is its time
+ * (UTC ms). This is idempotent: applying the same edit twice gives the same texts as applying it once.
+ */
 export function applyWritingEdit(row: WritingRow, edit: WritingEdit, version: string, at: number): WritingRow {
   const { texts = {}, replaces = [], deletes, revives = [] } = edit;
   const newVersions = Object.entries(texts).map(([field, text]) => ({ field, text, version, at }));

@@ -13,6 +13,7 @@ export type FieldTexts = Readonly<Record<string, string>>;
 export interface TextVersion {
   readonly field: string;
   readonly text: string;
+  /** The ID of the edit that wrote this text or, for a legacy save, the text's checksum. */
   readonly version: string;
   /** UTC ms. */
   readonly at: number;
@@ -21,6 +22,7 @@ export interface TextVersion {
 /** A deletion only hides the versions that it has seen, so it can't remove a concurrent edit from another device. */
 export interface WritingDeletion {
   readonly version: string;
+  /** The `version` IDs of the texts that were deleted. */
   readonly seen: readonly string[];
 }
 
@@ -62,6 +64,7 @@ export const createEmptyWriting = (key: string): WritingRow => ({
   changedAt: 0,
 });
 
+/** Whether the writing has a deletion, and every current version has been seen by one. */
 export const isWritingDeleted = ({ versions, deletions }: WritingRow): boolean =>
   deletions.length > 0 && versions.every(({ version }) => deletions.some(({ seen }) => seen.includes(version)));
 
@@ -69,7 +72,10 @@ export const isWritingDeleted = ({ versions, deletions }: WritingRow): boolean =
 export const hasWritingContent = (row: WritingRow | undefined): row is WritingRow =>
   row !== undefined && !isWritingDeleted(row) && row.versions.some(({ text }) => text.trim() !== '');
 
-/** Returns the text to show for a field. If it has several versions, this is the latest non-empty one. */
+/**
+ * Returns the text to show for a field: its latest non-empty version. Returns '' if there's none, or if the writing is
+ * missing or deleted.
+ */
 export function getFieldText(row: WritingRow | undefined, field: string): string {
   if (row === undefined || isWritingDeleted(row)) return '';
   return row.versions.findLast((version) => version.field === field && version.text !== '')?.text ?? '';
@@ -109,7 +115,10 @@ export const MARKUP_FIELD = 'markup';
 /** The app sets these fields itself, so the learner is never asked to resolve a conflict in them. */
 const metadataFields: ReadonlySet<string> = new Set([REVISION_FIELD, IMPORT_FIELD, MARKUP_FIELD]);
 
-/** Returns the names of the fields that have more than one distinct text. */
+/**
+ * Returns the names of the fields that have more than one distinct text, apart from metadata fields. A deleted or blank
+ * writing has none.
+ */
 export const listConflictingFields = (row: WritingRow): readonly string[] =>
   hasWritingContent(row)
     ? listFieldNames(row).filter(
