@@ -1,4 +1,4 @@
-/** The outcome of an operation that can fail in expected ways: a value, or an error with a `kind` to switch on. */
+/** The outcome of an operation that can fail in expected ways: either a value or an error for the caller to handle. */
 export type Result<Value, ExpectedError> =
   | { readonly ok: true; readonly value: Value }
   | { readonly ok: false; readonly error: ExpectedError };

@@ -1,6 +1,9 @@
 /**
  * The format of the content that the build ships: validated, and split into the files that screens load. This file
  * contains only types, so that screens can use it without loading zod.
+ *
+ * The *track* is the course. A module has required (*core*) and optional (*deeper*) sections. A *record* is a run
+ * recorded on real servers, and a *design* is a model of a system that the solver tests for *harms*, such as lost data.
  */
 import type { AnswerFigure, Card } from './questions/card.ts';
 import type { DesignText } from './simulations/design.ts';
@@ -20,7 +23,7 @@ import type { WorkedExample } from './reference/worked-example.ts';
 
 /** A content file whose text can link to concepts and cite sources. */
 interface WithReferences {
-  /** A one-line definition of each concept that the text links to. */
+  /** A one-line definition of each concept that the text links to, by concept ID. */
   readonly meanings: Readonly<Record<string, string>>;
   /** Every source that the text cites. */
   readonly sources: readonly Source[];
@@ -52,6 +55,7 @@ export interface SectionSummary {
 export interface ModuleSummary extends Pick<Module, 'id' | 'title' | 'hue' | 'status' | 'topics' | 'cover'> {
   /** The estimated time including exercises, in whole minutes. For an outline, it's the middle of the planned range. */
   readonly minutes: number;
+  /** The core sections. */
   readonly sections: readonly SectionSummary[];
   /** The optional sections. They don't count towards `minutes` or the module's progress. */
   readonly deeper: readonly SectionSummary[];
@@ -110,7 +114,7 @@ export interface DesignLink extends Pick<DesignText, 'id' | 'title' | 'summary'>
 
 /** The fields needed to show an outage in a list or an offer. */
 export interface OutageSummary extends Pick<Outage, 'id' | 'title' | 'summary'> {
-  /** The ID of the section that explains the harm. `module` is that section's module. */
+  /** The ID of the section that explains what went wrong. `module` is that section's module. */
   readonly section: string;
   readonly module: string;
 }
@@ -124,7 +128,7 @@ export interface CompiledOutageOption extends DiagramOverrides {
   readonly seenAt?: string;
 }
 
-/** One step of an outage. */
+/** One step of an outage's story. */
 export interface CompiledOutageMoment extends Partial<Omit<OutageMoment, 'text'>> {
   readonly stage: 'alert' | 'diagnosis' | 'remedy' | 'story';
   readonly texts: readonly string[];
@@ -296,21 +300,21 @@ export interface CheckBank {
   /** The module's key concepts, as shown on the check's start screen. */
   readonly conceptTiles: readonly Pick<Concept, 'id' | 'name' | 'meaning' | 'drawing'>[];
   /**
-   * Every attempt covers each of these key concepts, either directly or with a drill on one of the concepts that belong
-   * to it, which are listed in `drilled`.
+   * The key concepts that an attempt should cover. A question on the concept itself covers it, and so does a drill on
+   * one of its sub-concepts, whose IDs are in `drilled`.
    */
   readonly keyConcepts: readonly { readonly id: string; readonly drilled: readonly string[] }[];
   /** Includes the items taught by extra steps, which are needed for practice and for older attempts that drew them. */
   readonly items: readonly Item[];
-  /** Maps an item's or drill's `teaches` reference to the step's log key, if it points to an extra step. */
+  /** Maps each `teaches` reference that points to an extra step to that step's log key. */
   readonly extraSteps: Readonly<Record<string, string>>;
   /** The module's drill families. The bank for deeper sections has none. */
   readonly drills: readonly DrillFamilySummary[];
-  /** The major revision of each card that an item or a drill refers to. */
+  /** The major revision of each card that an item or a drill refers to, by card ID. */
   readonly cardMajors: Readonly<Record<string, number>>;
   /**
-   * Maps each of those cards to the name of its key concept. If another module teaches that key concept, the name of
-   * the card's own concept is used instead.
+   * Maps the ID of each card in `cardMajors` to the name of its key concept. If another module teaches that key
+   * concept, the name of the card's own concept is used instead.
    */
   readonly keyConceptNames: Readonly<Record<string, string>>;
   /** Maps each `teaches` reference to the title of the section or concept that contains it. */
@@ -342,7 +346,7 @@ export interface QuestionPages extends WithReferences {
   readonly models: readonly Pick<DesignLink, 'id' | 'title' | 'module'>[];
   /** The number of outages in the course. */
   readonly incidents: number;
-  /** The titles of the pages that the questions link to. */
+  /** The titles of the sections, concepts and paragraphs that the questions link to, by ID or paragraph reference. */
   readonly titles: Readonly<Record<string, string>>;
 }
 

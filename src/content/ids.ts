@@ -26,6 +26,7 @@ export const paragraphRef = z
  */
 export const revision = z.string().regex(/^[1-9]\d*\.\d+$/, 'a revision is major.minor, as in 1.0');
 
+/** The schema fields for content that has a revision. Spread them into an object schema. */
 export const revisionKeys = {
   rev: revision
     .optional()
@@ -45,9 +46,13 @@ export const recordIds = z
   .optional()
   .describe('The ids of the runs on real servers that support this.');
 
-/** Inline text: **bold**, *italic*, `code`, [words](concept:id), [words](https://…), and [@source-id] for a citation. */
+/**
+ * Inline text: **bold**, *italic*, `code`, [words](concept:id), [words](https://…), and [@source-id] for a citation.
+ * `text/markup.ts` has the full syntax.
+ */
 export const markup = z.string().min(1);
 
+/** The `$schema` field of a content file. Spread it into the file's schema. */
 export const schemaKey = {
   $schema: z.string().optional().describe('The path of this schema, for editors. The app ignores it.'),
 };

@@ -6,6 +6,7 @@ import { frames } from './lessons/section.ts';
 import { sharedKeys } from './shared-keys.ts';
 
 const namedText = z.strictObject({ id: sharedKeys.id, name: sharedKeys.name, text: sharedKeys.text });
+/** The allowed range for an amount of content. */
 const countRange = z
   .strictObject({
     least: z.int().min(0).describe('The smallest number that is allowed.'),
@@ -270,6 +271,7 @@ const trapWithId = z.strictObject({
  */
 export const trap = z.union([markup, trapWithId]);
 
+/** One of the "Questions to ask", which learners apply to their own systems. It isn't a check question. */
 export const question = z.strictObject({
   id: sharedKeys.id,
   ...revisionKeys,
@@ -308,4 +310,5 @@ export type UpdateNote = z.infer<typeof updateNote>;
 export type Module = z.infer<typeof moduleFile>;
 export type QuestionTrap = z.infer<typeof trapWithId>;
 export type SourceQuestion = z.infer<typeof question>;
+/** A question as the build ships it, with an ID for every trap. */
 export type Question = Omit<SourceQuestion, 'traps'> & { readonly traps: readonly QuestionTrap[] };

@@ -1,4 +1,7 @@
-/** The interface that pages use to work with an action, which is what the learner does in a lesson step. */
+/**
+ * The interface that pages use to work with an action, which is what the learner does in a lesson step. An action is
+ * stored under the step's `ask` key, which is why the parameters are called `ask`.
+ */
 import type { Run } from '#content/figures/figure.ts';
 import type { PictureChange } from '#content/figures/picture.ts';
 import type { Block } from '#content/lessons/section.ts';
@@ -6,7 +9,7 @@ import type { StepAction, PointTarget } from '#content/lessons/step.ts';
 
 /** `Answer` can have any shape, because only the action's own files inspect it. */
 export interface ActionRules<Action extends StepAction, Answer> {
-  /** `null` if learners assess their own answer. That kind of step has no `text`, `why` or verdict. */
+  /** `null` if learners assess their own answer. Such a step has no `text`, `why` or verdict. */
   readonly marking: Marking<Action, Answer> | null;
   readonly describe: (ask: Action) => ActionDescription;
   /** Lists every change that the action can make to the picture, so that the layout can reserve space for them all. */
@@ -25,6 +28,7 @@ export interface Marking<Action extends StepAction, Answer> {
   /** Returns a correct answer. The step shows it if the learner asks for it or has followed a link to the step. */
   readonly solution: (ask: Action) => Answer;
   readonly isRight: (ask: Action, answer: Answer) => boolean;
+  /** Returns the feedback on a wrong answer. */
   readonly mistake: (ask: Action, answer: Answer) => MistakeFeedback;
   /**
    * Whether a wrong answer leaves nothing else to try, in which case the step reveals the correct answer right away.
@@ -36,8 +40,8 @@ export interface Marking<Action extends StepAction, Answer> {
    */
   readonly toLog: (answer: Answer) => string;
   /**
-   * Parses a logged answer. The step may have been edited since the answer was logged, so this function and the widget
-   * have to cope with any string.
+   * Parses a string that `toLog` produced. The step may have been edited since the answer was logged, so this function
+   * and the widget have to cope with any string.
    */
   readonly fromLog: (choice: string, isRight: boolean) => Answer;
   /** Returns the options, if the learner picks the answer from a list. */
@@ -56,6 +60,7 @@ export interface StepOption {
   readonly id: string;
   readonly text: string;
   readonly isRight?: boolean | undefined;
+  /** The feedback to show if this option is picked wrongly, or is correct and gets missed. */
   readonly why?: string | undefined;
   readonly picture?: PictureChange | undefined;
 }
@@ -63,8 +68,7 @@ export interface StepOption {
 /** An action's answer in static form, for "Read as one page", the printout and search. */
 export interface ActionDescription {
   /**
-   * The correct answer as markup, ending in a full stop. The verdict shows it too. Empty if learners assess their own
-   * answer.
+   * The correct answer as a sentence in markup. The verdict shows it too. Empty if learners assess their own answer.
    */
   readonly answer: string;
   /** The points that a good answer covers, if learners assess their own answer. */

@@ -15,7 +15,10 @@ export const dialRules: ActionRules<DialAction, PickedIds> = {
   }),
 };
 
-/** A position without its own `why` gets `tooLow` if it comes before the first correct one, and `tooHigh` otherwise. */
+/**
+ * Converts the dial's positions to options. A position without its own `why` gets `tooLow` if it comes before the first
+ * correct position, and `tooHigh` otherwise.
+ */
 export function dialPositionsToOptions(ask: DialAction): readonly StepOption[] {
   const firstCorrectIndex = ask.positions.findIndex(({ isRight }) => isRight);
   return ask.positions.map((position, index) => ({

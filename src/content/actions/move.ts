@@ -1,12 +1,13 @@
 import type { ActionRules } from './action-rules.ts';
 import type { StepActionOf } from '#content/lessons/step.ts';
 
+/** The answer to a `move` action, in which the learner plays moves on a simulated cluster to reach a goal. */
 export interface MoveAnswer {
   /** Each move's index in the list of moves that were possible at that point. */
   readonly moves: readonly number[];
   /**
-   * The stage gets this from the simulator. These rules can't call the simulator themselves, because every lesson loads
-   * them.
+   * The view gets this from the simulator. These rules can't import the simulator themselves, because every lesson
+   * would then have to load it.
    */
   readonly hasReachedGoal: boolean;
   /** The step's feedback on the losing move, set only where the simulator is available to pick it. It isn't logged. */

@@ -7,8 +7,8 @@ import type { StepAction } from '#content/lessons/step.ts';
 export type PickedIds = readonly string[];
 
 /**
- * If `requiresAll` returns true, the learner has to pick exactly the correct options. Otherwise, any one correct option
- * will do.
+ * Builds the marking rules for an action with options. If `requiresAll` returns true, the learner has to pick exactly
+ * the correct options. Otherwise, they pick one option, and any correct one will do.
  */
 export function createOptionMarking<Action extends StepAction>(
   getOptions: (ask: Action) => readonly StepOption[],
@@ -33,8 +33,8 @@ export function createOptionMarking<Action extends StepAction>(
 }
 
 /**
- * Finds the option whose `why` explains a wrong answer: a wrong option that was picked, or else a correct one that was
- * missed.
+ * Finds the option that explains a wrong answer. The candidates are the wrong options that were picked and then, if
+ * `requiresAll`, the correct ones that were missed. Returns the first with a `why`, or else the first candidate.
  */
 export function findFeedbackOption(
   options: readonly StepOption[],

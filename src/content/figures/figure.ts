@@ -3,7 +3,9 @@ import { markup, slug } from '../ids.ts';
 import { simulation } from '#content/simulations/simulation.ts';
 import { sharedKeys } from '../shared-keys.ts';
 
+/** A time on the figure's own scale (see `timeAxis`). */
 export const runTime = z.int().min(0).max(400);
+/** A node's data, such as its log, drawn as a row of cells. */
 export const runCells = z.array(
   z.strictObject({
     text: z.string().max(9).describe('What the cell shows, without markup.'),
@@ -11,7 +13,7 @@ export const runCells = z.array(
   }),
 );
 /**
- * The time at which an event happens or starts, and its sentence for the list beside the diagram and screen readers.
+ * `at` is when the event happens or starts. `text` describes it in the list beside the diagram and to screen readers.
  */
 const eventKeys = { at: runTime, text: markup };
 const nodeEventKeys = { ...eventKeys, node: slug };

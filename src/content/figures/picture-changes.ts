@@ -9,6 +9,10 @@ export type PicturePart = Readonly<Record<string, unknown>>;
 export const isStructuredPicture = (picture: StepPicture): picture is Picture =>
   picture.kind !== undefined && picture.kind !== 'pixels';
 
+/**
+ * Returns a changed copy of the picture. For a structured picture, the order is `without`, `add`, `set`, so `set` can
+ * refer to a part that was just added.
+ */
 export function applyPictureChange(picture: StepPicture, change: PictureChange | undefined): StepPicture {
   if (!change) return picture;
   if (!isStructuredPicture(picture)) return applySceneChange(picture, change);
@@ -60,8 +64,8 @@ function removeParts(
 }
 
 /**
- * Returns the index of the cell or value that `key` refers to, by column ID or by 1-based number. Returns -1 if `key`
- * is a property of the part itself.
+ * Converts `key`, which is a column ID or a 1-based number, to an index into a row's cells or a series' values. Returns
+ * -1 for any other key, such as `state`.
  */
 export const findCellIndex = (key: string, columnIds: readonly unknown[]): number =>
   /^\d+$/.test(key) && !columnIds.includes(key) ? Number(key) - 1 : columnIds.indexOf(key);
@@ -74,16 +78,19 @@ function setPartValue(
   columnIds: readonly unknown[],
 ): PicturePart {
   if (key === undefined) return mergePart(part, isPart(value) ? value : { label: value });
+  // A row has `cells`, and a chart's series has `values`.
   const cellsKey = 'cells' in part ? 'cells' : 'values';
   const oldCells = part[cellsKey];
   const index = findCellIndex(key, columnIds);
   if (!Array.isArray(oldCells) || index < 0) return mergePart(part, { [key]: value });
   const emptyCell = cellsKey === 'cells' ? '' : 0;
+  // Pad with empty cells if `index` is past the end.
   const cells = Array.from(
     { length: Math.max(oldCells.length, index + 1) },
     (_, cellIndex): unknown => oldCells[cellIndex] ?? emptyCell,
   );
   const cell = cells[index];
+  // An object is merged into the cell, `null` empties it, and any other value replaces it.
   cells[index] = isPart(value) ? mergePart(isPart(cell) ? cell : { label: cell }, value) : (value ?? emptyCell);
   return { ...part, [cellsKey]: cells };
 }

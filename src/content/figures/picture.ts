@@ -1,4 +1,7 @@
-/** The schemas for steps' pictures. Authors describe the content, and `src/view/figures/pictures` lays it out. */
+/**
+ * The schemas for steps' pictures. Authors describe the content, and `src/view/figures/pictures` lays it out. These are
+ * the *structured* pictures, as opposed to the pixel-based ones in `scene.ts`.
+ */
 import * as z from 'zod';
 import { slug } from '../ids.ts';
 import { scene, sceneChange } from './scene.ts';

@@ -6,8 +6,8 @@ const HUES = ['teal', 'amber', 'indigo', 'plum'] as const;
 export const getTermHue = (term: number): string => HUES[(term + HUES.length - 1) % HUES.length] ?? 'teal';
 
 /**
- * Assigns colours to terms that are shown together. If one of the previous three terms already uses a term's default
- * colour, that term gets the next free one.
+ * Returns a colour for each of the terms that are shown together, keyed by term. A term gets its default colour, or the
+ * next free one if any of the three closest lower terms in the list already has that colour.
  */
 export function assignTermHues(terms: readonly number[]): Record<string, string> {
   const hues = new Map<number, string>();

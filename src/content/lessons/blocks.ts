@@ -42,12 +42,13 @@ export function getBlockPrediction(block: Block): Figure['prediction'] | undefin
   return block.kind === 'record' ? block.ask : undefined;
 }
 
-/** Returns the screen's blocks, followed by its collapsed `atWork` blocks. */
+/** Returns the screen's blocks, followed by its `atWork` blocks (recipes and caveats that start out collapsed). */
 export const getScreenBlocks = ({
   blocks,
   atWork = [],
 }: Pick<SectionScreen, 'blocks' | 'atWork'>): readonly Block[] => [...blocks, ...atWork];
 
+/** Returns the action's own block if it has one (as an own-words question does), and otherwise the step as a block. */
 export const stepToBlock = (step: Step): Block =>
   (step.ask && getActionRules(step.ask).asBlock?.(step.ask, step.id)) ?? { ...step, kind: 'step' };
 

@@ -41,7 +41,8 @@ export const getLessonBlocks = ({ steps, atWork = [] }: Lesson): readonly Block[
 ];
 
 /**
- * Finds the step that contains the block with this ID, has this ID itself, or replaces a released block that had it.
+ * Finds the step that contains the block with this ID. Failing that, finds the step that has this ID itself or lists it
+ * in `replaces`.
  */
 export const findStepByBlockId = ({ steps }: Lesson, id: string): LessonStep | undefined =>
   steps.find((step) => getStepBlocks(step).some((block) => block.id === id)) ?? findStepById(steps, id);

@@ -130,6 +130,7 @@ export const guess = z.strictObject({
   answeredBy: slug.describe('The id of the block in this section that answers the question.'),
 });
 
+/** One part of an article: a heading and its blocks. */
 const screen = z.strictObject({
   id: sharedKeys.id,
   title: sharedKeys.title,

@@ -2,7 +2,7 @@
 import { getActionRules } from '#content/actions/actions.ts';
 import type { StepAction, Step } from './step.ts';
 
-/** Returns the correct answer, ending in a full stop. */
+/** Returns the correct answer as a sentence, or an empty string if learners assess their own answer. */
 export const describeStepAnswer = (ask: StepAction): string => getActionRules(ask).describe(ask).answer;
 
 /** Whether the step marks the learner's answer. */

@@ -4,7 +4,10 @@ import { applyPictureChange, isStructuredPicture } from '#content/figures/pictur
 import type { StepPicture } from '#content/figures/picture.ts';
 import type { Step } from './step.ts';
 
-/** Returns the picture that a step opens with, resolving `basedOn` against the earlier steps. */
+/**
+ * Returns the picture that a step opens with. If the picture is `basedOn` an earlier step, it's applied as a change to
+ * that step's opening picture.
+ */
 export function buildOpeningPicture(steps: readonly Step[], { id, picture }: Step): StepPicture | undefined {
   if (!picture || isStructuredPicture(picture)) return picture;
   const earlierSteps = steps.slice(
@@ -15,6 +18,7 @@ export function buildOpeningPicture(steps: readonly Step[], { id, picture }: Ste
   const basePicture = baseStep && buildOpeningPicture(earlierSteps, baseStep);
   if (!basePicture) return picture;
   const changedPicture = applyPictureChange(basePicture, picture);
+  // `applyPictureChange` ignores `places` and `height`, so they're overridden here.
   if (changedPicture.kind === 'network') return { ...changedPicture, places: picture.places ?? changedPicture.places };
   return isStructuredPicture(changedPicture)
     ? changedPicture
@@ -25,7 +29,10 @@ export function buildOpeningPicture(steps: readonly Step[], { id, picture }: Ste
 export const buildAnsweredPicture = (openingPicture: StepPicture, { ask, after }: Step): StepPicture =>
   applyPictureChange(applyPictureChange(openingPicture, ask && getActionRules(ask).describe(ask).change), after);
 
-/** Lists every picture that a step can show, starting with its opening picture. */
+/**
+ * Lists the pictures that a step can show: its opening picture, one for each change that its action can make, and the
+ * picture after the correct answer.
+ */
 export function listPictureStates(openingPicture: StepPicture, step: Step): readonly StepPicture[] {
   const changes = (step.ask && getActionRules(step.ask).changes?.(step.ask)) ?? [];
   return [

@@ -43,8 +43,10 @@ const isSeveral = z
   .literal(true)
   .optional()
   .describe('Lets the learner select any number of answers and then submit them.');
+/** `[x, y]` or `[width, height]` in a pixel-based picture. */
 const point = z.tuple([z.number().min(0).max(320), z.number().min(0).max(240)]);
 
+/** A part of the picture that the learner can tap to answer a `point` action. */
 const target = z.strictObject({
   ...answerKeys,
   name: z.string().describe('What it is, for screen readers and for the answer in the text.'),
@@ -59,6 +61,7 @@ const target = z.strictObject({
   label: z.string().optional().describe('In a pixel-based picture, makes the target a pill with this label.'),
 });
 
+/** One position of a dial. */
 const position = z.strictObject({
   ...answerKeys,
   label: z.string().describe('The value that the dial shows here, with its unit.'),

@@ -66,6 +66,7 @@ const diagramOverrides = z.strictObject({
     .describe('The wires that look different now, each named from>to. A busy wire carries a message.'),
 });
 
+/** One step of the outage: a time, some text and the diagram's appearance. */
 const moment = z.strictObject({
   time: z.string().describe('What the clock shows. Use words, such as “Soon after”, if the report has no time.'),
   date: z.string().describe('The day and the time zone, which appear below the time.'),
@@ -79,6 +80,7 @@ const optionKeys = { id: sharedKeys.id, text: sharedKeys.text, isRight: sharedKe
 
 const questionId = slug.describe('Answers are stored under this id, so choose a new one if you change the question.');
 
+/** A question about the cause, which the learner answers after tapping parts of the diagram for evidence. */
 const diagnosis = z.strictObject({
   id: questionId,
   evidence: z
@@ -105,6 +107,7 @@ const diagnosis = z.strictObject({
     .describe('The answers to choose from.'),
 });
 
+/** A moment at which the learner chooses what to do. */
 const remedy = z.strictObject({
   id: questionId,
   ...moment.shape,

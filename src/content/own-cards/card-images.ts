@@ -14,10 +14,15 @@ export const imageUrl = (id: string): string => `image:${id}`;
 /** Returns the image's ID, or `undefined` for any other kind of URL. */
 export const parseImageUrl = (url: string): string | undefined => /^image:([0-9a-f]{32})$/.exec(url)?.[1];
 
-/** Works on any text that contains cards, including a whole backup. */
+/**
+ * Returns the ID in each image link, including duplicates. Works on any text that contains cards, even a whole backup.
+ */
 export const findImageIds = (text: string): readonly string[] =>
   Array.from(text.matchAll(/\(image:([0-9a-f]{32})/g), ([, id = '']) => id);
 
-/** Characters that would end the alt text or start a cloze deletion are replaced with spaces. */
+/**
+ * Returns the Markdown for an image. Characters in `altText` that could end it or be read as other syntax, such as a
+ * cloze deletion, are replaced with spaces.
+ */
 export const imageMarkdown = (id: string, altText = ''): string =>
   `![${altText.replaceAll(/[\s[\]\\`${}<>|]+|:{2,}/g, ' ').trim()}](${imageUrl(id)})`;

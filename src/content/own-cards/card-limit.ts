@@ -1,13 +1,14 @@
 import type { CardText } from './own-card.ts';
 
 /**
- * The limit for an own card's prompt and answer combined. They fit in one event even if JSON escapes every character.
+ * The limit for an own card's prompt and answer combined, as measured by `measureCardLength`. A card within it fits in
+ * one event, even after JSON escaping.
  */
 export const MAX_CARD_CHARACTERS = 40_000;
 
 /**
- * Returns the larger of the text's length and half its length as JSON. JSON escapes a line break as two characters but
- * most other control characters as six, so those count three times as much.
+ * Returns the larger of the text's length and half its length as JSON (the `- 1` removes the two quotes). So a line
+ * break (two characters in JSON) counts as one, and a control character (six) as three.
  */
 export const measureStoredLength = (text: string): number =>
   Math.max(text.length, Math.ceil(JSON.stringify(text).length / 2) - 1);

@@ -6,7 +6,9 @@
 import { hasMarkdownSyntax } from './markdown-syntax.ts';
 import type { CardText } from './own-card.ts';
 
+/** The text inside `[…]`, which can contain escaped brackets. */
 const LINK_LABEL = String.raw`(?:\\.|[^[\]\\])*`;
+/** The `(…)` after a link's label, which can contain one level of nested parentheses. */
 const LINK_TARGET = String.raw`\((?:[^()\n]|\([^()\n]*\))*\)`;
 
 const MARKDOWN_SYNTAX = new RegExp(
@@ -35,14 +37,17 @@ const HTML_ENTITIES: Readonly<Record<string, string>> = { amp: '&', lt: '<', gt:
 /** If a side contains only list, quote or heading markers, the card shows them as text. */
 const ONLY_MARKERS = /^[-+*>#\s]*$/;
 
+/** Returns the side as one line without Markdown syntax. A side that has no such syntax is returned unchanged. */
 export function cardSideToPlainText(side: string, markup: CardText['markup']): string {
   if (markup !== 'markdown' || !hasMarkdownSyntax(side)) return side;
   const plainText = ONLY_MARKERS.test(side) ? side : stripMarkdown(side);
   return plainText.replaceAll(/\s+/g, ' ').trim();
 }
 
+/** Replaces each match of `MARKDOWN_SYNTAX` according to the group that captured it. An image becomes `[alt text]`. */
 const stripMarkdown = (markdown: string): string =>
   markdown.replaceAll(MARKDOWN_SYNTAX, (_, ...groups: (string | undefined)[]) => {
+    // `groups[0]` is group 1, so these are groups 8 to 11.
     const [imagePrefix, label = '', entity, separator] = groups.slice(7);
     if (imagePrefix !== undefined) {
       return imagePrefix === '' ? stripMarkdown(label) : `[${stripMarkdown(label) || 'picture'}]`;

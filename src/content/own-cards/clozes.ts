@@ -3,7 +3,9 @@
  * cards can move between the two apps. Clozes can be nested, and `{{c1,2::words}}` belongs to two cards.
  */
 export interface Cloze {
+  /** The numbers of the cards that hide this cloze, such as `[1, 2]` for `{{c1,2::…}}`. */
   readonly numbers: readonly number[];
+  /** An empty string if there's no hint. */
   readonly hint: string;
   readonly children: readonly ClozeNode[];
 }
@@ -13,7 +15,7 @@ export type ClozeNode = string | Cloze;
 /** Clozes nested deeper than this are left as plain text. */
 const MAX_CLOZE_DEPTH = 10;
 
-/** Never throws. An unclosed cloze is left as plain text, so nothing is lost. */
+/** Splits `text` into plain strings and clozes. An unclosed cloze is left as plain text, so nothing is lost. */
 export function parseClozes(text: string): readonly ClozeNode[] {
   // A stack with each open cloze's opening marker, and the nodes that came before it in the enclosing level.
   const openClozes: { readonly marker: string; readonly parentNodes: ClozeNode[] }[] = [];
@@ -29,10 +31,11 @@ export function parseClozes(text: string): readonly ClozeNode[] {
       nodes = [];
     } else if (token !== '') nodes.push(token);
   }
+  // Any clozes that are still open become plain text again.
   return [...openClozes.flatMap(({ marker, parentNodes }) => [...parentNodes, marker]), ...nodes];
 }
 
-/** `marker` is the opening marker, such as `{{c1,2::`. A `::` in the last node starts the hint. */
+/** `marker` is the opening marker, such as `{{c1,2::`. If the last node is text, its first `::` starts the hint. */
 function buildCloze(marker: string, nodes: readonly ClozeNode[]): Cloze {
   const numbers = marker.slice(3, -2).split(',').map(Number);
   const lastNode = nodes.at(-1);

@@ -7,10 +7,13 @@
 const CODE_PATTERN =
   /[a-z]{2}[(_][\w"')]|[a-z]{2}\.[a-z]{2}|\w\/\w+\/\w|\w [:+!=]?= |[)\]];$|\{$|^\s*\}| --\w|^\s*[a-z]\w*:( \S+)?$/g;
 
-/** Matches five plain words in a row, a question, or a non-Latin script. */
+/** Matches five plain words in a row, a final question mark, or four characters in a row from a non-Latin script. */
 const PROSE_PATTERN = /( [a-z]+,?){5}|\?$|[^\0-\u024f]{4}/i;
 
-/** True if at least half of the lines match `CODE_PATTERN`, with more than one match in total. */
+/**
+ * True if at least half of the non-empty lines match `CODE_PATTERN` but not `PROSE_PATTERN`, and those lines have at
+ * least two matches in total.
+ */
 export function looksLikeCode(text: string): boolean {
   const lines = text.match(/.+/g) ?? [];
   const codeLineMatches = lines

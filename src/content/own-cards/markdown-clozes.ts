@@ -19,7 +19,10 @@ export interface MarkedClozes {
   readonly hasClozeMarker: (url: string) => boolean;
 }
 
-/** If the clozes are revealed, the markers wrap their text. Otherwise they wrap an index into a list of hints. */
+/**
+ * Joins the runs into Markdown with markers around each cloze. If the clozes are revealed, the markers wrap their text.
+ * Otherwise they wrap an index into a list of hints, which `splitIntoRuns` turns back into the hint.
+ */
 export function markClozes(runs: readonly TextRun[], isRevealed: boolean): MarkedClozes {
   const hints: string[] = [];
   let isAtLineStart = true;
@@ -34,6 +37,7 @@ export function markClozes(runs: readonly TextRun[], isRevealed: boolean): Marke
     if (chunk !== '') isAtLineStart = chunk.endsWith('\n');
     return chunk;
   });
+  // Whether the last marker that `splitIntoRuns` saw was an opening one. This carries over between calls.
   let isCloze = false;
   return {
     source: chunks.join(''),
@@ -43,13 +47,14 @@ export function markClozes(runs: readonly TextRun[], isRevealed: boolean): Marke
         else if (text !== '') return { text: isCloze && !isRevealed ? (hints[Number(text)] ?? text) : text, isCloze };
         return [];
       }),
+    // These are the two markers, percent-encoded.
     hasClozeMarker: (url) => /%E2%B8%A[01]/i.test(url),
   };
 }
 
 /**
- * Matches the syntax that opens a list, quote, heading, table row, code block or formula block. It only works at the
- * start of a line.
+ * Matches the leading whitespace and any syntax that opens a list, quote, heading, table row, code block or formula
+ * block. Markdown only recognises that syntax at the start of a line.
  */
 const BLOCK_PREFIX = /^(?:\s+|(?:[-+*]|\d{1,9}[.)]|#{1,6})[ \t]|[>|]|(?:```|~~~)[^`\n]*\n|\$\$\n)*/;
 const CLOSING_FENCE = /^\s*(?:`{3,}|~{3,}|\$\$)$/;

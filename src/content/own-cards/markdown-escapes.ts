@@ -27,7 +27,9 @@ export const escapeMarkdown = (text: string): string =>
   text
     .replaceAll(INLINE_SYNTAX, (match) => (/^[\p{L}\p{N}]/u.test(match) ? match : match.replaceAll(/./g, '\\$&')))
     .replaceAll(LINE_START_SYNTAX, '\\$&')
+    // A numbered item: `1.` becomes `1\.`.
     .replaceAll(/^(?<number>\d{1,9})(?<mark>[.)])(?=\s|$)/gm, '$<number>\\$<mark>')
+    // A backslash can't escape indentation, so its first character becomes an entity.
     .replaceAll(/^[ \t]/gm, (space) => `&#${space.charCodeAt(0)};`);
 
 /** Converts a plain-text card to Markdown that looks the same and has the same clozes. */
@@ -38,6 +40,7 @@ export function plainTextToMarkdown(text: string): string {
     const { fence, block } = groups ?? {};
     markdown += escapeMarkdown(text.slice(offset, index));
     offset = index + match.length;
+    // Inline code is kept as it is. A code block's fences go on their own lines, as Markdown requires.
     markdown += fence
       ? `${index > 0 ? '\n' : ''}${fence.trimStart()}${block}\n\`\`\`${offset < text.length ? '\n' : ''}`
       : match;

@@ -23,6 +23,7 @@ export interface CardElement {
   readonly start?: number;
   /** The label that a list item shows instead of a bullet, such as "C.". */
   readonly marker?: string;
+  /** A table cell's alignment: `center` or `right`. Absent for the default. */
   readonly align?: string;
 }
 
@@ -35,6 +36,10 @@ export type CardNode =
 /** Elements nested deeper than this keep only their content, because browsers can't lay out thousands of levels. */
 const MAX_ELEMENT_DEPTH = 40;
 
+/**
+ * Returns one node for each top-level block of the side. `isRevealed` says whether the cloze runs hold answers or
+ * hints.
+ */
 export function parseCardMarkdown(runs: readonly TextRun[], isRevealed: boolean): readonly CardNode[] {
   const clozes = markClozes(runs, isRevealed);
   const tokens = tokeniseMarkdown(clozes.source);
@@ -52,6 +57,7 @@ export function parseCardMarkdown(runs: readonly TextRun[], isRevealed: boolean)
 const hasOnlyMarkers = (block: CardNode): boolean =>
   block.kind === 'element' && ['ul', 'ol', 'blockquote', 'heading'].includes(block.tag) && isBlank(block);
 
+/** Whether the node has nothing to show apart from whitespace. */
 function isBlank(node: CardNode): boolean {
   if (node.kind === 'words') return !node.isCloze && node.text.trim() === '';
   return node.kind === 'element' && node.tag !== 'hr' && node.marker === undefined && node.children.every(isBlank);
@@ -65,6 +71,7 @@ function buildTree(tokens: readonly Token[], clozes: MarkedClozes): readonly Car
   // A stack with each open element's opening token, and the nodes that came before it in its parent.
   const openElements: { readonly token: Token; readonly parentNodes: CardNode[] }[] = [];
   let nodes: CardNode[] = [];
+  // The number of open elements beyond `MAX_ELEMENT_DEPTH`. Their opening and closing tokens are skipped.
   let excessDepth = 0;
   for (const token of tokens) {
     if (token.nesting === 0) for (const leaf of buildLeafNodes(token, clozes)) nodes.push(leaf);
@@ -84,7 +91,9 @@ function buildTree(tokens: readonly Token[], clozes: MarkedClozes): readonly Car
 
 /**
  * Sets `nesting` on properly paired formatting tags, so that they form an element. Unpaired tags stay text, as in
- * `List<u>`.
+ * `List<u>`. Every formatting tag, not just `<mark>`, has the token type `mark` (see `markdown-parser.ts`).
+ *
+ * When a Markdown element closes, any formatting tags that are still open inside it are left unpaired.
  */
 function pairFormattingTags(tokens: readonly Token[]): void {
   const openTokens: Token[] = [];
@@ -108,6 +117,7 @@ const createElement = (tag: CardElement['tag'], children: readonly CardNode[] = 
 const buildTextNodes = (text: string, clozes: MarkedClozes): readonly CardNode[] =>
   clozes.splitIntoRuns(text).map((run) => ({ kind: 'words', ...run }));
 
+/** Converts a token that neither opens nor closes an element. */
 function buildLeafNodes(token: Token, clozes: MarkedClozes): readonly CardNode[] {
   const { type, content } = token;
   if (type === 'inline') return buildTree(token.children ?? [], clozes);
@@ -124,6 +134,7 @@ function buildLeafNodes(token: Token, clozes: MarkedClozes): readonly CardNode[]
   return [createElement('pre', buildTextNodes(content.replace(/\n$/, ''), clozes))];
 }
 
+/** Builds the element for an opening token. A tag that isn't allowed becomes a `span`. */
 function buildElement(token: Token, children: readonly CardNode[], clozes: MarkedClozes): CardElement {
   const tag = /^h\d$/.test(token.tag)
     ? 'heading'
@@ -152,6 +163,7 @@ function extractListMarkers(items: readonly CardNode[]): readonly CardNode[] {
   return markedItems.length === items.length ? markedItems : items;
 }
 
+/** Returns the item with its letter moved to `marker`, or `null` if its text doesn't start with a `LIST_MARKER`. */
 function extractItemMarker(item: CardElement): CardElement | null {
   const [paragraph, ...laterBlocks] = item.children;
   if (paragraph?.kind !== 'element' || !['p', 'span'].includes(paragraph.tag)) return null;
@@ -159,6 +171,7 @@ function extractItemMarker(item: CardElement): CardElement | null {
   if (firstChild?.kind !== 'words' || firstChild.isCloze) return null;
   const marker = LIST_MARKER.exec(firstChild.text)?.[0];
   if (marker === undefined) return null;
+  // The `+ 1` skips the no-break space.
   const text = firstChild.text.slice(marker.length + 1);
   const children = text === '' ? laterChildren : [{ ...firstChild, text }, ...laterChildren];
   return {
@@ -168,6 +181,7 @@ function extractItemMarker(item: CardElement): CardElement | null {
   };
 }
 
+/** Whether the node contains only elements, with no text, image or formula at any depth. */
 const isEmpty = (node: CardNode): boolean => node.kind === 'element' && node.children.every(isEmpty);
 const isEmptyTableHead = (node: CardNode): boolean => node.kind === 'element' && node.tag === 'thead' && isEmpty(node);
 
@@ -175,6 +189,10 @@ const isEmptyTableHead = (node: CardNode): boolean => node.kind === 'element' &&
 const isTappable = (node: CardNode): boolean =>
   node.kind === 'image' || (node.kind === 'element' && (node.tag === 'a' || node.children.some(isTappable)));
 
+/**
+ * Builds a link, or a plain `span` if the URL isn't HTTP(S), a cloze starts or ends in it, or the label is tappable. An
+ * empty label is replaced by the URL.
+ */
 function buildLink(href: string, children: readonly CardNode[], clozes: MarkedClozes): CardElement {
   if (!/^https?:\/\/[^/]/i.test(href) || clozes.hasClozeMarker(href) || children.some(isTappable)) {
     return createElement('span', children);
@@ -185,7 +203,10 @@ function buildLink(href: string, children: readonly CardNode[], clozes: MarkedCl
   };
 }
 
-/** Remote images are never fetched, because that would tell the host when the learner is studying. */
+/**
+ * Returns an image node for an image that's stored in the app, and a text placeholder for any other. Remote images are
+ * linked to but never fetched, because that would tell the host when the learner is studying.
+ */
 function buildImageNodes(token: Token, clozes: MarkedClozes): readonly CardNode[] {
   const url = String(token.attrGet('src'));
   const runs = clozes.splitIntoRuns((token.children ?? []).map(({ content }) => content).join(''));
@@ -193,6 +214,7 @@ function buildImageNodes(token: Token, clozes: MarkedClozes): readonly CardNode[
   const id = parseImageUrl(url);
   if (id !== undefined) return [{ kind: 'image', id, description }];
   const host = /^https?:\/\/(?:[^/?#]*@)?([^/?#]+)/i.exec(url)?.[1];
+  // Without alt text, use the URL as the name if it has no scheme, which makes it a file path.
   const name = description || (/^[^:]*$/.test(url) ? url.replaceAll('%20', ' ') : '');
   const text = `${host ? `Picture at ${host}` : 'Picture not included'}${name && `: ${name}`}`;
   return [buildLink(url, [createElement('em', [{ kind: 'words', text, isCloze: false }])], clozes)];

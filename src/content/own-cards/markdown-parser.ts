@@ -26,11 +26,13 @@ parser.inline.State = class extends parser.inline.State {
     const delimiterRun = super.scanDelims(start, canSplitWord);
     const charBefore = this.src[start - 1] ?? ' ';
     const charAfter = this.src[start + delimiterRun.length] ?? ' ';
+    // markdown-it sets `canSplitWord` for `*` and `~`, but not for `_`.
     if (!canSplitWord || !CJK_CHARACTER.test(charBefore + charAfter)) return delimiterRun;
     return { ...delimiterRun, can_open: /\S/.test(charAfter), can_close: /\S/.test(charBefore) };
   }
 };
 
+/** Parses `source` into markdown-it's flat list of tokens. Tables are left as text if any of them is too sparse. */
 export function tokeniseMarkdown(source: string): readonly Token[] {
   if (hasSparseTable(source)) parser.disable('table');
   else parser.enable('table');
@@ -59,6 +61,10 @@ export const hasSparseTable = (source: string): boolean =>
  */
 const FORMULA_PATTERN = /\$\$(?<display>(?:\\[^]|[^\\$])+)\$\$|\$(?!\s)(?<inline>(?:\\[^]|[^\\$])+)\$(?!\d)/y;
 
+/**
+ * A markdown-it inline rule: returns whether a formula starts at `state.pos`, and if so moves past it. With `isSilent`,
+ * it adds no token.
+ */
 function parseInlineFormula(state: StateInline, isSilent: boolean): boolean {
   FORMULA_PATTERN.lastIndex = state.pos;
   const match = FORMULA_PATTERN.exec(state.src);
@@ -77,9 +83,11 @@ function parseInlineFormula(state: StateInline, isSilent: boolean): boolean {
 function parseBlockFormula(state: StateBlock, startLine: number, endLine: number, isSilent: boolean): boolean {
   const readLine = (line: number): string => state.getLines(line, line + 1, 0, false).trim();
   const openingText = readLine(startLine);
+  // The first line has to start with `$$`, and have no other `$$`.
   if (openingText.lastIndexOf('$$') !== 0) return false;
   let closingLine = startLine + 1;
   while (closingLine < endLine && !state.isEmpty(closingLine) && !readLine(closingLine).includes('$$')) closingLine++;
+  // The last line has to end with `$$`, and have no other unescaped `$`.
   if (closingLine === endLine || !/^(?:[^$]|\\\$)*\$\$$/.test(readLine(closingLine))) return false;
   if (isSilent) return true;
   const content = state
@@ -96,6 +104,7 @@ function parseBlockFormula(state: StateBlock, startLine: number, endLine: number
  * multi-line formula, it's only escaped if it directly follows a digit and isn't at the end of its line.
  */
 function escapePercentSigns(tex: string): string {
+  // `\\[^]` skips anything that's already escaped.
   const pattern = tex.trim().includes('\n') ? /\\[^]|(?<digit>\d)%(?=[^\n])/g : /\\[^]|(?<digit>\d?)%/g;
   return tex.replaceAll(pattern, (match, digit?: string) => (digit === undefined ? match : `${digit}\\%`));
 }
@@ -106,6 +115,10 @@ function escapePercentSigns(tex: string): string {
  */
 const FORMATTING_TAG = /<br ?\/?>|<\/?(b|i|u|s|sub|sup|mark|code)>/y;
 
+/**
+ * A markdown-it inline rule, like `parseInlineFormula`. It adds a `hardbreak` token for `<br>`, and a `mark` token for
+ * any other tag.
+ */
 function parseFormattingTag(state: StateInline, isSilent: boolean): boolean {
   FORMATTING_TAG.lastIndex = state.pos;
   const [matchedText, tagName] = FORMATTING_TAG.exec(state.src) ?? [];

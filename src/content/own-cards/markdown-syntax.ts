@@ -28,5 +28,6 @@ const MARKDOWN_SYNTAX = combinePatterns(
  */
 export const hasMarkdownSyntax = (text: string): boolean => MARKDOWN_SYNTAX.test(text);
 
+/** Whether the card is Markdown and either side may use Markdown syntax. */
 export const hasFormatting = ({ markup, prompt, answer }: Pick<CardText, 'markup' | 'prompt' | 'answer'>): boolean =>
   markup === 'markdown' && (hasMarkdownSyntax(prompt) || hasMarkdownSyntax(answer));

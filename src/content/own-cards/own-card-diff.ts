@@ -11,20 +11,23 @@ export interface SideVersion {
   readonly markup: CardText['markup'];
 }
 
-/** In both lists, `isCloze` marks the runs that differ rather than real clozes. */
+/** A side, split into runs. In both lists, `isCloze` marks the runs that differ rather than real clozes. */
 export interface CardSideDiffRuns {
   /** The side as Markdown, with its real clozes filled in. */
   readonly markdownRuns: readonly TextRun[];
   /**
-   * The side's raw source. Only set if the words are the same but the formatting, a cloze, a link or an image differs.
+   * The side's raw source. Only set if the two versions have the same words but different source, as when the
+   * formatting, a cloze, a link or an image has changed.
    */
   readonly sourceRuns?: readonly TextRun[];
 }
 
+/** Returns `side` with the words that aren't in `otherSide` marked. */
 export function diffCardSides(side: SideVersion, otherSide: SideVersion): CardSideDiffRuns {
   const tokens = tokeniseForDiff(toFilledMarkdown(side));
   const otherTokens = tokeniseForDiff(toFilledMarkdown(otherSide));
   const markdownRuns = buildDiffRuns(tokens, otherTokens);
+  // Diff in both directions, because words that only `otherSide` has leave no mark in `markdownRuns`.
   if (
     [...markdownRuns, ...buildDiffRuns(otherTokens, tokens)].some(({ isCloze }) => isCloze) ||
     side.text === otherSide.text
@@ -36,7 +39,7 @@ export function diffCardSides(side: SideVersion, otherSide: SideVersion): CardSi
 
 interface Token {
   readonly text: string;
-  /** Any other token is Markdown structure, which would stop working inside a highlight. */
+  /** False for whitespace and for Markdown syntax, which would stop working inside a highlight. */
   readonly isWord: boolean;
 }
 
@@ -53,6 +56,7 @@ const TOKEN_PATTERN = new RegExp(
   'gmu',
 );
 
+/** Returns the side as Markdown, with every cloze filled in. */
 function toFilledMarkdown({ text, markup }: SideVersion): string {
   const filledText = fillClozes(parseClozes(text));
   return markup === 'markdown' ? filledText : plainTextToMarkdown(filledText);
@@ -64,10 +68,14 @@ const tokeniseForDiff = (markdown: string): readonly Token[] =>
     isWord: (groups?.['block'] ?? groups?.['sign']) === undefined,
   }));
 
+/** Splits the raw source into words and single other characters, all of which can be highlighted. */
 const tokeniseSource = ({ text }: SideVersion): readonly Token[] =>
   Array.from(text.matchAll(/[\p{L}\p{N}]+|[^]/gu), ([token]) => ({ text: token, isWord: true }));
 
-/** Consecutive changed words are merged into one run, along with the spaces between them. */
+/**
+ * Joins `tokens` into runs, marking the words that aren't in `otherTokens`. Consecutive changed words are merged into
+ * one run, along with the single spaces between them.
+ */
 function buildDiffRuns(tokens: readonly Token[], otherTokens: readonly Token[]): readonly TextRun[] {
   const words = tokens.filter(({ isWord }) => isWord);
   const changedWords = findChangedWords(
@@ -119,6 +127,7 @@ function findChangedWords(words: readonly Token[], otherWords: readonly Token[])
         : Math.max(getLcsLength(i + 1, j), getLcsLength(i, j + 1));
     }
   }
+  // Walk along one LCS, removing its words from `changedWords`.
   for (let i = 0, j = 0; i < ours.length && j < theirs.length;) {
     if (isSameWord(i, j)) {
       changedWords.delete(ours[i++] as Token);

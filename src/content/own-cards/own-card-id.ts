@@ -1,4 +1,7 @@
-/** One card text can produce several cards. The variant identifies one of them, by cloze number or by direction. */
+/**
+ * One card text can produce several cards, and the variant says which: a cloze number, `front` for the card that asks
+ * the prompt, or `back` for the reversed card.
+ */
 export type CardVariant = number | 'front' | 'back';
 
 /** `key` identifies the card text. The course's card IDs have no dots, so they never collide with these. */

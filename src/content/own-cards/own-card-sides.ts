@@ -6,7 +6,10 @@ import { hasMarkdownSyntax, PLAIN_TEXT_CODE_PATTERN } from './markdown-syntax.ts
 import { type CardVariant, getOwnCardVariant } from './own-card-id.ts';
 import type { OwnCard } from './own-card.ts';
 
-/** A run of text that's either entirely inside the cloze that the card asks for, or entirely outside it. */
+/**
+ * A run of text that's either entirely inside the cloze that the card asks for, or entirely outside it. Other clozes
+ * count as ordinary text.
+ */
 export interface TextRun {
   readonly text: string;
   readonly isCloze: boolean;
@@ -33,7 +36,10 @@ export function buildCardSides({ id, text }: Pick<OwnCard, 'id' | 'text'>, isRev
   };
 }
 
-/** A hidden cloze keeps only its hint. Without a hint it gets a space, so that it still has a position in the text. */
+/**
+ * Flattens the nodes into runs. Only the clozes with this card's number are hidden, and they keep just their hint.
+ * Without a hint, a cloze gets a space, so that it still has a position in the text.
+ */
 function buildRuns(nodes: readonly ClozeNode[], variant: CardVariant, isRevealed: boolean): readonly TextRun[] {
   return nodes.flatMap((node) => {
     if (typeof node === 'string') return { text: node, isCloze: false };
@@ -42,7 +48,10 @@ function buildRuns(nodes: readonly ClozeNode[], variant: CardVariant, isRevealed
   });
 }
 
-/** Code can contain clozes and clozes can contain code, so this searches for code in the runs' combined text. */
+/**
+ * Splits a plain-text side into text, inline code and code blocks. Code can contain clozes and clozes can contain code,
+ * so this searches for code in the runs' combined text.
+ */
 function splitIntoSegments(runs: readonly TextRun[]): readonly SideSegment[] {
   const fullText = runs.map(({ text }) => text).join('');
   const sliceRuns = createRunSlicer(runs);
@@ -54,6 +63,7 @@ function splitIntoSegments(runs: readonly TextRun[]): readonly SideSegment[] {
   for (const { 0: match, groups, index } of fullText.matchAll(PLAIN_TEXT_CODE_PATTERN)) {
     const { fence, block, code } = groups ?? {};
     addSegment('text', offset, index);
+    // The code starts after the opening fence, or after a single backtick.
     const start = index + (fence?.length ?? 1);
     addSegment(fence ? 'block' : 'code', start, start + (block ?? code ?? '').length);
     offset = index + match.length;
@@ -68,6 +78,7 @@ function splitIntoSegments(runs: readonly TextRun[]): readonly SideSegment[] {
  */
 function createRunSlicer(runs: readonly TextRun[]): (from: number, to: number) => readonly TextRun[] {
   let runIndex = 0;
+  // The offset of `runs[runIndex]` in the combined text.
   let runStart = 0;
   return (from, to) => {
     const slice: TextRun[] = [];

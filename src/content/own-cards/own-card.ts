@@ -42,7 +42,7 @@ export const emptyCardText: CardText = {
   place: '',
 };
 
-/** Lists the card variants that a prompt produces, not including the reversed card. */
+/** Lists a prompt's cloze numbers, or just `front` if it has none. The reversed card isn't included. */
 export function listPromptVariants(prompt: string): readonly CardVariant[] {
   const numbers = findClozeNumbers(prompt);
   return numbers.length > 0 ? numbers : ['front'];

@@ -22,12 +22,14 @@ const positionTestKeys = {
   lacks: phrases.optional().describe('Facts that must not hold.'),
 };
 
+/** A series of moves that one tap makes. */
 const moveChain = z.strictObject({
   moves: phrases.describe('The sentences of the moves, in order. Any that isn’t possible is skipped.'),
   ...positionTestKeys,
   says: caption.optional().describe('The caption once all the moves are made. The default describes the last move.'),
 });
 
+/** A move chain that has its own button. */
 const namedAction = z.strictObject({
   label: text.max(52).describe('The text on its button. It must not give the solution away.'),
   ...moveChain.shape,
@@ -35,6 +37,7 @@ const namedAction = z.strictObject({
   whyNot: caption.describe('The message shown when the player taps the action while it isn’t possible.'),
 });
 
+/** A way to lose the round: how to recognise it, and its explanation. */
 const mistake = z.strictObject({
   after: phrases.optional().describe('Sentences of moves, one of which has just been made. The default is any move.'),
   before: z

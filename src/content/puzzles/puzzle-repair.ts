@@ -1,4 +1,7 @@
-/** The schema for a puzzle's last round, in which the player fixes the system. */
+/**
+ * The schema for a puzzle's last round, in which the player fixes the system. A fix has to rule out the `harm` while
+ * keeping the `good` outcome possible.
+ */
 import * as z from 'zod';
 import { runTimeline } from '#content/simulations/run-timeline.ts';
 import { markup, slug } from '../ids.ts';

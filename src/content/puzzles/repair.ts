@@ -1,4 +1,7 @@
-/** Derives a repair round's choices and verdicts from its stored solver results. */
+/**
+ * Derives a repair round's choices and verdicts from its stored solver results: `truth` says whether the harm (the
+ * outcome that a fix must prevent) can happen, and `goodTruth` says whether the good outcome can.
+ */
 import type { PuzzleSystem } from './puzzle-system.ts';
 import type { Repair, RepairChoice, RepairKit, RepairSwitch } from './puzzle.ts';
 
@@ -12,11 +15,13 @@ export const REPAIR_ROUND_ID = 'repair';
  */
 export type RepairVerdict = 'breaks' | 'stalls' | 'holds';
 
+/** A choice with no solver result counts as `breaks`. */
 export function getRepairVerdict({ truth, goodTruth }: RepairChoice): RepairVerdict {
   if (truth?.kind !== 'impossible') return 'breaks';
   return goodTruth?.kind === 'possible' ? 'holds' : 'stalls';
 }
 
+/** Returns the repair round's system, with each key that the choice sets replaced. */
 export const applyRepairChoice = ({ system }: Repair, choice: RepairChoice): PuzzleSystem => ({
   ...system,
   ...choice.system,
@@ -41,12 +46,16 @@ export const listSwitchCombinations = ({ switches, budget }: RepairKit): readonl
     switches.filter((_switch, index) => (mask >> index) & 1),
   ).filter((enabledSwitches) => sumSwitchCosts(enabledSwitches) <= budget);
 
+/** Returns the first explanation whose `on` switches are all enabled and whose `off` switches are all disabled. */
 export const findRepairExplanation = ({ explanations }: RepairKit, enabledSwitches: readonly RepairSwitch[]) => {
   const isOn = (id: string): boolean => enabledSwitches.some((repairSwitch) => repairSwitch.id === id);
   return explanations.find(({ on = [], off = [] }) => on.every(isOn) && !off.some(isOn));
 };
 
-/** `enabledSwitches` must be in the same order as in the kit. */
+/**
+ * Combines the enabled switches into one choice. They must be in the same order as in the kit, because the choice's ID
+ * (`a+b`, or `nothing`) is also its key in `kit.proofs`.
+ */
 export function buildRepairChoice(
   { system }: Repair,
   kit: RepairKit,
@@ -71,7 +80,10 @@ export function buildRepairChoice(
   };
 }
 
-/** Returns the cost of the cheapest combination of switches whose verdict is `holds`. */
+/**
+ * Returns the cost of the cheapest combination of switches whose verdict is `holds`, or `Infinity` if there's none
+ * within the budget.
+ */
 export const findMinRepairCost = (repair: Repair, kit: RepairKit): number =>
   Math.min(
     ...listSwitchCombinations(kit)

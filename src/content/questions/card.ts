@@ -4,6 +4,7 @@ import { markup, paragraphRef, recordIds, revisionKeys, schemaKey, slug } from '
 import { logs, sequence, table } from '#content/figures/picture.ts';
 import { sharedKeys } from '../shared-keys.ts';
 
+/** A small diagram of a card's answer. Its type is `AnswerFigure`. */
 export const cardFigure = z.discriminatedUnion('kind', [
   sequence,
   table,
@@ -11,7 +12,7 @@ export const cardFigure = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.literal('drawing'), drawing }),
 ]);
 
-/** One fact to remember. The prompt of a cloze card contains the answer once, as {{hidden words}}. */
+/** One fact to remember. A cloze card has no `answer`, because its prompt contains the answer as {{hidden words}}. */
 export const card = z.strictObject({
   id: sharedKeys.id,
   ...revisionKeys,

@@ -11,7 +11,10 @@ const option = z.strictObject({
   why: sharedKeys.why,
 });
 
-/** A table with one row of data per server, such as its log, counters or distances. */
+/**
+ * A table with one row of data per server, such as its log, counters or distances. `question-layout.ts` converts it to
+ * a picture.
+ */
 export const grid = z.strictObject({
   caption: z.string().describe('Says what the cells are, such as “The term of each log entry”.'),
   columns: z.array(z.string()).optional().describe('A heading above each cell, such as the index of a log entry.'),
@@ -37,7 +40,7 @@ export const grid = z.strictObject({
 export const WHOLE_MODULE_OBJECTIVE = 'whole-module';
 
 /** The keys that every kind of item has. */
-const base = {
+const commonKeys = {
   id: sharedKeys.id,
   ...revisionKeys,
   objective: slug.default(WHOLE_MODULE_OBJECTIVE).describe('The id of the objective in module.json that this tests.'),
@@ -72,21 +75,21 @@ const base = {
 
 const single = z.strictObject({
   kind: z.literal('single'),
-  ...base,
+  ...commonKeys,
   options: z.array(option).min(2).max(4).describe('The answers to choose from.'),
 });
 
-/** More than one option is correct, and the screen says how many. */
+/** A multi-select question. More than one option is correct, and the screen says how many. */
 const multiple = z.strictObject({
   kind: z.literal('multiple'),
-  ...base,
+  ...commonKeys,
   options: z.array(option).min(4).max(6).describe('The answers to choose from.'),
 });
 
 /** The steps are written in the correct order, and the screen shuffles them. */
 const ordering = z.strictObject({
   kind: z.literal('ordering'),
-  ...base,
+  ...commonKeys,
   steps: z
     .array(z.strictObject({ id: sharedKeys.id, text: sharedKeys.text, why: sharedKeys.why }))
     .min(3)
@@ -96,7 +99,7 @@ const ordering = z.strictObject({
 
 const matching = z.strictObject({
   kind: z.literal('matching'),
-  ...base,
+  ...commonKeys,
   pairs: z
     .array(
       z.strictObject({
@@ -119,7 +122,7 @@ const matching = z.strictObject({
 
 const numeric = z.strictObject({
   kind: z.literal('numeric'),
-  ...base,
+  ...commonKeys,
   answer: z.number().describe('The right number.'),
   tolerance: z
     .number()
@@ -137,7 +140,7 @@ const numeric = z.strictObject({
 /** `prompt` contains each blank as {{blank-id}}. For every blank, learners choose from a short list. */
 const cloze = z.strictObject({
   kind: z.literal('cloze'),
-  ...base,
+  ...commonKeys,
   blanks: z
     .array(
       z.strictObject({
@@ -153,7 +156,7 @@ const cloze = z.strictObject({
 /** Learners pick the correct spot in a run's diagram. The same spots are also listed as text. */
 const hotSpot = z.strictObject({
   kind: z.literal('hot-spot'),
-  ...base,
+  ...commonKeys,
   run,
   spots: z
     .array(
@@ -171,7 +174,7 @@ const hotSpot = z.strictObject({
 /** A run that stops after `shownBefore` events. Learners say what happens next, and then see the rest. */
 const predict = z.strictObject({
   kind: z.literal('predict'),
-  ...base,
+  ...commonKeys,
   run,
   shownBefore: z.int().min(1).describe('How many events or steps learners see before the question.'),
   options: z.array(option).min(3).max(4).describe('The answers to choose from.'),
@@ -193,7 +196,7 @@ export const item = z.discriminatedUnion('kind', [
 export type Grid = z.infer<typeof grid>;
 export type ItemOption = z.infer<typeof option>;
 export type Item = z.infer<typeof item> & { readonly twin?: Twin };
-/** An item's position in the course. This is enough to choose a drill before its question has been generated. */
+/** An item's ID and position in the course. This is enough to choose a drill before its question has been generated. */
 export type ItemMetadata = Pick<Item, 'id' | 'objective' | 'concept' | 'card' | 'teaches' | 'idea' | 'twin'>;
 export type ItemOf<Kind extends Item['kind']> = Extract<Item, { kind: Kind }>;
 
@@ -205,6 +208,7 @@ export interface Twin {
   readonly instead?: string | undefined;
   /** The twin's picture, if it differs. */
   readonly picture?: Picture | undefined;
+  /** Which parts of the picture differ, and how. */
   readonly difference?: PictureDifference | undefined;
   /** The twin's correct answer. */
   readonly answer: string;

@@ -7,6 +7,10 @@ import type { PictureOf } from '#content/figures/picture.ts';
 import { assignTermHues } from '#content/figures/term-hues.ts';
 import { splitFactsAndQuestion } from './question-text.ts';
 
+/**
+ * Converts the item's grids to pictures and, if it's a single paragraph, splits its prompt into facts and question.
+ * `boundary` is a global regex that matches the end of a sentence.
+ */
 export function normaliseItemLayout({ grid, solution, ...item }: Item, boundary: RegExp): Item {
   const isOneParagraph = item.text === undefined && item.picture === undefined && item.kind !== 'cloze';
   return {
@@ -33,12 +37,14 @@ export const gridToTableRows = ({ rows }: Grid): PictureOf<'table'>['rows'] =>
   }));
 
 /**
- * Rows are drawn as logs unless the columns have non-numeric headings, and as servers if they have names like A or S1.
+ * Draws the grid as logs if every column heading is a number (or there are none), and otherwise as a table. Rows are
+ * drawn as servers if they all have names like A or S1.
  */
 function gridToPicture(grid: Grid): PictureOf<'table' | 'logs'> {
   const { caption, rows } = grid;
   const hasServerRows = rows.every(({ name }) => /^[A-Z]\d?$/.test(name));
-  // A list of named values is drawn as a table, because a single log entry looks like a text field.
+  // A list of named values gets one blank heading, which makes it a table. As a log, each value would look like a text
+  // field.
   const columns = grid.columns ?? (!hasServerRows && rows.every(({ cells }) => cells.length === 1) ? [''] : []);
   const hasLogRows = columns.every((label) => /^\d+$/.test(label));
   return {
@@ -57,7 +63,9 @@ const buildRaftLogs = (grid: Grid): Pick<PictureOf<'logs'>, 'hues' | 'rows'> => 
   hues: assignTermHues(grid.rows.flatMap(({ cells }) => cells.map(({ text }) => Number(text)))),
   rows: gridToTableRows(grid).map((row, index) => ({
     ...row,
+    // The number of cells up to and including the last committed one.
     committed: 1 + (grid.rows[index]?.cells.findLastIndex(({ mark }) => mark === 'committed') ?? -1),
+    // `committed` already fills those cells, so they don't need a tone as well.
     cells: row.cells.map((cell) =>
       typeof cell === 'object' && cell.tone === TONE_BY_MARK.committed ? cell.label : cell,
     ),

@@ -12,7 +12,8 @@ export const SIMPLE_SENTENCE_BOUNDARY = /[.?!]”? (?=[\p{Lu}\d`*[“])/gu;
 
 /**
  * Splits a paragraph at the last `boundary` before its first question mark. An instruction has no question mark, so
- * it's split at the last boundary of all. Boundaries inside markup or quotes are ignored.
+ * it's split at the last boundary of all. Boundaries inside markup or quotes are ignored. If there's no boundary, the
+ * whole paragraph is the `prompt`.
  */
 export function splitFactsAndQuestion(paragraph: string, boundary: RegExp): QuestionText {
   // Mask code, emphasis, brackets and quotes, keeping their length so that the indexes still line up.
@@ -20,11 +21,13 @@ export function splitFactsAndQuestion(paragraph: string, boundary: RegExp): Ques
     'X'.repeat(span.length),
   );
   const beforeQuestionMark = maskedText.split(/\?(?!”)/)[0] ?? '';
+  // The characters only differ if the boundary was masked or isn't before the question mark.
   const lastBoundary = [...paragraph.matchAll(boundary)].findLast(
     ({ index }) => beforeQuestionMark[index] === paragraph[index],
   );
   if (!lastBoundary) return { prompt: paragraph };
   const promptStart = lastBoundary.index + lastBoundary[0].length;
+  // The `- 1` drops the space between the two parts.
   return { text: paragraph.slice(0, promptStart - 1), prompt: paragraph.slice(promptStart) };
 }
 

@@ -4,7 +4,10 @@
  */
 const FACTS_AND_QUESTION = /^(.*\.”?) (\p{Lu}(?:[^.*`[\]“”]|`[^`]+`|\*[^*.]+\*)*\?)$/su;
 
-/** Separates a prompt's question from the facts before it, so that only the question is bold. */
+/**
+ * Separates a prompt's question from the facts before it, so that only the question is bold. If it can't be split,
+ * `facts` is `undefined` and `question` is the whole prompt.
+ */
 export function splitPrompt(prompt: string): { readonly facts: string | undefined; readonly question: string } {
   const [, facts, question = prompt] = FACTS_AND_QUESTION.exec(prompt) ?? [];
   return { facts, question };

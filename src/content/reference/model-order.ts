@@ -1,4 +1,4 @@
-/** Works with the partial order that consistency models' `implies` lists define, independently of how it's drawn. */
+/** Helpers for the partial order of consistency models. A model is stronger than the models in its `implies` list. */
 
 interface ModelNode {
   readonly id: string;
@@ -28,7 +28,7 @@ export const findStrongerModels = <Model extends ModelNode>(models: readonly Mod
 
 /**
  * Arranges the models in layers, strongest first. Each model is as high as possible, but below all the models that
- * imply it.
+ * imply it. Models in or below a cycle are left out.
  */
 export function groupModelsIntoLayers<Model extends ModelNode>(
   models: readonly Model[],

@@ -1,6 +1,6 @@
 /**
  * The schema for a design model's prose. Its settings, questions and behaviour are code, in
- * `src/simulation/design/models`.
+ * `src/simulation/design/models`. Each question asks whether faults can cause a particular *harm*, such as lost data.
  */
 import * as z from 'zod';
 import { drawing } from '#content/figures/drawing.ts';
@@ -12,7 +12,7 @@ const settings = z.record(z.string().min(1), z.string().min(1));
 
 /**
  * The outage format of earlier releases, which describes an outage as a configuration of the model. The build converts
- * it to the format in `outage.ts`.
+ * it to the format in `outages/outage.ts`.
  */
 const legacyIncident = z.strictObject({
   id: slug.describe('The last segment of the incident page’s URL.'),

@@ -5,6 +5,7 @@ import * as z from 'zod';
 
 const phrase = z.string().min(1);
 
+/** A fact that's drawn as `says` when a machine shows all the phrases in `when`. */
 const composedFact = z.strictObject({
   at: phrase.optional().describe('The name of the machine, if the fact is not drawn for all of them.'),
   after: phrase

@@ -92,6 +92,7 @@ export const simulation = z
   })
   .refine(({ moves, timed }) => (moves === undefined) !== (timed === undefined), 'a run has either moves or a seed');
 
+/** The `decidedBy` field of a question whose correct option is computed from a run. See `runDecidedKeys`. */
 export const decidedBy = simulation
   .optional()
   .describe('A run that is not shown, from which the build computes the answer.');

@@ -20,7 +20,9 @@ const MAX_NESTING_DEPTH = 8;
 /** A parsed node and the offset just after it, or `undefined` if there's no match. */
 type NodeMatch = readonly [node: MarkupNode, end: number] | undefined;
 
-/** Never throws. Invalid markup becomes plain text, so nothing is lost. */
+/**
+ * Parses `text` into a tree. Invalid markup becomes plain text, so nothing is lost. `depth` is only for the recursion.
+ */
 export function parseMarkup(text: string, depth = 0): readonly MarkupNode[] {
   const nodes: MarkupNode[] = [];
   const matchNodeAt = createNodeMatcher(text, (innerText) =>
@@ -33,6 +35,7 @@ export function parseMarkup(text: string, depth = 0): readonly MarkupNode[] {
     if (nodeMatch === undefined) continue;
     if (match.index > textStart) nodes.push(createTextNode(text.slice(textStart, match.index)));
     nodes.push(nodeMatch[0]);
+    // Carry on scanning after the node.
     textStart = openingMarker.lastIndex = nodeMatch[1];
   }
   if (textStart < text.length) nodes.push(createTextNode(text.slice(textStart)));
@@ -50,25 +53,30 @@ function createNodeMatcher(
   const findBlankEnd = createMarkerFinder(text, /\}\}/g);
   const findStrongEnd = createMarkerFinder(text, /\S\*\*(?!\*)/g);
   const findAsterisk = createMarkerFinder(text, /\*/g);
+  // Matches any `]`, along with its `(concept:…)`, `(section:…)` or `(https://…)` target if it has one.
   const findLinkEnd = createMarkerFinder(
     text,
     /\](?:\((?:concept:(?<concept>[a-z0-9-]+)|section:(?<section>[\w.-]+\/[a-z0-9-]+)|(?<url>https:\/\/[^\s)]{1,2000}))\))?/g,
   );
 
   const matchCode = (start: number): NodeMatch => {
+    // With no closing backtick, the 0 fails the test below.
     const end = findBacktick(start + 1)?.index ?? 0;
     return end > start + 1 ? [{ kind: 'code', text: text.slice(start + 1, end) }, end + 1] : undefined;
   };
   const matchBlank = (start: number): NodeMatch => {
+    // Skip the `{{` and at least one character, so that a blank can't be empty.
     const end = text[start + 1] === '{' ? findBlankEnd(start + 3)?.index : undefined;
     return end === undefined ? undefined : [{ kind: 'blank', text: text.slice(start + 2, end) }, end + 2];
   };
   const matchStrong = (start: number): NodeMatch => {
+    // As in Markdown, `**` can't have whitespace on its inner side.
     const lastCharIndex = /\S/.test(text[start + 2] ?? '') ? findStrongEnd(start + 2)?.index : undefined;
     if (lastCharIndex === undefined) return undefined;
     return [{ kind: 'strong', children: parseChildren(text.slice(start + 2, lastCharIndex + 1)) }, lastCharIndex + 3];
   };
   const matchEmphasis = (start: number): NodeMatch => {
+    // With no closing asterisk, the 0 makes `innerText` empty.
     const end = findAsterisk(start + 1)?.index ?? 0;
     const innerText = text.slice(start + 1, end);
     if (innerText === '' || innerText !== innerText.trim()) return undefined;
@@ -126,11 +134,14 @@ export function listMarkupNodes(text: string): readonly MarkupNode[] {
 /** Strips markup and citations, but keeps the hidden text of a card's cloze. */
 export function markupToPlainText(text: string): string {
   const fragments = listMarkupNodes(text).map((node) => ('text' in node ? node.text : ''));
-  return fragments
-    .join('')
-    .replaceAll(/\s+(?=[.,;:?)])/g, '')
-    .replaceAll(/\s+/g, ' ')
-    .trim();
+  return (
+    fragments
+      .join('')
+      // Remove spaces before punctuation, such as the one that a removed citation leaves.
+      .replaceAll(/\s+(?=[.,;:?)])/g, '')
+      .replaceAll(/\s+/g, ' ')
+      .trim()
+  );
 }
 
 export function countWords(text: string): number {

@@ -4,6 +4,7 @@ import { parseMarkup, type MarkupNode } from './markup.ts';
 export function parseParagraphs(text: string): readonly (readonly MarkupNode[])[] {
   const paragraphs: MarkupNode[][] = [[]];
   for (const node of parseMarkup(text.trim())) {
+    // Only a text node is split. Any other node is added whole to the current paragraph.
     const [firstPart = node, ...laterParts] =
       node.kind === 'text' ? node.text.split(/\n\s*\n/).map((part) => ({ ...node, text: part })) : [];
     paragraphs.at(-1)?.push(firstPart);

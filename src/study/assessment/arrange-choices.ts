@@ -5,9 +5,9 @@ import { getItemRules } from './item-kinds.ts';
 import { toItemChoice } from './kinds/options.ts';
 
 /**
- * Returns an item's choices in display order. They're shuffled, but the same seed and item always give the same order,
- * so a check looks the same when a learner resumes it. Options that match rows of the item's picture follow the rows'
- * order instead.
+ * Returns an item's choices in display order. Most kinds are shuffled, but the same seed and item always give the same
+ * order, so a check looks the same when a learner resumes it. Options that match rows of the item's picture follow the
+ * rows' order instead.
  */
 export function arrangeItemChoices(item: Item, seed: number): ArrangedChoices {
   const random = createRandom(hashText(`${seed} ${item.id}`));
@@ -16,7 +16,10 @@ export function arrangeItemChoices(item: Item, seed: number): ArrangedChoices {
   return { parts: [], blanks: {}, ...getItemRules(item).arrange?.(item, random) };
 }
 
-/** Returns the options in the order of the picture's rows, if each option matches the label of exactly one row. */
+/**
+ * Returns the options in the order of the picture's rows. Returns `undefined` unless the item is `single` or `multiple`
+ * and each option matches the label of exactly one row.
+ */
 export function orderOptionsByPictureRows(item: Item): readonly ItemChoice[] | undefined {
   if (item.kind !== 'single' && item.kind !== 'multiple') return undefined;
   const rows = item.picture?.kind === 'table' || item.picture?.kind === 'logs' ? item.picture.rows : [];

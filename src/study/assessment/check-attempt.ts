@@ -13,6 +13,7 @@ import type { ItemResponse } from './item-kinds.ts';
 import { findDrillAfterMiss, buildDrillMetadata, parseDrillId, type DrillFactory } from './drill-metadata.ts';
 
 export interface CheckAnswer {
+  /** The item's ID. */
   readonly item: string;
   readonly objective: string;
   readonly response: ItemResponse;
@@ -25,11 +26,12 @@ export interface CheckAttempt {
   /** The attempt's ID. */
   readonly attempt: string;
   readonly module: string;
+  /** The IDs of the questions, in the order in which they're asked. */
   readonly items: readonly string[];
   /** The answers that count, one for each item. */
   readonly answers: readonly CheckAnswer[];
   readonly startedAt: number;
-  /** `null` while the attempt is open, and also if it's abandoned. `at` is the time at which it was finished. */
+  /** `null` if the attempt is open or abandoned. `at` is the time at which it was finished. */
   readonly result: (CheckResult & { readonly at: number }) | null;
 }
 
@@ -42,17 +44,18 @@ const RECENT_ATTEMPT_COUNT = 3;
 const DRILL_LEVEL = 2;
 
 /**
- * Takes one module's attempts, newest first. An unfinished attempt counts as abandoned once a later one has started. No
- * event records that, because an older release would show it as a failure. If an older release does finish the attempt,
- * its result counts.
+ * Returns the latest attempt if it's unfinished. Pass one module's attempts, newest first.
+ *
+ * An unfinished attempt counts as abandoned once a later one has started. No event records that, because an older
+ * release would show it as a failure. If an older release does finish the attempt, its result counts.
  */
 export const findOpenAttempt = ([latestAttempt]: readonly CheckAttempt[]): CheckAttempt | undefined =>
   latestAttempt?.result === null ? latestAttempt : undefined;
 
 /**
- * Starts an attempt with items drawn from the bank. Items from recent attempts are only used if there aren't enough
- * others. If `createDrill` is given, withdrawn drills are skipped, and drills are also kept apart from questions that
- * start with the same words.
+ * Starts an attempt with items drawn from the bank. `attempts` are the module's earlier attempts, newest first, and the
+ * draw avoids the items from the recent ones. If `createDrill` is given, withdrawn drills are skipped, and drills are
+ * also kept apart from questions that start with the same words.
  */
 export function startAttempt(
   bank: CheckBank,
@@ -70,6 +73,7 @@ export function startAttempt(
   const getPrompt = (metadata: ItemMetadata): string =>
     getFullQuestionText(resolveItem(metadata) ?? { prompt: metadata.id });
   const eligibleBank = { ...bank, items: excludeTwinsOf(listStillMissedIds(attempts), bank.items) };
+  // Store the resolved item's ID, because a drill gets a later seed if its first one was withdrawn.
   const items = separateSameOpenings(drawCheckItems(eligibleBank, seed, seenIds, drills), getPrompt).map(
     (metadata) => (resolveItem(metadata) ?? metadata).id,
   );
@@ -77,7 +81,7 @@ export function startAttempt(
   return { attempt: attemptId, module: bank.module.id, items, answers: [], startedAt, result: null };
 }
 
-/** Returns the IDs of the items whose latest answer was wrong. */
+/** Returns the IDs of the items whose latest answer was wrong. `attempts` must be newest first. */
 function listStillMissedIds(attempts: readonly CheckAttempt[]): readonly string[] {
   const latestResults = new Map(
     attempts.toReversed().flatMap(({ answers }) => answers.map(({ item, isRight }) => [item, isRight] as const)),
@@ -92,7 +96,7 @@ export function findItemMetadata(id: string, { items, drills }: CheckBank): Item
 }
 
 /**
- * Replaces any items that an update has removed from the bank, so that an open attempt still has ten.
+ * Replaces any unanswered items that an update has removed from the bank, so that an open attempt keeps its length.
  *
  * A draw gives every objective the same number of slots, so the objectives with the fewest items are the ones that lost
  * some. Filling those first gives each substitute the objective of the item it replaces.
@@ -105,7 +109,8 @@ export function replaceRemovedItems(attempt: CheckAttempt, bank: CheckBank): Che
   const remainingItems = attempt.items
     .filter((id) => !answeredIds.includes(id))
     .flatMap((id) => findItemMetadata(id, bank) ?? [])
-    // A device on another release may already have asked substitutes for items that this release does have.
+    // Another device, on a release that lacks some of these items, may already have asked substitutes for them. Trim
+    // the list so that the attempt doesn't grow.
     .slice(0, Math.max(0, attempt.items.length - answeredIds.length));
   const keptIds = [...answeredIds, ...remainingItems.map(({ id }) => id)];
   const askedObjectives = [...attempt.answers, ...remainingItems].map(({ objective }) => objective);
@@ -120,7 +125,9 @@ export function replaceRemovedItems(attempt: CheckAttempt, bank: CheckBank): Che
   };
 }
 
-/** Picks `count` candidates and returns their IDs. Each comes from the objective with the fewest questions so far. */
+/**
+ * Picks up to `count` candidates and returns their IDs. Each comes from the objective with the fewest questions so far.
+ */
 function pickSubstitutes(
   askedObjectives: readonly string[],
   candidates: readonly Item[],
@@ -174,6 +181,6 @@ export function addCheckAnswer(attempt: CheckAttempt, answer: CheckAnswer): Chec
   return { ...attempt, answers: [...attempt.answers, answer] };
 }
 
-/** A finished attempt keeps its score and verdict, even if the course has changed since. */
+/** Returns a finished attempt's stored result, even if the course has changed since, or else the result so far. */
 export const getAttemptResult = ({ answers, result }: CheckAttempt): CheckResult =>
   result ?? computeCheckResult(answers);

@@ -1,6 +1,6 @@
 /**
  * Chooses the questions for the check at the end of a module. Each attempt gets a new selection, which is deterministic
- * for a given seed.
+ * for a given seed. A *written* item is one from the bank, as opposed to a generated drill.
  */
 import { createRandom, shuffle, type Random } from '#base/random.ts';
 import type { CheckBank } from '#content/compiled.ts';
@@ -11,7 +11,10 @@ import { getItemSectionId } from './mixed-draw.ts';
 import { pickOnePerTwinPair, addTwinIds } from './twins.ts';
 
 const MAX_DRILLS_PER_CHECK = 2;
-/** Drills can use up all the slots in which a key concept could be asked. If they do, the draw is retried. */
+/**
+ * Drills can use up all the slots in which a key concept could be asked, so a draw that misses a key concept is
+ * retried.
+ */
 const MAX_DRAW_TRIES = 40;
 /**
  * A question becomes this many times less likely for each similar one that the check already has: an item from the same
@@ -27,12 +30,12 @@ interface Bank<Question> {
 }
 
 /**
- * Draws ten items, with at least two for each objective and one for each key concept. The check is shorter if the bank
- * is too small.
+ * Draws ten items, aiming for two on each objective and at least one on each key concept. The check is shorter if the
+ * bank is too small.
  *
- * `drills` has one drill from each family, and two of them are among the ten. Items in `seenItemIds` (from recent
- * attempts) are only used if there aren't enough others. The same goes for their twins, because a miss reveals the
- * twin's answer. A check never has both twins of a pair, or anything that an extra step teaches.
+ * `drills` has one drill from each family, and up to two of them are among the ten. An item in `seenItemIds` (from
+ * recent attempts) is only used if no unseen item fits its slot. The same goes for its twin, because a miss reveals the
+ * twin's answer. A check never has both twins of a pair, or a written item that an extra step teaches.
  */
 export function drawCheckItems<Question extends ItemMetadata>(
   bank: Bank<Question>,
@@ -44,14 +47,14 @@ export function drawCheckItems<Question extends ItemMetadata>(
   const eligibleBank = { ...bank, items: pickOnePerTwinPair(selectMainStepItems(bank), random, seenItemIds) };
   const seenIdsWithTwins = addTwinIds(seenItemIds, bank.items);
   const drawOnce = () => fillWithWrittenItems(drawDrills(drills, random), eligibleBank, seenIdsWithTwins, random);
-  let check = drawOnce();
-  for (let tries = 1; tries < MAX_DRAW_TRIES && !check.hasKeyConcepts; tries++) check = drawOnce();
-  return shuffle(check.drawnItems, random);
+  let draw = drawOnce();
+  for (let tries = 1; tries < MAX_DRAW_TRIES && !draw.hasKeyConcepts; tries++) draw = drawOnce();
+  return shuffle(draw.drawnItems, random);
 }
 
 /**
- * Picks drills from any families. Two for the same objective are less likely, because they leave no slot for that
- * objective's written items.
+ * Picks up to `MAX_DRILLS_PER_CHECK` drills at random. Two for the same objective are less likely, because they leave
+ * no slot for that objective's written items.
  */
 function drawDrills<Question extends ItemMetadata>(drills: readonly Question[], random: Random): readonly Question[] {
   const shuffledDrills = shuffle(drills, random);
@@ -75,7 +78,10 @@ function drawDrills<Question extends ItemMetadata>(drills: readonly Question[], 
 const drawSortKey = (similarCount: number, random: Random): number =>
   -Math.log(1 - random()) * SIMILARITY_PENALTY ** similarCount;
 
-/** Adds written items to the drills: first for the key concepts, then for the objectives, and then to fill any gaps. */
+/**
+ * Adds written items to the drills: first for the key concepts, then for the objectives, and then to fill any gaps.
+ * `hasKeyConcepts` says whether every key concept got covered.
+ */
 function fillWithWrittenItems<Question extends ItemMetadata>(
   drills: readonly Question[],
   { items, objectives, keyConcepts }: Bank<Question>,
@@ -89,6 +95,7 @@ function fillWithWrittenItems<Question extends ItemMetadata>(
   const isKeyConcept = (concept: string) => keyConcepts.some(({ id }) => id === concept);
   const isCovered = ({ id, drilled }: Bank<Question>['keyConcepts'][number]) =>
     drawnItems.some(({ concept }) => concept === id) || drills.some(({ concept }) => drilled.includes(concept));
+  // Two items repeat each other if they share a card, or share both an objective and a key concept.
   const isRepeat = (item: Question, other: Question) =>
     item.card === other.card ||
     (item.objective === other.objective && item.concept === other.concept && isKeyConcept(item.concept));
@@ -134,11 +141,11 @@ export const testsSameFact = (a: ItemMetadata, b: ItemMetadata): boolean =>
  */
 export function findRelatedItem(
   item: Item,
-  bank: readonly Item[],
+  items: readonly Item[],
   seed: number,
   excludedIds: ReadonlySet<string>,
 ): Item | undefined {
-  const candidates = bank.filter(({ id }) => id !== item.id && !excludedIds.has(id));
+  const candidates = items.filter(({ id }) => id !== item.id && !excludedIds.has(id));
   const shuffledItems = shuffle(candidates, createRandom(seed));
   return (
     shuffledItems.find(({ card }) => card === item.card) ??

@@ -19,8 +19,8 @@ export function computeCheckResult(answers: readonly { readonly isRight: boolean
 
 /**
  * Returns the grade that a check answer gives its card, or `null` if the card isn't affected. A wrong answer counts as
- * a lapse, and introduces the card if it's new. A correct answer only counts as a review if the card was due and the
- * learner didn't guess, because otherwise we'd lengthen the interval without evidence.
+ * a lapse, and introduces the card if it's new. A correct answer only counts as a review if the card was introduced and
+ * due and the learner didn't guess, because otherwise we'd lengthen the interval without evidence.
  */
 export function getGradeForCheckAnswer(answer: {
   readonly isRight: boolean;

@@ -1,5 +1,5 @@
 /** This is in its own file so that the Today screen can use it without loading `check-draw.ts`. */
 export const ITEMS_PER_CHECK = 10;
 
-/** The minimum number of questions on each objective. */
+/** The number of slots that a draw reserves for each objective. */
 export const CHECK_ITEMS_PER_OBJECTIVE = 2;

@@ -17,7 +17,7 @@ export interface DrillOptions {
   readonly isFresh?: boolean;
 }
 
-/** The ID contains everything that's needed to regenerate the drill. */
+/** The ID, `<family>/<level>/<seed>`, contains everything that's needed to regenerate the drill. */
 export const formatDrillId = ({ id }: Pick<DrillFamilySummary, 'id'>, level: DrillLevel, seed: number): string =>
   `${id}/${level}/${seed}`;
 
@@ -26,7 +26,9 @@ export function buildDrillMetadata(family: DrillFamilySummary, level: DrillLevel
   return { id: formatDrillId(family, level, seed), objective, concept, teaches, idea, card: cards[0] };
 }
 
-/** Returns `undefined` unless `id` is the ID of a drill in one of these families. */
+/**
+ * Splits a drill's ID into its family, level and seed. Returns `undefined` unless it's a drill from one of `families`.
+ */
 export function parseDrillId<Family extends { readonly id: string }>(id: string, families: readonly Family[]) {
   const [, familyId, levelDigit, seed] = /^(.+)\/(\d)\/(0|[1-9]\d{0,9})$/.exec(id) ?? [];
   const family = families.find((candidate) => candidate.id === familyId);

@@ -21,7 +21,7 @@ const itemRules = {
   predict: predictItemRules,
 } satisfies { readonly [Kind in ItemKind]: ItemRules<ItemOf<Kind>, never> };
 
-/** For authoring tools and tests only. Pages must not use this table, because it includes a sample of every kind. */
+/** For authoring tools and tests only. Pages must not use this table, or they'd download a sample of every kind. */
 export const itemAuthoring: { readonly [Kind in ItemKind]: ItemAuthoring<ItemOf<Kind>, ItemAnswer<Kind>> } = {
   single: singleItemAuthoring,
   multiple: multipleItemAuthoring,

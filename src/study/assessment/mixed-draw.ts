@@ -10,6 +10,7 @@ const ITEMS_PER_ROUND = 5;
 /** A draw can hit a dead end where all the remaining items are on the same concept, so it's retried. */
 const MAX_DRAW_TRIES = 20;
 
+/** Returns the ID of the section that teaches the item, or `concept/<id>` if a concept's page does. */
 export const getItemSectionId = ({ teaches }: Pick<ItemMetadata, 'teaches'>): string => teaches.split('#')[0] ?? '';
 
 /**
@@ -44,6 +45,9 @@ export function drawMixedItems(
   return longestDraw;
 }
 
+/**
+ * Builds one round from the already shuffled lists, preferring unused sections. The round ends early if nothing fits.
+ */
 function interleaveItems(
   writtenItems: readonly ItemMetadata[],
   drills: readonly ItemMetadata[],

@@ -4,8 +4,8 @@ const OPENING_WORD_COUNT = 5;
 export const getOpeningWords = (prompt: string): string => prompt.split(' ', OPENING_WORD_COUNT).join(' ');
 
 /**
- * Reorders questions as little as possible so that no two neighbours start with the same words. This can't succeed if
- * most of the questions share an opening.
+ * Reorders questions so that no two neighbours start with the same words, and otherwise keeps their order. If too many
+ * questions share an opening, some of them stay adjacent.
  */
 export function separateSameOpenings<Question>(
   questions: readonly Question[],

@@ -15,9 +15,9 @@ export interface ReadingList {
 const MIN_CORRECT_FOR_NEAR_MISS = MIN_CORRECT_TO_PASS - 2;
 
 /**
- * After a near miss, the learner can skip a section if the check asked about it and every answer was correct, and
- * should read all the others. After any other result, or once the module is passed, the list only has the sections with
- * a wrong answer.
+ * Recommends sections from `unreadSections`. After a near miss, the learner can skip a section if the check asked about
+ * it and every answer was correct, and should read all the others. After any other result, or once the module is
+ * passed, the list only has the sections with a wrong answer.
  */
 export function buildReadingList(
   attempt: CheckAttempt,
@@ -42,8 +42,8 @@ export function buildReadingList(
 }
 
 /**
- * Pairs each answer with the section that teaches its question. Questions that are now taught by an extra step are left
- * out.
+ * Pairs each answer with the ID of the section that teaches its question. Questions that have left the bank, or are now
+ * taught by an extra step, are left out.
  */
 export function listAnswersBySection(
   attempt: CheckAttempt,

@@ -30,7 +30,7 @@ export type Confidence = 'guess' | 'think' | 'sure';
 
 export const confidences: readonly Confidence[] = ['guess', 'think', 'sure'];
 
-/** Only a fully correct answer counts. `score`, from 0 to 1, is shown as partial credit. */
+/** `isRight` is only true for a fully correct answer. `score`, from 0 to 1, is shown as partial credit. */
 export interface MarkResult {
   readonly isRight: boolean;
   readonly score: number;

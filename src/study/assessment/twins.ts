@@ -1,4 +1,4 @@
-/** Twins are two items that have the same options, but differ in one fact and so have different answers. */
+/** Twins are two versions of one question that differ in one fact, and so have different answers. */
 import type { Random } from '#base/random.ts';
 import type { ItemMetadata } from '#content/questions/item.ts';
 
@@ -33,8 +33,8 @@ export function addTwinIds(ids: Iterable<string>, items: readonly ItemMetadata[]
 }
 
 /**
- * Removes the twins of missed questions, so that a missed question comes back unchanged. Its twin's correct answer is
- * often exactly the wrong answer that the learner gave.
+ * Removes the twins of missed questions, unless they were missed too, so that a missed question comes back unchanged.
+ * Its twin's correct answer is often exactly the wrong answer that the learner gave.
  */
 export const excludeTwinsOf = <Question extends ItemMetadata>(
   missedIds: readonly string[],

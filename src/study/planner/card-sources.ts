@@ -6,6 +6,7 @@ import type { StudyRows } from './collection.ts';
 
 export type CardPredicate = (card: DeckCard) => boolean;
 
+/** Whether a section teaches the card and the card isn't optional. */
 export const isMainCard: CardPredicate = ({ section, isDeeper }) => section !== undefined && !isDeeper;
 
 /**
@@ -20,7 +21,7 @@ export function buildCardSourcePredicates(
 ): Readonly<Record<'isFromLesson' | 'isKept' | 'isFromPuzzle' | 'isTestedOut', CardPredicate>> {
   const readSections = new Set(sections.filter((row) => row.isRead && isCounted(row)).map(({ section }) => section));
   const playedSteps = getPlayedSteps(prompts.filter(isCounted));
-  const keptConceptCards = new Set(
+  const addedConceptCards = new Set(
     concepts.filter((row) => row.isKept && isCounted(row)).flatMap(({ concept }) => getConceptCards(deck, concept)),
   );
   const puzzleCardIds = new Set(puzzles.filter(isCounted).flatMap(({ cards }) => cards));
@@ -29,7 +30,7 @@ export function buildCardSourcePredicates(
   );
   return {
     isFromLesson: (card) => isTaught(card, readSections, playedSteps),
-    isKept: (card) => keptConceptCards.has(card),
+    isKept: (card) => addedConceptCards.has(card),
     isFromPuzzle: (card) => puzzleCardIds.has(card.id),
     isTestedOut: (card) => isMainCard(card) && passedModules.has(card.module),
   };

@@ -26,14 +26,17 @@ export interface DayOverview {
   readonly collection: Collection | null;
   /** True if no task is open. A day with no tasks and no due cards counts as empty rather than done. */
   readonly isDone: boolean;
-  /** Counts of the remaining cards that no task requires. `fresh` is the number of new cards. */
+  /**
+   * Counts of the remaining cards. `due` and `fresh` (new cards) are what no task requires, so both are 0 while the
+   * review task is open.
+   */
   readonly left: { readonly due: number; readonly fresh: number; readonly toRetry: number };
   readonly offers: readonly DayOffer[];
   /** The number of writings with conflicting edits for the learner to resolve. The caller fills this in. */
   readonly openChoices: number;
 }
 
-/** Besides studying, adding their own cards or setting a deadline also counts as the learner having started. */
+/** Whether the learner has started using the app: by studying, adding their own cards or having a current deadline. */
 export function hasStartedStudying(
   { sections, checks, days, concepts, ownDeck, settings }: StudyRows,
   now: Instant,
@@ -76,7 +79,7 @@ export function buildDayOverview({ modules, rows, deck, index: puzzleIndex, now 
   return { today, modules, puzzles, rows, plan, collection, isDone, left: remaining, offers, openChoices: 0 };
 }
 
-/** New cards are queued behind due cards, so they're only counted once nothing is due. */
+/** Computes `DayOverview.left`. New cards are queued behind due cards, so they're only counted once nothing is due. */
 function countRemainingCards(collection: Collection | null, { open: openTasks }: DayPlan): DayOverview['left'] {
   const toRetry = collection ? listCardsToRetry(collection).length : 0;
   if (!collection || openTasks.some(({ kind }) => kind === 'review')) return { due: 0, fresh: 0, toRetry };

@@ -1,7 +1,7 @@
 /**
  * Builds the day's plan from a collection. The review queue holds every card that could be reviewed on a day, while the
- * plan says how many of them are required, and which course step. Screens get everything they say about today or a
- * future day from here.
+ * plan says how many of them are required, and which course step to take. Screens get everything they say about today
+ * or a future day from here.
  */
 import { isBuried } from '#study/scheduling/next-day.ts';
 import type { QueuedCard } from '#study/scheduling/session.ts';
@@ -34,10 +34,12 @@ export const getPlannedReviewCards = memoisePerCollection((collection): readonly
 export const isInPlannedReview = (collection: Collection, cardId: string): boolean =>
   getPlannedReviewCards(collection).some((entry) => entry.card === cardId);
 
+/** Summarises the review queue for `buildDayPlan`. `ReviewFacts` describes each field. */
 function computeReviewFacts(collection: Collection, now: Instant): ReviewFacts {
   const { studyRows, today } = collection;
   const { entries, due, time } = getReviewQueue(collection);
   const deadlineCards = getDeadlineCards(collection);
+  // The part of the deadline's daily share of new cards that's neither introduced nor ready to be introduced.
   const untaughtCount = Math.max(0, deadlineCards.perDay - deadlineCards.introducedToday - deadlineCards.cards.length);
   return {
     waiting: entries.length,

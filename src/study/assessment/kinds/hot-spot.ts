@@ -28,6 +28,10 @@ export const hotSpotItemAuthoring: ItemAuthoring<ItemOf<'hot-spot'>, SingleChoic
     ),
 };
 
+/**
+ * Whether something happens on `node` at `time`: a message leaves or arrives, or another event occurs or is in
+ * progress.
+ */
 function isEventAt(event: RunEvent, node: string, time: number): boolean {
   if (event.kind === 'message') {
     return (event.from === node && event.at === time) || (event.to === node && event.arrives === time);

@@ -33,7 +33,7 @@ export const matchingItemAuthoring: ItemAuthoring<ItemOf<'matching'>, MatchingAn
     ],
     spares: [{ id: 'lie', right: 'A machine lies', why: 'None of the four does that.' }],
   },
-  /** The wrong answer gives each pair the previous pair's right-hand side. */
+  /** For an incorrect answer, each pair gets the previous pair's right-hand side. */
   answer: ({ pairs }, isRight) => ({
     matches: Object.fromEntries(pairs.map(({ id }, index) => [id, pairs.at(isRight ? index : index - 1)?.id ?? id])),
   }),

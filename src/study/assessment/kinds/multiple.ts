@@ -1,15 +1,16 @@
+/** The `multiple` kind: a multi-select question with several correct options. */
 import type { ItemOf } from '#content/questions/item.ts';
 import type { ItemAuthoring, ItemRules } from '../item-rules.ts';
 import { isCorrectOption, getCorrectOptionIds, shuffleItemOptions } from './options.ts';
 import { sampleCorrectOption, sampleWrongOption } from './samples.ts';
 
-interface MultipleChoiceAnswer {
+interface MultiSelectAnswer {
   readonly chosen: readonly string[];
 }
 
-export const multipleRules: ItemRules<ItemOf<'multiple'>, MultipleChoiceAnswer> = {
+export const multipleRules: ItemRules<ItemOf<'multiple'>, MultiSelectAnswer> = {
   arrange: ({ options }, random) => ({ parts: shuffleItemOptions(options, random) }),
-  /** Each wrong option cancels out a correct one, so selecting everything gains nothing. */
+  /** The fraction of the correct options that were selected. Each wrong selection cancels a correct one, down to 0. */
   score: ({ options }, { chosen }) => {
     const chosenIds = [...new Set(chosen)];
     const correctCount = chosenIds.filter((id) => isCorrectOption(options, id)).length;
@@ -17,7 +18,7 @@ export const multipleRules: ItemRules<ItemOf<'multiple'>, MultipleChoiceAnswer> 
   },
 };
 
-export const multipleItemAuthoring: ItemAuthoring<ItemOf<'multiple'>, MultipleChoiceAnswer> = {
+export const multipleItemAuthoring: ItemAuthoring<ItemOf<'multiple'>, MultiSelectAnswer> = {
   sample: {
     options: [
       sampleCorrectOption('right-1'),
@@ -27,7 +28,10 @@ export const multipleItemAuthoring: ItemAuthoring<ItemOf<'multiple'>, MultipleCh
       sampleCorrectOption('right-3'),
     ],
   },
-  /** The screen asks for as many options as there are correct ones, so the wrong answer has that many too. */
+  /**
+   * The screen asks for as many selections as there are correct options, so an incorrect answer swaps one correct
+   * option for a wrong one.
+   */
   answer: ({ options }, isRight) => {
     const correctIds = getCorrectOptionIds(options);
     const wrongIds = options.map(({ id }) => id).filter((id) => !correctIds.includes(id));

@@ -7,8 +7,8 @@ interface NumericAnswer {
 
 export const numericRules: ItemRules<ItemOf<'numeric'>, NumericAnswer> = {
   /**
-   * An answer exactly at the tolerance is accepted, even if floating-point rounding puts it slightly outside, as in
-   * 0.3 − 0.1 ≤ 0.2.
+   * An answer exactly at the tolerance is accepted, even if floating-point rounding puts it slightly outside. For
+   * example, `0.4 - 0.1` is just above 0.3.
    */
   score: ({ answer, tolerance }, { value }) => {
     const epsilon = 1e-9 * Math.max(1, Math.abs(answer), tolerance);
@@ -19,9 +19,9 @@ export const numericRules: ItemRules<ItemOf<'numeric'>, NumericAnswer> = {
 type NumericItem = ItemOf<'numeric'>;
 
 /**
- * Finds the known mistake that explains a wrong number, or returns `undefined`. A trap has the same relative tolerance
- * as the answer: if the answer is 30 ± 1, a trap of 0.1 explains 0.1 but not 1. If several traps match, the nearest one
- * wins.
+ * Finds the trap (a likely wrong answer) that explains a wrong number, or returns `undefined`. A trap has the same
+ * relative tolerance as the answer: if the answer is 30 ± 1, a trap of 0.1 explains 0.1 but not 1. If several traps
+ * match, the nearest one wins.
  */
 export function findTrap(
   { answer, tolerance, traps }: Pick<NumericItem, 'answer' | 'tolerance' | 'traps'>,

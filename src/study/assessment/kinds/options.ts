@@ -12,6 +12,7 @@ export interface SingleChoiceAnswer {
 /** Copies only `id` and `text`, dropping the fields that would reveal the answer. */
 export const toItemChoice = ({ id, text }: ItemChoice): ItemChoice => ({ id, text });
 
+/** Shuffles the options, but puts any that refer to the others, such as “Neither”, last. */
 export const shuffleItemOptions = (options: readonly ItemChoice[], random: Random): readonly ItemChoice[] =>
   moveReferringOptionsLast(shuffle(options.map(toItemChoice), random));
 
@@ -23,7 +24,9 @@ export const getCorrectOptionIds = (options: readonly MarkedOption[]): readonly 
 export const isCorrectOption = (options: readonly MarkedOption[], chosenId: string | undefined): boolean =>
   options.some(({ id, isRight }) => id === chosenId && isRight === true);
 
-/** Returns the ID of the first correct option, or of the first wrong one if `isRight` is false. */
+/**
+ * Returns the ID of the first correct option, or of the first wrong one if `isRight` is false, or '' if there's none.
+ */
 export const findFirstOptionId = (options: readonly MarkedOption[], isRight: boolean): string =>
   options.find((option) => (option.isRight === true) === isRight)?.id ?? '';
 

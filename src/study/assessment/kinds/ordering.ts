@@ -12,6 +12,7 @@ export const orderingRules: ItemRules<ItemOf<'ordering'>, OrderingAnswer> = {
   /** The fraction of adjacent pairs in the solution whose two steps the learner put in the correct relative order. */
   score: ({ steps }, { order }) => {
     const positionById = new Map(order.map((id, index) => [id, index]));
+    // A step that's missing from the answer gets `NaN`, which fails every comparison.
     const positions = steps.map(({ id }) => positionById.get(id) ?? Number.NaN);
     return computeFractionMatching(
       positions.slice(1),
