@@ -2,6 +2,9 @@
  * Compares a configuration with its alternatives: the configurations produced by the change rules in the course's
  * `advice`. It never invents or ranks a change, never changes how a team operates, and leaves out any change that makes
  * it easier to lose data.
+ *
+ * A harm is "harder to cause" if it needs more faults, or fewer kinds of fault can cause it. `model.ts` and
+ * `answers.ts` explain harms, answers and findings.
  */
 import {
   computeDesignAnswers,
@@ -17,7 +20,7 @@ import { createHarmFinder, type HarmFinder, type FaultScope } from './harm-finde
 import type { AnyHarmSearch, DesignModel, SettingValues, DesignConfig } from './model.ts';
 import { countFindingFaults, getEasiestFinding, listFindingIds, rankAnswers } from './risks.ts';
 
-/** How the verdict changes under different settings. */
+/** The gains and setbacks of changing the settings. The verdict is the set of answers for a configuration. */
 export interface VerdictEffect {
   /** All settings after the change. */
   readonly settings: SettingValues;
@@ -35,8 +38,8 @@ export interface Alternative extends VerdictEffect {
 }
 
 /**
- * A finding that a change makes harder to reach. The search for `after` was limited to the number of faults that
- * `before` needed, or to one if it needed none.
+ * A finding whose harm a change makes harder to cause. `after` may be incomplete, because its search only allowed as
+ * many faults as the findings being compared had needed (at least one).
  */
 export interface Gain extends FindingId {
   readonly before: DesignAnswer;
@@ -48,7 +51,7 @@ export interface Setback {
   /** `undefined` if the question didn't apply before the change. */
   readonly before: DesignAnswer | undefined;
   readonly after: DesignAnswer;
-  /** The servers whose crash alone causes the harm now, but didn't before. */
+  /** The servers whose crash alone causes the harm now, but didn't before. Only filled in for outages. */
   readonly criticalServers: readonly string[];
 }
 
@@ -84,6 +87,7 @@ export function createEffectFinder(
 ): EffectFinder {
   // A fault that the learner has ruled out can still happen, so setbacks are computed with every kind of fault.
   const allowsAllFaults = config.ruledOut.length === 0;
+  // Computed on first use, because it takes another full search.
   let allFaultsAnswers = allowsAllFaults ? answers : undefined;
   return (settings, findings) => {
     const finder = createHarmFinder(model, { ...config, settings });
@@ -100,14 +104,16 @@ export function createEffectFinder(
   };
 }
 
-/** Returns a gain for each of the `scopes` in which the harm is harder to reach under `finder`'s configuration. */
+/** Returns a gain for each of the `scopes` in which the harm is harder to cause under `finder`'s configuration. */
 function findGains(before: DesignAnswer, scopes: readonly FaultScope[], finder: HarmFinder): readonly Gain[] {
   const { question } = before;
   if (scopes.length === 0) return [];
   const faultCounts = scopes.map((scope) => countFindingFaults(before[scope]));
+  // If the question no longer applies, the harm can't happen at all.
   const after = Object.hasOwn(finder.searches, question.id)
     ? computeAnswer(finder, question, Math.max(1, ...faultCounts))
     : { question, servers: null, others: [], pairs: [], zone: null };
+  // Either some kind of fault is no longer enough on its own, or a harmful pair of faults is gone and none is new.
   const hasFewerCauses =
     listSingleFaults(before).some((kind) => !listSingleFaults(after).includes(kind)) ||
     (subtractFaultPairs(before, after).length > 0 && subtractFaultPairs(after, before).length === 0);
@@ -115,7 +121,9 @@ function findGains(before: DesignAnswer, scopes: readonly FaultScope[], finder: 
     servers:
       countFindingFaults(after.servers) > countFindingFaults(before.servers) ||
       (countFindingFaults(after.servers) === countFindingFaults(before.servers) && hasFewerCauses),
-    // An answer also omits `zone` when server faults cause the harm just as easily, and that isn't a gain.
+    // `after.zone` is also `null` when server faults now cause the harm just as easily, which isn't a gain. So server
+    // faults must be no worse than before and, unless the lost zone used to be enough on its own, they must need more
+    // faults than the old zone run did.
     zone:
       countFindingFaults(after.zone) > countFindingFaults(before.zone) &&
       countFindingFaults(after.servers) >= countFindingFaults(before.servers) &&
@@ -126,7 +134,10 @@ function findGains(before: DesignAnswer, scopes: readonly FaultScope[], finder: 
     .map((scope) => ({ question: question.id, scope, before, after }));
 }
 
-/** `settings` and `answers` describe the configuration before the change, and `finder` searches the one after it. */
+/**
+ * Returns the harms that the change makes easier to cause. `settings` and `answers` describe the configuration before
+ * the change, and `finder` searches the one after it.
+ */
 function findSetbacks(
   model: DesignModel,
   settings: SettingValues,
@@ -138,6 +149,7 @@ function findSetbacks(
     .filter(({ id }) => Object.hasOwn(finder.searches, id))
     .flatMap((question) => {
       const before = answers.find((answer) => answer.question.id === question.id);
+      // Only look for runs with fewer faults than before, but always try single faults, in case a new kind is enough.
       const after = computeAnswer(finder, question, Math.max(1, countFindingFaults(before?.servers ?? null) - 1));
       const listCriticalServers = (search: AnyHarmSearch | undefined): readonly string[] =>
         search && question.severity === 'outage' ? findCriticalServers(search) : [];
@@ -145,14 +157,14 @@ function findSetbacks(
       const newlyCritical = listCriticalServers(finder.searches[question.id]).filter(
         (name) => !previouslyCritical.includes(name),
       );
-      return newlyCritical.length > 0 || isEasier(after, before)
+      return newlyCritical.length > 0 || isHarmEasierToCause(after, before)
         ? [{ before, after, criticalServers: newlyCritical }]
         : [];
     });
 }
 
 /** Whether the harm now takes fewer faults, or an additional kind of fault can cause it on its own. */
-function isEasier(after: DesignAnswer, before: DesignAnswer | undefined): boolean {
+function isHarmEasierToCause(after: DesignAnswer, before: DesignAnswer | undefined): boolean {
   if (before === undefined) return getEasiestFinding(after) !== null;
   if (countFindingFaults(before.servers) === 0) return false;
   return (

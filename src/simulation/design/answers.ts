@@ -1,6 +1,7 @@
 /**
- * Answers a model's questions for one configuration, by finding the fewest faults that cause each harm. All results are
- * plain data.
+ * Answers a model's questions for one configuration, by finding the fewest faults that cause each harm. A run is a
+ * sequence of moves from the initial state, a finding is a run that ends in a harm, and an answer holds the findings
+ * for one question. All results are plain data.
  */
 import type { BoardState } from '#simulation/simulator/board.ts';
 import { MAX_SEARCH_FAULTS, type FaultKind } from './faults.ts';
@@ -8,6 +9,7 @@ import { createHarmFinder, type FaultPair, type HarmFinder, type FaultScope } fr
 import type { AnyHarmSearch, DesignModel, DesignQuestion, DesignConfig } from './model.ts';
 import type { StepEvent } from './step-events.ts';
 
+/** The search's result for one question. `servers` and `zone` are named after the two values of `FaultScope`. */
 export interface DesignAnswer {
   readonly question: DesignQuestion;
   /**
@@ -17,7 +19,8 @@ export interface DesignAnswer {
   /** If a single fault is enough, one run for each other kind of fault that's also enough on its own. */
   readonly others: readonly Finding[];
   /**
-   * If a loss takes two faults, every pair of fault kinds that causes it, because some are far likelier than others.
+   * If the severity is `loss` and `servers` takes two faults, every pair of fault kinds that causes the harm, because
+   * some pairs are far likelier than others. Otherwise empty.
    */
   readonly pairs: readonly FaultPair[];
   /**
@@ -29,6 +32,7 @@ export interface DesignAnswer {
 
 /** Identifies one finding among a configuration's answers. */
 export interface FindingId {
+  /** The question's ID. */
   readonly question: string;
   readonly scope: FaultScope;
 }
@@ -39,6 +43,7 @@ export const isSameFinding = (a: FindingId, b: FindingId): boolean => a.question
 export interface Finding {
   /** In the order in which they happen. */
   readonly faults: readonly FaultKind[];
+  /** The board before the first step. */
   readonly start: BoardState;
   readonly steps: readonly FindingStep[];
   /** A few sentences on what has gone wrong at the end of the run, and why. */
@@ -75,6 +80,7 @@ export function computeDesignAnswers(model: DesignModel, config: DesignConfig): 
 export function computeAnswer(finder: HarmFinder, question: DesignQuestion, maxFaults: number): DesignAnswer {
   const servers = findRunWithFewestFaults(finder, question.id, 'servers', 0, maxFaults);
   const faultCount = servers?.faults.length ?? maxFaults + 1;
+  // A lost zone is only reported if it's enough on its own or needs fewer faults than `servers`. 0 skips that search.
   const maxFaultsWithZone = finder.faults.includes('lostZone') && faultCount > 0 ? Math.max(1, faultCount - 1) : 0;
   const others = faultCount === 1 ? findOtherSingleFaultRuns(finder, question.id, servers?.faults[0]) : [];
   const pairs = servers && faultCount === 2 && question.severity === 'loss' ? finder.pairs(question.id) : [];
@@ -108,22 +114,26 @@ export function countFaultsNeeded({ servers, zone }: DesignAnswer, scope: FaultS
 
 function findRunWithFewestFaults(
   finder: HarmFinder,
-  question: string,
+  questionId: string,
   scope: FaultScope,
   minFaults: number,
   maxFaults: number,
 ): Finding | null {
   for (let faultCount = minFaults; faultCount <= maxFaults; faultCount++) {
-    const moves = finder.find(question, scope, faultCount);
-    if (moves !== null) return buildFinding(finder.searches[question] as AnyHarmSearch, moves);
+    const moves = finder.find(questionId, scope, faultCount);
+    if (moves !== null) return buildFinding(finder.searches[questionId] as AnyHarmSearch, moves);
   }
   return null;
 }
 
-function findOtherSingleFaultRuns(finder: HarmFinder, question: string, excludedKind?: FaultKind): readonly Finding[] {
+function findOtherSingleFaultRuns(
+  finder: HarmFinder,
+  questionId: string,
+  excludedKind?: FaultKind,
+): readonly Finding[] {
   return finder.faults.flatMap((kind) => {
-    const moves = kind === excludedKind ? null : finder.find(question, 'servers', 1, kind);
-    return moves === null ? [] : [buildFinding(finder.searches[question] as AnyHarmSearch, moves)];
+    const moves = kind === excludedKind ? null : finder.find(questionId, 'servers', 1, kind);
+    return moves === null ? [] : [buildFinding(finder.searches[questionId] as AnyHarmSearch, moves)];
   });
 }
 

@@ -23,9 +23,11 @@ export function applyChangeRule(
 }
 
 /**
- * Returns the new settings, or `null` if nothing would change, the model rejects the result, or `changes` includes a
- * setting about how the team operates. A course written for an earlier release can contain such changes, and following
- * them has lost data on real servers.
+ * Returns the new settings, or `null` if nothing would change, a new value isn't among its setting's choices, or the
+ * model rejects the result.
+ *
+ * It also returns `null` if `changes` includes a setting about how the team operates. A course written for an earlier
+ * release can contain such changes, and following them has lost data on real servers.
  */
 export function applySettingChanges(
   model: DesignModel,
@@ -34,9 +36,9 @@ export function applySettingChanges(
 ): SettingValues | null {
   if (findOperatingSettings(model, changes).length > 0) return null;
   const after = completeSettings(model, { ...getOperatingDefaults(model), ...before, ...changes });
-  const isOffered = Object.entries(changes).every(([id, value]) => after[id] === value);
+  const areValuesAvailable = Object.entries(changes).every(([id, value]) => after[id] === value);
   const isChanged = Object.entries(changes).some(([id, value]) => before[id] !== value);
-  return isOffered && isChanged && !model.refusal?.(after) ? after : null;
+  return areValuesAvailable && isChanged && !model.refusal?.(after) ? after : null;
 }
 
 /** Returns those of the given settings that describe how a team operates (see `DesignSetting.operating`). */

@@ -1,6 +1,7 @@
 /**
- * Tries every combination of the change rules against the findings that no single change improves. The rules can't
- * cover everything, so it then tries each field of the form against the findings that remain.
+ * Looks for ways to improve the findings (runs that end in a harm) that no single change rule improves. It tries
+ * combinations of rules first. The rules can't cover everything, so for the findings that remain, it then tries
+ * changing each setting on its own.
  */
 import { createEffectFinder, type Alternative, type EffectFinder } from './alternatives.ts';
 import { isSameFinding, type DesignAnswer, type FindingId } from './answers.ts';
@@ -11,25 +12,30 @@ import { countFindingFaults, isRemoteRisk, listFindingIds } from './risks.ts';
 export interface Combinations {
   /**
    * Each finding appears in the gains of at most one alternative: the one with the fewest changes. That can be a single
-   * change, if its rule is listed against a different question.
+   * rule, because `findAlternatives` only tries a rule on the questions in its `against` list.
    */
   readonly alternatives: readonly Alternative[];
-  /** Form fields that help with the findings that no combination of rules improves. */
+  /** The settings that help with findings that no combination of rules improves. */
   readonly unlisted: readonly UnlistedChange[];
 }
 
 /**
- * A form field that can be changed so that the harm takes more faults. The new value isn't given, because the course
- * doesn't document its drawbacks.
+ * A helpful change that isn't listed in the course's rules: a setting that can be changed so that more faults are
+ * needed to cause the harm. The new value isn't given, because the course doesn't document its drawbacks.
  */
 export interface UnlistedChange {
+  /** The setting's label in the form. */
   readonly label: string;
+  /** The finding that the change improves. */
   readonly against: FindingId;
 }
 
 type ChangeCombination = Pick<Alternative, 'changes' | 'settings'>;
 
-/** `singleAlternatives` are the alternatives that are one change away, from `findAlternatives`. */
+/**
+ * Returns the rule combinations and individual settings that improve the findings for which `singleAlternatives` (the
+ * result of `findAlternatives`) has no gain.
+ */
 export function findCombinations(
   model: DesignModel,
   config: DesignConfig,
@@ -47,13 +53,14 @@ export function findCombinations(
     alternatives.push({ ...effect, changes });
     remainingFindings = remainingFindings.filter((finding) => !hasGainFor(alternatives, finding));
   }
-  // Skip remote risks: each extra fault multiplies the work, and the form has far more choices than there are rules.
-  const likelyFindings = remainingFindings.filter(({ question, scope }) =>
-    answers.some((answer) => answer.question.id === question && !isRemoteRisk(answer.question, answer[scope])),
+  // Skip unlikely harms: each extra fault multiplies the work, and the form has far more choices than there are rules.
+  const likelyFindings = remainingFindings.filter(({ question: questionId, scope }) =>
+    answers.some((answer) => answer.question.id === questionId && !isRemoteRisk(answer.question, answer[scope])),
   );
   return { alternatives, unlisted: findUnlistedChanges(model, config.settings, likelyFindings, findEffect) };
 }
 
+/** Tries the choices of each setting in turn, and reports each setting at most once per finding. */
 function findUnlistedChanges(
   model: DesignModel,
   initialSettings: SettingValues,
@@ -68,8 +75,8 @@ function findUnlistedChanges(
       const settings = applySettingChanges(model, initialSettings, { [id]: value });
       const effect = settings && findEffect(settings, remainingFindings);
       if (effect === null) continue;
-      // Removing just one of several causes doesn't count. Otherwise, removing all standbys would "help" against a
-      // network partition.
+      // Only count a gain if more faults are needed, and not if it just removes one of several causes. Otherwise,
+      // removing all standbys would "help", simply because there would be no network left to partition.
       const gains = effect.gains.filter(
         ({ scope, before, after }) => countFindingFaults(after[scope]) > countFindingFaults(before[scope]),
       );
@@ -101,5 +108,6 @@ function listChangeCombinations(
       combinations.set(key, { changes: [...new Set([...previous.changes, rule.id])], settings });
     }
   }
+  // Drop the first entry, which holds the unchanged settings.
   return [...combinations.values()].slice(1);
 }

@@ -1,8 +1,8 @@
 /**
- * Encodes a configuration as a URL fragment, such as `standbys=2&zones=1%2B2&without=pause,cut&v=1`. The fragment
- * includes every setting that the model was first released with, so changing a default doesn't affect old links. A
- * setting added later is only included if it differs from its default. The version comes last, so that a truncated link
- * can be detected.
+ * Encodes a configuration as a URL fragment, such as `standbys=2&zones=1%2B2&without=pause,cut&v=1`, where `without`
+ * lists the faults that are ruled out. The fragment includes every applicable setting that the model was first released
+ * with, so changing a default doesn't affect old links. A setting added later is only included if it differs from its
+ * default. The version comes last, so that a truncated link can be detected.
  */
 import { failed, ok, type Result } from '#base/result.ts';
 import { faultKinds } from './faults.ts';
@@ -36,6 +36,7 @@ export function parseConfigFragment(model: DesignModel, fragment: string): Resul
   }
   const ruledOutNames = without?.split(',') ?? [];
   const ruledOut = faultKinds.filter((kind) => ruledOutNames.includes(kind));
+  // The lengths differ if a name is unknown or repeated.
   if (ruledOut.length !== ruledOutNames.length) return failed(DAMAGED_LINK_MESSAGE);
   const settings = validateDesignSettings(model, requestedSettings);
   return settings.ok ? ok({ model: model.id, settings: settings.value, ruledOut }) : settings;

@@ -14,7 +14,7 @@ export const faultKinds = [
 
 export type FaultKind = (typeof faultKinds)[number];
 
-/** Every search allows this many faults, of which at most one is a lost zone. */
+/** The most faults that a search allows in one run. At most one of them is a lost zone. */
 export const MAX_SEARCH_FAULTS = 3;
 
 export const faultNames: Readonly<Record<FaultKind, string>> = {

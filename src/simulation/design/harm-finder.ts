@@ -23,12 +23,13 @@ export type FaultScope = 'servers' | 'zone';
 export type FaultPair = readonly [FaultKind, FaultKind];
 
 export interface HarmFinder {
+  /** The search for each question that applies to the configuration, keyed by the question's ID. */
   readonly searches: Readonly<Record<string, AnyHarmSearch>>;
   /** The model's kinds of fault, minus those that the learner has ruled out. */
   readonly faults: readonly FaultKind[];
   /**
    * Returns the moves of a shortest harmful run with at most `maxFaults` faults, or `null` if there isn't one.
-   * `onlyKind` restricts the search to one kind of fault.
+   * `question` is the question's ID, and `onlyKind` restricts the search to one kind of fault.
    */
   readonly find: (
     question: string,
@@ -49,6 +50,7 @@ type Edge = GraphEdge<unknown, unknown>;
 /** A node of the state graph, plus the faults used to reach it. */
 interface Position {
   readonly node: Node;
+  /** The number of faults so far, including a lost zone. */
   readonly faults: number;
   readonly isZoneLost: boolean;
 }
@@ -60,11 +62,11 @@ export function createHarmFinder(model: DesignModel, { settings, ruledOut }: Des
   const searches = model.searches(settings);
   const graphs = new Map<unknown, Graph>();
 
-  const faults = model.faults.filter((kind) => !ruledOut.includes(kind));
+  const allowedFaults = model.faults.filter((kind) => !ruledOut.includes(kind));
 
   /** Graphs are cached, so questions that use the same system and key function share their states. */
-  function getSearchGraph(question: string, scope: FaultScope) {
-    const { system: baseSystem, isHarmed } = searches[question] as AnyHarmSearch;
+  function getSearchGraph(questionId: string, scope: FaultScope) {
+    const { system: baseSystem, isHarmed } = searches[questionId] as AnyHarmSearch;
     const key = scope === 'servers' ? baseSystem.keyWithoutZones : undefined;
     const system = key ? { ...baseSystem, key } : baseSystem;
     const graph = graphs.get(key ?? baseSystem) ?? createStateGraph(system);
@@ -72,9 +74,9 @@ export function createHarmFinder(model: DesignModel, { settings, ruledOut }: Des
     return { system, graph, isHarmed };
   }
 
-  function findFaultPairs(question: string): readonly FaultPair[] {
-    const { graph, isHarmed } = getSearchGraph(question, 'servers');
-    const kinds: readonly FaultKind[] = faults.filter((kind) => kind !== 'lostZone');
+  function findFaultPairs(questionId: string): readonly FaultPair[] {
+    const { graph, isHarmed } = getSearchGraph(questionId, 'servers');
+    const kinds: readonly FaultKind[] = allowedFaults.filter((kind) => kind !== 'lostZone');
     const findNodesAfterFault = (nodes: ReadonlySet<Node>, kind: FaultKind): ReadonlySet<Node> =>
       findReachableWithoutFault(graph, followFaultEdges(graph, nodes, kind));
     const faultFreeNodes = findReachableWithoutFault(graph, [graph.start]);
@@ -96,12 +98,12 @@ export function createHarmFinder(model: DesignModel, { settings, ruledOut }: Des
   }
 
   function find(
-    question: string,
+    questionId: string,
     scope: FaultScope,
     maxFaults: number,
     onlyKind?: FaultKind,
   ): readonly unknown[] | null {
-    const { system, graph, isHarmed } = getSearchGraph(question, scope);
+    const { system, graph, isHarmed } = getSearchGraph(questionId, scope);
     const result = search(
       withFaultBudget(graph, scope, maxFaults, (fault) => !ruledOut.includes(fault) && (onlyKind ?? fault) === fault),
       ({ node, isZoneLost }) =>
@@ -114,7 +116,7 @@ export function createHarmFinder(model: DesignModel, { settings, ruledOut }: Des
 
   return {
     searches,
-    faults,
+    faults: allowedFaults,
     find,
     pairs: findFaultPairs,
     states: () => [...graphs.values()].reduce((sum, graph) => sum + graph.size(), 0),
@@ -128,25 +130,25 @@ function withFaultBudget(
   maxFaults: number,
   isAllowed: (fault: FaultKind) => boolean,
 ): System<Position, Edge> {
-  const canInject = ({ faults, isZoneLost }: Position, fault: FaultKind): boolean => {
+  const canInject = ({ faults: faultCount, isZoneLost }: Position, fault: FaultKind): boolean => {
     if (!isAllowed(fault)) return false;
     // In the `zone` scope, one fault is reserved for the lost zone until that has happened.
     const isZoneLossPending = scope === 'zone' && !isZoneLost;
     return fault === 'lostZone'
-      ? isZoneLossPending && faults < maxFaults
-      : faults + Number(isZoneLossPending) < maxFaults;
+      ? isZoneLossPending && faultCount < maxFaults
+      : faultCount + Number(isZoneLossPending) < maxFaults;
   };
   return {
     init: () => ({ node: graph.start, faults: 0, isZoneLost: false }),
     moves: (position) =>
       graph.edgesOf(position.node).filter(({ fault }) => fault === null || canInject(position, fault)),
-    apply: ({ node, faults, isZoneLost }, edge) => ({
+    apply: ({ node, faults: faultCount, isZoneLost }, edge) => ({
       node: graph.follow(node, edge),
-      faults: faults + Number(edge.fault !== null),
+      faults: faultCount + Number(edge.fault !== null),
       isZoneLost: isZoneLost || edge.fault === 'lostZone',
     }),
     // Packs the position into one number, which is unique as long as there are fewer than 8 faults.
-    key: ({ node, faults, isZoneLost }) => `${(node.index * 8 + faults) * 2 + Number(isZoneLost)}`,
+    key: ({ node, faults: faultCount, isZoneLost }) => `${(node.index * 8 + faultCount) * 2 + Number(isZoneLost)}`,
   };
 }
 

@@ -1,6 +1,9 @@
 /**
  * A design model describes one product or pattern: its settings, and what can happen to one write under those settings.
- * It only defines which moves are possible. `answers.ts` counts the faults and finds the answers, so a model never
+ * A harm is something that goes wrong for the user, such as a lost write, and each of the model's questions asks
+ * whether one harm can happen.
+ *
+ * A model only defines which moves are possible. `answers.ts` counts the faults and finds the answers, so a model never
  * contains a verdict.
  */
 import type { System } from '#simulation/simulator/system.ts';
@@ -41,8 +44,8 @@ export interface DesignSetting {
   /** Returns an empty list if the setting doesn't apply. */
   readonly choices: (precedingSettings: SettingValues) => readonly SettingChoice[];
   /**
-   * Returns the product's default, which must be one of the choices. `previousValue` is the setting's old value, if a
-   * change to a preceding setting has made that value unavailable.
+   * Returns the product's default, which must be one of the choices. If a change to a preceding setting has made this
+   * setting's value unavailable, that value is passed as `previousValue`, so that a similar choice can be returned.
    */
   readonly initial: (precedingSettings: SettingValues, previousValue?: string) => string;
   /**
@@ -63,6 +66,7 @@ export interface SettingChoice {
   readonly label: string;
 }
 
+/** The broad category of a question's harm. For example, `writesStop` also covers reads and consumers that stop. */
 export type Harm = 'lostWrite' | 'staleRead' | 'doneTwice' | 'writesStop';
 
 /**
@@ -132,6 +136,7 @@ export interface DesignSystem<State, Move> extends System<State, Move> {
  */
 export type CanReach<State> = (goal: (state: State) => boolean) => boolean;
 
+/** Everything needed to search for one question's harm. */
 export interface HarmSearch<State, Move> {
   readonly system: DesignSystem<State, Move>;
   /** Whether the harm has happened. For example, writes have stopped if `!canReach(system.hasSucceeded)`. */
@@ -145,6 +150,7 @@ export type AnyHarmSearch = HarmSearch<any, any>;
 
 /** The configuration that a learner has entered. */
 export interface DesignConfig {
+  /** The model's ID. */
   readonly model: string;
   readonly settings: SettingValues;
   /** The kinds of fault that the search leaves out. */

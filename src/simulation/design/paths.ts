@@ -5,13 +5,14 @@ import { toConfigFragment } from './config-link.ts';
 
 /** Identifies one of a configuration's runs. */
 export interface FindingRef extends FindingId {
-  /** The kind of fault, which selects one of the runs in the answer's `others`. */
+  /** The kind of fault, which selects one of the answer's single-fault runs, from `servers` or `others`. */
   readonly fault?: string;
 }
 
 export const designConfigPath = (model: DesignModel, config: DesignConfig): string =>
   `/design/${model.id}/#${toConfigFragment(model, config)}`;
 
+/** Returns a URL such as `/design/redis/run/?question=lostWrite&with=crash#…`. `with` is `zone` or a kind of fault. */
 export function findingPath(model: DesignModel, config: DesignConfig, { question, scope, fault }: FindingRef): string {
   const cause = scope === 'zone' ? 'zone' : fault;
   return `/design/${model.id}/run/?question=${question}${cause ? `&with=${cause}` : ''}#${toConfigFragment(model, config)}`;
@@ -25,6 +26,7 @@ export function parseFindingQuery(query: string): FindingRef {
     : { question, scope: 'servers', ...(cause && { fault: cause }) };
 }
 
+/** Returns the run that the reference identifies, or `null` if the answer has no such run. */
 export function resolveFinding(answer: DesignAnswer, { scope, fault }: FindingRef): Finding | null {
   if (fault === undefined) return answer[scope];
   return [answer.servers, ...answer.others].find((finding) => finding?.faults.join() === fault) ?? null;

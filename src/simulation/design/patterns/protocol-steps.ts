@@ -1,6 +1,6 @@
 /**
- * Turns one of the course's protocols into a design system. A pattern only offers the simulator moves that matter in
- * practice, says which of them are faults, and may combine several moves into one step.
+ * Turns one of the course's protocols into a design system. A pattern (the lock, retry or outbox model) only offers the
+ * simulator moves that matter in practice, says which of them are faults, and may combine several moves into one step.
  */
 import { assert } from '#base/assert.ts';
 import { applyMove, initialWorld } from '#simulation/simulator/apply.ts';
@@ -25,6 +25,7 @@ export interface PatternStep<P extends AnyProtocol, Notes> {
   /** The sentence also identifies the move, so it must be unique among a state's steps. */
   readonly sentence: string;
   readonly fault?: FaultKind;
+  /** Whether the step ends a fault or needs a person (see `DesignSystem.isRepair`). */
   readonly isRepair?: boolean;
   /**
    * The packet that this step delivers. The timeline draws its arrival first, then `cause`, the pattern's `changes`,
@@ -35,6 +36,7 @@ export interface PatternStep<P extends AnyProtocol, Notes> {
   readonly cause?: readonly StepEvent[];
   /** The timeline events that come after the step's effects. */
   readonly sequel?: readonly StepEvent[];
+  /** Computes the state after the step. */
   readonly next: () => PatternState<P, Notes>;
 }
 
@@ -62,6 +64,7 @@ export const unlimitedFaultBudget: FaultBudget = {
   fires: Infinity,
 };
 
+/** Creates a system whose moves are the sentences of the pattern's steps. */
 export function createPatternSystem<P extends AnyProtocol, Notes>({
   config,
   notes,
@@ -97,6 +100,7 @@ export function createPatternSystem<P extends AnyProtocol, Notes>({
     events: ({ before, move, after }) => {
       const { delivers, cause = [], sequel = [] } = getStep(move, before);
       const removedMessages = subtractMessages(config, before.world, after.world);
+      // Any message that has left the network without being delivered was lost.
       const losses = removedMessages
         .filter(({ key }) => key !== delivers?.key)
         .map((message): StepEvent => ({ kind: 'loss', message }));
@@ -105,6 +109,7 @@ export function createPatternSystem<P extends AnyProtocol, Notes>({
           .filter(({ key }) => key === delivers?.key)
           .map((message): StepEvent => ({ kind: 'arrival', message })),
         ...cause,
+        // Lost messages are drawn straight after the cause, or last if the step has a sequel, such as a crash.
         ...when(sequel.length === 0, ...losses),
         ...changes(before.world, after.world),
         ...subtractMessages(config, after.world, before.world).map((message): StepEvent => ({

@@ -7,6 +7,7 @@ export function applyCassandraMove(cluster: Cluster, state: State, move: Move): 
   const writeReceived = { holds: 'new', isOwed: false } as const;
   switch (move.kind) {
     case 'send': {
+      // `move.nodes` holds only the coordinator.
       const coordinator = move.nodes[0] ?? 0;
       const sentState: State = { ...state, coordinator, client: 'waiting' };
       const acceptedState = updateReplicas(
@@ -14,6 +15,7 @@ export function applyCassandraMove(cluster: Cluster, state: State, move: Move): 
         move.accepting,
         { holds: 'accepted' },
       );
+      // A coordinator that's also a replica applies the write immediately.
       return cluster.replicas.includes(coordinator)
         ? updateReplicas(acceptedState, move.nodes, writeReceived)
         : acceptedState;
@@ -47,6 +49,7 @@ function applyNodeFailure(cluster: Cluster, state: State, { kind, nodes }: NodeF
   const isDestroyed = kind === 'lostDisk' || kind === 'lostZone';
   const nextState = updateReplicas(state, nodes, {
     status: isDestroyed ? 'destroyed' : 'down',
+    // Unless the commit log is synced before the acknowledgement, even a crash loses the write.
     ...((isDestroyed || !cluster.syncsBeforeAck) && { holds: 'old' }),
   });
   if (state.coordinator === null || !nodes.includes(state.coordinator)) return nextState;

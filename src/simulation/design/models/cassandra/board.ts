@@ -46,6 +46,7 @@ interface ClusterBoardOptions {
   readonly clients: readonly (readonly [name: string, role: string | null])[];
 }
 
+/** Builds a board of the cluster's nodes and clients. All the Cassandra searches share it. */
 export function buildClusterBoard(cluster: Cluster, options: ClusterBoardOptions): BoardState {
   const { down = [], cutOff = [] } = options;
   const getProblem = (node: number): string | null => {

@@ -91,11 +91,13 @@ function describeReplacement(state: State, nodes: readonly number[], source: num
   return `A new node replaces ${replacedName} and streams the ${value} value from ${formatNodeLetters([source])}, and nobody has run a repair yet`;
 }
 
+/** Returns a clause to append to the failure's sentence, or '' if no unsynced write is lost. */
 function describeUnsyncedLog({ syncsBeforeAck }: Cluster, state: State, { kind, nodes }: NodeFailure): string {
   if (syncsBeforeAck || (kind !== 'crash' && kind !== 'powerLoss')) return '';
   return nodes.some((node) => replicaAt(state, node).holds !== 'old') ? ' before it has synced its commit log' : '';
 }
 
+/** Returns a clause to append to the failure's sentence, or '' unless a coordinator fails with writes left to send. */
 function describeUnsentWrite(state: State, { nodes }: NodeFailure): string {
   if (state.coordinator === null || !nodes.includes(state.coordinator)) return '';
   const pendingReplicas = findReplicas(state, ({ isOwed }, node) => isOwed && !nodes.includes(node));

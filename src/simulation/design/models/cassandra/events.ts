@@ -49,6 +49,7 @@ export const broadcastEvents = ({ replicas }: Cluster, client: number, label: st
 
 function buildMoveEvents(cluster: Cluster, { before, move, after }: Step): readonly StepEvent[] {
   const coordinator = after.coordinator ?? 0;
+  // The client comes after the nodes on the board.
   const client = cluster.nodes.length;
   const updatedNodes = findReplicas(
     after,
@@ -104,6 +105,7 @@ function formatReadValue({ read }: Cluster, state: State, node: number): string 
   return holds === 'new' || (holds === 'accepted' && read.endsWith('SERIAL')) ? 'new value' : 'old value';
 }
 
+/** If `source` is the replaced node itself, it joins without streaming any data. */
 function buildStreamEvents(state: State, source: number, nodes: readonly number[]): readonly StepEvent[] {
   if (nodes.includes(source)) return [mark('fact', nodes, 'empty')];
   return [message(source, nodes, 'stream'), mark('fact', nodes, `${replicaAt(state, nodes[0] ?? 0).holds} value`)];

@@ -130,6 +130,7 @@ const createSingleWriteSearches = (cluster: Cluster): Readonly<Record<string, Ha
   },
 });
 
+/** Creates the system for one write, with the moves that matter for the harm in `focus`. */
 function createSystem(cluster: Cluster, focus: CassandraSearchFocus): DesignSystem<State, Move> {
   const getStateKey = (state: State, zones?: readonly number[]): string => {
     const nodeKeys = state.copies.map(({ holds, status, isOwed }, node) => {

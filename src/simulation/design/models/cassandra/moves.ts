@@ -10,6 +10,7 @@ export interface NodeFailure {
   readonly nodes: readonly number[];
 }
 
+/** Lists the failures of each node in `upNodes`, and the loss of each zone. */
 export const listNodeFailures = ({ zones, nodes }: Cluster, upNodes: readonly number[]): readonly NodeFailure[] => [
   ...upNodes.flatMap((node) => (['crash', 'powerLoss', 'lostDisk'] as const).map((kind) => ({ kind, nodes: [node] }))),
   ...[...new Set(zones)].map((zone) => ({
@@ -21,6 +22,7 @@ export const listNodeFailures = ({ zones, nodes }: Cluster, upNodes: readonly nu
 export type Move =
   | NodeFailure
   | { readonly kind: 'cut' }
+  /** With `hint`, the coordinator acknowledges a write that it has only stored as a hint (consistency level ANY). */
   | { readonly kind: 'heal' | 'hint' }
   /**
    * `nodes` holds the coordinator. `accepting` is the Paxos quorum for a lightweight transaction, and otherwise empty.
@@ -30,6 +32,7 @@ export type Move =
   | { readonly kind: 'confirm' | 'spread' | 'restart'; readonly nodes: readonly number[] }
   /** `from` is the replica that streams the row, or the replaced node itself if it joins empty. */
   | { readonly kind: 'replace'; readonly nodes: readonly number[]; readonly from: number }
+  /** `nodes` are the replicas that the read queries, and `finds` is the value that it returns. */
   | { readonly kind: 'read'; readonly nodes: readonly number[]; readonly finds: 'new' | 'old' };
 
 /**
@@ -56,6 +59,7 @@ export function createCassandraMoveGenerator(
   const readQuorums = cluster.readerCentres.flatMap((centre) => listQuorums(cluster, cluster.read, centre));
   const context: MoveContext = { cluster, focus, isPruned, writeQuorums, readQuorums };
   return (state) => {
+    // A read of the old value is the harm, so it ends the run.
     if (state.lastRead === 'old') return [];
     const upNodes = findReplicas(state, ({ status }) => status === 'up');
     if (state.client === 'idle') return listMovesBeforeWrite(context, state, upNodes);
@@ -91,6 +95,7 @@ const isReliedOn = (focus: CassandraSearchFocus, state: State): boolean =>
 const filterReachableFromCoordinator = ({ isCut, coordinator }: State, upNodes: readonly number[]): readonly number[] =>
   isCut ? upNodes.filter((node) => node === coordinator) : upNodes;
 
+/** Lists the possible acknowledgements of the write, and the reads that matter for the search's focus. */
 function listClientMoves(context: MoveContext, state: State, upNodes: readonly number[]): readonly Move[] {
   const { cluster, focus, isPruned, writeQuorums, readQuorums } = context;
   const moves: Move[] = [];
@@ -105,6 +110,10 @@ function listClientMoves(context: MoveContext, state: State, upNodes: readonly n
   return moves;
 }
 
+/**
+ * Lists the background delivery of the write or, if none is pending, the recoveries of failed replicas. A pruned search
+ * skips both while every node is up, and always when it looks for a lost write.
+ */
 function listCatchUpMoves(
   { cluster, focus, isPruned }: MoveContext,
   state: State,
@@ -120,6 +129,10 @@ function listCatchUpMoves(
     : listRecoveryMoves(cluster, state, upNodes);
 }
 
+/**
+ * Lists the node failures, and the start or end of a network partition. Except at consistency level ANY, a pruned
+ * search waits until the client relies on the write, and only fails single nodes that have or coordinate it.
+ */
 function listFaults(
   { cluster, focus, isPruned }: MoveContext,
   state: State,
@@ -145,6 +158,8 @@ function listSendMoves(cluster: Cluster, upNodes: readonly number[]): readonly M
   const quorums =
     cluster.serial === null ? null : filterReachableQuorums(listQuorums(cluster, cluster.serial, 0), upNodes);
   return localNodes.flatMap((node) =>
+    // A lightweight transaction gets a move for each Paxos quorum that includes the coordinator. Other writes have no
+    // quorum, and get a single move.
     (quorums?.filter((quorum) => quorum.includes(node)) ?? [[]]).map((accepting) => ({
       kind: 'send',
       nodes: [node],
@@ -153,7 +168,10 @@ function listSendMoves(cluster: Cluster, upNodes: readonly number[]): readonly M
   );
 }
 
-/** The fastest replicas form the quorum, and if the coordinator is a replica, it's always one of them. */
+/**
+ * The fastest replicas form the quorum, and if the coordinator is a replica, it's always one of them. A non-replica
+ * coordinator only exists at consistency level ANY, where it can store a hint if it reaches no replica.
+ */
 function listAckMoves({ replicas }: Cluster, quorums: Quorums, coordinator: number): readonly Move[] {
   const isReplica = replicas.includes(coordinator);
   if (!isReplica && quorums.length === 0) return [{ kind: 'hint' }];
@@ -162,7 +180,10 @@ function listAckMoves({ replicas }: Cluster, quorums: Quorums, coordinator: numb
     .map((nodes) => ({ kind: 'confirm', nodes }));
 }
 
-/** Among the reads that return the new value, a pruned search only tries those that repair the fewest replicas. */
+/**
+ * Lists the reads that return the old value or, for the first read of a `backwards` search, the new one. Among reads of
+ * the new value, a pruned search only tries those that repair the fewest replicas.
+ */
 function listReadMoves(
   cluster: Cluster,
   focus: CassandraSearchFocus,
@@ -174,14 +195,18 @@ function listReadMoves(
   const replicasWithWrite = findReplicas(state, ({ holds }) => holds === 'new' || (isSerial && holds === 'accepted'));
   const countWithWrite = (nodes: readonly number[]): number =>
     nodes.filter((node) => replicasWithWrite.includes(node)).length;
+  // A coordinator that's cut off can't form a quorum with other replicas.
   const reachableQuorums = quorums.filter(
     (nodes) => !state.isCut || nodes.length === 1 || !nodes.includes(state.coordinator ?? 0),
   );
   const finds = focus === 'backwards' && state.lastRead === null ? 'new' : 'old';
-  const targetCount = finds === 'new' ? Math.max(1, ...reachableQuorums.map(countWithWrite)) : 0;
+  // A read of the old value queries no replica with the write. A pruned read of the new one queries as many as it can.
+  const targetCountWithWrite = finds === 'new' ? Math.max(1, ...reachableQuorums.map(countWithWrite)) : 0;
   return reachableQuorums
     .filter(
-      (nodes) => countWithWrite(nodes) === targetCount || (!isPruned && targetCount > 0 && countWithWrite(nodes) > 0),
+      (nodes) =>
+        countWithWrite(nodes) === targetCountWithWrite ||
+        (!isPruned && targetCountWithWrite > 0 && countWithWrite(nodes) > 0),
     )
     .map((nodes) => ({ kind: 'read', nodes, finds }));
 }

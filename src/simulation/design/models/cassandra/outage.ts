@@ -10,6 +10,7 @@ import type { Cluster } from './settings.ts';
 import { describeNodeFailure, formatNodeLetters } from './describe-run.ts';
 
 interface OutageState {
+  /** The nodes that have failed. */
   readonly down: readonly number[];
   /** The nodes on the client's side of a network partition. Empty if there's no partition. */
   readonly side: readonly number[];
@@ -23,18 +24,26 @@ type OutageMove =
   | { readonly kind: 'cut'; readonly nodes: readonly number[] }
   | { readonly kind: 'serve' };
 
+/**
+ * Searches for a run after which `request` can't meet its consistency level. `cause` selects the faults to try: node
+ * failures or network partitions.
+ */
 export function createOutageSearch(
   cluster: Cluster,
   request: 'write' | 'read',
   cause: 'failures' | 'cuts',
 ): HarmSearch<OutageState, OutageMove> {
   const { nodes, centres } = cluster;
+  // A lightweight transaction has to meet both its Paxos level and its write level.
   const levels = request === 'read' ? [cluster.read] : [cluster.serial ?? cluster.write, cluster.write];
   const listReachableNodes = ({ down, side }: OutageState): readonly number[] =>
     (side.length > 0 ? side : nodes).filter((node) => !down.includes(node));
   const quorumsByLevelAndCentre = levels.map((level) =>
     centres.map((_, centre) => listQuorums(cluster, level, centre)),
   );
+  /**
+   * Returns the first level that clients in some data centre can't meet, or `undefined` if the request would succeed.
+   */
   const findUnmetLevel = (state: OutageState): string | undefined =>
     levels.find((level, index) =>
       level === 'ANY'
@@ -79,6 +88,7 @@ export function createOutageSearch(
       board: (state) =>
         buildClusterBoard(cluster, {
           down: state.down,
+          // A single node is cut off together with the client, whose board index is `nodes.length`.
           cutOff: state.side.length === 1 ? [...state.side, nodes.length] : state.side,
           summary: () => ({}),
           clients: [['Client', findUnmetLevel(state) ? 'unavailable' : null]],
@@ -103,6 +113,7 @@ const listFailureMoves = (cluster: Cluster, { down }: OutageState): readonly Out
     cluster.replicas.filter((node) => !down.includes(node)),
   );
 
+/** Each move lists the nodes left on the client's side: the first data centre, one replica, or a non-replica node. */
 function listPartitionMoves({ nodes, zones, centres, replicas }: Cluster): readonly OutageMove[] {
   const clientSides = [
     ...(centres.length > 1 ? [nodes.filter((node) => zones[node] === 0)] : []),
@@ -118,5 +129,6 @@ function applyOutageMove({ centres }: Cluster, state: OutageState, move: OutageM
   if (move.kind === 'cut') return { ...state, side: move.nodes };
   const down = [...state.down, ...move.nodes];
   if (move.kind !== 'lostZone' || centres.length === 1) return { ...state, down };
+  // A whole data centre is lost, so requests now come from the other one. Node 0 is in the first data centre.
   return { ...state, down, origins: [move.nodes.includes(0) ? 1 : 0] };
 }

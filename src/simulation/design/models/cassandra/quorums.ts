@@ -1,14 +1,27 @@
 /** Works out which sets of replicas satisfy a consistency level. */
 import type { Cluster } from './settings.ts';
 
-/** Returns every minimal set of replicas that satisfies the level. `centre` is the coordinator's data centre. */
-export function listQuorums({ replicas, centres }: Cluster, level: string, centre: number): Quorums {
-  const groups = level === 'EACH_QUORUM' ? centres : [level.startsWith('LOCAL') ? (centres[centre] ?? []) : replicas];
+/**
+ * Returns every minimal set of replicas that satisfies the level. `coordinatorCentre` is the index of the coordinator's
+ * data centre.
+ */
+export function listQuorums(
+  { replicas, centres: replicasByCentre }: Cluster,
+  level: string,
+  coordinatorCentre: number,
+): Quorums {
+  // Each group of replicas has to supply its own quorum.
+  const groups =
+    level === 'EACH_QUORUM'
+      ? replicasByCentre
+      : [level.startsWith('LOCAL') ? (replicasByCentre[coordinatorCentre] ?? []) : replicas];
+  // Combine one quorum from each group in every possible way (a Cartesian product).
   return groups.reduce<Quorums>(
     (partialQuorums, group) => {
       const majority = Math.floor(group.length / 2) + 1;
       const groupQuorums = listSubsets(
         group,
+        // Every other level, such as QUORUM or SERIAL, needs a majority.
         { ANY: 1, ONE: 1, LOCAL_ONE: 1, TWO: 2, ALL: group.length }[level] ?? majority,
       );
       return partialQuorums.flatMap((partialQuorum) =>
@@ -19,6 +32,7 @@ export function listQuorums({ replicas, centres }: Cluster, level: string, centr
   );
 }
 
+/** Each quorum is a list of node indices. */
 export type Quorums = readonly (readonly number[])[];
 
 export const filterReachableQuorums = (quorums: Quorums, reachableNodes: readonly number[]): Quorums =>

@@ -9,7 +9,9 @@ import { evenZonesSetting, parseZonePlacement } from '#simulation/design/zones.t
 export interface Cluster {
   /** The zone of each node. The replicas come first. At consistency level `ANY`, one non-replica node follows them. */
   readonly zones: readonly number[];
+  /** The indices of all nodes: 0, 1, 2 and so on. */
   readonly nodes: readonly number[];
+  /** The indices of the nodes that hold the row. */
   readonly replicas: readonly number[];
   /** The replicas in each data centre. */
   readonly centres: readonly (readonly number[])[];
@@ -35,6 +37,7 @@ export function toCassandraCluster(settings: SettingValues): Cluster {
     ignoresRacks ? `${localReplicaCount}` : (settings.zones ?? `${localReplicaCount}+${remote}`),
   );
   const replicas = zones.map((_, node) => node);
+  // The `zones` setting only applies with one data centre. With two, each data centre is a zone.
   const centres = settings.zones
     ? [replicas]
     : [0, 1].map((centre) => replicas.filter((node) => zones[node] === centre));
@@ -56,6 +59,7 @@ export function toCassandraCluster(settings: SettingValues): Cluster {
 }
 
 const hasTwoCentres = ({ remote }: SettingValues): boolean => remote !== '0';
+/** With two or three replicas, TWO means the same as QUORUM, so the two levels share one choice. */
 const isQuorumSizeTwo = ({ replicas }: SettingValues): boolean => replicas === '2' || replicas === '3';
 
 /** With one data centre, each `LOCAL_` level means the same as its plain counterpart, so the two share one choice. */

@@ -2,6 +2,7 @@
 export interface RowReplica {
   /** `accepted` means a Paxos proposal that isn't committed on this replica yet, so only a serial read sees it. */
   readonly holds: 'old' | 'accepted' | 'new';
+  /** A `down` node can restart, whereas a `destroyed` one has lost its disk and has to be replaced. */
   readonly status: 'up' | 'down' | 'destroyed';
   /** Whether the coordinator still has the write for this replica, either as an in-flight message or as a hint. */
   readonly isOwed: boolean;
@@ -14,7 +15,9 @@ export interface State {
   readonly coordinator: number | null;
   /** Whether the coordinator is cut off from all other nodes. */
   readonly isCut: boolean;
+  /** `confirmed` means that the write has been acknowledged. */
   readonly client: 'idle' | 'waiting' | 'confirmed';
+  /** The value that the latest read returned, or `null` before the first read. */
   readonly lastRead: 'new' | 'old' | null;
 }
 

@@ -18,6 +18,7 @@ interface OverwriteState {
   readonly skew: number;
   /** The number of acknowledged writes so far. */
   readonly confirmed: number;
+  /** The row on every replica. The first write sets `value` to 1, and the second sets it to 2. */
   readonly row: { readonly value: number; readonly timestamp: number };
 }
 
@@ -39,6 +40,7 @@ export function createOverwriteSearch(
   statement: string,
   hasMixedTimestamps: boolean,
 ): HarmSearch<OverwriteState, 'write' | 'skew'> {
+  /** Returns the next write's timestamp. `statement` is the setting's value: `clock`, `version` or `conditional`. */
   const getWriteTimestamp = ({ skew, confirmed, row }: OverwriteState): number => {
     if (statement === 'version') return hasMixedTimestamps && confirmed === 0 ? START_TIME_SECONDS : confirmed + 1;
     const clockTime = START_TIME_SECONDS + confirmed - (confirmed > 0 ? skew : 0);
@@ -112,6 +114,7 @@ export function createOverwriteSearch(
 }
 
 interface IncrementState {
+  /** The counter's value, which is the same on every replica. */
   readonly count: number;
   readonly client: 'idle' | 'waiting' | 'timedOut' | 'confirmed';
 }

@@ -22,6 +22,7 @@ const interruptClient = (state: State): State => (state.client === 'waiting' ? {
 const interruptAndUpdateMember = (state: State, node: number, update: Partial<Member>): State =>
   updateMembers(interruptClient(state), (_, index) => index === node && update);
 
+/** Returns the state after the move. For `blackout` and `lostZone`, `node` is a zone rather than a member. */
 export function applyEtcdMove(config: Config, state: State, { kind, node }: Move): State {
   const member = state.members[node] as Member;
   switch (kind) {
@@ -40,6 +41,8 @@ export function applyEtcdMove(config: Config, state: State, { kind, node }: Move
     case 'elect':
       return applyElection(state, node);
     case 'return':
+      // A paused leader that has missed the write wakes up still acting as leader. Any other member returns as a
+      // follower.
       if (isPausedStaleLeader(member)) return interruptAndUpdateMember(state, node, { status: 'up' });
       return interruptAndUpdateMember(state, node, { status: 'up', isLeader: false, term: state.term });
     case 'abandon':
@@ -61,6 +64,7 @@ export function applyEtcdMove(config: Config, state: State, { kind, node }: Move
   }
 }
 
+/** Starts a new term, in which every member that's up adopts the new leader's log. */
 function applyElection(state: State, leader: number): State {
   const term = state.term + 1;
   const write = hasWrite(state.members[leader] as Member) ? 'applied' : 'missing';
@@ -111,6 +115,7 @@ function applyFault(config: Config, state: State, fault: Fault, node: number): S
   }
 }
 
+/** Stores the write on a bare majority. Only the leader knows that it's committed, so only the leader applies it. */
 function commitWrite(config: Config, state: State, leader: number): State {
   const quorum = pickCommitQuorum(config, state, leader);
   return updateMembers(state, (_, node) => quorum.includes(node) && { write: node === leader ? 'applied' : 'stored' });

@@ -32,6 +32,7 @@ export function buildEtcdBoard(config: Config, state: State): BoardState {
 function buildMemberNode(config: Config, state: State, node: number): BoardNode {
   const member = state.members[node] as Member;
   const { status, isLeader, term, write } = member;
+  // The key x starts at 1. The write makes it 2, and a retry that's applied again makes it 3.
   const oldValue = write === 'empty' ? 'empty' : 'x = 1';
   const newValue = state.isDoneTwice ? 'x = 3' : 'x = 2';
   const facts = [

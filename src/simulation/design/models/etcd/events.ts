@@ -37,6 +37,7 @@ export const buildEtcdEvents = (config: Config, step: Step): readonly StepEvent[
 
 function buildMoveEvents(config: Config, step: Step): readonly StepEvent[] {
   const { kind, node } = step.move;
+  // The client comes after the members on the board.
   const client = config.zones.length;
   const acknowledgement = message(node, client, ACKNOWLEDGED);
   switch (kind) {
@@ -88,6 +89,7 @@ function buildNewLeaderEvents({ before, move: { node }, after }: Step): readonly
 }
 
 function buildElectionEvents(step: Step): readonly StepEvent[] {
+  // These members lacked the write before the election, and have it now.
   const caughtUpMembers = findNoLongerMatching(step, (member) => !hasWrite(member));
   return [
     ...buildNewLeaderEvents(step),
@@ -112,6 +114,7 @@ const buildRebuildEvents = (step: Step): readonly StepEvent[] => [
   NETWORK_CHANGE,
   mark(
     'recovery',
+    // These members were down, paused or lost before the rebuild, and are up now.
     findNoLongerMatching(step, ({ status }) => status !== 'up' && status !== 'cut'),
     'up',
   ),

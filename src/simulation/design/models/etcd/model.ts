@@ -94,6 +94,7 @@ function createSearches(settings: SettingValues): Readonly<Record<string, HarmSe
   };
 }
 
+/** Creates a system that searches the pruned moves, and keeps the full list as `allMoves` for the property tests. */
 const createPrunedSystem = (config: Config, listMoves: typeof listEtcdOutageMoves): DesignSystem<State, Move> => ({
   ...createSystem(config, (_, state) => pruneEtcdMoves(config, state, listMoves(config, state))),
   allMoves: (state) => listMoves(config, state),

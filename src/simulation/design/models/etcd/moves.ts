@@ -13,7 +13,7 @@ export type Fault = (typeof memberFaults)[number] | 'lostMessage' | 'lostZone' |
  * `answer` move. `repeat` is the client's retry, and `return` brings a member back after a fault. An operator can
  * `abandon` the cluster, and then `restore` a snapshot or `force` a new cluster.
  */
-type OrdinaryMove =
+type NonFaultMoveKind =
   | 'put'
   | 'commit'
   | 'answer'
@@ -26,8 +26,8 @@ type OrdinaryMove =
   | 'force';
 
 export interface Move {
-  readonly kind: OrdinaryMove | Fault;
-  /** The member's index, or the zone's for `lostZone` and `blackout`. */
+  readonly kind: NonFaultMoveKind | Fault;
+  /** The member's index, or the zone's for `lostZone` and `blackout`. `abandon` and `restore` always use 0. */
   readonly node: number;
 }
 
@@ -89,8 +89,12 @@ export function pruneEtcdMoves(config: Config, state: State, moves: readonly Mov
   });
 }
 
+/**
+ * Lists the write (or `movesAfterWrite` once the client has sent it), the faults and the recovery moves. An abandoned
+ * cluster can only be rebuilt, and after that only `movesAfterWrite` are left.
+ */
 function listMovesAroundWrite(
-  writeKind: OrdinaryMove,
+  writeKind: NonFaultMoveKind,
   config: Config,
   state: State,
   movesAfterWrite: readonly Move[],
@@ -102,6 +106,7 @@ function listMovesAroundWrite(
   return [...clientMoves, ...listFaults(config, state), ...listRecoveryMoves(config, state, leader)];
 }
 
+/** Lists the reads that would miss the acknowledged write, because the member that serves them hasn't applied it. */
 function listStaleReads(config: Config, state: State): readonly Move[] {
   if (state.client !== 'confirmed') return [];
   const leader = findWorkingLeader(config, state);
@@ -134,7 +139,10 @@ function listElections(config: Config, state: State): readonly Move[] {
   return createMoves('elect', dedupeMembers(state, upVoters).filter(canWin));
 }
 
-/** An election only takes a second or two, so it happens before any restart or operator action. */
+/**
+ * Lists the cluster's next steps towards recovery. `leader` is -1 if there's no working leader. An election only takes
+ * a second or two, so it happens before any restart or operator action.
+ */
 function listRecoveryMoves(config: Config, state: State, leader: number): readonly Move[] {
   const selectVoters = (predicate: (member: Member) => boolean): number[] => findVoters(config, state, predicate);
   if (leader >= 0) return createMoves('return', selectVoters(isPausedStaleLeader));
@@ -159,8 +167,9 @@ function listRebuilds(config: Config, state: State): readonly Move[] {
 }
 
 /**
- * The learner has no vote, so its faults are harmless and are skipped. A zone can only be lost as the first fault,
- * which lets the state key ignore zones.
+ * Lists the faults of the `candidates` (by default, every voter that's up), and the lost zones. The learner has no
+ * vote, so its faults are harmless and are skipped. A zone can only be lost while the cluster is intact, which lets the
+ * state key ignore zones.
  */
 function listFaults(config: Config, state: State, candidates?: readonly number[]): readonly Move[] {
   const targets = candidates ?? findVoters(config, state, ({ status }) => status === 'up');
@@ -172,7 +181,7 @@ function listFaults(config: Config, state: State, candidates?: readonly number[]
 
 /**
  * Without fsync, members that share a power supply can all lose the write at once. Only the first zone is tried,
- * because it has the most members.
+ * because it has the most members, and only if it has at least two (`zones[1] === 0`).
  */
 const listBlackouts = ({ hasFsync, zones, voters }: Config, state: State): readonly Move[] =>
   createMoves('blackout', !hasFsync && voters > 1 && zones[1] === 0 && isClusterIntact(state) ? [0] : []);

@@ -8,17 +8,19 @@ export interface Member {
   readonly isLeader: boolean;
   readonly term: number;
   /**
-   * A member stores the write first, and applies it once it learns that the write is committed. `empty` means that the
-   * member has no log at all.
+   * How far the write has got on this member. A member stores the write first, and applies it once it learns that the
+   * write is committed. `missing` means that its log lacks the write, and `empty` that it has no log at all.
    */
   readonly write: 'empty' | 'missing' | 'stored' | 'applied';
 }
 
 export interface State {
   readonly members: readonly Member[];
+  /** The latest term. A member's own `term` is lower if it has missed an election. */
   readonly term: number;
-  /** `unsure` means that the client got no response. */
+  /** `unsure` means that the client got no response, and `confirmed` that the write has been acknowledged. */
   readonly client: 'idle' | 'waiting' | 'unsure' | 'confirmed';
+  /** Whether a retry has applied the change a second time. */
   readonly isDoneTwice: boolean;
   /** The member that served a stale read, if any. */
   readonly staleAt: number | null;
@@ -49,7 +51,10 @@ export function findVoters(config: Config, state: State, predicate: (member: Mem
   return matches;
 }
 
-/** Returns the leader that a majority still follows (they're up and not in a later term), or -1 if there isn't one. */
+/**
+ * Returns the leader that's up and that a majority still follows (they're up and not in a later term), or -1 if there
+ * isn't one. The leader of a rebuilt cluster doesn't need a majority of the old members.
+ */
 export function findWorkingLeader(config: Config, state: State): number {
   const hasMajority = (leader: Member): boolean =>
     state.rebuilt !== null ||
@@ -58,8 +63,8 @@ export function findWorkingLeader(config: Config, state: State): number {
 }
 
 /**
- * Picks the bare majority that commits a write. It stays as close to the leader's zone as possible, which is the worst
- * case.
+ * Picks the bare majority that commits a write: the leader first, then the lowest-numbered followers that are up.
+ * Members are ordered by zone, so this tends to keep the write in the first zone, which is the worst case.
  */
 export function pickCommitQuorum(config: Config, state: State, leader: number): readonly number[] {
   const followers = findVoters(config, state, ({ status }) => status === 'up').filter((node) => node !== leader);
@@ -73,9 +78,11 @@ export function pickCommitQuorum(config: Config, state: State, leader: number): 
 export function memberKey(state: State, { status, isLeader, term, write }: Member): string {
   if (status === 'gone' || status === 'wiped') return status;
   if (status !== 'up' && !(isLeader && write === 'missing')) return write;
+  // `L` marks a leader, and `O` a member in an old term.
   return `${status}${write}${isLeader ? 'L' : ''}${term === state.term ? '' : 'O'}`;
 }
 
+/** Sorts the voters' keys, so that states that only differ in the order of the voters share a key. */
 export function etcdStateKey({ voters }: Config, state: State): string {
   const memberKeys = state.members.map((member) => memberKey(state, member));
   const { term, client, isDoneTwice, staleAt, isAbandoned, rebuilt } = state;

@@ -21,6 +21,7 @@ export function applyKafkaMove(config: Config, focus: KafkaSearchFocus, state: S
     case 'lostRecord':
       return { ...state, producer: 'confirmed' };
     case 'confirm':
+      // With acks=all, the high watermark has passed the record by now. Only the stale-read search tracks that.
       return { ...state, producer: 'confirmed', isVisible: focus === 'read' && config.acks === 'all' };
     case 'lostReply':
       return { ...state, producer: 'unsure' };
@@ -55,13 +56,13 @@ export function applyKafkaMove(config: Config, focus: KafkaSearchFocus, state: S
   }
 }
 
-const countCopiesOnLeader = (state: State): number => brokerAt(state, state.leader ?? 0).copies;
+const countRecordsOnLeader = (state: State): number => brokerAt(state, state.leader ?? 0).copies;
 
 const catchUpFollowers = (state: State, followers: readonly number[]): State =>
-  withBrokers(state, followers, { copies: countCopiesOnLeader(state) });
+  withBrokers(state, followers, { copies: countRecordsOnLeader(state) });
 
 function applySend(config: Config, state: State): State {
-  const copies = config.isIdempotent ? 1 : countCopiesOnLeader(state) + 1;
+  const copies = config.isIdempotent ? 1 : countRecordsOnLeader(state) + 1;
   const nextState = withBrokers(state, [state.leader ?? 0], { copies });
   return { ...nextState, producer: config.acks === '0' ? 'confirmed' : 'waiting' };
 }
@@ -79,6 +80,7 @@ function applyBrokerFailure(config: Config, state: State, brokerId: number, fail
 
 function applyZoneLoss(config: Config, focus: KafkaSearchFocus, state: State, brokers: readonly number[]): State {
   const nextState = withBrokers(state, brokers, { ...failedBroker, isWiped: true, copies: 0 });
+  // Only the outage search tracks the controllers that run outside the partition's brokers.
   if (focus !== 'outage') return nextState;
   const lostZone = config.zones[brokers[0] ?? 0];
   const downControllers = config.controllers.elsewhere.flatMap((zone, controller) =>
@@ -95,8 +97,10 @@ const healNetwork = (state: State): State =>
   );
 
 /**
- * Removes a broker from the ISR. Nothing is committed while the ISR is below `min.insync.replicas`, so a broker that
- * leaves at that point has every committed record and stays eligible.
+ * Removes a broker from the in-sync set (ISR). If it was the leader, the partition has no leader until an election.
+ *
+ * Nothing is committed while the ISR is below `min.insync.replicas`, so a broker that leaves at that point has every
+ * committed record and stays eligible. Without eligible leader replicas, only the ISR's last member does.
  */
 export function fenceBroker(config: Config, state: State, brokerId: number): State {
   const remainingInSync = inSyncSet(state).length - 1;
@@ -116,6 +120,10 @@ export function fenceBroker(config: Config, state: State, brokerId: number): Sta
   };
 }
 
+/**
+ * Once the ISR is back at `min.insync.replicas`, records can be committed again, so brokers outside it stop being
+ * eligible.
+ */
 function addToIsr(config: Config, state: State, brokerId: number): State {
   const nextState = withBrokers(state, [brokerId], { standing: 'inSync' });
   return inSyncSet(nextState).length < config.minInSync ? nextState : clearEligibleReplicas(nextState);

@@ -11,11 +11,15 @@ export interface ControllerPlacement {
   readonly elsewhere: readonly number[];
 }
 
-/** `zones` holds the zone of each broker. */
+/**
+ * `zones` holds the zone of each broker. The `controllers` setting is `few` (one or two), `five` (dedicated),
+ * `separate` (three dedicated) or `combined`.
+ */
 export function placeControllers(
   { controllers, controllerZones }: SettingValues,
   zones: readonly number[],
 ): ControllerPlacement {
+  // Two controllers tolerate no more failures than one, so the model uses one.
   if (controllers === 'few') return { onBrokers: [0], elsewhere: [] };
   if (controllers === 'five') return { onBrokers: [], elsewhere: [0, 0, 1, 1, 2] };
   const isSpread = controllerZones === 'spread';

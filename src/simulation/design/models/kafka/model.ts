@@ -106,6 +106,10 @@ export const kafkaModel: DesignModel = {
   },
 };
 
+/**
+ * Whether the producer counts the record as written, but either no broker has it, or a leader that can reach the
+ * controller lacks it. In the second case, the followers will truncate their logs to match.
+ */
 function isRecordLost(state: State): boolean {
   if (state.producer !== 'confirmed') return false;
   const leader = state.leader === null ? null : brokerAt(state, state.leader);
@@ -125,6 +129,7 @@ function createOutageSearch(config: Config, focus: KafkaSearchFocus, clientName:
 }
 
 function createSystem(config: Config, focus: KafkaSearchFocus, clientName = 'Producer'): DesignSystem<State, Move> {
+  // Controllers only fail in the outage search, so the other searches leave them out of the state key.
   const { onBrokers, elsewhere }: ControllerPlacement =
     focus === 'outage' ? config.controllers : { onBrokers: [], elsewhere: [] };
   const allZones = [...config.zones, ...elsewhere];
@@ -139,6 +144,7 @@ function createSystem(config: Config, focus: KafkaSearchFocus, clientName = 'Pro
   const getStateKey = (state: State, zones?: readonly number[]): string => {
     const brokerKeys = state.brokers.map(({ copies, isDown, isCut, isDeposed, standing }, brokerId) => {
       const roleLetter = getRoleLetter(state, brokerId, isDeposed);
+      // A trailing `+` marks a broker that's also a controller.
       return `${copies}${getStatusLetter(isDown, isCut)}${standing[0]}${roleLetter}${onBrokers.includes(brokerId) ? '+' : ''}`;
     });
     const controllerKeys = elsewhere.map((_, controller) => (state.downControllers.includes(controller) ? '-' : '+'));

@@ -15,7 +15,16 @@ import type { Config } from './settings.ts';
 
 export type BrokerFailure = 'crash' | 'powerLoss' | 'lostDisk';
 
-/** `at` is the index of the broker that the move applies to, and `by` is the kind of failure or election. */
+/**
+ * - `lostRecord` and `lostReply`: the connection breaks before the record or its acknowledgement arrives.
+ * - `confirm`: the leader acknowledges the record.
+ * - `fence`: the controller removes a silent broker from the in-sync set (ISR).
+ * - `rejoin`: a broker catches up and returns to the ISR.
+ * - `fetch`: followers copy the leader's log.
+ * - `read`: a consumer's fetch misses the record.
+ *
+ * `at` is the index of the broker that the move applies to, and `by` is the kind of failure or election.
+ */
 export type Move =
   | { readonly kind: 'send' | 'lostRecord' | 'confirm' | 'lostReply' | 'heal' }
   | { readonly kind: 'fence' | 'rejoin' | 'restart' | 'read' | BrokerFailure; readonly at: number }
@@ -30,18 +39,20 @@ export type Move =
 export type KafkaSearchFocus = 'loss' | 'read' | 'duplicate' | 'outage' | 'split';
 
 /**
- * Controllers only fail in the outage search, because their failure can block an election but can't cause a wrong one.
+ * Whether enough controllers are up to elect a leader or change the ISR. Controllers only fail in the outage search,
+ * because their failure can block an election but can't cause a wrong one.
  */
-const canElect = ({ controllers }: Config, focus: KafkaSearchFocus, state: State): boolean =>
+const canControllersAct = ({ controllers }: Config, focus: KafkaSearchFocus, state: State): boolean =>
   focus !== 'outage' || hasControllerMajority(controllers, state);
 
 export function listAllKafkaMoves(config: Config, focus: KafkaSearchFocus, state: State): readonly Move[] {
+  // A run ends at a stale read. It also ends at the acknowledgement, unless the search follows the record after that.
   if (state.missedAt !== null || (state.producer === 'confirmed' && focus !== 'loss' && focus !== 'read')) return [];
-  const hasActiveController = canElect(config, focus, state);
+  const hasActiveController = canControllersAct(config, focus, state);
   if (state.leader === null && hasActiveController) {
     // The controller elects a leader as soon as it can, so no other move can come first.
-    const [by, candidates] = findLeaderCandidates(config, state);
-    if (candidates.length > 0) return candidates.map((brokerId) => ({ kind: 'elect', at: brokerId, by }));
+    const [electionKind, candidates] = findLeaderCandidates(config, state);
+    if (candidates.length > 0) return candidates.map((brokerId) => ({ kind: 'elect', at: brokerId, by: electionKind }));
   }
   return [
     ...(hasActiveController
@@ -57,7 +68,8 @@ export function listAllKafkaMoves(config: Config, focus: KafkaSearchFocus, state
 /** Omits moves that can't cause the harm any sooner than the same move at another point in the run. */
 export function listPrunedKafkaMoves(config: Config, focus: KafkaSearchFocus, state: State): readonly Move[] {
   const tracksRecord = focus === 'loss' || focus === 'read';
-  const silentBrokers = state.leader !== null && canElect(config, focus, state) ? findSilentBrokers(state) : [];
+  const silentBrokers =
+    state.leader !== null && canControllersAct(config, focus, state) ? findSilentBrokers(state) : [];
   if (silentBrokers.length > 0) {
     // Several machines can fail at once. Any other move can just as well wait until the controller has reacted.
     const allowsSimultaneousFailures =
@@ -73,6 +85,8 @@ export function listPrunedKafkaMoves(config: Config, focus: KafkaSearchFocus, st
       ]),
     ];
   }
+  // Keep restarts, heals and rejoins only in the searches that need them, and drop the faults that can't lead to the
+  // harm.
   return listAllKafkaMoves(config, focus, state).filter((move) => {
     if (move.kind === 'restart' || move.kind === 'heal') {
       return focus === 'duplicate' || (tracksRecord && state.leader === null);
@@ -99,6 +113,7 @@ const faultKindByMove: Readonly<Partial<Record<Move['kind'], FaultKind>>> = {
 export const getKafkaFaultKind = (move: Move): FaultKind | null =>
   move.kind === 'controllerFails' ? move.by : (faultKindByMove[move.kind] ?? null);
 
+/** Whether this fault, at this point in the run, could contribute to the harm in `focus`. */
 function isFaultWorthTrying(focus: KafkaSearchFocus, state: State, move: Move): boolean {
   const affectedBrokers = getAffectedBrokers(move);
   const affectsLeader = affectedBrokers.some((brokerId) => brokerId === state.leader);
@@ -125,6 +140,7 @@ function getAffectedBrokers(move: Move): readonly number[] {
   return 'at' in move ? [move.at] : [];
 }
 
+/** Lists the moves that need a running leader: those of the producer, the followers and the consumer. */
 function listLeaderMoves(config: Config, focus: KafkaSearchFocus, state: State): readonly Move[] {
   if (state.leader === null) return [];
   const leader = brokerAt(state, state.leader);
@@ -176,7 +192,7 @@ function listFollowerMoves(config: Config, focus: KafkaSearchFocus, state: State
   const fetchingFollowers = leader.laggingFollowers.filter((brokerId) => leader.connected.includes(brokerId));
   if (fetchingFollowers.length > 0) moves.push({ kind: 'fetch', brokers: fetchingFollowers });
   // The ISR only changes through the controller.
-  if (brokerAt(state, leader.brokerId).isCut || !canElect(config, focus, state)) return moves;
+  if (brokerAt(state, leader.brokerId).isCut || !canControllersAct(config, focus, state)) return moves;
   for (const brokerId of leader.connected) {
     if (!leader.inSync.includes(brokerId)) moves.push({ kind: 'rejoin', at: brokerId });
   }
@@ -198,7 +214,10 @@ function listStaleReads(config: Config, state: State, leader: LeaderView): reado
   return moves;
 }
 
-/** A broker can only re-register once its old session has expired, which removes it from the ISR. */
+/**
+ * Lists the broker restarts, and the healing of a network partition. A broker can only re-register once its old session
+ * has expired, which removes it from the ISR.
+ */
 const listRepairs = (state: State): readonly Move[] => [
   ...findBrokers(state, ({ isDown, standing }) => isDown && standing !== 'inSync').map(
     (brokerId) => ({ kind: 'restart', at: brokerId }) as const,

@@ -13,8 +13,9 @@ export interface Config {
   /** The zone of each broker that has a replica. */
   readonly zones: readonly number[];
   readonly controllers: ControllerPlacement;
+  /** The producer's `acks`: `0`, `1` or `all`. */
   readonly acks: string;
-  /** Kafka caps `min.insync.replicas` at the replication factor. */
+  /** The effective `min.insync.replicas`, which Kafka caps at the replication factor. */
   readonly minInSync: number;
   readonly isIdempotent: boolean;
   /** Whether an out-of-sync replica can be elected (`unclean.leader.election.enable`). */
@@ -115,6 +116,7 @@ export const kafkaSettings: readonly DesignSetting[] = [
             { value: 'true', label: 'true' },
           ]
         : [
+            // Idempotence requires acks=all, so `validateKafkaSettings` rejects `forced`.
             { value: 'off', label: 'false or not set' },
             { value: 'forced', label: 'true' },
           ],
@@ -214,10 +216,12 @@ export const kafkaSettings: readonly DesignSetting[] = [
   ),
 ];
 
+/** Returns an error message if Kafka wouldn't work with these settings, and otherwise `null`. */
 export function validateKafkaSettings(settings: SettingValues): string | null {
   if (settings.idempotence === 'forced') {
     return 'The producer wouldn’t start, because enable.idempotence=true requires acks=all. Any other value throws a ConfigException.';
   }
+  // The `version` setting only applies if the topic or the offsets topic has fewer replicas than `min.insync.replicas`.
   if (settings.version !== '3.6') return null;
   if (isTopicBelowMinimum(settings)) {
     return 'Before Kafka 3.7, if min.insync.replicas is higher than the replication factor, every write with acks=all is rejected, even when every broker is healthy. The topic needs more replicas.';

@@ -41,6 +41,7 @@ export interface State {
   readonly missedAt: number | null;
 }
 
+/** Why a broker can be elected, from the controller's first choice to its last resort. */
 export type ElectionKind = 'inSync' | 'eligible' | 'lastLeader' | 'unclean';
 
 export const brokerAt = (state: State, brokerId: number): Broker => state.brokers[brokerId] as Broker;
@@ -66,15 +67,16 @@ export const withBrokers = (state: State, brokerIds: readonly number[], change: 
 });
 
 /**
- * A leader that's the only in-sync replica advances its high watermark immediately, if `min.insync.replicas` allows it.
+ * Whether a consumer that fetches from the leader gets the record. A leader that's the only in-sync replica advances
+ * its high watermark immediately, if `min.insync.replicas` allows it.
  */
 export const isVisibleToConsumers = (config: Config, state: State): boolean =>
   state.isVisible ||
   (inSyncSet(state).length === 1 && config.minInSync === 1 && brokerAt(state, state.leader ?? 0).copies > 0);
 
 /**
- * Returns the kind of election and the brokers that could win it. Any of them can, because the controller never
- * compares logs and the replica order differs between partitions.
+ * Returns the kind of election and the brokers that could win it, of which there may be none. Any of them can win,
+ * because the controller never compares logs and the replica order differs between partitions.
  */
 export function findLeaderCandidates(config: Config, state: State): readonly [ElectionKind, number[]] {
   const inSync = inSyncSet(state);

@@ -4,24 +4,31 @@ import { mark, message, when, type StepEvent } from '#simulation/design/step-eve
 import { lockServiceNode, storeNode, type LeaseLock } from '#simulation/protocols/lease-lock/protocol.ts';
 import type { World } from '#simulation/simulator/world.ts';
 
-const withToken = ({ fencing }: SettingValues, label: string, token = 0): string =>
+const appendTokenToLabel = ({ fencing }: SettingValues, label: string, token = 0): string =>
   fencing === 'checked' ? `${label}, token ${token}` : label;
 
 const isLockHeld = ({ nodes }: World<LeaseLock>): boolean => Boolean(nodes[lockServiceNode]?.durable.lease);
 
+/** Returns a "lock is free" event if the step has freed the lock, and otherwise no events. */
 export const lockChangeEvents = (before: World<LeaseLock>, after: World<LeaseLock>): readonly StepEvent[] =>
   when(isLockHeld(before) && !isLockHeld(after), mark('fact', lockServiceNode, 'lock is free'));
 
+/** Takes the world before the step, so the token being granted is one higher than the service's current token. */
 export const lockAcquireEvents = (
   settings: SettingValues,
   { nodes }: World<LeaseLock>,
   client: number,
 ): readonly StepEvent[] => [
   message(client, lockServiceNode, 'acquire'),
-  message(lockServiceNode, client, withToken(settings, 'granted', (nodes[lockServiceNode]?.durable.token ?? 0) + 1)),
+  message(
+    lockServiceNode,
+    client,
+    appendTokenToLabel(settings, 'granted', (nodes[lockServiceNode]?.durable.token ?? 0) + 1),
+  ),
   mark('crown', client, 'has the lock'),
 ];
 
+/** Returns the events for a client's write to the store. Takes the world before the step. */
 export function storeWriteEvents(
   settings: SettingValues,
   { nodes }: World<LeaseLock>,
@@ -32,9 +39,10 @@ export function storeWriteEvents(
   const previousValue = nodes[storeNode]?.durable.written?.value;
   const isHolder = nodes[lockServiceNode]?.durable.lease?.client === client;
   return [
-    message(client, storeNode, withToken(settings, `write ${job?.value}`, token)),
+    message(client, storeNode, appendTokenToLabel(settings, `write ${job?.value}`, token)),
     ...when(
       !isRejected,
+      // Overwriting a value is only a harm if the writer no longer holds the lock.
       previousValue && !isHolder
         ? mark('harm', storeNode, `${job?.value} overwrites ${previousValue}`)
         : mark('fact', storeNode, `holds ${job?.value}`),

@@ -9,11 +9,18 @@ import { mark } from '#simulation/design/step-events.ts';
 
 /** The state that the lock model tracks in addition to the protocol's world. */
 export interface LockNotes {
+  /** How many of the lock service's servers have crashed. */
   readonly serversDown: number;
-  /** How many servers have to lose the lock before a majority can grant it to another client. */
+  /**
+   * How many more servers have to lose the lock before a majority can grant it to another client. Redlock starts at
+   * three of its five servers, and the other services at one.
+   */
   readonly serversToForget: number;
   readonly isHolderCutOff: boolean;
-  /** A sentence that explains why the service no longer considers the first client to be the holder. */
+  /**
+   * A sentence that explains why the service no longer considers the first client to be the holder. `null` until the
+   * lock is lost or expires.
+   */
   readonly whyFree: string | null;
 }
 
@@ -51,8 +58,8 @@ const lockLossLabels = {
 };
 
 /**
- * `isHeld` says whether the service has granted the lock to the first client. An entry is `false` if that fault isn't
- * possible now.
+ * Lists the lock service's faults. An entry is `false` if that fault isn't possible now. `isHeld` says whether the
+ * service considers the first client to be the holder.
  */
 export function listLockServiceFaults(
   settings: SettingValues,
@@ -61,8 +68,10 @@ export function listLockServiceFaults(
 ): readonly (LockStep | false)[] {
   const { service, appendfsync, lease } = settings;
   const { world, notes } = state;
-  const isNeverGranted = world.nodes[lockServiceNode]?.durable.token === 0;
+  // True before the first grant, and again after a fault has erased the counter.
+  const isTokenCounterZero = world.nodes[lockServiceNode]?.durable.token === 0;
   const serverName = service === 'redlock' ? 'One of the five Redis servers' : 'Redis';
+  /** Creates a step in which one server loses the lock. The lock only becomes free once enough servers have lost it. */
   const createLockLossStep = (sentence: string, fault: keyof typeof lockLossLabels, whyFree: string): LockStep => ({
     sentence,
     fault,
@@ -77,7 +86,7 @@ export function listLockServiceFaults(
     },
   });
   return [
-    isNeverGranted &&
+    isTokenCounterZero &&
       isServiceUp(settings, notes) && {
         sentence:
           service === 'redis'
@@ -94,7 +103,7 @@ export function listLockServiceFaults(
           },
         }),
       },
-    isNeverGranted &&
+    isTokenCounterZero &&
       notes.serversToForget > 1 && {
         sentence: 'Client 1 can’t reach two of the five Redis servers',
         fault: 'cut',

@@ -74,6 +74,7 @@ export const lockModel: DesignModel = {
   searches: (settings) => {
     const isFenced = settings['fencing'] === 'checked';
     const options = { duration: 1, broken: isFenced ? undefined : ('noFencingToken' as const) };
+    // The first client writes x, and the second writes y.
     const config = { ...leaseLockConfig(options, ['x', 'y'], unlimitedFaultBudget), comparesHistory: true };
     const system = createPatternSystem({
       config,
@@ -113,6 +114,7 @@ export const lockModel: DesignModel = {
   },
 };
 
+/** Lists the steps of both clients and of the lock service. An entry is `false` if that step isn't possible now. */
 function listSteps(
   config: RunConfig<LeaseLock>,
   settings: SettingValues,
@@ -124,6 +126,7 @@ function listSteps(
   const canAcquire = (client: number): boolean =>
     currentLease === null && isServiceUp(settings, notes) && world.requestsMade[client] === 0;
   const createAcquireStep = (client: number): LockStep => ({
+    // The clients follow the store, so subtracting its index gives 1 or 2.
     sentence: `Client ${client - storeNode} takes the lock and starts its work`,
     cause: lockAcquireEvents(settings, world, client),
     next: () => ({
@@ -182,6 +185,7 @@ function listHolderSteps(
     notes,
   });
   const canWorkOutlastLease = Number(work) >= Number(lease);
+  // A running client's lease only expires if the work is long enough and the lease isn't being renewed.
   const expiresDuringWork = canWorkOutlastLease && (renewal === 'never' || notes.isHolderCutOff);
   const expiryReason =
     status === 'up'

@@ -124,11 +124,13 @@ function createRunConfig({ publish }: SettingValues, checksIds: boolean): RunCon
     },
     size: 3,
     budget: unlimitedFaultBudget,
+    // The shop takes one order, and the other two nodes make no requests.
     requests: [['shoes'], [], []],
     comparesHistory: false,
   };
 }
 
+/** Returns the timeline events for a step, by comparing the lengths of the nodes' lists before and after it. */
 function buildChangeEvents(before: World<Outbox>, after: World<Outbox>): readonly StepEvent[] {
   const getGrowth = (
     node: number,
@@ -142,6 +144,7 @@ function buildChangeEvents(before: World<Outbox>, after: World<Outbox>): readonl
   return [
     ...when(getGrowth(shopNode, 'orders') > 0, mark('fact', shopNode, 'order stored')),
     ...when(
+      // A commit moves the order from one list to the other, so only a rollback makes their total shrink.
       getGrowth(shopNode, 'uncommitted') + getGrowth(shopNode, 'orders') < 0,
       mark('harm', shopNode, 'order rolled back'),
     ),
@@ -206,11 +209,13 @@ function listConsumerFaults(
       {
         sentence,
         ...crashFields,
+        // Keep the acknowledgement that the delivery sent, but undo the packing.
         next: () => ({ world: withDurableState(worldAfterDelivery, warehouseNode, { packed }), notes }),
       },
     ];
   }
   const isNewlyPacked = worldAfterDelivery.nodes[warehouseNode]?.durable.packed.length !== packed.length;
+  // Keep the warehouse's work, but drop its acknowledgement, so that the queue will redeliver the event.
   const next = (): State => ({
     world: { ...worldAfterDelivery, network: worldAfterDelivery.network.filter(({ from }) => from !== warehouseNode) },
     notes: { isIdMissing: ids === 'after' && isNewlyPacked },

@@ -19,6 +19,7 @@ export const outboxSettings: readonly DesignSetting[] = [
       ['after', 'After its work'],
     ],
   ),
+  // The simulation doesn't read this setting, but it changes the label of the `atomic` choice below.
   fixedSetting({ id: 'work', label: 'The consumer’s work is' }, 'own', [
     ['own', 'A change in its own database'],
     ['outside', 'A call to another service'],

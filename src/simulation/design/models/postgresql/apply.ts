@@ -5,6 +5,7 @@ import type { Config } from './settings.ts';
 import { requiredWalStage, getPrimary, countRepliesNeeded, walStages, type Cluster, type Server } from './state.ts';
 
 export function applyPostgresMove(config: Config, cluster: Cluster, move: Move): Cluster {
+  // Update each server first, then the cluster-wide fields.
   const servers = cluster.servers.map((server) => {
     const update = getServerUpdate(config, cluster, move, server);
     if (update === null) return server;
@@ -60,8 +61,10 @@ function getDcsUpdate(
   { kind, zone, hasDcs }: ZoneMove,
 ): Partial<Cluster> {
   if (dcs !== 'zone' && dcs !== 'apart') return {};
+  // The zone holds etcd's majority: a cut isolates that majority, and a loss destroys it.
   if (hasDcs || zone === dcsZone) return kind === 'cutZone' ? { dcsZone: zone } : { dcsLeft: 0 };
   const wasCutOff = servers.some(({ id, cut }) => zones[id] === zone && cut === 'zone');
+  // Otherwise etcd loses one server, unless an earlier cut has already separated this zone from the majority.
   return dcsZone !== null || wasCutOff ? {} : { dcsLeft: Math.max(1, dcsLeft - 1) };
 }
 
@@ -133,11 +136,16 @@ function getCrashUpdate(config: Config, server: Server, safeStage: number): Part
   return { status: canRestartDoHarm(config, server) ? 'down' : 'out', isHung: false, wal };
 }
 
+/**
+ * Whether a crashed server is worth restarting in the search. That's true of a standby that had the write or that
+ * CloudNativePG would trust again, and of a primary that neither etcd nor fencing would keep from returning.
+ */
 function canRestartDoHarm(config: Config, { role, wal }: Server): boolean {
   if (role === 'standby') return wal !== walStages.missing || trustsReturningStandby(config);
   return config.dcs === 'none' && !config.isFenced;
 }
 
+/** Returns the change to `server` when the standby `promotedId` is promoted. It's called for every server. */
 function getPromotionUpdate(config: Config, cluster: Cluster, server: Server, promotedId: number): Partial<Server> {
   if (server.id === promotedId) {
     const wal = server.wal === walStages.missing ? walStages.missing : walStages.flushed;

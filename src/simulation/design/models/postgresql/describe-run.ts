@@ -138,14 +138,19 @@ function describePromotion(config: Config, cluster: Cluster, name: string): stri
   return `The failover tool ${fencingClause}promotes ${name}, because no standby it can reach is further ahead`;
 }
 
+/**
+ * Explains a lost write: where it is now, why it was acknowledged too early, and Patroni's promotion rule if it
+ * applies.
+ */
 export function describePostgresLoss(config: Config, cluster: Cluster): string {
   const promotionRule = config.isManaged ? describePromotionRule(cluster) : '';
   return [describeWriteLocation(cluster), explainEarlyAck(config, cluster), promotionRule].filter(Boolean).join(' ');
 }
 
 /**
- * Returns an empty string unless a wait was cancelled, or the primary acknowledged the write alone even though Patroni
- * or CloudNativePG chooses its synchronous standbys.
+ * Explains why the write was acknowledged before it was safe. It only does so if a wait was cancelled, or if the
+ * primary acknowledged the write alone even though Patroni or CloudNativePG chooses its synchronous standbys. Otherwise
+ * it returns an empty string.
  */
 function explainEarlyAck(config: Config, cluster: Cluster): string {
   const { id, status } = getPrimary(cluster);
@@ -181,6 +186,7 @@ export function describePostgresStaleRead(cluster: Cluster): string {
   return `The write was acknowledged before the read began, but ${postgresServerName(id)} ${reason}.`;
 }
 
+/** Explains why writes have stopped. Several reasons can apply at once, and the first one that matches is used. */
 export function describePostgresOutage(config: Config, cluster: Cluster): string {
   const primary = getPrimary(cluster);
   const mayLackDcsMajority = cluster.dcsLeft < DCS_MAJORITY || cluster.dcsZone !== null || config.dcs === 'servers';

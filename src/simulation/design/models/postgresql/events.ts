@@ -84,6 +84,7 @@ function buildServerEvents(config: Config, step: Transition<Cluster, ServerMove>
   const { before, move, after } = step;
   const { kind, server: id } = move;
   const server = after.servers[id] as Server;
+  // The client comes after the servers on the board.
   const client = after.servers.length;
   switch (kind) {
     case 'write':

@@ -1,6 +1,6 @@
 /**
  * The failover rules: which servers an operator, a tool, Patroni or CloudNativePG would demote, promote and wait for,
- * and what that means for the write.
+ * and what that means for the write. A voter is a standby whose replies count towards a commit, and the DCS is etcd.
  */
 import type { Config } from './settings.ts';
 import {
@@ -17,12 +17,14 @@ import {
 
 /**
  * Whether the server is up and can reach the arbiter that decides on failovers. For Patroni and Kubernetes, the arbiter
- * is a majority of etcd.
+ * is a majority of etcd. Without etcd, every server that's up and not cut off reaches it.
  */
 export function reachesArbiter(config: Config, { servers, dcsLeft, dcsZone }: Cluster, server: Server): boolean {
   if (server.status !== 'up' || dcsLeft < DCS_MAJORITY) return false;
+  // If etcd's majority has been cut off with its zone, only servers that were cut off with that zone can reach it.
   if (dcsZone !== null) return server.cut === 'zone' && config.zones[server.id] === dcsZone;
   if (config.dcs !== 'servers') return server.cut === 'no';
+  // etcd runs on the database servers, and stays up on a machine where only PostgreSQL has been stopped.
   const reachableDcsMembers = servers.filter(
     (peer) => (peer.status === 'up' || peer.status === 'stopped') && areLinked(config, server, peer),
   );
@@ -42,13 +44,16 @@ export function willPrimaryStepDown(config: Config, cluster: Cluster): boolean {
   );
 }
 
+/** Whether the primary is up, won't step down, and can get enough replies from its synchronous standbys. */
 export function canCommit(config: Config, cluster: Cluster): boolean {
   const primary = getPrimary(cluster);
   if (primary.status !== 'up' || willPrimaryStepDown(config, cluster)) return false;
   return findSyncStandbys(config, cluster, primary).length >= countRepliesNeeded(config, cluster, primary);
 }
 
-/** Returns the standbys that could be promoted now. */
+/**
+ * Returns the standbys that could be promoted now. Empty if the primary doesn't need replacing or no standby qualifies.
+ */
 export function findPromotableStandbys(config: Config, cluster: Cluster): readonly Server[] {
   const primary = getPrimary(cluster);
   if (config.failover === 'nobody' || cluster.isLagging) return [];
@@ -57,6 +62,7 @@ export function findPromotableStandbys(config: Config, cluster: Cluster): readon
     (server) =>
       server.role === 'standby' && (server.isVoter || !config.checksQuorum) && reachesArbiter(config, cluster, server),
   );
+  // In this mode, the operator picks any standby. The other modes pick the one that's furthest ahead.
   if (config.failover === 'hand') return candidates;
   const voters = cluster.servers.filter(({ isVoter }) => isVoter);
   // With too few voters reachable, it's possible that none of them has every commit.
@@ -87,8 +93,9 @@ export function listNextVoterSets(config: Config, cluster: Cluster): readonly (r
 }
 
 /**
- * If the primary has failed and doesn't have the write, the result depends on the failover. If there's no failover, a
- * copy on any server can save the write.
+ * Whether the acknowledged write is lost, which is the case if a running primary lacks it. If the primary has failed,
+ * the result depends on the failover, so the write only counts as lost if no server has it and no promotion is
+ * possible.
  */
 export function isWriteLost(config: Config, cluster: Cluster): boolean {
   const primary = getPrimary(cluster);

@@ -56,6 +56,7 @@ export const postgresqlModel: DesignModel = {
   ],
   searches(settings) {
     const config = toPostgresConfig(settings);
+    // Only the stale-read search depends on where reads go. Reading from the primary lets the others merge more states.
     const primaryReadsConfig = { ...config, reads: 'primary' };
     const lostWrite: Search = {
       system: {
@@ -112,6 +113,7 @@ const createSystem = (config: Config, listMoves: typeof listPostgresWriteMoves):
 });
 
 const roleCodes = { primary: 0, standby: 1, former: 2 };
+/** `gone` and `out` share a code, because neither status allows a restart. */
 const statusCodes = { up: 0, down: 1, out: 2, stopped: 3, gone: 2, empty: 4 };
 const cutCodes = { no: 0, alone: 1, zone: 2 };
 
@@ -126,6 +128,7 @@ function getClusterKey(config: Config, cluster: Cluster): string {
     const roleCode = roleCodes[role] * 2 + Number(isVoter);
     if (hasDroppedOut(config, server)) return roleCode;
     const stateCode = (((config.zones[id] ?? 0) * 5 + statusCodes[status]) * 3 + cutCodes[cut]) * 5 + wal;
+    // The `+ 1` keeps these codes above those of the servers that have dropped out, which are 0 to 5.
     return (stateCode * 4 + Number(isHung) * 2 + Number(id === at) + 1) * 6 + roleCode;
   });
   const isOrdered = !config.isQuorum && config.voters.length > config.needed;

@@ -27,14 +27,18 @@ type ServerFault = (typeof serverFaults)[number];
 
 export type Move =
   /**
-   * `copy` replicates the write to a standby, `cancel` cancels the commit's wait for standbys, `stall` is a write
-   * attempt that can't succeed, and `lag` is a bulk load that leaves every standby far behind.
+   * `copy` replicates the write to a standby, `confirm` acknowledges the write, `cancel` cancels the commit's wait for
+   * standbys, `stall` is a write attempt that can't succeed, and `lag` is a bulk load that leaves every standby far
+   * behind.
    */
   | { readonly kind: 'write' | 'copy' | 'confirm' | 'cancel' | 'read' | 'stall' | 'lag'; readonly server: number }
+  /** With `hang`, Patroni hangs while PostgreSQL keeps running. `startEmpty` restarts a primary on an empty volume. */
   | { readonly kind: ServerFault | 'hang' | 'restart' | 'startEmpty' | 'promote'; readonly server: number }
   /** The form doesn't ask which zone holds etcd's majority, so the search can put it in the failing zone (`hasDcs`). */
   | { readonly kind: 'cutZone' | 'lostZone'; readonly zone: number; readonly hasDcs?: true }
+  /** One of the servers of etcd (the DCS) fails. */
   | { readonly kind: 'dcsFails'; readonly fault: ServerFault }
+  /** Patroni or CloudNativePG changes the voters: the standbys whose replies count towards a commit. */
   | { readonly kind: 'chooseVoters'; readonly voters: readonly number[] };
 
 export type ServerMove = Extract<Move, { server: number }>;
@@ -66,7 +70,8 @@ export function listPostgresReadMoves(config: Config, cluster: Cluster): readonl
   if (cluster.client !== 'confirmed') return listPostgresWriteMoves(config, cluster);
   if (getPrimary(cluster).wal === walStages.missing) return [];
   const staleServers = findReadableServers(config, cluster).filter((server) => !isWriteVisible(server));
-  // Any primary that fails from now on has the write, so only a primary that was replaced earlier can be missing it.
+  // If reads go to the primary, restarts are the only other moves worth trying. Any primary that's replaced from now on
+  // has the write, so only one that was replaced earlier can serve a stale read.
   return [
     ...createMoves('read', staleServers),
     ...(config.reads === 'primary' ? listRestarts(cluster) : listPostgresWriteMoves(config, cluster)),
@@ -114,6 +119,10 @@ export function listAllPostgresMoves(config: Config, cluster: Cluster): readonly
   ];
 }
 
+/**
+ * Acknowledges the write if enough standbys have replied. Otherwise, lists the copies to the standbys that haven't, and
+ * the cancellation of the wait if the client would treat that as success.
+ */
 function listCommitMoves(config: Config, cluster: Cluster): readonly Move[] {
   const source = cluster.servers[cluster.at ?? 0] as Server;
   const voters = findSyncStandbys(config, cluster, source);
@@ -124,7 +133,10 @@ function listCommitMoves(config: Config, cluster: Cluster): readonly Move[] {
   return [...createMoves('copy', pendingVoters), ...createMoves('cancel', config.trustsCancelled ? [source] : [])];
 }
 
-/** The primary is excluded, because restarting it before it's been replaced only leads back to the earlier state. */
+/**
+ * Lists the restarts of crashed servers. The current primary is excluded, because restarting it before it's been
+ * replaced only leads back to the earlier state.
+ */
 const listRestarts = ({ servers }: Cluster): readonly Move[] =>
   createMoves(
     'restart',
@@ -137,6 +149,7 @@ const listFailoverMoves = (config: Config, cluster: Cluster): readonly Move[] =>
   ...listNextVoterSets(config, cluster).map((voters): Move => ({ kind: 'chooseVoters', voters })),
 ];
 
+/** Lists the failures of a single etcd server, if etcd has its own machines and still has a majority. */
 const listDcsFaults = ({ dcs }: Config, { dcsLeft }: Cluster): readonly Move[] =>
   (dcs === 'zone' || dcs === 'apart') && dcsLeft >= DCS_MAJORITY
     ? serverFaults.map((fault) => ({ kind: 'dcsFails', fault }))
@@ -164,6 +177,7 @@ function listFaults(config: Config, { servers, dcsLeft, dcsZone }: Cluster): rea
     // Cutting off a zone with one server is the same as cutting off that server, unless part of etcd is in the zone
     // too.
     const minServersForZoneCut = dcs === 'zone' || dcs === 'apart' ? 1 : 2;
+    // `zones.includes(1)` means that there's more than one zone.
     if (connectedServers.length >= minServersForZoneCut && zones.includes(1)) moves.push({ kind: 'cutZone', zone });
     if (zoneServers.length > 0) moves.push({ kind: 'lostZone', zone });
     if (dcs === 'zone' && dcsLeft === DCS_SERVERS && dcsZone === null && zones.includes(1)) {

@@ -6,7 +6,10 @@ import { parseZonePlacement, zonesSetting } from '#simulation/design/zones.ts';
 export interface Config {
   /** The zone of each server. The first server, A, starts as the primary. */
   readonly zones: readonly number[];
-  /** How a standby is promoted: `hand`, `compared`, `furthest`, `patroni`, `cnpg` (CloudNativePG) or `nobody`. */
+  /**
+   * How a standby is promoted: `hand` (any standby, manually), `compared` (the one furthest ahead, manually),
+   * `furthest` (the one furthest ahead, by a tool), `patroni`, `cnpg` (CloudNativePG) or `nobody`.
+   */
   readonly failover: string;
   /** Whether the failover is manual. */
   readonly isByHand: boolean;
@@ -74,6 +77,7 @@ const standbyListsByCount: readonly (readonly string[])[] = [
   ['any-1-BCDE', 'any-2-BCDE', 'first-2-BCDE', 'any-3-BCDE'],
 ];
 
+/** Turns `any-1-BC` into `ANY 1 (B, C)`, and `none` into an empty string. */
 export function formatStandbyNames(value: string): string {
   const [method = '', count, names = ''] = value.split('-');
   return value === 'none' ? '' : `${method.toUpperCase()} ${count} (${names.split('').join(', ')})`;
@@ -322,7 +326,9 @@ export function toPostgresConfig(settings: SettingValues): Config {
   const { zones = '1', failover = 'nobody', commit = 'on', names = 'none', mode, reads = 'primary' } = settings;
   const [method, count = '0', listedNames = ''] = names.split('-');
   const isQuorum = method === 'any' || mode === 'quorum' || getAnyQuorumSize(settings) > 0;
+  // The count comes from whichever setting applies: Patroni's node count, an `any-N` value, or the list of names.
   const needed = isManaged(settings) ? Number(settings['count'] ?? 1) : getAnyQuorumSize(settings) || Number(count);
+  // Without a list of names, a quorum uses every standby, and otherwise the first `needed` standbys are the voters.
   const defaultVoterNames = 'BCDE'.slice(0, isQuorum ? countStandbys(settings) : needed);
   return {
     zones: parseZonePlacement(zones),

@@ -94,7 +94,8 @@ export const areLinked = ({ zones }: Config, a: Server, b: Server): boolean =>
   a === b || (a.cut === b.cut && (a.cut === 'no' || (a.cut === 'zone' && zones[a.id] === zones[b.id])));
 
 /**
- * Returns the standbys that stream from `source`. A former primary only keeps those that can't reach the new primary.
+ * Returns the standbys that stream from `source`. A former primary keeps the standbys on its side of a network
+ * partition, unless it can reach the new primary or Patroni chooses the voters.
  */
 export function findStreamingStandbys(config: Config, cluster: Cluster, source: Server): Server[] {
   if (source.role === 'former' && (config.isManaged || areLinked(config, source, getPrimary(cluster)))) return [];
@@ -109,6 +110,7 @@ export function findSyncStandbys(config: Config, cluster: Cluster, source: Serve
   return config.isQuorum ? voters : voters.slice(0, cluster.needed);
 }
 
+/** Returns how many standbys have to reply before a commit on `source` returns. */
 export function countRepliesNeeded(config: Config, { needed }: Cluster, source: Server): number {
   if (!waitsForStandbys(config.commit)) return 0;
   // The changes that Patroni makes after a failover never reach the former primary.
@@ -122,6 +124,7 @@ export function countRepliesNeeded(config: Config, { needed }: Cluster, source: 
 export const findWritableServers = ({ servers }: Cluster): readonly Server[] =>
   servers.filter(({ role, status }) => role !== 'standby' && status === 'up');
 
+/** Returns the servers that a read may go to, according to `config.reads`. */
 export function findReadableServers(config: Config, cluster: Cluster): readonly Server[] {
   if (config.reads === 'sync' && !config.isManaged) return findSyncStandbys(config, cluster, getPrimary(cluster));
   if (config.reads === 'primary') return findWritableServers(cluster);
@@ -130,6 +133,7 @@ export function findReadableServers(config: Config, cluster: Cluster): readonly 
   );
 }
 
+/** Whether a read on this server sees the write. A standby has to replay it first. */
 export const isWriteVisible = ({ role, wal }: Server): boolean =>
   role === 'standby' ? wal === walStages.applied : wal !== walStages.missing;
 

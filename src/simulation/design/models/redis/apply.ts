@@ -87,7 +87,10 @@ function getRestartUpdate(config: Config, state: State, node: number): Partial<M
   };
 }
 
-/** The operating system keeps what Redis has appended to its file, even without an fsync. */
+/**
+ * A crash kills Redis but not the Sentinel beside it. On a Sentinel-only machine, it kills the Sentinel. The operating
+ * system keeps what Redis has appended to its append-only file (AOF), even without an fsync.
+ */
 const getCrashUpdate = (config: Config, machine: Machine, node: number): Partial<Machine> => ({
   status: 'down',
   isSentinelUp: machine.isSentinelUp && node < config.servers,
@@ -106,8 +109,10 @@ function getDataUpdate(
   memory: DataVersion,
 ): Pick<Machine, 'memory' | 'disk'> {
   const isFlushed = config.persistence === 'always' || (config.waitsForFsync && state.client !== 'confirmed');
-  const previouslyPersisted = config.persistence === 'none' || disk === WITH_WRITE ? disk : WITHOUT_WRITE;
-  return { memory, disk: isFlushed || memory < previouslyPersisted ? memory : previouslyPersisted };
+  // With any persistence, the data from before the write is assumed to be on disk by now.
+  const diskIfNotFlushed = config.persistence === 'none' || disk === WITH_WRITE ? disk : WITHOUT_WRITE;
+  // A resync to older data overwrites the disk too, so the disk is never newer than the memory.
+  return { memory, disk: isFlushed || memory < diskIfNotFlushed ? memory : diskIfNotFlushed };
 }
 
 function promoteReplica(config: Config, state: State, node: number): State {

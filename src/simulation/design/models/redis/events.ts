@@ -62,6 +62,7 @@ function buildNodeEvents(config: Config, step: NodeStep): readonly StepEvent[] {
   const { before, move, after } = step;
   const { kind, node } = move;
   const machine = getMachine(after, node);
+  // The client comes after the machines on the board.
   const client = after.machines.length;
   switch (kind) {
     case 'write':
@@ -148,6 +149,7 @@ function buildDataEvent(state: State, node: number): StepEvent {
   return mark(isHarm ? 'harm' : 'fact', node, `has ${formatData(memory)}`);
 }
 
+/** Marks the machines that have lost all their data in this step, and those that have only lost the write. */
 function buildLossEvents(before: State, after: State): readonly StepEvent[] {
   // A label's index is the `DataVersion` that the machine is left with.
   return ['loses all data', 'loses x = 2'].map((label, remainingVersion) =>

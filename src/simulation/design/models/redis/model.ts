@@ -139,6 +139,7 @@ function createSystem(
   listMoves: typeof listPrunedRedisWriteMoves,
   listAllMoves = listMoves,
 ): DesignSystem<State, Move> {
+  // Only the single-write system has explicit `copy` moves before the acknowledgement. The others use `serve`.
   const toDisplayState = (state: State): State =>
     listMoves === listPrunedRedisWriteMoves ? state : replicateToAwaitedReplicas(config, state);
   const singleZoneConfig = { ...config, machines: config.machines.map((machine) => ({ ...machine, zone: 0 })) };

@@ -7,9 +7,9 @@ type NodeAction = 'write' | 'serve' | 'serveEarly' | 'confirm' | 'read' | 'copy'
 type NodeFault = 'crash' | 'powerLoss' | 'lostDisk';
 
 /**
- * `write` only starts a write. `serve` is a complete write long after the last fault, and `serveEarly` is a complete
- * write before `min-replicas-max-lag` has passed. `copy` syncs a replica from its master, and `follow` points a server
- * at the new master after a failover.
+ * `write` only starts a write, and `confirm` is the return of its WAIT or WAITAOF. `serve` is a complete write long
+ * after the last fault, and `serveEarly` is a complete write before `min-replicas-max-lag` has passed. `copy` syncs a
+ * replica from its master, and `follow` points a server at the new master after a failover.
  */
 export type Move =
   | { readonly kind: NodeAction | NodeFault; readonly node: number }
@@ -25,13 +25,15 @@ export const listAllRedisWriteMoves = (config: Config, state: State): readonly M
 /** Omits moves that can only help, and faults that would do the same harm later in the run. */
 export function listPrunedRedisWriteMoves(config: Config, state: State): readonly Move[] {
   const moves = listAllRedisWriteMoves(config, state);
-  if (state.client === 'confirmed') return moves.filter((move) => !spreadsWrite(state, move));
+  if (state.client === 'confirmed') return moves.filter((move) => !isSpreadingWrite(state, move));
   if (state.client === 'waiting' && config.ignoresCount) return moves;
-  // Before the acknowledgement, a fault only matters if it creates a second master or makes WAIT time out.
+  // Before the acknowledgement, a fault only matters if it makes WAIT time out (handled above) or creates a second
+  // master. That takes a partition that cuts off the original master, node 0.
   return moves.filter((move) => !isFault(move) || (move.kind === 'cut' && move.nodes[0] === 0 && state.epoch === 0));
 }
 
-function spreadsWrite(state: State, move: Move): boolean {
+/** Whether the move makes a replica sync from a master that has the write. */
+function isSpreadingWrite(state: State, move: Move): boolean {
   if (move.kind !== 'copy' && move.kind !== 'follow') return false;
   const epoch = move.kind === 'copy' ? (state.machines[move.node] as Machine).epoch : state.epoch;
   return state.machines[findMaster(state, epoch)]?.memory === WITH_WRITE;
@@ -70,7 +72,7 @@ export const listPrunedTwoMasterMoves = (config: Config, state: State): readonly
     'nodes' in move ? move.nodes.every((node) => node < config.servers) : !isFault(move),
   );
 
-/** Lists the moves for the search that tracks the data that existed before the write. */
+/** Lists the moves for the search for a loss of all data, including the data that existed before the write. */
 export const listDataLossMoves = (config: Config, state: State): readonly Move[] =>
   state.client === 'idle'
     ? [...listServeMoves(config, state), ...listFaults(config, state), ...listFollowUpMoves(config, state)]
@@ -87,6 +89,7 @@ const listFollowUpMoves = (config: Config, state: State): readonly Move[] => [
   ...listHealMoves(state),
 ];
 
+/** Returns how many replicas must have the write before the client treats it as successful. */
 const countAwaitedReplicas = ({ ignoresCount, waitCount }: Config): number => (ignoresCount ? 0 : waitCount);
 
 const listServeMoves = (config: Config, state: State): readonly Move[] =>
@@ -98,6 +101,7 @@ const listServeMoves = (config: Config, state: State): readonly Move[] =>
 const createMoves = (kind: NodeAction | NodeFault, nodes: readonly number[]): Move[] =>
   nodes.map((node) => ({ kind, node }));
 
+/** Returns the indices of the Redis servers that match the predicate, leaving out Sentinel-only machines. */
 function findServers(
   { servers }: Config,
   { machines }: State,
@@ -108,6 +112,7 @@ function findServers(
   return matches;
 }
 
+/** Returns the running masters, including replaced ones, that can reach at least `minReplicas` of their replicas. */
 const findMastersWithReplicas = (config: Config, state: State, minReplicas: number): readonly number[] =>
   findServers(
     config,
@@ -116,6 +121,9 @@ const findMastersWithReplicas = (config: Config, state: State, minReplicas: numb
       isMaster && status === 'up' && findLinkedReplicas(config, state, node).length >= minReplicas,
   );
 
+/**
+ * Lists the client's next moves: the write, then the return of WAIT, and after the acknowledgement, any stale reads.
+ */
 function listClientMoves(config: Config, state: State): readonly Move[] {
   // A write in the seconds after a network partition is equivalent to an unreplicated write just before it, so
   // `min-replicas-max-lag` doesn't need a clock.
@@ -146,6 +154,7 @@ function listCopyMoves(config: Config, state: State): readonly Move[] {
 export function listRedisRecoveryMoves(config: Config, state: State): readonly Move[] {
   const master = state.machines[findMaster(state, state.epoch)] as Machine;
   const isOneServerLeft = findServers(config, state, ({ status }) => status !== 'gone').length === 1;
+  // `master.disk > 0` means that its disk isn't `EMPTY`.
   const canMasterRestart = config.restartsAtOnce && (config.startsEmpty || master.disk > 0);
   const canRestart = (machine: Machine): boolean =>
     machine.status === 'down' && (machine !== master || canMasterRestart || isOneServerLeft);
@@ -177,7 +186,11 @@ function findPromotionCandidates(config: Config, state: State, master: Machine):
   return findServers(config, state, (_, node) => offsets[node] === highestOffset);
 }
 
-/** A crash only kills Redis, whereas the other faults also take out the Sentinel on the same machine. */
+/**
+ * Lists the faults of the Redis servers, the lost zones and the network partitions. A crash only kills Redis, whereas
+ * the other faults also take out the Sentinel on the same machine. A Sentinel-only machine just adds its zone here (see
+ * `listSentinelFaults`).
+ */
 function listFaults(config: Config, state: State): readonly Move[] {
   const moves: Move[] = [];
   const zones = new Set<number>();

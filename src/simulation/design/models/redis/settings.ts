@@ -141,10 +141,14 @@ export const redisSettings: readonly DesignSetting[] = [
 ];
 
 export interface Config {
+  /**
+   * `none`, `rdb` (snapshots), or the `appendfsync` value of an append-only file (AOF): `no`, `everysec` or `always`.
+   */
   readonly persistence: string;
   readonly hasAof: boolean;
-  /** What the client sends after its write, such as "WAIT 1". */
+  /** What the client sends after its write, such as "WAIT 1", or `null` if it sends nothing. */
   readonly waitCommand: string | null;
+  /** Whether the client sends WAITAOF. */
   readonly waitsForFsync: boolean;
   /** The number of replicas that WAIT or WAITAOF waits for. */
   readonly waitCount: number;
@@ -152,6 +156,7 @@ export interface Config {
   readonly ignoresCount: boolean;
   /** The value of `min-replicas-to-write`. */
   readonly minReplicas: number;
+  /** `none`, `manual` or `sentinel`. */
   readonly failover: string;
   /** Whether a crashed master may come back before a replica has taken its place. */
   readonly restartsAtOnce: boolean;
@@ -159,6 +164,7 @@ export interface Config {
   readonly startsEmpty: boolean;
   /** Whether Sentinel can replace a master before `min-replicas-to-write` has stopped it. */
   readonly failsOverEarly: boolean;
+  /** Whether reads may go to a replica. */
   readonly readsReplica: boolean;
   /** The Redis servers, followed by the machines that only run a Sentinel. */
   readonly machines: readonly { readonly name: string; readonly zone: number; readonly hasSentinel: boolean }[];
@@ -172,6 +178,8 @@ export function toRedisConfig(settings: SettingValues): Config {
   const [command, count = '0'] = wait.split('-');
   const serverZones = parseZonePlacement(zones);
   const zoneCount = zones.split('+').length;
+  // Sentinels run `beside` the servers, or `apart` on three machines of their own. `witness` is like `beside`, plus a
+  // Sentinel-only machine in a new zone.
   const serversRunSentinel = sentinels === 'beside' || sentinels === 'witness';
   const sentinelOnlyZones = sentinels === 'apart' ? [0, 1, 2].map((index) => index % zoneCount) : [];
   if (sentinels === 'witness') sentinelOnlyZones.push(zoneCount);

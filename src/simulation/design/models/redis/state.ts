@@ -31,9 +31,13 @@ export interface Machine {
 
 export interface State {
   readonly machines: readonly Machine[];
+  /** The latest epoch, whose master is the current one. */
   readonly epoch: number;
+  /**
+   * `confirmed` means that the client treats the write as successful, and `failed` that it lost its connection first.
+   */
   readonly client: 'idle' | 'waiting' | 'confirmed' | 'failed';
-  /** The epoch of the master that accepted the write. */
+  /** The epoch of the master that accepted the write, or 0 before the write. */
   readonly writtenIn: number;
   /** The server that served a stale read, if any. */
   readonly staleAt: number | null;
@@ -81,7 +85,7 @@ export const countWaitAcks = (config: Config, state: State): number =>
     return memory === WITH_WRITE && hasOffset;
   }).length;
 
-/** Machines in one zone are interchangeable, and so are whole zones. */
+/** Returns a key that ignores the order of the machines within a zone, and the order of the zones. */
 export function redisStateKey({ machines: machineConfigs, servers }: Config, state: State): string {
   const codesByZone: number[][] = [[], [], []];
   state.machines.forEach((machine, node) =>

@@ -136,6 +136,7 @@ function explainDoubleCharge({ key, saved }: SettingValues, hasKeyExpired: boole
     : 'The retry arrived after the charge, but the key hadn’t been saved.';
 }
 
+/** Configures the protocol, breaking whichever of its rules the settings don't follow. */
 function createRunConfig({ retries, key, saved }: SettingValues): RunConfig<RequestResponse> {
   const isSavedLater = saved === 'after' || saved === 'started';
   const brokenKeyRule = isSavedLater ? 'keyNotSavedWithWork' : undefined;
@@ -148,6 +149,7 @@ function createRunConfig({ retries, key, saved }: SettingValues): RunConfig<Requ
     protocol: saved === 'after' ? withoutInProgressCheck(protocol) : protocol,
     size: 2,
     budget: unlimitedFaultBudget,
+    // The customer makes one payment of 20.
     requests: [[], [20]],
     comparesHistory: true,
   };
@@ -168,6 +170,7 @@ const withoutInProgressCheck = (protocol: RequestResponse): RequestResponse => (
   },
 });
 
+/** Lists a state's steps. An entry is `false` if that step isn't possible now. */
 function listSteps(
   config: RunConfig<RequestResponse>,
   settings: SettingValues,
@@ -210,6 +213,7 @@ function listSteps(
           delivers: packet,
           sequel: briefOutageEvents(serverNode),
           next: () => {
+            // Deliver the request so that the key is saved, then undo the charge.
             const { charges = [] } = world.nodes[serverNode]?.durable ?? {};
             return crashAndRestart(
               withDurableState(applyMoveSequence(config, world, [{ kind: 'deliver', packet }]), serverNode, {
@@ -220,6 +224,7 @@ function listSteps(
         },
     ]),
     isServerWorking && toPatternStep(config, state, { kind: 'fire', node: serverNode, timer: 'finish' }),
+    // A timeout is normal once nothing is in progress. Any earlier, it means that the shop is slow, which is a fault.
     isCustomerWaiting && isNothingPending && timeoutStep,
     isCustomerWaiting &&
       !isNothingPending && {

@@ -21,6 +21,7 @@ const nonAtomicChoices = [
 ];
 
 export const retrySettings: readonly DesignSetting[] = [
+  // The simulation doesn't read this setting, but it changes the label of the `atomic` choice below.
   fixedSetting({ id: 'work', label: 'The work is' }, 'own', [
     ['own', 'A change in your own database'],
     ['outside', 'A call to another service'],
