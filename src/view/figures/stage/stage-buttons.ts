@@ -1,4 +1,7 @@
-/** Builds and positions the buttons below the stage. Every move that doesn't act on a message gets one. */
+/**
+ * Builds and positions the buttons below the stage, which is the diagram of a game's nodes. Moves that act on a message
+ * or on a site of the site map don't get a button here.
+ */
 import { maxOrZero } from '#view/figures/pictures/sketch.ts';
 import type { ActionButton } from '#view/figures/timeline/action-buttons.ts';
 import type { MoveOffer } from '#view/figures/timeline/move-offer.ts';
@@ -23,6 +26,7 @@ export interface StageButton extends ActionButton {
   readonly group: number;
 }
 
+/** The group of the buttons that don't belong to a node. */
 export const SHARED_GROUP = -1;
 /** A phone doesn't have the space to reserve more rows than this. */
 const MAX_RESERVED_ROWS = 4;
@@ -51,13 +55,13 @@ export function computeStageGrid(
 }
 
 /**
- * Builds a button for each allowed or forbidden move. A move between two nodes has a handle on each node. The button
- * uses the last handle, whose label names both.
+ * Builds the buttons for the allowed and forbidden moves. A handle is the board element that a move is attached to. A
+ * move between two nodes has a handle on each, and the button uses the last, whose label names both nodes.
  */
-export function buildStageButtons({ state, moves, forbidden = [] }: MoveOffer): readonly StageButton[] {
+export function buildStageButtons({ state, moves, forbidden: forbiddenMoves = [] }: MoveOffer): readonly StageButton[] {
   return [
     ...moves.map(({ index, handles }) => ({ handle: handles.at(-1), index, isDisabled: false })),
-    ...forbidden.map(({ handle, rule }) => ({ handle, refusal: rule, isDisabled: true })),
+    ...forbiddenMoves.map(({ handle, rule }) => ({ handle, refusal: rule, isDisabled: true })),
   ].flatMap(({ handle, ...button }): StageButton | [] => {
     if (!handle || handle.on === 'message' || (state.distances && isPlacement(handle))) return [];
     const label = formatButtonLabel(handle, state);
@@ -71,7 +75,7 @@ export function buildStageButtons({ state, moves, forbidden = [] }: MoveOffer): 
   });
 }
 
-/** Whether the move places something on the site map. The player makes these moves by tapping the site. */
+/** Whether the move places something on the site map, which is a board with `distances`. The player taps the site. */
 const isPlacement = ({ verb }: MoveHandle): boolean => verb.endsWith(' here');
 
 /** Returns the site map's prompt for the player's next choice, once the leader has been placed. */
@@ -83,8 +87,10 @@ export function describeNextChoice(moves: readonly BoardMove[]): string | undefi
   return undefined;
 }
 
-export const findPlacementMove = (site: number, moves: readonly BoardMove[]): number | undefined =>
-  moves.find(({ handles: [handle] }) => handle?.on === 'node' && handle.node === site && isPlacement(handle))?.index;
+/** Returns the index of the move that a tap on the site makes, if there is one. */
+export const findPlacementMove = (siteIndex: number, moves: readonly BoardMove[]): number | undefined =>
+  moves.find(({ handles: [handle] }) => handle?.on === 'node' && handle.node === siteIndex && isPlacement(handle))
+    ?.index;
 
 /**
  * Adds the node's name to the verb if it's missing, because the button isn't next to its node. The site map doesn't
@@ -117,7 +123,10 @@ function moveOverflowToFreeSlots(
   );
 }
 
-/** Converts each button's slot within its group to a slot in the grid, mirroring the stage's layout where possible. */
+/**
+ * Converts each button's slot within its group to a slot in the grid. Grid slots are numbered row by row from the top
+ * left, and the shared buttons start a new row below the nodes' buttons.
+ */
 export function placeButtonsOnGrid(
   buttons: readonly SlottedButton<StageButton>[],
   grid: StageGrid,
@@ -126,6 +135,8 @@ export function placeButtonsOnGrid(
   const nodeButtons = buttons.filter(({ group }) => group !== SHARED_GROUP);
   const hasOneButtonPerNode = new Set(nodeButtons.map(({ group }) => group)).size === nodeButtons.length;
   const preferredPlacements = nodeButtons.map((button, index) => {
+    // With `isByNode`, a button goes in its node's column. Otherwise its slot is its node's index, unless some node has
+    // several buttons, in which case they all fill the slots in order.
     if (isByNode) return { ...button, slot: button.slot * columns + button.group };
     return { ...button, slot: hasOneButtonPerNode ? button.group : index };
   });

@@ -56,6 +56,7 @@ export function getPointBetweenNodes(
       : half * Math.abs(dx) + Math.sqrt(NODE_OUTER_RADIUS ** 2 - (half * dy) ** 2);
   const start = distanceToEdge(from) + clearance;
   const end = length - distanceToEdge(to) - clearance;
+  // If the nodes are too close for the object to travel, it stays halfway between them.
   const distance = start + (start < end ? progress : 0.5) * (end - start);
   return [x1 + dx * distance - dy * sideOffset, y1 + dy * distance + dx * sideOffset];
 }

@@ -3,7 +3,7 @@ import type { BoardState } from '#simulation/simulator/board.ts';
 import type { NodeSeat } from './board-layout.ts';
 import styles from './board.module.css';
 
-/** Returns each node's tick count, or `undefined` unless a tick count is the only fact on every node. */
+/** Returns each node's timeout in ticks, or `undefined` unless every node's only fact has a value such as "5 ticks". */
 export function getNodeTickCounts({ nodes }: BoardState): readonly number[] | undefined {
   const values = nodes.map(({ summary: { facts = [] } }) => facts.map(({ value }) => value).join());
   return values.every((value) => /^\d+ ticks$/.test(value)) ? values.map((value) => parseInt(value, 10)) : undefined;
@@ -11,6 +11,7 @@ export function getNodeTickCounts({ nodes }: BoardState): readonly number[] | un
 
 interface TickBarsProps {
   readonly ticks: readonly number[];
+  /** Where each node is on the stage, indexed like `ticks`. */
   readonly seats: readonly NodeSeat[];
 }
 

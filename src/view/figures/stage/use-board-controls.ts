@@ -1,4 +1,7 @@
-/** Tracks the selected chip and the open menu on the board, and passes on the player's moves. */
+/**
+ * Tracks the selected chip and the open menu on the board, and passes on the player's moves. A chip is the tappable
+ * label of one or more in-flight messages.
+ */
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { BoardMove } from '#simulation/puzzles/board-moves.ts';
 import type { BoardState, ForbiddenMove } from '#simulation/simulator/board.ts';
@@ -53,7 +56,7 @@ export function useBoardControls({
   moves = EMPTY,
   forbidden = EMPTY,
   onMove,
-  shown,
+  shown: hintedMoveIndex,
 }: PlayableBoardProps): BoardControls {
   // `of` is the menu's key and `in` is the position it was opened in, so that a new position closes the menu.
   const [menu, setMenu] = useState<{ readonly of: BoardMenuKey; readonly in: BoardState } | null>(null);
@@ -64,26 +67,28 @@ export function useBoardControls({
   );
   const { selected, select } = useChipSelection(chips, moves);
   const getMoveHandles = (index: number | undefined) => moves.find((move) => move.index === index)?.handles ?? [];
-  const open = menu?.in === state ? menu.of : null;
+  const openMenuKey = menu?.in === state ? menu.of : null;
   const setOpenMenu = (menuKey: BoardMenuKey | null): void =>
     setMenu(menuKey === null ? null : { of: menuKey, in: state });
   // Reveal the hinted move's button, by selecting its chip and opening the menu that contains it, if any.
   useLayoutEffect(() => {
-    const [handle] = getMoveHandles(shown);
+    const [handle] = getMoveHandles(hintedMoveIndex);
     if (handle?.on === 'message') {
       const chip = chips.find(({ messages }) => messages.some(({ key }) => key === handle.key));
       if (chip) select(chip.key);
+      // Delivering a visible chip needs no menu. Other moves are in the chip's menu, or else in the collapsed messages'
+      // menu.
       setOpenMenu(chip && handle.kind === 'deliver' ? null : (chip?.key ?? COLLAPSED_MESSAGES_KEY));
     } else if (handle) setOpenMenu(null);
-  }, [shown]);
+  }, [hintedMoveIndex]);
   return {
     isInteractive,
     moves,
     forbidden,
-    shown,
+    shown: hintedMoveIndex,
     chips,
     selected,
-    open,
+    open: openMenuKey,
     makeMove: (index) => {
       setOpenMenu(null);
       onMove?.(index);
@@ -92,11 +97,14 @@ export function useBoardControls({
       select(chipKey);
       setOpenMenu(null);
     },
-    toggle: (menuKey) => setOpenMenu(menuKey === open ? null : menuKey),
+    toggle: (menuKey) => setOpenMenu(menuKey === openMenuKey ? null : menuKey),
   };
 }
 
-/** A tapped chip stays selected until the next move, which may select a newer chip that can be delivered. */
+/**
+ * Tracks the selected chip. A tap selects a chip until `chips` changes. `selectChipAfterMove` then picks one, from the
+ * chips that can be delivered if there are any.
+ */
 function useChipSelection(
   chips: readonly MessageChip[],
   moves: readonly BoardMove[],

@@ -18,8 +18,8 @@ const COLLAPSED_COUNTER_WIDTH_PX = 76;
 const CROWN_SIZE_PX: Point = [18, 12];
 
 /**
- * Returns each chip's box by key. Chips keep their previous positions where possible, so that they don't move just as
- * the player is about to tap.
+ * Returns the box of each chip that fits on the stage, by key, plus the box of the collapsed messages' counter if it's
+ * needed. Chips keep their positions where possible, so that they don't move just as the player is about to tap.
  */
 export function useChipLayout(
   stageSize: StageSize,
@@ -36,6 +36,7 @@ export function useChipLayout(
     // Without a chip, this returns the size of the counter for collapsed messages.
     const sizeOf = (chip?: MessageChip): Point => {
       if (!chip) return [Math.ceil(COLLAPSED_COUNTER_WIDTH_PX * font.scale), height];
+      // 600 and 400 are font weights.
       const labelWidth = measureTextWidth(chip.label, 600, LABEL_FONT_SIZE_PX, font);
       return [
         Math.min(
@@ -51,6 +52,7 @@ export function useChipLayout(
     const obstacles = seats.flatMap((seat, nodeIndex): StageBox[] =>
       state.nodes[nodeIndex]?.summary.isInCharge ? [[getCrownPosition(seat), CROWN_SIZE_PX]] : [],
     );
+    // A chip is stuck if none of its messages can be delivered now.
     const stuckKeys = chips
       .filter(({ messages }) => !messages.some(({ key }) => findDeliveryMove(moves, key)))
       .map(({ key }) => key);

@@ -9,8 +9,10 @@ import type { PageFont } from './measure-text.ts';
 
 interface FactTableInput {
   readonly state: BoardState;
+  /** The state one move earlier, which is used to highlight changes. */
   readonly before?: BoardState | undefined;
   readonly scenery: Scenery;
+  /** The facts to highlight in a finished run's explanation. */
   readonly marks?: BoardMarking | undefined;
 }
 

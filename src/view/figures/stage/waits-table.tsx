@@ -11,15 +11,15 @@ interface WaitsTableProps {
 /** Shows how long the customer at each site waits for each kind of request. */
 export function WaitsTable({ distances: { unit, shortNames, waits = [] }, nodes }: WaitsTableProps): VNode {
   if (waits.length === 0) return <p>Once there’s a leader, you’ll see how long the customer at each site waits.</p>;
-  const longest = Math.max(1, ...waits.flatMap(({ times }) => times));
+  const longestTime = Math.max(1, ...waits.flatMap(({ times }) => times));
   return (
     <table aria-label="How long each customer waits">
       <thead>
         <tr>
           <td>{unit}</td>
-          {nodes.map(({ name }, node) => (
+          {nodes.map(({ name }, nodeIndex) => (
             <th key={name} scope="col">
-              <span aria-hidden="true">{shortNames[node]}</span>
+              <span aria-hidden="true">{shortNames[nodeIndex]}</span>
               <span class="hidden-text">{name}</span>
             </th>
           ))}
@@ -27,7 +27,7 @@ export function WaitsTable({ distances: { unit, shortNames, waits = [] }, nodes 
       </thead>
       <tbody>
         {waits.map((latencies) => (
-          <WaitsRow key={latencies.name} waits={latencies} unit={unit} longest={longest} />
+          <WaitsRow key={latencies.name} waits={latencies} unit={unit} longest={longestTime} />
         ))}
       </tbody>
     </table>
@@ -51,9 +51,9 @@ function WaitsRow({ waits, unit, longest }: WaitsRowProps) {
         {isLowerBound ? ' ≥' : ' take'}
         <BoardTarget label={formatWaitsTarget(waits, unit)} />
       </th>
-      {times.map((time, node) => (
-        <td key={node} data-median={node === median} style={{ '--share': `${(100 * time) / longest}%` }}>
-          {node === median && <small>median </small>}
+      {times.map((time, nodeIndex) => (
+        <td key={nodeIndex} data-median={nodeIndex === median} style={{ '--share': `${(100 * time) / longest}%` }}>
+          {nodeIndex === median && <small>median </small>}
           {time}
         </td>
       ))}

@@ -1,4 +1,7 @@
-/** Builds the buttons below the state strip: the named actions, the machines' other moves, and the faults. */
+/**
+ * Builds a timeline board's action buttons: moves that don't belong to a machine (named actions), the machines' own
+ * moves, and the faults.
+ */
 import type { BoardState, MoveHandle } from '#simulation/simulator/board.ts';
 import type { FaultBudget } from '#simulation/simulator/world.ts';
 import { FAULT_BUTTONS, listHandleFaults, isBoardFault, type BoardFault } from './faults.ts';
@@ -11,13 +14,16 @@ export interface ActionButton extends BoardButton {
 }
 
 export interface ActionButtonConfig {
-  /** The labels of the named actions, in order. */
+  /** The labels of the buttons that come first, in order. */
   readonly actions: readonly string[];
   /** The faults that keep a button even when they aren't currently possible, until their budget runs out. */
   readonly faults: readonly BoardFault[];
 }
 
-/** If `budget` is given, each fault button shows how many uses are left. */
+/**
+ * Returns the buttons in order: those listed in `actions`, the other moves, then one for each kind of fault. If
+ * `budget` is given, each limited fault shows how many uses are left.
+ */
 export function buildActionButtons(
   offer: MoveOffer,
   { actions, faults }: ActionButtonConfig,
@@ -32,6 +38,7 @@ export function buildActionButtons(
     })),
     ...forbidden.map(({ handle, rule }) => ({ label: getActionLabel(handle, state), refusal: rule, isDisabled: true })),
   ].flatMap(({ label, ...button }, position, candidates): ActionButton | [] => {
+    // Number the buttons that have the same label, to keep their keys unique.
     const duplicateCount = candidates.slice(0, position).filter((candidate) => candidate.label === label).length;
     return label === undefined ? [] : { ...button, label, key: `${label} ${duplicateCount}` };
   });

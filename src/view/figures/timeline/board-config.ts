@@ -8,8 +8,11 @@ import type { MoveOffer } from './move-offer.ts';
 import { buildStripLines, type StripConfig } from './strip-lines.ts';
 
 export interface TimelineBoardConfig extends ActionButtonConfig, StripConfig {
-  /** For each machine, the texts that the state strip is expected to show. The strip reserves space for the longest. */
+  /**
+   * For each machine, the distinct texts that its state strip shows in the samples. The strip reserves space for all.
+   */
   readonly longestFacts: readonly (readonly string[])[];
+  /** The initial size of the action grid, which fits the sample with the most buttons. */
   readonly actionColumns: number;
   readonly actionRows: number;
 }

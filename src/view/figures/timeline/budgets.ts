@@ -5,6 +5,7 @@ import type { AnyProtocol } from '#simulation/simulator/protocol.ts';
 import type { FaultBudget, World } from '#simulation/simulator/world.ts';
 import { ALL_BOARD_FAULTS, FAULT_BUTTONS, type BoardFault } from './faults.ts';
 
+/** Returns the remaining budget. `state` must come from a simulated game, whose `picture.kind` is `worlds`. */
 export const getWorldBudget = (state: unknown): FaultBudget => (state as World<AnyProtocol>).budget;
 
 /** Lists the faults that the game's budget allows. Listing only those in the solution would give the solution away. */
@@ -13,7 +14,10 @@ export const listBudgetedFaults = ({ picture }: Game): readonly BoardFault[] =>
     (fault) => picture.kind === 'worlds' && picture.config.budget[FAULT_BUTTONS[fault].budget] > 0,
   );
 
-/** Returns text such as "3 clock ticks, 1 timeout left", or an empty string if neither is limited. */
+/**
+ * Returns text such as "3 clock ticks, 1 timeout left". A kind whose limit is 0 or infinite is left out, so the result
+ * may be empty.
+ */
 export function describeTimersLeft({ picture }: Game, state: unknown): string {
   if (picture.kind !== 'worlds') return '';
   const timeoutNouns = picture.config.protocol.labels.firings ?? ['timeout', 'timeouts'];

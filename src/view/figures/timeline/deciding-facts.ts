@@ -1,4 +1,8 @@
-/** Selects the facts about a machine's state that a timeline shows. */
+/**
+ * Selects the facts about a machine's state that a timeline shows. A machine's state is a list of tags, such as
+ * "leader" and "term 2". The course matches tags with phrases, in which `{n}` is a placeholder, and can combine several
+ * into one fact. See `content/simulations/run-timeline.ts`.
+ */
 import type { ComposedFact, RunTimeline } from '#content/simulations/run-timeline.ts';
 import type { MarkPhrases } from '#view/figures/play/marks.ts';
 import {
@@ -28,6 +32,7 @@ export interface DecidingFact {
 interface FactContext {
   /** The label of the action that the machine has just taken, or of the message that it has just received. */
   readonly causeLabel?: string;
+  /** Phrases that select the tags to flag with `isMarked`. */
   readonly marks?: MarkPhrases;
 }
 
@@ -45,9 +50,9 @@ export function selectDecidingFacts(
   const tags = buildNodeTags(node, undefined, [], marks);
   return facts.flatMap((fact) => {
     const composed: ComposedFact = typeof fact === 'string' ? { when: [fact], says: fact } : fact;
-    const { at, after } = composed;
-    if (at !== undefined && !matchPhrase(node.name, at)) return [];
-    const values = after === undefined ? {} : matchPhrase(causeLabel, after);
+    const { at: machinePhrase, after: causePhrase } = composed;
+    if (machinePhrase !== undefined && !matchPhrase(node.name, machinePhrase)) return [];
+    const values = causePhrase === undefined ? {} : matchPhrase(causeLabel, causePhrase);
     return (values && matchComposedFact(tags, composed, values, tags)) ?? [];
   });
 }
@@ -71,7 +76,10 @@ export function selectStripFacts(
   });
 }
 
-/** Returns the fact if every phrase in `when` matches a tag, with consistent placeholder values. */
+/**
+ * Returns the fact if every phrase in `when` matches a tag, with consistent placeholder values. Each phrase takes the
+ * last tag that it matches.
+ */
 function matchComposedFact(
   candidateTags: readonly NodeTag[],
   { when, says, after }: ComposedFact,
@@ -111,5 +119,5 @@ export function getDrawnFactLabel({ label, tags }: DecidingFact): string {
 
 export const isRoleFact = ({ tags }: DecidingFact): boolean => tags.some(({ kind }) => kind === 'role');
 
-/** Whether a fact only reports an initial or empty value, such as "voted for nobody". */
+/** Whether a fact's label ends in an initial or empty value, as in "voted for nobody" or "term 0". */
 export const isEmptyFact = ({ label }: DecidingFact): boolean => /\b(nothing|nobody|none|empty|0)$/.test(label);

@@ -1,8 +1,8 @@
 import type { Story, StoryEvent } from './story.ts';
 
 /**
- * Describes a timeline for screen readers, with one sentence for the initial state and one for each move and its
- * effects.
+ * Describes a timeline for screen readers, with one sentence for each move and its effects. A sentence about the
+ * initial state comes first, if there's anything to say about it.
  */
 export function describeStory({ names, zones = [], events, moves }: Story): readonly string[] {
   const zonePhrases = zones.flatMap((zone, node) => (zone ? `${names[node]} is in ${zone}` : []));
@@ -30,6 +30,7 @@ function describeEffect(event: StoryEvent, names: readonly string[]): string | u
   return event.waiting.map(({ noun, to }) => `${noun} has not reached ${names[to]}`).join('; ');
 }
 
+/** An important event, which the timeline names at its top edge once the event has scrolled out of view. */
 export interface TurningPoint {
   readonly label: string;
   /** The event's vertical position on the canvas. */
@@ -37,8 +38,8 @@ export interface TurningPoint {
 }
 
 /**
- * Finds the events that a reader would lose track of once they scroll out of view, oldest first. These are the
- * highlighted facts, and the erasures and notes, which no machine's state shows.
+ * Finds the events that a reader would lose track of once they scroll out of view, oldest first: highlighted facts,
+ * facts erased by a crash, and notes other than dividers.
  */
 export const findTurningPoints = ({ events, names }: Story, eventYs: readonly number[]): readonly TurningPoint[] =>
   events.flatMap((event, index) => {

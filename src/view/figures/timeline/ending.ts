@@ -10,11 +10,13 @@ import { createFactEvent, type StoryEventOf, type Story, type StoryEvent } from 
 export interface StoryEnding {
   /** The final board, with only the messages that explain the ending. */
   readonly state: BoardState;
+  /** Phrases that select the facts to highlight, and whether those facts show a failure or what prevented one. */
   readonly marks: BoardMarking;
   /** Phrases that select the events to highlight. If any of them match, they're used instead of `marks`. */
   readonly highlights?: readonly string[] | undefined;
 }
 
+/** Returns the story with its in-flight messages relabelled for the ending, and its deciding events highlighted. */
 export function applyStoryEnding(
   story: Story,
   { state, marks, highlights = [] }: StoryEnding,
@@ -24,6 +26,7 @@ export function applyStoryEnding(
     event.kind === 'sending' ? finaliseSending(event, story, state, options) : event,
   );
   const tone = marks.meaning === 'broken' ? 'bad' : 'good';
+  // Each phrase selects the latest event that it matches, or -1 if there's none.
   const highlightedIndexes = highlights.map((phrase) =>
     events.findLastIndex((event) => matchesHighlightPhrase(event, story.names, phrase)),
   );
@@ -52,6 +55,7 @@ export function applyStoryEnding(
 
 const HIGHLIGHTABLE_KINDS: ReadonlySet<StoryEvent['kind']> = new Set(['fact', 'lapse', 'erasure', 'action']);
 
+/** Whether a phrase such as "B: accepts {value}" matches the event's machine and label. */
 export const matchesHighlightPhrase = (event: StoryEvent, names: readonly string[], phrase: string): boolean =>
   HIGHLIGHTABLE_KINDS.has(event.kind) &&
   'node' in event &&
@@ -61,8 +65,8 @@ const toHighlightedPill = (event: StoryEvent, tone: 'good' | 'bad'): StoryEvent 
   'node' in event ? { hasCrown: false, ...event, kind: 'fact', tone } : event;
 
 /**
- * Finds where to insert a fact that no move has changed. It goes before the last message its node sent, which it
- * explains. If the node sent nothing, it goes at the end, before any closing notes.
+ * Returns the index at which to insert a fact that was never drawn. The fact goes before the last message that its node
+ * sent, because it explains that message. If the node sent nothing, it goes at the end, before any closing notes.
  */
 function findFactInsertionIndex(events: readonly StoryEvent[], node: number): number {
   const lastSendingIndex = events.findLastIndex((event) => event.kind === 'sending' && event.node === node);
@@ -80,6 +84,7 @@ function finaliseSending(
   state: BoardState,
   options: TimelineOptions,
 ): StoryEvent {
+  // A message that was sent by the last move hasn't had a chance to arrive, so it doesn't count as missed.
   const isMissed = isMissedMessage(sending, options) && sending.move < story.moves.length;
   const waiting = sending.waiting.filter(
     ({ key }) => isMissed || state.messages.some((message) => message.key === key),
@@ -87,6 +92,7 @@ function finaliseSending(
   const receivers = formatList(waiting.map(({ to }) => story.names[to] ?? ''));
   const destination = story.lanes.length > 2 ? ` to ${receivers}` : '';
   const withLabel = (label: string): StoryEvent => ({ ...sending, waiting, label });
+  // This is also true if nothing is waiting, but then the label isn't drawn.
   if (waiting.every(({ from, to }) => isCutBetween(state, from, to))) {
     return withLabel(`“${sending.label}” can’t reach ${receivers}`);
   }

@@ -27,8 +27,8 @@ export const describeErasedFacts = (before: NodeFactsSnapshot, after: NodeFactsS
 
 /**
  * Returns labels for the facts that stopped being true without a crash. Readers assume that the last facts on a lane
- * are still current, so an ended fact needs a label unless a new fact replaces it. Losing leadership or a lock always
- * gets a label.
+ * are still current, so ended facts need labels unless the move also adds a new fact. Losing leadership or a lock
+ * always gets a label.
  */
 export function describeLapsedFacts(before: NodeFactsSnapshot, after: NodeFactsSnapshot): readonly string[] {
   const { isClient, summary } = after.machine;

@@ -3,6 +3,7 @@
  */
 import type { MoveHandle } from '#simulation/simulator/board.ts';
 
+/** For each fault: its key in `FaultBudget`, its button's label, and the prompt to pick a target. */
 export const FAULT_BUTTONS = {
   drop: { budget: 'drops', label: 'Drop a message', question: 'Drop which message?' },
   duplicate: { budget: 'duplicates', label: 'Duplicate a message', question: 'Duplicate which message?' },

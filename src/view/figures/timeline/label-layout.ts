@@ -7,6 +7,7 @@ import { pillSize } from '#view/figures/pictures/pill-size.ts';
 import { wrapLabel, clampToCanvas, estimateLabelWidth, drawTextLines } from '#view/figures/pictures/sketch.ts';
 import type { EventBox, TimelineSheet } from './timeline-sheet.ts';
 
+/** A label that has been wrapped and positioned horizontally, but doesn't have a y position yet. */
 export interface TimelineLabel extends EventBox {
   /** Draws the label for an event at the vertical position `y`. */
   readonly drawAt: (y: number, tone?: SceneNote['tone']) => void;
@@ -50,6 +51,7 @@ export const getFullSpan = ({ width, gutter }: TimelineSheet): HorizontalSpan =>
   width - CANVAS_MARGIN,
 ];
 
+/** Wraps the text and positions it as close to `x` as its span allows. */
 export function layOutLabel(
   sheet: TimelineSheet,
   text: string,
@@ -109,7 +111,10 @@ export function layOutPill(sheet: TimelineSheet, label: string, node: number, sp
   };
 }
 
-/** How much wider a pill is than its text depends on the text, so this reduces the wrap width until the pill fits. */
+/**
+ * Inserts line breaks until the pill fits in `maxWidth`, if it can. A pill's width can't be derived from the wrap
+ * width, so this tries narrower and narrower ones.
+ */
 function wrapToFitPill(label: string, maxWidth: number): string {
   let text = label;
   for (let wrapWidth = maxWidth; wrapWidth > 0 && pillSize(text)[0] > maxWidth; wrapWidth -= 6) {
@@ -127,8 +132,8 @@ function wrapKeepingNumbers(text: string, maxWidth: number): readonly string[] {
 }
 
 /**
- * Returns the centre nearest to `x` that keeps a label inside the span. A single word that's wider than the span
- * overflows on both sides, as far as the canvas allows.
+ * Returns the centre nearest to `x` that keeps a label inside the span. A label that's wider than the span overflows on
+ * both sides, as far as the canvas allows.
  */
 function clampCentreToSpan(
   { width }: TimelineSheet,

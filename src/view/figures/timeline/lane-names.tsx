@@ -4,7 +4,10 @@ import { Crown } from '#view/ui/drawing/shapes.tsx';
 import type { Story } from './story.ts';
 import styles from './timeline.module.css';
 
-/** The lanes' headings. They're outside the canvas, so that they stay visible while it scrolls. */
+/**
+ * The lanes' headings. They're outside the canvas, so that they stay visible while it scrolls. With more than five
+ * lanes, a name that has a word of eight or more characters gets `data-long`, which shrinks it.
+ */
 export function LaneNames({ story }: { readonly story: Story }): VNode {
   const { lanes, names, crowned, timeAxis } = story;
   return (
@@ -26,12 +29,13 @@ export function LaneNames({ story }: { readonly story: Story }): VNode {
 
 /** Draws one bracket below each run of adjacent lanes that are in the same zone. */
 function renderZoneBrackets({ lanes, zones = [] }: Story): readonly VNode[] {
+  // The extra `undefined` ends the last zone.
   const zoneByLane = [...lanes.map((node) => zones[node]), undefined];
-  return zoneByLane.flatMap((zone, start) => {
-    if (zone === undefined || zone === zoneByLane[start - 1]) return [];
-    const end = zoneByLane.findIndex((laneZone, lane) => lane > start && laneZone !== zone);
+  return zoneByLane.flatMap((zone, startLane) => {
+    if (zone === undefined || zone === zoneByLane[startLane - 1]) return [];
+    const endLane = zoneByLane.findIndex((laneZone, lane) => lane > startLane && laneZone !== zone);
     return (
-      <small key={start} style={{ gridColumn: `${start + 1} / ${end + 1}` }}>
+      <small key={startLane} style={{ gridColumn: `${startLane + 1} / ${endLane + 1}` }}>
         {zone}
       </small>
     );

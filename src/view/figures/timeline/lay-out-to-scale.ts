@@ -26,13 +26,13 @@ const TOP_MARGIN = 24;
 const HEIGHT_PER_INSTANT = 17;
 const MIN_TICK_SPACING = 34;
 /**
- * A crowded story is stretched by each factor in turn, until every label is within `MAX_LABEL_DISTANCE` of its event.
+ * A crowded story is stretched by the first of these factors that passes `isReadable`, or else by `MAX_STRETCH_FACTOR`.
  */
 const STRETCH_FACTORS = [1, 1.2, 1.4, 1.6, 1.8, 2, 2.4];
 const MAX_STRETCH_FACTOR = 3;
 const MAX_LABEL_DISTANCE = 16;
 
-/** Returns a function that lays out the first events of the story. It always uses the scale of the full story. */
+/** Returns a function that lays out the events that are visible so far, always on the scale of the full story. */
 export function createScaledLayout(story: Story, width: number): (visibleEvents: readonly StoryEvent[]) => StoryLayout {
   const times = [...new Set(story.events.map(({ at = 0 }) => at))];
   const startTime = times[0] ?? 0;
@@ -66,12 +66,16 @@ type TimeScale = (time: number | undefined) => number;
 function isReadable({ areas }: TimelineSheet, timeToY: TimeScale): boolean {
   const events = [...areas.keys()];
   return [...areas].every(([event, { y, up, down }]) => {
-    const end = events.findLast(({ move }) => move === event.move) ?? event;
-    if ('lasts' in event) return end === event || y + down <= timeToY(end.at);
-    return y + down >= timeToY(event.at) - MAX_LABEL_DISTANCE && y - up <= timeToY(end.at) + MAX_LABEL_DISTANCE;
+    // The last event of the same move, such as an interval's end or a message's arrival.
+    const lastEvent = events.findLast(({ move }) => move === event.move) ?? event;
+    if ('lasts' in event) return lastEvent === event || y + down <= timeToY(lastEvent.at);
+    return y + down >= timeToY(event.at) - MAX_LABEL_DISTANCE && y - up <= timeToY(lastEvent.at) + MAX_LABEL_DISTANCE;
   });
 }
 
+/**
+ * Draws `visibleEvents` on a new sheet. Hidden messages still reserve their space, so that labels stay clear of them.
+ */
 function drawToScale(
   story: Story,
   visibleEvents: readonly StoryEvent[],
@@ -94,7 +98,7 @@ function drawToScale(
     label.drawAt(y, 'strong');
     recordEventArea(sheet, event, y, [label]);
   }
-  // Only link events still share a row. Every other event is placed on its own.
+  // Only link events (cuts and heals) share a row here. Every other event is placed on its own.
   for (const row of groupStoryRows(visibleEvents).flatMap((sharedRow) =>
     'other' in sharedRow[0] ? [sharedRow] : sharedRow.map((event): StoryRow => [event]),
   )) {
@@ -109,8 +113,9 @@ function drawToScale(
 }
 
 /**
- * Draws a row as close to `y` as possible. If its label has to move, a dot marks the event's exact time. The label of
- * an event that causes a message moves up, out of that message's way, and other labels move down.
+ * Draws a row as close to `y` as possible. The label of an event that causes a message moves up, out of that message's
+ * way, if there's space nearby. Other labels move down. If the label of a clock reading or a momentary fact has moved,
+ * a dot marks its exact time.
  */
 function drawRowNearTime(
   sheet: TimelineSheet,
@@ -120,25 +125,28 @@ function drawRowNearTime(
   occupiedAreas: EventArea[],
 ): void {
   const [event] = row;
-  const lasts = event.kind === 'fact' && event.lasts;
+  const durationShape = event.kind === 'fact' && event.lasts;
   const simultaneousEvents = story.events.filter(
     (candidate) => 'node' in candidate && 'node' in event && candidate.node === event.node && candidate.at === event.at,
   );
   const isCause =
-    !lasts && simultaneousEvents[0] === event && simultaneousEvents.some(({ kind }) => kind === 'sending');
+    !durationShape && simultaneousEvents[0] === event && simultaneousEvents.some(({ kind }) => kind === 'sending');
   const place = (boxes: readonly EventBox[]): number => {
     const yAbove = isCause ? findFreeY(boxes, y, -1, occupiedAreas) : -Infinity;
-    const minY = lasts && lasts !== 'box' ? y + maxOrZero(boxes.map(({ up }) => up)) + 5 : y;
+    // A bar's label goes below the top of the bar, rather than being centred on it.
+    const minY = durationShape && durationShape !== 'box' ? y + maxOrZero(boxes.map(({ up }) => up)) + 5 : y;
     const freeY = yAbove > y - 3 * MAX_LABEL_DISTANCE ? yAbove : findFreeY(boxes, minY, 1, occupiedAreas);
     occupiedAreas.push(...boxes.map((box) => ({ ...box, y: freeY })));
     return freeY;
   };
+  // Override the sheet's top-to-bottom placement with a search around `y`.
   drawEventRow({ ...sheet, place }, row, story);
-  if (!lasts && (event.kind === 'tick' || event.kind === 'fact') && sheet.areas.get(event)?.y !== y) {
+  if (!durationShape && (event.kind === 'tick' || event.kind === 'fact') && sheet.areas.get(event)?.y !== y) {
     sheet.sketch.bars.push({ at: [sheet.xOf(event.node) - 3.5, y - 3.5], size: [7, 7] });
   }
 }
 
+/** A message's slanted line, from its sending to its outcome. */
 interface MessageLine {
   /** The event at the end of the line. */
   readonly transit: TransitEvent;
@@ -220,7 +228,10 @@ function placeMessageLabel(
   return { ...label, y };
 }
 
-/** Draws the time axis, with ticks at round times that are as close together as is still legible. */
+/**
+ * Draws the time axis, with ticks at 1, 2 or 5 times a power of ten, as close together as is still legible. Ticks are
+ * counted in the displayed `unit`, of which `perStep` make one unit of the story's time.
+ */
 function drawTicks(
   { sketch, shapes, gutter, width, bottom }: TimelineSheet,
   { timeAxis }: Story,
@@ -230,12 +241,13 @@ function drawTicks(
   const minInterval = Math.max((MIN_TICK_SPACING * perStep) / (timeToY(1) - timeToY(0)), unit === 'units' ? 1 : 0);
   const powerOfTen = 10 ** Math.floor(Math.log10(minInterval));
   const interval = ([1, 2, 5].find((digit) => digit * powerOfTen >= minInterval) ?? 10) * powerOfTen;
-  for (let time = 0; timeToY(time / perStep) <= bottom() - 2; time += interval) {
-    const y = timeToY(time / perStep);
+  for (let tickValue = 0; timeToY(tickValue / perStep) <= bottom() - 2; tickValue += interval) {
+    const y = timeToY(tickValue / perStep);
+    // Skip a tick whose label would be cut off at the top.
     if (y < 7) continue;
     drawTextLines(
       sketch,
-      [`${Number(time.toPrecision(6))}${unit === 'units' ? '' : ` ${unit}`}`],
+      [`${Number(tickValue.toPrecision(6))}${unit === 'units' ? '' : ` ${unit}`}`],
       [4, y - 7],
       undefined,
       'start',

@@ -14,12 +14,14 @@ export interface LabelledMessage {
 /** The sender's and receiver's names fit on one line of a button if they have at most this many characters in total. */
 const MAX_COMBINED_NAME_LENGTH = 6;
 
-export function labelMessages(state: BoardState, timeline: RunTimeline): readonly LabelledMessage[] {
+/** Returns a button label for each in-flight message, in the course's wording where possible. */
+export function labelMessages(state: BoardState, timelineOptions: RunTimeline): readonly LabelledMessage[] {
   const labelledMessages = state.messages.map((message) => {
     const distinctLabel = getDistinctMessageLabel([message], state.messages);
     return {
       message,
-      label: (distinctLabel === message.brief && rewordLabel(distinctLabel, timeline)) || distinctLabel,
+      // Keep the original label if it has extra words to tell messages apart, or if the course hides it with ''.
+      label: (distinctLabel === message.brief && rewordLabel(distinctLabel, timelineOptions)) || distinctLabel,
     };
   });
   return labelledMessages.map(({ message, label }) => {
@@ -30,8 +32,8 @@ export function labelMessages(state: BoardState, timeline: RunTimeline): readonl
 }
 
 /**
- * Describes a message's route, unless there are only two lanes and it's obvious. With long names, a phone only has
- * space for one end. That's the sender, unless it sent the same message to several receivers. `sameLabelMessages`
+ * Returns "A to B", "from A" or "to B", or '' if there are only two lanes and the route is obvious. With long names, a
+ * phone only has space for one end, so both are named only if that's needed to tell messages apart. `sameLabelMessages`
  * includes the message itself.
  */
 function describeRoute(

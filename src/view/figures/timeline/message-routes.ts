@@ -1,10 +1,11 @@
 /**
- * Chooses how each message in a run is drawn:
+ * Chooses how each message in a timed run is drawn:
  *
  * - `level`: a horizontal arrow at the point where the message was sent. It's the easiest to read, but it's only used
  * if nothing relevant happens while the message is in flight.
  * - `held`: a line that runs down beside the sender's lane and crosses over later.
- * - `slanted`: a straight line from the send time to the arrival time.
+ * - `slanted`: a straight line from the send time to the arrival time, for a run with a time axis or two messages that
+ * cross.
  */
 import type { TransitEvent, StoryEvent } from './story.ts';
 
@@ -12,7 +13,10 @@ export type TimedEvent = StoryEvent & { readonly at: number };
 
 type TimedTransit = TransitEvent & TimedEvent;
 
-/** Expects the events in time order. The messages of a broadcast are merged into a single `sending` event. */
+/**
+ * Sets each message's `route`, and moves `level` arrows up to follow their `sending` event. A broadcast's `sending`
+ * events, which share an ID, are merged into one. Expects the events in time order.
+ */
 export function assignMessageRoutes(events: readonly TimedEvent[], isToScale: boolean): readonly StoryEvent[] {
   const routedEvents: TimedEvent[] = [];
   for (const event of events) {
@@ -34,9 +38,12 @@ const FAULT_KINDS: ReadonlySet<StoryEvent['kind']> = new Set(['crash', 'pause', 
  * Whether something relevant happens while the message is in flight, so that a `level` arrow would show the wrong
  * order.
  */
-function needsHeldRoute({ kind, sending, from, node }: TimedTransit, earlierEvents: readonly TimedEvent[]): boolean {
+function needsHeldRoute(
+  { kind, sending: sendingId, from: sender, node: receiver }: TimedTransit,
+  earlierEvents: readonly TimedEvent[],
+): boolean {
   if (kind === 'flight') return false;
-  const [sendEvent, ...eventsInBetween] = earlierEvents.slice(findSendingIndex(earlierEvents, sending)) as [
+  const [sendEvent, ...eventsInBetween] = earlierEvents.slice(findSendingIndex(earlierEvents, sendingId)) as [
     TimedEvent,
     ...TimedEvent[],
   ];
@@ -45,16 +52,25 @@ function needsHeldRoute({ kind, sending, from, node }: TimedTransit, earlierEven
   const wasSentLater = (transit: TransitEvent): boolean =>
     (earlierEvents[findSendingIndex(earlierEvents, transit.sending)]?.at ?? 0) > sendEvent.at;
   return eventsInBetween.some((event) => {
-    if (FAULT_KINDS.has(event.kind)) return involvesLane(event, node) || involvesLane(event, from);
+    // A fault or recovery at either end always matters. Nothing else matters to a lost message, and other messages that
+    // are lost or still in flight never matter.
+    if (FAULT_KINDS.has(event.kind)) return involvesLane(event, receiver) || involvesLane(event, sender);
     if (kind === 'loss' || event.kind === 'loss' || event.kind === 'flight') return false;
-    if (event.kind === 'arrival') return event.node === node || (event.node !== from && wasSentLater(event));
+    // Another arrival matters if it's at the receiver, or if a message that was sent later reaches a third machine
+    // first.
+    if (event.kind === 'arrival') return event.node === receiver || (event.node !== sender && wasSentLater(event));
+    // Anything else matters at the receiver. At the sender, it only matters if it happens later and isn't another send.
     return (
-      involvesLane(event, node) || (event.kind !== 'sending' && involvesLane(event, from) && event.at > sendEvent.at)
+      involvesLane(event, receiver) ||
+      (event.kind !== 'sending' && involvesLane(event, sender) && event.at > sendEvent.at)
     );
   });
 }
 
-/** Delivered messages are sorted first, so that a broadcast's shared label only says "lost" if all its messages are. */
+/**
+ * Returns where to insert a `level` arrow after its `sending` event. Arrivals go first and losses last, so that a
+ * broadcast's shared label only says "lost" if all its messages are.
+ */
 function findBroadcastInsertionIndex(transit: TransitEvent, events: readonly StoryEvent[]): number {
   const rank = ({ kind }: TransitEvent): number => ['arrival', 'flight', 'loss'].indexOf(kind);
   const precedingTransits = events.filter(

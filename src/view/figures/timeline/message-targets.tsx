@@ -22,7 +22,10 @@ function toWidthFraction(clientX: number, target: Element): number {
   return (clientX - left) / width;
 }
 
-/** Renders an invisible tap area for each message, and an overlay that fades the envelopes that can't be tapped. */
+/**
+ * Renders an invisible tap area for each message, and an overlay that fades the envelopes that can't be tapped. The
+ * second click of a double tap (`detail` of 2) is ignored.
+ */
 export function MessageTargets({ messages, onTap, canTap }: MessageTargetsProps): VNode {
   const overlayPaths = messages
     .filter(({ keys }) => !keys.some(canTap))

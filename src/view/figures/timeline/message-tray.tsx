@@ -10,6 +10,7 @@ import { preventNameBreaks } from './name-breaks.ts';
 interface MessageTrayProps {
   readonly buttons: readonly SlottedButton<TrayButton>[];
   readonly rows: number;
+  /** The node indexes, from left to right. */
   readonly lanes: readonly number[];
   /** The fault that's waiting for a target, if any. */
   readonly fault: BoardFault | undefined;
@@ -30,7 +31,7 @@ const Envelope = (): VNode => (
 /**
  * The buttons at the bottom of the lanes. Slots are numbered from the bottom, so adding a row doesn't move any button.
  */
-export function MessageTray({ buttons, rows, lanes, fault, shown, onPress }: MessageTrayProps): VNode {
+export function MessageTray({ buttons, rows, lanes, fault, shown: hintedMoveIndex, onPress }: MessageTrayProps): VNode {
   return (
     <div
       class={styles.rows}
@@ -54,7 +55,7 @@ export function MessageTray({ buttons, rows, lanes, fault, shown, onPress }: Mes
             data-kind={button.kind}
             data-lane={button.group}
             data-idle={button.isIdle}
-            data-shown={shown !== undefined && button.index === shown}
+            data-shown={hintedMoveIndex !== undefined && button.index === hintedMoveIndex}
             data-makes={button.index}
             data-off={button.index === undefined}
             // Ignore double taps here, because the app's guard only loads on a page's first tap, which may be this one.

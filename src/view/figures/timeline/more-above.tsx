@@ -5,17 +5,20 @@ import type { TurningPoint } from './describe-story.ts';
 import styles from './timeline.module.css';
 
 interface ScrollMarkersProps {
+  /**
+   * A ref to the element that contains the markers. `ScrollMarkers` sets it, and `MoreAboveHint` observes its children.
+   */
   readonly markers: RefObject<HTMLElement | null>;
   readonly turningPoints: readonly TurningPoint[];
 }
 
 /**
  * Invisible markers at the top of the canvas and at each turning point. This must be the last child of the timeline's
- * scroll container.
+ * scroll container, which is a reversed column, so that the markers are positioned from the top.
  */
-export function ScrollMarkers({ markers, turningPoints }: ScrollMarkersProps) {
+export function ScrollMarkers({ markers: containerRef, turningPoints }: ScrollMarkersProps) {
   return (
-    <span class={styles.markers} ref={markers}>
+    <span class={styles.markers} ref={containerRef}>
       {getMarkerYs(turningPoints).map((y, index) => (
         <span key={index} style={{ '--y': `${y}` }} />
       ))}
@@ -24,11 +27,11 @@ export function ScrollMarkers({ markers, turningPoints }: ScrollMarkersProps) {
 }
 
 /**
- * Overlays the top edge of the scroll container while the start of the story is out of view. It only names a turning
- * point that has also scrolled out of view, because the name would otherwise appear above earlier events.
+ * Overlays the top edge of the scroll container while the start of the story is out of view. It names the latest
+ * turning point that has scrolled out of view. Naming a visible one would show it out of order.
  */
-export function MoreAboveHint({ markers, turningPoints }: ScrollMarkersProps) {
-  const hiddenYs = useYsAboveView(markers, getMarkerYs(turningPoints));
+export function MoreAboveHint({ markers: containerRef, turningPoints }: ScrollMarkersProps) {
+  const hiddenYs = useYsAboveView(containerRef, getMarkerYs(turningPoints));
   const latestHiddenPoint = turningPoints.findLast(({ y }) => hiddenYs.includes(y));
   return (
     hiddenYs.length > 0 && (
@@ -44,22 +47,25 @@ const getMarkerYs = (turningPoints: readonly TurningPoint[]): readonly number[] 
   ...turningPoints.map(({ y }) => y),
 ];
 
-/** The huge bottom margin means that only markers above the scroll container count as out of view. */
+/**
+ * A marker only counts as out of view once it's over 4 px above the container. The huge bottom margin means that
+ * markers below the container never count.
+ */
 const ROOT_MARGIN = '4px 4px 100000px';
 
 /** Returns the entries of `markerYs` whose markers have scrolled out of the top of the container. */
-function useYsAboveView(markers: ScrollMarkersProps['markers'], markerYs: readonly number[]): readonly number[] {
+function useYsAboveView(containerRef: ScrollMarkersProps['markers'], markerYs: readonly number[]): readonly number[] {
   const [hiddenYs, setHiddenYs] = useState<readonly number[]>([]);
   useEffect(() => {
-    if (!markers.current) return undefined;
-    const elements = [...markers.current.children];
-    const isAboveByElement = new Map<Element | undefined, boolean>();
+    if (!containerRef.current) return undefined;
+    const elements = [...containerRef.current.children];
+    const isScrolledPastByMarker = new Map<Element | undefined, boolean>();
     const observer = new IntersectionObserver(
       (entries) => {
-        for (const { target, isIntersecting } of entries) isAboveByElement.set(target, !isIntersecting);
-        setHiddenYs(markerYs.filter((_, index) => isAboveByElement.get(elements[index])));
+        for (const { target, isIntersecting } of entries) isScrolledPastByMarker.set(target, !isIntersecting);
+        setHiddenYs(markerYs.filter((_, index) => isScrolledPastByMarker.get(elements[index])));
       },
-      { root: markers.current.parentElement, rootMargin: ROOT_MARGIN },
+      { root: containerRef.current.parentElement, rootMargin: ROOT_MARGIN },
     );
     for (const element of elements) observer.observe(element);
     return () => observer.disconnect();

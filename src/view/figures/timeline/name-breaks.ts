@@ -1,6 +1,7 @@
 /**
- * Prevents line breaks inside names such as "Client 2" or "db-0", which narrow lanes would otherwise often split. It
- * uses no-break spaces and word joiners.
+ * Prevents line breaks inside short names, which narrow lanes would otherwise often split. In order, the patterns
+ * protect "x = 1", then "Client 2", "node B" or "write (", then "db-0". `\u00A0` is a no-break space, and `\u2060` is a
+ * word joiner.
  */
 export const preventNameBreaks = (text: string): string =>
   text

@@ -16,10 +16,16 @@ export interface ReplayTimelineProps extends Omit<TimelineProps, 'story'> {
 }
 
 /** A read-only timeline of a run. The story is only rebuilt when `replay` changes. */
-export function ReplayTimeline({ game, replay, telling, ending, ...timelineProps }: ReplayTimelineProps) {
+export function ReplayTimeline({
+  game,
+  replay,
+  telling: timelineOptions,
+  ending,
+  ...timelineProps
+}: ReplayTimelineProps) {
   const story = useMemo(() => {
-    const fullStory = buildStory(game, replay, telling);
-    return ending ? applyStoryEnding(fullStory, ending, telling) : addReceiversToLabels(fullStory);
+    const fullStory = buildStory(game, replay, timelineOptions);
+    return ending ? applyStoryEnding(fullStory, ending, timelineOptions) : addReceiversToLabels(fullStory);
   }, [replay]);
   return <Timeline story={story} {...timelineProps} />;
 }

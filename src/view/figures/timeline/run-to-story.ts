@@ -25,6 +25,7 @@ const STATUS_EVENTS = {
  * Builds the story of the first `visibleCount` events. Later events only determine which messages are still in flight.
  */
 export function runToStory(fullRun: Run, visibleCount = fullRun.events.length, spots: readonly Spot[] = []): Story {
+  // The time of the last visible event, or `Infinity` once all events are visible.
   const now = visibleCount < fullRun.events.length ? (fullRun.events[visibleCount - 1]?.at ?? 0) : Infinity;
   const run = { ...fullRun, events: getVisibleEvents(fullRun, visibleCount, now) };
   const rankedEvents = [
@@ -48,18 +49,19 @@ export function runToStory(fullRun: Run, visibleCount = fullRun.events.length, s
 }
 
 /**
- * Marks a message as still in flight if a hidden event comes before its arrival, because that may change its effect.
+ * Returns the first `visibleCount` events. A message is marked as still in flight if something that's not yet shown
+ * could change its effect: a hidden event, or the end of an interval at its receiver, before it arrives.
  */
 function getVisibleEvents({ events }: Run, visibleCount: number, now: number): RunEvent[] {
   const visibleEvents = events.slice(0, visibleCount);
   const hiddenEvents = events.slice(visibleCount);
   const openIntervals = visibleEvents.filter((event): event is Interval => 'until' in event && event.until > now);
-  return visibleEvents.map((message) => {
-    if (message.kind !== 'message' || message.isLost) return message;
+  return visibleEvents.map((visibleEvent) => {
+    if (visibleEvent.kind !== 'message' || visibleEvent.isLost) return visibleEvent;
     const isUnderWay =
-      hiddenEvents.some((event) => startsBeforeArrival(event, message)) ||
-      openIntervals.some((event) => endsBeforeArrival(event, message));
-    return isUnderWay ? { ...message, isUnderWay } : message;
+      hiddenEvents.some((event) => startsBeforeArrival(event, visibleEvent)) ||
+      openIntervals.some((event) => endsBeforeArrival(event, visibleEvent));
+    return isUnderWay ? { ...visibleEvent, isUnderWay } : visibleEvent;
   });
 }
 
@@ -74,17 +76,21 @@ const endsBeforeArrival = (interval: Interval, { to, arrives }: Message): boolea
 const getLaneIndex = ({ nodes }: Run, id: string): number => nodes.findIndex((node) => node.id === id);
 
 /**
- * Orders events that happen at the same time, lowest rank first: a recovery or heal that lets a message through, then
- * the message's arrival, then its effects. An operation starts before its request is sent.
+ * Orders events that happen at the same time, lowest rank first. An event's default rank is its move number, which
+ * counts from 1, so zero and negative ranks come before those.
  */
 function getTieBreakRank(event: TimedEvent, run: Run): number {
   const { events } = run;
   const { kind, move, at } = event;
+  // A recovery or heal comes first, to let a message through, unless it has to stay in order with a simultaneous fault.
   if (kind === 'recovery' || kind === 'heal') return events.some((runEvent) => isFaultAt(runEvent, at)) ? move : -2;
+  // A message's outcome comes before its effects, and answer spots come last.
   if ('sending' in event) return -1;
   if (kind === 'spot') return events.length + 2;
+  // The first move that sends a message at this time, or one past the last move if there's none.
   const firstSendingMove =
     events.findIndex((runEvent) => runEvent.kind === 'message' && runEvent.at === at) + 1 || events.length + 1;
+  // Intervals start and end just before that message is sent, except that in an operation history, ends come first.
   if (kind === 'end') return isOperationHistory(run) ? 0 : firstSendingMove - 0.25;
   return event.kind === 'fact' && event.lasts ? Math.min(move, firstSendingMove - 0.5) : move;
 }
@@ -92,6 +98,7 @@ function getTieBreakRank(event: TimedEvent, run: Run): number {
 const isFaultAt = ({ kind, at }: RunEvent, time: number): boolean =>
   at === time && ['crash', 'pause', 'cut'].includes(kind);
 
+/** Converts one run event. A message, or an interval that has ended by `now`, also gets an event for its end. */
 function toStoryEvents(event: RunEvent, move: number, run: Run, now: number): readonly TimedEvent[] {
   const { at } = event;
   if (event.kind === 'message') return toMessageEvents(event, move, run);
@@ -133,7 +140,10 @@ function toMessageEvents(message: Message, move: number, run: Run): readonly Tim
   ];
 }
 
-/** Every interval has an `until`, even if it outlasts the run, so it has only ended if the run continues that long. */
+/**
+ * Whether to draw an interval's end. Every interval has an `until`, even if it outlasts the run, so its end is normally
+ * only drawn if the run continues that long. Spans in an operation history or on a time axis are the exception.
+ */
 function hasEnded({ kind, until }: Interval, run: Run, now: number): boolean {
   if (until > now) return false;
   if (kind === 'span' && (isOperationHistory(run) || run.timeAxis)) return true;
@@ -145,8 +155,8 @@ function hasEnded({ kind, until }: Interval, run: Run, now: number): boolean {
 }
 
 /**
- * Whether the run is a plain history of operations: it has no messages, and nothing else happens on a lane during an
- * operation. The operations are then drawn as boxes.
+ * Whether the run is a plain history of operations, which are then drawn as boxes. It may only have local events and
+ * spans without `isInCharge`, and nothing else may happen on a lane during a span.
  */
 const isOperationHistory = ({ events }: Run): boolean =>
   events.every((event) => {

@@ -1,8 +1,8 @@
 export type SlottedButton<Button> = Button & { readonly slot: number };
 
 /**
- * Assigns slots so that buttons don't move between renders. Each button keeps its slot from `previousButtons`, and a
- * new button takes the first free slot in its group.
+ * Assigns numbered slots so that buttons don't move between renders. A button keeps its slot from `previousButtons`
+ * where possible, and a new button takes the first free slot. Each group has its own slots, counting from 0.
  */
 export function assignButtonSlots<Button extends { readonly key: string; readonly group?: number }>(
   buttons: readonly Button[],

@@ -15,7 +15,7 @@ interface StateStripProps {
 }
 
 /** The strip below the lanes that shows each machine's current state. Screen readers get all of the machine's facts. */
-export function StateStrip({ state, before, lanes, setting }: StateStripProps): VNode {
+export function StateStrip({ state, before, lanes, setting: config }: StateStripProps): VNode {
   return (
     <div class={styles.present} role="group" aria-label="Now">
       {lanes.map((nodeIndex) => {
@@ -29,13 +29,13 @@ export function StateStrip({ state, before, lanes, setting }: StateStripProps): 
             </p>
             <strong aria-hidden="true">{node.name}</strong>
             <div aria-hidden="true">
-              {buildStripLines(node, before?.nodes[nodeIndex], setting).map(({ text, kind, isNew }, index) => (
+              {buildStripLines(node, before?.nodes[nodeIndex], config).map(({ text, kind, isNew }, index) => (
                 <p key={index} data-tag={kind} data-new={isNew}>
                   {text}
                 </p>
               ))}
             </div>
-            {setting.longestFacts?.[nodeIndex]?.map((text) => (
+            {config.longestFacts?.[nodeIndex]?.map((text) => (
               <i key={text} aria-hidden="true" data-room={text} />
             ))}
           </div>
@@ -45,10 +45,13 @@ export function StateStrip({ state, before, lanes, setting }: StateStripProps): 
   );
 }
 
-/** A variant of `StateStrip` for when the machines don't fit side by side. Machines in the same state share a row. */
-export function StateStripRows({ state, before, lanes, setting }: StateStripProps): VNode {
+/**
+ * A variant of `StateStrip` for when the machines don't fit side by side. Machines with the same lines share a row, and
+ * those with no lines are left out.
+ */
+export function StateStripRows({ state, before, lanes, setting: config }: StateStripProps): VNode {
   const getLines = (nodeIndex: number): readonly StripLine[] =>
-    buildStripLines(state.nodes[nodeIndex] as BoardNode, before?.nodes[nodeIndex], setting);
+    buildStripLines(state.nodes[nodeIndex] as BoardNode, before?.nodes[nodeIndex], config);
   const rows = groupBy(lanes, (nodeIndex) =>
     getLines(nodeIndex)
       .map(({ text }) => text)
@@ -57,14 +60,14 @@ export function StateStripRows({ state, before, lanes, setting }: StateStripProp
   return (
     <div class={styles.present} role="group" aria-label="Now" data-rows>
       {[...rows].map(
-        ([key, machines]) =>
-          key && (
-            <p key={key}>
-              <strong>{machines.map((nodeIndex) => state.nodes[nodeIndex]?.name).join(', ')}</strong>{' '}
-              {getLines(machines[0] as number).map(({ text, kind }, index, lines) => (
+        ([rowText, nodeIndexes]) =>
+          rowText && (
+            <p key={rowText}>
+              <strong>{nodeIndexes.map((nodeIndex) => state.nodes[nodeIndex]?.name).join(', ')}</strong>{' '}
+              {getLines(nodeIndexes[0] as number).map(({ text, kind }, index, lines) => (
                 <Fragment key={index}>
                   {index > 0 && (lines[index - 1]?.kind === 'heading' ? ' ' : ' · ')}
-                  <span data-tag={kind} data-new={machines.some((nodeIndex) => getLines(nodeIndex)[index]?.isNew)}>
+                  <span data-tag={kind} data-new={nodeIndexes.some((nodeIndex) => getLines(nodeIndex)[index]?.isNew)}>
                     {text}
                   </span>
                 </Fragment>

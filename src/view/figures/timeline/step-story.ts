@@ -18,6 +18,7 @@ export interface TimelineStepPlay extends StepPlay {
   readonly setting: TimelineBoardConfig;
 }
 
+/** Builds the board's config, using the positions along the step's solution to decide what to show and reserve. */
 export function buildStepBoardConfig(play: StepPlay): TimelineBoardConfig {
   const { game, ask, start } = play;
   const solution = getSolutionMoveIndexes(ask);
@@ -39,17 +40,17 @@ export function buildStepBoardConfig(play: StepPlay): TimelineBoardConfig {
  * in flight.
  */
 export function buildStepStory(play: TimelineStepPlay, learnerMoves: MovePath, state: BoardState): Story {
-  const { game, start, setting, isGoal } = play;
-  const { telling } = setting;
+  const { game, start: openingMoves, setting: config, isGoal } = play;
+  const { telling: timelineOptions } = config;
   const replay = replayStepMoves(play, learnerMoves);
-  const fullStory = buildStory(game, replay, telling);
+  const fullStory = buildStory(game, replay, timelineOptions);
   // The opening moves drop messages to clear the board. Those losses aren't part of the lesson, so hide them.
   const events = fullStory.events.filter(
-    (event) => event.kind !== 'loss' || event.move > start.length || isMissedMessage(event, telling),
+    (event) => event.kind !== 'loss' || event.move > openingMoves.length || isMissedMessage(event, timelineOptions),
   );
   if (!isGoal(replay.states.at(-1))) {
     const visibleEvents = events.map((event) =>
-      isMissedMessage(event, telling) ? event : filterWaitingMessages(event, state),
+      isMissedMessage(event, timelineOptions) ? event : filterWaitingMessages(event, state),
     );
     const fullBoard = game.board(replay.states.at(-1));
     return {
@@ -59,13 +60,14 @@ export function buildStepStory(play: TimelineStepPlay, learnerMoves: MovePath, s
       ),
     };
   }
+  // The goal is reached, so highlight the last move's facts and keep only the `missed` messages in flight.
   const highlightedEvents = events.map((event): StoryEvent =>
     event.kind === 'fact' && event.move === fullStory.moves.length ? { ...event, tone: 'strong' } : event,
   );
   return applyStoryEnding(
     { ...fullStory, events: highlightedEvents },
     { state: { ...state, messages: [] }, marks: { pieces: [], meaning: 'safe' } },
-    telling,
+    timelineOptions,
   );
 }
 
@@ -80,8 +82,8 @@ function addUnavailableReason(event: StoryEvent, visibleBoard: BoardState, fullB
 }
 
 /**
- * Uses the step's `shows` or `hides` if it has one. Otherwise, hides everything except the facts that the solution
- * changes, or except the roles if it changes none.
+ * Uses the step's `shows` or `hides` if it has one. Otherwise, only the facts that the solution changes are shown, or
+ * only the roles if it changes none.
  */
 function getHiddenFacts(game: Game, { shows, hides }: StepActionOf<'move'>, states: readonly unknown[]): HiddenFacts {
   if (shows) return { allBut: shows };

@@ -16,11 +16,11 @@ interface FactGroup {
 }
 
 const CROWN = { halfWidth: 9, height: 14 };
-/** In a timed run, the limit on how far a fact's label extends from its lane is never less than this. */
+/** In a timed run, a fact's label may extend 80% of the way to the next lane, or this far if that's more. */
 const MIN_LABEL_REACH = 80;
 const CELL = { height: 18, padding: 10, gap: 2 };
 
-/** Draws simultaneous facts side by side. A fact that doesn't fit beside its neighbour goes directly below it. */
+/** Draws simultaneous facts side by side. A fact that would overlap its neighbour goes in a lower tier (line). */
 export function drawFacts(sheet: TimelineSheet, facts: readonly Fact[], minStep?: number): void {
   const tiers: FactGroup[][] = [];
   for (const group of layOutFactGroups(sheet, facts)) {
@@ -56,12 +56,15 @@ function drawFactGroup(sheet: TimelineSheet, { facts, label, boxes }: FactGroup,
   }
 }
 
-/** Lays out a row's labels. Identical facts on adjacent lanes share one pill if each would be wider than a lane. */
+/**
+ * Lays out a row's labels. Identical plain facts on adjacent lanes share one pill if each would be wider than a lane.
+ */
 function layOutFactGroups(sheet: TimelineSheet, row: readonly Fact[]): readonly FactGroup[] {
   const { xOf, laneSpacing } = sheet;
   const groups: Fact[][] = [];
   for (const fact of row.toSorted((a, b) => xOf(a.node) - xOf(b.node))) {
     const previous = groups.at(-1)?.at(-1);
+    // Less than 1.5 lane spacings apart means that the lanes are adjacent.
     const isRepeat =
       previous?.label === fact.label &&
       previous.tone === fact.tone &&
@@ -88,8 +91,8 @@ function layOutFactGroups(sheet: TimelineSheet, row: readonly Fact[]): readonly 
 }
 
 /**
- * A fact can extend halfway to the other facts in its row. In a timed run it also stays clear of the adjacent lanes,
- * where it would look like a shared pill.
+ * Returns the horizontal range that a fact's label can use, which ends halfway to the other facts in its row. In a
+ * timed run it also stays clear of the adjacent lanes, where it would look like a shared pill.
  */
 function getSpanInRow(sheet: TimelineSheet, { node, at }: Fact, row: readonly Fact[]): HorizontalSpan {
   const { xOf, laneSpacing } = sheet;

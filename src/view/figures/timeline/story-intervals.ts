@@ -49,6 +49,7 @@ export function drawIntervals(
 }
 
 function isEndOfInterval(laterEvent: StoryEvent, startEvent: StoryEvent): boolean {
+  // A game's role has an `untilMove`, but also ends early when its machine gets another lasting fact.
   const isReplacedByNewRole =
     laterEvent.kind === 'fact' && laterEvent.lasts && 'untilMove' in startEvent && laterEvent.node === startEvent.node;
   if (isReplacedByNewRole) return true;
@@ -57,12 +58,14 @@ function isEndOfInterval(laterEvent: StoryEvent, startEvent: StoryEvent): boolea
       ? laterEvent.kind === 'end' && laterEvent.move === startEvent.move
       : laterEvent.move >= startEvent.untilMove && laterEvent.kind !== 'sending';
   }
+  // That leaves cuts, which end when the same link heals, and outages, which end when the machine recovers or crashes.
   if (startEvent.kind === 'note' || laterEvent.kind === 'note' || laterEvent.node !== startEvent.node) return false;
   return startEvent.kind === 'cut'
     ? laterEvent.kind === 'heal' && laterEvent.other === startEvent.other
     : laterEvent.kind === 'recovery' || laterEvent.kind === 'crash';
 }
 
+/** Draws a crash or pause as a dashed section of the machine's lane. A crash also starts with a cross. */
 function drawOutage(
   { sketch, shapes, xOf }: TimelineSheet,
   { event, top, bottom }: Interval<StoryEventOf<'crash' | 'pause'>>,
@@ -107,8 +110,9 @@ function drawBars({ shapes, areas, xOf }: TimelineSheet, intervals: readonly Int
 }
 
 /**
- * Only shades the gaps between adjacent lanes, so that two machines on the same side never look separated. Any other
- * cut gets a strip next to each end, unless it already crosses a shaded gap.
+ * Shades each cut link for as long as it's cut. A cut between adjacent lanes fills the gap between them. Doing that for
+ * a longer link would make the machines in between look separated, so it gets a narrow strip at each end instead,
+ * unless it crosses a gap that's shaded for its whole duration.
  */
 function drawPartitions(
   { shapes, xOf, laneSpacing }: TimelineSheet,

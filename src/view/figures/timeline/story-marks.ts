@@ -9,6 +9,7 @@ export type LinkEvent = StoryEventOf<'cut' | 'heal'>;
 
 export const SPOT_RADIUS = 9;
 
+/** Draws a note in the centre, with a faint line across the canvas on each side. */
 export function drawNote(sheet: TimelineSheet, note: StoryEventOf<'note'>): void {
   const { sketch, width } = sheet;
   const labelLayout = layOutLabel(sheet, note.label, { x: width / 2, span: getFullSpan(sheet), maxWidth: width - 20 });
@@ -20,6 +21,7 @@ export function drawNote(sheet: TimelineSheet, note: StoryEventOf<'note'>): void
   );
 }
 
+/** Draws the label of an event on one lane. An outage's or recovery's label goes beside the lane if it fits. */
 export function drawAction(
   sheet: TimelineSheet,
   action: Exclude<StoryEvent, { kind: 'note' }>,
@@ -29,6 +31,7 @@ export function drawAction(
   const { width, laneSpacing } = sheet;
   const x = sheet.xOf(node);
   const isOutage = kind === 'crash' || kind === 'pause';
+  // Side labels point towards the centre of the canvas: -1 is left, and 1 is right.
   const side = x > width / 2 + 1 ? -1 : 1;
   const labelLayout =
     (isOutage || kind === 'recovery' ? layOutSideLabel(sheet, label, node, side * 11) : undefined) ??
@@ -44,11 +47,12 @@ export function drawAction(
 
 /** Draws links being cut or restored. All the links of one partition share a label. */
 export function drawLinkEvents(sheet: TimelineSheet, links: StoryRow<LinkEvent>, { names, lanes }: Story): void {
-  const [{ kind, node, other, label, words: partitionLabel }] = links;
-  const isInGap = !partitionLabel && links.length === 1 && Math.abs(lanes.indexOf(node) - lanes.indexOf(other)) === 1;
-  const x = (sheet.xOf(node) + sheet.xOf(other)) / 2;
+  const [{ kind, node, other: otherNode, label, words: partitionLabel }] = links;
+  const isInGap =
+    !partitionLabel && links.length === 1 && Math.abs(lanes.indexOf(node) - lanes.indexOf(otherNode)) === 1;
+  const x = (sheet.xOf(node) + sheet.xOf(otherNode)) / 2;
   const labelLayout = isInGap
-    ? layOutLabel(sheet, label, { x, span: getLaneSpan(sheet, node, other), isAbove: true })
+    ? layOutLabel(sheet, label, { x, span: getLaneSpan(sheet, node, otherNode), isAbove: true })
     : layOutLabel(sheet, partitionLabel ?? describeLinkEvents(links, names), {
         x,
         span: getFullSpan(sheet),
@@ -68,6 +72,7 @@ function describeLinkEvents(links: StoryRow<LinkEvent>, names: readonly string[]
   const formatNames = (nodes: readonly number[]): string => formatList(nodes.map((node) => names[node] ?? ''));
   const findPeers = (end: number): readonly number[] =>
     links.flatMap(({ node, other }) => [node, other].filter((peer) => peer !== end && (node === end || other === end)));
+  // If the links join every node of one group to every node of another, each end's peers are the opposite group.
   const [smallerSide = [], largerSide = []] = [findPeers(firstLink.other), findPeers(firstLink.node)].toSorted(
     (a, b) => a.length - b.length,
   );
@@ -78,6 +83,7 @@ function describeLinkEvents(links: StoryRow<LinkEvent>, names: readonly string[]
     return `${firstLink.label} between ${links.map(({ node, other }) => formatNames([node, other])).join(', ')}`;
   }
   const [state, preposition] = firstLink.kind === 'cut' ? ['cut off', 'from'] : ['reconnected', 'to'];
+  // There's no need to name the other side if one machine is separated from all the others.
   const otherSideText =
     smallerSide.length === 1 && largerSide.length === names.length - 1
       ? ''

@@ -3,7 +3,10 @@ import type { TransitEvent, Story, StoryEvent } from './story.ts';
 
 export type StoryRow<Event = StoryEvent> = readonly [Event, ...Event[]];
 
-/** Simultaneous events share a row, because staggering them would suggest an order. */
+/**
+ * Groups consecutive events that are drawn together: simultaneous facts on different lanes, a broadcast's messages, or
+ * a partition's links. Staggering them would suggest an order.
+ */
 export function groupStoryRows(events: readonly StoryEvent[]): readonly StoryRow[] {
   const rows: [StoryEvent, ...StoryEvent[]][] = [];
   for (const event of events) {
@@ -14,6 +17,7 @@ export function groupStoryRows(events: readonly StoryEvent[]): readonly StoryRow
   return rows;
 }
 
+/** A timed run's events are simultaneous if they have the same time, and a game's if they have the same move. */
 export const isSimultaneous = (a: StoryEvent, b: StoryEvent): boolean =>
   a.at === undefined ? a.move === b.move : a.at === b.at;
 
@@ -26,7 +30,8 @@ function canShareRow(a: StoryEvent, b: StoryEvent): boolean {
       (a.route === 'level' || (a.kind === 'flight' && b.kind === 'flight'))
     );
   }
-  // The simulator cuts one link at a time, so a partition's cuts can have slightly different times.
+  // The simulator cuts one link at a time, so a partition's cuts can be up to 2 time units apart. A game's events have
+  // no time, so `NaN` keeps them in separate rows.
   return 'other' in a && a.kind === b.kind && Math.abs((a.at ?? NaN) - (b.at ?? NaN)) <= 2;
 }
 
@@ -37,6 +42,7 @@ function canShareRow(a: StoryEvent, b: StoryEvent): boolean {
 export function getEventsUpToMove({ events, moves }: Story, moveCount: number): readonly StoryEvent[] {
   if (moveCount >= moves.length) return events;
   const rows = groupStoryRows(events);
+  // Ends, heals and delayed arrivals are drawn below the start of their move, and spots don't belong to a move.
   const isStartOfMove = (event: StoryEvent): boolean =>
     'sending' in event ? event.route === 'level' : !['end', 'heal', 'spot'].includes(event.kind);
   const lastPlayedRow = rows.findLastIndex((row) =>

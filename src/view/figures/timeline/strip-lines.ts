@@ -27,6 +27,7 @@ interface StripFact {
 
 const MAX_STRIP_FACTS = 3;
 
+/** Returns a machine's lines for the strip below its lane. `before` is the machine one move earlier. */
 export function buildStripLines(
   node: BoardNode,
   before: BoardNode | undefined,
@@ -47,12 +48,14 @@ export function buildStripLines(
   ];
 }
 
+/** Returns the machine's problems plus the course's `strip` entries, or by default the tags that aren't hidden. */
 function getStripFacts(node: BoardNode, { strip, hides = [] }: TimelineOptions): readonly StripFact[] {
   const allTags = buildNodeTags(node, undefined, [], []);
   if (strip) {
     return [
       ...allTags.filter(({ kind }) => kind === 'trouble').map(tagToStripFact),
       ...selectStripFacts(node, allTags, strip)
+        // An entry without tags is the course's fallback text, which only applies to a running machine.
         .filter(({ tags }) => tags.length > 0 || node.status === 'up')
         .slice(0, MAX_STRIP_FACTS)
         .map(({ label, tags }) => ({

@@ -1,4 +1,7 @@
-/** Tracks a timeline's canvas while it's filled from top to bottom. Lengths are in canvas units. */
+/**
+ * A `TimelineSheet` collects a timeline's shapes and tracks the free space while it's filled from top to bottom.
+ * Lengths are in canvas units.
+ */
 import type { Point } from '#content/figures/drawing.ts';
 import type { SceneNote } from '#content/figures/scene.ts';
 import { createSketch, maxOrZero, type Sketch } from '#view/figures/pictures/sketch.ts';
@@ -12,11 +15,15 @@ export interface EventBox {
   readonly down: number;
 }
 
+/** An `EventBox` whose event has been placed at `y`. */
 export interface EventArea extends EventBox {
   readonly y: number;
 }
 
-/** A kind of rectangle that only timelines have. A `gap` hides part of a lane, and a `rule` is a time axis gridline. */
+/**
+ * A rectangle that only timelines have. A `gap` hides part of a lane, a `rule` is a time axis gridline, `committed` is
+ * a committed log cell, and `highlight` shades the last move.
+ */
 export interface TimelineShape {
   readonly kind: 'partition' | 'rule' | 'bar' | 'gap' | 'box' | 'committed' | 'pill' | 'highlight';
   /** The top left corner. */
@@ -64,6 +71,7 @@ export function createTimelineSheet(
   const laneSpacing = (width - gutter) / lanes.length;
   const occupiedAreas = [{ left: 0, right: width, bottom: TOP_MARGIN }];
   let y = 0;
+  // Returns the highest y position at which the box is below everything within 3 units of it horizontally.
   const findFirstFreeY = ({ left, right, up }: EventBox): number =>
     up +
     maxOrZero(
@@ -79,6 +87,7 @@ export function createTimelineSheet(
     laneSpacing,
     xOf: (node) => gutter + (lanes.indexOf(node) + 0.5) * laneSpacing,
     place: (boxes, minStep = DEFAULT_MIN_STEP) => {
+      // A `minStep` of 0 stays 0, so that the event can have the same y position as the previous one.
       y = Math.max(y + (minStep && minStep + spacing), ...boxes.map((box) => findFirstFreeY(box) + spacing));
       occupiedAreas.push(...boxes.map(({ left, right, down }) => ({ left, right, bottom: y + down })));
       return y;
@@ -88,6 +97,7 @@ export function createTimelineSheet(
   };
 }
 
+/** Reserves space for the event's boxes, records its area, and returns its y position. */
 export function placeEvent(
   sheet: TimelineSheet,
   event: StoryEvent,
@@ -99,6 +109,7 @@ export function placeEvent(
   return y;
 }
 
+/** Records the bounding box of the event's boxes, without reserving any space. */
 export function recordEventArea(
   { areas }: TimelineSheet,
   event: StoryEvent,

@@ -20,20 +20,20 @@ export interface TrayButton extends BoardButton {
  */
 export const buildTrayButtons = (
   offer: MoveOffer,
-  timeline: RunTimeline,
+  timelineOptions: RunTimeline,
   fault?: BoardFault,
 ): readonly TrayButton[] => [
   ...(fault ? buildMachineTargets(offer, fault) : []),
-  ...buildMessageButtons(offer, timeline, fault),
+  ...buildMessageButtons(offer, timelineOptions, fault),
 ];
 
 function buildMessageButtons(
   { state, moves, forbidden = [] }: MoveOffer,
-  timeline: RunTimeline,
+  timelineOptions: RunTimeline,
   fault?: BoardFault,
 ): readonly TrayButton[] {
   const moveKind = fault ?? 'deliver';
-  return labelMessages(state, timeline).flatMap(({ message, label, detail }): TrayButton | [] => {
+  return labelMessages(state, timelineOptions).flatMap(({ message, label, detail }): TrayButton | [] => {
     const { key, to, isIdle } = message;
     const index = listMoveChoices(moves, key).find(({ kind }) => kind === moveKind)?.index;
     const rule = filterForbiddenMoves(forbidden, key).find(
@@ -47,13 +47,15 @@ function buildMessageButtons(
 
 /**
  * Messages that were sent in both directions have an envelope on each side of the sender. Returns the keys of those on
- * the tapped side. `xFraction` is the tap's position as a fraction of the canvas width.
+ * the tapped side, or all keys if that side has none. `xFraction` is the tap's position as a fraction of the canvas
+ * width.
  */
 export function findTappedMessageKeys(
   messages: readonly BoardMessage[],
   lanes: readonly number[],
   xFraction: number,
 ): readonly string[] {
+  // The tap's position in lanes, where 0 is the first lane's line and 1 is the second's.
   const tappedLanePosition = xFraction * lanes.length - 0.5;
   const messagesOnTappedSide = messages.filter(
     ({ from, to }) => (lanes.indexOf(to) - lanes.indexOf(from)) * (tappedLanePosition - lanes.indexOf(from)) > 0,
@@ -62,21 +64,21 @@ export function findTappedMessageKeys(
 }
 
 /**
- * Builds a button for each machine that the fault can hit. A link only gets one at its first end, which names both
- * ends.
+ * Builds a button for each machine or link that the fault can hit. A link's button goes in the lane of its first end,
+ * and names both ends.
  */
 function buildMachineTargets({ state, moves, forbidden = [] }: MoveOffer, fault: BoardFault): readonly TrayButton[] {
-  const options = [
+  const candidates = [
     ...moves.map(({ index, handles: [handle] }) => ({ handle, index, refusal: undefined })),
     ...forbidden.map(({ handle, rule }) => ({ handle, index: undefined, refusal: rule })),
   ];
-  return options.flatMap(({ handle, ...option }): TrayButton | [] => {
+  return candidates.flatMap(({ handle, ...candidate }): TrayButton | [] => {
     if (handle?.on !== 'node' || handle.kind !== fault) return [];
     const { node, verb } = handle;
     const name = state.nodes[node]?.name;
     const [action = verb, otherEnd] = verb.split(' to ');
     const buttonText =
       fault === 'cut' ? { label: action, detail: `${name} to ${otherEnd}` } : { label: `${verb} ${name}` };
-    return { ...option, ...buttonText, key: `${node} ${verb}`, group: node, kind: 'machine' };
+    return { ...candidate, ...buttonText, key: `${node} ${verb}`, group: node, kind: 'machine' };
   });
 }

@@ -20,7 +20,7 @@ import { TryIt } from './try-it.tsx';
 
 interface InlineRecordProps {
   readonly block: Extract<Block, { kind: 'record' }>;
-  /** The records, if they were loaded with the page. */
+  /** The records, if they were loaded with the page. Otherwise, this component loads them. */
   readonly loaded: RecordPages | null | undefined;
   /** Shown if the record can't be loaded. */
   readonly ifMissing: ComponentChildren;
@@ -35,6 +35,7 @@ export function InlineRecord(props: InlineRecordProps): VNode | null {
   useEffect(() => {
     if (!pages) void content.records().catch(nullIfUnavailable).then(setPages);
   }, []);
+  // `undefined` means that the records are loading, and `null` that they're unavailable.
   if (pages === undefined) return null;
   const record = pages?.records.find(({ id }) => id === props.block.id);
   return record ? <RecordFigure {...props} record={record} /> : <>{props.ifMissing}</>;
@@ -44,6 +45,7 @@ function RecordFigure(props: InlineRecordProps & { readonly record: RecordPage }
   const { record, block, isAnswered, question } = props;
   const run = useMemo(() => recordToRun(record), [record]);
   const title = block.ask?.title ?? record.title;
+  // Until the block's question is answered, the run stops early and everything that gives away its ending is hidden.
   const stopsAt = isAnswered ? undefined : block.ask?.shownBefore;
   const summary = <Prose as="p" class="read" text={record.summary} />;
   return (

@@ -19,6 +19,7 @@ export function recordToRun({ steps, messages = [] }: Pick<RecordedRun, 'steps' 
     event !== undefined && event in EVENT_KIND_BY_SIGNAL ? [who] : [],
   );
   const servers = [...new Set([...signalledServers, ...messages.flatMap(({ from, to }) => [from, to])])].toSorted();
+  // The steps that involve these servers, and all messages, in the order they happened.
   const entries = [
     ...steps
       .filter(({ who, at = '' }) => servers.includes(who) || servers.includes(at))
@@ -40,6 +41,7 @@ const EVENT_KIND_BY_SIGNAL: Readonly<Record<string, 'crash' | 'pause' | 'resume'
 /** Converts a step, which is either a client's command to a server or something that happened to a server. */
 function stepToRunEvent({ who, at: server = who, command, event = '' }: RecordedStep, at: number): RunEvent {
   if (command !== undefined) {
+    // Shorten the label by removing the program's name and two common options.
     const label = command.replace(/^etcdctl /, '').replaceAll(/ --(command-timeout|print-value-only)\S*/g, '');
     return { kind: 'local', at, node: server, label, text: `${capitalise(who)} sends \`${command}\` to ${server}.` };
   }

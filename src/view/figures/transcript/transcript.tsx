@@ -5,8 +5,9 @@ import { TranscriptStep } from './transcript-step.tsx';
 
 interface TranscriptProps {
   readonly steps: readonly RecordedStep[];
-  /** The range of steps to show, if a question interrupts the transcript. */
+  /** The index of the first step to show. A question can split a transcript into two ranges. */
   readonly from?: number;
+  /** The index after the last step to show. */
   readonly until?: number | undefined;
 }
 

@@ -5,9 +5,9 @@ import { type AnswerOption, OptionRow, OptionText } from './option-row.tsx';
 
 interface AnswerButtonsProps {
   readonly options: readonly AnswerOption[];
-  /** `undefined` once the question no longer accepts answers. */
+  /** Called on a tap or a digit key. `undefined` once the question no longer accepts answers. */
   readonly onTap: ((id: string) => void) | undefined;
-  /** The ID of the question's element, for pages with several questions. */
+  /** The ID of the question's text. It replaces the label "Your answer", so that several groups can be told apart. */
   readonly labelledBy?: string;
 }
 

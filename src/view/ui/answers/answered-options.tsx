@@ -5,6 +5,7 @@ import { type AnswerOption, OptionRow, OptionText } from './option-row.tsx';
 
 interface AnsweredOptionsProps {
   readonly options: readonly AnswerOption[];
+  /** The IDs of the options that the learner chose. */
   readonly chosen: readonly string[];
   /** The IDs of the correct options. */
   readonly right: readonly string[];
@@ -15,15 +16,21 @@ interface AnsweredOptionsProps {
 }
 
 /** Shows the options after the question is answered: which were chosen, which are correct, and why. */
-export function AnsweredOptions({ options, chosen, right, chosenNote, labelledBy }: AnsweredOptionsProps): VNode {
+export function AnsweredOptions({
+  options,
+  chosen: chosenIds,
+  right: correctIds,
+  chosenNote,
+  labelledBy,
+}: AnsweredOptionsProps): VNode {
   return (
     <ul class={styles.rows} aria-labelledby={labelledBy}>
       {options.map(({ id, text, why }) => (
         <AnsweredRow
           key={id}
           {...{ text, why }}
-          isRight={right.includes(id) || (chosen.includes(id) ? false : undefined)}
-          note={chosen.includes(id) && chosenNote}
+          isRight={correctIds.includes(id) || (chosenIds.includes(id) ? false : undefined)}
+          note={chosenIds.includes(id) && chosenNote}
         />
       ))}
     </ul>

@@ -4,7 +4,7 @@ import type { AnswerOption } from './option-row.tsx';
 
 interface AnsweredStepsProps {
   readonly steps: readonly AnswerOption[];
-  /** The order that the learner chose. */
+  /** The step IDs in the order that the learner chose. */
   readonly order: readonly string[];
   /** The step IDs in the correct order. */
   readonly right: readonly string[];
@@ -14,11 +14,11 @@ interface AnsweredStepsProps {
  * Shows the steps in the correct order, and says where the learner put the misplaced ones. Those don't get a cross,
  * because this list shows them in their correct position.
  */
-export function AnsweredSteps({ steps, order, right }: AnsweredStepsProps) {
+export function AnsweredSteps({ steps, order: chosenOrder, right: correctOrder }: AnsweredStepsProps) {
   return (
     <ol class={styles.rows}>
-      {right.map((id, index) => {
-        const chosenIndex = order.indexOf(id);
+      {correctOrder.map((id, index) => {
+        const chosenIndex = chosenOrder.indexOf(id);
         const isCorrect = chosenIndex === index;
         const step = steps.find((candidate) => candidate.id === id);
         return (

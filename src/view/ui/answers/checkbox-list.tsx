@@ -7,7 +7,7 @@ interface CheckboxListProps extends ChoiceGroupProps {
   readonly count: number;
 }
 
-/** A multiple-choice list that allows several selections. Its hint says how many options to choose. */
+/** A "select all that apply" list. Until it's answered, its hint says how many options to choose. */
 export function CheckboxList({ chosen, onChoose, count, ...rest }: CheckboxListProps) {
   const hint = rest.right === undefined && formatSelectionHint(count, chosen);
   return (

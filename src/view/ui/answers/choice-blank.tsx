@@ -8,6 +8,7 @@ interface BlankProps {
   /** The blank's number, if the sentence has several blanks. */
   readonly number?: number | undefined;
   readonly options: readonly { readonly id: string; readonly text: string }[];
+  /** The ID of the chosen option, or `null` while the blank is empty. */
   readonly chosen: string | null;
 }
 
@@ -17,9 +18,9 @@ interface FilledBlankProps extends BlankProps {
 }
 
 /** A blank in a sentence, showing the option that was chosen for it. */
-export function FilledBlank({ number, options, chosen, right }: FilledBlankProps) {
+export function FilledBlank({ number, options, chosen, right: correctId }: FilledBlankProps) {
   const getOptionText = (id: string | null) => options.find((option) => option.id === id)?.text;
-  if (right === undefined) {
+  if (correctId === undefined) {
     return (
       <span class={classNames(blankStyles.gap, chosen === null && blankStyles.empty)}>
         {chosen === null && <span class="hidden-text">blank{number !== undefined && WORD_SEPARATOR}</span>}
@@ -28,7 +29,7 @@ export function FilledBlank({ number, options, chosen, right }: FilledBlankProps
       </span>
     );
   }
-  const isCorrect = chosen === right;
+  const isCorrect = chosen === correctId;
   return (
     <span class={isCorrect ? blankStyles.right : blankStyles.wrong}>
       {!isCorrect && chosen !== null && (
@@ -37,7 +38,7 @@ export function FilledBlank({ number, options, chosen, right }: FilledBlankProps
           <del>{getOptionText(chosen)}</del> <span class="hidden-text">. Correct: </span>
         </>
       )}
-      <ins>{getOptionText(right)}</ins>
+      <ins>{getOptionText(correctId)}</ins>
       <Icon name={isCorrect ? 'check' : 'cross'} />
     </span>
   );

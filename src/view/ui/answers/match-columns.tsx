@@ -14,7 +14,7 @@ interface MatchColumnsProps {
 }
 
 /**
- * The number of colour and line style combinations. Pairs get different ones, so that crossing lines can be told apart.
+ * The number of colour and line style combinations. Pairs take them in turn, so that crossing lines can be told apart.
  */
 const PAIR_STYLE_COUNT = 5;
 
@@ -23,6 +23,7 @@ const SIDE_LABELS = { left: 'Items to match', right: 'Possible matches' } as con
 /** Two columns of cards. Tapping a card on each side joins them with a line, and unpairs their previous partners. */
 export function MatchColumns({ cards, matches, onMatch }: MatchColumnsProps) {
   const baseId = useId();
+  // The card that's waiting for a partner. At most one side is set.
   const [selection, setSelection] = useState<Partial<Record<Side, string>>>({});
   const currentPairs = Object.entries(matches).map(([left, right]) => ({ left, right }));
   const getElementId = (side: Side, id: string) => `${baseId}-${side}-${id}`;

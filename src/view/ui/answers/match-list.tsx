@@ -29,7 +29,7 @@ interface MatchListProps extends QuestionGroupProps {
 export function MatchList({
   pairs,
   spares = [],
-  offered,
+  offered: rightColumnIds,
   matches,
   onMatch,
   isAnswered = false,
@@ -38,7 +38,7 @@ export function MatchList({
   const getRightSide = (chosenId: string) => [...pairs, ...spares].find(({ id }) => id === chosenId)?.right ?? '';
   if (!isAnswered) {
     const left = pairs.map((pair) => ({ id: pair.id, text: pair.left }));
-    const right = offered.map((id) => ({ id, text: getRightSide(id) }));
+    const right = rightColumnIds.map((id) => ({ id, text: getRightSide(id) }));
     return (
       <QuestionGroup {...groupProps} hint="Tap a card, and then its match on the other side.">
         <MatchColumns cards={{ left, right }} matches={matches} onMatch={onMatch} />
@@ -66,23 +66,24 @@ export function MatchList({
 
 interface AnsweredPairProps {
   readonly pair: MatchPair;
+  /** The ID of the right-hand side that the learner chose. `undefined` for a spare or an unmatched pair. */
   readonly chosen: string | undefined;
   /** Returns the right-hand side of the pair or spare with this ID. */
   readonly getRightSide: (id: string) => ComponentChildren;
 }
 
 /** Shows the learner's choice if it was wrong, followed by the correct answer and its explanation. */
-function AnsweredPair({ pair, chosen, getRightSide }: AnsweredPairProps) {
+function AnsweredPair({ pair, chosen: chosenId, getRightSide }: AnsweredPairProps) {
   const id = useId();
   const correctOption = { id: pair.id, text: pair.right, why: pair.why };
-  const isWrong = chosen !== undefined && chosen !== pair.id;
+  const isWrong = chosenId !== undefined && chosenId !== pair.id;
   return (
     <li class={classNames('stack', styles.answeredPair)}>
       <b id={id}>{pair.left}</b>
       <AnsweredOptions
         labelledBy={id}
-        options={isWrong ? [{ id: chosen, text: getRightSide(chosen) }, correctOption] : [correctOption]}
-        chosen={[chosen ?? '']}
+        options={isWrong ? [{ id: chosenId, text: getRightSide(chosenId) }, correctOption] : [correctOption]}
+        chosen={[chosenId ?? '']}
         right={[pair.id]}
       />
     </li>

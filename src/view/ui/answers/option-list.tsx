@@ -35,12 +35,13 @@ interface ChoiceGroupInputProps extends ChoiceGroupProps {
   readonly onChoose: (id: string) => void;
 }
 
+/** Renders radio buttons or checkboxes, and replaces them with the marked options once `right` is set. */
 export function ChoiceGroup({
   type,
   options,
   chosen,
   onChoose,
-  right,
+  right: correctIds,
   hasDigitShortcuts,
   onSubmit,
   ...groupProps
@@ -50,12 +51,12 @@ export function ChoiceGroup({
     ...(hasDigitShortcuts && createDigitShortcuts(options, ({ id }) => onChoose(id))),
     ...(onSubmit && { Enter: onSubmit }),
   };
-  useShortcuts(right ? {} : shortcuts);
+  useShortcuts(correctIds ? {} : shortcuts);
   return (
     <QuestionGroup {...groupProps}>
-      {right ? (
+      {correctIds ? (
         <CollapsibleOptions
-          {...{ options, chosen, right }}
+          {...{ options, chosen, right: correctIds }}
           chosenNote={type === 'checkbox' ? 'You chose this.' : undefined}
         />
       ) : (

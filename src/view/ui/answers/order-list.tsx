@@ -11,8 +11,9 @@ import { QuestionGroup, type QuestionGroupProps } from './question-group.tsx';
 import { preventScrollWhileDragging, useRowDrag } from './use-row-drag.ts';
 
 interface OrderListProps extends QuestionGroupProps {
-  /** The steps in any order. `order` lists their IDs as the learner has arranged them. */
+  /** The steps to arrange. Their position in this array doesn't matter. */
   readonly steps: readonly AnswerOption[];
+  /** The step IDs, as the learner has arranged them. */
   readonly order: readonly string[];
   readonly onReorder: (order: readonly string[]) => void;
   /** The IDs in the correct order, once the question is answered. */
@@ -22,17 +23,17 @@ interface OrderListProps extends QuestionGroupProps {
 /**
  * An ordering question. Steps can be moved by dragging, with their buttons, or with the arrow keys on those buttons.
  */
-export function OrderList({ steps, order, onReorder, right, ...groupProps }: OrderListProps) {
+export function OrderList({ steps, order, onReorder, right: correctOrder, ...groupProps }: OrderListProps) {
   const id = useId();
-  const list = useRef<HTMLOListElement>(null);
+  const listRef = useRef<HTMLOListElement>(null);
   // The `data-move` value of the button to refocus after a move.
-  const buttonToRefocus = useRef<string | null>(null);
+  const refocusKey = useRef<string | null>(null);
   // A button loses the focus when it moves in the DOM, so restore the focus before the next paint.
   useLayoutEffect(() => {
-    if (buttonToRefocus.current !== null) {
-      list.current?.querySelector<HTMLElement>(`[data-move="${buttonToRefocus.current}"]`)?.focus();
+    if (refocusKey.current !== null) {
+      listRef.current?.querySelector<HTMLElement>(`[data-move="${refocusKey.current}"]`)?.focus();
     }
-    buttonToRefocus.current = null;
+    refocusKey.current = null;
   }, [order]);
   const reorder = (from: number, to: number) => {
     onReorder(order.toSpliced(from, 1).toSpliced(to, 0, ...order.slice(from, from + 1)));
@@ -40,22 +41,22 @@ export function OrderList({ steps, order, onReorder, right, ...groupProps }: Ord
   };
   const startDrag = useRowDrag(reorder);
 
-  if (right !== undefined) {
+  if (correctOrder !== undefined) {
     return (
       <QuestionGroup {...groupProps}>
-        <AnsweredSteps steps={steps} order={order} right={right} />
+        <AnsweredSteps steps={steps} order={order} right={correctOrder} />
       </QuestionGroup>
     );
   }
   const moveStep = (stepId: string, direction: Direction) => {
     const newIndex = order.indexOf(stepId) + (direction === 'up' ? -1 : 1);
     if (newIndex < 0 || newIndex >= order.length) return;
-    buttonToRefocus.current = `${direction} ${stepId}`;
+    refocusKey.current = `${direction} ${stepId}`;
     reorder(order.indexOf(stepId), newIndex);
   };
   return (
     <QuestionGroup {...groupProps} hint="Drag the steps by their handles, or use the arrows.">
-      <ol class={`stack ${styles.steps}`} ref={list}>
+      <ol class={`stack ${styles.steps}`} ref={listRef}>
         {order.map((stepId, index) => (
           <li
             key={stepId}
@@ -100,27 +101,27 @@ interface MoveButtonProps {
   /** The ID of the element that contains the step's text. */
   readonly textId: string;
   readonly isDisabled: boolean;
-  readonly onMove: (step: string, direction: Direction) => void;
+  readonly onMove: (stepId: string, direction: Direction) => void;
 }
 
-function MoveButton({ direction, step, textId, isDisabled, onMove }: MoveButtonProps) {
+function MoveButton({ direction, step: stepId, textId, isDisabled, onMove }: MoveButtonProps) {
   const id = useId();
   return (
     <button
       class={iconButtonStyles.iconButton}
       type="button"
-      data-move={`${direction} ${step}`}
+      data-move={`${direction} ${stepId}`}
       aria-labelledby={`${id} ${textId}`}
       aria-disabled={isDisabled ? 'true' : undefined}
-      onClick={() => onMove(step, direction)}
+      onClick={() => onMove(stepId, direction)}
       onKeyDown={(event) => {
         if (event.key !== 'ArrowUp' && event.key !== 'ArrowDown') return;
         event.preventDefault();
-        onMove(step, event.key === 'ArrowUp' ? 'up' : 'down');
+        onMove(stepId, event.key === 'ArrowUp' ? 'up' : 'down');
       }}
     >
       <Icon name={direction} />
-      {/* If the button's `aria-labelledby` referred to the button itself, Orca would read the step twice. */}
+      {/* Label the button with this span, not with itself, or the Orca screen reader reads the step twice. */}
       <span class="hidden-text" id={id}>
         Move {direction}
       </span>

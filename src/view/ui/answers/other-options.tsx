@@ -20,6 +20,7 @@ export function CollapsibleOptions({ options, ...answerProps }: ComponentProps<t
 
 const NUMBER_WORDS = ['one', 'two', 'three', 'four', 'five'];
 
+/** A "Why not the other…?" disclosure that explains each option. Renders nothing if there are none. */
 export function OtherOptions({ options }: { readonly options: readonly AnswerOption[] }): VNode | null {
   if (options.length === 0) return null;
   return (

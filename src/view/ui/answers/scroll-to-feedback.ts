@@ -1,4 +1,4 @@
-/** Scrolls the marked options into view, but never so far that `feedbackStart` goes out of view. */
+/** Scrolls the last marked option into view, but never so far that `feedbackStart` goes out of view. */
 export function scrollToFeedback(feedbackStart: Element | null | undefined): void {
   const markedOptions = feedbackStart?.closest('[data-answered]')?.querySelectorAll('[data-option][data-right]') ?? [];
   [...markedOptions].at(-1)?.scrollIntoView({ block: 'nearest' });

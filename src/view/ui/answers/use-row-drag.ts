@@ -2,7 +2,7 @@ import { useEffect, useRef } from 'preact/hooks';
 
 /**
  * Makes a list's rows draggable by touch or mouse, and returns the `pointerdown` handler for a row. During a drag the
- * rows are only translated visually, so the page's layout doesn't change until `onDrop` is called.
+ * rows are only translated visually. `onDrop` is called if the row ends up at a new index, and Escape cancels the drag.
  */
 export function useRowDrag(onDrop: (from: number, to: number) => void) {
   const stopActiveDrag = useRef<(() => void) | null>(null);
@@ -13,7 +13,7 @@ export function useRowDrag(onDrop: (from: number, to: number) => void) {
     const row = downEvent.currentTarget;
     const rows = [...(row.parentElement?.children ?? [])] as HTMLElement[];
     const rects = rows.map((listRow) => listRow.getBoundingClientRect());
-    const from = rows.indexOf(row);
+    const fromIndex = rows.indexOf(row);
     const startY = downEvent.pageY;
     const abortController = new AbortController();
     const listenerOptions = { signal: abortController.signal, passive: false };
@@ -25,10 +25,10 @@ export function useRowDrag(onDrop: (from: number, to: number) => void) {
     };
     const handlePointerEvent = ({ type, pageY, pointerId }: PointerEvent) => {
       if (pointerId !== downEvent.pointerId) return;
-      const { to, shifts } = computeDragLayout(rects, from, pageY - startY);
+      const { to, shifts } = computeDragLayout(rects, fromIndex, pageY - startY);
       if (type !== 'pointermove') endDrag();
       else for (const [index, listRow] of rows.entries()) listRow.style.translate = `0 ${shifts[index]}px`;
-      if (type === 'pointerup' && to !== from) onDrop(from, to);
+      if (type === 'pointerup' && to !== fromIndex) onDrop(fromIndex, to);
     };
     stopActiveDrag.current = endDrag;
     row.dataset['dragged'] = '';
@@ -48,7 +48,8 @@ export function preventScrollWhileDragging(touchMove: TouchEvent & { readonly cu
 }
 
 /**
- * If the page can scroll, a touch only starts a drag on the handle, so that the rest of the row still scrolls the page.
+ * A drag starts with the main button, anywhere but on a button or link. If the page can scroll, a touch has to be on
+ * the handle, so that the rest of the row still scrolls the page.
  */
 function shouldStartDrag({ target, button, pointerType }: PointerEvent): boolean {
   if (button !== 0 || !(target instanceof Element) || target.closest('button, a')) return false;

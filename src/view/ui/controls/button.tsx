@@ -6,7 +6,7 @@ export interface ButtonProps {
   readonly children: ComponentChildren;
   /** `go` is the screen's primary action. There's at most one, and Enter presses it. */
   readonly variant?: 'plain' | 'go' | 'quiet';
-  /** Turns the button into a link to this URL, which must include the app's base path. */
+  /** Turns the button into a link to this URL, which must include the app's base path. A link ignores `isDisabled`. */
   readonly href?: string | undefined;
   /** Makes the link reopen its page as the learner left it, like the header's back arrow. */
   readonly returns?: true;

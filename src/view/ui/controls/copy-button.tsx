@@ -16,18 +16,19 @@ const CONFIRMATION_DURATION_MS = 3000;
  * press.
  */
 export function CopyButton({
-  text,
+  text: getText,
   failureHint = 'Select the text instead.',
   children,
   ...buttonProps
 }: CopyButtonProps) {
+  // Each press stores a new object rather than a boolean, so that a second press restarts the timer.
   const [outcome, setOutcome] = useState<{ readonly isCopied: boolean } | null>(null);
   useEffect(() => {
     const timer = outcome?.isCopied ? setTimeout(() => setOutcome(null), CONFIRMATION_DURATION_MS) : undefined;
     return () => clearTimeout(timer);
   }, [outcome]);
   const copy = async (): Promise<void> => {
-    const isCopied = await copyToClipboard(text());
+    const isCopied = await copyToClipboard(getText());
     setOutcome({ isCopied });
     announce(isCopied ? 'Copied.' : `This browser doesn’t allow copying. ${failureHint}`);
   };

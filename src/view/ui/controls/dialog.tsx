@@ -39,7 +39,7 @@ export function Dialog(props: DialogProps) {
     if (!dialog || !isOpen) return undefined;
     const close = show(dialog);
     // The browser focuses the Close button, so a screen reader would skip the dialog's opening text or say nothing.
-    // Focus the opening paragraph instead, or else the heading.
+    // Focus the opening paragraph instead. Without one, focus the heading, unless the content has taken the focus.
     const heading = dialog.querySelector('h2');
     const firstContent = heading?.parentElement?.nextElementSibling;
     const openingParagraph =

@@ -1,3 +1,4 @@
+/** The `keyCode` of a key press that an input method editor (IME) is handling. */
 const COMPOSITION_KEY_CODE = 229;
 
 /**

@@ -11,10 +11,12 @@ const SELECTION_SELECTOR = '[data-frame] :is([type=radio], [type=checkbox], [dat
 /** The study screen button that only has the focus because it was clicked. */
 let clickedButton: Element | null = null;
 
+/** Whether the focused control needs this key, so that it mustn't trigger a shortcut. */
 export function isKeyNeededByControl({ key, target }: KeyboardEvent): boolean {
   if (!(target instanceof Element) || (key === 'Enter' && target.matches(SELECTION_SELECTOR))) return false;
   if (target.closest(TEXT_ENTRY_SELECTOR)) return true;
   if (key === ' ' || key === 'Enter') {
+    // A button that was only focused by a click leaves Space and Enter to the screen's shortcuts.
     return target !== clickedButton && target.closest(`input, ${BUTTON_SELECTOR}`) !== null;
   }
   return key.startsWith('Arrow') && target.closest(ARROW_KEY_SELECTOR) !== null;

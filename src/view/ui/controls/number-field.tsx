@@ -24,14 +24,14 @@ interface NumberFieldProps {
   readonly error?: string | undefined;
 }
 
-/** A text field for a number. With `type="number"`, the scroll wheel could change an answer by accident. */
+/** A field for a number. It's a text input, because with `type="number"` the scroll wheel could change an answer. */
 export function NumberField(props: NumberFieldProps) {
   const { label, isLabelShown = true, takesDigits, unit, value, onInput, onSubmit, error } = props;
   const id = useId();
   const ambiguityWarning = describeAmbiguousNumber(value, { unit });
   const note = error ?? ambiguityWarning;
   useEffect(() => void (ambiguityWarning && announce(ambiguityWarning)), [ambiguityWarning]);
-  // The field isn't focused automatically, because a screen reader would then skip the question.
+  // Typing a digit focuses the field. It isn't focused on load, because a screen reader would then skip the question.
   const createDigitHandler = (digit: number) => (): void => {
     onInput(`${value}${digit}`);
     document.getElementById(id)?.focus();

@@ -7,10 +7,11 @@ interface NumberInputOptions {
   readonly locale?: string;
 }
 
+/** Matches a number without grouping, such as "-1.5", ".5" or "2e3". */
 const PLAIN_NUMBER_PATTERN = /^[-+]?(\d+\.?\d*|\.\d+)(e[-+]?\d+)?$/;
 /**
- * Matches digits in groups of three, or in groups of two before the last group, as in India. `mark` is the group
- * separator, and any decimals must follow the other separator.
+ * Matches digits in groups of three ("1,234,567.8"), or in groups of two before the last group, as in India
+ * ("12,34,567"). `mark` is the group separator, a point or a comma, and any decimals must follow the other one.
  */
 const GROUPED_NUMBER_PATTERN =
   /^(?<whole>[-+]?[1-9]\d{0,2}(?<mark>[.,])(?:\d{3}\k<mark>|\d{2}\k<mark>)*\d{3})(?:(?!\k<mark>)[.,](?<decimals>\d*))?$/;
@@ -27,9 +28,10 @@ const UNIT_SPELLINGS = [
 /** Returns `undefined` if the input isn't a number. If a separator is ambiguous, the locale decides what it means. */
 export function parseNumberInput(input: string, options: NumberInputOptions = {}): number | undefined {
   const text = normaliseInput(input, options);
-  const { whole, mark, decimals = '' } = GROUPED_NUMBER_PATTERN.exec(text)?.groups ?? {};
-  const isDecimal = AMBIGUOUS_NUMBER_PATTERN.test(text) && mark === getDecimalSeparator(options);
-  const plainNumber = whole && !isDecimal ? `${whole.replaceAll(/[.,]/g, '')}.${decimals}` : text.replace(',', '.');
+  const { whole: integerPart, mark: groupSeparator, decimals = '' } = GROUPED_NUMBER_PATTERN.exec(text)?.groups ?? {};
+  const isDecimalSeparator = AMBIGUOUS_NUMBER_PATTERN.test(text) && groupSeparator === getDecimalSeparator(options);
+  const plainNumber =
+    integerPart && !isDecimalSeparator ? `${integerPart.replaceAll(/[.,]/g, '')}.${decimals}` : text.replace(',', '.');
   return PLAIN_NUMBER_PATTERN.test(plainNumber) && Number.isFinite(Number(plainNumber))
     ? Number(plainNumber)
     : undefined;
@@ -48,7 +50,7 @@ export function describeAmbiguousNumber(input: string, options: NumberInputOptio
     : `Read as ${leadingDigits}${trailingDigits}. If you mean ${leadingDigits} with decimals, write ${leadingDigits}${decimalSeparator}${trailingDigits}.`;
 }
 
-/** Formats a number so that `parseNumberInput` reads it back correctly in every locale. */
+/** Formats a number so that `parseNumberInput` reads it back in every locale. The ambiguous 1.234 becomes "1.2340". */
 export const formatNumberInput = (value: number): string =>
   String(value) + (AMBIGUOUS_NUMBER_PATTERN.test(String(value)) ? '0' : '');
 
@@ -72,6 +74,7 @@ function normaliseInput(input: string, { unit = '' }: NumberInputOptions): strin
   );
 }
 
+/** Removes one spelling of the unit from the end or the start of the text. Both arguments must be in lower case. */
 function stripUnit(text: string, unit: string): string {
   const [firstWord = ''] = unit.split(' ');
   const singulars = [firstWord.replace(/s$/, ''), firstWord.replace(/es$/, '')];

@@ -60,8 +60,8 @@ function findAction(event: KeyboardEvent, shortcuts: Shortcuts): (() => void) | 
 }
 
 /**
- * Returns the character that this physical key has on a US keyboard, so that shortcuts work on other layouts, or '' if
- * there's no such fallback. A Latin letter is never remapped, wherever the layout puts it.
+ * Returns the digit, letter or slash that this physical key has on a US keyboard, so that shortcuts work on other
+ * layouts, or '' if there's no such fallback. A key that types an ASCII letter or digit is never remapped.
  */
 function getUsLayoutKey({ key, code, shiftKey }: KeyboardEvent): string {
   const isCharacter = key.length === 1 || key === 'Dead' || key === 'Process';

@@ -52,6 +52,7 @@ interface PositionedWire extends Omit<DrawingWire, 'from' | 'to'> {
   readonly tip: Point;
 }
 
+/** Resolves a wire's ends, which can be node IDs, to points. */
 export function layOutWire(wire: DrawingWire, nodes: readonly DrawingNode[]): PositionedWire {
   const findNode = (end: DrawingWire['to']) => nodes.find(({ id }) => id === end);
   const resolvePoint = (end: DrawingWire['to']): Point =>
@@ -59,6 +60,7 @@ export function layOutWire(wire: DrawingWire, nodes: readonly DrawingNode[]): Po
   const from = resolvePoint(wire.from);
   const to = resolvePoint(wire.to);
   const target = findNode(wire.to);
+  // A curved wire arrives horizontally.
   const approachPoint: Point = wire.isCurved ? [from[0], to[1]] : from;
   return {
     ...wire,

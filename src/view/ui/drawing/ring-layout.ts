@@ -24,11 +24,15 @@ const BAND_WIDTH = 48;
 const NODE_RADIUS_PER_SPACING = 0.32;
 const MAX_NODES_ON_SINGLE_CIRCLE = 40;
 const MAX_WIRED_NODES = 36;
-/** With fewer nodes than this, the chords would form a star symbol with an unintended meaning. */
+/** With fewer nodes than this, chords (straight wires across the ring) would form a star with an unintended meaning. */
 export const MIN_NODES_FOR_CHORDS = 8;
 
-/** Up to 40 nodes fit on one circle. Beyond that, the nodes get smaller and alternate between concentric circles. */
+/**
+ * Positions `count` nodes and the wires between them. Up to 40 nodes fit on one circle. Beyond that, the nodes get
+ * smaller and are spread over concentric circles. `isBold` allows larger nodes.
+ */
 export function layOutRing(count: number, isBold = false): RingLayout {
+  // Nodes are dealt to the circles in turn, from the outermost inwards.
   const circleCount = Math.max(1, Math.ceil(Math.sqrt(count / MAX_NODES_ON_SINGLE_CIRCLE)));
   const nodesPerCircle = Math.ceil(count / circleCount);
   const circleGap = Math.min((2 * Math.PI * OUTER_RADIUS) / nodesPerCircle, BAND_WIDTH / circleCount);
@@ -42,6 +46,7 @@ export function layOutRing(count: number, isBold = false): RingLayout {
   const nodeSpacing = Math.min((2 * Math.PI * innerRadius) / nodesPerCircle, circleCount > 1 ? circleGap : Infinity);
   const radius = Math.min(getMaxNodeRadius(count, isBold), nodeSpacing * NODE_RADIUS_PER_SPACING);
   if (count < MIN_NODES_FOR_CHORDS) return { points, radius, wires: buildWheelWires(points) };
+  // Only the innermost circle gets chords.
   const innerNodes = points.map((_, index) => index).filter((index) => index % circleCount === circleCount - 1);
   const wires = buildChords(innerNodes, innerRadius).map((ends) => ({
     ends,

@@ -3,7 +3,7 @@ import { useEffect, useState } from 'preact/hooks';
 import { loadAllStyles } from '#view/ui/styles/stylesheets.ts';
 
 interface DeferredProps<Props> {
-  /** Called only once, so passing a different function later has no effect. */
+  /** Called at most once, so passing a different function later has no effect. */
   readonly load: () => Promise<ComponentType<Props>>;
   /** The props to pass to the loaded component. */
   readonly props: Props;
@@ -34,7 +34,7 @@ export function Deferred<Props extends object>({ load, props, children, ifMissin
     if (Component) return;
     load().then(
       async (component) => {
-        // If the styles were requested with the code, they'd be parsed while the first card is being painted.
+        // Only request the styles now, or they'd be parsed while the first card is being painted.
         await loadAllStyles();
         setComponent(() => component);
       },

@@ -18,7 +18,7 @@ const EMPTY_STATE_DRAWING: Drawing = {
   wires: [{ from: 'asking', to: 'missing', state: 'dashed' }],
 };
 
-/** Shown in place of a list that's still empty. */
+/** Shown when there's nothing else to show, such as in place of an empty list. */
 export function EmptyState({ title, children, action }: EmptyStateProps) {
   return (
     <div class={styles.empty}>

@@ -23,7 +23,7 @@ export function useFocus<TextElement extends HTMLElement>(key: unknown = true): 
 export function moveFocus(element: HTMLElement | null | undefined, { scrolls = false } = {}): void {
   if (!element) return;
   if (element.tabIndex < 0) element.tabIndex = -1;
-  // Orca reads a focused paragraph and then repeats its first line, but it reads a generic element only once.
+  // The Orca screen reader reads a focused paragraph and then repeats its first line, but reads a generic element once.
   if (element.tagName === 'P') element.setAttribute('role', 'generic paragraph');
   // Orca also repeats a heading's level and description after each inline element inside it.
   if (element.matches('h1, h2, h3')) {

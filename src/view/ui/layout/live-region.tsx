@@ -21,27 +21,29 @@ export function announce(sentence: string): void {
   unspokenTimer = setTimeout(() => (unspokenTimer = undefined), SPEECH_DELAY_MS);
 }
 
-/** Orca can miss that the focus has returned to a button, in which case the learner would hear nothing at all. */
+/**
+ * Announces that a dialog has closed. The Orca screen reader can miss the focus returning to a button, and say nothing.
+ */
 export const announceClosed = (): void => announce('Dialog closed.');
 
 /**
  * The ARIA live region that `announce` writes to. The layout has one, and so does each open dialog, which passes its
  * ID.
  */
-export function LiveRegion({ dialog }: { readonly dialog?: string }) {
+export function LiveRegion({ dialog: dialogId }: { readonly dialog?: string }) {
   useLayoutEffect(() => {
-    if (!dialog) return () => clearTimeout(repeatTimer);
+    if (!dialogId) return () => clearTimeout(repeatTimer);
     announcement.value = '';
-    openDialogIds.value = [...openDialogIds.peek(), dialog];
+    openDialogIds.value = [...openDialogIds.peek(), dialogId];
     return () => {
       const unspokenSentence = unspokenTimer && announcement.peek();
       announcement.value = '';
-      openDialogIds.value = openDialogIds.peek().filter((id) => id !== dialog);
+      openDialogIds.value = openDialogIds.peek().filter((id) => id !== dialogId);
       // Wait for the focus to return first, because the focus change would interrupt the announcement.
       if (unspokenSentence) repeatTimer = setTimeout(() => announce(unspokenSentence), SPEECH_DELAY_MS);
     };
   }, []);
-  const isActive = openDialogIds.value.at(-1) === dialog;
+  const isActive = openDialogIds.value.at(-1) === dialogId;
   return (
     <div class="hidden-text" role={isActive ? 'status' : undefined} aria-live="polite">
       {isActive && announcement.value}

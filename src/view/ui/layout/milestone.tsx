@@ -15,7 +15,7 @@ interface MilestoneProps {
   readonly children: ComponentChildren;
 }
 
-/** Marks the end of a review or a check with a ring that lights up, and a sentence. */
+/** Marks the end of a session, such as a review or a check, with a ring that lights up and a sentence. */
 export function Milestone({ ring, kicker, title, heading: Heading = 'h2', headingRef, children }: MilestoneProps) {
   const sentenceId = useId();
   return (

@@ -4,9 +4,7 @@
  * everything up to the first card.
  */
 
-/**
- * Loading cached styles is faster than this. If the styles can't be downloaded in time, the app continues without them.
- */
+/** How long to wait for a stylesheet before continuing without it. Cached styles load well within this time. */
 const LOAD_TIMEOUT_MS = 3_000;
 
 const loadPromises = new WeakMap<HTMLLinkElement, Promise<unknown>>();
@@ -24,6 +22,10 @@ export function loadPageStyles(path: string): Promise<unknown> | undefined {
   return (isDailyPage ? loadStylesheet('link[data-daily=stylesheet][rel]') : undefined) ?? loadAllStyles();
 }
 
+/**
+ * Returns a promise that resolves when the stylesheet has loaded, failed or timed out, or `undefined` if no link
+ * matches.
+ */
 function loadStylesheet(selector: string): Promise<unknown> | undefined {
   const link = document.querySelector<HTMLLinkElement>(selector);
   if (link === null) return undefined;

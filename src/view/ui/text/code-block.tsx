@@ -7,6 +7,7 @@ import { WORD_SEPARATOR } from './word-separator.ts';
 /** `command` covers shell commands, SQL statements and lines in a config file. */
 type Language = CodeSnippetBlock['language'] | 'command';
 
+/** `comment` is the marker that starts a line comment. Without one, comments aren't highlighted. */
 const LANGUAGES: Readonly<Record<Language, { readonly name: string; readonly comment?: string }>> = {
   sql: { name: 'SQL', comment: '--' },
   go: { name: 'Go', comment: '//' },
@@ -60,6 +61,7 @@ export function CodeBlock({ id, language, lines, caption, note }: CodeBlockProps
   );
 }
 
+/** Renders one line. `comment` is the line's trailing comment, or ''. */
 function CodeLine({ text, comment }: { readonly text: string; readonly comment: string }) {
   const indent = text.length - text.trimStart().length;
   const code = text.slice(0, text.length - comment.length);
@@ -78,7 +80,10 @@ function CodeLine({ text, comment }: { readonly text: string; readonly comment: 
   );
 }
 
-/** Allows a line break after an opening parenthesis, so that nested calls don't break in the middle of a name. */
+/**
+ * Allows a line break after an opening parenthesis that's followed by at least four word characters, so that nested
+ * calls don't break in the middle of a name.
+ */
 const addBreakOpportunities = (code: string): ComponentChildren =>
   code.split(/(\((?=\w{4}))/).map((part, index) => (index % 2 === 0 ? part : [part, <wbr />]));
 
@@ -86,7 +91,8 @@ const addBreakOpportunities = (code: string): ComponentChildren =>
 const UnbrokenWord = ({ children }: { readonly children: string }) => <span class={styles.whole}>{children}</span>;
 
 /**
- * Returns the comment at the end of a line, including its marker, or ''. Markers inside quotes or words are ignored.
+ * Returns the comment at the end of a line, including its marker, or ''. A marker only counts outside quotes, and at
+ * the start of the line or after a space.
  */
 export function findTrailingComment(line: string, marker: string | undefined): string {
   if (marker === undefined) return '';

@@ -14,9 +14,9 @@ interface MarkupProps {
 }
 
 /** Inline text with links, terms and citations. The caller wraps it in a paragraph, heading or label. */
-export function Markup({ nodes, blank = renderRevealedBlank }: MarkupProps) {
+export function Markup({ nodes, blank: renderBlank = renderRevealedBlank }: MarkupProps) {
   const references = useContext(MarkupContext);
-  return <>{renderNodes(nodes, { references, blank })}</>;
+  return <>{renderNodes(nodes, { references, blank: renderBlank })}</>;
 }
 
 const renderRevealedBlank = (text: string) => <b class={styles.filled}>{preventUnitBreaks(text)}</b>;
@@ -61,6 +61,7 @@ function renderNode(node: MarkupNode, options: RenderOptions): ComponentChildren
     case 'text':
       return preventUnitBreaks(node.text);
     case 'code':
+      // `data-identifier` marks a single word with a hyphen or a slash, such as `--keys-only`.
       return (
         <code data-identifier={/^\S*$/.test(node.text) && /[-/]/.test(node.text) ? '' : undefined}>{node.text}</code>
       );
@@ -83,23 +84,23 @@ function renderNode(node: MarkupNode, options: RenderOptions): ComponentChildren
   }
 }
 
-function renderConcept(concept: string, content: VNode[], references: MarkupReferences) {
-  return references.concept ? references.concept(concept, content) : content;
+function renderConcept(conceptId: string, content: VNode[], references: MarkupReferences) {
+  return references.concept ? references.concept(conceptId, content) : content;
 }
 
-function renderSection(section: string, content: VNode[], { hrefOfSection }: MarkupReferences) {
-  return hrefOfSection ? <a href={hrefOfSection(section)}>{content}</a> : content;
+function renderSection(sectionId: string, content: VNode[], { hrefOfSection }: MarkupReferences) {
+  return hrefOfSection ? <a href={hrefOfSection(sectionId)}>{content}</a> : content;
 }
 
-function renderCitation(source: string, { numberOf, showSource }: MarkupReferences) {
-  const number = numberOf(source);
+function renderCitation(sourceId: string, { numberOf, showSource }: MarkupReferences) {
+  const number = numberOf(sourceId);
   return (
     number !== undefined && (
       <sup class={styles.citation}>
         <a
-          href={`#${sourceAnchor(source)}`}
+          href={`#${sourceAnchor(sourceId)}`}
           aria-label={`Source ${number}`}
-          onClick={(event) => showSource?.(source, event)}
+          onClick={(event) => showSource?.(sourceId, event)}
         >
           {number}
         </a>

@@ -4,7 +4,7 @@ interface SourceLineProps {
   readonly source: Source;
 }
 
-/** Shows a source's author, title and year. How we verified the source is only shown on the sources page. */
+/** Shows a source's author, title and year. Verification details are left to the sources page. */
 export function SourceLine({ source: { author, title, url, year } }: SourceLineProps) {
   return (
     <span>
