@@ -1,4 +1,4 @@
-/** The simulator's transition function. Every change to a world goes through this file. */
+/** The simulator's transition function: it applies a move to a world, and returns the next world. */
 import { assert, unreachable } from '#base/assert.ts';
 import { WorldDraft } from './world-draft.ts';
 import type { Move } from './move.ts';
@@ -56,7 +56,7 @@ export function initialWorld<P extends AnyProtocol>(config: RunConfig<P>): World
 export const applyMove = <P extends AnyProtocol>(config: RunConfig<P>, world: World<P>, move: Move<P>): World<P> =>
   computeTransition(config, world, move).after;
 
-/** `move` must be one of `listPossibleMoves(config, before)`. */
+/** Applies `move` without checking it, so the caller must make sure that it's possible (see `listPossibleMoves`). */
 export function computeTransition<P extends AnyProtocol>(
   config: RunConfig<P>,
   before: World<P>,
@@ -87,6 +87,7 @@ function applyMoveToDraft<P extends AnyProtocol>(
         message: move.packet.message,
       });
     case 'duplicate':
+      // Unlike `deliver`, this leaves the packet in the network.
       world.spend('duplicates');
       return stepNode(config, world, move.packet.to, {
         kind: 'message',
@@ -131,6 +132,7 @@ function applyMoveToDraft<P extends AnyProtocol>(
   }
 }
 
+/** Starts or restarts a node from its disk, and applies and returns its effects. */
 function bootNode<P extends AnyProtocol>(
   config: RunConfig<P>,
   world: WorldDraft<P>,
@@ -145,6 +147,7 @@ function bootNode<P extends AnyProtocol>(
   return effects;
 }
 
+/** Runs the protocol's `step` for one event, stores the node's new state, and applies and returns its effects. */
 function stepNode<P extends AnyProtocol>(
   config: RunConfig<P>,
   world: WorldDraft<P>,
@@ -216,6 +219,7 @@ function applyEffects<P extends AnyProtocol>(
   }
 }
 
+/** Returns the same array if the timer isn't set. */
 function withoutTimer<Timer>(timers: readonly ArmedTimer<Timer>[], name: Timer): readonly ArmedTimer<Timer>[] {
   return timers.some(({ timer }) => timer === name) ? timers.filter(({ timer }) => timer !== name) : timers;
 }
@@ -251,6 +255,7 @@ function withPacket<P extends AnyProtocol>(
 }
 
 function withoutPacket<P extends AnyProtocol>(network: readonly Packet<P>[], packet: Packet<P>): readonly Packet<P>[] {
+  // Try the same object first, and fall back to an equal packet.
   let index = network.indexOf(packet);
   if (index < 0) index = network.findIndex(({ key }) => key === packet.key);
   const result = network.slice();

@@ -29,7 +29,7 @@ export interface BoardNode {
   readonly timing?: string;
   /** Clients are drawn on the opposite side of the network from the servers. */
   readonly isClient?: boolean;
-  /** For example "Zone 1". Only the timeline shows it. */
+  /** The zone that the node runs in, such as "Zone 1". The design tool uses it to group nodes. */
   readonly zone?: string;
 }
 
@@ -66,7 +66,9 @@ export interface BoardState {
   readonly links?: readonly (readonly [NodeId, NodeId])[];
   /** The links that are cut. */
   readonly cuts?: readonly (readonly [NodeId, NodeId])[];
-  /** The messages sent so far, in a game where a message is sent and delivered in the same move. */
+  /**
+   * The sender and receiver of each message so far, in a game where a message is sent and delivered in the same move.
+   */
   readonly trails?: readonly (readonly [from: NodeId, to: NodeId])[];
   /** Whether the game is about the nodes' logs, in which case they're drawn together for comparison. */
   readonly comparesLogs?: boolean;
@@ -119,7 +121,7 @@ export interface ForbiddenMove {
   readonly rule: string;
 }
 
-/** Pass `shouldShowClocks` if the nodes' clocks matter. */
+/** Builds the board for a world. Pass `shouldShowClocks` if the nodes' clocks matter. */
 export function buildBoardState<P extends AnyProtocol>(
   config: RunConfig<P>,
   world: World<P>,
@@ -174,6 +176,7 @@ function buildBoardNode<P extends AnyProtocol>(
               config,
               otherNodes.filter((otherNode) => !unreachableNodes.includes(otherNode)),
               unreachableNodes,
+              // The unreachable nodes that aren't completely isolated.
               unreachableNodes.filter((otherNode) =>
                 world.nodes.some((_, thirdNode) => thirdNode !== otherNode && !isLinkCut(world, otherNode, thirdNode)),
               ),
@@ -193,9 +196,9 @@ export const statusToNodeProblem = (status: 'paused' | 'down'): NodeProblem => (
  * Describes a node's cut links by listing the nodes that it can reach or the nodes that it can't, whichever list is
  * shorter.
  *
- * `connectedElsewhere` holds the unreachable nodes that can still reach some other node. A fully isolated node is
- * already labelled "cut off", so it doesn't count towards the brief label, which is only added if it names exactly one
- * node.
+ * `connectedElsewhere` holds the unreachable nodes that can still reach some other node. The brief label "cut from B"
+ * is only added if there's exactly one of them. Isolated nodes don't count, because they have their own "cut off"
+ * label.
  */
 function describePartition<P extends AnyProtocol>(
   config: Pick<RunConfig<P>, 'protocol' | 'size'>,

@@ -32,6 +32,7 @@ export function createCachedCanonicalJson(): (value: unknown) => string {
   return serialise;
 }
 
+/** Serialises one level of a value. Like `JSON.stringify`, it omits fields that are `undefined`. */
 function toSortedJson(value: unknown, serialiseChild: (child: unknown) => string): string {
   if (value === null || typeof value !== 'object') return JSON.stringify(value) ?? 'null';
   if (Array.isArray(value)) return `[${value.map(serialiseChild).join(',')}]`;
@@ -76,7 +77,7 @@ export function addDigests(a: Digest, b: Digest): Digest {
 export const formatDigest = ({ high, low }: Digest): string =>
   high.toString(16).padStart(8, '0') + low.toString(16).padStart(8, '0');
 
-/** Returns the first eight hex digits of the state's digest. */
+/** Returns the first eight hex digits of the state's digest, using the system's `toJson` if it has one. */
 export const shortDigest = <State>(
   system: { readonly toJson?: ((state: State) => unknown) | undefined },
   state: State,

@@ -58,12 +58,20 @@ export function createMoveScheduler<P extends AnyProtocol>(
     queue.push({ at: time, order: nextOrder++, move, armed });
     options.onPlanned?.('packet' in move ? move.packet : armed, now, time);
   };
+  /**
+   * Returns the source of random numbers for planning `move`: `options.chance` if it's set, or else the seeded
+   * generator.
+   */
   const getRandomDraw = (move: Move<P>, minDelay: number): RandomDraw =>
     options.chance?.({ move, at: now, least: minDelay }, random) ?? random;
   const getClockRate = (node: NodeId): number => options.clockRates?.[node] ?? 1;
 
   const repairedFaults = new Set<NetworkFault>();
 
+  /**
+   * Plans a packet's loss, or else its delivery and possibly a duplicate. The duplicate has its own random delay, and
+   * becomes obsolete if the delivery comes first.
+   */
   const planPacket = (packet: Packet<P>): void => {
     const { latency, ...faultRates } = getLinkConfig(options, packet.from, packet.to);
     const loss = repairedFaults.has('loss') ? 0 : faultRates.loss;
@@ -77,6 +85,7 @@ export function createMoveScheduler<P extends AnyProtocol>(
   };
   const planTimer = (node: NodeId, armed: ArmedTimer<TimerOf<P>>): void => {
     const move: Move<P> = { kind: 'fire', node, timer: armed.timer };
+    // The delay is on the node's own clock, so a faster clock makes the timer fire sooner.
     enqueue(
       now + interpolate([armed.least, armed.most], getRandomDraw(move, armed.least)('delay')) / getClockRate(node),
       move,
@@ -100,6 +109,7 @@ export function createMoveScheduler<P extends AnyProtocol>(
     }
   };
 
+  /** Whether the move no longer applies, for example because its packet has gone or its timer was cleared or reset. */
   const isObsolete = ({ move, armed }: PlannedMove<P>, world: World<P>): boolean => {
     switch (move.kind) {
       case 'deliver':
@@ -116,7 +126,7 @@ export function createMoveScheduler<P extends AnyProtocol>(
       case 'tick':
         return false;
       default:
-        return !isPossible(move, world);
+        return !isFaultMovePossible(move, world);
     }
   };
 
@@ -155,10 +165,14 @@ export function createMoveScheduler<P extends AnyProtocol>(
     },
     isDue: (world, until, kind) =>
       queue.some(
-        (entry) => entry.at <= until && (kind ?? entry.move.kind) === entry.move.kind && !isObsolete(entry, world),
+        (plannedMove) =>
+          plannedMove.at <= until &&
+          (kind ?? plannedMove.move.kind) === plannedMove.move.kind &&
+          !isObsolete(plannedMove, world),
       ),
     isEmpty: (world) => postponedMoves.length === 0 && !queue.some((plannedMove) => !isObsolete(plannedMove, world)),
     next: (world, until) => {
+      // Moves that are obsolete or have to wait. They only leave the queue for good if we find a move to make.
       const skippedMoves: PlannedMove<P>[] = [];
       for (let plannedMove = queue.first; plannedMove && plannedMove.at <= until; plannedMove = queue.first) {
         queue.pop();
@@ -168,11 +182,12 @@ export function createMoveScheduler<P extends AnyProtocol>(
           continue;
         }
         now = Math.max(now, plannedMove.at);
+        // Each clock tick plans the next one.
         if (plannedMove.move.kind === 'tick') enqueue(now + 1 / getClockRate(plannedMove.move.node), plannedMove.move);
-        for (const entry of skippedMoves) if (!isObsolete(entry, world)) postponedMoves.push(entry);
+        for (const skippedMove of skippedMoves) if (!isObsolete(skippedMove, world)) postponedMoves.push(skippedMove);
         return adaptedMove;
       }
-      for (const entry of skippedMoves) queue.push(entry);
+      for (const skippedMove of skippedMoves) queue.push(skippedMove);
       return undefined;
     },
     planConsequences: ({ move, at }, { before, after, node, effects }) => {
@@ -196,7 +211,8 @@ export function createMoveScheduler<P extends AnyProtocol>(
 
 const interpolate = ([min, max]: readonly [number, number], fraction: number): number => min + fraction * (max - min);
 
-function isPossible<P extends AnyProtocol>(move: Move<P>, world: World<P>): boolean {
+/** Whether a fault or repair can happen, such as a restart only if its node is down. Any other move returns true. */
+function isFaultMovePossible<P extends AnyProtocol>(move: Move<P>, world: World<P>): boolean {
   switch (move.kind) {
     case 'crash':
       return world.nodes[move.node]?.status !== 'down';

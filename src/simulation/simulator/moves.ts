@@ -29,7 +29,7 @@ export function listPossibleMoves<P extends AnyProtocol>(config: RunConfig<P>, w
   return moves;
 }
 
-/** A packet stays in the network while its receiver is down or paused, or its link is cut. */
+/** Whether a packet can be delivered now. It can't while its receiver is down or paused, or its link is cut. */
 const canReceive = <P extends AnyProtocol>(world: World<P>, from: NodeId, to: NodeId): boolean =>
   world.nodes[to]?.status === 'up' && !isLinkCut(world, from, to);
 

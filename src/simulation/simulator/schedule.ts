@@ -19,7 +19,7 @@ export interface TimedMove<P extends AnyProtocol> {
 
 /** A timed run that the caller can advance step by step, and inject moves into. */
 export interface TimedRun<P extends AnyProtocol> {
-  /** Makes the next planned move, if it's due by `until`. */
+  /** Makes the next planned move, or returns `undefined` if none is due by `until`. */
   readonly next: (until: number) => TimedMove<P> | undefined;
   /**
    * Makes an unplanned move. It happens at the same time as the previous move, unless `at` is later. Injecting the same
@@ -30,7 +30,7 @@ export interface TimedRun<P extends AnyProtocol> {
   readonly repairNetwork: (fault: NetworkFault) => void;
   /** Whether a move is due by `until`. If `kind` is given, only moves of that kind count. */
   readonly isDue: (until: number, kind?: Move<P>['kind']) => boolean;
-  /** Whether there are no planned moves left. */
+  /** Whether there are no planned moves left that could still happen. */
   readonly hasEnded: () => boolean;
 }
 

@@ -19,7 +19,7 @@ interface SearchOptions<State, Move> {
    * `symmetry.ts`.
    */
   readonly representative?: (state: State) => State;
-  /** The number of states to expand between progress reports. */
+  /** The number of states to expand between progress reports. Defaults to 2,000. */
   readonly slice?: number;
 }
 
@@ -51,8 +51,11 @@ export type UnknownResult = {
 export type SearchResult<Move> = FoundResult<Move> | ImpossibleResult | UnknownResult;
 
 export interface SearchProgress {
+  /** The number of states found so far. */
   readonly states: number;
+  /** The number of moves tried so far, including those that led to a state that had already been found. */
   readonly edges: number;
+  /** The distance in moves from the initial state to the state being expanded. */
   readonly depth: number;
 }
 
@@ -92,7 +95,7 @@ export function* searchInSlices<State, Move>(
   let digest = zeroDigest;
   let edges = 0;
   let depth = 0;
-  /** The number of states that are at most `depth` moves away. */
+  /** The index in `states` of the first state that's more than `depth` moves away. */
   let layerEnd = 1;
   for (let index = 0; index < states.length; index++) {
     if (index === layerEnd) {

@@ -26,6 +26,7 @@ export function moveSentence<P extends AnyProtocol>(
         `${toPossessive(getName(move.node))} ${labels.timer(move.timer)} runs out`
       );
     case 'request': {
+      // The client's next request.
       const request = config.requests[move.node]?.[world.requestsMade[move.node] ?? 0] as RequestOf<P>;
       return labels.requestSentence(request, getName(move.node));
     }

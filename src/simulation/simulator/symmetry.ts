@@ -99,6 +99,7 @@ function createWorldRenamer<P extends AnyProtocol>(
   newIds: readonly NodeId[],
 ): (world: World<P>) => World<P> {
   const renameNode: RenameNode = (oldId) => newIds[oldId] ?? oldId;
+  /** Moves each node's element of a per-node array to the node's new ID. */
   const reorder = <Value>(values: readonly Value[]): Value[] =>
     values.map((_, index) => values[newIds.indexOf(index)] as Value);
   const renameState = memoise((node: NodeState<P>): NodeState<P> => ({
@@ -111,6 +112,7 @@ function createWorldRenamer<P extends AnyProtocol>(
     const from = renameNode(packet.from);
     const to = renameNode(packet.to);
     const message = renaming.message ? renaming.message(packet.message, renameNode) : packet.message;
+    // The key must have the same format as in `withPacket` (`apply.ts`).
     return { key: `${from}>${to} ${JSON.stringify(message)}`, from, to, message };
   });
   const renameEvent = memoise((event: HistoryEvent<P>): HistoryEvent<P> =>

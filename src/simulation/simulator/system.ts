@@ -44,8 +44,9 @@ export function systemOf<P extends AnyProtocol>(
 }
 
 /**
- * Returns everything that defines a world, without the fields that only exist for speed. Share links contain a digest
- * of this JSON, so its keys must never change, even if a field of `World` is renamed.
+ * Returns everything that defines a world. It leaves out the packets' keys, which are derived, and the history unless
+ * `comparesHistory` is set. Share links contain a digest of this JSON, so its keys must never change, even if a field
+ * of `World` is renamed.
  */
 function worldToJson<P extends AnyProtocol>(
   config: RunConfig<P>,

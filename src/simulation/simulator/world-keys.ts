@@ -39,8 +39,8 @@ export function createWorldKeyFunction<P extends AnyProtocol>(config: RunConfig<
   const internState = (state: unknown): number =>
     typeof state === 'object' && state !== null ? internObject(state) : internContent(JSON.stringify(state));
   /**
-   * Most moves create a new list of timers, but there are very few distinct lists, so serialising each one would be
-   * wasteful.
+   * The distinct timer lists seen so far, whose indexes are their IDs. Most moves create a new list object, but there
+   * are very few distinct lists, so comparing them is cheaper than serialising each one.
    */
   const timerLists: NodeState<P>['timers'][] = [];
   const internTimers = (timers: NodeState<P>['timers']): number | string => {

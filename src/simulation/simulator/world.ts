@@ -16,7 +16,7 @@ import type {
 
 /**
  * How many more times each kind of move can be made. The budget is part of the state, so two worlds with different
- * budgets count as different.
+ * budgets count as different. The timed driver doesn't enforce it.
  */
 export interface FaultBudget {
   readonly crashes: number;
@@ -30,6 +30,7 @@ export interface FaultBudget {
   readonly fires: number;
 }
 
+/** A budget that allows no faults, but any number of timer firings. */
 export const noFaults: FaultBudget = {
   crashes: 0,
   drops: 0,
@@ -78,6 +79,7 @@ export interface NodeState<P extends AnyProtocol> {
   readonly volatile: VolatileOf<P> | null;
   /** Sorted by name. */
   readonly timers: readonly ArmedTimer<TimerOf<P>>[];
+  /** The time on the node's own clock. It starts at 0, and each `tick` move adds 1. */
   readonly clock: number;
 }
 

@@ -23,7 +23,7 @@ export function pnCounter(broken?: PnCounterBrokenRule): StateBasedCrdt<PnCounte
     empty: (size) => ({ up: empty(size), down: empty(size) }),
     update: ({ up, down }, operation, self) => {
       if (operation === 'increment') return { up: update(up, operation, self), down };
-      // Merging keeps the larger count, so the next merge can undo a decrement that lowers the increment count.
+      // Merging keeps the larger count, so the next merge can undo a decrement that works by lowering `up`.
       if (broken === 'oneNumberGoesBothWays') return { up: up.with(self, (up[self] ?? 0) - 1), down };
       return { up, down: update(down, 'increment', self) };
     },

@@ -11,6 +11,7 @@ import { primaryBackup, type PrimaryBackupBrokenRule, type ReplicationMode } fro
  * search over the reduced world visits fewer states, but finds the same histories.
  */
 function withoutIdlePackets(world: World<PrimaryBackup>): World<PrimaryBackup> {
+  // The callback returns true to keep a packet.
   return filterPackets(world, ({ to, message }) => {
     const node = world.nodes[to];
     if (node === undefined || message.kind === 'write') return true;
@@ -19,6 +20,7 @@ function withoutIdlePackets(world: World<PrimaryBackup>): World<PrimaryBackup> {
     if (message.kind === 'replicate') return message.epoch >= epoch;
     if (message.kind === 'propose') return message.epoch > epoch;
     if (message.kind === 'promise') return message.epoch === epoch && !!node.volatile?.shown;
+    // The only kind left is `replicated`, and confirming an empty log changes nothing.
     return message.epoch === epoch && isPrimary && message.length > 0;
   });
 }
@@ -91,7 +93,7 @@ export const primaryBackupEntry: CatalogEntry<PrimaryBackup> = {
       const newestEpoch = Math.max(...nodes.map(({ durable }) => (durable.isPrimary ? durable.epoch : -1)));
       return nodes.some(({ status, durable }) => status === 'up' && durable.isPrimary && durable.epoch === newestEpoch);
     },
-    /** The number of replicas that are up and follow the newest primary, including the primary itself. */
+    /** The number of replicas that are up and have a log from the newest primary, including the primary itself. */
     replicasInNewestEpoch: ({ nodes }) => {
       const newestEpoch = Math.max(...nodes.map(({ durable }) => durable.logEpoch));
       return nodes.filter(
@@ -114,6 +116,7 @@ export const primaryBackupEntry: CatalogEntry<PrimaryBackup> = {
         ...otherOptions,
         broken: weakerMode ? undefined : (broken as PrimaryBackupBrokenRule | undefined),
       }),
+      // Three replicas, and a client (node 3) that writes x and never crashes.
       size: 4,
       budget: { ...noFaults, crashes: 1, fires: 2 },
       requests: [[], [], [], ['x']],
@@ -122,6 +125,7 @@ export const primaryBackupEntry: CatalogEntry<PrimaryBackup> = {
     };
     return {
       config,
+      // Packets can only be pruned for the correct quorum protocol, in which a replica never forgets its epoch.
       ...(broken === undefined && mode === 'quorum' && otherOptions.savesPromise && { withoutIdlePackets }),
       timed: {
         link: { latency: [2, 10], loss: 0.05, duplication: 0.05 },

@@ -58,10 +58,10 @@ export const primaryBackupLabels = (replicaCount: number): PrimaryBackup['labels
   request: (value) => `write ${value}`,
   requestSentence: (value, node) => `${node} writes ${value}`,
   response: () => 'written',
-  role: ({ isPrimary, epoch }, { shown, open, promised = epoch }) => {
-    if (open) return 'waits';
+  role: ({ isPrimary, epoch }, { shown: promises, open: pendingWrite, promised = epoch }) => {
+    if (pendingWrite) return 'waits';
     if (isPrimary) return `primary, epoch ${epoch}`;
-    return shown ? `wants epoch ${promised}` : null;
+    return promises ? `wants epoch ${promised}` : null;
   },
   summary: (durable, volatile, self) => (self < replicaCount ? summariseReplica(durable, volatile, replicaCount) : {}),
   change: (before, after) =>
@@ -84,6 +84,7 @@ function summariseReplica(
   // Leave out the epoch for a backup that's collecting promises (`shown`), because its role label already includes it.
   if (!volatile && isPrimary) facts.push({ name: 'primary of', value: `epoch ${epoch}`, isOnDisk: true });
   else if (!volatile?.shown) facts.push({ name: 'epoch', value: `${epoch}`, isOnDisk: true });
+  // The replica has moved to a newer epoch, but hasn't received that epoch's log yet.
   if (logEpoch !== epoch) facts.push({ name: 'log from', value: `epoch ${logEpoch}`, isOnDisk: true });
   if (volatile?.promised && !volatile.shown) facts.push({ name: 'promised', value: `epoch ${volatile.promised}` });
   if (volatile?.unanswered.length) facts.push({ name: 'answers owed', value: `${volatile.unanswered.length}` });

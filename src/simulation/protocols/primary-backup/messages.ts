@@ -16,7 +16,7 @@ export interface PrimaryBackupDurable extends ReplicaLog {
    * number of replicas, so two replicas never lead the same epoch.
    */
   readonly epoch: number;
-  /** Whether this replica is the primary for `epoch`. */
+  /** Whether this replica believes that it's the primary for `epoch`. */
   readonly isPrimary: boolean;
 }
 export interface PrimaryBackupVolatile {
@@ -50,6 +50,10 @@ export type PrimaryBackupMessage =
       readonly logEpoch: number;
       readonly log: readonly LoggedWrite[];
     };
+/**
+ * `replicate` makes the primary resend its log, `promote` makes a backup try to take over, and `retry` makes a client
+ * try the next replica.
+ */
 type PrimaryBackupTimer = 'replicate' | 'promote' | 'retry';
 export type PrimaryBackup = Protocol<
   PrimaryBackupDurable,

@@ -28,11 +28,14 @@ export interface PrimaryBackupOptions {
    * them (Viewstamped Replication).
    */
   readonly mode: ReplicationMode;
-  /** Whether a write waits for every replica, regardless of the mode. */
+  /** Whether a write waits for every replica, regardless of the mode. Defaults to false. */
   readonly waitsForAll?: boolean;
-  /** If false, a new primary keeps its own log, as with `newestLogIsNotTaken`. */
+  /** If false, a new primary keeps its own log, as with `newestLogIsNotTaken`. Defaults to true. */
   readonly takesNewestLog?: boolean;
-  /** If false, a replica doesn't persist the epoch that it has promised, so it forgets the promise in a crash. */
+  /**
+   * If false, a replica doesn't persist the epoch that it has promised, so it forgets the promise in a crash. Defaults
+   * to true.
+   */
   readonly savesPromise?: boolean;
   readonly broken?: PrimaryBackupBrokenRule | undefined;
 }
@@ -92,6 +95,7 @@ function createBaseProtocol({
   const promoteTimer = setTimer('promote', 60, 160);
   const broadcast = (self: NodeId, message: PrimaryBackupMessage) =>
     otherNodes(self, replicas).map((to) => send(to, message));
+  /** Returns the effects that send the whole log to every other replica and schedule the next round. */
   const replicate = ({ epoch, log }: PrimaryBackupDurable, self: NodeId) => [
     ...broadcast(self, { kind: 'replicate', epoch, log }),
     replicateTimer,
@@ -101,6 +105,7 @@ function createBaseProtocol({
   const acknowledge = (durable: PrimaryBackupDurable, volatile: PrimaryBackupVolatile): Reaction => {
     const hasEnoughCopies = (operation: OperationId): boolean => {
       const index = durable.log.findIndex((entry) => entry.operation === operation);
+      // The + 1 is the primary's own copy.
       return volatile.copied.filter((length) => length > index).length + 1 >= requiredCopies;
     };
     const replicatedWrites = volatile.unanswered.filter(({ operation }) => hasEnoughCopies(operation));
@@ -118,6 +123,7 @@ function createBaseProtocol({
       effects: [clearTimer('promote'), ...replicate(durable, self)],
     };
   };
+  /** A backup tries to take over: immediately if it can do so alone, and otherwise by asking for promises. */
   const promote = (durable: PrimaryBackupDurable, self: NodeId): Reaction => {
     // Find the next epoch that belongs to this replica.
     let epoch = durable.epoch + 1;
@@ -154,6 +160,7 @@ function createBaseProtocol({
   const onWrite = (node: NodeSnapshot, { operation, value }: MessageOf<'write'>, client: NodeId): Reaction => {
     const { durable, volatile, self } = node;
     if (!durable.isPrimary) return ignoreEvent(node);
+    // A retried write isn't appended again, but it still needs an acknowledgement.
     const isDuplicate = durable.log.some((entry) => entry.operation === operation);
     const nextDurable = isDuplicate ? durable : { ...durable, log: [...durable.log, { operation, value }] };
     const unanswered = [...volatile.unanswered.filter((write) => write.operation !== operation), { client, operation }];
@@ -163,6 +170,7 @@ function createBaseProtocol({
 
   const onReplicate = (node: NodeSnapshot, { epoch, log }: MessageOf<'replicate'>, from: NodeId): Reaction => {
     const { durable } = node;
+    // Ignore a primary from an older epoch. With `oldPrimaryIsHeeded`, a backup accepts its log anyway.
     if (epoch < durable.epoch && (durable.isPrimary || broken !== 'oldPrimaryIsHeeded')) return ignoreEvent(node);
     // A delayed message from the same epoch mustn't shorten the log.
     const shouldReplaceLog = epoch !== durable.logEpoch || log.length >= durable.log.length;

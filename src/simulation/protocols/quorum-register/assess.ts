@@ -12,6 +12,7 @@ import type { QuorumRegister } from './messages.ts';
 import type { QuorumRegisterOptions } from './protocol.ts';
 
 export function assessQuorums({ size: n, options }: AssessmentInput): ConfigAssessment<QuorumRegister> {
+  // `standIns` is the number of fallback nodes, which accept writes for replicas that don't respond.
   const { r, w, writesBack, standIns } = options as unknown as Required<QuorumRegisterOptions>;
   for (const [name, count, operation] of [
     ['R', r, 'read'],
@@ -44,6 +45,7 @@ export function assessQuorums({ size: n, options }: AssessmentInput): ConfigAsse
     return createUnsafeAssessment(
       'Fallback nodes count towards W, but reads do not ask them, so a read can miss a finished write.',
       [
+        // The write only reaches the fallback nodes, which only receive it when the client retries.
         ['writer', writesTo((node) => node >= n), 'retries'],
         ['reader', readsFromFirstReplicas],
       ],
@@ -61,6 +63,7 @@ export function assessQuorums({ size: n, options }: AssessmentInput): ConfigAsse
       ],
     );
   }
+  // An operation that has both phases needs enough replicas for the larger quorum.
   const toleratedReadFailures = n - (writesBack ? Math.max(r, w) : r);
   const toleratedWriteFailures = n - (options['asksVersion'] === true ? Math.max(r, w) : w);
   return {
@@ -104,7 +107,8 @@ function buildRun(
     assert(moves.push(move) < MAX_MOVES, 'the operations come to an end');
     world = applyMove(config, world, move);
   };
-  for (const [operation, [client, shouldDeliver, retries]] of operations.entries()) {
+  // The simulator numbers operations from 0, so an operation's index in the script is also its ID.
+  for (const [operationId, [client, shouldDeliver, retries]] of operations.entries()) {
     // The writer and the reader are the last two nodes.
     const node = config.size - (client === 'writer' ? 2 : 1);
     makeMove({ kind: 'request', node });
@@ -113,7 +117,7 @@ function buildRun(
       const kindsByPriority = phase === 'ask' ? ['value', 'read'] : ['written', 'write'];
       const deliverablePackets = world.network.filter(
         (candidate) =>
-          'operation' in candidate.message && candidate.message.operation === operation && shouldDeliver(candidate),
+          'operation' in candidate.message && candidate.message.operation === operationId && shouldDeliver(candidate),
       );
       // Deliver responses first, so that the request reaches no more replicas than the operation needs.
       const [packet] = kindsByPriority.flatMap((kind) =>

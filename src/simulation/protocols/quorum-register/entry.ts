@@ -15,9 +15,9 @@ import { hasNewerVersion, type PendingQuorumOperation, type QuorumRegister } fro
 import { quorumRegister } from './protocol.ts';
 
 /**
- * Removes the packets that can no longer change anything: responses to phases that have finished, queries whose
- * responses would come too late, and writes that the replica already has or has superseded. A search over the reduced
- * world visits far fewer states, but finds the same histories.
+ * Removes the packets that can no longer change anything: queries and responses from a phase that has finished, and
+ * writes from such a phase that are no newer than the replica's value. A search over the reduced world visits far fewer
+ * states, but finds the same histories.
  */
 function withoutIdlePackets(world: World<QuorumRegister>): World<QuorumRegister> {
   const isInPhase = (client: NodeId, operation: OperationId, phase: PendingQuorumOperation['phase']): boolean => {
@@ -28,6 +28,7 @@ function withoutIdlePackets(world: World<QuorumRegister>): World<QuorumRegister>
     if (message.kind === 'read') return isInPhase(from, message.operation, 'ask');
     if (message.kind === 'value') return isInPhase(to, message.operation, 'ask');
     if (message.kind === 'written') return isInPhase(to, message.operation, 'store');
+    // Hand-off messages and writes to fallback nodes are always kept.
     if (message.kind !== 'write' || message.home !== null) return true;
     return isInPhase(from, message.operation, 'store') || hasNewerVersion(message.held, world.nodes[to]?.durable.held);
   });
@@ -68,9 +69,12 @@ const getMajorityQuorums = (replicaCount: number) => ({
   w: Math.floor(replicaCount / 2) + 1,
 });
 
+/** See `QuorumRegisterOptions` for what each option means. `standIns` is the number of fallback nodes. */
 const defaultOptions = { r: 2, w: 2, writesBack: true, asksVersion: false, standIns: 0 };
 
-/** Most of the broken rules are implemented by overriding the default options. */
+/**
+ * These broken rules override the default options. The other one, `versionIsNotAsked`, adds a second writer instead.
+ */
 const optionsByBrokenRule: Readonly<Record<string, Partial<typeof defaultOptions>>> = {
   quorumsDoNotOverlap: { r: 1, w: 1 },
   noWriteBack: { writesBack: false },
@@ -118,19 +122,19 @@ export const quorumRegisterEntry: CatalogEntry<QuorumRegister> = {
       ...optionsByBrokenRule[broken ?? ''],
       ...overrides,
     };
-    const { standIns } = options;
+    const { standIns: fallbackCount } = options;
     const read = { kind: 'read' } as const;
     const reads = isSloppyQuorum ? [read] : [read, read];
     const config: RunConfig<QuorumRegister> = {
       protocol: quorumRegister({ replicas, ...options }),
-      size: replicas + standIns + 2,
-      budget: { ...noFaults, fires: standIns > 0 ? 1 : 0 },
+      size: replicas + fallbackCount + 2,
+      budget: { ...noFaults, fires: fallbackCount > 0 ? 1 : 0 },
       requests: [
-        ...Array.from({ length: replicas + standIns }, () => []),
+        ...Array.from({ length: replicas + fallbackCount }, () => []),
         hasTwoWriters ? [{ kind: 'write', value: 'x' }, read] : [{ kind: 'write', value: 'x' }],
         hasTwoWriters ? [{ kind: 'write', value: 'y' }] : reads,
       ],
-      sheltered: [replicas + standIns, replicas + standIns + 1],
+      sheltered: [replicas + fallbackCount, replicas + fallbackCount + 1],
       comparesHistory: true,
     };
     return {
@@ -141,9 +145,11 @@ export const quorumRegisterEntry: CatalogEntry<QuorumRegister> = {
         within: hasNoConcurrentOperations,
         bounds: ['one operation at a time'],
       }),
-      // With fallback nodes, the replicas aren't interchangeable, because each fallback node covers for a particular
-      // replica.
-      ...(standIns === 0 && { symmetry: { groups: [Array.from({ length: replicas }, (_, node) => node)], renaming } }),
+      // With fallback nodes, the replicas aren't interchangeable, because the silent replicas with the lowest IDs are
+      // covered first.
+      ...(fallbackCount === 0 && {
+        symmetry: { groups: [Array.from({ length: replicas }, (_, node) => node)], renaming },
+      }),
       withoutIdlePackets,
       observations: { replicasBehind: (world) => countStaleReplicas(world, replicas) },
       timed: { link: { latency: [2, 10], loss: 0.2, duplication: 0.1 }, thinkTime: [0, 20] },

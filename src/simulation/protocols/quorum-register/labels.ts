@@ -25,7 +25,7 @@ export const quorumRegisterLabels = (replicaCount: number, firstClient: number):
   },
   describeMessage: (message) => {
     if (message.kind === 'handedOff') return { brief: 'got it', noun: 'confirmation of the hand-off' };
-    // Messages from a client's earlier requests may still be in flight, so the nouns include the request number.
+    // Messages from a client's earlier requests may still be in flight, so most nouns include the request number.
     const requestSuffix = 'operation' in message ? ` (request ${message.operation + 1})` : '';
     if (message.kind === 'read') return { brief: 'value?', noun: `query${requestSuffix}` };
     if (message.kind === 'written') return { brief: 'stored', noun: `confirmation${requestSuffix}` };
@@ -34,6 +34,7 @@ export const quorumRegisterLabels = (replicaCount: number, firstClient: number):
     if (message.kind !== 'write') return { brief: `hand-off ${value}`, noun: `hand-off of ${value}` };
     const homeSuffix = message.home === null ? '' : ` meant for ${nodeLetter(message.home)}`;
     return {
+      // Only a read's write-back can carry the empty value.
       brief: message.held.value === null ? 'write back' : `write ${value}`,
       noun: `write of ${value}${homeSuffix}`,
     };
@@ -52,10 +53,10 @@ export const quorumRegisterLabels = (replicaCount: number, firstClient: number):
   requestSentence: describeRegisterRequest,
   response: (response) => (response.kind === 'read' ? `reads ${response.value ?? 'nothing'}` : response.kind),
   result: (response) => (response.kind === 'read' ? (response.value ?? 'nothing') : response.kind),
-  role: (_, { open }) => {
-    if (open === null) return null;
-    const isRead = open.request.kind === 'read';
-    if (open.phase === 'store') return `writes ${open.held.value ?? 'nothing'}${isRead ? ' back' : ''}`;
+  role: (_, { open: pending }) => {
+    if (pending === null) return null;
+    const isRead = pending.request.kind === 'read';
+    if (pending.phase === 'store') return `writes ${pending.held.value ?? 'nothing'}${isRead ? ' back' : ''}`;
     return isRead ? 'reads' : 'asks for versions';
   },
   summary: ({ held, hints }, volatile, self) => {
@@ -69,6 +70,7 @@ export const quorumRegisterLabels = (replicaCount: number, firstClient: number):
     const newHint = after.durable.hints.find((hint) => !before.durable.hints.includes(hint));
     if (newHint) return `keeps ${newHint.value} for ${nodeLetter(newHint.home)}`;
     if (after.durable.hints.length < before.durable.hints.length) return 'forgets the hint';
+    // A node with an operation in progress is a client, whose `held` is only a record of its own last write.
     return compareVersions(before.durable.held, after.durable.held) === 0 || after.volatile.open
       ? null
       : `holds ${after.durable.held.value}`;

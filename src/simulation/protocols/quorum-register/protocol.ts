@@ -58,8 +58,8 @@ export function quorumRegister({
   const replicaIds = Array.from({ length: replicas }, (_, replica) => replica);
 
   /**
-   * Sends the current phase's request to every replica that hasn't responded. When a write is retried, it also goes to
-   * the fallback nodes.
+   * Sends the current phase's request to every replica that hasn't responded. When the `store` phase is retried, the
+   * write also goes to fallback nodes, each covering for a different one of those replicas.
    */
   const sendPhaseRequests = ({ operation, phase, held, heard }: PendingQuorumOperation, isRetry: boolean) => {
     const silentReplicas = replicaIds.filter((replica) => !heard.includes(replica));
@@ -142,7 +142,7 @@ export function quorumRegister({
     newDisk: () => ({ held: emptyVersionedValue, hints: [] }),
     boot: ({ hints }) => ({ volatile: { open: null }, effects: hints.length > 0 ? [handOffTimer] : [] }),
     step: (durable, volatile, event, { self }) => {
-      const { open } = volatile;
+      const { open: pending } = volatile;
       const keepState = (effects: Reaction['effects'] = []): Reaction => ({ durable, volatile, effects });
       if (event.kind === 'request') {
         const { operation, request } = event;
@@ -154,12 +154,14 @@ export function quorumRegister({
           heard: [],
         };
         if (request.kind === 'read' || asksVersion) return startPhase(durable, newOperation);
+        // Skip the `ask` phase, and number the write after this client's own last write.
         return startStorePhase(durable, { ...newOperation, held: durable.held }, self);
       }
       if (event.kind === 'timer' && event.timer === 'retry') {
-        return keepState(open ? sendPhaseRequests(open, true) : []);
+        return keepState(pending ? sendPhaseRequests(pending, true) : []);
       }
       if (event.kind === 'timer') {
+        // The hand-off timer has fired. It repeats until every hint has been confirmed.
         const handOffs = durable.hints.map(({ version, value, home }) =>
           send(home, { kind: 'handOff', held: { version, value } }),
         );
@@ -182,12 +184,12 @@ export function quorumRegister({
           };
         }
         case 'value':
-          return open?.operation === message.operation && open.phase === 'ask'
-            ? onResponse(durable, open, from, message.held, self)
+          return pending?.operation === message.operation && pending.phase === 'ask'
+            ? onResponse(durable, pending, from, message.held, self)
             : keepState();
         case 'written':
-          return open?.operation === message.operation && open.phase === 'store'
-            ? onResponse(durable, open, message.home ?? from, null, self)
+          return pending?.operation === message.operation && pending.phase === 'store'
+            ? onResponse(durable, pending, message.home ?? from, null, self)
             : keepState();
         case 'handOff':
           return {
@@ -199,6 +201,7 @@ export function quorumRegister({
           return {
             durable: {
               ...durable,
+              // Delete the confirmed hint, unless a newer one has replaced it in the meantime.
               hints: durable.hints.filter((hint) => hint.home !== from || hasNewerVersion(hint, message.held)),
             },
             volatile,

@@ -9,6 +9,7 @@ export function assessRaft({ size, options, latency }: AssessmentInput): ConfigA
     'shortestTimeout' | 'longestTimeout',
     number
   >;
+  // The negated comparison also rejects `NaN`.
   if (!(minTimeoutMs >= 1)) return { kind: 'invalid', text: 'An election timeout has to be at least 1 ms.' };
   if (minTimeoutMs > maxTimeoutMs) {
     return {

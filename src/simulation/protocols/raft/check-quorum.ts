@@ -22,6 +22,7 @@ export function recordLeaderContact(server: ServerDraft, leader: NodeId): void {
   server.effects.push(setTimer('lease', getElectionTimeoutRange(server)[0]));
 }
 
+/** Notes that a follower has responded in this period. Does nothing without CheckQuorum, when `heardFrom` is absent. */
 export function recordFollowerContact(server: ServerDraft, follower: NodeId): void {
   const { heardFrom } = server;
   if (heardFrom && !heardFrom.includes(follower)) {

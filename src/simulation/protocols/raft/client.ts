@@ -1,4 +1,7 @@
-/** A Raft client. It tries each server in turn until one replies that the client's entry is committed (§8). */
+/**
+ * A Raft client. It tries each server in turn until one replies that the client's entry is committed (Ongaro &
+ * Ousterhout 2014, §8).
+ */
 import { clearTimer, respond, send, setTimer } from '#simulation/simulator/effects.ts';
 import type { NodeEvent, NodeId } from '#simulation/simulator/protocol.ts';
 import type { ClientMemory, PendingRequest, Raft, RaftDurable, RaftMessage, RaftTimer } from './messages.ts';
@@ -15,6 +18,7 @@ export function stepClient(
   event: NodeEvent<RaftMessage, RaftTimer, string>,
 ): ReturnType<Raft['step']> {
   const { server, pending } = volatile;
+  /** Sends the request to server `to`, and sets the retry timer. */
   const ask = (to: NodeId, request: PendingRequest): ReturnType<Raft['step']> => ({
     durable,
     volatile: { role: 'client', server: to, pending: request },

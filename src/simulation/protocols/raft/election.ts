@@ -24,7 +24,10 @@ export function startElection(server: ServerDraft): void {
   countVote(server, self);
 }
 
-/** A server votes once per term, and only for a candidate whose log is at least as up to date as its own. */
+/**
+ * A server votes for at most one candidate per term, and only if the candidate's log is at least as up to date as its
+ * own.
+ */
 export function receiveRequestVote(
   server: ServerDraft,
   candidate: NodeId,
@@ -54,6 +57,7 @@ export function receiveVote(server: ServerDraft, from: NodeId, { term, voteGrant
   if (isReplyCurrent(server, 'candidate', term) && voteGranted && !server.votes.includes(from)) countVote(server, from);
 }
 
+/** Records a vote, and makes the candidate the leader if it now has a quorum. */
 function countVote(server: ServerDraft, from: NodeId): void {
   server.votes = [...server.votes, from].sort((a, b) => a - b);
   if (!isQuorum(server.options, server.votes.length)) return;

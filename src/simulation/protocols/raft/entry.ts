@@ -11,7 +11,10 @@ import type { Raft } from './messages.ts';
 import { raft } from './protocol.ts';
 import type { RaftOptions, RaftBrokenRule } from './server.ts';
 
-/** Builds a config with the servers, followed by one client for each list of values to write. */
+/**
+ * Builds a config with the servers, followed by one client for each list of values to write. Clients never crash or
+ * pause.
+ */
 export function raftConfig(
   options: RaftOptions,
   budget: Partial<FaultBudget>,
@@ -77,15 +80,16 @@ function buildExampleConfig(
   raftOptions: RaftOptions,
   clientsOverride: typeof defaultOptions.clients | undefined,
 ): RunConfig<Raft> {
-  // Elections can go wrong without any clients, and leaving them out shortens the search.
-  const clients = clientsOverride ?? [];
+  // The rules in the first three cases can break an election without any clients, and leaving them out shortens the
+  // search.
+  const electionClients = clientsOverride ?? [];
   switch (raftOptions.broken) {
     case 'quorumIsHalf':
-      return raftConfig({ ...raftOptions, servers: 4 }, { fires: 2 }, ...clients);
+      return raftConfig({ ...raftOptions, servers: 4 }, { fires: 2 }, ...electionClients);
     case 'votesAreNotSaved':
-      return raftConfig(raftOptions, { fires: 2, crashes: 1 }, ...clients);
+      return raftConfig(raftOptions, { fires: 2, crashes: 1 }, ...electionClients);
     case 'acksOfOtherTermsCount':
-      return raftConfig(raftOptions, { fires: 3 }, ...clients);
+      return raftConfig(raftOptions, { fires: 3 }, ...electionClients);
     case 'commitsOldTerms':
       return raftConfig({ ...raftOptions, servers: 5 }, { fires: 5 }, ['x'], ['y']);
     default:
@@ -93,6 +97,7 @@ function buildExampleConfig(
   }
 }
 
+/** Returns 0 for a client, or for a server that's down. */
 const getCommitIndex = (node: World<Raft>['nodes'][number] | undefined): number =>
   node?.volatile && 'commitIndex' in node.volatile ? node.volatile.commitIndex : 0;
 
@@ -109,8 +114,9 @@ const buildFaultSchedule = (serverCount: number): readonly { readonly at: number
 ];
 
 /**
- * The cluster has settled when there's one leader, all logs are identical and every request has had a response. Commit
- * indexes aren't compared, because a new leader only learns what's committed once it commits an entry of its own (§8).
+ * Returns a function that checks whether the cluster has settled: there's one leader, all logs are identical and every
+ * request has had a response. Commit indexes aren't compared, because a new leader only learns what's committed once it
+ * commits an entry of its own (§8).
  */
 export const createRaftSettledCheck =
   ({ requests }: RunConfig<Raft>) =>
@@ -193,7 +199,8 @@ export const raftEntry: CatalogEntry<Raft> = {
         within: ({ network }) => network.length <= maxInFlight,
         bounds: [`at most ${maxInFlight === 4 ? 'four' : maxInFlight} messages under way at once`],
       }),
-      // With CheckQuorum, even a reply that tells the leader nothing new helps to keep it in office.
+      // These two cases need the replies that `withoutIdlePackets` would remove. The broken rule counts replies from
+      // past terms, and with CheckQuorum, even a reply that tells the leader nothing new helps to keep it in office.
       ...(brokenRule !== 'acksOfOtherTermsCount' && !checkQuorum && { withoutIdlePackets }),
       timed: {
         link: { latency: [5, 15], loss: 0.02, duplication: 0.02 },

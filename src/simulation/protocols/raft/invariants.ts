@@ -41,6 +41,7 @@ const getCommitIndex = ({ memory }: ServerView): number => memory?.commitIndex ?
 const isSameEntry = (a: RaftLogEntry | undefined, b: RaftLogEntry | undefined): boolean =>
   a?.term === b?.term && a?.operation === b?.operation;
 
+/** At most one server leads each term. */
 const electionSafety: Invariant<World<Raft>> = {
   name: 'Election Safety',
   violation: (world) =>
@@ -51,6 +52,7 @@ const electionSafety: Invariant<World<Raft>> = {
     ),
 };
 
+/** If two logs have an entry with the same index and term, they're identical up to and including that entry. */
 const logMatching: Invariant<World<Raft>> = {
   name: 'Log Matching',
   violation: (world) =>
@@ -84,6 +86,7 @@ const leaderCompleteness: Invariant<World<Raft>> = {
     }),
 };
 
+/** No two servers have committed different entries at the same index. */
 const stateMachineSafety: Invariant<World<Raft>> = {
   name: 'State Machine Safety',
   violation: (world) =>

@@ -59,6 +59,7 @@ function describeMessage(message: RaftMessage): MessageDescription {
 }
 
 function getMessageKind(message: RaftMessage): MessageKind {
+  // Match requests for votes and pre-votes, then their replies, then replies to `AppendEntries`.
   if ('lastLogIndex' in message) return 'question';
   if ('voteGranted' in message) return message.voteGranted ? 'answer' : 'refusal';
   if ('success' in message) return message.success ? 'answer' : 'refusal';
@@ -82,6 +83,7 @@ export const raftLabels = (serverCount: number, quorum: number): Raft['labels'] 
   requestSentence: (value, node) => `${node} writes ${value}`,
   response: (response) => response,
   role: (durable, { role }) =>
+    // No role is shown for a client, or for a server that's still in term 0.
     role === 'client' || durable.currentTerm === 0 ? null : `${role}, term ${durable.currentTerm}`,
   summary: (durable, volatile, self) => (self < serverCount ? summariseServer(durable, volatile, quorum) : {}),
   change: (before, after) => {

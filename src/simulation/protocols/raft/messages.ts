@@ -28,8 +28,8 @@ export type RaftMessage =
       readonly leaderCommit: number;
     }
   /**
-   * `matchIndex` is the highest index at which the follower's log is known to match the leader's. It also tells the
-   * leader which request this reply belongs to.
+   * On success, `matchIndex` is the index of the last entry that the request covered, which also tells the leader which
+   * request the reply belongs to. It's 0 in a rejection.
    */
   | {
       readonly kind: 'AppendEntriesReply';
@@ -59,15 +59,19 @@ export interface ServerMemory {
   readonly role: 'follower' | 'pre-candidate' | 'candidate' | 'leader';
   /** Candidate or pre-candidate only: the servers that have voted for it, sorted. */
   readonly votes: readonly NodeId[];
-  /** Leader only: the index of the next entry to send to each server. */
+  /** Leader only: the index of the next entry to send to each server. Log indexes start at 1, as in the paper. */
   readonly nextIndex: readonly number[];
-  /** Leader only: the highest index at which each server's log is known to match the leader's. */
+  /**
+   * Leader only: the highest index at which each follower's log is known to match the leader's. The leader's own
+   * element stays 0.
+   */
   readonly matchIndex: readonly number[];
   /**
    * The candidate that the server voted for in this term. The disk has the same value, except with the broken rule
    * `votesAreNotSaved`.
    */
   readonly votedFor: NodeId | null;
+  /** The index of the last entry that the server knows is committed, or 0 if there's none. */
   readonly commitIndex: number;
   /** Follower with Pre-Vote only: the current term's leader, once the follower has heard from it. */
   readonly leader?: NodeId | undefined;

@@ -26,6 +26,8 @@ export function startPreVote(server: ServerDraft): void {
 /** A granted pre-vote carries the proposed term, and a rejection carries the server's current term. */
 export function receivePreVote(server: ServerDraft, from: NodeId, request: RaftMessageOfKind<'PreVote'>): void {
   const { currentTerm, votedFor, leader } = server;
+  // If the proposed term is the server's current one, it can only back the sender if it already voted for the sender,
+  // or if it has neither voted nor heard from a leader.
   const isVoteAvailable = votedFor === from || (votedFor === null && leader === undefined);
   const canVote = request.term > currentTerm || (request.term === currentTerm && isVoteAvailable);
   const voteGranted = canVote && isCandidateLogUpToDate(server, request);
@@ -33,6 +35,7 @@ export function receivePreVote(server: ServerDraft, from: NodeId, request: RaftM
   server.effects.push(send(from, { kind: 'PreVoteReply', term, voteGranted }));
 }
 
+/** Counts each server's pre-vote for the next term once, and starts the real election when there's a quorum. */
 export function receivePreVoteReply(server: ServerDraft, from: NodeId, reply: RaftMessageOfKind<'PreVoteReply'>): void {
   const { role, currentTerm, votes } = server;
   if (role !== 'pre-candidate' || !reply.voteGranted || reply.term !== currentTerm + 1 || votes.includes(from)) return;

@@ -49,7 +49,7 @@ function onTimer(server: ServerDraft, timer: RaftTimer): void {
  */
 function onMessage(server: ServerDraft, from: NodeId, message: RaftMessage): void {
   if ('term' in message && message.term > server.currentTerm) {
-    // Only `RequestVote` and `PreVote` have a `lastLogIndex`.
+    // While its lease lasts, a server ignores `RequestVote` and `PreVote`, the only messages with a `lastLogIndex`.
     if ('lastLogIndex' in message && isInLease(server)) return;
     const isTermOnlyProposed = message.kind === 'PreVote' || (message.kind === 'PreVoteReply' && message.voteGranted);
     if (!isTermOnlyProposed) becomeFollower(server, message.term);

@@ -42,9 +42,10 @@ function buildAppendEntries({ currentTerm, log, nextIndex, commitIndex }: Server
 }
 
 /**
- * Appends a client's request to the leader's log. A retry of a request that's already committed is acknowledged
- * immediately. If the request is only in an uncommitted entry from an earlier term, it's appended again, because only
- * an entry from the current term can commit it (§5.4.2).
+ * Appends a client's request to the leader's log. Any other server ignores the request.
+ *
+ * A retry of a request that's already committed is acknowledged immediately. If the request is only in an uncommitted
+ * entry from an earlier term, it's appended again, because only an entry from the current term can commit it (§5.4.2).
  */
 export function appendRequest(
   server: ServerDraft,
@@ -57,12 +58,17 @@ export function appendRequest(
     server.effects.push(send(client, { kind: 'ClientReply', operation }));
     return;
   }
+  // The request is already being replicated in this term, and the client gets a reply when it's committed.
   if (log.some((entry) => entry.operation === operation && entry.term === currentTerm)) return;
   server.log = [...log, { term: currentTerm, value, client, operation }];
   replicate(server);
   advanceCommitIndex(server);
 }
 
+/**
+ * Stores the leader's entries and replies with success, unless the leader's term is old or the logs don't match at
+ * `prevLogIndex`.
+ */
 export function receiveAppendEntries(
   server: ServerDraft,
   leader: NodeId,
@@ -79,12 +85,14 @@ export function receiveAppendEntries(
   resetElectionTimer(server);
   recordLeaderContact(server, leader);
   if (termAt(log, prevLogIndex) !== message.prevLogTerm) return reply(false, 0);
-  // Only truncate the log if there's a conflict. A delayed message mustn't remove entries that a newer one added.
-  const conflictOffset = entries.findIndex(({ term }, index) => term !== termAt(log, prevLogIndex + index + 1));
-  if (conflictOffset >= 0) {
-    server.log = [...log.slice(0, prevLogIndex + conflictOffset), ...entries.slice(conflictOffset)];
+  // Find the first entry that's missing or conflicts, and only replace the log from there. A delayed message mustn't
+  // remove entries that a newer one added.
+  const firstNewOffset = entries.findIndex(({ term }, index) => term !== termAt(log, prevLogIndex + index + 1));
+  if (firstNewOffset >= 0) {
+    server.log = [...log.slice(0, prevLogIndex + firstNewOffset), ...entries.slice(firstNewOffset)];
   }
   const matchIndex = prevLogIndex + entries.length;
+  // Entries after `matchIndex` may differ from the leader's, so they can't be marked as committed yet.
   server.commitIndex = Math.max(server.commitIndex, Math.min(message.leaderCommit, matchIndex));
   reply(true, matchIndex);
 }
@@ -103,7 +111,7 @@ export function receiveAppendEntriesReply(
     server.nextIndex = server.nextIndex.with(from, matchIndex + 1);
     advanceCommitIndex(server);
   }
-  // The logs don't match, so step back one entry and try again.
+  // The logs don't match, so step back one entry and try again. Never step back over entries that are known to match.
   if (!success && nextIndex > knownMatchIndex + 1) {
     server.nextIndex = server.nextIndex.with(from, nextIndex - 1);
     server.effects.push(send(from, buildAppendEntries(server, from)));
@@ -111,14 +119,17 @@ export function receiveAppendEntriesReply(
 }
 
 /**
+ * Commits as many entries as possible, and replies to their clients.
+ *
  * An entry is committed once a majority has stored it, provided that it's from the leader's current term. That also
  * commits every entry before it. Counting replicas is never enough to commit an entry from an earlier term.
  */
 function advanceCommitIndex(server: ServerDraft): void {
   const { options, log, currentTerm, commitIndex, matchIndex } = server;
-  const isCommitted = ({ term }: RaftLogEntry, index: number): boolean =>
+  // `arrayIndex` starts at 0 but match indexes start at 1, hence the `>`. The 1 in the count is the leader's own copy.
+  const isCommitted = ({ term }: RaftLogEntry, arrayIndex: number): boolean =>
     (term === currentTerm || options.broken === 'commitsOldTerms') &&
-    isQuorum(options, 1 + matchIndex.filter((followerMatchIndex) => followerMatchIndex > index).length);
+    isQuorum(options, 1 + matchIndex.filter((followerMatchIndex) => followerMatchIndex > arrayIndex).length);
   const lastCommittedIndex = 1 + log.findLastIndex(isCommitted);
   server.commitIndex = Math.max(commitIndex, lastCommittedIndex);
   for (const { client, operation } of log.slice(commitIndex, lastCommittedIndex)) {

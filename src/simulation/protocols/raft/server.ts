@@ -67,6 +67,7 @@ export function becomeFollower(server: ServerDraft, term: number): void {
   Object.assign(server, followerMemory);
 }
 
+/** Clears the known leader (for Pre-Vote) and the lease (for CheckQuorum). */
 export function forgetLeader(server: ServerDraft): void {
   if (server.hasLease) server.effects.push(clearTimer('lease'));
   server.leader = server.hasLease = undefined;
@@ -104,6 +105,7 @@ export function finishServerStep(server: ServerDraft, previousDurable: RaftDurab
     log === previousDurable.log;
   const { leader, hasLease, heardFrom } = server;
   const volatile: Writable<ServerMemory> = { role, votes, nextIndex, matchIndex, votedFor, commitIndex };
+  // Unset fields are left out altogether (see `ServerMemory`).
   if (leader !== undefined) volatile.leader = leader;
   if (hasLease) volatile.hasLease = hasLease;
   if (heardFrom) volatile.heardFrom = heardFrom;
@@ -115,8 +117,8 @@ export function finishServerStep(server: ServerDraft, previousDurable: RaftDurab
 }
 
 /**
- * A reply only counts if the server is still in the role and term in which it sent the request. A vote from an earlier
- * term says nothing about the current one.
+ * A reply only counts if the server is still in the role and term in which it sent the request, because a vote from an
+ * earlier term says nothing about the current one. The broken rule `acksOfOtherTermsCount` skips the term check.
  */
 export const isReplyCurrent = (server: ServerDraft, role: ServerDraft['role'], term: number): boolean =>
   server.role === role && (server.currentTerm === term || server.options.broken === 'acksOfOtherTermsCount');

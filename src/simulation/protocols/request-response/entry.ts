@@ -91,6 +91,7 @@ export const requestResponseEntry: CatalogEntry<RequestResponse> = {
     const { retries } = options;
     const config: RunConfig<RequestResponse> = {
       protocol: requestResponse({ ...options, broken: broken as RequestResponseBrokenRule | undefined }),
+      // The shop, and a customer (node 1) who pays 20.
       size: 2,
       budget: { ...noFaults, crashes: 1, drops: 1 },
       requests: [[], [20]],

@@ -49,9 +49,10 @@ export interface RequestResponseDurable {
   readonly charges: readonly { readonly operation: OperationId; readonly amount: number }[];
   /** Server only: the idempotency keys of the payments that it has processed, sorted. */
   readonly keys: readonly OperationId[];
-  /** Server with `rejectsOld` only: the newest key that it has deleted. */
+  /** Server with `rejectsOld` only: the highest key that it has deleted. Absent until the first clean-up. */
   readonly deleted?: number;
 }
+/** One attempt at a payment. Attempts are numbered from 1. */
 interface Call {
   readonly operation: OperationId;
   readonly attempt: number;
@@ -83,8 +84,8 @@ export const serverNode: NodeId = 0;
 const RELOAD_KEY_SPACING = 10;
 
 /**
- * Node 0 is the server, and the other nodes are clients. A request is the amount to pay. Calls are delivered at least
- * once but only take effect once, because the server persists an idempotency key in the same write as the charge
+ * Node 0 is the server, and the other nodes are clients. A request is the amount to pay. A payment may arrive several
+ * times but is only charged once, because the server persists an idempotency key in the same write as the charge
  * (Saltzer, Reed & Clark 1984; Stripe's Idempotency-Key).
  */
 export function requestResponse(options: RequestResponseOptions): RequestResponse {
@@ -98,6 +99,7 @@ export function requestResponse(options: RequestResponseOptions): RequestRespons
   ): Reaction => {
     const { operation, attempt, amount } = payment;
     const key = broken === 'noIdempotencyKey' ? null : (payment.key ?? operation);
+    // A reload counts as a retry, so the client can't reload during its last attempt.
     const reloadEffects = canReload ? [attempt > retries ? clearTimer('reload') : setTimer('reload', 20, 60)] : [];
     return {
       durable,
@@ -110,16 +112,18 @@ export function requestResponse(options: RequestResponseOptions): RequestRespons
     };
   };
 
-  /** The server's first step: charge the customer, unless it has already seen the key. */
+  /** The server's first step: charge the customer, unless the key is a duplicate or too old. */
   const receivePay = (
     durable: RequestResponseDurable,
     volatile: RequestResponseVolatile,
     client: NodeId,
     { operation, attempt, amount, key }: PayMessage,
   ): Reaction => {
+    // Keys start at 0, so the -1 accepts every key until one has been deleted.
     if (key !== null && key <= (durable.deleted ?? -1)) {
       return { durable, volatile, effects: [send(client, { kind: 'tooOld', operation, attempt })] };
     }
+    // A key in `unanswered` counts too, because with `keyNotSavedWithWork` it isn't on disk yet.
     const isDuplicate =
       key !== null && (durable.keys.includes(key) || volatile.unanswered.some((call) => call.key === key));
     const nextDurable: RequestResponseDurable = {
@@ -169,6 +173,7 @@ export function requestResponse(options: RequestResponseOptions): RequestRespons
         }
       : { durable, volatile, effects: [] };
 
+  /** Sends the payment again, or gives up with `unknown` if the client has used all its retries. */
   const retry = (durable: RequestResponseDurable, volatile: RequestResponseVolatile): Reaction => {
     const { calling } = volatile;
     if (calling === null) return { durable, volatile, effects: [] };
@@ -261,6 +266,7 @@ export const totalCharged = ({ charges }: RequestResponseDurable): number =>
   charges.reduce((sum, { amount }) => sum + amount, 0);
 
 const responseLabels = { paid: 'charged', tooOld: 'too old' } as const;
+/** For example, keys 0 and 1 become "k1, k2". */
 const formatKeys = (keys: readonly number[]): string => keys.map((key) => `k${key + 1}`).join(', ') || 'none';
 
 function summariseServer(
@@ -280,6 +286,7 @@ function summariseServer(
   if (deleted !== undefined) facts.push({ name: 'rejects up to', value: formatKeys([deleted]), isOnDisk: true });
   if (unsavedKeys.length > 0) facts.push({ name: 'knows key', value: formatKeys(unsavedKeys) });
   if (unansweredAttempts.length > 0) {
+    // Only list the last three, to keep the fact short.
     facts.push({ name: 'to answer', value: `try ${unansweredAttempts.slice(-3).join(', ')}` });
   }
   return {

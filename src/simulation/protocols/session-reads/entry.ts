@@ -91,6 +91,7 @@ export const sessionReadsEntry: CatalogEntry<SessionReads> = {
     /** The number of followers whose log is shorter than the leader's. */
     followersBehind: ({ nodes }) => {
       const leaderPostCount = nodes[leaderNode]?.durable.posts.length ?? 0;
+      // Nodes 1 and 2 are the followers.
       return nodes.slice(1, 3).filter(({ durable }) => durable.posts.length < leaderPostCount).length;
     },
     postsMade: ({ nodes }) => nodes[leaderNode]?.durable.posts.length ?? 0,
@@ -110,6 +111,7 @@ export const sessionReadsEntry: CatalogEntry<SessionReads> = {
     timed: { link: { latency: [2, 10], loss: 0.1, duplication: 0.1 }, thinkTime: [5, 20] },
     withoutIdlePackets,
     invariants: [readYourWrites, monotonicReads],
+    // Both users have had responses to their two requests, and all three replicas have the one post.
     hasSettled: ({ requestsMade, waiting, nodes }) =>
       requestsMade[3] === 2 &&
       requestsMade[4] === 2 &&

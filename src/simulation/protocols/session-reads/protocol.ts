@@ -86,6 +86,7 @@ export function sessionReads({ followers, broken }: SessionReadsOptions): Sessio
     switch (message.kind) {
       case 'post': {
         const { operation, value } = message;
+        // A post is identified by its text, so a retry isn't added twice.
         const nextPosts = posts.includes(value) ? posts : [...posts, value];
         const response: SessionReadsResponse = { kind: 'posted', posts: nextPosts };
         return {
@@ -124,6 +125,7 @@ export function sessionReads({ followers, broken }: SessionReadsOptions): Sessio
       effects: [clearTimer('retry'), respond(operation, response)],
     };
   };
+  /** Raises the token to the number of posts in the response, unless the broken rule ignores this kind of response. */
   const getNextToken = ({ kind, posts }: SessionReadsResponse, token: number): number =>
     broken === (kind === 'posted' ? 'tokenIgnoresOwnPosts' : 'tokenIgnoresReads')
       ? token

@@ -65,6 +65,7 @@ export function textCrdt(broken?: SharedTextBrokenRule): StateBasedCrdt<TextStat
     updateSentence: (update) =>
       update.kind === 'write' ? `Write “${update.word}” before “${update.before}”` : `Delete “${update.word}”`,
     messageText: (state) => {
+      // Only describe the changes made since the initial text: a single change in detail, or else just their number.
       const [change, ...otherChanges] = state.slice(initialText.length);
       if (!change || otherChanges.length > 0) return change ? `${otherChanges.length + 1} changes` : 'no changes';
       const label = change.kind === 'write' ? change.word : 'delete';
@@ -89,6 +90,7 @@ const formatChangeId = (id: number): string => `${nodeLetter(id % 10)}${Math.flo
 const findWordById = (state: TextState, id: number): string =>
   state.flatMap((change) => (change.kind === 'write' && change.id === id ? [change.word] : [])).join('');
 
+/** Returns an ID whose counter is one higher than any in `state`, and whose last digit is `self`. */
 const getNextId = (state: TextState, self: NodeId): number =>
   (Math.floor(Math.max(...state.map(({ id }) => id)) / 10) + 1) * 10 + self;
 
@@ -109,8 +111,8 @@ function toChange(update: TextUpdate, visibleWords: readonly Word[], id: number)
 }
 
 /**
- * Builds the text from the words' `after` links. If two words were inserted after the same word, the newer one comes
- * first, so that it stays where its author put it.
+ * Builds the text from the words' `after` links, including deleted words. If two words were inserted after the same
+ * word, the one that's later in `state` comes first, so that a new word stays where its author put it.
  */
 function buildWordsById(state: TextState): readonly Word[] {
   const insertions = state.filter((change): change is Insertion => change.kind === 'write');

@@ -56,6 +56,7 @@ export const splitLinkEntry: CatalogEntry<SplitLink> = {
     };
     const config: RunConfig<SplitLink> = {
       protocol: splitLink({ alone }),
+      // Replicas A and B, followed by their clients.
       size: 4,
       budget: { ...noFaults, drops: 1 },
       requests: [

@@ -1,7 +1,7 @@
 /**
- * Two replicas, each with one client, connected by a link. While the link is cut, a replica either responds from its
- * own copy or rejects the request. This is the smallest version of the CAP theorem, as proved by Gilbert and Lynch. The
- * model doesn't include more replicas, quorums or node failures.
+ * Two replicas, each with one client, connected by a link. Replica B normally forwards its requests to A. While the
+ * link is cut, B either responds from its own copy or rejects the request. This is the smallest version of the CAP
+ * theorem, as proved by Gilbert and Lynch. The model doesn't include more replicas, quorums or node failures.
  */
 import {
   describeRegisterRequest,
@@ -14,8 +14,8 @@ import type { NodeSummary } from '#simulation/simulator/node-summary.ts';
 import type { NodeId, OperationId, Protocol } from '#simulation/simulator/protocol.ts';
 
 /**
- * What a replica may do when it doesn't hear from the other replica. With `either`, it sets a timer for each outcome,
- * so the player or driver that picks the moves decides each time.
+ * What replica B may do when A doesn't respond: respond from its own copy, or reject the request. With `either`, it
+ * sets a timer for each outcome, so the player or driver that picks the moves decides each time.
  */
 export type PartitionBehavior = 'answers' | 'refuses' | 'either';
 
@@ -43,6 +43,7 @@ type SplitLinkMessage =
   | { readonly kind: 'answer'; readonly operation: OperationId; readonly response: RegisterResponse }
   /** Replicates the sender's copy of the register to the other replica. */
   | { readonly kind: 'copy'; readonly held: RegisterCopy };
+/** `answerAlone` and `refuse` are replica B's two ways to stop waiting for A. `copy` resends a replica's copy. */
 type SplitLinkTimer = 'answerAlone' | 'refuse' | 'copy';
 
 export interface SplitLinkVolatile {
@@ -82,6 +83,7 @@ export function splitLink({ alone }: SplitLinkOptions): SplitLink {
     return {
       durable: newCopy,
       volatile: { open: null },
+      // If B always refuses, it never uses its own copy, so there's no need to replicate.
       effects: [sendResponse, ...(alone === 'refuses' ? [] : sendCopy(newCopy, self))],
     };
   };
@@ -90,6 +92,7 @@ export function splitLink({ alone }: SplitLinkOptions): SplitLink {
    * Sends the replica's copy to the other replica, and sets a timer to resend it, because copies aren't acknowledged.
    */
   const sendCopy = (copy: RegisterCopy, self: NodeId) => [
+    // The replicas are nodes 0 and 1, so `1 - self` is the other one.
     send(1 - self, { kind: 'copy', held: copy }),
     setTimer('copy', 30),
   ];
@@ -118,6 +121,7 @@ export function splitLink({ alone }: SplitLinkOptions): SplitLink {
     if (message.kind === 'answer') {
       const { operation, response } = message;
       if (isClient(self)) return { durable: copy, volatile: { open }, effects: [respond(operation, response)] };
+      // Replica B relays A's response to its client, unless it has already stopped waiting.
       if (open?.operation !== operation) return { durable: copy, volatile: { open }, effects: [] };
       return {
         durable: copy,

@@ -19,6 +19,8 @@ import {
 export function findBlockedParticipants({ nodes, network }: World<TwoPhaseCommit>): readonly NodeId[] {
   const isInDoubt = (node: NodeId): boolean =>
     nodes[node]?.durable.isPrepared === true && nodes[node].durable.outcome === null;
+  // A participant that isn't in doubt either knows the outcome or can still abort. The coordinator can decide once it
+  // has the request.
   const canAnyNodeUnblock = nodes.some(
     ({ status, durable }, node) =>
       status === 'up' && !isInDoubt(node) && (node !== coordinatorNode || durable.operation !== null),
@@ -92,6 +94,7 @@ export const twoPhaseCommitEntry: CatalogEntry<TwoPhaseCommit> = {
       ],
     },
     invariants: [agreement, validity],
+    // No messages are in flight, every node is up, no participant is in doubt, and the coordinator has decided.
     hasSettled: ({ nodes, network }) =>
       network.length === 0 &&
       nodes.every(({ durable, status }) => status === 'up' && (!durable.isPrepared || durable.outcome !== null)) &&

@@ -40,6 +40,9 @@ export interface TwoPhaseCommitDurable {
 export interface TwoPhaseCommitVolatile {
   readonly votes: readonly NodeId[];
 }
+/**
+ * `vote` makes the coordinator stop waiting for votes, and `inquiry` makes an in-doubt participant ask for the outcome.
+ */
 type TwoPhaseCommitTimer = 'vote' | 'inquiry';
 export type TwoPhaseCommit = Protocol<
   TwoPhaseCommitDurable,
@@ -56,6 +59,10 @@ export const coordinatorNode: NodeId = 0;
 const voteTimer = setTimer('vote', 60, 80);
 const inquiryTimer = setTimer('inquiry', 80, 120);
 
+/**
+ * After a restart, a coordinator with an undecided request sets its vote timer, and an in-doubt participant sets its
+ * inquiry timer.
+ */
 function getBootTimers({ operation, isPrepared, outcome }: Reaction['durable']): Reaction['effects'] {
   if (outcome !== null) return [];
   if (operation !== null) return [voteTimer];
@@ -72,8 +79,8 @@ export function twoPhaseCommit({ unwilling = [], broken }: TwoPhaseCommitOptions
       const broadcast = (message: TwoPhaseCommitMessage) => otherNodes(self, size).map((to) => send(to, message));
 
       /**
-       * Records the final outcome. The coordinator broadcasts it to all participants, but a participant only passes it
-       * on when asked.
+       * Records the final outcome. The coordinator broadcasts it to all participants and responds to its client, but a
+       * participant only passes it on when asked.
        */
       const decide = (outcome: Outcome): Reaction => ({
         durable: { ...durable, outcome },
@@ -117,8 +124,8 @@ export function twoPhaseCommit({ unwilling = [], broken }: TwoPhaseCommitOptions
           if (durable.outcome !== null) {
             return { ...unchanged, effects: [send(from, { kind: 'Decision', outcome: durable.outcome })] };
           }
-          // A participant that hasn't voted yet can abort, which unblocks the sender. A participant that has voted yes
-          // is in doubt itself, so it can't help.
+          // A participant that hasn't voted yet can abort, which unblocks the sender. One that has voted yes is in
+          // doubt itself, so it can't help, and an undecided coordinator keeps waiting for votes.
           if (self === coordinatorNode || durable.isPrepared) return unchanged;
           return {
             durable: { ...durable, outcome: 'abort' },

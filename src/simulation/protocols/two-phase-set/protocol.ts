@@ -30,6 +30,7 @@ export function twoPhaseSet(broken?: TwoPhaseSetBrokenRule): StateBasedCrdt<TwoP
     update: ({ added, removed }, { kind, element }) => {
       if (kind === 'add') return { added: sortedUnion(added, [element]), removed };
       if (broken === 'noTombstones') return { added: added.filter((existing) => existing !== element), removed };
+      // An element can only be removed once this replica has seen it added.
       return { added, removed: added.includes(element) ? sortedUnion(removed, [element]) : removed };
     },
     merge: (a, b) => ({
@@ -37,6 +38,7 @@ export function twoPhaseSet(broken?: TwoPhaseSetBrokenRule): StateBasedCrdt<TwoP
       removed: sortedUnion(a.removed, b.removed),
     }),
     value: ({ added, removed }) => added.filter((element) => !removed.includes(element)),
+    // An empty set is labelled with its first tombstone, if it has one.
     emptySetLabel: ({ removed: [firstRemoved] }) => firstRemoved && `${firstRemoved} gone`,
     updateText: ({ kind, element }) => `${kind} ${element}`,
     updateSentence: describeSetUpdate,

@@ -55,6 +55,7 @@ export const twoVersionsEntry: CatalogEntry<TwoVersions> = {
   example: (broken) => ({
     config: {
       protocol: twoVersions(broken as TwoVersionsBrokenRule | undefined),
+      // The database, then version 1, which packs the order, and version 2, which adds the note.
       size: 3,
       budget: { ...noFaults, drops: 1, fires: 2 },
       requests: [[], [{ status: 'packed' }], [{ note: 'note' }]],

@@ -18,7 +18,10 @@ export interface OrderDocument {
 /** Either marks the order as packed, or adds a note to it. */
 export type TwoVersionsRequest = { readonly status: 'packed' } | { readonly note: string };
 
-/** `revision` increases with every change to the order. A write includes the revision that it's based on. */
+/**
+ * The database responds to `read` with `order`, and to `write` with `written` or `refused`. `revision` increases with
+ * every accepted write, and a `write` includes the revision that it's based on.
+ */
 type TwoVersionsMessage =
   | { readonly kind: 'read'; readonly operation: OperationId }
   | {

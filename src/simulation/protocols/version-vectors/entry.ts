@@ -100,6 +100,7 @@ export const versionVectorsEntry: CatalogEntry<VersionVectors> = {
     },
     timed: { link: { latency: [1, 6], loss: 0.2, duplication: 0.1 }, thinkTime: [5, 20] },
     invariants: [noLostWrites],
+    // All five requests have been made, and the two replicas have the same siblings.
     hasSettled: (world) =>
       world.requestsMade[0] === 4 &&
       world.requestsMade[1] === 1 &&

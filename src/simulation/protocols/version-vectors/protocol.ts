@@ -30,7 +30,10 @@ export interface VersionVectorsDurable {
   readonly known: VersionVector;
 }
 export interface VersionVectorsVolatile {
-  /** The causal context for each client's next write, by client name: the writes it had seen at its last read. */
+  /**
+   * The causal context for each client's next write, by client name: the writes that this replica had seen when the
+   * client last read from it.
+   */
   readonly contexts: Readonly<Record<string, VersionVector>>;
 }
 type VersionVectorsMessage = { readonly kind: 'siblings' } & VersionVectorsDurable;
@@ -56,6 +59,7 @@ const hasSeenWrite = (vector: VersionVector, { id, count }: Sibling): boolean =>
 
 /** Every node is a replica with its own clients (Parker et al. 1983; Preguiça et al. 2010, dotted version vectors). */
 export function versionVectors({ broken }: VersionVectorsOptions = {}): VersionVectors {
+  /** Adds the value as a new sibling, and removes the siblings that the client's `context` shows it had read. */
   const applyWrite = (
     { siblings, known }: VersionVectorsDurable,
     context: VersionVector,
@@ -65,7 +69,7 @@ export function versionVectors({ broken }: VersionVectorsOptions = {}): VersionV
     const id = broken === 'clientsShareAnId' ? 0 : self;
     const count = (known[id] ?? 0) + 1;
     const nextKnown = known.with(id, count);
-    // Without the dot, a write's vector claims that its client has seen all earlier writes of the same replica.
+    // With `noDot`, the write counts as having seen all of this replica's earlier writes, so it overwrites them too.
     const effectiveContext = broken === 'noDot' ? context.with(id, count) : context;
     const concurrentSiblings = siblings.filter((sibling) => !hasSeenWrite(effectiveContext, sibling));
     return { siblings: sortSiblings([...concurrentSiblings, { value, id, count }]), known: nextKnown };
@@ -96,6 +100,7 @@ export function versionVectors({ broken }: VersionVectorsOptions = {}): VersionV
         );
         return { durable, volatile: { contexts }, effects: [respondWith('read', durable.siblings)] };
       }
+      // A client that hasn't read yet has seen nothing.
       const context = volatile.contexts[client] ?? durable.known.map(() => 0);
       const replacedSiblings = durable.siblings.filter((sibling) => hasSeenWrite(context, sibling));
       return {
@@ -124,6 +129,7 @@ export function versionVectors({ broken }: VersionVectorsOptions = {}): VersionV
       summary: ({ siblings, known }, volatile) => ({
         facts: [
           { name: 'has seen', column: 'detail', value: formatVector(known), isOnDisk: true },
+          // A summary has room for three facts, which leaves two for clients.
           ...Object.entries(volatile?.contexts ?? {})
             .slice(0, 2)
             .map(([client, context]) => ({ name: `${client} has read`, value: formatVector(context) })),

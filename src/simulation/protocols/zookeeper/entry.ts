@@ -82,7 +82,8 @@ export const zooKeeperEntry: CatalogEntry<ZooKeeper> = {
       sheltered: [zooKeeperNode],
       comparesHistory: false,
     },
-    // The clients are interchangeable, so it's enough to search the runs where they make their first requests in order.
+    // Limit the messages in flight. Also, the clients are interchangeable, so it's enough to search the runs where they
+    // make their first requests in order.
     within: ({ network, requestsMade: [, client1Requests = 0, client2Requests = 0, client3Requests = 0] }) =>
       network.length <= 2 &&
       (client1Requests > 0 || client2Requests === 0) &&

@@ -57,6 +57,7 @@ export function deleteLockNodes(durable: ZooKeeperDurable, shouldDelete: (lock: 
   };
 }
 
+/** Ends the client's session, and deletes its watch and its lock node. */
 export const expireSession = (durable: ZooKeeperDurable, client: NodeId): DeletionResult =>
   deleteLockNodes(
     {
@@ -68,9 +69,9 @@ export const expireSession = (durable: ZooKeeperDurable, client: NodeId): Deleti
   );
 
 /**
- * Shows each client's lock node and the node that it's watching. A real server only keeps watches in memory, and its
- * clients set them again when they reconnect. The model persists them instead, so we only show them while the server is
- * running.
+ * Shows each client's lock node, and the lock node that it's watching. A real server only keeps watches in memory, and
+ * its clients set them again when they reconnect. The model persists watches instead, but hides them while the server
+ * is down.
  */
 export const summariseLockNodes = ({ locks, watches, expired }: ZooKeeperDurable, isRunning: boolean): NodeSummary => ({
   facts: [

@@ -1,10 +1,14 @@
 /** The messages between ZooKeeper and its clients, and their labels on the diagram and the board. */
 
 export type ZooKeeperMessage =
+  /**
+   * A client sends `ping` to keep its session alive. Once the session has expired, every message gets `expired` in
+   * reply.
+   */
   | { readonly kind: 'ping' | 'expired' }
   /**
-   * create(…, EPHEMERAL | SEQUENTIAL). If the response is lost, the retry finds the client's existing node. The real
-   * recipe uses a GUID for this.
+   * Models ZooKeeper's create(…, EPHEMERAL | SEQUENTIAL). If the response is lost, the retry finds the client's
+   * existing lock node. The real recipe uses a GUID for this.
    */
   | { readonly kind: 'create' }
   | { readonly kind: 'created'; readonly sequence: number }

@@ -20,11 +20,14 @@ import { formatZooKeeperMessage, describeZooKeeperMessage, type ZooKeeperMessage
 
 export interface ZooKeeperOptions {
   readonly broken?: ZooKeeperBrokenRule | undefined;
-  /** The client that holds the lock at the start, if any. */
+  /** The client that holds the lock at the start. The default is 0, ZooKeeper's own ID, which means no client. */
   readonly holder?: NodeId;
 }
 export type ZooKeeperBrokenRule = 'everyoneWatchesTheLock';
 
+/**
+ * `ping` and `retry` are a client's timers. ZooKeeper has a session timer for each client, which expires its session.
+ */
 type ZooKeeperTimer = 'ping' | 'retry' | `session ${NodeId}`;
 type ZooKeeperResponse = 'locked' | 'unlocked' | 'session expired';
 
@@ -82,9 +85,11 @@ export function zooKeeperLock({ broken, holder = zooKeeperNode }: ZooKeeperOptio
     request: 'lock' | 'unlock',
   ): Reaction => {
     if (volatile.isExpired) return { durable, volatile, effects: [respond(operation, 'session expired')] };
+    // Sequence numbers start at 1, so a client without a lock node asks to delete one that doesn't exist.
     const asking: ZooKeeperMessage =
       request === 'lock' ? { kind: 'create' } : { kind: 'delete', sequence: volatile.sequence ?? 0 };
     return {
+      // Clear the initial holder's record of its lock node, so that it doesn't hold the lock again after a restart.
       durable: { ...durable, locks: [] },
       volatile: { ...volatile, operation, asking, holds: false },
       effects: ask(asking),
@@ -112,6 +117,7 @@ export function zooKeeperLock({ broken, holder = zooKeeperNode }: ZooKeeperOptio
           : replyWith(addLockNode(durable, from), { kind: 'created', sequence: durable.next });
       case 'wait': {
         const { sequence } = message;
+        // Ignore a delayed request about a lock node that the client no longer has.
         if (ownLockNode?.sequence !== sequence) return replyWith(durable);
         const predecessors = durable.locks.filter((lock) => lock.sequence < sequence);
         const watchedNode = broken === 'everyoneWatchesTheLock' ? predecessors[0] : predecessors.at(-1);
@@ -144,6 +150,7 @@ export function zooKeeperLock({ broken, holder = zooKeeperNode }: ZooKeeperOptio
   ): Reaction => {
     const { operation, asking, sequence, isExpired } = volatile;
     const unchanged: Reaction = { durable, volatile, effects: [] };
+    /** Stops retrying, updates the client's state, and responds to the operation in progress, if there is one. */
     const completeOperation = (changes: Partial<ZooKeeperVolatile>, response: ZooKeeperResponse): Reaction => ({
       durable,
       volatile: { ...volatile, asking: null, ...changes },
@@ -166,6 +173,7 @@ export function zooKeeperLock({ broken, holder = zooKeeperNode }: ZooKeeperOptio
           ? completeOperation({ operation: null, holds: true }, 'locked')
           : unchanged;
       case 'gone':
+        // A deleted predecessor may not have been the lock's holder, so ask again.
         return asking?.kind === 'wait' ? { durable, volatile, effects: ask(asking) } : unchanged;
       case 'deleted':
         return asking?.kind === 'delete' && message.sequence === asking.sequence
@@ -199,6 +207,7 @@ export function zooKeeperLock({ broken, holder = zooKeeperNode }: ZooKeeperOptio
     },
     boot: ({ locks, expired }, { self, size }) => {
       if (self !== zooKeeperNode) {
+        // Only the initial holder has a lock node on its disk.
         const volatile = locks[0] ? { ...initialVolatile, sequence: 1, holds: true } : initialVolatile;
         return { volatile, effects: [setTimer('ping', 10)] };
       }
@@ -239,6 +248,7 @@ export function zooKeeperLock({ broken, holder = zooKeeperNode }: ZooKeeperOptio
       role: ({ locks }, { holds, asking, isExpired }) => {
         if (isExpired) return 'session over';
         if (holds) return 'believes it holds';
+        // ZooKeeper's own role is its list of lock nodes.
         if (locks.length > 0) return locks.map(({ sequence }) => `lock-${sequence}`).join(' ');
         return asking?.kind === 'wait' ? 'waits' : null;
       },
@@ -254,6 +264,7 @@ const notifyWatcher = ({ watched, by }: ZooKeeperDurable['watches'][number]) =>
   send(by, { kind: 'gone', sequence: watched });
 
 function summariseClient({ locks }: ZooKeeperDurable, volatile: ZooKeeperVolatile | null): NodeSummary {
+  // While a client is down, only the initial holder's disk can still name a lock node.
   const sequence = volatile ? volatile.sequence : locks[0]?.sequence;
   return {
     isInCharge: volatile?.holds ?? false,

@@ -31,6 +31,7 @@ export interface RecordedOperation<Op> {
 
 /** Pairs each invocation with its completion. Returns the operations in invocation order, omitting failed ones. */
 export function toRecordedOperations<Op>(events: readonly RecordedEvent<Op>[]): RecordedOperation<Op>[] {
+  // A failed operation becomes `undefined`, so that the pending operations keep their indexes.
   const operations: (RecordedOperation<Op> | undefined)[] = [];
   const pendingIndexByProcess = new Map<number, number>();
   events.forEach(({ process, kind, op }, eventIndex) => {

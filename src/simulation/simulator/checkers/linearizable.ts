@@ -13,7 +13,9 @@ import type { SequentialSpec } from './specs.ts';
 const DEFAULT_MAX_CACHE_ENTRIES = 5_000_000;
 
 export type LinearizabilityResult<State, Op> =
-  /** `order` contains every operation that returned, plus any with an unknown outcome that must have happened. */
+  /**
+   * `order` contains every operation that returned, plus those with an unknown outcome that take effect in this order.
+   */
   | { readonly kind: 'linearizable'; readonly order: readonly RecordedOperation<Op>[] }
   | ({
       readonly kind: 'violation';
@@ -60,6 +62,7 @@ export function linearizable<State, Op>(
   /** A hash of that set, updated incrementally. */
   let hash = 0;
   let entry = head.next;
+  /** How many operations that returned are still to be linearized. Those with an unknown outcome are optional. */
   let remainingReturns = operations.filter(({ returnedAt }) => returnedAt !== null).length;
   while (entry && remainingReturns > 0) {
     if (entry.isReturn) {
@@ -85,6 +88,7 @@ export function linearizable<State, Op>(
     // An operation with an unknown outcome may not have happened, so skip it wherever it wouldn't change the state.
     const canLinearize = newState !== undefined && (entry.returnEntry !== undefined || newState !== state);
     const newLinearized = canLinearize ? linearized | entry.bit : linearized;
+    // Linearize the operation and start again from the head of the list, unless the search has been there before.
     if (canLinearize && cache.add(hash ^ entry.hash, newLinearized, newState)) {
       if (cache.size() > maxCacheEntries) return { kind: 'unknown' };
       calls.push({ entry, state, linearized });
@@ -183,6 +187,7 @@ function buildEntryList<Op>(operations: readonly RecordedOperation<Op>[]): { nex
   // The array is sparse, and `forEach` skips the holes left by events that have no entry.
   entries.forEach((entry) => {
     entry.previous = tail;
+    // Link the old tail to this entry, which then becomes the tail.
     tail = tail.next = entry;
   });
   return head;

@@ -53,6 +53,7 @@ export function findSessionViolations(events: readonly SessionEvent[]): SessionV
     { readonly fromWrites: readonly RequiredWrite[]; readonly fromReads: readonly RequiredWrite[] }
   >();
 
+  // First pass: find each write's dependencies.
   events.forEach((event, eventIndex) => {
     if (event.kind !== 'write') return;
     const sessionHistory = events
@@ -68,19 +69,20 @@ export function findSessionViolations(events: readonly SessionEvent[]): SessionV
     });
   });
 
+  // Second pass: check each read against its own session, and each event against the dependencies of the writes it saw.
   events.forEach((event, eventIndex) => {
     const positions = new Map(event.sees.map((write, position) => [write, position]));
-    const ownWrites = getOrCreateList(writesMadeByProcess, event.process);
-    const seenWrites = getOrCreateList(writesReadByProcess, event.process);
+    const writesMade = getOrCreateList(writesMadeByProcess, event.process);
+    const writesRead = getOrCreateList(writesReadByProcess, event.process);
     if (event.kind === 'read') {
-      for (const requiredWrite of ownWrites) {
+      for (const requiredWrite of writesMade) {
         if (!positions.has(requiredWrite.write)) report('readYourWrites', eventIndex, requiredWrite);
       }
-      for (const requiredWrite of seenWrites) {
+      for (const requiredWrite of writesRead) {
         if (!positions.has(requiredWrite.write)) report('monotonicReads', eventIndex, requiredWrite);
       }
-      for (const write of event.sees) seenWrites.push({ write, event: eventIndex });
-    } else ownWrites.push({ write: event.id, event: eventIndex });
+      for (const write of event.sees) writesRead.push({ write, event: eventIndex });
+    } else writesMade.push({ write: event.id, event: eventIndex });
     for (const [write, position] of positions) {
       const isMissingOrLate = (requiredWrite: RequiredWrite): boolean =>
         (positions.get(requiredWrite.write) ?? Infinity) > position;
