@@ -1,6 +1,6 @@
 /**
  * A protocol's narration explains what a node decided in one move, and why. It's derived from the node's state and the
- * messages the node sent, so it stays true when a rule is disabled.
+ * messages that the node sent, so it stays true when one of the protocol's rules is disabled.
  */
 import type { ExampleOptions } from '#simulation/protocols/kit/catalog-entry.ts';
 import type {
@@ -18,18 +18,19 @@ import type { World } from '#simulation/simulator/world.ts';
 export interface ProtocolNarration<P extends AnyProtocol = AnyProtocol> {
   /** Explains how the node handled a message. */
   readonly message: (step: NodeMove<P>, message: MessageOf<P>) => MoveNarration;
-  /** `timer` and `request` return `null` if there's nothing to add to the move's own sentence. */
+  /** `timer` and `request` return `null` if there's nothing to add to `step.sentence`. */
   readonly timer?: (step: NodeMove<P>, timer: TimerOf<P>) => MoveNarration | null;
   readonly request?: (step: NodeMove<P>, request: RequestOf<P>) => MoveNarration | null;
 }
 
 /**
- * A move in which one node handled a message, a timer or a request. Node names are in their mid-sentence form, such as
- * "the shop".
+ * A move in which one node handled a message, a timer or a request. Narrations call it `step`, to tell it apart from
+ * the simulator's `Move`. Node names are in their mid-sentence form, such as "the shop".
  */
 export interface NodeMove<P extends AnyProtocol = AnyProtocol> {
   /** The node that handled the move. */
   readonly self: NodeId;
+  /** The name of the node `self`. */
   readonly name: string;
   /** The node that sent the message. For a timer or a request, this is `self`. */
   readonly from: NodeId;
@@ -43,7 +44,10 @@ export interface NodeMove<P extends AnyProtocol = AnyProtocol> {
   readonly sentence: string;
   /** The node's state before the move. */
   readonly was: RunningNode<P>;
-  /** The node's state after the move. */
+  /**
+   * The node's state after the move. Many narrations use `is.durable === was.durable` (or `volatile`) to detect that
+   * nothing changed, so they rely on the protocol returning the same object.
+   */
   readonly is: RunningNode<P>;
   /** The messages that the node sent during the move. */
   readonly sent: readonly MessageOf<P>[];
@@ -57,6 +61,7 @@ export interface NodeMove<P extends AnyProtocol = AnyProtocol> {
   readonly options: ExampleOptions;
 }
 
+/** The state of a node that hasn't crashed. `durable` is on its disk, and `volatile` is in its memory. */
 export interface RunningNode<P extends AnyProtocol> {
   readonly durable: DurableOf<P>;
   readonly volatile: VolatileOf<P>;
@@ -68,14 +73,18 @@ export type MoveNarration = string | NarrationSentence;
 
 export interface NarrationSentence {
   readonly text: string;
-  /** The lab hides a routine sentence, unless the learner made the move by hand or the node's `isInCharge` changed. */
+  /**
+   * The lab hides a routine sentence, unless the move was manual or scripted, or the node gained or lost leadership.
+   */
   readonly isRoutine?: boolean;
   /** Groups events that tend to recur, such as votes or retries. The lab skips a topic that it has shown recently. */
   readonly topic?: string;
 }
 
+/** Marks a sentence as too ordinary for the lab to show by default. */
 export const markRoutine = (text: string): NarrationSentence => ({ text, isRoutine: true });
 
+/** Marks a sentence that the lab skips if it has recently shown one with the same topic. */
 export const markRecurring = (text: string, topic: string = text): NarrationSentence => ({ text, topic });
 
 export const describeIgnoredMessage = (

@@ -28,7 +28,10 @@ export interface Narrator {
   readonly names: readonly string[];
   /** Describes the move itself, such as "The customer pays 20". */
   readonly sentence: (before: AnyWorld, move: AnyMove) => string;
-  /** Explains what the node that handles the move decides, and why. Returns `null` if `sentence` says it all. */
+  /**
+   * Explains what the node that handles the move decides and why, or what a crash, restart, pause or resume means for
+   * the node. Returns `null` if there's nothing to add to `sentence`.
+   */
   readonly decision: (before: AnyWorld, move: AnyMove) => NarrationSentence | null;
 }
 
@@ -37,6 +40,7 @@ export function createMoveNarrator(config: AnyConfig, variant: ProtocolVariant):
   const { size } = config;
   const names = Array.from({ length: size }, (_, node) => labels.nodeNoun?.(node, size) ?? nodeName(config, node));
   const getNodeName = (self: NodeId): string => names[self] ?? '';
+  // The simulator's sentences name nodes with `labels.node`, so replace those names with the mid-sentence forms.
   const configWithNouns: AnyConfig = {
     ...config,
     protocol: { ...config.protocol, labels: { ...labels, node: getNodeName } },
@@ -57,6 +61,7 @@ export function createMoveNarrator(config: AnyConfig, variant: ProtocolVariant):
           protocolNarration,
           step,
           move,
+          // The client's next request, which is only used if this is a `request` move.
           config.requests[step.self]?.[before.requestsMade[step.self] ?? 0],
         );
       if (!narration) return null;

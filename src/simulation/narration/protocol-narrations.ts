@@ -32,7 +32,8 @@ import { versionVectorsNarration } from './protocols/version-vectors.ts';
 import { zooKeeperNarration } from './protocols/zookeeper.ts';
 
 /**
- * Each protocol's narration, keyed by its catalog ID. A protocol without one falls back on its moves' own sentences.
+ * Each protocol's narration, keyed by its catalog ID. If a protocol has none, each move is only described by
+ * `Narrator.sentence`.
  */
 export const protocolNarrations: Readonly<Record<string, ProtocolNarration>> = {
   'request-response': requestResponseNarration,

@@ -27,8 +27,8 @@ function isEtcdWatch(json: unknown): json is EtcdWatchJson {
 }
 
 /**
- * Converts to the first release's format, where the key had the value 0 from revision 1 onwards, and the watcher's
- * unused disk was at revision 0.
+ * Converts to the first release's format, where the key had the value 0 from revision 1 until the first put, and the
+ * watcher's unused disk was at revision 0. Node 0 is etcd.
  */
 function toLegacyEtcdWatch(json: EtcdWatchJson): unknown {
   const nodes = json.nodes.map((node, self) => {

@@ -20,10 +20,12 @@ export const busyServerNarration: ProtocolNarration<BusyServer> = {
   },
   timer: ({ name, names, was, is, response }, timer) => {
     const { calling, working, queue } = is.volatile;
+    // `patience` is a customer's timeout. The other timer fires when the shop finishes a request.
     if (timer === 'patience') {
       if (response) return `${name} gives up, because every attempt timed out`;
       return calling && markRecurring(`${name} sends try ${calling.attempt}, because no reply arrived in time`);
     }
+    // Each request that left the queue was either started (at most one) or skipped.
     const skippedCount = was.volatile.queue.length - queue.length - (working ? 1 : 0);
     const skipClause = skippedCount > 0 ? `, skips ${formatCount(skippedCount, 'expired request')},` : '';
     const nextAction = working

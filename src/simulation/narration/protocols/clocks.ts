@@ -2,6 +2,7 @@ import type { Clocks } from '#simulation/protocols/clocks/protocol.ts';
 import { compareTimestamps, formatClockTimestamp, type ClockKind } from '#simulation/protocols/clocks/timestamps.ts';
 import type { NodeMove, ProtocolNarration } from '#simulation/narration/move-narration.ts';
 
+/** Must pick the same kind of clock as the example in `protocols/clocks/entry.ts`. */
 const getClockKind = ({ broken, options }: NodeMove<Clocks>): ClockKind =>
   broken === 'physicalClocks' ? 'physical' : ((options['kind'] as ClockKind | undefined) ?? 'lamport');
 

@@ -41,7 +41,10 @@ function createCounterNarration<State, Update>({
   };
 }
 
-/** `explainAbsence` gives the reason why an element can still be missing from the set after it's been added. */
+/**
+ * `explainAbsence` returns the reason why an element is still missing after a local add. The state's `removed` list
+ * holds its tombstones.
+ */
 function createSetNarration<State extends { readonly removed: readonly string[] }>(
   { value }: StateBasedCrdt<State, SetUpdate>,
   explainAbsence: (element: string) => string,
@@ -94,6 +97,7 @@ const quoteCurrentText = ({ broken, is }: NodeMove<CrdtProtocol<TextState, TextU
 
 export const sharedTextNarration: ProtocolNarration<CrdtProtocol<TextState, TextUpdate>> = {
   message: (step) =>
+    // The state is the list of all known changes, so the same length means that the merge added none.
     step.is.durable.state.length === step.was.durable.state.length
       ? describeNoChange(step)
       : `${step.name} now shows ${quoteCurrentText(step)}, because it merges ${step.sender}’s changes`,
@@ -114,6 +118,7 @@ export const operationCounterNarration: ProtocolNarration<OperationCounter> = {
     if (is.durable.value === was.durable.value) {
       return markRoutine(`${name} skips ${messageNoun}, because it recognises the number`);
     }
+    // `delivered` counts how many of each node's increments this replica has counted.
     return number > (was.durable.delivered[from] ?? 0)
       ? `${name} now counts ${is.durable.value}, because ${messageNoun} is new to it`
       : `${name} now counts ${is.durable.value}, because it doesn’t notice it already counted ${messageNoun}`;

@@ -7,6 +7,10 @@ import {
   type ProtocolNarration,
 } from '#simulation/narration/move-narration.ts';
 
+/**
+ * Narrates the etcd lock. A lock is identified by the revision at which it was created, and `results` lists the lock
+ * revision of each stored result.
+ */
 export const etcdLeaseNarration: ProtocolNarration<EtcdLease> = {
   message: (step, message) => {
     const { name, names, from, sender, was, is, response, broken } = step;
@@ -34,6 +38,7 @@ export const etcdLeaseNarration: ProtocolNarration<EtcdLease> = {
             `${name} rejects ${sender}’s result, because the lock is no longer at revision ${message.revision}`,
           );
         }
+        // The only rule that can be disabled is the write's check of the lock's revision.
         if (broken !== undefined) {
           return `${name} stores ${sender}’s result, because the write doesn’t check who holds the lock`;
         }

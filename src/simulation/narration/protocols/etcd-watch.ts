@@ -10,7 +10,8 @@ import {
 export const etcdWatchNarration: ProtocolNarration<EtcdWatch> = {
   message: (step, message) => {
     const { name, sender, was, is, sent } = step;
-    // `view` is the value that the watcher sees, and `next` is the revision that it watches from.
+    // `view` is the value that the watcher sees, and `next` is the revision that it watches from. `message.from` is a
+    // revision too, not a node.
     const { view, next } = is.volatile;
     const hasStateChanged = is.volatile !== was.volatile;
     const [reply] = sent;

@@ -10,6 +10,7 @@ export const heartbeatsNarration: ProtocolNarration<Heartbeats> = {
     if (!peerBefore || !peerAfter) return describeIgnoredMessage(step, `it doesn’t watch ${sender}`);
     if (peerAfter.isSuspected) return describeIgnoredMessage(step, 'it never withdraws a suspicion');
     if (peerBefore.isSuspected) return `${name} stops suspecting ${sender}, because a heartbeat has arrived after all`;
+    // A heartbeat sets `heardAt` to the current time, except with `heartbeatDoesNotRestartTheWait`.
     if (peerAfter.heardAt !== is.clock) {
       return describeIgnoredMessage(step, 'a heartbeat doesn’t restart its timeout here');
     }
@@ -26,11 +27,12 @@ export const heartbeatsNarration: ProtocolNarration<Heartbeats> = {
     if (newSuspects[0]) {
       return `${name} suspects ${formatList(newSuspects.map(({ peer }) => names[peer] ?? ''))}, because its timeout of ${formatCount(newSuspects[0].timeout, 'tick')} has expired`;
     }
-    const trustedNode = watched.find(({ isSuspected }) => !isSuspected);
-    if (!trustedNode) return null;
-    const waitedText = `${is.clock - trustedNode.heardAt} of ${formatCount(trustedNode.timeout, 'tick')}`;
+    // If the node watches several unsuspected peers, only the first is mentioned.
+    const trustedPeer = watched.find(({ isSuspected }) => !isSuspected);
+    if (!trustedPeer) return null;
+    const waitedText = `${is.clock - trustedPeer.heardAt} of ${formatCount(trustedPeer.timeout, 'tick')}`;
     return markRoutine(
-      `${name} doesn’t suspect ${names[trustedNode.peer]} yet, because it has only waited ${waitedText}`,
+      `${name} doesn’t suspect ${names[trustedPeer.peer]} yet, because it has only waited ${waitedText}`,
     );
   },
 };

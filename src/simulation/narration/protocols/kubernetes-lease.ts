@@ -23,6 +23,7 @@ export const leaseElectionNarration: ProtocolNarration<LeaseElection> = {
       const reason = lease?.version === message.version ? 'because it hasn’t changed' : 'although it has changed';
       return `${name} gives the Lease to ${sender}, ${reason} since ${sender} read it`;
     }
+    // The remaining messages are the API server's replies, which give a candidate the current Lease.
     if (is.volatile === was.volatile) return describeIgnoredMessage(step, 'it has already seen that version');
     // `leads` is the Lease transition that made this candidate the leader, or `null` if it isn't the leader.
     if (was.volatile.leads === null && is.volatile.leads !== null) {

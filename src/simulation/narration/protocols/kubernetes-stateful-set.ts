@@ -29,6 +29,7 @@ export const statefulSetNarration: ProtocolNarration<StatefulSet> = {
           : `${name} tells ${sender} to run db-0 #${db0.uid}, because the pod is assigned to that node`,
       );
     }
+    // The remaining message is `pods`, the control plane's order to a kubelet.
     if (is.volatile === was.volatile) return describeIgnoredMessage(step, 'that order is stale');
     // `runs` is the UID of the pod that the kubelet is running, or `null` if there isn't one.
     const uidBefore = was.volatile.runs;
@@ -43,6 +44,7 @@ export const statefulSetNarration: ProtocolNarration<StatefulSet> = {
   timer: (step, timer) => {
     const { sentence, was, is } = step;
     if (timer === 'heartbeat') return null;
+    // A machine's heartbeats have timed out. `db0` only changes if the pod was bound to that machine.
     return is.durable.db0 === was.durable.db0
       ? `${sentence}, because no heartbeat arrived in time`
       : `${sentence}, so it marks db-0 for deletion, but won’t start a new pod until the old one stops`;
@@ -51,12 +53,14 @@ export const statefulSetNarration: ProtocolNarration<StatefulSet> = {
     const { name, names, sentence, was, is } = step;
     const { db0 } = is.durable;
     if (!db0) return null;
+    // A new UID means that the pod was replaced immediately.
     return db0.uid === was.durable.db0?.uid
       ? `${sentence}, but ${name} waits until ${names[db0.node ?? 0]} confirms that the pod has stopped`
       : `${sentence}, so ${name} ${describePodCreation(step)} without waiting for anyone`;
   },
 };
 
+/** Returns a clause such as "creates db-0 #2 for Node B". The machine is omitted if the pod isn't bound to one yet. */
 function describePodCreation({
   names,
   is: {

@@ -29,6 +29,7 @@ export const lastWriterWinsNarration: ProtocolNarration<LastWriterWins> = {
   },
 };
 
+/** Returns a clause that explains why the first value wins over the second. */
 function explainWinner({ stamp: winningStamp }: TimestampedValue, { stamp: losingStamp }: TimestampedValue): string {
   // A timestamp is `[time, count, writer]`, so if the first two are equal, the writer breaks the tie.
   return winningStamp[0] === losingStamp[0] && winningStamp[1] === losingStamp[1]

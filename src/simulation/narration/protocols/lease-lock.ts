@@ -27,6 +27,7 @@ export const leaseLockNarration: ProtocolNarration<LeaseLock> = {
           ? `${name} believes it holds the lock until its clock shows ${is.volatile.ends}, because it got the lease with token ${message.token}`
           : `${name} can’t use the lease with token ${message.token}, because its own clock says the lease has expired`;
       default:
+        // `Written` or `Refused`: the store's reply to a client's write.
         if (response === undefined) return describeLateReply(step);
         return `${name} releases the lock, because ${sender} ${response === 'written' ? 'accepted' : 'rejected'} its write`;
     }
@@ -39,6 +40,7 @@ export const leaseLockNarration: ProtocolNarration<LeaseLock> = {
   },
 };
 
+/** Describes the lock service handling an `Acquire`. Times are on the service's clock. */
 function describeLockRequest({ name, names, sender, was, is, sent }: NodeMove<LeaseLock>): MoveNarration {
   const { lease, token } = was.durable;
   if (lease && sent.length === 0) {
@@ -53,6 +55,7 @@ function describeLockRequest({ name, names, sender, was, is, sent }: NodeMove<Le
   return `${name} grants the lock to ${sender} with token ${is.durable.token}, because ${reason}`;
 }
 
+/** Describes the store handling a `Write`. */
 function describeWriteRequest(step: NodeMove<LeaseLock>, value: string, token: number): MoveNarration {
   const { name, sender, was, sent, broken, options } = step;
   const writeText = `${sender}’s write of ${value} with token ${token}`;

@@ -28,6 +28,7 @@ export const outboxNarration: ProtocolNarration<Outbox> = {
     }
   },
   request: ({ name, sentence, was, is }) => {
+    // Three cases: the correct outbox, then `publishesBeforeCommit`, then `publishesFromMemory`.
     if (is.durable.outbox.length > was.durable.outbox.length) {
       return `${sentence}, so ${name} stores the order and its event in one transaction`;
     }

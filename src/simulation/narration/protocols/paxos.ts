@@ -48,9 +48,12 @@ export const paxosNarration: ProtocolNarration<Paxos> = {
   timer: (step, timer) => (timer === 'retry' ? describeProposal(step) : null),
 };
 
-/** An acceptor that doesn't persist its promises keeps them in memory instead. */
+/**
+ * Returns the highest ballot that the node has promised. It's in `volatile` if the node doesn't persist its promises.
+ */
 const getPromisedBallot = ({ durable, volatile }: RunningNode<Paxos>): number => volatile.promised ?? durable.promised;
 
+/** Describes a node starting a ballot or forwarding its value to the leader. Returns `null` if it did neither. */
 function describeProposal({ name, sentence, was, is, sent }: NodeMove<Paxos>): MoveNarration | null {
   // `begun` counts the ballots that this proposer has started.
   if (is.durable.begun > was.durable.begun) {
@@ -73,6 +76,8 @@ function describeAcceptorStep(
   if (sent[0]?.kind === 'Reject') {
     return markRecurring(`${name} rejects ${ballotText}, because it has promised the higher ballot ${promised}`);
   }
+  // A ballot below the promise only gets this far with `acceptorsIgnorePromises`. The wording is "remembers" if a rule
+  // is disabled or promises are kept in memory, because the node may have forgotten a promise.
   const reason =
     message.ballot < promised
       ? `although it has promised ballot ${promised}`
@@ -83,6 +88,10 @@ function describeAcceptorStep(
   return markRecurring(`${name} gives ${sender} its promise for ballot ${message.ballot}, ${reason}${reportClause}`);
 }
 
+/**
+ * Describes a proposer receiving an acceptor's reply. `answers` lists the acceptors that had already replied in this
+ * phase.
+ */
 function describeProposerStep(
   step: NodeMove<Paxos>,
   message: Extract<PaxosMessage, { kind: 'Promise' | 'Accepted' }>,
@@ -102,6 +111,7 @@ function describeProposerStep(
     return `${name} knows that ${is.volatile.chosen} is chosen, because ${quorumNames} accepted it, and they’re a majority`;
   }
   const requestClause = `${quorumNames} have promised, so ${name} asks everyone to accept ${acceptRequest.value}`;
+  // While preparing, `proposal` is the highest-ballot proposal that the earlier promises reported.
   if (!message.accepted && !was.volatile.proposal) {
     return `${requestClause}, its own value, because no promise has reported another`;
   }

@@ -11,9 +11,10 @@ import {
 } from '#simulation/narration/move-narration.ts';
 
 /**
- * Narrates primary-backup replication. While a backup is trying to become primary, `shown` holds the logs that it has
- * collected. Otherwise it's `null`. `open` is a client's pending write, and `unanswered` lists the writes that the
- * primary hasn't acknowledged yet.
+ * Narrates primary-backup replication. In its state:
+ * - `shown` holds the logs that a backup has collected while trying to become primary, and is `null` at other times.
+ * - `open` is a client's pending write.
+ * - `unanswered` lists the writes that the primary hasn't acknowledged yet.
  */
 export const primaryBackupNarration: ProtocolNarration<PrimaryBackup> = {
   message: (step, message) => {
@@ -63,12 +64,15 @@ export const primaryBackupNarration: ProtocolNarration<PrimaryBackup> = {
   },
 };
 
-/** A replica that doesn't persist its promises keeps the promised epoch in memory. */
+/**
+ * Returns the replica's epoch before the move. A promise that isn't persisted is in `volatile`, and takes precedence.
+ */
 const getEpochBeforeMove = ({ was }: NodeMove<PrimaryBackup>): number => was.volatile.promised ?? was.durable.epoch;
 const formatValues = (log: readonly LoggedWrite[]): string =>
   log.length > 3 ? `${log.length} entries` : formatList(log.map(({ value }) => value));
 const describeLog = (log: readonly LoggedWrite[]): string =>
   log.length === 0 ? 'an empty log' : `${formatValues(log)} in its log`;
+/** Returns the entries of `log` that aren't in `otherLog`. */
 const subtractEntries = (log: readonly LoggedWrite[], otherLog: readonly LoggedWrite[]): readonly LoggedWrite[] =>
   log.filter(({ operation }) => !otherLog.some((entry) => entry.operation === operation));
 

@@ -46,6 +46,7 @@ export const quorumRegisterNarration: ProtocolNarration<QuorumRegister> = {
           ? `${name} drops its hint, because ${sender} has now stored the value itself`
           : describeIgnoredMessage(step, 'it no longer has that hint');
       default: {
+        // `value` or `written`: a reply to a client. If `open` is unchanged, the client wasn't waiting for that reply.
         const { open } = was.volatile;
         return open === null || open === is.volatile.open
           ? describeLateReply(step)
@@ -62,7 +63,10 @@ export const quorumRegisterNarration: ProtocolNarration<QuorumRegister> = {
   },
 };
 
-/** Describes a client receiving a reply that it was waiting for. `heard` lists the replicas that have replied. */
+/**
+ * Describes a client receiving a reply that it was waiting for. An operation reads from a quorum in its `ask` phase,
+ * and writes to a quorum in its `store` phase. `heard` lists the replicas that have replied in the current phase.
+ */
 function describeQuorumProgress(
   { name, names, from, is, response }: NodeMove<QuorumRegister>,
   pendingBefore: PendingQuorumOperation,
@@ -72,11 +76,13 @@ function describeQuorumProgress(
     const repliesText = formatCount(pendingAfter.heard.length, pendingBefore.phase === 'ask' ? 'response' : 'ack');
     return markRoutine(`${name} keeps waiting, because it has only ${repliesText} and needs more for a quorum`);
   }
+  // The `ask` phase is complete, and the `store` phase has started.
   if (pendingAfter !== null) {
     return pendingBefore.request.kind === 'read'
       ? `${name} has enough replies, but writes “${pendingAfter.held.value ?? 'nothing'}” back to the replicas, because a read only returns what a quorum has stored`
       : `${name} has seen enough versions, so it writes ${pendingAfter.held.value} with a higher one`;
   }
+  // The operation has finished. The `+ 1` is this reply, which isn't in `heard` yet.
   const enoughAcksText = `${formatCount(pendingBefore.heard.length + 1, 'ack is', 'acks are')} enough`;
   if (response?.kind !== 'read') {
     return `${name} reports ${pendingBefore.held.value} as written, because ${enoughAcksText} for a quorum`;

@@ -29,12 +29,14 @@ export const raftNarration: ProtocolNarration<Raft> = {
   message: (step, message) => {
     const serverStep = toServerStep(step);
     if (serverStep) return describeLeadershipChange(serverStep) ?? describeReceivedMessage(serverStep, message);
+    // The node is a client.
     return step.response
       ? markRoutine(`${step.name} counts its write as done, because ${step.sender} reports it as committed`)
       : describeLateReply(step);
   },
   timer: (step, timer) => {
     const serverStep = toServerStep(step);
+    // Prefer a change of leadership, then an election timeout. Any other timer, including a client's, is routine.
     return (
       (serverStep &&
         (describeLeadershipChange(serverStep) ??
@@ -52,7 +54,7 @@ function toServerStep(step: NodeMove<Raft>): ServerStep | null {
   return { ...step, was: { ...was.durable, ...was.volatile }, is: { ...is.durable, ...is.volatile } };
 }
 
-/** Returns `null` unless the server has just become leader or stepped down. */
+/** Describes the server becoming leader or stepping down. Returns `null` if it did neither. */
 function describeLeadershipChange(step: ServerStep): string | null {
   const wasLeader = step.was.role === 'leader';
   const isLeader = step.is.role === 'leader';
@@ -133,14 +135,15 @@ function describeStepDown(step: ServerStep): string {
 }
 
 function explainStepDown({ self, names, from, sender, was, is, after }: ServerStep): string {
+  // `from` is `self` when a timer, rather than a message, made the leader step down.
   if (from === self) return 'it hasn’t heard from a majority for a whole election timeout (CheckQuorum)';
   if (is.currentTerm <= was.currentTerm) return `${sender} leads the same term`;
   // The sender might just be relaying a term that another server started, so look for a server that voted for itself.
   const termStarter = after.nodes.findIndex(
     ({ durable }, node) => durable.currentTerm === is.currentTerm && durable.votedFor === node,
   );
-  const isPassedOn = termStarter >= 0 && termStarter !== from && after.nodes[from]?.durable.votedFor !== from;
-  const termDetail = isPassedOn
+  const isTermRelayed = termStarter >= 0 && termStarter !== from && after.nodes[from]?.durable.votedFor !== from;
+  const termDetail = isTermRelayed
     ? ` ${is.currentTerm}, from an election that ${names[termStarter]} started`
     : `: ${is.currentTerm} against its own ${was.currentTerm}`;
   return `it sees ${sender}’s higher term${termDetail}`;
@@ -193,6 +196,7 @@ function describeVoteRequest(step: ServerStep, request: RaftMessageOfKind<'Reque
   );
 }
 
+/** Returns the reason for refusing a vote. The refusal doesn't give one, so it's inferred by ruling out the others. */
 function explainRejectedVote({ names, self, from, sender, is }: ServerStep, term: number, isPreVote: boolean): string {
   if (term < is.currentTerm) return `it’s already in term ${is.currentTerm}`;
   const isSameTerm = term === is.currentTerm;
@@ -205,6 +209,7 @@ function explainRejectedVote({ names, self, from, sender, is }: ServerStep, term
   return `${sender}’s log is behind its own`;
 }
 
+/** Returns the old log from the first entry that was replaced or removed, or an empty list if there's no such entry. */
 function findOverwrittenEntries(was: ServerState, is: ServerState): readonly RaftLogEntry[] {
   const firstChangedIndex = was.log.findIndex(({ term }, index) => term !== is.log[index]?.term);
   return firstChangedIndex < 0 ? [] : was.log.slice(firstChangedIndex);
@@ -228,6 +233,7 @@ function describeAppendRequest(
       : `Raft allows that, because ${lostEntries.length === 1 ? 'it was' : 'they were'} never committed`;
     return `${sender} overwrites ${name}’s ${formatValues(lostEntries)} from term ${lostEntries[0]?.term}. ${reason}`;
   }
+  // Raft's log indexes start at 1. A `prevLogIndex` of 0 means that there's no previous entry, and has term 0.
   if ((is.log[prevLogIndex - 1]?.term ?? 0) !== prevLogTerm) {
     return markRecurring(
       `${name}’s log doesn’t match ${sender}’s at entry ${prevLogIndex}, so it rejects the append, and ${sender} will try an earlier entry`,

@@ -1,6 +1,10 @@
 import type { RequestResponse } from '#simulation/protocols/request-response/protocol.ts';
 import { describeLateReply, markRecurring, type ProtocolNarration } from '#simulation/narration/move-narration.ts';
 
+/**
+ * Narrates a customer's payment to a shop (node 0). `key` is the payment's idempotency key, and `calling` is the
+ * payment that the customer is waiting on.
+ */
 export const requestResponseNarration: ProtocolNarration<RequestResponse> = {
   message: (step, message) => {
     const { name, sender, was, is, sent, response } = step;

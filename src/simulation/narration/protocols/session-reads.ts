@@ -14,7 +14,7 @@ const formatPosts = (posts: readonly string[]): string =>
 
 /**
  * Narrates session reads. A session's `token` is the number of posts that a replica must have before it can serve that
- * session's reads.
+ * session's reads. `response` is the result that a user gets when an `answer` completes their request.
  */
 export const sessionReadsNarration: ProtocolNarration<SessionReads> = {
   message: (step, message) => {

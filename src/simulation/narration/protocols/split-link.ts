@@ -7,6 +7,9 @@ import {
   type ProtocolNarration,
 } from '#simulation/narration/move-narration.ts';
 
+/**
+ * Narrates two replicas whose link can be cut. Node 0 is the primary, and the other replica forwards requests to it.
+ */
 export const splitLinkNarration: ProtocolNarration<SplitLink> = {
   message: (step, message) => {
     const { name, names, sender, messageNoun, was, is, sent, response } = step;
@@ -21,6 +24,7 @@ export const splitLinkNarration: ProtocolNarration<SplitLink> = {
         ? describeLateReply(step)
         : markRoutine(`${name} forwards ${messageNoun}, because its client is waiting for it`);
     }
+    // `ask` or `forward`: a request from a client, or from the other replica.
     const { request } = message;
     const requestText = request.kind === 'read' ? 'the read' : `the write of ${request.value}`;
     if (sent[0]?.kind === 'forward') return `${name} forwards ${requestText}, because ${names[0]} is the primary`;
@@ -34,6 +38,7 @@ export const splitLinkNarration: ProtocolNarration<SplitLink> = {
     if (timer === 'copy' || open === null) return null;
     const reason = `because it hasn’t heard from ${names[0]}`;
     if (timer === 'refuse') return `${name} rejects its client’s request, ${reason}`;
+    // The remaining timer is `answerAlone`.
     return open.request.kind === 'read'
       ? `${name} returns “${is.durable.value ?? 'nothing'}” from its own copy, ${reason}`
       : `${name} stores ${open.request.value} locally and acknowledges it, ${reason}`;

@@ -6,6 +6,10 @@ import {
   type ProtocolNarration,
 } from '#simulation/narration/move-narration.ts';
 
+/**
+ * Narrates two-phase commit. `outcome` is `null` until the node knows the decision, and `isPrepared` means that it has
+ * voted yes. A participant sends `Inquire` to ask the other nodes for the outcome.
+ */
 export const twoPhaseCommitNarration: ProtocolNarration<TwoPhaseCommit> = {
   message: (step, message) => {
     const { self, name, sender, was, is } = step;

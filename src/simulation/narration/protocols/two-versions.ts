@@ -6,6 +6,10 @@ import {
   type ProtocolNarration,
 } from '#simulation/narration/move-narration.ts';
 
+/**
+ * Narrates two versions of a service that each read an order from a database and write it back. Only the newer version
+ * knows the order's `note` field.
+ */
 export const twoVersionsNarration: ProtocolNarration<TwoVersions> = {
   message: (step, message) => {
     const { name, sender, was, is, sent, response } = step;
@@ -26,6 +30,7 @@ export const twoVersionsNarration: ProtocolNarration<TwoVersions> = {
         ? `${storeClause}, because nobody else has changed it meanwhile`
         : `${storeClause}, although someone else has changed it meanwhile`;
     }
+    // The remaining messages are the database's replies to a service.
     if (response !== undefined) return `${name} reports “saved”, because ${sender} has the change`;
     const [nextRequest] = sent;
     if (nextRequest === undefined) return describeLateReply(step);

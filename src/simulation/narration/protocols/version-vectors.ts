@@ -2,6 +2,7 @@ import { formatList } from '#base/format-list.ts';
 import type { Sibling, VersionVectors } from '#simulation/protocols/version-vectors/protocol.ts';
 import { markRoutine, type ProtocolNarration } from '#simulation/narration/move-narration.ts';
 
+/** Narrates version vectors. Siblings are the values of concurrent writes, which a replica keeps side by side. */
 export const versionVectorsNarration: ProtocolNarration<VersionVectors> = {
   message: ({ name, sender, was, is }) => {
     const siblingsBefore = was.durable.siblings;
@@ -30,6 +31,7 @@ export const versionVectorsNarration: ProtocolNarration<VersionVectors> = {
     const { client } = request;
     const droppedSiblings = subtractSiblings(was.durable.siblings, is.durable.siblings);
     const survivingSiblings = subtractSiblings(was.durable.siblings, droppedSiblings);
+    // `response.values` lists the replaced siblings that the client had read, so any others were dropped unseen.
     if (droppedSiblings.length > (response?.values.length ?? 0)) {
       return `${sentence}, and ${name} drops ${formatValues(droppedSiblings)}, because the new vector claims more than ${client} has read`;
     }
@@ -45,6 +47,10 @@ export const versionVectorsNarration: ProtocolNarration<VersionVectors> = {
 const formatValues = (siblings: readonly Sibling[]): string =>
   siblings.length > 3 ? `${siblings.length} values` : formatList(siblings.map(({ value }) => value)) || 'nothing';
 
+/**
+ * Returns the siblings that aren't excluded. A sibling is identified by its replica (`id`) and its write number
+ * (`count`).
+ */
 const subtractSiblings = (siblings: readonly Sibling[], excludedSiblings: readonly Sibling[]): readonly Sibling[] =>
   siblings.filter(
     ({ id, count }) => !excludedSiblings.some((excluded) => excluded.id === id && excluded.count === count),

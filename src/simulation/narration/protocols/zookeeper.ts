@@ -10,6 +10,10 @@ import {
   type MoveNarration,
 } from '#simulation/narration/move-narration.ts';
 
+/**
+ * Narrates ZooKeeper's lock recipe. Each client creates a lock node with the next sequence number, and the lowest
+ * number holds the lock. `expired` lists the clients whose sessions have ended.
+ */
 export const zooKeeperNarration: ProtocolNarration<ZooKeeper> = {
   message: (step, message) => {
     const { name, from, sender, was, is, sent } = step;
@@ -30,6 +34,7 @@ export const zooKeeperNarration: ProtocolNarration<ZooKeeper> = {
         return is.durable.locks.length < was.durable.locks.length
           ? `${name} deletes lock-${message.sequence} and ${describeWakeUps(step)}`
           : markRoutine(`${name} just acknowledges the deletion, because lock-${message.sequence} is already gone`);
+      // The messages above arrive at the server, and the rest arrive at a client.
       case 'created':
         return hasStateChanged
           ? markRoutine(

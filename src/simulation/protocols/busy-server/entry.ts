@@ -39,6 +39,7 @@ export const busyServerEntry: CatalogEntry<BusyServer> = {
   timeUnit: 's',
   example: (broken, size = 3, overrides) => {
     const options = { ...defaultOptions, ...overrides };
+    // Node 0 is the shop, so the customers start at 1.
     const customers = Array.from({ length: size - 1 }, (_, index) => index + 1);
     return {
       config: {

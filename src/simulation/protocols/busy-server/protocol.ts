@@ -19,7 +19,9 @@ export interface BusyServerOptions {
 export type BusyServerBrokenRule = 'ignoresDeadlines';
 
 interface CallAttempt {
+  /** The ID of the customer's request, which all its attempts share. */
   readonly operation: OperationId;
+  /** Starts at 1. */
   readonly attempt: number;
 }
 /**
@@ -71,7 +73,7 @@ export function busyServer({ work, patience, retries, broken }: BusyServerOption
       : ask(volatile, { ...calling, attempt: calling.attempt + 1 });
   };
 
-  /** Discards expired requests, unless `ignoresDeadlines` is set, and starts on the oldest remaining one. */
+  /** Discards expired requests, unless `ignoresDeadlines` is set, and starts on the oldest remaining one, if any. */
   const workOnNext = (volatile: BusyServerVolatile, clock: number): Reaction => {
     const queue = volatile.queue.filter(({ expires }) => clock < expires || broken === 'ignoresDeadlines');
     const [nextJob, ...remainingJobs] = queue;

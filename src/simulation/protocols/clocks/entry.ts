@@ -6,7 +6,7 @@ import { compareTimestamps, type ClockKind, type CausalOrder } from './timestamp
 
 /**
  * Yields every pair of events, with their true causal order (`truth`) and the order that their timestamps imply
- * (`claim`). If one event caused the other, `first` is the cause.
+ * (`claim`). If one event caused the other, `first` is the cause, so `truth` is never `after`.
  */
 export function* compareEventPairs(kind: ClockKind, { nodes }: World<Clocks>) {
   const events = nodes.flatMap(({ durable }) => durable.events);
@@ -35,8 +35,8 @@ export const hasOrderedConcurrentEvents = (kind: ClockKind, world: World<Clocks>
   );
 
 /**
- * Compares all pairs of events, inferring the kind of clock from the world: only a vector has an entry for each node.
- * All other kinds compare the same way as Lamport timestamps.
+ * Returns the result of `compareEventPairs` when the kind of clock isn't known. Only a vector timestamp has an entry
+ * for each node, and all other kinds compare the same way as Lamport timestamps.
  */
 function listEventPairs(world: World<Clocks>) {
   const isVector = world.nodes.some(({ durable }) => durable.stamp.length === world.nodes.length);
@@ -69,6 +69,7 @@ const noEffectBeforeItsCause: Invariant<World<Clocks>> = {
     isEffectBeforeCause('physical', world) ? 'an effect bears an earlier time than its cause' : null,
 };
 
+/** These are documented in `ClocksOptions`. */
 const defaultOptions = { kind: 'lamport' as ClockKind, catchesUp: true, isSaved: true };
 
 export const clocksEntry: CatalogEntry<Clocks> = {
@@ -117,6 +118,7 @@ export const clocksEntry: CatalogEntry<Clocks> = {
         kind,
         ...(!catchesUp && { catchesUp }),
         ...(!isSaved && { isSaved }),
+        // `physicalClocks` has already been applied through `kind`. The protocol itself has no such rule.
         broken: broken === 'physicalClocks' ? undefined : (broken as ClocksBrokenRule | undefined),
       }),
       size: 3,

@@ -19,11 +19,11 @@ import {
 export interface ClocksOptions {
   readonly kind: ClockKind;
   /**
-   * Whether receiving a message advances the clock past the message's timestamp. This and `isSaved` control the same
-   * rules as `receiptDoesNotAdvance` and `clockIsNotSaved`, but let a system disable both at once.
+   * Whether receiving a message advances the clock past the message's timestamp. Setting this to false has the same
+   * effect as `receiptDoesNotAdvance`, but it can be combined with other mistakes.
    */
   readonly catchesUp?: boolean;
-  /** Whether the clock is persisted, so that it survives a restart. */
+  /** Whether the clock is persisted, so that it survives a restart. False has the same effect as `clockIsNotSaved`. */
   readonly isSaved?: boolean;
   readonly broken?: ClocksBrokenRule | undefined;
 }
@@ -34,7 +34,10 @@ export interface ClockRequest {
   readonly name: string;
   readonly to: NodeId | null;
 }
-/** `past` is a vector timestamp of the event's true causes. It's the ground truth for checks, and no clock reads it. */
+/**
+ * `stamp` is the timestamp from the chosen clock. `past` is an always-correct vector timestamp, which checks use as the
+ * ground truth. It never affects `stamp`.
+ */
 export interface StampedEvent {
   readonly name: string;
   readonly stamp: Timestamp;
@@ -44,7 +47,9 @@ interface ClockMessage extends StampedEvent {
   readonly kind: 'note';
 }
 export interface ClocksDurable {
+  /** The clock value that the process restarts from. If `isSaved` is false, it stays at its initial value. */
   readonly stamp: Timestamp;
+  /** Every event that has happened on this process, oldest first. */
   readonly events: readonly StampedEvent[];
 }
 export interface ClocksVolatile {

@@ -53,6 +53,7 @@ export function mergeTimestamps(kind: ClockKind, stamp: Timestamp, received: Tim
 /** Returns the order of `a` relative to `b`. Only vector timestamps can show that two events are concurrent. */
 export function compareTimestamps(kind: ClockKind, a: Timestamp, b: Timestamp): CausalOrder {
   if (kind !== 'vector') {
+    // Compare from left to right: the first component that differs decides.
     const difference = a.map((count, index) => count - getComponent(b, index)).find((delta) => delta !== 0) ?? 0;
     if (difference === 0) return 'equal';
     return difference < 0 ? 'before' : 'after';

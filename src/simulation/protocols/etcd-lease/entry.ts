@@ -38,6 +38,7 @@ export const etcdLeaseEntry: CatalogEntry<EtcdLease> = {
   notes: (world, names) => {
     if (isOverwrittenByOldOwner(world)) return ['the old owner’s result landed after the new one’s'];
     const results = world.nodes[etcdLeaseNode]?.durable.results ?? [];
+    // A client whose result has already been written no longer relies on the lock.
     return findStaleLockHolders(world)
       .filter((node) => !results.includes(world.nodes[node]?.volatile?.holds ?? 0))
       .map((node) => `${names[node]} relies on a lock that is gone`);
@@ -46,6 +47,7 @@ export const etcdLeaseEntry: CatalogEntry<EtcdLease> = {
     /** How many clients still believe they hold the lock, although their key has been deleted. */
     ownersOfNothing: (world) => findStaleLockHolders(world).length,
     believedHolders: ({ nodes }) => nodes.filter(({ volatile }) => volatile && volatile.holds !== null).length,
+    /** Whether the lock's key exists in etcd. */
     keyExists: ({ nodes }) => nodes[etcdLeaseNode]?.durable.lock != null,
     resultsWritten: ({ nodes }) => nodes[etcdLeaseNode]?.durable.results.length ?? 0,
     /** Whether an old owner's result was written after a newer owner's. */

@@ -25,12 +25,15 @@ type EtcdLeaseMessage =
   | { readonly kind: 'lock' }
   | { readonly kind: 'locked'; readonly revision: number }
   | { readonly kind: 'keep-alive'; readonly revision: number }
-  /** A transaction: if the key's create revision equals `revision`, write the result. */
+  /** A transaction: if the key was created at `revision`, write the result and free the lock. `wrote` is the reply. */
   | { readonly kind: 'write'; readonly revision: number }
   | { readonly kind: 'wrote'; readonly revision: number; readonly succeeded: boolean };
+/** `ttl` is etcd's timer for the lease. The others are a client's, and `work` fires when it has finished its work. */
 type EtcdLeaseTimer = 'ttl' | 'keepAlive' | 'retry' | 'work';
 
+/** Only etcd uses its disk. */
 export interface EtcdLeaseDurable {
+  /** The store's revision, which increases with every change. */
   readonly revision: number;
   readonly lock: Lock | null;
   /** The lock revision under which each result was written, in write order. A duplicate write counts once. */
@@ -55,7 +58,7 @@ type Reaction = ReturnType<EtcdLease['step']>;
 export const etcdLeaseNode: NodeId = 0;
 
 const idleState: EtcdLeaseVolatile = { operation: null, holds: null };
-/** Fires when the lease's time to live (TTL), in seconds, runs out. */
+/** Starts or restarts the lease's time to live (TTL), which is 30 seconds. */
 const ttlTimer = setTimer('ttl', 30);
 /** Sends a request to etcd, and sets a timer to retry it if there's no response. */
 const ask = (request: EtcdLeaseMessage) => [send(etcdLeaseNode, request), setTimer('retry', 15)];
@@ -75,6 +78,7 @@ export function etcdLease({ broken }: EtcdLeaseOptions = {}): EtcdLease {
     const unchanged: Reaction = { durable, volatile, effects: [] };
     switch (message.kind) {
       case 'lock': {
+        // If the lock is taken, repeat the grant for its owner. Any other client gets no reply, and retries.
         if (lock) {
           const isOwner = lock.owner === from;
           return isOwner
@@ -143,6 +147,7 @@ export function etcdLease({ broken }: EtcdLeaseOptions = {}): EtcdLease {
     }
     if (operation === null) return { durable, volatile, effects: [] };
     if (holds === null) return { durable, volatile, effects: ask({ kind: 'lock' }) };
+    // The client believes it holds the lock. `work` sends its result, and `retry` sends the result again.
     const effects =
       timer === 'keepAlive'
         ? [send(etcdLeaseNode, { kind: 'keep-alive', revision: holds }), setTimer('keepAlive', 10)]

@@ -4,8 +4,8 @@ import { noFaults, type World } from '#simulation/simulator/world.ts';
 import { etcdWatch, etcdNode, watcherNode, type EtcdWatch, type EtcdWatchBrokenRule } from './protocol.ts';
 
 /**
- * Whether the watcher has a stale value and will never find out, because it's watching from a later revision than the
- * change.
+ * Whether the watcher has a stale value and won't be told about the latest change, because it's already watching from a
+ * later revision.
  */
 export const hasMissedChange = ({ nodes }: World<EtcdWatch>): boolean => {
   const store = nodes[etcdNode]?.durable;
@@ -30,7 +30,7 @@ export const etcdWatchEntry: CatalogEntry<EtcdWatch> = {
   brokenRules,
   notes: (world) => (hasMissedChange(world) ? ['the watcher has skipped the latest change'] : []),
   observations: {
-    /** Whether the watcher has a stale value, and will never be told about the change. */
+    /** Whether the watcher has a stale value, and won't be told about the latest change. */
     changeMissed: hasMissedChange,
     /** Whether the watcher has the same value as the store. */
     upToDate: ({ nodes }) => nodes[watcherNode]?.volatile?.view === nodes[etcdNode]?.durable.value,

@@ -34,11 +34,9 @@ export type EtcdWatchRequest = { readonly kind: 'put'; readonly value: number } 
 export interface EtcdWatchDurable {
   readonly revision: number;
   readonly value: KeyValue;
-  /**
-   * The oldest revision that can still be watched from. Compaction keeps the latest put up to this revision, and all
-   * later ones.
-   */
+  /** The oldest revision that can still be watched from, or 0 before the first compaction. */
   readonly compactedTo: number;
+  /** The history, oldest first. Compaction discards every put except the latest. */
   readonly puts: readonly Put[];
 }
 export interface EtcdWatchVolatile {
@@ -47,6 +45,7 @@ export interface EtcdWatchVolatile {
   /** Watcher only: the first revision that it hasn't seen. */
   readonly next: number;
 }
+/** The response to a request is the store's revision after that request. */
 export type EtcdWatch = Protocol<
   EtcdWatchDurable,
   EtcdWatchVolatile,
@@ -118,6 +117,7 @@ export function etcdWatch({ broken }: EtcdWatchOptions = {}): EtcdWatch {
     switch (message.kind) {
       case 'events': {
         const lastPut = message.puts.at(-1);
+        // Ignore a reply to an earlier watch. Otherwise the last put is all that the watcher needs.
         return message.from === next && lastPut ? updateView(lastPut.value, lastPut.revision + 1) : unchanged;
       }
       case 'compacted':
@@ -136,6 +136,7 @@ export function etcdWatch({ broken }: EtcdWatchOptions = {}): EtcdWatch {
   return {
     name: 'etcd watch',
     newDisk: () => ({ revision: 1, value: null, compactedTo: 0, puts: [] }),
+    // The watcher starts from revision 2, which is the revision of the first put.
     boot: (_, { self }) => ({ volatile: { view: null, next: 2 }, effects: self === watcherNode ? [pollTimer] : [] }),
     step: (durable, volatile, event, { self }) => {
       if (event.kind === 'request') return onRequest(durable, volatile, event.operation, event.request);

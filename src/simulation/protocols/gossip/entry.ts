@@ -33,7 +33,7 @@ export const gossipEntry: CatalogEntry<Gossip> = {
     informed: countInformedNodes,
     /** How many nodes know the rumour and still spread it. */
     tellers: ({ nodes }) => nodes.filter(({ volatile }) => volatile?.tells).length,
-    /** The most rounds in which any one node has sent the rumour. */
+    /** The highest number of rounds in which any one node has sent the rumour, capped at 9. */
     rounds: ({ nodes }) => Math.max(...nodes.map(({ volatile }) => volatile?.rounds ?? 0)),
   },
   example: (broken, size = 3) => ({

@@ -36,6 +36,7 @@ const ROUND_INTERVAL_TICKS = 10;
  * when it contacts a peer that already knows the rumour, as in rumour mongering (Demers et al. 1987, §1.3–1.4).
  */
 export function gossip({ broken }: GossipOptions = {}): Gossip {
+  /** Sets a timer for each peer. The first one to fire picks this round's target. */
   const setTargetTimers = (self: NodeId, size: number) =>
     otherNodes(self, size).map((node) => setTimer(`tell ${node}`, 0, ROUND_INTERVAL_TICKS / 2));
 

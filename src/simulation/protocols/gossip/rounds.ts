@@ -7,13 +7,15 @@ import type { NodeId } from '#simulation/simulator/protocol.ts';
 import type { System } from '#simulation/simulator/system.ts';
 
 export interface GossipRounds {
+  /** The number of completed rounds. */
   readonly round: number;
   /** A bitmask of the nodes that knew the rumour at the start of this round. Bit n represents node n. */
   readonly knew: number;
   /** A bitmask of the nodes that first heard the rumour during this round. */
   readonly told: number;
   /**
-   * The next node to choose a target. Nodes choose in a fixed order, because the order within a round doesn't matter.
+   * The next node to choose a target. Informed nodes choose in ID order, because the order within a round doesn't
+   * matter.
    */
   readonly chooser: NodeId;
 }

@@ -1,6 +1,6 @@
 /**
  * Checks whether the timeout is longer than any gap between a healthy node's heartbeats. If it isn't, or if heartbeats
- * can be lost, the result includes a run in which A wrongly suspects B.
+ * can be lost, the result includes a run in which the watcher A wrongly suspects the sender B.
  */
 import type { ConfigAssessment, AssessmentInput } from '#simulation/protocols/kit/catalog-entry.ts';
 import { applyMove, initialWorld } from '#simulation/simulator/apply.ts';

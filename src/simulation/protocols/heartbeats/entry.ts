@@ -41,6 +41,7 @@ export function boundedDelays({ delay, horizon }: { readonly delay: number; read
     const maxClock = Math.max(...clocks);
     if (
       maxClock > horizon ||
+      // Ticking in turn means that no clock is ahead of the previous node's, or more than one tick behind the highest.
       clocks.some((clock, node) => clock > (clocks[node - 1] ?? maxClock) || clock < maxClock - 1)
     ) {
       return false;

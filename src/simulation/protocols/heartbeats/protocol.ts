@@ -1,7 +1,7 @@
 /**
- * A failure detector. Every node sends heartbeats, and suspects any peer that it hasn't heard from for a full timeout
- * on its own clock. It can't tell a slow node from a dead one. The model leaves out membership, gossip, and detectors
- * that compute a degree of suspicion (phi-accrual).
+ * A failure detector. Nodes send each other heartbeats, and each suspects any peer that it hasn't heard from for a full
+ * timeout on its own clock. A node can't tell a slow peer from a dead one. The model leaves out membership, gossip, and
+ * detectors that compute a degree of suspicion (phi-accrual).
  */
 import { assert } from '#base/assert.ts';
 import { otherNodes } from '#simulation/protocols/kit/families/node-lists.ts';
@@ -23,12 +23,14 @@ export type HeartbeatsBrokenRule = 'heartbeatDoesNotRestartTheWait' | 'suspicion
 
 /** `sentAt` is a time on the sender's clock. The protocol never reads it, but `boundedDelays` does. */
 type Heartbeat = { readonly kind: 'heartbeat'; readonly sentAt: number };
+/** Both timers fire once per tick: `heartbeat` sends heartbeats, and `watch` checks for peers that have timed out. */
 type HeartbeatsTimer = 'heartbeat' | 'watch';
 
 export interface WatchedNode {
   readonly peer: NodeId;
   /** When the last heartbeat arrived, on the watcher's clock. It starts as the time at which the watcher booted. */
   readonly heardAt: number;
+  /** In ticks. It's stored per peer, because `adaptsTimeout` can raise it. */
   readonly timeout: number;
   readonly isSuspected: boolean;
 }
@@ -40,8 +42,8 @@ export interface HeartbeatsVolatile {
 export type Heartbeats = Protocol<null, HeartbeatsVolatile, Heartbeat, HeartbeatsTimer, null, null>;
 
 /**
- * The failure detector ◇P of Chandra and Toueg, built with timeouts. It withdraws wrong suspicions, and with
- * `adaptsTimeout` it eventually stops making them.
+ * The eventually perfect failure detector (◇P) of Chandra and Toueg, built with timeouts. It withdraws wrong
+ * suspicions, and with `adaptsTimeout` it eventually stops making them.
  */
 export function heartbeats({
   timeout,
@@ -55,7 +57,10 @@ export function heartbeats({
     setTimer('heartbeat', 1),
   ];
 
-  /** Updates a watched node after its heartbeat arrives, which restarts the timeout and withdraws any suspicion. */
+  /**
+   * Updates a watched node after its heartbeat arrives. Unless a rule is disabled, this restarts the timeout and
+   * withdraws any suspicion.
+   */
   const recordHeartbeat = (node: WatchedNode, clock: number): WatchedNode => ({
     peer: node.peer,
     heardAt: broken === 'heartbeatDoesNotRestartTheWait' ? node.heardAt : clock,
@@ -111,17 +116,17 @@ export function heartbeats({
 
 function summariseNode({ sentAt, watched }: HeartbeatsVolatile): NodeSummary {
   const suspects = watched.filter(({ isSuspected }) => isSuspected).map(({ peer }) => nodeLetter(peer));
-  const trustedNodes = watched.filter(({ isSuspected }) => !isSuspected);
+  const trustedPeers = watched.filter(({ isSuspected }) => !isSuspected);
   return {
     facts: [
       ...(sentAt === null ? [] : [{ name: 'last sent at', value: `${sentAt}` }]),
       ...(watched.length === 0 ? [] : [{ name: 'suspects', value: suspects.join(' ') || 'nobody' }]),
     ],
-    ...(trustedNodes.length > 0 && {
+    ...(trustedPeers.length > 0 && {
       row: {
         // Each cell shows when, on the watcher's clock, it will suspect that peer unless another heartbeat arrives.
         name: 'waits for',
-        cells: trustedNodes.map(({ peer, heardAt, timeout }) => ({
+        cells: trustedPeers.map(({ peer, heardAt, timeout }) => ({
           text: `${nodeLetter(peer)} until ${heardAt + timeout}`,
         })),
       },

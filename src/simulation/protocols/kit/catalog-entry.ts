@@ -5,17 +5,20 @@ import type { ScheduleOptions } from '#simulation/simulator/schedule-options.ts'
 import type { NodeRenaming } from '#simulation/simulator/symmetry.ts';
 import type { RunConfig, World } from '#simulation/simulator/world.ts';
 
-/**
- * The result of an observation, which is a named measurement of a state. Puzzle goals and progress messages can only
- * inspect a state through its observations. An observation can look inside any node, including its disk.
- */
+/** The result of an observation. */
 export type ObservedValue = number | boolean | string;
-/** Observations keyed by name. The names appear in sentences, such as "charges" or "stale reads". */
+/**
+ * Observations keyed by name, such as `staleReads`. An observation is a measurement of a state, and can look inside any
+ * node, including its disk. Puzzle conditions refer to observations by name, so renaming one breaks course content.
+ */
 export type Observations<State> = Readonly<Record<string, (state: State) => ObservedValue>>;
 /** Option values keyed by name, as plain JSON. */
 export type ExampleOptions = Readonly<Record<string, unknown>>;
 
-/** A small cluster that runs a protocol, ready for both the search and the timed driver (`schedule.ts`). */
+/**
+ * A small cluster that runs a protocol. It's used both by the exhaustive search, and by the timed driver
+ * (`schedule.ts`), which simulates one run over time.
+ */
 export interface ProtocolExample<P extends AnyProtocol> {
   readonly config: RunConfig<P>;
   /** Observations that depend on the size or the options. They're added to the catalog entry's observations. */
@@ -23,13 +26,16 @@ export interface ProtocolExample<P extends AnyProtocol> {
   /** Keeps the search finite: it stops exploring at any world for which this returns false. */
   readonly within?: (world: World<P>) => boolean;
   /**
-   * The limits in `within`, described in one phrase each. Also includes the protocol's own limits, such as "each
-   * payment tried at most three times".
+   * One phrase for each limit on the search that `config` doesn't show. A limit can come from `within`, or from the
+   * protocol itself, such as "each payment tried at most three times".
    */
   readonly bounds?: readonly string[];
   /** Groups of interchangeable nodes. The search can merge worlds that only differ by a permutation of these nodes. */
   readonly symmetry?: { readonly groups: readonly (readonly NodeId[])[]; readonly renaming?: NodeRenaming<P> };
-  /** Removes packets that can no longer affect anything. This is sound for goals that don't inspect the network. */
+  /**
+   * Removes packets that can no longer affect anything, which makes the search smaller. This is sound for goals that
+   * don't inspect the network.
+   */
   readonly withoutIdlePackets?: (world: World<P>) => World<P>;
   /** Settings for the timed driver, such as link latency and scheduled faults. */
   readonly timed: ScheduleOptions<P>;
@@ -44,6 +50,7 @@ export interface ProtocolExample<P extends AnyProtocol> {
 export interface AssessmentInput {
   readonly size: number;
   readonly options: ExampleOptions;
+  /** The shortest and longest time that a message takes to arrive, in the entry's `timeUnit`. */
   readonly latency: readonly [min: number, max: number];
   /** The fraction of messages that are lost, from 0 to 1. */
   readonly loss: number;
@@ -53,8 +60,9 @@ export interface AssessmentInput {
  * The verdict on a configuration, explained in a sentence or two of `text`.
  * - `sound`: no problem was found.
  * - `stalls`: it's safe, but may make no progress.
- * - `impossible`: it runs, but makes no sense.
- * - `invalid`: it can't be run at all.
+ * - `impossible`: it's meaningless, such as a quorum larger than the cluster. The lab rejects it unless a rule is
+ * disabled.
+ * - `invalid`: it can't be run at all, so the lab always rejects it.
  * - `unsafe`: it can violate an invariant.
  */
 export type ConfigAssessment<P extends AnyProtocol = AnyProtocol> =
@@ -81,13 +89,13 @@ export interface CatalogEntry<P extends AnyProtocol = AnyProtocol> {
   /** Where the protocol is described, such as "Ongaro & Ousterhout 2014, figure 2". */
   readonly source: string;
   /**
-   * The rules that can be disabled. Each key names the mistake that the protocol then makes, such as `quorumIsHalf`,
-   * and its value describes that mistake in a sentence.
+   * The mistakes that can be switched on, each of which disables ("breaks") one of the protocol's rules. Maps the
+   * mistake's ID, such as `quorumIsHalf`, to a one-sentence description.
    */
   readonly brokenRules: Readonly<Record<string, string>>;
   /**
-   * Scripted counterexamples, keyed by rule, for rules that only cause harm many moves after they're disabled. Each
-   * move is a script line, as course authors write them. For every other rule, the search finds a counterexample.
+   * Scripted counterexamples for the `brokenRules` whose counterexample is too long for the search to find. Each move
+   * is a script line, as course authors write them.
    */
   readonly harmfulRuns?: Readonly<Record<string, readonly string[]>>;
   /**
@@ -96,8 +104,8 @@ export interface CatalogEntry<P extends AnyProtocol = AnyProtocol> {
    */
   readonly cause?: (world: World<P>, size: number) => string | null;
   /**
-   * The cluster sizes that the example supports, not counting clients. The first is the default. Omitted if the size is
-   * fixed.
+   * The cluster sizes that the example supports, with the default first. An example may add client nodes on top, as
+   * Raft's does. Omitted if the size is fixed.
    */
   readonly sizes?: readonly number[];
   /** The lab's label for one unit of virtual time. Defaults to `ms`. */
@@ -110,7 +118,9 @@ export interface CatalogEntry<P extends AnyProtocol = AnyProtocol> {
   readonly optionsFor?: (size: number) => ExampleOptions;
   /** The options that the learner can change in the lab. Each is a number or a boolean. */
   readonly optionFields?: Readonly<Record<string, OptionField>>;
-  /** Assesses a configuration in which no rule is disabled. */
+  /**
+   * Assesses the configuration as if no rule were disabled. If one is, the lab ignores every verdict except `invalid`.
+   */
   readonly assess?: (input: AssessmentInput) => ConfigAssessment<P>;
   /** This protocol's observations, in addition to the generic ones that every world has. */
   readonly observations?: Observations<World<P>>;
@@ -120,9 +130,9 @@ export interface CatalogEntry<P extends AnyProtocol = AnyProtocol> {
    */
   readonly notes?: (world: World<P>, names: readonly string[]) => readonly string[];
   /**
-   * Builds the example, with the rule named by `broken` disabled, if there is one. `size` is one of `sizes`, but if the
-   * disabled rule only causes harm at a certain size, the example uses that size instead. `overrides` replaces some of
-   * the default `options`.
+   * Builds the example. `broken` is a key of `brokenRules`, or `undefined` for the correct protocol. `size` is one of
+   * `sizes`, but is ignored if that mistake only shows at a certain size. `overrides` replaces some of the default
+   * `options`.
    */
   readonly example: (broken?: string, size?: number, overrides?: ExampleOptions) => ProtocolExample<P>;
 }

@@ -21,7 +21,7 @@ export type SearchAnswer =
       readonly path: readonly Move<AnyProtocol>[];
       /** The description of the disabled rule, if there is one. */
       readonly missing?: string;
-      /** How many states the search explored. */
+      /** How many states the search had found when it stopped. */
       readonly states: number;
     }
   | {
@@ -33,8 +33,11 @@ export type SearchAnswer =
       readonly hasFewerFaults: boolean;
       /** The names of the invariants that hold. */
       readonly invariants: readonly string[];
+      /** How many states are reachable within the bounds. */
       readonly states: number;
+      /** The number of moves needed to reach the most distant state. */
       readonly depth: number;
+      /** A digest of all the reachable states, or an empty string if the search didn't compute one. */
       readonly digest: string;
       /** The search bounds, as phrases for the learner. */
       readonly bounds: readonly string[];

@@ -8,7 +8,7 @@ import type { CatalogEntry, ProtocolExample, ExampleOptions } from './catalog-en
 export interface ExampleVariation<P extends AnyProtocol = AnyProtocol> {
   /** The name of the rule to disable, which must be a key of the entry's `brokenRules`. */
   readonly broken?: string | undefined;
-  /** The number of nodes, which must be one of the entry's `sizes`. */
+  /** The cluster size, which must be one of the entry's `sizes`. */
   readonly size?: number | undefined;
   /** Overrides for some of the entry's `options`. */
   readonly options?: ExampleOptions | undefined;
@@ -22,7 +22,7 @@ export interface ExampleVariation<P extends AnyProtocol = AnyProtocol> {
   readonly names?: readonly string[] | undefined;
 }
 
-/** `wanted` is the number that the variation asked for, and `known` lists what the entry supports. */
+/** `wanted` is the number of nodes that the variation asked for, and `known` is what the entry supports. */
 export type VariationError =
   | { readonly kind: 'unknownRule'; readonly broken: string; readonly known: readonly string[] }
   | { readonly kind: 'unknownSize'; readonly wanted: number; readonly known: readonly number[] }
@@ -61,11 +61,13 @@ export function findVariationError(
     return { kind: 'unknownRule', broken, known: Object.keys(brokenRules) };
   }
   if (size !== undefined && !sizes.includes(size)) return { kind: 'unknownSize', wanted: size, known: sizes };
-  const invalidOption = Object.keys(options).find(
+  const invalidOptionName = Object.keys(options).find(
     (name) =>
       !Object.hasOwn(defaultOptions, name) || getValueType(defaultOptions[name]) !== getValueType(options[name]),
   );
-  return invalidOption === undefined ? null : { kind: 'unknownOption', option: invalidOption, known: defaultOptions };
+  return invalidOptionName === undefined
+    ? null
+    : { kind: 'unknownOption', option: invalidOptionName, known: defaultOptions };
 }
 
 const getValueType = (value: unknown): string => (Array.isArray(value) ? 'list' : typeof value);
@@ -92,6 +94,7 @@ function withNodeNames<P extends AnyProtocol>(protocol: P, names: readonly strin
   return { ...protocol, labels: { ...protocol.labels, node: getName, nodeNoun: getNoun } };
 }
 
+/** Returns an error if `requests` or `sheltered` refers to a node that the cluster doesn't have. */
 function findNodeCountError({ size, requests, sheltered = [] }: RunConfig<AnyProtocol>): VariationError | null {
   if (requests.length > size) return { kind: 'tooManyNodes', of: 'requests', wanted: requests.length, size };
   const maxShelteredNode = Math.max(-1, ...sheltered);

@@ -30,9 +30,11 @@ interface ObservedLease {
 type LeaseElectionMessage =
   | { readonly kind: 'get' }
   | ({ readonly kind: 'lease' } & ObservedLease)
+  /** Replaces the Lease, provided that it's still at `version`. */
   | { readonly kind: 'put'; readonly version: number; readonly record: LeaseRecord }
   /** `now` is the Lease as it is after the put, whether or not the put succeeded. */
   | { readonly kind: 'put-done'; readonly status: 200 | 404 | 409; readonly now: ObservedLease };
+/** `retry` fires every retryPeriod, `expired` after leaseDuration, and `deadline` after renewDeadline. */
 type LeaseElectionTimer = 'retry' | 'expired' | 'deadline';
 
 export interface LeaseElectionDurable {
@@ -107,7 +109,8 @@ export function leaseElection({ broken }: LeaseElectionOptions = {}): LeaseElect
   };
 
   /**
-   * Records a newer version of the Lease, which restarts the wait for it to expire. Candidates only compare versions,
+   * Records the Lease if its version is newer than the last one seen. If the Lease names this candidate, the candidate
+   * becomes or stays leader. Otherwise, its wait for the Lease to expire restarts. Candidates only compare versions,
    * and never two machines' clocks.
    */
   const observeLease = (

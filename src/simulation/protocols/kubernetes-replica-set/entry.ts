@@ -17,6 +17,7 @@ export const countPods = ({ nodes }: World<ReplicaSet>): number =>
 
 /** Whether the cache is behind the API server. */
 export const isCacheStale = ({ nodes }: World<ReplicaSet>): boolean =>
+  // A cache that's down has no version, and counts as stale.
   (nodes[cacheNode]?.volatile?.cache?.version ?? -1) < (nodes[apiServerNode]?.durable.store?.version ?? 0);
 
 /**
@@ -85,6 +86,7 @@ export const replicaSetEntry: CatalogEntry<ReplicaSet> = {
         // If a rule is disabled, allow one lost message but no duplicates, because a message that arrives twice could
         // hide what goes wrong without the rule.
         budget: { ...noFaults, drops: 1, duplicates: broken === undefined ? 1 : 0 },
+        // The only request is made at node 0, the API server.
         requests: [['lose a pod']],
         comparesHistory: false,
       },

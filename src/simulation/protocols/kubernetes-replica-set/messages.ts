@@ -1,9 +1,15 @@
-/** The messages between the API server, its cache and the controller, and their labels on the diagram and the board. */
+/**
+ * The messages between the API server, its cache and the controller, and their labels on the sequence diagram and the
+ * puzzle board.
+ */
 import { formatCount } from '#base/plural.ts';
 import { formatPodWrite, type PodList, type PodWrite } from './pod-list.ts';
 
 export type ReplicaSetMessage =
-  /** A watch event from the API server to the cache: the change, and the version that it created. */
+  /**
+   * A watch event from the API server to the cache: a pod write and the resulting store version. Its labels say "news",
+   * but it's not the `news` message below.
+   */
   | ({ readonly kind: 'event'; readonly version: number } & PodWrite)
   /** The cache asks the API server for all pods, and gets `listed` in reply. */
   | { readonly kind: 'list' }
@@ -17,6 +23,7 @@ export type ReplicaSetMessage =
   /** The cache notifies an edge-triggered controller that a pod was deleted. */
   | { readonly kind: 'news'; readonly version: number };
 
+/** Returns the message's label on the sequence diagram. */
 export function formatReplicaSetMessage(message: ReplicaSetMessage): string {
   switch (message.kind) {
     case 'event':
@@ -37,6 +44,7 @@ export function formatReplicaSetMessage(message: ReplicaSetMessage): string {
   }
 }
 
+/** Returns a short label for the board (`brief`), and a noun phrase for use in sentences (`noun`). */
 export function describeReplicaSetMessage(message: ReplicaSetMessage): {
   readonly brief: string;
   readonly noun: string;

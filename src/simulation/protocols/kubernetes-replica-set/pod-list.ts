@@ -11,6 +11,7 @@ export interface PodWrite {
   readonly pod: string;
 }
 
+/** A pod has only a name, so the stored objects' values are `null`. */
 export const toPodList = ({ version, objects }: ObjectStore<null>): PodList => ({
   version,
   pods: objects.map(({ name }) => name),

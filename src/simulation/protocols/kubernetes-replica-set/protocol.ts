@@ -46,7 +46,9 @@ export interface ReplicaSetVolatile {
   readonly cache: PodList | null;
   /** Controller only: the write that it's waiting for the API server to confirm. */
   readonly writing: PodWrite | null;
-  /** Controller only: the store version that its last write created. */
+  /**
+   * Controller only: the store version that its last confirmed write created, or 0 if there's none since it started.
+   */
   readonly wrote: number;
   /** Edge-triggered controller only: how many lost pods it has been notified of but hasn't started replacing. */
   readonly owed: number;
@@ -98,6 +100,7 @@ export function replicaSet({ wanted: desiredPodCount, pods: initialPodCount, bro
   ): Reaction => {
     const store = durable.store as ObjectStore<null>;
     if (message.kind !== 'write') {
+      // The only other message that the API server receives is the cache's `list`.
       return { durable, volatile, effects: [send(from, { kind: 'listed', ...toPodList(store) })] };
     }
     const { verb, pod } = message;
@@ -152,6 +155,7 @@ export function replicaSet({ wanted: desiredPodCount, pods: initialPodCount, bro
         ? { durable, volatile: { ...volatile, owed: owed + 1 }, effects: [] }
         : createPod(durable, volatile);
     }
+    // Ignore everything except the confirmation of the pending write.
     if (message.kind !== 'written' || writing?.pod !== message.pod || writing.verb !== message.verb) {
       return { durable, volatile, effects: [] };
     }
@@ -160,7 +164,7 @@ export function replicaSet({ wanted: desiredPodCount, pods: initialPodCount, bro
     return { durable, volatile: idleState, effects: [clearTimer('retry')] };
   };
 
-  /** The control loop: compares the existing pods with the desired number, and makes one write to close the gap. */
+  /** The control loop: compares the cached pods with the desired number, and creates or deletes at most one pod. */
   const reconcile = (
     durable: ReplicaSetDurable,
     volatile: ReplicaSetVolatile,

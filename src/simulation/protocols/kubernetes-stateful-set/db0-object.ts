@@ -15,8 +15,8 @@ interface Db0Store {
 }
 
 /**
- * Binds the object with this UID to the first reachable machine, creating the object if it doesn't exist yet. This does
- * the work of both the StatefulSet controller and the scheduler.
+ * Returns the store with `db-0` set to this UID and bound to the first reachable machine, or unbound if there's none.
+ * This does the work of both the StatefulSet controller and the scheduler.
  */
 export const scheduleDb0 = <Store extends Db0Store>(
   store: Store,

@@ -55,6 +55,7 @@ export const statefulSetEntry: CatalogEntry<StatefulSet> = {
       return (
         (controlPlane?.durable.db0?.uid ?? 0) <= 2 &&
         network.length <= 2 &&
+        // `silent` lists the machines whose heartbeats have timed out. Node 2 is the one shown as "Node B".
         controlPlane?.volatile?.silent.includes(2) === false
       );
     },

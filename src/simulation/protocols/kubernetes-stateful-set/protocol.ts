@@ -23,7 +23,10 @@ type StatefulSetMessage =
    * `runs` is the UID of the pod that the kubelet is running, if any. `boot` counts how often the kubelet has started.
    */
   | { readonly kind: 'heartbeat'; readonly runs: number | null; readonly boot: number }
-  /** The reply to a heartbeat: which pod the kubelet should run as of this store version. It echoes `boot`. */
+  /**
+   * The reply to a heartbeat: which pod the kubelet should run as of this store version (`uid` is `null` for none), and
+   * whether it should stop that pod instead. It echoes `boot`.
+   */
   | {
       readonly kind: 'pods';
       readonly version: number;
@@ -31,6 +34,7 @@ type StatefulSetMessage =
       readonly isDeleting: boolean;
       readonly boot: number;
     }
+  /** The kubelet's confirmation that it isn't running this pod any more. */
   | { readonly kind: 'stopped'; readonly uid: number };
 /** `silence 2` is the control plane's heartbeat timeout for node 2. */
 type StatefulSetTimer = 'heartbeat' | `silence ${NodeId}`;
@@ -135,7 +139,8 @@ export function statefulSet({ broken }: StatefulSetOptions = {}): StatefulSet {
   ): Reaction => {
     const unchanged: Reaction = { durable, volatile, effects: [] };
     if (message.kind !== 'pods') return unchanged;
-    // Ignore a message that was sent to this kubelet before it restarted, or that's older than one it has already seen.
+    // Ignore a reply to a heartbeat from before the kubelet restarted, or a reply that's older than one it has seen. If
+    // `seen` is `null`, it hasn't sent a heartbeat since starting, so `boots` is still the previous start's number.
     const isStale = volatile.seen === null || message.boot !== durable.boots || message.version < volatile.seen;
     if (isStale && broken !== 'readsOldCache') return unchanged;
     const { version, uid, isDeleting } = message;
@@ -259,6 +264,7 @@ export function statefulSet({ broken }: StatefulSetOptions = {}): StatefulSet {
   };
 }
 
+/** Node 0 is the control plane, so the letters start at node 1, which is "Node A". */
 const getMachineName = (machine: NodeId): string => `Node ${nodeLetter(machine - 1)}`;
 
 function summariseControlPlane(

@@ -12,7 +12,7 @@ import {
 export const listRegisterValues = ({ nodes }: World<LastWriterWins>): readonly (string | null)[] =>
   nodes.map(({ durable }) => durable.register?.value ?? null);
 
-/** Whether the value was written and acknowledged, but is no longer on any node or in any message. */
+/** Whether the value is some node's last write, but is no longer in any register or message. */
 export const isLostEverywhere = ({ nodes, network }: World<LastWriterWins>, value: string): boolean =>
   nodes.some(({ durable }) => durable.wrote === value) &&
   nodes.every(({ durable }) => durable.register?.value !== value) &&
@@ -33,6 +33,7 @@ function findLostLaterWrites({ nodes, network, history }: World<LastWriterWins>)
       ? [{ node: event.node, value: event.request.value }]
       : [],
   );
+  // Writes are in the order in which they were made, so every write after the last survivor is lost.
   const lastSurvivingIndex = writes.findLastIndex(({ value }) => survivingValues.has(value));
   return writes.slice(lastSurvivingIndex + 1).flatMap(({ node, value }) => {
     const writer = nodes[node]?.durable;

@@ -54,6 +54,7 @@ const syncTimer = setTimer('sync', 10, 15);
 export function lastWriterWins({ broken }: LastWriterWinsOptions = {}): LastWriterWins {
   /**
    * Kulkarni et al., figure 5: higher than every timestamp seen so far, but as close to the physical clock as possible.
+   * With `ignoresSeenStamps`, it's just the physical clock.
    */
   const createTimestamp = (latestStamp: WriteTimestamp | undefined, clock: number, self: NodeId): WriteTimestamp => {
     if (broken === 'ignoresSeenStamps' || !latestStamp || clock > latestStamp[0]) return [clock, 0, self];
@@ -128,6 +129,7 @@ export function lastWriterWins({ broken }: LastWriterWinsOptions = {}): LastWrit
   };
 }
 
+/** Formats a timestamp as "5", or as "5+1" if its counter isn't 0. The writer is left out. */
 export const formatWriteTimestamp = ([time, count]: WriteTimestamp): string =>
   count > 0 ? `${time}+${count}` : `${time}`;
 
@@ -136,5 +138,6 @@ const isLater = (
   [otherTime, otherCount, otherWriter]: WriteTimestamp,
 ): boolean =>
   time > otherTime || (time === otherTime && (count > otherCount || (count === otherCount && writer > otherWriter)));
+/** Returns the value with the later timestamp, or `local` if the timestamps are equal. */
 const pickNewer = (local: TimestampedValue | null, incoming: TimestampedValue): TimestampedValue =>
   local && !isLater(incoming.stamp, local.stamp) ? local : incoming;

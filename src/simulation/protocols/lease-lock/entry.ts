@@ -27,10 +27,11 @@ function measureClockSkew({ nodes }: World<LeaseLock>): number {
 }
 
 /**
- * Removes replies and releases that are too late to have any effect. This is safe because each token is issued only
- * once, and each operation runs only once.
+ * Removes replies and releases that are too late to have any effect. This is safe because a token is never reused for
+ * another lease, and each operation runs only once.
  */
 function withoutIdlePackets(world: World<LeaseLock>): World<LeaseLock> {
+  // The callback returns true to keep a packet.
   return filterPackets(world, ({ to, message }) => {
     const { durable, volatile } = world.nodes[to] ?? {};
     switch (message.kind) {
@@ -58,7 +59,10 @@ const mutualExclusion: Invariant<World<LeaseLock>> = {
   },
 };
 
-/** Builds a cluster with a lock service, a store, and one client for each value to write. */
+/**
+ * Builds a cluster with a lock service (node 0), a store (node 1), and one client for each value to write (node 2
+ * onwards).
+ */
 export const leaseLockConfig = (
   options: LeaseLockOptions,
   values: readonly string[],
@@ -83,6 +87,7 @@ export const leaseLockEntry: CatalogEntry<LeaseLock> = {
   options: defaultOptions,
   optionFields: { duration: { label: 'Length of a lease', isTime: true } },
   notes: ({ nodes }) => {
+    // Keep this condition in step with `mutualExclusion`. `highest` is the highest token that the store has accepted.
     const { written, highest = 0 } = nodes[storeNode]?.durable ?? {};
     return written && written.token < highest
       ? [`the write with token ${written.token} landed after token ${highest}`]
@@ -91,7 +96,7 @@ export const leaseLockEntry: CatalogEntry<LeaseLock> = {
   observations: {
     /** How many clients believe they hold the lock. */
     believedHolders: (world) => findBelievedLockHolders(world).length,
-    /** How many clients hold the lock according to the service, which is never more than one. */
+    /** 1 if the service has an unexpired lease on record, otherwise 0. No other node stores a lease. */
     holders: ({ nodes }) => nodes.filter(({ durable, clock }) => durable.lease && clock < durable.lease.ends).length,
     /**
      * The largest clock skew between the lock service and the clients, in ticks. If it stays at 0, the clocks aren't to
@@ -110,9 +115,9 @@ export const leaseLockEntry: CatalogEntry<LeaseLock> = {
     stored: ({ nodes }) => nodes[storeNode]?.durable.written?.value ?? 'nothing',
     /** The token under which that value was written, or 0. */
     storedToken: ({ nodes }) => nodes[storeNode]?.durable.written?.token ?? 0,
-    /** How many writes the store has rejected without their clients knowing yet. */
+    /** How many `Refused` replies are in flight. */
     refusalsInFlight: ({ network }) => network.filter(({ message }) => message.kind === 'Refused').length,
-    /** How many writes have failed, with the client learning that its token was stale. */
+    /** How many writes have returned `refused` to their client. */
     writesRefused: ({ history }) =>
       history.filter((event) => event.kind === 'returned' && event.response === 'refused').length,
     /** Whether the last write at the store has an older token than an earlier write. */
@@ -131,6 +136,7 @@ export const leaseLockEntry: CatalogEntry<LeaseLock> = {
     withoutIdlePackets,
     timed: {
       link: { latency: [0.1, 0.3], loss: 0.1, duplication: 0.1 },
+      // Pause the first client for longer than the default lease.
       faults: [
         { at: 1, move: { kind: 'pause', node: 2 } },
         { at: 6, move: { kind: 'resume', node: 2 } },
@@ -140,6 +146,7 @@ export const leaseLockEntry: CatalogEntry<LeaseLock> = {
     },
     invariants: [mutualExclusion],
     hasSettled: ({ waiting, requestsMade, nodes }) =>
+      // Every node after the store is a client, and must have made its request.
       requestsMade.every((count, node) => node <= storeNode || count > 0) &&
       waiting.every((operation) => operation === null) &&
       nodes[storeNode]?.durable.written != null,

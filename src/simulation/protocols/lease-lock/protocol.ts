@@ -52,6 +52,10 @@ interface PendingWrite {
  * between them.
  */
 export interface LeaseLockVolatile {
+  /**
+   * `asking` waits for the lock, `holding` has it but hasn't checked the clock yet, and `writing` has passed that
+   * check.
+   */
   readonly phase: 'idle' | 'asking' | 'holding' | 'writing';
   readonly job: PendingWrite | null;
   /**
@@ -61,6 +65,9 @@ export interface LeaseLockVolatile {
   /** When the lease expires, on the client's clock. */
   readonly ends: number;
 }
+/**
+ * A client's timers: `check` compares its clock with the lease, `write` sends the write, and `retry` resends a request.
+ */
 type LeaseLockTimer = 'retry' | 'check' | 'write';
 export type LeaseLock = Protocol<
   LeaseLockDurable,
@@ -99,7 +106,8 @@ export function leaseLock({ duration, comparesTokens = true, savesToken = true, 
     if (message.kind === 'Acquire') {
       const { operation, asked } = message;
       const isDuplicate = lease?.operation === operation;
-      // A client that repeats its request keeps its token and gets more time. Any other client has to wait and retry.
+      // A client that repeats its request keeps its token and gets more time. Any other client gets no reply until the
+      // lease has ended, and has to retry.
       if (lease !== null && clock < lease.ends && !isDuplicate) return { durable, volatile, effects: [] };
       const token = isDuplicate ? durable.token : durable.token + 1;
       return {
@@ -173,6 +181,7 @@ export function leaseLock({ duration, comparesTokens = true, savesToken = true, 
     if (timer === 'check' && phase === 'holding' && clock < ends) {
       return { durable, volatile: { ...volatile, phase: 'writing' }, effects: [setTimer('write', 0, 0.1)] };
     }
+    // The lock hasn't been granted yet, or the clock check found that the lease has expired.
     if (phase !== 'writing') return acquire(durable, job, clock);
     const effects = [send(storeNode, { kind: 'Write', token, value: job.value }), setTimer('retry', 1, 2)];
     return { durable, volatile, effects };

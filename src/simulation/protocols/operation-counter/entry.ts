@@ -15,10 +15,10 @@ const sum = (numbers: readonly number[]): number => numbers.reduce((subtotal, nu
 const incrementsCountOnce: Invariant<World<OperationCounter>> = {
   name: 'Each increment counts once',
   violation: ({ nodes }) => {
-    const node = nodes.findIndex(({ durable }) => durable.value !== sum(durable.delivered));
-    const miscountedState = nodes[node]?.durable;
+    const miscountingNode = nodes.findIndex(({ durable }) => durable.value !== sum(durable.delivered));
+    const miscountedState = nodes[miscountingNode]?.durable;
     return miscountedState
-      ? `node ${nodeLetter(node)} has heard of ${formatCount(sum(miscountedState.delivered), 'increment')} and counts ${miscountedState.value}`
+      ? `node ${nodeLetter(miscountingNode)} has heard of ${formatCount(sum(miscountedState.delivered), 'increment')} and counts ${miscountedState.value}`
       : null;
   },
 };
@@ -45,7 +45,7 @@ export const operationCounterEntry: CatalogEntry<OperationCounter> = {
   brokenRules,
   options: { skipsSeen: true, savesSeen: true },
   observations: {
-    /** How many replicas have counted the same increments as another replica, but show a different value. */
+    /** How many replicas have counted the same increments as a lower-numbered replica, but show a different value. */
     disagreeingReplicas: ({ nodes }) =>
       countDisagreeingReplicas(
         nodes,
@@ -75,6 +75,7 @@ export const operationCounterEntry: CatalogEntry<OperationCounter> = {
     },
     timed: { link: { latency: [1, 6], loss: 0.2, duplication: 0.1 }, thinkTime: [2, 20] },
     invariants: [incrementsCountOnce, lostIncrementsAreResent],
+    // The clients make three increments in total.
     hasSettled: ({ nodes }) => nodes.every(({ durable }) => durable.value === 3),
   }),
 };

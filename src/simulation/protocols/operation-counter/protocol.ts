@@ -21,7 +21,9 @@ export type OperationCounterBrokenRule = 'duplicatesCount' | 'lossesAreNotMended
 type OperationCounterMessage = { readonly kind: 'increment' | 'acknowledge'; readonly number: number };
 export interface OperationCounterDurable {
   readonly value: number;
-  /** For each replica, how many of its increments have been counted here. */
+  /**
+   * For each replica, including this one, how many of its increments have been counted here. Duplicates are left out.
+   */
   readonly delivered: readonly number[];
   /** For each peer, how many of this replica's increments it has acknowledged. */
   readonly acknowledged: readonly number[];
@@ -90,9 +92,11 @@ export function operationCounter({
         };
       }
       const deliveredCount = delivered[from] ?? 0;
+      // `volatile` is only set if `savesSeen` is false. A restart then resets it, so duplicates can be counted again.
       const isKnownDuplicate =
         skipsSeen && broken !== 'duplicatesCount' && number <= (volatile?.[from] ?? deliveredCount);
-      // An increment that arrives out of order is neither counted nor acknowledged.
+      // An increment that arrives before an earlier one is neither counted nor acknowledged, so the sender has to
+      // resend it.
       const shouldCount = number <= deliveredCount + 1 && !isKnownDuplicate;
       const nextDurable = {
         value: value + (shouldCount ? 1 : 0),
@@ -121,8 +125,8 @@ export function operationCounter({
       summary: ({ value, delivered, acknowledged }, seenInMemory, self) => ({
         facts: [
           { name: 'value', column: 'value', value: `${value}`, isOnDisk: true },
-          // The replica resends its own increments to these peers until they've acknowledged them all. Only two peers
-          // are shown, because a summary holds at most three facts.
+          // How many of this replica's increments each peer has acknowledged. Only two peers are shown, because a
+          // summary holds at most three facts.
           ...acknowledged
             .flatMap((count, peer) =>
               peer === self
@@ -131,6 +135,7 @@ export function operationCounter({
             )
             .slice(0, 2),
         ],
+        // If `savesSeen` is false and the node is down, it has no sequence numbers to show.
         ...((savesSeen || seenInMemory) && {
           row: {
             name: 'increments heard of',

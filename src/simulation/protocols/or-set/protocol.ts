@@ -8,7 +8,7 @@ import { describeSetUpdate, type SetUpdate, sortedUnion } from '#simulation/prot
 import { nodeLetter } from '#simulation/simulator/node-letter.ts';
 
 export interface OrSetState {
-  /** Every tag that was ever added, sorted. A tag has the form "element#node.number". */
+  /** Every tag that was ever added, sorted. A tag has the form "element#node.number", such as "milk#0.2". */
   readonly added: readonly string[];
   /** The tags that were removed, sorted. */
   readonly removed: readonly string[];
@@ -63,5 +63,6 @@ export function orSet(broken?: OrSetBrokenRule): StateBasedCrdt<OrSetState, SetU
   };
 }
 
+/** Returns the sorted elements that have at least one tag that hasn't been removed. */
 export const listOrSetElements = ({ added, removed }: OrSetState): readonly string[] =>
   sortedUnion(added.filter((tag) => !removed.includes(tag)).map(getTagElement), []);

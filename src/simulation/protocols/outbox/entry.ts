@@ -58,7 +58,9 @@ export const outboxEntry: CatalogEntry<Outbox> = {
   brokenRules,
   observations: {
     ordersStored: (world) => getStoredOrders(world).length,
+    /** How many stored orders have lost their event. */
     ordersForgotten: (world) => findForgottenOrders(world).length,
+    /** How many queued events have no order behind them. */
     eventsInvented: (world) => findPhantomEvents(world).length,
     /** How many parcels the warehouse has packed, including duplicates. */
     parcelsPacked: (world) => getPackedOrders(world).length,

@@ -17,6 +17,10 @@ type OutboxMessage =
   | { readonly kind: 'publish' | 'stored'; readonly order: string }
   | { readonly kind: 'deliver'; readonly place: number; readonly order: string }
   | { readonly kind: 'done'; readonly place: number };
+/**
+ * The shop's `publish` and the queue's `deliver` send or resend an event. `commit` is only set with
+ * `publishesBeforeCommit`.
+ */
 type OutboxTimer = 'publish' | 'commit' | 'deliver';
 
 /** The durable state of all three nodes. An order and its event are identified by the same string. */
@@ -52,7 +56,10 @@ const publishTimer = setTimer('publish', 1, 3);
  * In microservices, this pattern is called a transactional outbox. Debezium’s documentation describes the same table.
  */
 export function outbox(broken?: OutboxBrokenRule): Outbox {
-  /** The order and its event are persisted in one transaction, so a crash can't leave one without the other. */
+  /**
+   * Unless a rule is disabled, the order and its event are persisted in one transaction, so a crash can't leave one
+   * without the other.
+   */
   const takeOrder = (
     durable: OutboxDurable,
     volatile: OutboxVolatile,
@@ -75,6 +82,7 @@ export function outbox(broken?: OutboxBrokenRule): Outbox {
       : { durable: { ...durable, orders, outbox: [...durable.outbox, order] }, volatile, effects };
   };
 
+  /** With `publishesBeforeCommit`: stores the orders whose events have already been published. */
   const commit = (durable: OutboxDurable, volatile: OutboxVolatile): Reaction => ({
     durable: { ...durable, orders: [...durable.orders, ...volatile.uncommitted.map(({ order }) => order)] },
     volatile: { ...volatile, uncommitted: [] },
@@ -88,12 +96,13 @@ export function outbox(broken?: OutboxBrokenRule): Outbox {
     return { durable, volatile, effects };
   };
 
+  /** Forgets an event that the queue has acknowledged, and schedules publishing the next one, if any. */
   const removePendingEvent = (durable: OutboxDurable, volatile: OutboxVolatile, storedOrder: string): Reaction => {
     const isStillPending = (order: string): boolean => order !== storedOrder;
     const nextDurable = { ...durable, outbox: durable.outbox.filter(isStillPending) };
     const unpublished = volatile.unpublished.filter(isStillPending);
-    const isEmpty = nextDurable.outbox.length + unpublished.length === 0;
-    const effects = [isEmpty ? clearTimer('publish') : publishTimer];
+    const isNothingPending = nextDurable.outbox.length + unpublished.length === 0;
+    const effects = [isNothingPending ? clearTimer('publish') : publishTimer];
     return { durable: nextDurable, volatile: { ...volatile, unpublished }, effects };
   };
 
@@ -121,6 +130,7 @@ export function outbox(broken?: OutboxBrokenRule): Outbox {
     switch (message.kind) {
       case 'publish': {
         const { order } = message;
+        // If an earlier event is still unacknowledged, this one waits for its turn.
         const isIdle = durable.confirmed === durable.events.length;
         const nextDurable = { ...durable, events: [...durable.events, order] };
         const reaction = isIdle ? deliver(nextDurable, volatile) : { durable: nextDurable, volatile, effects: [] };
@@ -131,6 +141,7 @@ export function outbox(broken?: OutboxBrokenRule): Outbox {
       case 'deliver':
         return pack(durable, volatile, message.place, message.order);
       case 'done':
+        // Ignore a duplicate acknowledgement of an earlier event.
         return message.place === durable.confirmed
           ? deliver({ ...durable, confirmed: durable.confirmed + 1 }, volatile)
           : { durable, volatile, effects: [] };

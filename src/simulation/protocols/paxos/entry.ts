@@ -10,6 +10,7 @@ import { paxos, type PaxosOptions, type PaxosBrokenRule } from './protocol.ts';
 
 /**
  * Builds a cluster with one node for each list in `requests`. A list holds the values that the node's client proposes.
+ * With `losesDisk`, node 1 (B) can lose its disk.
  */
 export const paxosConfig = (
   options: PaxosOptions & { readonly losesDisk?: boolean; readonly sitsOut?: boolean },
@@ -42,8 +43,8 @@ export function findChosenValues({ nodes }: World<Paxos>): readonly string[] {
 }
 
 /**
- * Returns the first ballot in which a majority accepted the value, along with its acceptors. If there isn't one, it
- * falls back on the first ballot in which any node accepted the value.
+ * Returns the lowest ballot in which a majority accepted the value, along with its acceptors. It falls back on the
+ * lowest ballot in which any node accepted the value, and then on ballot 0 with no acceptors.
  */
 function findDecidingBallot({ nodes }: World<Paxos>, value: string): { ballot: number; acceptors: readonly number[] } {
   const votes = nodes.flatMap(({ durable }) => durable.votes.filter((vote) => vote.value === value));
@@ -90,6 +91,7 @@ function withoutIdlePackets(world: World<Paxos>): World<Paxos> {
     const receiver = nodes[to];
     const sender = nodes[from];
     if (!receiver || !sender) return true;
+    // Only `Propose` and `Chosen` have no ballot.
     if (!('ballot' in message)) {
       return message.kind === 'Propose' || receiver.volatile?.chosen !== message.value || budget.crashes > 0;
     }
@@ -163,6 +165,7 @@ export const paxosEntry: CatalogEntry<Paxos> = {
       buildRequests(size),
       { crashes: broken === 'acceptorsForgetPromises' ? 1 : 0 },
     ),
+    // Removing packets is only safe if the protocol is correct and acceptors never forget a promise.
     ...(broken === undefined &&
       overrides?.['savesPromises'] !== false &&
       !overrides?.['losesDisk'] && { withoutIdlePackets }),

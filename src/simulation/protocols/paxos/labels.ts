@@ -112,7 +112,7 @@ function listProposerFacts(
 ): readonly NodeFact[] {
   const repliesFact = { heading: 'answered by', value: `${volatile?.answers.map(nodeLetter).join(', ')}` };
   const ownValueFacts = wants ? [{ name: 'wants', value: wants.value, isOnDisk: true }] : [];
-  // A proposer that has accepted a value no longer proposes its own.
+  // A proposer that has accepted a value normally proposes an accepted value, so hide its own while it's preparing.
   if (volatile?.phase === 'preparing') {
     return [{ name: 'promised by', ...repliesFact }, ...(accepted ? [] : ownValueFacts)];
   }

@@ -1,4 +1,7 @@
-/** The messages that Paxos nodes exchange, and each node's durable and volatile state. */
+/**
+ * The messages that Paxos nodes exchange, and each node's durable and volatile state. A ballot is a numbered attempt to
+ * get a value chosen.
+ */
 import type { NodeId, OperationId, Protocol } from '#simulation/simulator/protocol.ts';
 
 export interface Proposal {
@@ -37,6 +40,9 @@ export interface PaxosDurable {
   readonly isSittingOut?: true;
 }
 export interface PaxosVolatile {
+  /**
+   * As proposer: `preparing` is phase 1, `accepting` is phase 2, and `rejected` waits to retry with a higher ballot.
+   */
   readonly phase: 'idle' | 'preparing' | 'accepting' | 'rejected';
   /** As proposer: the acceptors that have promised or accepted in the current phase, sorted. */
   readonly answers: readonly NodeId[];
@@ -49,4 +55,7 @@ export interface PaxosVolatile {
   /** If acceptors forget their promises in a crash, the promised ballot is kept here instead of on disk. */
   readonly promised?: number;
 }
+/**
+ * A request is the value to propose, and its response is the chosen value. Only `withLostDisk` sets the `disk` timer.
+ */
 export type Paxos = Protocol<PaxosDurable, PaxosVolatile, PaxosMessage, 'retry' | 'disk', string, string>;

@@ -34,8 +34,9 @@ export function paxos({ leader, savesPromises = true, broken }: PaxosOptions = {
     broken === 'quorumOfOne' ? nodes.length >= 1 : 2 * nodes.length > size;
 
   /**
-   * Tries to get the node's value chosen. Runs when the node receives a value, and again after each timeout. A ballot
-   * in progress resends its messages, but one that was rejected or lost in a crash is followed by a higher ballot.
+   * Tries to get the node's value chosen. Runs when the node receives a value, and again after each timeout. If another
+   * node is the leader, the value is forwarded. Otherwise, a ballot in progress resends its messages, and in any other
+   * phase the node starts a higher ballot.
    */
   function propose(durable: PaxosDurable, volatile: PaxosVolatile, context: NodeContext): Reaction {
     const { wants, ballot } = durable;
@@ -92,6 +93,7 @@ export function paxos({ leader, savesPromises = true, broken }: PaxosOptions = {
     }
     const value = highestProposal && broken !== 'proposersIgnorePromisedValues' ? highestProposal.value : wants.value;
     const acceptingState: PaxosVolatile = { ...volatile, phase: 'accepting', answers: [], proposal: { ballot, value } };
+    // The proposer's own acceptor goes first. It refuses if it has promised a higher ballot in the meantime.
     const durableAfterAccept = accept(durable, { ballot, value });
     return withEffectsFirst(
       broadcast(context, { kind: 'Accept', ballot, value }),
@@ -113,7 +115,9 @@ export function paxos({ leader, savesPromises = true, broken }: PaxosOptions = {
     return { ...durable, promised: Math.max(durable.promised, ballot), accepted, votes };
   }
 
-  /** A value is chosen once a majority has accepted it in the same ballot. */
+  /**
+   * Counts an acceptance. Once a majority has accepted in this ballot, the value is chosen and the node announces it.
+   */
   function receiveAccepted(
     durable: PaxosDurable,
     volatile: PaxosVolatile,
@@ -164,6 +168,7 @@ export function paxos({ leader, savesPromises = true, broken }: PaxosOptions = {
       case 'Reject':
         if (message.ballot !== durable.ballot) return { durable, volatile, effects: [] };
         return {
+          // Remember the higher ballot, so that the next retry starts above it.
           durable: { ...durable, ballot: message.promised },
           volatile: { ...volatile, phase: 'rejected', answers: [], proposal: null },
           effects: [],
@@ -200,9 +205,9 @@ export function paxos({ leader, savesPromises = true, broken }: PaxosOptions = {
  * Returns the node's next ballot. Proposers never share a ballot: with three nodes, A uses 1, 4, 7 and B uses 2, 5, 8.
  */
 function nextBallot({ promised, ballot }: PaxosDurable, { self, size }: NodeContext): number {
-  let candidate = Math.max(promised, ballot) + 1;
-  while ((candidate - 1) % size !== self) candidate++;
-  return candidate;
+  let candidateBallot = Math.max(promised, ballot) + 1;
+  while ((candidateBallot - 1) % size !== self) candidateBallot++;
+  return candidateBallot;
 }
 
 /**

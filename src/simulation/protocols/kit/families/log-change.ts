@@ -1,6 +1,6 @@
 /**
  * Describes how a step changed a log, such as "stores z" or "replaces q with z". Two entries at the same index count as
- * equal if they have the same key.
+ * equal if they have the same key. Only call this if the log has changed.
  */
 export function describeLogChange<Entry extends { readonly value: string }>(
   before: readonly Entry[],

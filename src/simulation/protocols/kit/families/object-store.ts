@@ -13,13 +13,13 @@ export interface StoredObject<Value> {
 export interface ObjectStore<Value> {
   /** Increases with each write. */
   readonly version: number;
-  /** Oldest first. */
+  /** In creation order. */
   readonly objects: readonly StoredObject<Value>[];
 }
 
 /**
- * A write's HTTP status, and the store after it. 409 means a conflict: either the name already exists, or the expected
- * version isn't the object's current version.
+ * A write's HTTP status, and the store after the write. 404 means that there's no such object. 409 means a conflict:
+ * either the name already exists, or the expected version isn't the object's current version.
  */
 export interface ObjectWriteResult<Value> {
   readonly status: 200 | 404 | 409;

@@ -21,26 +21,28 @@ export const describeRegisterRequest = (request: RegisterRequest, client: string
 
 // oxlint-disable-next-line typescript/no-explicit-any -- any states and messages, as long as clients speak of a register
 export type RegisterProtocol = Protocol<any, any, any, any, RegisterRequest, RegisterResponse>;
-type History = Pick<World<RegisterProtocol>, 'history'>;
+type WorldWithHistory = Pick<World<RegisterProtocol>, 'history'>;
 
 /** Converts the clients' history to the event log that the consistency checkers take. */
-export const toRegisterEvents = (world: History): RecordedEvent<RegisterOp>[] =>
+export const toRegisterEvents = (world: WorldWithHistory): RecordedEvent<RegisterOp>[] =>
   toRecordedEvents<RegisterProtocol, RegisterOp>(
     world,
     (request) => request,
     (request, response) => {
+      // To the checkers, `info` means that the operation may or may not have taken effect.
       if (response.kind === 'refused') return { kind: 'info', op: request };
       return { kind: 'ok', op: response.kind === 'read' ? response : request };
     },
   );
 
+/** Keyed by a world's `history` array. */
 const violationCache = new WeakMap<object, string | null>();
 
 /**
  * Explains why no ordering of the operations matches what the clients saw, or returns `null` if the history is
  * linearizable. Many worlds share a history, so the result is cached per history.
  */
-export function findLinearizabilityViolation({ history }: History): string | null {
+export function findLinearizabilityViolation({ history }: WorldWithHistory): string | null {
   const cachedViolation = violationCache.get(history);
   if (cachedViolation !== undefined) return cachedViolation;
   const result = linearizable(register, toRegisterEvents({ history }));
@@ -50,8 +52,8 @@ export function findLinearizabilityViolation({ history }: History): string | nul
 }
 
 /**
- * Names a stale read, and the earlier write or read that it contradicts. If there isn't one, it names the operation
- * that the checker couldn't fit into any order.
+ * Describes the first stale read, and the earlier write or read that it contradicts. If no read is clearly stale, it
+ * names the operation that the checker couldn't fit into any order.
  */
 function explainViolation(operations: readonly RegisterOperation[], unplacedOperation: RegisterOperation): string {
   const reads = listCompletedReads(operations);
@@ -88,6 +90,7 @@ function hasSupersededValue(
 
 const formatValue = ({ op }: RegisterOperation): string => String(('value' in op ? op.value : null) ?? 'nothing');
 
+/** Returns a phrase such as "the write of x". A compare-and-swap is called "the exchange". */
 export function describeRegisterOperation(operation: RecordedOperation<RegisterOp>): string {
   if (operation.op.kind === 'read') return `the read that returned ${formatValue(operation)}`;
   if (operation.op.kind === 'write') return `the write of ${formatValue(operation)}`;
@@ -103,7 +106,7 @@ const finishedBefore = (a: RegisterOperation, b: RegisterOperation): boolean =>
  * Returns the reads whose value is older than a write that was acknowledged before they started. Assumes that every
  * written value is unique.
  */
-export function findStaleReads(world: History): readonly RegisterOperation[] {
+export function findStaleReads(world: WorldWithHistory): readonly RegisterOperation[] {
   const operations = toRecordedOperations(toRegisterEvents(world));
   return listCompletedReads(operations).filter((read) =>
     operations.some(
@@ -114,31 +117,38 @@ export function findStaleReads(world: History): readonly RegisterOperation[] {
 
 /** Observations for any register, based on its clients' history. A search that uses them needs `comparesHistory`. */
 export const registerObservations = {
-  linearizable: (world: History) => findLinearizabilityViolation(world) === null,
-  staleReads: (world: History) => findStaleReads(world).length,
+  linearizable: (world: WorldWithHistory) => findLinearizabilityViolation(world) === null,
+  /** The number of reads that missed a write that had already been acknowledged. */
+  staleReads: (world: WorldWithHistory) => findStaleReads(world).length,
   /** The number of pairs of reads in which the later read returned an older value. */
-  readsGoneBack: (world: History) => findNonMonotonicReads(world).length,
-  writesAcknowledged: (world: History) => countCompletedOperations(world, ({ op }) => op.kind === 'write'),
-  readsAnswered: (world: History) => countCompletedOperations(world, ({ op }) => op.kind === 'read'),
+  readsGoneBack: (world: WorldWithHistory) => findNonMonotonicReads(world).length,
+  writesAcknowledged: (world: WorldWithHistory) => countCompletedOperations(world, ({ op }) => op.kind === 'write'),
+  readsAnswered: (world: WorldWithHistory) => countCompletedOperations(world, ({ op }) => op.kind === 'read'),
 };
 
 /**
- * Describes a non-monotonic or stale read. These only show in the overall history, which no client or replica can see.
+ * Returns one note about a non-monotonic read or, failing that, a stale read. The list is empty if there's neither.
+ * These anomalies only show in the overall history, which no client or replica can see.
  */
-export function describeRegisterAnomalies(world: History): readonly string[] {
+export function describeRegisterAnomalies(world: WorldWithHistory): readonly string[] {
   const [pair] = findNonMonotonicReads(world);
   const values = pair?.map(({ op }) => (op.kind === 'read' ? op.value : null) ?? 'nothing');
   if (values) return [`one read returned ${values[0]}, and a later one ${values[1]}`];
   return findStaleReads(world).length > 0 ? ['a later read missed the acknowledged write'] : [];
 }
 
-const countCompletedOperations = (world: History, shouldCount: (operation: RegisterOperation) => boolean): number =>
+const countCompletedOperations = (
+  world: WorldWithHistory,
+  shouldCount: (operation: RegisterOperation) => boolean,
+): number =>
   toRecordedOperations(toRegisterEvents(world)).filter(
     (operation) => operation.returnedAt !== null && shouldCount(operation),
   ).length;
 
 /** Returns the pairs of non-overlapping reads in which the later read returned an older value. */
-export function findNonMonotonicReads(world: History): readonly (readonly [RegisterOperation, RegisterOperation])[] {
+export function findNonMonotonicReads(
+  world: WorldWithHistory,
+): readonly (readonly [RegisterOperation, RegisterOperation])[] {
   const operations = toRecordedOperations(toRegisterEvents(world));
   const reads = listCompletedReads(operations);
   return reads.flatMap((earlierRead) => {
@@ -151,7 +161,7 @@ export function findNonMonotonicReads(world: History): readonly (readonly [Regis
 }
 
 /** Returns the completed reads that started after another client's write was acknowledged. */
-export function findReadsAfterWrites(world: History): readonly RegisterOperation[] {
+export function findReadsAfterWrites(world: WorldWithHistory): readonly RegisterOperation[] {
   const operations = toRecordedOperations(toRegisterEvents(world));
   return listCompletedReads(operations).filter((read) =>
     operations.some(

@@ -13,11 +13,13 @@ import {
   formatReplicaValues,
 } from './state-based-crdt.ts';
 
+/** The fields that `CatalogEntry` also has mean the same here. */
 interface CrdtEntryDefinition<State, Update> {
   readonly id: string;
   readonly name: string;
   readonly source: string;
   readonly brokenRules: Readonly<Record<string, string>>;
+  /** Creates the CRDT, with the rule named by `broken` disabled, if there is one. */
   readonly crdt: (broken?: string) => StateBasedCrdt<State, Update>;
   /** For each client, the updates that it makes, in order. */
   readonly requests: readonly (readonly Update[])[];
@@ -42,7 +44,7 @@ export function createCrdtEntry<State, Update>({
   return {
     ...entryFields,
     observations: {
-      /** How many replicas have seen the same updates as another replica, but show a different value. */
+      /** How many replicas have seen the same updates as a lower-numbered replica, but show a different value. */
       disagreeingReplicas: ({ nodes }) =>
         countDisagreeingReplicas(
           nodes,
@@ -75,7 +77,10 @@ export function createCrdtEntry<State, Update>({
   };
 }
 
-/** Builds an invariant that checks each replica separately. `seen` counts the updates it has seen from each node. */
+/**
+ * Builds an invariant that checks each replica separately, and reports the first violation. `seen` counts the updates
+ * that the replica has seen from each node.
+ */
 export const perReplicaInvariant = <State, Update>(
   name: string,
   violation: (state: State, seen: readonly number[], node: NodeId) => string | null,

@@ -12,11 +12,12 @@ import type { World } from '#simulation/simulator/world.ts';
 import { otherNodes } from './node-lists.ts';
 
 /**
- * The states form a join semilattice: `merge` is the least upper bound, and `update` only moves upward (Shapiro et al.
- * 2011).
+ * A conflict-free replicated data type (CRDT). Its states form a join semilattice: `merge` is the least upper bound,
+ * and `update` only moves upward (Shapiro et al. 2011).
  */
 export interface StateBasedCrdt<State, Update> {
   readonly name: string;
+  /** Returns the initial state for a cluster of `size` replicas. */
   readonly empty: (size: number) => State;
   readonly update: (state: State, update: Update, self: NodeId) => State;
   readonly merge: (a: State, b: State) => State;
@@ -27,7 +28,8 @@ export interface StateBasedCrdt<State, Update> {
   /** Phrases the update as an instruction, such as "Add milk". */
   readonly updateSentence: (update: Update) => string;
   /**
-   * Labels a message that carries this state, in at most 12 characters. Define it if the value would be less useful.
+   * The diagram's label for a message that carries this state, in at most 12 characters. By default, the label shows
+   * the value.
    */
   readonly messageText?: (state: State) => string;
   /** Replaces the label "empty set" with something that the value hides, such as "milk gone". At most 12 characters. */
@@ -129,8 +131,8 @@ const MAX_BOARD_LABEL_LENGTH = 28;
 
 /**
  * Labels a message with the state's components, because those are what gets merged: two states with the same value can
- * have different effects. The numbers in brackets count the updates included from each node. Returns `undefined` if the
- * state is empty or too long.
+ * have different effects. In a label such as "A·2, B·1 (2+1)", the numbers in brackets count the updates included from
+ * each node. Returns `undefined` if the state is empty or too long.
  */
 function formatStateCells({ cells }: Pick<CellRow, 'cells'>, seen: readonly number[]): string | undefined {
   const label = cells
