@@ -9,9 +9,12 @@ import { loadAndWatch, createModelState } from '#view/features/page/screen-model
 import { applyJournalEdits } from '#view/features/writing/writing-model.ts';
 
 interface DesignReviewState {
-  /** All reviews, newest first, including those that are still in the journal. `null` until the log has been read. */
+  /**
+   * The reviews, most recently edited first, including edits that are still in the journal and not yet in the log.
+   * `null` until the first load has finished.
+   */
   readonly reviews: readonly WritingRow[] | null;
-  /** A snapshot of the open review, taken when it was opened. `null` while the list is shown. */
+  /** A snapshot of the open review, taken when it was opened. `null` if no review is open. */
   readonly openReview: WritingRow | null;
   readonly error: StorageError | null;
 }
@@ -19,8 +22,8 @@ interface DesignReviewState {
 export type DesignReviewModel = ReturnType<typeof createDesignReviewModel>;
 
 /**
- * Manages the list of the learner's design reviews, and which one is open. Each review is a writing with a `system`
- * field and one field per question.
+ * Manages the list of the learner's design reviews, and which one is open. Each review is stored as a writing (text
+ * that the learner types). Its fields include `system`, for the system's name, and one answer per question.
  */
 export function createDesignReviewModel(services: Services, exampleIds: readonly string[]) {
   const { progress, journal, navigation } = services;
@@ -34,13 +37,14 @@ export function createDesignReviewModel(services: Services, exampleIds: readonly
     isExampleLinked() ? null : new URLSearchParams(navigation.currentUrl().query).get('review');
 
   /**
-   * Reads the reviews from the log. The first load also opens the review that the URL links to, or a new review if the
-   * learner has none.
+   * Reads the reviews from the log. Unless the URL links to an example, the first load also opens the linked review, or
+   * a new review if the learner has none.
    */
   const load = async () => {
     await queue.leftoversWritten;
     const rows = await progress.rows('designReview');
     if (!rows.ok) {
+      // Keep what's on screen. If no review is open, start a new one, unless the URL links to an example.
       set({
         reviews: state.value.reviews ?? [],
         openReview: isExampleLinked() ? null : (state.value.openReview ?? createEmptyReview()),
@@ -75,7 +79,10 @@ export function createDesignReviewModel(services: Services, exampleIds: readonly
     watch: () => loadAndWatch(progress, load, ['designReview']),
     startNewReview: () => open(createEmptyReview()),
     open,
-    /** Puts an example that's opened during loading in the URL, so that `load` doesn't replace it with a review. */
+    /**
+     * If the learner opens an example while the reviews are loading, puts its ID in the URL. That stops `load` from
+     * opening a review in its place.
+     */
     stayOnExample: (id: string): void => {
       if (state.value.reviews === null) navigation.rewriteUrl({ fragment: id });
     },
@@ -86,6 +93,7 @@ export function createDesignReviewModel(services: Services, exampleIds: readonly
         set({ openReview: reviews?.find(({ key }) => key === getLinkedReviewKey()) ?? null });
       }
     },
+    /** Deletes the review, and resolves to whether the deletion was saved. */
     remove: (review: WritingRow) =>
       queue.write(buildTextsWrittenEvents('designReview', [buildDeleteEdit(review)], createVersionId(services))),
     retry: async () => {

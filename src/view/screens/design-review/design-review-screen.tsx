@@ -32,8 +32,8 @@ function DesignReviewView({ data: { pages, hue } }: { readonly data: DesignRevie
   const model = useScreenModel((services) => createDesignReviewModel(services, exampleIds));
   const { reviews, openReview, error } = model.state.value;
   // The open review's key, 'list' for the list, or `null` while the reviews are loading.
-  const view = openReview?.key ?? (reviews === null ? null : 'list');
-  useFocusOnChange(view);
+  const viewKey = openReview?.key ?? (reviews === null ? null : 'list');
+  useFocusOnChange(viewKey);
   useUrlSync({ onChange: model.syncFromUrl });
   const backLink =
     openReview && reviews?.length
@@ -44,7 +44,7 @@ function DesignReviewView({ data: { pages, hue } }: { readonly data: DesignRevie
       <PageHeader title="Design review" back={backLink} />
       {!openReview && <StorageNotice error={error} onRetry={() => void model.retry()} />}
       {!openReview && exampleIds.length > 0 && <WorkedExamples pages={pages} onOpen={model.stayOnExample} />}
-      {view === null && (
+      {viewKey === null && (
         <p class="read">Pick a system you run or have to approve, and work through the course’s questions.</p>
       )}
       {openReview && <ReviewForm key={openReview.key} initialRow={openReview} model={model} questions={questions} />}
@@ -54,13 +54,13 @@ function DesignReviewView({ data: { pages, hue } }: { readonly data: DesignRevie
 }
 
 /** Moves the focus when the learner goes from the list to a review or back, but not when the page opens. */
-function useFocusOnChange(view: string | null) {
-  const previousView = useRef<string | null>(null);
+function useFocusOnChange(viewKey: string | null) {
+  const previousViewKey = useRef<string | null>(null);
   useLayoutEffect(() => {
-    if (previousView.current !== null && previousView.current !== view) {
+    if (previousViewKey.current !== null && previousViewKey.current !== viewKey) {
       document.querySelector<HTMLElement>('main h2[tabindex]')?.focus({ preventScroll: true });
       window.scrollTo(0, 0);
     }
-    previousView.current = view;
-  }, [view]);
+    previousViewKey.current = viewKey;
+  }, [viewKey]);
 }

@@ -15,13 +15,13 @@ interface ExportButtonsProps {
 }
 
 /** Offers the review as Markdown, either as a file or copied to the clipboard. */
-export function ExportButtons({ review, questions, isDisabled }: ExportButtonsProps) {
+export function ExportButtons({ review: editor, questions, isDisabled }: ExportButtonsProps) {
   const { device } = useServices();
-  const buildMarkdown = () => designReviewMarkdown(review.finish(), questions, fullHref);
+  const buildMarkdown = () => designReviewMarkdown(editor.finish(), questions, fullHref);
   const exportFile = async (): Promise<void> => {
     const isSaved = await saveFile(
       device,
-      `${buildFileName(review.text('system'))}.md`,
+      `${buildFileName(editor.text('system'))}.md`,
       'text/markdown',
       buildMarkdown(),
     );
@@ -41,7 +41,10 @@ export function ExportButtons({ review, questions, isDisabled }: ExportButtonsPr
   );
 }
 
-/** Returns a file name such as "design-review-checkout", using only characters that every file system allows. */
+/**
+ * Returns a name such as "design-review-checkout", with no extension. It has at most 60 characters, all of which every
+ * file system allows.
+ */
 function buildFileName(systemName: string): string {
   const words = systemName.normalize('NFKD').match(/[A-Za-z0-9]+/g) ?? [];
   return ['design-review', ...words].join('-').toLowerCase().slice(0, 60);

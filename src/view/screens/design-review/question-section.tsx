@@ -1,4 +1,7 @@
-/** One question of a design review: the learner's answer, links to the related risks, and the question's traps. */
+/**
+ * One question of a design review: the learner's answer, links to the related risks, and the question's traps. A trap
+ * is an answer that sounds good but isn't, and the learner marks it as applying to their system or as ruled out.
+ */
 import type { VNode } from 'preact';
 import { useRef, useState } from 'preact/hooks';
 import { formatCount } from '#base/plural.ts';
@@ -20,8 +23,10 @@ import { Bullets, DisclosureTitle, RelatedRisks } from './review-components.tsx'
 
 interface ReviewQuestionSectionProps {
   readonly question: Question;
+  /** The question's position in the review, counting from 1. */
   readonly number: number;
   readonly summary: QuestionSummary;
+  /** All of the review's risks, not just this question's. */
   readonly risks: readonly ReviewRisk[];
   readonly review: WritingEditor;
   readonly startsOpen: boolean;
@@ -34,24 +39,25 @@ export function ReviewQuestionSection({
   number,
   summary,
   risks,
-  review,
+  review: editor,
   startsOpen,
 }: ReviewQuestionSectionProps): VNode {
   const { id, text, traps, examples } = question;
-  // Only the initial value counts, so the section doesn't close once the learner starts answering.
-  const [isOpen] = useState(startsOpen);
+  // `startsOpen` can turn false once the learner types an answer, so keep its first value.
+  const [isInitiallyOpen] = useState(startsOpen);
+  // A risk without a `finding` is a trap, and this section lists its traps anyway.
   const relatedRisks = risks.filter((risk) => risk.finding && risk.question === id);
-  const status = formatQuestionStatus(summary, review.text(id));
+  const status = formatQuestionStatus(summary, editor.text(id));
   return (
     <Disclosure
-      isOpen={isOpen}
+      isOpen={isInitiallyOpen}
       summary={<DisclosureTitle id={`${answerFieldId(id)}-label`} title={`${number}. ${text}`} note={status} />}
     >
-      <AnswerField question={question} review={review} />
+      <AnswerField question={question} review={editor} />
       <RelatedRisks numbers={relatedRisks.map((risk) => risk.number)} />
       {traps.length > 0 && <h4 class="kicker">Traps</h4>}
       {traps.map((trap) => (
-        <TrapChoice key={trap.id} trap={trap} review={review} />
+        <TrapChoice key={trap.id} trap={trap} review={editor} />
       ))}
       {examples.length > 0 && (
         <div class={styles.small} data-print="no">
@@ -64,6 +70,7 @@ export function ReviewQuestionSection({
   );
 }
 
+/** Returns text such as "Answered · 1 trap applies · 2 traps to check". */
 function formatQuestionStatus({ isAnswered, traps: { applying, unchecked } }: QuestionSummary, answer: string): string {
   if (checkTextLength(answer) !== null) return 'Too long to save';
   const parts = [isAnswered ? 'Answered' : 'Not answered'];
@@ -74,11 +81,11 @@ function formatQuestionStatus({ isAnswered, traps: { applying, unchecked } }: Qu
 
 function AnswerField({
   question: { id, why },
-  review,
+  review: editor,
 }: Pick<ReviewQuestionSectionProps, 'question' | 'review'>): VNode {
   const fieldId = answerFieldId(id);
   return (
-    <div class={`field ${styles.answer}`} data-printed-answer={review.text(id)}>
+    <div class={`field ${styles.answer}`} data-printed-answer={editor.text(id)}>
       <p class="quiet" id={`${fieldId}-help`}>
         <Prose text={why} />
       </p>
@@ -88,34 +95,34 @@ function AnswerField({
         data-print="no"
         aria-labelledby={`${fieldId}-label`}
         aria-describedby={`${fieldId}-help`}
-        value={review.text(id)}
-        onInput={(event) => review.type(id, event.currentTarget.value)}
+        value={editor.text(id)}
+        onInput={(event) => editor.type(id, event.currentTarget.value)}
         onFocus={scrollFieldIntoView}
-        onBlur={() => void review.save()}
+        onBlur={() => void editor.save()}
       />
-      <LengthNotice text={review.text(id)} />
+      <LengthNotice text={editor.text(id)} />
     </div>
   );
 }
 
 const trapOptions: readonly AnswerOption[] = [TRAP_APPLIES, TRAP_RULED_OUT].map((text) => ({ id: text, text }));
 
-function TrapChoice({ trap, review }: { readonly trap: QuestionTrap; readonly review: WritingEditor }): VNode {
+function TrapChoice({ trap, review: editor }: { readonly trap: QuestionTrap; readonly review: WritingEditor }): VNode {
   const field = trapField(trap);
   const element = useRef<HTMLDivElement>(null);
   const holdInPlace = useScrollAnchor();
   const markTrap = (mark: string): void => {
     // A trap that applies is added to the risks further up the page, which would push this one down.
     holdInPlace(element.current);
-    review.type(field, mark);
-    void review.save();
+    editor.type(field, mark);
+    void editor.save();
   };
   return (
     <div class={styles.trap} ref={element}>
       <OptionList
         legend={markupToPlainText(trap.text)}
         options={trapOptions}
-        chosen={review.text(field)}
+        chosen={editor.text(field)}
         onChoose={markTrap}
       />
     </div>

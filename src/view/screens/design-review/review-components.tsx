@@ -30,6 +30,7 @@ export const DisclosureTitle = ({ id, title, note }: DisclosureTitleProps): VNod
   </span>
 );
 
+/** Links to the risks with these numbers. Following a link also opens that risk's details. */
 export function RelatedRisks({ numbers }: { readonly numbers: readonly number[] }): VNode | null {
   if (numbers.length === 0) return null;
   return (

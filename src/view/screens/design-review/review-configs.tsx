@@ -14,14 +14,15 @@ import { Bullets } from './review-components.tsx';
 /** Lists the configurations that were added to the review from the design tool. */
 export function ReviewConfigs({
   setUps,
-  review,
+  review: editor,
 }: {
   readonly setUps: readonly ReviewConfig[];
   readonly review: WritingEditor;
 }): VNode {
   const remove = (config: ReviewConfig): void => {
-    review.type(config.field, '');
-    void review.save();
+    // Emptying a configuration's field removes it from the review.
+    editor.type(config.field, '');
+    void editor.save();
     announce(`Removed ${config.name} and its findings.`);
   };
   return (
@@ -54,6 +55,7 @@ export function ReviewConfigs({
   );
 }
 
+/** Shows the warnings about a saved configuration, if it has any, with a link to test it again. */
 export function ReviewConfigWarning({ setUp }: { readonly setUp: ReviewConfig }): VNode | null {
   const warnings = listConfigWarnings(setUp);
   if (warnings.length === 0) return null;

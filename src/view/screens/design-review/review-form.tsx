@@ -28,37 +28,38 @@ interface ReviewFormProps {
   readonly questions: readonly Question[];
 }
 
+/** The form for one review: its name, the risks and options of its configurations, and the questions. */
 export function ReviewForm({ initialRow, model, questions }: ReviewFormProps) {
-  const review = useWriting('designReview', initialRow.key, initialRow);
-  const summary = summariseDesignReview(review.row ?? initialRow, questions, review.text);
+  const editor = useWriting('designReview', initialRow.key, initialRow);
+  const summary = summariseDesignReview(editor.row ?? initialRow, questions, editor.text);
   const { setUps, risks } = summary;
-  const hasFindings = setUps.length + risks.length > 0;
-  const isBlank = !hasFindings && !summary.questions.some(({ isAnswered }) => isAnswered);
+  const hasConfigsOrRisks = setUps.length + risks.length > 0;
+  const isBlank = !hasConfigsOrRisks && !summary.questions.some(({ isAnswered }) => isAnswered);
   const answerLabels = Object.fromEntries(questions.map(({ id }, index) => [id, `Answer ${index + 1}`]));
   return (
     <form
       class={classNames('page', styles.form)}
       onSubmit={(event) => {
         event.preventDefault();
-        void review.save();
+        void editor.save();
       }}
     >
-      <h2 tabIndex={-1}>{review.text('system').trim() || 'New review'}</h2>
-      <StorageNotice error={review.error} onRetry={() => void review.retry().then(model.retry)} />
+      <h2 tabIndex={-1}>{editor.text('system').trim() || 'New review'}</h2>
+      <StorageNotice error={editor.error} onRetry={() => void editor.retry().then(model.retry)} />
       <ConflictResolver
         kind="designReview"
-        row={review.row}
+        row={editor.row}
         labels={{ ...buildReviewFieldLabels(questions), ...answerLabels, system: 'The name' }}
       />
       <div class={styles.cover} data-print="no">
         <ProgressRing nodes={summary.questions.map(({ isAnswered }) => ({ isLit: isAnswered }))} />
-        <NameField review={review} />
+        <NameField review={editor} />
       </div>
       {!import.meta.env.WITHOUT_LAB &&
         setUps.map((config) => <ReviewConfigWarning key={config.field} setUp={config} />)}
-      {hasFindings && <ReviewRisks summary={summary} review={review} />}
+      {hasConfigsOrRisks && <ReviewRisks summary={summary} review={editor} />}
       <ReviewOptions summary={summary} />
-      {!import.meta.env.WITHOUT_LAB && <ReviewConfigs setUps={setUps} review={review} />}
+      {!import.meta.env.WITHOUT_LAB && <ReviewConfigs setUps={setUps} review={editor} />}
       <section class="stack">
         <h3>Questions</h3>
         <Sheet tone="list">
@@ -69,28 +70,28 @@ export function ReviewForm({ initialRow, model, questions }: ReviewFormProps) {
               number={index + 1}
               summary={questionSummary}
               risks={risks}
-              review={review}
+              review={editor}
               startsOpen={isBlank && index === 0}
             />
           ))}
         </Sheet>
         {findRetiredQuestionIds(initialRow, questions).map((id) => (
           <p key={id} class="quiet">
-            Your answer to a question that the course no longer asks: <q>{review.text(id)}</q>
+            Your answer to a question that the course no longer asks: <q>{editor.text(id)}</q>
           </p>
         ))}
       </section>
       <Footer isOneRow>
         <div class={styles.exports}>
-          <p class="quiet">{formatSaveStatus(review)}</p>
-          <ExportButtons review={review} questions={questions} isDisabled={isBlank} />
+          <p class="quiet">{formatSaveStatus(editor)}</p>
+          <ExportButtons review={editor} questions={questions} isDisabled={isBlank} />
         </div>
       </Footer>
     </form>
   );
 }
 
-const NameField = ({ review }: { readonly review: WritingEditor }): VNode => (
+const NameField = ({ review: editor }: { readonly review: WritingEditor }): VNode => (
   <div class="stack">
     <label class={`field ${styles.name}`}>
       <span class="kicker">Which system?</span>
@@ -98,17 +99,18 @@ const NameField = ({ review }: { readonly review: WritingEditor }): VNode => (
         type="text"
         autocomplete="off"
         placeholder="One you run or approve"
-        value={review.text('system')}
-        onInput={(event) => review.type('system', event.currentTarget.value)}
+        value={editor.text('system')}
+        onInput={(event) => editor.type('system', event.currentTarget.value)}
         {...enterKeyProps('next', focusFirstAnswer)}
         onFocus={scrollFieldIntoView}
-        onBlur={() => void review.save()}
+        onBlur={() => void editor.save()}
       />
     </label>
-    <LengthNotice text={review.text('system')} />
+    <LengthNotice text={editor.text('system')} />
   </div>
 );
 
+/** Expands the first question, because a collapsed field can't be focused, and then focuses its answer. */
 function focusFirstAnswer(nameInput: HTMLElement): void {
   nameInput.closest('form')?.querySelector('textarea')?.closest('details')?.toggleAttribute('open', true);
   focusNextTextarea(nameInput);

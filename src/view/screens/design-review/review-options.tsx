@@ -16,8 +16,8 @@ import styles from './design-review-screen.module.css';
 import { DisclosureTitle } from './review-components.tsx';
 
 /**
- * Lists the options of all the review's configurations. Each has a single disclosure, so its gains, costs and pitfalls
- * are always shown together.
+ * Lists the review's options, which are the alternatives that were saved with its configurations. Each option has a
+ * single disclosure, so its gains, costs and pitfalls are always shown together.
  */
 export function ReviewOptions({ summary }: { readonly summary: DesignReviewSummary }): VNode | null {
   const options = summary.setUps.flatMap((config) =>
@@ -55,8 +55,8 @@ const OptionDetailSection = ({ label, paragraphs }: OptionSection): VNode => (
 );
 
 /**
- * Splits the list of changed settings into one line per setting. Settings that are only assumed stay together in their
- * sentence, so that they don't read as changes to make.
+ * Splits text such as "`acks`: 1 → all; Replicas: 1 → 3. Also assumed: …" into one line per changed setting. Settings
+ * that are only assumed stay together in their sentence, so that they don't read as changes to make.
  */
 function splitSettingLines(text: string): readonly string[] {
   const [changes = '', ...assumedSentences] = text.split(/\.(?: |$)/).filter(Boolean);

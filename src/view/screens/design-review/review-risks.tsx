@@ -16,10 +16,13 @@ import { TextWithCode } from '#view/ui/text/text-with-code.tsx';
 import { Bullets, openDisclosureById } from './review-components.tsx';
 import styles from './review-risks.module.css';
 
-/** Lists each risk once. Caveats and the risks outside the model are never collapsed. */
+/**
+ * Lists the review's risks, worst first. A risk is either a finding (a harm that the design tool's search found) or a
+ * trap that the learner marked as applying. Caveats and the risks outside the model are never collapsed.
+ */
 export function ReviewRisks({
   summary,
-  review,
+  review: editor,
 }: {
   readonly summary: DesignReviewSummary;
   readonly review: WritingEditor;
@@ -33,7 +36,7 @@ export function ReviewRisks({
       {summary.risks.length > 0 && (
         <ol class="box lines">
           {summary.risks.map((risk) => (
-            <RiskRow key={risk.finding?.path ?? risk.text} risk={risk} review={review} />
+            <RiskRow key={risk.finding?.path ?? risk.text} risk={risk} review={editor} />
           ))}
         </ol>
       )}
@@ -52,12 +55,16 @@ export function ReviewRisks({
   );
 }
 
-function RiskRow({ risk, review }: { readonly risk: ReviewRisk; readonly review: WritingEditor }): VNode {
+/**
+ * If the risk is a finding with a title, shows that title above the whole headline. Otherwise, shows the risk's `text`
+ * above its `caveat`. Only findings can be accepted.
+ */
+function RiskRow({ risk, review: editor }: { readonly risk: ReviewRisk; readonly review: WritingEditor }): VNode {
   const { number, kind, text, caveat, finding, isAccepted } = risk;
   const id = `risk-${number}`;
-  const toggleAccepted = (path: string): void => {
-    review.type(acceptedField(path), isAccepted ? '' : RISK_ACCEPTED);
-    void review.save();
+  const toggleAccepted = (runPath: string): void => {
+    editor.type(acceptedField(runPath), isAccepted ? '' : RISK_ACCEPTED);
+    void editor.save();
   };
   return (
     <li id={id} tabIndex={-1} class={styles.risk} data-kind={kind}>

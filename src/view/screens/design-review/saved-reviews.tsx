@@ -16,7 +16,7 @@ import type { DesignReviewModel } from './design-review-model.ts';
 import styles from './design-review-screen.module.css';
 
 interface SavedReviewsProps {
-  /** Newest first. */
+  /** Most recently edited first. */
   readonly reviews: readonly WritingRow[];
   readonly model: DesignReviewModel;
   readonly questions: readonly Question[];
@@ -68,6 +68,7 @@ export function SavedReviews({ reviews, model, questions }: SavedReviewsProps) {
 }
 
 interface DeleteDialogProps {
+  /** The review to delete, or `null` while the dialog is closed. */
   readonly review: WritingRow | null;
   readonly model: DesignReviewModel;
   readonly onClose: () => void;

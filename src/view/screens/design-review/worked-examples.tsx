@@ -21,6 +21,7 @@ export function WorkedExamples({
   onOpen,
 }: {
   readonly pages: QuestionPages;
+  /** Called with an example's ID when it's expanded. */
   readonly onOpen: (id: string) => void;
 }) {
   const [linkedExampleId, setLinkedExampleId] = useState('');

@@ -29,6 +29,7 @@ interface AddToReviewProps {
   readonly report: DesignReport;
 }
 
+/** A button and a dialog for adding the configuration and its search results to a design review. */
 export function AddToReview({ design, setUp, report }: AddToReviewProps) {
   const [isOpen, setOpen] = useState(false);
   const savedConfig = isOpen ? buildSavedDesignConfig(design, setUp, report) : null;
@@ -50,9 +51,11 @@ function ReviewPicker({ savedConfig }: { readonly savedConfig: SavedDesignConfig
   const services = useServices();
   const [reviews, setReviews] = useState<readonly WritingRow[] | null>(null);
   const [error, setError] = useState<StorageError | null>(null);
+  // The review that the configuration is being added to, or `null` until the learner has picked one.
   const [chosenReview, setChosenReview] = useState<{ readonly key: string; readonly isSaved: boolean } | null>(null);
   const queue = useMemo(() => createWriteQueue(services, setError), []);
-  // Focus the message once the reviews have loaded, and again when the configuration has been saved.
+  // Focus the message once the reviews have loaded, and again when the configuration has been saved. The key goes from
+  // `false`, which focuses nothing, to the strings 'false' and then 'true'.
   const messageRef = useFocus<HTMLParagraphElement>(reviews !== null && `${chosenReview?.isSaved === true}`);
   useEffect(() => {
     void queue.add(async () => {
@@ -74,6 +77,7 @@ function ReviewPicker({ savedConfig }: { readonly savedConfig: SavedDesignConfig
   };
   const retry = async (): Promise<void> => {
     await queue.flush();
+    // Edits stay in the journal until they're written, so an empty journal means that the configuration was saved.
     setChosenReview((previous) => previous && { ...previous, isSaved: services.journal.entries().length === 0 });
   };
   return (

@@ -1,4 +1,7 @@
-/** One alternative configuration, in a disclosure. Its settings, pitfalls, gains and cost are always shown together. */
+/**
+ * Shows an alternative (a configuration that does better against some harm) in one disclosure, so that its settings,
+ * pitfalls, gains and cost are always seen together.
+ */
 import type { ComponentChildren, JSX } from 'preact';
 import { useId } from 'preact/hooks';
 import { capitalise } from '#base/capitalise.ts';
@@ -27,7 +30,9 @@ import { usePersistedDisclosure } from './use-disclosure.ts';
 
 export interface AlternativeBaseProps {
   readonly design: LoadedDesign;
+  /** The learner's own configuration. */
   readonly setUp: DesignConfig;
+  /** Called to test an alternative, with its title and all of its settings. */
   readonly onTry: (title: string, settings: SettingValues) => void;
 }
 
@@ -99,6 +104,7 @@ function Differences({ design, setUp, alternative }: AlternativeDisclosureProps)
   );
 }
 
+/** Shows each change's pitfall (`trap` in the course), followed by the reading links without duplicates. */
 function Pitfalls({ design: { page, allSources }, alternative }: AlternativeDisclosureProps): JSX.Element {
   const changes = getAlternativeChanges(page, alternative);
   const links = changes
@@ -128,6 +134,7 @@ function Pitfalls({ design: { page, allSources }, alternative }: AlternativeDisc
   );
 }
 
+/** Shows how the alternative works, and its gains, new risks, cost and requirements. Empty sections are omitted. */
 function Effects({ design: { page }, setUp, alternative }: AlternativeDisclosureProps): JSX.Element {
   const renderChangeTexts = (field: 'why' | 'price' | 'requires'): ComponentChildren[] =>
     getAlternativeChanges(page, alternative).map(({ id, [field]: text }) => text && <Prose key={id} text={text} />);

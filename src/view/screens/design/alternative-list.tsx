@@ -19,6 +19,7 @@ import { SEARCH_FAILED_MESSAGE, type DesignReport } from './use-design-report.ts
 
 interface AlternativesProps extends AlternativeBaseProps {
   readonly report: DesignReport;
+  /** The search's answer for the harm that the page is about. It decides which alternative is expanded. */
   readonly answer: DesignAnswer;
 }
 
@@ -26,8 +27,8 @@ const noSources: LoadedDesign['sources'] = [];
 const getAlternativeId = ({ changes }: Alternative): string => changes.join();
 
 /**
- * Lists the alternatives that help with one risk. If the alternative that's expanded in the verdict is among them, it's
- * expanded here too. Otherwise the first one is, once the comparison has finished.
+ * Lists the alternatives that help with one risk, or says why there are none. If the result of
+ * `findAlternativeToExpand` is among them, it's expanded. Otherwise the first one is, once the comparison has finished.
  */
 export function AlternativeList({
   report,
@@ -39,12 +40,11 @@ export function AlternativeList({
   if (alternatives.length === 0) {
     return <p class={styles.none}>{explainNoAlternative(props.design.page, report, risk)}</p>;
   }
-  const expandedInVerdict = findAlternativeToExpand(report, answer);
+  const preferred = findAlternativeToExpand(report, answer);
   const fallback = isComparing(report) ? undefined : alternatives[0];
   const expanded =
-    alternatives.find(
-      (alternative) => expandedInVerdict && getAlternativeId(alternative) === getAlternativeId(expandedInVerdict),
-    ) ?? fallback;
+    alternatives.find((alternative) => preferred && getAlternativeId(alternative) === getAlternativeId(preferred)) ??
+    fallback;
   return <AlternativeDisclosures {...props} {...{ alternatives, expanded }} />;
 }
 
@@ -54,7 +54,7 @@ export function AlternativesSection({ report, answer, ...props }: AlternativesPr
   const expanded = findAlternativeToExpand(report, answer);
   const operationsCaveat = describeOperationsCaveat(model, props.setUp.settings);
   const allAlternatives = listAllAlternatives(report);
-  // Show nothing until the first alternative is known or the comparison has finished.
+  // List nothing until the alternative to expand is known or the comparison has finished.
   const otherAlternatives = allAlternatives.filter((alternative) =>
     expanded ? getAlternativeId(alternative) !== getAlternativeId(expanded) : !isComparing(report),
   );
@@ -88,6 +88,7 @@ function AlternativeDisclosures({ alternatives, expanded, ...props }: Alternativ
       <div class={`box lines ${styles.list}`}>
         {alternatives.map((alternative) => {
           const startsOpen = alternative === expanded;
+          // Including `startsOpen` in the key remounts the disclosure if a later search result changes that value.
           const name = `${getAlternativeId(alternative)} ${startsOpen}`;
           return <AlternativeDisclosure key={name} {...props} {...{ name, alternative, startsOpen }} />;
         })}

@@ -1,4 +1,7 @@
-/** Describes how an alternative changes the settings and the verdict. Backticks in the text mark code. */
+/**
+ * Describes how an alternative changes the settings and the verdict. A gain is a harm that gets harder to cause, and a
+ * setback is one that gets easier. Backticks in the text mark code.
+ */
 import { formatList } from '#base/format-list.ts';
 import type { DesignPage } from '#content/compiled.ts';
 import type { DesignAdvice } from '#content/simulations/design.ts';
@@ -47,6 +50,7 @@ interface GainText {
   readonly limits: string;
 }
 
+/** Looks up the course's description of each change that makes up the alternative. */
 export const getAlternativeChanges = ({ advice = [] }: DesignPage, { changes }: Alternative): readonly DesignAdvice[] =>
   changes.flatMap((id) => advice.filter((change) => change.id === id));
 
@@ -56,8 +60,8 @@ export const formatAlternativeTitle = (page: DesignPage, alternative: Alternativ
     .join(' + ');
 
 /**
- * Lists the settings that differ, so that nothing changes silently, especially the placement of a new server. Settings
- * about how a team operates are left out.
+ * Lists the settings that get a new value, so that nothing changes silently, especially the placement of a new server.
+ * Leaves out settings that no longer apply, and those about how a team operates.
  */
 export function listSettingDifferences(
   design: ModelAndPage,
@@ -84,6 +88,7 @@ function listExplicitSettingIds(
   currentSettings: SettingValues,
   alternative: Alternative,
 ): readonly string[] {
+  // Apply the changes in order, because the case that a change matches depends on the changes before it.
   let settings = currentSettings;
   return getAlternativeChanges(page, alternative).flatMap((change) => {
     const matchingCase = change.cases.find(({ when }) => matchesCondition(when, settings));
@@ -118,12 +123,12 @@ export const formatCostClause = ({ setbacks }: VerdictEffect): string =>
   setbacks.length === 0 ? '' : `it gets easier to ${formatList(setbacks.map(({ after }) => after.question.effect))}`;
 
 /**
- * Returns one passage for each harm that gets harder to cause. A combination of changes may also help with harms that
- * aren't listed in its gains.
+ * Returns one passage for each harm in `gains`, based on its gain without a lost zone if it has one. A combination of
+ * changes may also help with harms that aren't in `gains`.
  */
 export const buildGainTexts = (page: DesignPage, { gains, settings }: VerdictEffect): readonly GainText[] =>
-  [...new Set(gains.map(({ question }) => question))].flatMap((id) => {
-    const questionGains = gains.filter(({ question }) => question === id);
+  [...new Set(gains.map(({ question }) => question))].flatMap((questionId) => {
+    const questionGains = gains.filter(({ question }) => question === questionId);
     const mainGain = questionGains.find(({ scope }) => scope === 'servers') ?? questionGains[0];
     return mainGain ? { result: formatGainClause(mainGain), limits: formatGainLimits(page, settings, mainGain) } : [];
   });
@@ -133,36 +138,45 @@ export const describeGains = (page: DesignPage, effect: VerdictEffect): string =
     .map(({ result, limits }) => `In the model, ${result}${limits}`)
     .join('\n');
 
-/** Returns the `result` of a `GainText`. */
+/**
+ * Returns the `result` of a `GainText`. The search for `after` only went up to the old fault count (or 1), so the
+ * clause never claims more than that.
+ */
 function formatGainClause({ scope, before, after }: Gain): string {
   const { effect } = before.question;
   const faultsBefore = countFindingFaults(before[scope]);
+  // At most one fault used to be enough, and now no single fault is.
   if (faultsBefore <= 1 && listSufficientFaults(after).length === 0) {
     return `the search found no single fault${countFindingFaults(before.zone) === 1 ? ', not even a lost zone,' : ''} that can ${effect}`;
   }
   if (faultsBefore === 0) return `it takes at least one fault to ${effect}`;
   if (faultsBefore === 1) {
+    // Some single faults are still enough, so name the kinds that no longer are.
     return `${formatAnyOfFaults(listSufficientFaults(before).filter((kind) => !listSufficientFaults(after).includes(kind)))} can no longer ${effect}`;
   }
   if (scope === 'zone' && before.zone) return `${formatFindingCause(before.zone)} can no longer ${effect}`;
   if (!after.servers) {
     return `the search found no ${formatFaultCount(faultsBefore)}${after.zone ? ', apart from a lost zone,' : ''} that can ${effect}`;
   }
+  // The harm takes as many faults as before, so name a pair of faults that no longer causes it.
   const zoneClause = before.zone && !after.zone ? ', nor can a lost zone alone' : '';
   return `${formatFaultList(subtractFaultPairs(before, after)[0] ?? [])} can no longer ${effect}${zoneClause}`;
 }
 
-/** Returns the `limits` of a `GainText`. */
+/**
+ * Returns the `limits` of a `GainText`: the assumption that the gain depends on, and the faults that still cause the
+ * harm. It starts with a comma, because it continues the sentence in `result`.
+ */
 function formatGainLimits(page: DesignPage, settings: SettingValues, { question, before, after }: Gain): string {
-  const { asLongAs, fewestFaults, text = '' } = findMatchingAssumption(page, settings, question) ?? {};
+  const { asLongAs, fewestFaults, text: assumptionText = '' } = findMatchingAssumption(page, settings, question) ?? {};
   const remainingCauses = formatCauseList(after);
   // The usual `asLongAs` condition rules out cancelled waits, so it would be circular for a gain against them.
   if (remainingCauses && subtractFaultPairs(before, after)[0]?.includes('cancelledWait')) {
-    return joinSentences(`, but it can still happen with ${remainingCauses}.`, stripMarkupExceptCode(text));
+    return joinSentences(`, but it can still happen with ${remainingCauses}.`, stripMarkupExceptCode(assumptionText));
   }
   return joinSentences(
     asLongAs ? `, as long as ${stripMarkupExceptCode(asLongAs)}.` : ', but only under the model’s assumptions.',
-    asLongAs ? '' : stripMarkupExceptCode(text),
+    asLongAs ? '' : stripMarkupExceptCode(assumptionText),
     asLongAs && fewestFaults !== undefined ? `Otherwise, ${formatOutsideRiskClause(fewestFaults)}.` : '',
     remainingCauses && `Either way, it can still happen with ${remainingCauses}.`,
   );
@@ -172,6 +186,10 @@ function formatGainLimits(page: DesignPage, settings: SettingValues, { question,
 export const describeSetbacks = ({ setbacks }: VerdictEffect): string =>
   setbacks.length === 0 ? '' : `With this change, ${setbacks.map(formatSetbackClause).join(', and ')}.`;
 
+/**
+ * Says what can now cause the harm. In order of preference, that's the crash of a particular server, a new kind of
+ * single fault, or a run's fault count.
+ */
 function formatSetbackClause({ before, after, criticalServers }: Setback): string {
   const { effect } = after.question;
   if (criticalServers.length > 0) return `a crash of ${criticalServers.join(' or ')} alone can ${effect}`;

@@ -1,6 +1,6 @@
 /**
- * Looks up the fault counts in a configuration's caveats, so that no headline or label is more reassuring than those
- * caveats are.
+ * The course has a caveat (an `Assumption`) for harms that can take fewer faults in practice than in the model. This
+ * file looks those up, so that no headline or label is more reassuring than its caveat.
  */
 import type { DesignPage } from '#content/compiled.ts';
 import type { Assumption } from '#content/simulations/design.ts';
@@ -16,6 +16,7 @@ export interface OutsideRisk {
   readonly faults: number;
 }
 
+/** Returns the question's first assumption whose `when` condition matches the settings. */
 export const findMatchingAssumption = (
   { assumes }: DesignPage,
   settings: SettingValues,
@@ -23,8 +24,8 @@ export const findMatchingAssumption = (
 ): Assumption | undefined => assumes?.[questionId]?.find(({ when = {} }) => matchesCondition(when, settings));
 
 /**
- * Returns `null` unless the harm takes fewer faults outside the model than inside it. The run with a lost zone is
- * ignored, because a single server fault counts as less than a lost zone.
+ * Returns `null` unless the harm takes fewer faults outside the model than inside it. It compares with the run that
+ * loses no zone, because one server fault is still less than a whole lost zone.
  */
 export function findOutsideRisk(page: DesignPage, settings: SettingValues, answer: DesignAnswer): OutsideRisk | null {
   const faults = findMatchingAssumption(page, settings, answer.question.id)?.fewestFaults;
@@ -32,7 +33,7 @@ export function findOutsideRisk(page: DesignPage, settings: SettingValues, answe
 }
 
 /**
- * Whether the harm takes several faults or a whole zone. That sounds reassuring, so the harm's caveat is shown in its
- * own row rather than with the risks outside the model.
+ * Whether the search found no way to cause the harm with at most one fault, apart from a lost zone. That sounds
+ * reassuring, so the harm's caveat is shown in its own row rather than with the risks outside the model.
  */
 export const survivesOneServerFault = ({ servers }: DesignAnswer): boolean => countFindingFaults(servers) > 1;

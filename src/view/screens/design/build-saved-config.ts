@@ -71,6 +71,10 @@ export function buildSavedDesignConfig(
   };
 }
 
+/**
+ * Returns up to two entries for an answer: one for its run without a lost zone (`servers`), and one for its run with
+ * one (`zone`). If the search found neither, returns a single entry that says so and has an empty `path`.
+ */
 function buildSavedFindings(
   { model, page }: LoadedDesign,
   config: DesignConfig,
@@ -84,14 +88,18 @@ function buildSavedFindings(
   const outsideRisk = findOutsideRisk(page, config.settings, answer);
   const shortCaveat = describeOutsideRisk(outsideRisk, question);
   // People accept a risk by its title, so a reassuring count is qualified in the same sentence, ahead of the caveat.
-  const qualifyCount = (sentence: string): string =>
+  const addPracticalCount = (sentence: string): string =>
     outsideRisk
       ? `${sentence.slice(0, -1)} in the model, but in practice ${formatOutsideRiskClause(outsideRisk.faults)}.`
       : sentence;
   if (!answer.servers && !answer.zone) {
     return [
       {
-        headline: joinSentences(qualifyCount(formatAnswerHeadline(answer)), caveat, describeExcludedFaults(config)),
+        headline: joinSentences(
+          addPracticalCount(formatAnswerHeadline(answer)),
+          caveat,
+          describeExcludedFaults(config),
+        ),
         topics,
         path: '',
         details: [],
@@ -109,7 +117,7 @@ function buildSavedFindings(
     const takesSeveralFaults = finding.faults.length > 1;
     return {
       headline: joinSentences(
-        takesSeveralFaults ? qualifyCount(countSentence) : countSentence,
+        takesSeveralFaults ? addPracticalCount(countSentence) : countSentence,
         isMainFinding || takesSeveralFaults ? caveat : shortCaveat,
         describeExcludedFaults(config),
       ),
@@ -130,6 +138,7 @@ function buildSavedFindings(
   });
 }
 
+/** Returns the first sentence of a saved finding's headline, which says how many faults the harm takes. */
 function describeFaultCount(answer: DesignAnswer, finding: Finding): string {
   const { question, servers } = answer;
   const [commonestFault] = listSufficientFaults(answer);
@@ -137,7 +146,8 @@ function describeFaultCount(answer: DesignAnswer, finding: Finding): string {
   if (finding === servers && finding.faults.length === 1 && commonestFault) {
     return `One fault, such as ${formatAnyOfFaults([...new Set([commonestFault, ...finding.faults])])}, can ${question.effect}.`;
   }
-  // If a lost zone takes fewer faults, it has its own finding, and this one mustn't read like the whole answer.
+  // If the harm takes fewer faults with a lost zone, that run is saved separately, so this sentence mustn't read like
+  // the whole answer.
   const condition = finding === servers && getEasiestFinding(answer) !== finding ? 'even if no zone is lost, ' : '';
   return clauseToSentence(condition + formatFindingClause(question, finding));
 }
@@ -156,14 +166,15 @@ function describeBetterAlternatives(page: DesignPage, report: DesignReport, find
 }
 
 /**
- * Returns the topics that take priority over the harm: a lost zone or a single fault says more about a finding than its
- * harm does.
+ * Returns the topic for a finding's cause, if that's a lost zone or a single fault. It goes ahead of the harm's topics,
+ * because it says more about the finding.
  */
 function getCauseTopics({ faults }: Finding): readonly string[] {
   if (faults.includes('lostZone')) return ['lostZone'];
   return faults.length === 1 ? faults : [];
 }
 
+/** Converts an alternative to paragraphs of the form "Label: text". `groupOptionDetails` parses those labels. */
 function buildSavedAlternative(design: LoadedDesign, config: DesignConfig, alternative: Alternative): SavedAlternative {
   const { page } = design;
   const setbacks = describeSetbacks(alternative);

@@ -18,9 +18,10 @@ interface DesignConfigFormProps {
 /** A form with the settings, named as the product names them, and the kinds of fault that the search may use. */
 export function DesignConfigForm({ design: { model, page }, setUp, onChange }: DesignConfigFormProps) {
   const { settings, ruledOut } = setUp;
-  const form = useRef<HTMLFormElement>(null);
-  const readForm = (): void => {
-    const values = new FormData(form.current ?? undefined);
+  const formRef = useRef<HTMLFormElement>(null);
+  /** Reads the settings and the ticked faults from the DOM, and calls `onChange` if they differ from `setUp`. */
+  const reportFormChanges = (): void => {
+    const values = new FormData(formRef.current ?? undefined);
     const chosenSettings = Object.fromEntries(Object.keys(settings).map((id) => [id, values.get(id) as string]));
     const excludedFaults = model.faults.filter((kind) => !values.has(`fault-${kind}`));
     const nextConfig = {
@@ -31,11 +32,11 @@ export function DesignConfigForm({ design: { model, page }, setUp, onChange }: D
     if (JSON.stringify(nextConfig) !== JSON.stringify(setUp)) onChange(nextConfig);
   };
   // The prerendered page is usable before the app starts, so pick up anything that the learner has already chosen.
-  useLayoutEffect(readForm, []);
+  useLayoutEffect(reportFormChanges, []);
   const [showsLookUpHints, setShowsLookUpHints] = useState(false);
   const allowedFaults = model.faults.filter((kind) => !ruledOut.includes(kind));
   return (
-    <form class={`box lines ${styles.form}`} ref={form} onChange={readForm} autocomplete="off">
+    <form class={`box lines ${styles.form}`} ref={formRef} onChange={reportFormChanges} autocomplete="off">
       {page.lookUp && (
         <label class={styles.tick}>
           <input

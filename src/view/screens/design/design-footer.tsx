@@ -13,9 +13,11 @@ interface DesignFormFooterProps extends Pick<VerdictPanelProps, 'verdict' | 'hea
   readonly refusal: string | null;
   /** Whether the screen is wide enough for two columns. */
   readonly isSplit: boolean;
+  /** Called when the learner asks to see the verdict. */
   readonly onShow: () => void;
 }
 
+/** Says why the model can't assess the settings. Renders nothing if it can. */
 export const InvalidSettingsNotice = ({
   refusal,
   headline,
@@ -28,7 +30,10 @@ export const InvalidSettingsNotice = ({
     </Notice>
   );
 
-/** In a single column, the footer also shows the result, so that a changed setting has a visible effect at once. */
+/**
+ * The footer below the form. In a single column, it also shows why the settings are invalid or, once the learner has
+ * seen a verdict, a summary of the result. That way, changing a setting has a visible effect at once.
+ */
 export function DesignFormFooter({ view, isSplit, onShow, ...resultProps }: DesignFormFooterProps): VNode {
   const isInvalid = resultProps.refusal !== null;
   const showsResult = !isSplit && (isInvalid || view === 'form');

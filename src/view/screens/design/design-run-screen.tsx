@@ -31,6 +31,7 @@ function DesignRunView({ data: design }: { readonly data: LoadedDesign }) {
   const url = useRunUrl();
   const findingRef = url && parseFindingQuery(url.query);
   const parsedConfig = useMemo(() => (url?.fragment ? parseConfigFragment(model, url.fragment) : null), [url]);
+  // Without a valid configuration in the URL, fall back to the model's defaults.
   const setUp = parsedConfig?.ok ? parsedConfig.value : createDesignVisit(model).setUp;
   const linkError = parsedConfig?.ok === false ? parsedConfig.error : null;
   const report = useDesignReport(findingRef && linkError === null ? setUp : null, page.advice);
@@ -61,8 +62,8 @@ function DesignRunView({ data: design }: { readonly data: LoadedDesign }) {
 }
 
 /**
- * Returns the current URL, or `null` until it has been read, which a prerendered page can't do. Following the "skip to
- * content" link restores the previous fragment, because that contains the configuration.
+ * Returns the current URL, or `null` until it has been read, which a prerendered page can't do. The fragment holds the
+ * configuration, so it's restored if a link to an element, such as "skip to content", replaces it.
  */
 function useRunUrl(): UrlParts | null {
   const { navigation } = useServices();

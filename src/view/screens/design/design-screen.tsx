@@ -39,27 +39,31 @@ function DesignView({ design }: { readonly design: LoadedDesign }) {
   const { visit, linkError, isUrlRead, setVisit } = useDesignVisit(model);
   const { setUp, view } = visit;
   const isSplit = useIsSplit();
-  // The form or the verdict may be in use when the window narrows, so both stay until the learner asks for one.
+  // Once the screen has been wide, keep both the form and the verdict, because either may be in use when the window
+  // narrows. `showVisit` resets this.
   const showsBoth = useRef(false);
   showsBoth.current ||= isSplit;
+  // Why the model can't assess these settings, or `null` if it can.
   const refusal = useMemo(() => model.refusal?.(setUp.settings) ?? null, [setUp]);
   const isTestable = linkError === null && refusal === null;
   const report = useDesignReport(isUrlRead && isTestable ? setUp : null, page.advice);
   const { verdict, result, kicker, cause, details } = buildPanelContent(design, visit, report);
   const path = designConfigPath(model, setUp);
-  const hasVerdict = view !== 'first' && (showsBoth.current || (view === 'verdict' && refusal === null));
-  const { heading, requestFocus } = useVerdictAnnouncement({
+  // When only one of the two is shown, invalid settings bring up the form instead of the verdict.
+  const showsVerdict = view !== 'first' && (showsBoth.current || (view === 'verdict' && refusal === null));
+  const { heading: headingRef, requestFocus } = useVerdictAnnouncement({
     message: refusal ?? (view === 'first' ? null : result && joinSentences(kicker, result)),
     details,
     path: isUrlRead ? path : null,
-    hasVerdict,
+    hasVerdict: showsVerdict,
   });
+  /** Switches to another visit, and moves the focus to the heading. Edits in the form use `setVisit` instead. */
   const showVisit = (nextVisit: DesignVisit): void => {
     showsBoth.current = isSplit;
     setVisit(nextVisit);
     requestFocus();
   };
-  const hasForm = !hasVerdict || showsBoth.current;
+  const showsForm = !showsVerdict || showsBoth.current;
   const headline = getHeadline(refusal, result);
   const shareButton = isTestable && <ShareConfigButton path={path} title={page.title} />;
   const header = <PageHeader title={page.title} back={{ path: '/design/', name: 'All models' }} end={shareButton} />;
@@ -72,20 +76,20 @@ function DesignView({ design }: { readonly design: LoadedDesign }) {
       <StudyFrame isLong role="article" class={styles.design} hue={page.hue} header={header}>
         {linkError === null ? (
           <>
-            {hasVerdict && (
+            {showsVerdict && (
               <DesignVerdict
                 key="verdict"
                 {...{ design, visit, report, verdict, headline, kicker }}
                 cause={refusal ?? cause}
-                headingRef={heading}
+                headingRef={headingRef}
                 onShow={showVisit}
               />
             )}
-            {hasForm && (
+            {showsForm && (
               <DesignSettingsPanel
                 key="settings"
                 {...{ design, setUp }}
-                headingRef={hasVerdict ? null : heading}
+                headingRef={showsVerdict ? null : headingRef}
                 onChange={(config) => setVisit(editVisitConfig(visit, config))}
               />
             )}
@@ -96,9 +100,9 @@ function DesignView({ design }: { readonly design: LoadedDesign }) {
                 onGuess={(guess) => showVisit({ ...visit, view: 'verdict', guess })}
               />
             )}
-            {!hasVerdict && isSplit && <InvalidSettingsNotice {...{ refusal, headline }} />}
-            {(!hasVerdict || verdict) && <ModelNotes key="notes" design={design} />}
-            {hasVerdict ? (
+            {!showsVerdict && isSplit && <InvalidSettingsNotice {...{ refusal, headline }} />}
+            {(!showsVerdict || verdict) && <ModelNotes key="notes" design={design} />}
+            {showsVerdict ? (
               <VerdictFooter
                 isDisabled={!verdict}
                 isSplit={isSplit}
@@ -155,15 +159,16 @@ interface VerdictAnnouncement {
   readonly details: string;
   /** The configuration's URL path, or `null` until the URL has been read. */
   readonly path: string | null;
+  /** Whether the verdict panel is on screen. */
   readonly hasVerdict: boolean;
 }
 
 /**
- * Announces the verdict to screen readers. After `requestFocus`, the heading gets the focus and the rest of its panel
- * is announced. Otherwise, the whole panel is announced when the result arrives.
+ * Announces the verdict to screen readers whenever `message` or `path` changes. After `requestFocus`, it instead
+ * scrolls to the top, focuses the heading and announces only the rest of the verdict panel.
  */
-function useVerdictAnnouncement({ message, details, path, hasVerdict }: VerdictAnnouncement) {
-  const heading = useRef<HTMLHeadingElement>(null);
+function useVerdictAnnouncement({ message, details, path, hasVerdict: showsVerdict }: VerdictAnnouncement) {
+  const headingRef = useRef<HTMLHeadingElement>(null);
   const [focusRequestCount, setFocusRequestCount] = useState(0);
   const handledRequestCount = useRef(0);
   const hasPageOpened = useRef(false);
@@ -176,9 +181,9 @@ function useVerdictAnnouncement({ message, details, path, hasVerdict }: VerdictA
       return;
     }
     handledRequestCount.current = focusRequestCount;
-    moveFocus(heading.current);
-    if (hasVerdict && details) announce(stripBackticks(details));
+    moveFocus(headingRef.current);
+    if (showsVerdict && details) announce(stripBackticks(details));
     window.scrollTo(0, 0);
   }, [focusRequestCount, message, path]);
-  return { heading, requestFocus: (): void => setFocusRequestCount((count) => count + 1) };
+  return { heading: headingRef, requestFocus: (): void => setFocusRequestCount((count) => count + 1) };
 }

@@ -20,6 +20,7 @@ interface DesignVerdictProps extends VerdictPanelProps {
   readonly design: LoadedDesign;
   readonly visit: DesignVisit;
   readonly report: DesignReport;
+  /** Called with the next visit when the learner tries an alternative or undoes one. */
   readonly onShow: (visit: DesignVisit) => void;
 }
 

@@ -9,12 +9,19 @@ import { completeSettings } from '#simulation/design/model-settings.ts';
 import type { HistoryStateKey } from '#device/services/device/navigation-service.ts';
 
 export interface DesignVisit {
+  /** The configuration that's shown. */
   readonly setUp: DesignConfig;
-  /** `first` is the form before any verdict has been shown. Only that view asks for a guess. */
+  /**
+   * `first` is the form before any verdict has been shown, and is the only view that asks for a guess. `form` is the
+   * form after that.
+   */
   readonly view: 'first' | 'form' | 'verdict';
   /** The number of faults that the learner guessed for this configuration. */
   readonly guess?: number;
-  /** The alternatives that the learner tried to reach this configuration, oldest first, so that they can be undone. */
+  /**
+   * The alternatives that the learner tried to reach this configuration, oldest first. `before` is the configuration
+   * that undoing one restores.
+   */
   readonly tried: readonly { readonly title: string; readonly before: DesignConfig }[];
 }
 
@@ -35,9 +42,8 @@ export function resolveLinkedVisit(
   fragment: string,
   savedVisit: DesignVisit | undefined,
 ): Result<DesignVisit, string> {
-  if (savedVisit && toConfigFragment(model, savedVisit.setUp) === fragment)
-  // An update may have added a setting since the visit was saved.
-  {
+  if (savedVisit && toConfigFragment(model, savedVisit.setUp) === fragment) {
+    // An update may have added a setting since the visit was saved.
     return ok({
       ...savedVisit,
       setUp: { ...savedVisit.setUp, settings: completeSettings(model, savedVisit.setUp.settings) },
@@ -54,6 +60,7 @@ export const editVisitConfig = ({ view }: DesignVisit, config: DesignConfig): De
   tried: [],
 });
 
+/** Switches to an alternative's settings, and records the previous configuration so that it can be restored. */
 export const tryAlternative = (
   { setUp, tried }: Pick<DesignVisit, 'setUp' | 'tried'>,
   title: string,

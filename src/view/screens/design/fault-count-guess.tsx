@@ -63,6 +63,7 @@ export function buildGuessAnnouncement(props: GuessFeedbackProps): string {
   return result ? `${result.isRight ? 'Correct' : 'Wrong'}: ${result.text} ${result.why}` : '';
 }
 
+/** Returns `null` if the learner didn't guess, or if the search hasn't answered the question that they guessed at. */
 function gradeGuess({
   model,
   visit: { guess, setUp },
@@ -72,6 +73,7 @@ function gradeGuess({
   const guessedQuestion = findQuestionToGuess(model, setUp.settings);
   const answer = answers.find(({ question }) => question.id === guessedQuestion?.id);
   if (!answer) return null;
+  // If the search found no run, this count equals `BEYOND_SEARCH_LIMIT`.
   const faultCount = countFindingFaults(answer.servers);
   const searchResult = answer.servers
     ? `In the model, it takes ${formatGuess(faultCount)}`

@@ -12,8 +12,8 @@ import type { LoadedDesign } from './load-design.ts';
 import { stripMarkupExceptCode } from './strip-markup.ts';
 
 /**
- * Returns the initial text for an own card about a finding. The prompt lists the whole configuration, because the
- * learner sees nothing but the card during a review.
+ * Returns the initial text for an own card about a finding (a run that ends in a harm). The prompt lists the whole
+ * configuration, because the learner sees nothing but the card during a review.
  */
 export function buildFindingCard(
   { model, page }: LoadedDesign,

@@ -15,7 +15,9 @@ import { formatFaultCount } from './finding-text.ts';
 import { TextWithCode, stripBackticks } from '#view/ui/text/text-with-code.tsx';
 
 export interface FindingPlayback {
+  /** The run to play, which ends in a harm. */
   readonly finding: Finding;
+  /** Its `until` is the number of steps played so far, so 0 is the initial state. */
   readonly player: RunPlayer;
 }
 
@@ -87,7 +89,7 @@ export function FindingPlayer({ harm, children, atEnd, onMakeCard, ...playback }
 
 /** Lists a finding's steps as sentences. Choosing one moves the player to that step. */
 export function FindingSteps(playback: FindingPlayback) {
-  const { until } = playback.player;
+  const { until: playedStepCount } = playback.player;
   const steps = playback.finding.steps.map(({ sentence, fault }, index) => (
     <span key={index}>
       {fault && <strong class={styles.harm}>Fault: </strong>}
@@ -97,13 +99,16 @@ export function FindingSteps(playback: FindingPlayback) {
   return (
     <StepList
       steps={steps}
-      current={until > 0 ? until - 1 : null}
+      current={playedStepCount > 0 ? playedStepCount - 1 : null}
       onChoose={(index) => goToStep(playback, index + 1)}
     />
   );
 }
 
-/** Moves the player to `step` and announces it. `endMessage` is added to the announcement of the last step. */
+/**
+ * Moves the player to `step` and announces it, unless it's out of range. `endMessage` is added to the announcement of
+ * the last step.
+ */
 function goToStep({ finding, player }: FindingPlayback, step: number, endMessage = ''): void {
   if (step < 0 || step > finding.steps.length) return;
   player.seek(step);
@@ -115,12 +120,14 @@ export function buildStepAnnouncement(finding: Finding, step: number): string {
   return stripBackticks(`${formatStepCounter(finding, step)}: ${getStepSentence(finding, step)}${outcome}`);
 }
 
+/** Returns "Start" for step 0, and otherwise text such as "Step 3 of 7" or "Step 3 of 7, fault 1 of 2". */
 function formatStepCounter({ steps, faults }: Finding, step: number): string {
   if (step === 0) return 'Start';
   const faultsSoFar = steps.slice(0, step).filter(({ fault }) => fault).length;
   return `Step ${step} of ${steps.length}${steps[step - 1]?.fault ? `, fault ${faultsSoFar} of ${faults.length}` : ''}`;
 }
 
+/** Steps count from 1. Step 0 is the initial state, and gets a summary of the run instead. */
 function getStepSentence({ steps, faults }: Finding, step: number): string {
   const stepCount = formatCount(steps.length, 'step');
   return `${steps[step - 1]?.sentence ?? `The shortest run has ${stepCount} and ${formatFaultCount(faults.length)}`}.`;

@@ -39,17 +39,20 @@ interface FindingRunProps {
   readonly design: LoadedDesign;
   readonly setUp: DesignConfig;
   readonly report: DesignReport;
+  /** The search's results for the question that `finding` belongs to. */
   readonly answer: DesignAnswer;
+  /** The run to play, which ends in the question's harm. */
   readonly finding: Finding;
   readonly id: FindingId;
 }
 
 /** Plays a finding's run, and offers the configurations that do better against it. */
-export function FindingRun({ design, setUp, report, answer, finding, id }: FindingRunProps) {
+export function FindingRun({ design, setUp, report, answer, finding, id: findingId }: FindingRunProps) {
   const { navigation } = useServices();
   const isSplit = useIsSplit();
   const persistedPlayer = usePersistedPlayer(finding);
-  // A ref, because Preact runs pending effects before it renders a step, so they wouldn't see that step in the state.
+  // Whether the learner has moved to another step. It's a ref because Preact runs pending effects before it renders the
+  // new step, so the effect below would see stale state.
   const hasStepped = useRef(false);
   const player: RunPlayer = {
     ...persistedPlayer,
@@ -75,14 +78,15 @@ export function FindingRun({ design, setUp, report, answer, finding, id }: Findi
     if (!hasStepped.current) announce(`${headline} ${buildStepAnnouncement(finding, player.until)}`);
   }, []);
   // The dialog focuses this summary when it opens, so it only needs announcing if it changes afterwards.
-  const alternativeCount = listAlternativesForRisk(report, id).length;
+  const alternativeCount = listAlternativesForRisk(report, findingId).length;
   const alternativesSummary =
     alternativeCount > 0
       ? `In the model, ${formatCount(alternativeCount, 'other configuration does', 'other configurations do')} better against this risk.`
-      : explainNoAlternative(design.page, report, id);
+      : explainNoAlternative(design.page, report, findingId);
   useEffect(() => {
     if (openDialog === 'alternatives') announce(stripBackticks(alternativesSummary));
   }, [alternativesSummary]);
+  /** Opens the design page at the alternative's verdict, from where the learner can undo the change. */
   const tryChange = (title: string, settings: SettingValues): void => {
     const visit = tryAlternative({ setUp, tried: [] }, title, settings);
     navigation.setNextEntryState(DESIGN_VISIT_KEY, visit);
@@ -90,7 +94,7 @@ export function FindingRun({ design, setUp, report, answer, finding, id }: Findi
   };
   const makeCard = (): void =>
     cardDialog.open({ kind: 'new', start: buildFindingCard(design, setUp, answer, finding) });
-  const lesson = design.page.lessons[id.question];
+  const lesson = design.page.lessons[findingId.question];
   const otherRuns = listOtherRuns(answer, finding);
   const caveat = getAssumptionText(design.page, setUp.settings, answer);
   const stepList = <FindingSteps {...{ finding, player }} />;
@@ -107,7 +111,7 @@ export function FindingRun({ design, setUp, report, answer, finding, id }: Findi
         {describeExcludedFaults(setUp)}
       </p>
       <p class={styles.links}>
-        <RecordLink {...{ design, setUp, id, finding }} />
+        <RecordLink {...{ design, setUp, id: findingId, finding }} />
       </p>
     </>
   );
@@ -158,7 +162,7 @@ export function FindingRun({ design, setUp, report, answer, finding, id }: Findi
         onClose={() => setOpenDialog(null)}
       >
         {alternativeCount > 0 && <p>{alternativesSummary}</p>}
-        <AlternativeList {...{ design, setUp, report, answer }} risk={id} onTry={tryChange} />
+        <AlternativeList {...{ design, setUp, report, answer }} risk={findingId} onTry={tryChange} />
       </Dialog>
       {cardDialog.dialog}
     </>

@@ -16,7 +16,7 @@ interface StepContext {
   readonly earlierEvents: readonly StoryEvent[];
 }
 
-/** The time between events. They could share a row of the timeline if they were any closer. */
+/** The time between events. With a smaller gap, two events could share a row of the timeline. */
 const EVENT_TIME_GAP = 3;
 
 /** Builds the story of the first `stepCount` steps. The story of a whole run ends with a note that names the `harm`. */
@@ -25,6 +25,7 @@ export function buildFindingStory(finding: Finding, stepCount: number, harm: str
   const { nodes } = start;
   const playedSteps = steps.slice(0, stepCount);
   const boards = [start, ...playedSteps.map(({ board }) => board)];
+  // Each node that starts in charge gets a crown in step 0.
   const initialEvents = nodes.flatMap(({ summary, role }, node) =>
     summary.isInCharge ? mark('crown', node, role ?? '') : [],
   );
@@ -56,15 +57,17 @@ export function buildFindingStory(finding: Finding, stepCount: number, harm: str
 
 /**
  * Orders the lanes so that servers on the same side of every partition are adjacent, which lets a partition be drawn as
- * one wall. Within a side, servers in the same zone are adjacent too.
+ * one wall. Within a side, servers in the same zone are adjacent too. Returns node indexes, from left to right.
  */
 function orderRunLanes({ start: { nodes }, steps }: Finding): readonly number[] {
   const networkSteps = steps.filter(({ events }) => events.some(({ kind }) => kind === 'network'));
+  // For each network change and each node, whether `node` is cut off from it. Equal patterns mean the same side.
   const getCutPattern = (node: number): readonly boolean[] =>
     networkSteps.flatMap(({ board }) =>
       nodes.map((_, otherNode) => otherNode !== node && isCutBetween(board, node, otherNode)),
     );
   const byZone = groupBy(orderLanes(nodes, {}), (node) => nodes[node]?.zone ?? node);
+  // A node that's never cut off is keyed by its own index, so it joins no group.
   const bySide = groupBy([...byZone.values()].flat(), (node) =>
     getCutPattern(node).includes(true) ? getCutPattern(node).join() : node,
   );
@@ -74,6 +77,7 @@ function orderRunLanes({ start: { nodes }, steps }: Finding): readonly number[] 
 const isInCharge = (node: BoardNode | undefined): boolean =>
   node?.summary.isInCharge === true && node.status !== 'down';
 
+/** Converts a model's event to timeline events. An event that happens on several nodes gives one per node. */
 function toStoryEvents(event: StepEvent, context: StepContext): readonly StoryEvent[] {
   const { move, earlierEvents } = context;
   if (event.kind === 'network') return buildNetworkEvents(event, context);
@@ -98,6 +102,7 @@ function buildMarkEvent(kind: MarkKind, node: number, label: string, { move, boa
   const baseEvent = { move, node, label };
   switch (kind) {
     case 'crown': {
+      // The crown's bar lasts until the node is no longer in charge. -1 means that it still is.
       const stepsInCharge = boards.findIndex(({ nodes }) => !isInCharge(nodes[node]));
       return {
         ...baseEvent,
@@ -133,6 +138,7 @@ function buildFlightEvent(
   return { kind, move, label, node: from, id, waiting: isInFlight ? [message] : [] };
 }
 
+/** Updates the cut links, which default to those on the step's board. Any label goes on the newly cut links. */
 function buildNetworkEvents(
   { cuts, label }: StepEvent & { kind: 'network' },
   context: StepContext,

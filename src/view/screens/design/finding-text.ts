@@ -1,4 +1,9 @@
-/** Puts the search's answers into sentences. Good news always states the limit of the search, and never says "safe". */
+/**
+ * Puts the search's answers into sentences. Good news always states the limit of the search, and never says "safe".
+ *
+ * Each question asks whether a harm, such as a lost write, can happen. Its answer has up to two main findings, which
+ * are runs that cause the harm with the fewest faults: `servers` loses no zone, and `zone` loses one.
+ */
 import { capitalise } from '#base/capitalise.ts';
 import { formatList } from '#base/format-list.ts';
 import type { DesignPage } from '#content/compiled.ts';
@@ -70,6 +75,7 @@ export const formatFindingHeadline = (question: DesignQuestion, finding: Finding
 
 export const joinSentences = (...texts: readonly string[]): string => texts.filter(Boolean).join(' ');
 
+/** `faults` is the number of faults that the harm takes outside the model: 0 or 1. */
 export const formatOutsideRiskClause = (faults: number): string =>
   faults === 0 ? 'it can happen without any fault' : 'one fault can be enough';
 
@@ -115,7 +121,10 @@ export function formatAnswerBadge({ servers, zone }: DesignAnswer): string {
   return ['Yes, without a fault', 'Yes, 1 fault'][serverFaultCount] ?? `Takes ${serverFaultCount} faults`;
 }
 
-/** Returns text such as "a crash or a lost zone" or "two faults, such as two crashes". Empty if nothing was found. */
+/**
+ * Returns text such as "a crash or a lost zone" or "two faults, such as two crashes". Empty if the search found no run,
+ * or if the harm needs no fault.
+ */
 export function formatCauseList(answer: DesignAnswer): string {
   const { servers, zone, pairs } = answer;
   if (countFindingFaults(servers) === 1) return formatAnyOfFaults(listSufficientFaults(answer));
@@ -129,7 +138,10 @@ export function formatCauseList(answer: DesignAnswer): string {
     .join(', or ');
 }
 
-/** Returns the line under a question. It never calls a fault harmless, as the search may not have tried that kind. */
+/**
+ * Returns the line under a question, which normally names the faults that cause its harm. It never calls a fault
+ * harmless, as the search may not have tried that kind.
+ */
 export function describeAnswerCauses(answer: DesignAnswer): string {
   const { question, servers } = answer;
   const causes = formatCauseList(answer);
@@ -138,7 +150,7 @@ export function describeAnswerCauses(answer: DesignAnswer): string {
   return clauseToSentence(causes || `searched with ${SEARCH_LIMIT_PHRASE}`);
 }
 
-/** Returns the line under a question whose badge doesn't show the model's fault count. */
+/** Replaces `describeAnswerCauses` under a question whose badge says "At risk" instead of the model's fault count. */
 export const describeModelFaultCount = (answer: DesignAnswer): string =>
   formatCauseList(answer)
     ? `In the model, it takes ${formatCauseList(answer)}.`
@@ -179,6 +191,7 @@ export const formatSettingLines = (
     return choice === undefined ? [] : formatSettingLine(setting, choice);
   });
 
+/** Returns text such as "`acks`: all". A label that's a question gets no colon. */
 export const formatSettingLine = ({ label, isCode }: DesignSetting, choice: string): string =>
   `${isCode ? `\`${label}\`` : label}${label.endsWith('?') ? '' : ':'} ${choice}`;
 

@@ -1,4 +1,7 @@
-/** Shows one row per question, worst first. If the search found the harm, the row links to its run. */
+/**
+ * Shows one row for each question that applies, with the worst harm first. If the search found a run that causes the
+ * harm, the row links to it.
+ */
 import type { JSX } from 'preact';
 import type { DesignAnswer } from '#simulation/design/answers.ts';
 import type { DesignConfig } from '#simulation/design/model.ts';
@@ -58,6 +61,7 @@ function HarmRow({ design, setUp, answer }: HarmRowProps): JSX.Element {
   const { id, text } = answer.question;
   const lesson = design.page.lessons[id];
   const hasRun = getEasiestFinding(answer) !== null;
+  // If at most one server fault is enough, the caveat goes in `OutsideRisks` rather than in this row.
   const outsideRisk = survivesOneServerFault(answer) ? findOutsideRisk(design.page, setUp.settings, answer) : null;
   const caveat = survivesOneServerFault(answer) && getAssumptionText(design.page, setUp.settings, answer);
   const hasUnseenLosses =
@@ -77,7 +81,7 @@ function HarmRow({ design, setUp, answer }: HarmRowProps): JSX.Element {
       {hasRun ? (
         <a
           class={styles.head}
-          href={href(findingPath(design.model, setUp, getLikeliestRun(answer)))}
+          href={href(findingPath(design.model, setUp, getLikeliestRunRef(answer)))}
           aria-describedby={`${harmRowId(answer)}-details`}
         >
           {rowHeading}
@@ -110,8 +114,11 @@ function HarmRow({ design, setUp, answer }: HarmRowProps): JSX.Element {
   );
 }
 
-/** Returns the run with the commonest sufficient fault, which the row and the headline name first. */
-function getLikeliestRun(answer: DesignAnswer): FindingRef {
+/**
+ * Picks the run that a row links to. That's the one in `others` with the commonest sufficient fault, which the row and
+ * the headline name first, or else the run with the fewest faults.
+ */
+function getLikeliestRunRef(answer: DesignAnswer): FindingRef {
   const [fault] = listSufficientFaults(answer);
   const isInOtherRuns = answer.others.some(({ faults }) => faults[0] === fault);
   return { ...getEasiestFindingId(answer), ...(isInOtherRuns && fault && { fault }) };

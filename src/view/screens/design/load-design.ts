@@ -9,6 +9,7 @@ import type { ContentService } from '#device/services/content/content-service.ts
 export interface LoadedDesign {
   readonly model: DesignModel;
   readonly page: DesignPage;
+  /** One-line definitions of the concepts that the text links to, by concept ID. */
   readonly meanings: DesignPages['meanings'];
   /** The sources that the model's notes cite, in order of citation. */
   readonly sources: readonly Source[];

@@ -51,6 +51,7 @@ export function ModelNotes({ design: { page, sources } }: { readonly design: Loa
   );
 }
 
+/** A model that's built on the course's own protocols never counts as compared, even if it has recordings. */
 export const wasComparedWithServers = ({ restsOn, records }: DesignPage): boolean =>
   restsOn !== 'protocols' && records.length > 0;
 

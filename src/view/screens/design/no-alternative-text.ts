@@ -12,6 +12,7 @@ const TRADE_OFF_MESSAGE =
 const NONE_LISTED_MESSAGE =
   'No setting or placement on our list reduces this risk without making data easier to lose, but the list isn’t complete.';
 
+/** Returns the message to show in place of the alternatives for `risk`, including while the search is still running. */
 export function explainNoAlternative(page: DesignPage, report: DesignReport, risk: RiskRef): string {
   const { answers, combinations, hasFailed } = report;
   if (!page.advice?.length) return 'This course has no other configurations to compare for this model.';
@@ -25,8 +26,8 @@ export function explainNoAlternative(page: DesignPage, report: DesignReport, ris
 }
 
 /**
- * Names the settings about how a team operates, which comparisons never change, so that the learner doesn't conclude
- * that they don't matter. Returns '' if the model has none.
+ * Returns a note that comparisons never change the settings about how a team operates, so that the learner doesn't
+ * conclude that those don't matter. It names the ones that apply, and is '' if the model has no such settings.
  */
 export function describeOperationsCaveat(model: DesignModel, settings: SettingValues): string {
   const operatingSettings = model.settings.filter(({ operating }) => operating);

@@ -18,13 +18,17 @@ interface OtherRunsProps {
   readonly runs: readonly OtherRun[];
 }
 
-/** Lists the runs that cause the same harm as `currentFinding`, with another kind of fault or with a lost zone. */
+/** Lists the answer's runs other than `currentFinding`. They cause the same harm with different faults. */
 export function listOtherRuns(answer: DesignAnswer, currentFinding: Finding): readonly OtherRun[] {
-  const question = answer.question.id;
+  const questionId = answer.question.id;
   const findingRefs: readonly FindingRef[] = [
-    { question, scope: 'servers' },
-    ...answer.others.map(({ faults }): FindingRef => ({ question, scope: 'servers', fault: faults.join() })),
-    { question, scope: 'zone' },
+    { question: questionId, scope: 'servers' },
+    ...answer.others.map(({ faults }): FindingRef => ({
+      question: questionId,
+      scope: 'servers',
+      fault: faults.join(),
+    })),
+    { question: questionId, scope: 'zone' },
   ];
   return findingRefs.flatMap((findingRef) => {
     const finding = resolveFinding(answer, findingRef);

@@ -9,12 +9,16 @@ import { survivesOneServerFault, findOutsideRisk } from './assumptions.ts';
 import { OUTSIDE_RISKS_ID } from './jump-to-section.ts';
 import styles from './design-verdict.module.css';
 
-/** Shows the caveats that aren't already in a harm's row, grouped by harm. They're never collapsed. */
+/**
+ * Shows the risks outside the model, grouped by harm: the caveats that aren't already in a harm's row, and the unseen
+ * losses (ways to lose data that the model can't simulate). They're never collapsed.
+ */
 export function OutsideRisks({
   design: { page },
   setUp: { model, settings },
   answers,
 }: DesignAnswersProps): JSX.Element | null {
+  // The unseen losses are all listed under one question, or under the first if that one doesn't apply.
   const unseenLossAnswer = answers.find(({ question }) => question.id === getUnseenLossQuestionId(model)) ?? answers[0];
   const risks = rankAnswers(answers)
     .map((answer) => ({

@@ -16,11 +16,12 @@ interface RecordLinkProps {
 type DesignRecord = DesignPage['records'][number];
 
 /**
- * Links to the most similar run that was recorded on real servers. The link only says "Seen on" if both the settings
- * and the moves were the same.
+ * Links to the most similar run that was recorded on real servers, if this question and scope have any. The link only
+ * says "Seen on" if both the settings and the moves were the same.
  */
-export function RecordLink({ design: { model, page }, setUp, id, finding }: RecordLinkProps) {
+export function RecordLink({ design: { model, page }, setUp, id: findingId, finding }: RecordLinkProps) {
   const findingMoves = finding.steps.map(({ move }) => JSON.stringify(move)).join();
+  /** Counts the settings that differ, plus one if the moves differ. */
   const countDifferences = ({ settings, moves }: DesignRecord): number => {
     // A recording doesn't include the settings that were added to the model later.
     const recordedSettings = completeSettings(model, settings);
@@ -30,7 +31,7 @@ export function RecordLink({ design: { model, page }, setUp, id, finding }: Reco
     );
   };
   const [record] = page.records
-    .filter(({ question, scope }) => question === id.question && scope === id.scope)
+    .filter(({ question, scope }) => question === findingId.question && scope === findingId.scope)
     .toSorted((a, b) => countDifferences(a) - countDifferences(b));
   if (!record) return null;
   return (

@@ -15,12 +15,17 @@ import type { DesignReport } from './use-design-report.ts';
 
 /** This much text fits in the space that the panel reserves on a phone. The comparison lists every setting anyway. */
 const MAX_LIST_CHARACTERS = 105;
-/** Naming only one of a pair of settings would suggest that changing it alone is enough. */
+/**
+ * This many settings are listed however long they are, because naming only one of a pair would suggest that changing it
+ * alone is enough.
+ */
 const MIN_LISTED_SETTINGS = 2;
 
 /**
- * Names the learner's current settings that contribute to a harm, or returns `null` while the search is running. It
- * never suggests other values: those only appear in a comparison, alongside their cost and pitfalls.
+ * Names the learner's current settings that contribute to a harm, which are those that the preferred alternative
+ * changes. If there's no such alternative, says so, or returns `null` while the search could still find one.
+ *
+ * It never suggests other values: those only appear in a comparison, alongside their cost and pitfalls.
  */
 export function describeRelevantSettings(
   design: LoadedDesign,

@@ -1,15 +1,22 @@
+/**
+ * Selects alternatives from the search's report.
+ *
+ * Each question asks whether a harm, such as a lost write, can happen. The search's answer has up to two main findings,
+ * which are runs that cause the harm: one without a lost zone (scope `servers`) and one with (scope `zone`). An
+ * alternative is a changed configuration, and its gains are the findings that it makes harder to reach.
+ */
 import type { Alternative } from '#simulation/design/alternatives.ts';
 import type { DesignAnswer, FindingId } from '#simulation/design/answers.ts';
 import { countFindingFaults } from '#simulation/design/risks.ts';
 import type { DesignReport } from './use-design-report.ts';
 
-/** Identifies a question's risk or, if `scope` is set, one of its findings. */
+/** Selects all of a question's findings, or just one if `scope` is set. */
 export type RiskRef = Pick<FindingId, 'question'> & Partial<FindingId>;
 
-export const belongsToRisk = (finding: FindingId, { question, scope = finding.scope }: RiskRef): boolean =>
-  finding.question === question && finding.scope === scope;
+export const belongsToRisk = (findingId: FindingId, { question, scope = findingId.scope }: RiskRef): boolean =>
+  findingId.question === question && findingId.scope === scope;
 
-/** The same changes can be found twice, for different findings. They're merged into one alternative with all gains. */
+/** Lists the alternatives found so far. Those with the same changes are merged, and their gains are combined. */
 export function listAllAlternatives({ singles, combinations }: DesignReport): readonly Alternative[] {
   const byChanges = new Map<string, Alternative>();
   for (const alternative of [...(singles ?? []), ...(combinations?.alternatives ?? [])]) {
@@ -27,21 +34,29 @@ export const listAlternativesForRisk = (report: DesignReport, risk: RiskRef): re
     return riskGains.length > 0 ? { ...alternative, gains: [...riskGains, ...otherGains] } : [];
   });
 
+/** Identifies the finding that takes the fewest faults. A tie goes to the one without a lost zone. */
 export const getEasiestFindingId = ({ question, servers, zone }: DesignAnswer): FindingId => ({
   question: question.id,
   scope: countFindingFaults(zone) < countFindingFaults(servers) ? 'zone' : 'servers',
 });
 
+/** Whether the search is still running, so that more alternatives may arrive. */
 export const isComparing = ({ combinations, hasFailed }: DesignReport): boolean => !combinations && !hasFailed;
 
-/** Finds the first alternative that raises the fault count of the answer's easiest run. */
+/**
+ * Finds the first decisive alternative: one under which the easiest finding takes more faults. An alternative that only
+ * removes some of its causes isn't decisive.
+ */
 export const findDecisiveAlternative = (report: DesignReport, answer: DesignAnswer): Alternative | undefined =>
   listAlternativesForRisk(report, getEasiestFindingId(answer)).find(
     ({ gains: [gain] }) =>
       gain && countFindingFaults(gain.after[gain.scope]) > countFindingFaults(gain.before[gain.scope]),
   );
 
-/** Prefers a decisive alternative, so it only falls back to another one for `risk` once the comparison has finished. */
+/**
+ * Returns a decisive alternative. If there's none, returns the first one for `risk`, or `undefined` while the search is
+ * still running.
+ */
 export const findPreferredAlternative = (
   report: DesignReport,
   answer: DesignAnswer,
@@ -51,8 +66,11 @@ export const findPreferredAlternative = (
   (isComparing(report) ? undefined : listAlternativesForRisk(report, risk)[0]);
 
 /**
- * Finds the first alternative that helps with a harm, or a combination that includes it and also helps with a lost
- * zone. Returns `undefined` while a later result could still change the choice.
+ * Picks the alternative to show expanded. If the harm has a finding with a lost zone, the first choice is an
+ * alternative that includes the preferred one's changes and helps with that finding too. Otherwise, it's the preferred
+ * alternative.
+ *
+ * Returns `undefined` if no alternative helps, or while a later result could still change the choice.
  */
 export function findAlternativeToExpand(report: DesignReport, answer: DesignAnswer): Alternative | undefined {
   const preferred =

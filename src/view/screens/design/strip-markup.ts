@@ -8,6 +8,7 @@ function flattenNodes(nodes: readonly MarkupNode[]): string {
     if (node.kind === 'citation') return '';
     if ('children' in node) return flattenNodes(node.children);
     if (node.kind === 'code') return `\`${node.text}\``;
+    // Drop the space before a citation along with the citation.
     return nodes[index + 1]?.kind === 'citation' ? node.text.trimEnd() : node.text;
   });
   return texts.join('');

@@ -8,6 +8,7 @@ import { NodeShape, TextShape } from '#view/ui/drawing/shapes.tsx';
 import styles from './design-screen.module.css';
 import type { LoadedDesign } from './load-design.ts';
 
+/** The servers in one zone. */
 type Zone = readonly BoardNode[];
 
 interface TopologyProps {
@@ -15,7 +16,10 @@ interface TopologyProps {
   readonly settings: SettingValues;
 }
 
-/** Draws the servers that the search starts with. A model without zones shows the drawing from its tile instead. */
+/**
+ * Draws the servers that the search starts with. If they have no zones, or the settings are invalid, shows the drawing
+ * from the model's tile instead.
+ */
 export function Topology({ design: { model, page }, settings }: TopologyProps): VNode {
   const zones = groupServersByZone(model, settings);
   return (
@@ -25,7 +29,7 @@ export function Topology({ design: { model, page }, settings }: TopologyProps): 
   );
 }
 
-/** Draws an alternative's servers, if they differ from the learner's. */
+/** Draws an alternative's servers, if they have zones and differ from the learner's. */
 export function ChangedTopology({
   design: { model },
   settings,
@@ -37,6 +41,7 @@ export function ChangedTopology({
   ) : null;
 }
 
+/** Returns the initial state's servers by zone. Empty if no server has a zone, or if the model rejects the settings. */
 function groupServersByZone(model: LoadedDesign['model'], settings: SettingValues): readonly Zone[] {
   const [search] = model.refusal?.(settings) ? [] : Object.values(model.searches(settings));
   const servers = search?.system.board(search.system.init()).nodes.filter(({ zone }) => zone) ?? [];
@@ -51,8 +56,10 @@ const describeZones = (zones: readonly Zone[]): string =>
 
 function Zones({ zones, title }: { readonly zones: readonly Zone[]; readonly title: string }): VNode {
   const servers = zones.flat();
-  // If the first server is in charge, it's drawn with a line to each of the others.
+  // If the first server is in charge, it gets a line to each of the others. The line to its neighbour is straight, and
+  // the rest arch over the servers in between.
   const followers = servers[0]?.summary.isInCharge ? servers.slice(1) : [];
+  // With more than four servers, drop the role labels and draw the servers closer together.
   const showsRoles = servers.length <= 4;
   const serverWidth = showsRoles ? 88 : 52;
   const getCentreX = (index: number): number => (index + 0.5) * serverWidth;

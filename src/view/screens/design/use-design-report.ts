@@ -13,9 +13,11 @@ import { searchDesign } from '#device/services/design/search-design.ts';
 
 /** The search results for one configuration so far. Each result is `null` until the search has produced it. */
 export interface DesignReport {
+  /** For each question that applies, the runs that cause its harm with the fewest faults. */
   readonly answers: DesignAnswers | null;
   /** The alternatives that are one change away. */
   readonly singles: readonly Alternative[] | null;
+  /** The alternatives for findings that no single change helps with. They arrive last, so they complete the report. */
   readonly combinations: Combinations | null;
   readonly hasFailed: boolean;
 }
@@ -27,8 +29,10 @@ const emptyReport: DesignReport = { answers: null, singles: null, combinations: 
 const reportCache = new Map<string, DesignReport>();
 
 /**
- * Returns the report for `config`, or searches nothing if that's `null`. The report is looked up in the cache on every
- * render, so it never belongs to a previous configuration.
+ * Starts the search for `config`, and returns its results so far. If `config` is `null`, the report stays empty.
+ * `changes` are the rules that produce the alternatives.
+ *
+ * The report is looked up in the cache on every render, so it never belongs to a previous configuration.
  */
 export function useDesignReport(config: DesignConfig | null, changes: readonly ChangeRule[] = []): DesignReport {
   const key = JSON.stringify([config, changes.length]);

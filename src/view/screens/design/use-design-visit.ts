@@ -8,13 +8,16 @@ import { createDesignVisit, DESIGN_VISIT_KEY, resolveLinkedVisit, type DesignVis
 
 interface VisitState {
   readonly visit: DesignVisit;
-  /** Why the link that was opened can't be used. */
+  /** Why the link that was opened can't be used, or `null` if there's no such problem. */
   readonly linkError: string | null;
   /** Whether the URL has been read. A prerendered page can't read it, and no search starts until then. */
   readonly isUrlRead: boolean;
 }
 
-/** Keeps the visit in sync with the URL's fragment and the history entry. */
+/**
+ * Holds the visit (the learner's configuration, view and guess), and keeps it in sync with the URL's fragment and the
+ * history entry.
+ */
 export function useDesignVisit(model: DesignModel): VisitState & { readonly setVisit: (visit: DesignVisit) => void } {
   const { navigation } = useServices();
   const [state, setState] = useState<VisitState>({
@@ -24,10 +27,11 @@ export function useDesignVisit(model: DesignModel): VisitState & { readonly setV
   });
   const syncFromUrl = ({ fragment }: UrlParts): void => {
     const savedVisit = navigation.entryState(DESIGN_VISIT_KEY);
-    // Citations and the "skip to content" link use the fragment too, but for an element rather than a configuration.
-    const anchor = document.getElementById(fragment);
-    anchor?.closest('details')?.setAttribute('open', '');
-    const linkedVisit = anchor || fragment === '' ? null : resolveLinkedVisit(model, fragment, savedVisit);
+    // Citations and the "skip to content" link use the fragment too, but for an element rather than a configuration. In
+    // that case, reveal the element and keep the visit. The effect below then restores the configuration's fragment.
+    const linkedElement = document.getElementById(fragment);
+    linkedElement?.closest('details')?.setAttribute('open', '');
+    const linkedVisit = linkedElement || fragment === '' ? null : resolveLinkedVisit(model, fragment, savedVisit);
     setState(({ visit }) => ({
       visit: linkedVisit?.ok ? linkedVisit.value : (savedVisit ?? visit),
       linkError: linkedVisit?.ok === false ? linkedVisit.error : null,

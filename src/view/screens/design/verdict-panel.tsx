@@ -10,7 +10,7 @@ export interface VerdictPanelProps {
   readonly verdict: VerdictText | null;
   /** The verdict's headline, or why there isn't one. */
   readonly headline: string;
-  /** Names the change that the learner is trying, if any. */
+  /** A line above the headline that names the change that the learner is trying, or '' if there's none. */
   readonly kicker: string;
   /**
    * Names the settings behind bad news, or says why the settings are invalid. `null` while the relevant settings are
@@ -39,6 +39,7 @@ export function VerdictPanel({ verdict, headline, kicker, cause, headingRef }: V
   );
 }
 
+/** A one-paragraph version of the verdict, for the form's footer. */
 export const VerdictSummary = ({ verdict, headline }: Pick<VerdictPanelProps, 'verdict' | 'headline'>): JSX.Element => (
   <p class={styles.summary} data-verdict={verdict?.tone ?? 'none'}>
     {verdict ? formatVerdictSummary(verdict) : headline}
@@ -46,6 +47,7 @@ export const VerdictSummary = ({ verdict, headline }: Pick<VerdictPanelProps, 'v
 );
 
 function Caveats({ conditions, outsideRisk, outsideWarning, unseenLossWarning }: VerdictText): JSX.Element {
+  // The explanation is in the harm's own row if that row shows a caveat, and otherwise in `OutsideRisks`.
   const explanationId =
     outsideRisk && survivesOneServerFault(outsideRisk.answer) ? harmRowId(outsideRisk.answer) : OUTSIDE_RISKS_ID;
   return (
@@ -65,6 +67,7 @@ function Caveats({ conditions, outsideRisk, outsideWarning, unseenLossWarning }:
   );
 }
 
+/** A warning, followed by a link to its explanation. `target` is an element's ID, and `link` is the link's text. */
 const Warning = ({ text, target, link }: Readonly<Record<'text' | 'target' | 'link', string>>): JSX.Element => (
   <>
     {text}{' '}

@@ -1,5 +1,6 @@
 /**
- * Builds the text and colour of the verdict panel. The headline is about data, and good news always comes with its
+ * Builds the text and colour of the verdict panel. The headline is about the worst harm, which is normally a loss of
+ * data. It's bad news if at most one fault causes that harm. Otherwise it's good news, which always comes with its
  * conditions.
  */
 import { assert } from '#base/assert.ts';
@@ -20,27 +21,33 @@ import {
 import { findMatchingAssumption, findOutsideRisk, type OutsideRisk } from './assumptions.ts';
 import { stripMarkupExceptCode } from './strip-markup.ts';
 
-/** Backticks mark code. A field that doesn't apply is empty. */
+/** Backticks mark code. A text field that doesn't apply is ''. */
 export interface VerdictText {
-  /** The harm that the headline is about. */
+  /** The search's answer for the harm that the headline is about. */
   readonly answer: DesignAnswer;
-  /** Red is bad news. Good news is amber if it has a warning, grey if faults were excluded, and otherwise indigo. */
+  /**
+   * Red is bad news. Good news is amber if there's still a reason for caution (see `hasWarning`), grey if faults were
+   * excluded, and otherwise indigo.
+   */
   readonly tone: 'red' | 'amber' | 'indigo' | 'grey';
   readonly headline: string;
   /** The assumptions that good news depends on. */
   readonly conditions: string;
   /** The loss that takes the fewest faults outside the model, if that's fewer than the search found. */
   readonly outsideRisk: OutsideRisk | undefined;
+  /** A sentence about `outsideRisk`. */
   readonly outsideWarning: string;
+  /** Warns of ways to lose data that the model can't simulate. Omitted if bad news already has an `outsideWarning`. */
   readonly unseenLossWarning: string;
   /** Describes an outage that takes at most one fault, and a loss that the headline's faults don't account for. */
   readonly otherHarms: string;
-  /** Says what the search left out. */
+  /** Says what the search left out: the excluded faults and, for good news, the limits of the search. */
   readonly scope: string;
 }
 
 export const UNSEEN_LOSSES_WARNING = 'There are also ways to lose or corrupt data that the model can’t see.';
 
+/** A lost zone counts as one fault here. */
 export const takesAtMostOneFault = (answer: DesignAnswer): boolean =>
   countFindingFaults(getEasiestFinding(answer)) <= 1;
 
@@ -118,7 +125,10 @@ const listOutsideLossRisks = (
     .flatMap((answer) => findOutsideRisk(page, settings, answer) ?? [])
     .toSorted((a, b) => a.faults - b.faults);
 
-/** An older course never says how few faults are enough outside the model, so having no warning isn't good news. */
+/**
+ * Whether the course gives any fault counts for outside the model. An older course doesn't, so for that course, finding
+ * no outside risk isn't good news.
+ */
 const hasOutsideCounts = ({ assumes = {} }: DesignPage): boolean =>
   Object.values(assumes).some((assumptions) => assumptions.some(({ fewestFaults }) => fewestFaults !== undefined));
 
@@ -130,6 +140,7 @@ function findEasyOutage(answers: readonly DesignAnswer[]): DesignAnswer | undefi
   return outages.find(({ question }) => !question.isTradeOff) ?? outages[0];
 }
 
+/** Returns a clause such as "one crash can lose an acknowledged write". The harm must take at most one fault. */
 function formatHarmClause(answer: DesignAnswer): string {
   const { effect } = answer.question;
   const [fault] = listSufficientFaults(answer);
@@ -156,8 +167,12 @@ const describeOutage = (outage: DesignAnswer, isBadNews: boolean): string =>
       (outage.question.isTradeOff && !isBadNews ? ', which is the price of protecting your data' : ''),
   );
 
-function describeConditions(page: DesignPage, { settings }: DesignConfig, losses: readonly DesignAnswer[]): string {
-  const assumptions = losses.flatMap(({ question }) => findMatchingAssumption(page, settings, question.id) ?? []);
+/**
+ * Returns "That holds only as long as …", built from the answers' assumptions. An assumption without an `asLongAs`
+ * clause is appended in full.
+ */
+function describeConditions(page: DesignPage, { settings }: DesignConfig, answers: readonly DesignAnswer[]): string {
+  const assumptions = answers.flatMap(({ question }) => findMatchingAssumption(page, settings, question.id) ?? []);
   const allClauses = [...new Set(assumptions.flatMap(({ asLongAs }) => (asLongAs ? `as long as ${asLongAs}` : [])))];
   // Drop a clause if a longer one starts with it.
   const clauses = allClauses.filter(
@@ -177,6 +192,7 @@ function formatOutsideWarning(risk: OutsideRisk, headlineAnswer: DesignAnswer): 
     return 'Outside the model, your data is at risk even when nothing fails.';
   }
   if (risk.answer === headlineAnswer && takesAtMostOneFault(headlineAnswer)) {
+    // The headline's one fault is a lost zone here, so point out that a smaller fault can be enough.
     return 'Outside the model, one fault can be enough even if no zone is lost.';
   }
   return describeOutsideRisk(risk, headlineAnswer.question);

@@ -16,8 +16,8 @@ interface ActiveFaultListProps {
 /** Lists the faults that currently affect the cluster. Tapping a fault repairs it. */
 export function ActiveFaultList({ model, progress: { setUp, run }, onRepaired }: ActiveFaultListProps) {
   const world = run.history()[model.cursor.value]?.world ?? run.worldBeforeHistory();
-  // During a what-if question, hide message loss and duplication. The question needs the space, it explains its own
-  // answer, and the odd lost message plays no part in that.
+  // During a what-if question, hide message loss and duplication (`networkFaults`). The question needs the space, and
+  // an occasional lost message plays no part in its answer.
   const isWhatIfActive = model.activeWhatIf.value !== null;
   const faults = listActiveFaults(setUp, world, model.getPathToMoment()).filter(
     ({ networkFaults }) => !isWhatIfActive || networkFaults === undefined,

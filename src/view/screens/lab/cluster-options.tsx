@@ -15,10 +15,12 @@ import fieldStyles from './lab-fields.module.css';
 import styles from './lab-screen.module.css';
 import { LabSelect } from './lab-select.tsx';
 
+/** The range of a numeric option that doesn't declare its own. */
 const DEFAULT_OPTION_RANGE = [0, 20] as const;
 
 interface ClusterOptionsProps {
   readonly model: LabModel;
+  /** The current protocol's entry in the catalogue. */
   readonly entry: CatalogEntry;
   /** Called when a run has been put on the board for the learner to watch. */
   readonly onRunShown: () => void;
@@ -28,19 +30,19 @@ interface ClusterOptionsProps {
  * Fields for the cluster's size and the protocol's options, with an assessment of the result. Rejected values stay in
  * their fields, because changing another field may make them valid, as when the learner raises R first and then N.
  */
-export function ClusterOptions({ model, entry, onRunShown }: ClusterOptionsProps) {
+export function ClusterOptions({ model, entry: protocolEntry, onRunShown }: ClusterOptionsProps) {
   const [rejectedValues, setRejectedValues] = useState<Pick<LabSettings, 'size' | 'options'> | null>(null);
   const settings = { ...model.settings.value, ...rejectedValues };
   const applyChange = (patch: Pick<LabSettings, 'size' | 'options'>): void => {
     const nextSettings = { ...settings, ...patch };
-    const isRejected = validateLabSettings(entry, nextSettings) !== null;
+    const isRejected = validateLabSettings(protocolEntry, nextSettings) !== null;
     setRejectedValues(isRejected ? { size: nextSettings.size, options: nextSettings.options } : null);
     if (!isRejected) model.change(nextSettings);
   };
   const setOption = (name: string, value: unknown) => applyChange({ options: { ...settings.options, [name]: value } });
-  const optionValues = resolveProtocolOptions(entry, settings);
-  const assessment = assessLabSettings(entry, settings);
-  const { sizes = [], optionFields = {}, sizeLabel = 'Servers' } = entry;
+  const optionValues = resolveProtocolOptions(protocolEntry, settings);
+  const assessment = assessLabSettings(protocolEntry, settings);
+  const { sizes = [], optionFields = {}, sizeLabel = 'Servers' } = protocolEntry;
   return (
     <>
       <div class={fieldStyles.fields}>
@@ -48,7 +50,7 @@ export function ClusterOptions({ model, entry, onRunShown }: ClusterOptionsProps
           <LabSelect
             label={sizeLabel}
             options={sizes.toSorted((a, b) => a - b).map((size) => [String(size), String(size)])}
-            value={String(resolveClusterSize(entry, settings))}
+            value={String(resolveClusterSize(protocolEntry, settings))}
             onChange={(size) => applyChange({ size: Number(size) })}
           />
         )}
@@ -57,7 +59,7 @@ export function ClusterOptions({ model, entry, onRunShown }: ClusterOptionsProps
           return typeof value === 'number' ? (
             <LabNumberField
               key={name}
-              label={isTime ? formatTimeFieldLabel(label, entry) : label}
+              label={isTime ? formatTimeFieldLabel(label, protocolEntry) : label}
               value={value}
               range={range}
               isInteger

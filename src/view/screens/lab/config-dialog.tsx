@@ -22,7 +22,7 @@ interface LabConfigDialogProps {
   readonly onClose: () => void;
 }
 
-/** All the settings for a run. Changing any of them starts a new run. */
+/** All the settings for a run. A valid change to any of them starts a new run. */
 export function LabConfigDialog({ model, progress, isOpen, onClose }: LabConfigDialogProps) {
   return (
     <Dialog
@@ -98,7 +98,7 @@ function BrokenRuleField({ model, entry }: { readonly model: LabModel; readonly 
   );
 }
 
-/** Resets the settings, because a broken rule is easiest to see in the protocol's example cluster. */
+/** Keeps only the protocol and the seed, because a broken rule is easiest to see in the protocol's example cluster. */
 const getSettingsForRule = ({ protocol, seed }: LabSettings, rule: string): LabSettings =>
   rule === NO_BROKEN_RULE
     ? { ...getDefaultLabSettings(protocol), seed }

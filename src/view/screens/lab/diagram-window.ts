@@ -15,7 +15,7 @@ import type { RunConfig, World } from '#simulation/simulator/world.ts';
 
 type AnyTimedMove = TimedMove<AnyProtocol>;
 
-/** The most moves that the diagram draws at once. */
+/** The window holds at most this many moves that are worth drawing. */
 const MAX_DRAWN_MOVES = 16;
 /** How many moves to search back through for moves that are worth drawing. */
 const MAX_SEARCHED_MOVES = 400;
@@ -28,13 +28,13 @@ export interface DiagramWindow {
   /** The index of the event that shows the window's last move, or `null` if there's no such event. */
   readonly lastMoveEventIndex: number | null;
   /** Converts the index of a diagram event to the index of its move in the run's history. */
-  readonly toHistoryIndex: (event: number) => number;
+  readonly toHistoryIndex: (eventIndex: number) => number;
 }
 
 /**
- * Builds a diagram of the moves that led up to the moment. Routine messages and repeated losses are left out, unless
- * they were narrated or are the last move. The remaining moves are evenly spaced, so the diagram shows their order but
- * not their times.
+ * Builds a diagram of the moves that led up to the moment. Routine and lost messages are left out, unless they were
+ * narrated or are the last move. The remaining moves are evenly spaced, so the diagram shows their order but not their
+ * times.
  */
 export function buildDiagramWindow({ setUp, run: labRun, cursor }: LabMoment): DiagramWindow {
   const config = withBoardLabels(setUp);
@@ -50,15 +50,19 @@ export function buildDiagramWindow({ setUp, run: labRun, cursor }: LabMoment): D
         classifyMessage(setUp, getWorldBefore(index), move.packet) !== 'routine')
     );
   };
+  // Walk back from the cursor until the window has enough drawn moves, or the history or the search limit runs out.
   let firstIndex = cursor + 1;
-  for (let count = 0; firstIndex > 0 && count < MAX_DRAWN_MOVES && cursor - firstIndex < MAX_SEARCHED_MOVES;) {
-    if (isDrawn(--firstIndex)) count++;
+  for (
+    let drawnCount = 0;
+    firstIndex > 0 && drawnCount < MAX_DRAWN_MOVES && cursor - firstIndex < MAX_SEARCHED_MOVES;
+  ) {
+    if (isDrawn(--firstIndex)) drawnCount++;
   }
   const windowMoves = history.slice(firstIndex, cursor + 1);
   const drawnFlags = windowMoves.map((_, index) => isDrawn(firstIndex + index));
-  let rank = 0;
+  let drawnSoFar = 0;
   // A move that isn't drawn goes halfway between the drawn moves on either side of it.
-  const times = drawnFlags.map((isMoveDrawn) => (isMoveDrawn ? ++rank : rank + 0.5) * MOVE_SPACING);
+  const times = drawnFlags.map((isMoveDrawn) => (isMoveDrawn ? ++drawnSoFar : drawnSoFar + 0.5) * MOVE_SPACING);
   const startWorld = getWorldBefore(firstIndex);
   const spacedMoves = windowMoves.map((timedMove, index) => ({ ...timedMove, at: times[index] ?? 0 }));
   const run = traceToRun(config, startWorld, spacedMoves, {
@@ -77,6 +81,7 @@ export function buildDiagramWindow({ setUp, run: labRun, cursor }: LabMoment): D
     lastMoveEventIndex: findLastMoveEventIndex(events, times.at(-1) ?? 0, config, windowMoves.at(-1)?.move),
     toHistoryIndex: (eventIndex) => {
       const endTime = getEventEndTime(events[eventIndex]);
+      // Allow one time unit, because a message's arrow can end that much after its move.
       const index = times.findIndex((time) => time >= endTime - 1);
       return firstIndex + (index < 0 ? times.length - 1 : index);
     },
@@ -116,8 +121,8 @@ function getEventEndTime(event: RunEvent | undefined): number {
 }
 
 /**
- * Finds the event that shows the last move. For a message, that's its arrow, rather than the change that it caused or
- * another message that arrived at the same time.
+ * Finds the event that shows the last move, within one time unit of `endTime`. For a message, that's its arrow, rather
+ * than the change that it caused or another message that arrived at the same time.
  */
 function findLastMoveEventIndex(
   events: readonly RunEvent[],

@@ -9,15 +9,15 @@ import type { LabState } from './lab-state.ts';
 /** A phone can try this many seeds in about ten seconds. */
 const MAX_SEED_ATTEMPTS = 20_000;
 
-/** Finds and shows runs in which a broken rule or an unsafe configuration causes harm. */
+/** Finds and shows harmful runs, in which a broken rule or an unsafe configuration leads to an invariant violation. */
 export function createHarmSearch(state: LabState) {
   const { entries, settings, error, progress, comparison, lookAt, show } = state;
   /** Whether `findHarm` is trying seeds. */
   const isSearching = signal(false);
 
   /**
-   * Incremented whenever the learner asks for the shortest run that goes wrong with the rule broken. The screen then
-   * searches for that run.
+   * Incremented whenever the learner asks for the shortest run that goes wrong with the rule broken. `SafetyCheckPanel`
+   * watches this count, and searches for that run.
    */
   const shortestRunRequestCount = signal(0);
 
@@ -37,6 +37,7 @@ export function createHarmSearch(state: LabState) {
     showFromStart(moves);
   };
 
+  /** Makes the moves, and then rewinds the view to the start, so that the learner can step through them. */
   const showFromStart = (moves: readonly Move<AnyProtocol>[]): void => {
     for (const move of moves) progress.peek()?.run.makeMove(move);
     show();
@@ -44,8 +45,9 @@ export function createHarmSearch(state: LabState) {
   };
 
   /**
-   * Shows the run that breaks a configuration. It uses the learner's own cluster or, if a rule is broken, the
-   * protocol's example cluster.
+   * Shows the run that breaks a configuration, which defaults to the one on the board. If a rule is broken, it starts
+   * the protocol's example cluster and requests a search. If the configuration is unsafe, it plays the assessment's run
+   * with the same cluster size and options.
    */
   const showUnsafeRun = (unsafeConfig: LabConfig | undefined = progress.peek()?.setUp): void => {
     if (unsafeConfig === undefined) return;
@@ -61,18 +63,19 @@ export function createHarmSearch(state: LabState) {
   };
 
   /**
-   * Looks for another harmful run by trying one seed after another. If the learner changes the settings in the
-   * meantime, the search stops silently.
+   * Shows the broken rule's scripted harmful run, if it has one. Otherwise, tries one seed after another, and calls
+   * `yieldToBrowser` whenever `isSliceOver` returns true. If the settings change in the meantime, the search stops
+   * silently.
    */
   const findHarm = async (isSliceOver: () => boolean, yieldToBrowser: () => Promise<void>): Promise<void> => {
     const initialSettings = settings.peek();
     const { broken, protocol } = initialSettings;
-    const entry = entries.find(({ id }) => id === protocol);
-    const script = entry?.harmfulRuns?.[broken ?? ''];
+    const protocolEntry = entries.find(({ id }) => id === protocol);
+    const script = protocolEntry?.harmfulRuns?.[broken ?? ''];
     if (script) return showHarm(script);
-    if (!entry) return;
+    if (!protocolEntry) return;
     isSearching.value = true;
-    const example = entry.example(broken);
+    const example = protocolEntry.example(broken);
     const lastSeed = initialSettings.seed + MAX_SEED_ATTEMPTS;
     let harmfulMoves: readonly Move<AnyProtocol>[] | null = null;
     let { seed } = initialSettings;

@@ -44,7 +44,7 @@ function HistoryContent({ model, progress }: HistoryProps) {
   return (
     <div class={historyStyles.columns}>
       <div class={styles.stack}>
-        <PausedDiagram model={model} progress={progress} />
+        <DiagramWithSlider model={model} progress={progress} />
       </div>
       <div class={styles.stack}>
         <RecentLabEvents model={model} progress={progress} />
@@ -78,11 +78,15 @@ export function RecentLabEvents({ model, progress: { setUp, run } }: HistoryProp
   );
 }
 
-function PausedDiagram({ model, progress: { setUp, run, count } }: HistoryProps) {
+/**
+ * Shows the messages that led up to the moment being viewed, as a diagram and optionally as text, above a slider that
+ * moves through the history.
+ */
+function DiagramWithSlider({ model, progress: { setUp, run, count: moveCount } }: HistoryProps) {
   const [showsText, setShowsText] = useState(false);
   const cursor = model.cursor.value;
   const history = run.history();
-  const diagram = useMemo(() => buildDiagramWindow(getLabMoment({ setUp, run }, cursor)), [run, count, cursor]);
+  const diagram = useMemo(() => buildDiagramWindow(getLabMoment({ setUp, run }, cursor)), [run, moveCount, cursor]);
   const currentEntry = history[cursor];
   if (history.length === 0) return <p class="quiet">Nothing has happened yet.</p>;
   const seekToEvent = (eventIndex: number) => model.seek(diagram.toHistoryIndex(eventIndex));
@@ -127,7 +131,10 @@ function PausedDiagram({ model, progress: { setUp, run, count } }: HistoryProps)
   );
 }
 
-/** Draws the marks above the slider. Tall marks are changes of who's in charge, and dashed marks are faults. */
+/**
+ * Draws the marks above the slider. A mark is tall if a node takes or loses charge (`takesCharge`, `losesCharge`), and
+ * short for a fault or a repair. The CSS makes faults dashed.
+ */
 function SliderMarks({ history }: { readonly history: readonly RunHistoryEntry[] }) {
   return (
     <svg

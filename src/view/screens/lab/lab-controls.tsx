@@ -27,7 +27,7 @@ function describeLastMove(model: LabModel): string {
 
 interface LabControlsProps {
   readonly model: LabModel;
-  /** False if the learner prefers reduced motion, in which case the run can only be stepped through. */
+  /** False if the learner prefers reduced motion, in which case there's no Play button. */
   readonly hasMotion: boolean;
   /** Whether the protocol has any what-if questions. */
   readonly hasQuestions: boolean;
@@ -45,12 +45,13 @@ export function LabControls(props: LabControlsProps): VNode {
   const isOver = run?.hasEnded() === true && model.cursor.value === run.history().length - 1;
   // Hide the player while the learner is guessing, because the primary button and Space would give away the answer.
   const isGuessing = model.activeWhatIf.value?.guess === null && !isPlaying;
+  /** Wraps a command so that it also ends the introduction and announces the result. */
   const withAnnouncement =
-    (command: () => void, getText = getLabNarration) =>
+    (command: () => void, getAnnouncement = getLabNarration) =>
     (): void => {
       model.isIntro.value = false;
       command();
-      announce(getText(model));
+      announce(getAnnouncement(model));
     };
   const goBack = withAnnouncement(model.previousEvent);
   const goForward = withAnnouncement(model.nextEvent);

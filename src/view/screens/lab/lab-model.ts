@@ -22,12 +22,13 @@ import { createLabPlayback } from './playback.ts';
 
 export type LabModel = ReturnType<typeof createLabModel>;
 
+/** A manual move or a repair: the moves to make, and the network faults to end. */
 type LearnerAction = Pick<ActiveFault, 'moves' | 'networkFaults'>;
 
-/** By this time, Raft has a leader and some log entries, so there's something to look at. */
+/** The introduction opens at this virtual time, when Raft has a leader and some log entries to look at. */
 const introSettings: LabSettings = { ...initialLabSettings, time: 900 };
 
-/** If there are no initial settings, the lab opens with its introduction. */
+/** `entries` are the catalogue's protocols. If there are no initial settings, the lab opens with its introduction. */
 export function createLabModel(entries: readonly CatalogEntry[], initialSettings?: LabSettings) {
   const state = createLabState(entries, initialSettings ?? introSettings);
   state.isIntro.value = initialSettings === undefined;
@@ -71,14 +72,20 @@ function chooseProtocol(state: LabState, protocol: string): void {
   });
 }
 
-/** Returns the path that led to the moment being viewed. */
+/**
+ * Returns the path (the scheduled moves and the learner's interventions) that replays the run up to the moment being
+ * viewed.
+ */
 function getPathToMoment({ progress, viewedIndex }: LabState): RunPath {
   const run = progress.peek()?.run;
   const index = viewedIndex.peek();
   return (index === null ? run?.currentPath() : run?.history()[index]?.path) ?? emptyRunPath;
 }
 
-/** Returns the settings for a link to the moment being viewed. */
+/**
+ * Returns the settings for a link to the moment being viewed. During a what-if question, the link opens that question
+ * instead.
+ */
 function getSettingsForMoment(state: LabState): LabSettings {
   const progress = state.progress.peek();
   if (progress === null) return state.settings.peek();
@@ -86,11 +93,15 @@ function getSettingsForMoment(state: LabState): LabSettings {
   if (whatIf) return { protocol: whatIf.protocol, seed: whatIf.seed, ask: whatIf.id };
   const location = getRunLocation(progress, state.viewedIndex.peek());
   const comparison = state.comparison.peek();
+  // If the board shows a comparison's changed run, link to the comparison and to the location in that run.
   if (comparison?.setUp === progress.setUp) return { ...toComparisonSettings(comparison), changed: location };
   return { ...state.settings.peek(), ...location };
 }
 
-/** Makes the learner's moves, or repairs the network, at the moment being viewed. Any later moves are discarded. */
+/**
+ * Makes the learner's moves and ends the given network faults, at the moment being viewed. Any later moves are
+ * discarded.
+ */
 function applyAction(state: LabState, { moves, networkFaults = [] }: LearnerAction): void {
   // Once the learner intervenes, the run has nothing to do with the what-if question any more.
   state.activeWhatIf.value = null;
@@ -99,6 +110,7 @@ function applyAction(state: LabState, { moves, networkFaults = [] }: LearnerActi
   if (progress === null) return;
   // After a new move, the learner's own run is no longer the one that was compared.
   if (state.comparison.peek()?.original.setUp === progress.setUp) state.comparison.value = null;
+  // A run can't be rewound, so to act in the past, replay it up to that moment.
   const run = state.viewedIndex.peek() === null ? progress.run : createLabRun(progress.setUp, getPathToMoment(state));
   for (const move of moves) run.makeMove(move);
   for (const fault of networkFaults) run.repairNetwork(fault);
@@ -109,6 +121,7 @@ function applyAction(state: LabState, { moves, networkFaults = [] }: LearnerActi
 /** Asks a what-if question, which has its own cluster. The run stops at the question's start and waits for a guess. */
 function ask(state: LabState, whatIf: WhatIf): void {
   const { protocol, system, seed, from, faults } = whatIf;
+  // Work out how to restore the learner's own run before `begin` clears it. The introduction isn't their own run.
   const returnSettings = state.isIntro.peek() ? null : (state.ownRunSettings.peek() ?? getSettingsForMoment(state));
   state.begin({ protocol, ...system, seed, told: faults, time: from });
   state.activeWhatIf.value = { whatIf, guess: null, isAnswered: false };
@@ -121,17 +134,17 @@ function watchComparedRun(
   state: LabState,
   comparison: RunComparison,
   side: ComparisonSide,
-  { steps }: TimelineMark,
+  { steps: markSteps }: TimelineMark,
 ): void {
   const { original } = comparison;
   const setUp = side === 'own' ? original.setUp : comparison.setUp;
   // Play the learner's own run to its end and then seek back, so that their later moves aren't lost.
-  const { made: interventions, steps: stepsTaken } = side === 'own' ? original.path : emptyRunPath;
-  let run = createLabRun(setUp, { made: interventions, steps: Math.max(steps, stepsTaken) });
-  const findMarkIndex = (): number => run.history().findLastIndex(({ path }) => path.steps <= steps);
+  const { made: interventions, steps: originalSteps } = side === 'own' ? original.path : emptyRunPath;
+  let run = createLabRun(setUp, { made: interventions, steps: Math.max(markSteps, originalSteps) });
+  const findMarkIndex = (): number => run.history().findLastIndex(({ path }) => path.steps <= markSteps);
   // If the mark is too old to be in the run's history, play the run only as far as the mark.
   if (findMarkIndex() < 0 && run.history().length < run.moveCount()) {
-    run = createLabRun(setUp, { made: interventions.filter(({ after }) => after <= steps), steps });
+    run = createLabRun(setUp, { made: interventions.filter(({ after }) => after <= markSteps), steps: markSteps });
   }
   batch(() => {
     state.isPlaying.value = false;
@@ -147,8 +160,8 @@ function watchComparedRun(
 }
 
 /**
- * Discards the comparison only if the learner's own run is on the board. With any other run, they need the comparison
- * to get back to their own.
+ * Called when the comparison dialog closes. It only discards the comparison if the learner's own run is on the board,
+ * because from any other run, they need the comparison to get back to their own.
  */
 function closeComparison({ comparison, isComparisonLinked, progress }: LabState): void {
   isComparisonLinked.value = false;

@@ -14,7 +14,7 @@ interface LabNumberFieldProps {
 /** A field for a number within a range. A valid value is committed on blur or when Enter is pressed. */
 export function LabNumberField({ label, value, range: [min, max], isInteger = false, onChange }: LabNumberFieldProps) {
   const id = useId();
-  // The typed text. `of` is the value that it was typed over, so the draft is ignored once `value` changes.
+  // The typed text. `of` is the value that it was typed over, so the draft is ignored while `value` is different.
   const [draft, setDraft] = useState<{ readonly of: number; readonly text: string } | null>(null);
   const text = draft?.of === value ? draft.text : formatNumberInput(value);
   const number = parseNumberInput(text) ?? Number.NaN;

@@ -2,7 +2,7 @@ import styles from './lab-fields.module.css';
 
 interface LabSelectProps {
   readonly label: string;
-  readonly options: readonly (readonly [value: string, words: string])[];
+  readonly options: readonly (readonly [value: string, label: string])[];
   readonly value: string;
   readonly onChange: (value: string) => void;
 }

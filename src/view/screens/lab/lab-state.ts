@@ -1,6 +1,8 @@
 /**
- * The lab's state: the settings, the run built from them, the moment being viewed and any active what-if question. The
- * run itself isn't a signal, because it changes on every frame.
+ * The lab's state: the settings, the run built from them, the moment being viewed and any active what-if question
+ * (where the learner guesses what some faults will do, and then watches).
+ *
+ * The run is mutable and changes on every frame, so it isn't a signal. After changing it, call `show`.
  */
 import { batch, signal } from '@preact/signals';
 import type { WhatIf } from '#content/simulations/what-if.ts';
@@ -13,11 +15,11 @@ import type { CatalogEntry } from '#simulation/protocols/kit/catalog-entry.ts';
 
 /** A run and how far it has got, for components that don't render on every frame. */
 export interface RunProgress extends StartedRun {
-  /** The number of moves so far, which changes whenever the run advances. */
+  /** The number of moves that the run had made at the last call to `show`. */
   readonly count: number;
 }
 
-/** The state of a what-if question, from when it's asked until its answer has been shown. */
+/** The state of a what-if question. It stays active after the answer, until the learner intervenes or switches runs. */
 export interface ActiveWhatIf {
   readonly whatIf: WhatIf;
   /** The option that the learner chose, or `null` if they haven't guessed yet. */
@@ -30,12 +32,17 @@ export type LabState = ReturnType<typeof createLabState>;
 
 export function createLabState(entries: readonly CatalogEntry[], initialSettings: LabSettings) {
   const settings = signal(initialSettings);
-  /** A sentence that says why the settings are invalid, or why a link no longer leads to the same moment. */
+  /**
+   * A message for the learner, such as why the settings are invalid or why a link no longer leads to the same moment.
+   */
   const error = signal<string | null>(null);
+  /** The run on the board, or `null` if the settings don't produce a valid cluster. */
   const progress = signal<RunProgress | null>(null);
   const isPlaying = signal(false);
   const activeWhatIf = signal<ActiveWhatIf | null>(null);
-  /** The index of the history entry being viewed, or `null` for the latest moment. */
+  /**
+   * The index of the history entry being viewed: -1 for just before the first entry, and `null` for the latest moment.
+   */
   const viewedIndex = signal<number | null>(null);
   /** The virtual time being drawn. It changes on every frame, so only animated components may read it. */
   const time = signal(0);
@@ -66,7 +73,10 @@ export function createLabState(entries: readonly CatalogEntry[], initialSettings
     });
   };
 
-  /** Moves the view to the history entry at `index`, or to just before the first entry if `index` is -1. */
+  /**
+   * Moves the view to the history entry at `index`, or to just before the first entry if `index` is -1. The last index,
+   * or any higher one, selects the latest moment.
+   */
   const lookAt = (index: number): void => {
     const history = progress.peek()?.run.history() ?? [];
     viewedIndex.value = index >= history.length - 1 ? null : Math.max(-1, index);
@@ -75,7 +85,7 @@ export function createLabState(entries: readonly CatalogEntry[], initialSettings
     show();
   };
 
-  /** Starts a new run with the given settings. */
+  /** Starts a new, paused run with the given settings, and leaves the introduction or any what-if question. */
   const begin = (nextSettings: LabSettings): void => {
     isPlaying.value = false;
     activeWhatIf.value = null;

@@ -17,13 +17,16 @@ interface LabProps {
   readonly onProtocol: (name: string | undefined) => void;
   /** Whether the protocol dialog is open. Its button is in the page's header. */
   readonly isChoosing: boolean;
+  /** Called when the protocol dialog closes, whether or not a protocol was chosen. */
   readonly onChosen: () => void;
 }
 
 /** Loads all the protocols, and then renders the lab. */
 export function Lab({ onProtocol, isChoosing, onChosen }: LabProps) {
   const { content, navigation } = useServices();
-  const [loaded, setLoaded] = useState<{ readonly model: LabModel; readonly whatIfs: readonly WhatIf[] } | null>(null);
+  const [loadedLab, setLoadedLab] = useState<{ readonly model: LabModel; readonly whatIfs: readonly WhatIf[] } | null>(
+    null,
+  );
   const [isUnavailable, setUnavailable] = useState(false);
   const hasMotion = !useMediaQuery('(prefers-reduced-motion: reduce)');
   useEffect(() => {
@@ -38,28 +41,30 @@ export function Lab({ onProtocol, isChoosing, onChosen }: LabProps) {
       if (linkedWhatIf) model.ask(linkedWhatIf);
       // Only the introduction plays automatically. Someone who follows a link wants to see the moment that it leads to.
       if (linkedSettings === undefined && hasMotion) model.play();
-      setLoaded({ model, whatIfs });
+      setLoadedLab({ model, whatIfs });
     };
     load().catch(() => setUnavailable(true));
   }, []);
-  useSettingsInUrl(loaded?.model);
-  useSaveRunOnLeave(loaded?.model);
-  const protocolName = loaded ? formatProtocolName(loaded.model) : undefined;
+  useSettingsInUrl(loadedLab?.model);
+  useSaveRunOnLeave(loadedLab?.model);
+  const protocolName = loadedLab ? formatProtocolName(loadedLab.model) : undefined;
   useEffect(() => onProtocol(protocolName), [protocolName]);
   if (isUnavailable) {
     return <p>The protocols haven’t been downloaded to this device yet. Connect to the internet and reload.</p>;
   }
   return (
-    loaded && (
+    loadedLab && (
       <>
-        <LabWorkspace {...loaded} hasMotion={hasMotion} />
-        {isChoosing && <ProtocolDialog model={loaded.model} onClose={onChosen} />}
+        <LabWorkspace {...loadedLab} hasMotion={hasMotion} />
+        {isChoosing && <ProtocolDialog model={loadedLab.model} onClose={onChosen} />}
       </>
     )
   );
 }
 
-/** Includes the options that the learner has enabled, as in "Raft + Pre-Vote", because the board doesn't show them. */
+/**
+ * Returns the protocol's name with its enabled switches, as in "Raft + Pre-Vote", because the board doesn't show those.
+ */
 function formatProtocolName({ entries, settings }: LabModel): string {
   const { protocol, options } = settings.value;
   const entry = entries.find(({ id }) => id === protocol);

@@ -4,16 +4,20 @@ import { announce } from '#view/ui/layout/live-region.tsx';
 import type { LabModel } from './lab-model.ts';
 import styles from './lab-screen.module.css';
 
-/** Returns the text of the last event up to the moment being viewed, including its cause, or a fallback message. */
+/**
+ * Returns the text of the last event up to the moment being viewed, including its cause. Returns a general message
+ * instead if there's no such event, or if the learner asked for the next event and none happened (`isQuiet`).
+ */
 export function getLabNarration(model: LabModel): string {
   const moment = model.moment();
   if (moment === null) return '';
   const { setUp, run, cursor } = moment;
   const lastEventText = run.history().findLast(({ event }, index) => event !== null && index <= cursor)?.event?.text;
+  // If old moves have been dropped from the history, it may have no events even though the run has had some.
   const isAtStart = lastEventText === undefined && run.history().length === run.moveCount();
-  const about = setUp.guide.about ?? 'Nothing has happened yet.';
+  const introText = setUp.guide.about ?? 'Nothing has happened yet.';
   if (!model.isQuiet.peek()) {
-    return lastEventText ?? (isAtStart ? about : 'There have only been routine messages recently.');
+    return lastEventText ?? (isAtStart ? introText : 'There have only been routine messages recently.');
   }
   return run.hasEnded()
     ? 'The run is over, because there are no events left.'
@@ -22,13 +26,13 @@ export function getLabNarration(model: LabModel): string {
 
 /** Whether the view is at the moment at which the what-if question was answered. */
 export function isAtWhatIfAnswer(model: LabModel): boolean {
-  const asked = model.activeWhatIf.peek();
-  return asked?.isAnswered === true && model.moment()?.at === asked.whatIf.until;
+  const activeWhatIf = model.activeWhatIf.peek();
+  return activeWhatIf?.isAnswered === true && model.moment()?.at === activeWhatIf.whatIf.until;
 }
 
 /**
- * Shows the latest event. During playback, each event is announced to screen readers, and the run waits for as long as
- * the event takes to read.
+ * Shows the latest event. During playback, each event is also announced to screen readers, and `playback.ts` waits for
+ * as long as the event takes to read.
  */
 export function LabNarration({
   model,
@@ -39,11 +43,14 @@ export function LabNarration({
   readonly narrationRef: Ref<HTMLParagraphElement>;
 }) {
   const isQuiet = model.isQuiet.value;
+  // Reading `progress.value` subscribes this component to the run, which `getLabNarration` doesn't do.
   const text = model.progress.value && getLabNarration(model);
-  const asked = model.activeWhatIf.value;
-  // Hide the narration for a what-if question and its answer, which need the space and say more than the last event.
+  const activeWhatIf = model.activeWhatIf.value;
+  // Hide the narration at the start of an unguessed what-if question and at its answer. Both need the space, and say
+  // more than the last event.
   const isHidden =
-    asked !== null && (asked.guess === null ? model.moment()?.at === asked.whatIf.from : isAtWhatIfAnswer(model));
+    activeWhatIf !== null &&
+    (activeWhatIf.guess === null ? model.moment()?.at === activeWhatIf.whatIf.from : isAtWhatIfAnswer(model));
   useEffect(() => {
     if (text && model.isPlaying.peek()) announce(text);
   }, [text]);
@@ -68,6 +75,7 @@ export function LabNarration({
 function useViolationAnnouncement(model: LabModel): void {
   const run = model.progress.value?.run;
   const violation = run?.violation();
+  // `violation.step` counts moves from the start of the run, so add those that were dropped from the history.
   const isReached =
     run && violation && run.moveCount() - run.history().length + model.cursor.value + 1 >= violation.step;
   useEffect(() => {

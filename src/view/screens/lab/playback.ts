@@ -7,11 +7,15 @@ import type { LabState } from './lab-state.ts';
 const REDRAW_INTERVAL_MS = 150;
 /** Caps the time played in one frame, so that a tab that was asleep doesn't catch up. */
 const MAX_FRAME_MS = 50;
-/** After this many moves in a row without an event, the cluster counts as settled. */
+/** The search for the next event gives up after this many moves, because the cluster has probably settled. */
 const MAX_QUIET_MOVES = 400;
+/** The speed multipliers, in the order in which the button cycles through them. The first is the default. */
 const SPEEDS = [1, 3, 0.5] as const;
 
-/** Creates the playback actions: play, pause, step, seek, change speed, and go to the next or previous event. */
+/**
+ * Creates the playback actions: play, pause, step, seek, change speed, and go to the next or previous event. An event
+ * is a move that's significant enough to be narrated.
+ */
 export function createLabPlayback(state: LabState) {
   const { progress, isPlaying, viewedIndex, lookAt, show } = state;
   const speed = signal<number>(SPEEDS[0]);
@@ -40,6 +44,9 @@ export function createLabPlayback(state: LabState) {
     changeSpeed: (): void => {
       speed.value = SPEEDS[(SPEEDS.findIndex((candidate) => candidate === speed.peek()) + 1) % SPEEDS.length] ?? 1;
     },
+    /**
+     * Goes forward by one move, and pauses. While a what-if answer is being played, it goes no further than the answer.
+     */
     step: (): void => {
       const index = viewedIndex.peek();
       if (index !== null) return seek(index + 1);
@@ -54,6 +61,7 @@ export function createLabPlayback(state: LabState) {
       isPlaying.value = false;
       goToNextEvent(state);
     },
+    /** Goes back to the previous event, or to the start of the history if there's none. */
     previousEvent: (): void => {
       const moment = state.moment();
       if (moment) {
@@ -65,6 +73,10 @@ export function createLabPlayback(state: LabState) {
   };
 }
 
+/**
+ * Goes to the next event in the history or, if there's none, advances the run to a new one. Sets `isQuiet` if it
+ * reaches neither an event nor a what-if question's answer.
+ */
 function goToNextEvent(state: LabState): void {
   const moment = state.moment();
   if (moment === null) return;
@@ -74,13 +86,14 @@ function goToNextEvent(state: LabState): void {
   const moveLimit = run.moveCount() + MAX_QUIET_MOVES;
   const hasFoundEvent = run.advanceToEvent(getAnswerTime(state), () => run.moveCount() < moveLimit);
   const isAnswered = revealAnswerIfReached(state);
+  // An index past the end selects the latest moment.
   state.lookAt(Infinity);
   state.isQuiet.value = !hasFoundEvent && !isAnswered;
 }
 
 /**
- * Creates the `frame` function that advances the run on each animation frame. Its `isOverBudget` callback says whether
- * the frame has used up its time.
+ * Creates the `frame` function, which advances the run on each animation frame and holds it at each event for long
+ * enough to read. `frame`'s `isOverBudget` argument says whether the frame has used up its time.
  */
 function createFramePlayer(state: LabState, getSpeed: () => number) {
   let msSinceRedraw = 0;
@@ -100,8 +113,8 @@ function createFramePlayer(state: LabState, getSpeed: () => number) {
     holdMs -= playedMs;
     msSinceRedraw += elapsedMs;
     const until = moment.at + playedMs * computePlaybackRate(moment, holdMs > 0);
-    const play = state.viewedIndex.peek() === null ? playLive : replayHistory;
-    const hasReachedEvent = play(state, moment, { until, isHeld: holdMs > 0, isOverBudget });
+    const playFrame = state.viewedIndex.peek() === null ? playLive : replayHistory;
+    const hasReachedEvent = playFrame(state, moment, { until, isHeld: holdMs > 0, isOverBudget });
     lastSeenMove = getLastMove();
     if (hasReachedEvent) holdMs = estimateEventReadingMs(getLastMove()?.event);
     if (!hasReachedEvent && state.isPlaying.peek() && msSinceRedraw < REDRAW_INTERVAL_MS) return;
@@ -119,12 +132,15 @@ function createFramePlayer(state: LabState, getSpeed: () => number) {
 interface FrameLimits {
   /** The virtual time to play up to. */
   readonly until: number;
-  /** Whether an event is being read. Messages may keep creeping forward meanwhile, but no move is made. */
+  /** Whether playback is waiting for an event to be read. Virtual time may still creep forward, but no move is made. */
   readonly isHeld: boolean;
   readonly isOverBudget: () => boolean;
 }
 
-/** Makes new moves, going no further than the answer to a what-if question. Returns whether it reached an event. */
+/**
+ * Makes new moves, and returns whether it reached an event. If a what-if answer is being played, playback stops at the
+ * answer. Otherwise, it stops at the end of the run or at the first violation.
+ */
 function playLive(state: LabState, { run }: LabMoment, { until, isHeld, isOverBudget }: FrameLimits): boolean {
   const endTime = Math.min(until, getAnswerTime(state));
   if (isHeld && run.isDue(endTime)) return false;
@@ -139,13 +155,13 @@ function playLive(state: LabState, { run }: LabMoment, { until, isHeld, isOverBu
   return hasReachedEvent;
 }
 
-/** Plays moves that are already in the history. Returns whether it reached an event. */
+/** Plays the next move in the history once it's due. Returns whether it reached an event. */
 function replayHistory(state: LabState, { run, cursor }: LabMoment, { until, isHeld }: FrameLimits): boolean {
   const nextEntry = run.history()[cursor + 1];
   if (nextEntry && nextEntry.at > until) state.time.value = until;
   if (nextEntry === undefined || nextEntry.at > until || isHeld) return false;
   state.lookAt(cursor + 1);
-  // If the run ends in a violation, stop there, because that's what it was meant to show.
+  // If the run has a violation, stop at the end of the history, because the run was meant to show that violation.
   if (state.viewedIndex.peek() === null && run.violation() !== null) state.isPlaying.value = false;
   return nextEntry.event !== null;
 }
@@ -156,7 +172,10 @@ function getAnswerTime({ activeWhatIf }: LabState): number {
   return question === null || question.guess === null || question.isAnswered ? Infinity : question.whatIf.until;
 }
 
-/** Marks the what-if question as answered if the run has got far enough, and returns whether it did. */
+/**
+ * Marks the what-if question as answered once the run has reached the answer's time and made every move that's due
+ * then. Returns whether this call did so.
+ */
 function revealAnswerIfReached(state: LabState): boolean {
   const question = state.activeWhatIf.peek();
   const run = state.progress.peek()?.run;

@@ -14,6 +14,7 @@ export function ProtocolDialog({ model, onClose }: ProtocolDialogProps): VNode {
   useLayoutEffect(model.pause, []);
   const currentProtocol = model.settings.value.protocol;
   const choose = (protocol: string): void => {
+    // Choosing the current protocol again only resets it if there's no run, because its settings were invalid.
     if (protocol !== currentProtocol || model.progress.peek() === null) model.chooseProtocol(protocol);
     onClose();
   };

@@ -21,26 +21,29 @@ interface SafetyCheckPanelProps {
 }
 
 /**
- * Reports the run's violation, if it has one. If a rule is broken or the configuration is unsafe, it also offers a run
- * in which that causes harm.
+ * Reports the run's invariant violation once the view has reached it. If a rule is broken or the configuration is
+ * unsafe, it also says so and offers a run in which that causes harm.
  */
 export function SafetyCheckPanel({ model, progress: { setUp, run } }: SafetyCheckPanelProps) {
   const messageRef = useRef<HTMLParagraphElement>(null);
   /** A button disappears once it has put a run on the board, so move the focus to the message about that run. */
   const focusMessage = () => void setTimeout(() => moveFocus(messageRef.current));
   const violation = run.violation();
-  const brokenRule = setUp.entry.brokenRules[setUp.settings.broken ?? ''];
-  /** The index in the run's history of the move that caused the violation. */
+  const brokenRuleDescription = setUp.entry.brokenRules[setUp.settings.broken ?? ''];
+  /**
+   * The index in the run's history of the move that caused the violation. Negative if that move isn't in the history,
+   * or if there's no violation.
+   */
   const violationIndex = violation ? run.history().length - 1 - (run.moveCount() - violation.step) : -1;
   const isViolationReached = violation !== null && model.cursor.value >= violationIndex;
   const isPastViolation = isViolationReached && violationIndex >= 0 && model.cursor.value > violationIndex;
   const isAwaitingSearch = useShortestRun(model, { setUp, run });
   // During a what-if question, this panel would give away the answer, and then repeat it and cover a phone's board.
-  const asked = model.activeWhatIf.value;
-  const isInQuestion = asked !== null && (!asked.isAnswered || run.now() <= asked.whatIf.until);
+  const activeWhatIf = model.activeWhatIf.value;
+  const isInQuestion = activeWhatIf !== null && (!activeWhatIf.isAnswered || run.now() <= activeWhatIf.whatIf.until);
   const { assessment } = setUp;
-  const warning = assessment?.kind === 'sound' || asked !== null ? null : assessment;
-  if (isInQuestion || (!isViolationReached && brokenRule === undefined && warning === null)) return null;
+  const warning = assessment?.kind === 'sound' || activeWhatIf !== null ? null : assessment;
+  if (isInQuestion || (!isViolationReached && brokenRuleDescription === undefined && warning === null)) return null;
   return (
     <section class={styles.verdict} data-tone={isViolationReached ? 'bad' : 'plain'} aria-label="Safety check">
       {isViolationReached ? (
@@ -57,7 +60,9 @@ export function SafetyCheckPanel({ model, progress: { setUp, run } }: SafetyChec
         </>
       ) : (
         <p ref={messageRef} tabIndex={-1}>
-          {warning ? `${warning.kind === 'unsafe' ? 'Unsafe: ' : ''}${warning.text}` : `Broken rule: ${brokenRule}`}
+          {warning
+            ? `${warning.kind === 'unsafe' ? 'Unsafe: ' : ''}${warning.text}`
+            : `Broken rule: ${brokenRuleDescription}`}
           {violation
             ? ' Step through the run to see what goes wrong.'
             : !warning && describeNoHarmYet(isAwaitingSearch)}
@@ -75,7 +80,7 @@ export function SafetyCheckPanel({ model, progress: { setUp, run } }: SafetyChec
           </Button>
         )}
         {/* While the learner is watching a harmful run, the board needs the space. */}
-        {brokenRule !== undefined && !model.isPlaying.value && (isViolationReached || !violation) && (
+        {brokenRuleDescription !== undefined && !model.isPlaying.value && (isViolationReached || !violation) && (
           <Button
             variant="quiet"
             isDisabled={model.isSearching.value}
@@ -99,21 +104,22 @@ const describeNoHarmYet = (isAwaitingSearch: boolean): string =>
   isAwaitingSearch ? ' Looking for the run that breaks it.' : ' It hasn’t done any harm so far.';
 
 /**
- * When a rule is broken, shows the shortest run that goes wrong, because that's the best way to understand the rule.
- * Does nothing if the board shows one of two compared runs. Returns whether the board is waiting for the search.
+ * When a rule is broken, shows the shortest run that goes wrong (or the rule's scripted run), because that's the best
+ * way to understand the rule. Does nothing if the run has already started, belongs to a what-if question, or is one of
+ * two compared runs. Returns whether the board is waiting for the search.
  */
 function useShortestRun(model: LabModel, { setUp, run }: StartedRun): boolean {
   const { searches } = useServices();
-  const { protocol, broken } = setUp.settings;
+  const { protocol, broken: brokenRuleId } = setUp.settings;
   const [isSearching, setSearching] = useState(false);
   useEffect(() => {
-    if (broken === undefined || run.moveCount() > 0 || model.activeWhatIf.value !== null) return;
+    if (brokenRuleId === undefined || run.moveCount() > 0 || model.activeWhatIf.value !== null) return;
     const comparison = model.comparison.peek();
     if (comparison?.setUp === setUp || comparison?.original.setUp === setUp) return;
-    const script = setUp.entry.harmfulRuns?.[broken];
+    const script = setUp.entry.harmfulRuns?.[brokenRuleId];
     if (script) return model.showHarm(script);
     const controller = new AbortController();
-    const request = { protocol, broken, limit: MAX_SEARCH_WORLDS };
+    const request = { protocol, broken: brokenRuleId, limit: MAX_SEARCH_WORLDS };
     setSearching(true);
     void searches.run(request, { signal: controller.signal, onProgress: () => undefined }).then((outcome) => {
       if (!controller.signal.aborted) setSearching(false);
@@ -125,7 +131,7 @@ function useShortestRun(model: LabModel, { setUp, run }: StartedRun): boolean {
       controller.abort();
       setSearching(false);
     };
-  }, [protocol, broken, model.shortestRunRequestCount.value]);
+  }, [protocol, brokenRuleId, model.shortestRunRequestCount.value]);
   return isSearching && run.moveCount() === 0;
 }
 
@@ -147,7 +153,7 @@ const NAME_COLUMN_WIDTH_PX = 62;
 
 /**
  * Draws each operation as a bar, as the linearisability checker sees it. The numbers give the operations' order, and
- * the operation that doesn't fit in that order is highlighted.
+ * the operation that doesn't fit in that order is highlighted. At most the last 24 operations are drawn.
  */
 function ClientHistoryDiagram({
   violation,
@@ -156,9 +162,9 @@ function ClientHistoryDiagram({
   readonly violation: HistoryViolation;
   readonly names: readonly string[];
 }) {
-  const { operations, order, cannotPlace } = violation;
+  const { operations, order, cannotPlace: misplacedOperation } = violation;
   // Operations that started after the highlighted one returned can't have played any part in the violation.
-  const cutoff = cannotPlace.returnedAt ?? Infinity;
+  const cutoff = misplacedOperation.returnedAt ?? Infinity;
   const visibleOperations = operations.filter(({ invokedAt }) => invokedAt < cutoff).slice(-24);
   // The checker's times are ranks: positions in the sequence of all invocations and responses.
   const firstRank = Math.min(...visibleOperations.map(({ invokedAt }) => invokedAt));
@@ -186,7 +192,7 @@ function ClientHistoryDiagram({
           const y = processes.indexOf(operation.process) * ROW_HEIGHT_PX + 22;
           const position = order.get(operation);
           return (
-            <g key={index} class={operation === cannotPlace ? styles.misplaced : undefined}>
+            <g key={index} class={operation === misplacedOperation ? styles.misplaced : undefined}>
               <line
                 x1={rankToX(operation.invokedAt)}
                 x2={rankToX(operation.returnedAt ?? lastRank + 1)}

@@ -11,11 +11,14 @@ import styles from '../lab-screen.module.css';
 interface LabChangePickerProps {
   readonly original: OriginalRun;
   readonly changes: readonly LabChange[];
-  /** Whether the board is showing a run other than the learner's own. */
+  /** Whether the board is showing a run other than the learner's own, such as a comparison's changed run. */
   readonly isOtherOnBoard: boolean;
   readonly onChoose: (change: LabChange) => void;
 }
 
+/**
+ * Lists the possible changes by group. Switches (on/off changes) come first or, if there are none, numeric changes do.
+ */
 export function LabChangePicker({ original, changes, isOtherOnBoard, onChoose }: LabChangePickerProps) {
   const id = useId();
   const introRef = useFocus<HTMLParagraphElement>();

@@ -18,6 +18,7 @@ import { ComparisonPanel } from './comparison-panel.tsx';
 
 interface CompareDialogProps {
   readonly model: LabModel;
+  /** The run that's on the board. */
   readonly started: StartedRun;
   readonly onClose: () => void;
 }
@@ -32,6 +33,7 @@ interface PendingChange {
 /** Lets the learner pick one change and see how their run turns out with it. */
 export function CompareDialog({ model, started, onClose }: CompareDialogProps) {
   const currentComparison = model.comparison.peek();
+  // If the board shows some other run, changes still apply to the learner's own run, which the comparison holds.
   const isOtherOnBoard = currentComparison !== null && currentComparison.original.setUp !== started.setUp;
   const original = useMemo(
     () => (isOtherOnBoard ? currentComparison.original : captureOriginalRun(started)),
@@ -41,7 +43,11 @@ export function CompareDialog({ model, started, onClose }: CompareDialogProps) {
   const [displayedComparison, setDisplayedComparison] = useState<RunComparison | null>(currentComparison);
   const [pendingChange, setPendingChange] = useState<PendingChange | null>(null);
 
-  const choose = (change: LabChange, joins: readonly number[]): void => {
+  /**
+   * Runs the comparison, unless the learner first has to choose a side for a new server. If the run has no partition,
+   * all nodes are on one side, so new servers join node 0.
+   */
+  const chooseChange = (change: LabChange, joins: readonly number[]): void => {
     const isComplete = joins.length === change.added.length;
     if (!isComplete && groupNodesByPartition(original).length > 1) return setPendingChange({ change, joins });
     setPendingChange(null);
@@ -51,7 +57,7 @@ export function CompareDialog({ model, started, onClose }: CompareDialogProps) {
     model.closeComparison();
     onClose();
   };
-  const watch = (comparison: RunComparison, side: ComparisonSide, mark: TimelineMark): void => {
+  const watchRun = (comparison: RunComparison, side: ComparisonSide, mark: TimelineMark): void => {
     model.watchComparedRun(comparison, side, mark);
     onClose();
     announce(
@@ -75,7 +81,7 @@ export function CompareDialog({ model, started, onClose }: CompareDialogProps) {
         {anotherChangeButton}
         <Button
           variant="go"
-          onClick={() => watch(displayedComparison, side, mark ?? getFirstFaultMark(displayedComparison[side]))}
+          onClick={() => watchRun(displayedComparison, side, mark ?? getFirstFaultMark(displayedComparison[side]))}
         >
           {mark ? 'See that moment' : 'Watch it'}
         </Button>
@@ -85,7 +91,7 @@ export function CompareDialog({ model, started, onClose }: CompareDialogProps) {
       <Dialog title={DIALOG_TITLE} isOpen onClose={close} actions={actions}>
         <ComparisonPanel
           comparison={displayedComparison}
-          onOpen={(...sideAndMark) => watch(displayedComparison, ...sideAndMark)}
+          onOpen={(...sideAndMark) => watchRun(displayedComparison, ...sideAndMark)}
           onBreakingRun={(unsafeConfig) => showBreakingRun(displayedComparison, unsafeConfig)}
         />
       </Dialog>
@@ -97,10 +103,10 @@ export function CompareDialog({ model, started, onClose }: CompareDialogProps) {
         <PartitionSidePicker
           original={original}
           newNodeName={pendingChange.change.added[pendingChange.joins.length] ?? ''}
-          onChoose={(node) => choose(pendingChange.change, [...pendingChange.joins, node])}
+          onChoose={(node) => chooseChange(pendingChange.change, [...pendingChange.joins, node])}
         />
       ) : (
-        <LabChangePicker {...{ original, changes, isOtherOnBoard }} onChoose={(change) => choose(change, [])} />
+        <LabChangePicker {...{ original, changes, isOtherOnBoard }} onChoose={(change) => chooseChange(change, [])} />
       )}
     </Dialog>
   );

@@ -27,13 +27,13 @@ interface ComparisonPanelProps {
   readonly comparison: RunComparison;
   /** Called to show one of the two runs on the board, at the given moment. */
   readonly onOpen: (side: ComparisonSide, mark: TimelineMark) => void;
-  /** Called to show the run that breaks an unsafe configuration. */
-  readonly onBreakingRun: (unsafe: LabConfig) => void;
+  /** Called with an unsafe configuration, to show a run in which it violates an invariant. */
+  readonly onBreakingRun: (unsafeConfig: LabConfig) => void;
 }
 
 /** Shows a comparison: any warning about the change, the result, both timelines (drawn and as text) and the totals. */
 export function ComparisonPanel({ comparison, onOpen, onBreakingRun }: ComparisonPanelProps) {
-  const { sentence, cause, mark, side } = summariseComparison(comparison);
+  const { sentence, cause, mark: keyMoment, side: keyMomentSide } = summariseComparison(comparison);
   const entries = useMemo(
     () => ({ own: listTimelineEntries(comparison, 'own'), changed: listTimelineEntries(comparison, 'changed') }),
     [comparison],
@@ -44,7 +44,10 @@ export function ComparisonPanel({ comparison, onOpen, onBreakingRun }: Compariso
   return (
     <>
       <Headline {...{ comparison, sentence, onBreakingRun }} />
-      <ComparisonTimelines {...{ comparison, entries, onOpen }} highlight={mark && { side, at: mark.at }} />
+      <ComparisonTimelines
+        {...{ comparison, entries, onOpen }}
+        highlight={keyMoment && { side: keyMomentSide, at: keyMoment.at }}
+      />
       {explanations.length > 0 && <p class={comparisonStyles.told}>{explanations.join(' ')}</p>}
       <Totals comparison={comparison} />
       <Disclosure summary="The timelines, as text">
@@ -73,7 +76,7 @@ export function ComparisonPanel({ comparison, onOpen, onBreakingRun }: Compariso
 
 type HeadlineProps = Omit<ComparisonPanelProps, 'onOpen'> & { readonly sentence: string };
 
-/** A single run only shows what happened once, so a warning that applies to all runs comes before the result. */
+/** Shows the change and its result. Any warning comes first, because it holds for every run, not just this one. */
 function Headline({ comparison, sentence, onBreakingRun }: HeadlineProps) {
   const headlineRef = useFocus<HTMLParagraphElement>(comparison);
   const changeName = <b>{comparison.change.name.replace(/\.$/, '')}. </b>;
@@ -86,7 +89,8 @@ function Headline({ comparison, sentence, onBreakingRun }: HeadlineProps) {
       </p>
     );
   }
-  const { label, text, tone, unsafe } = warning;
+  // The unsafe configuration is either the changed run's (`comparison.setUp`) or the learner's own.
+  const { label, text, tone, unsafe: unsafeConfig } = warning;
   return (
     <>
       <div class={styles.verdict} data-tone={tone}>
@@ -95,9 +99,9 @@ function Headline({ comparison, sentence, onBreakingRun }: HeadlineProps) {
           <strong>{label}: </strong>
           {text}
         </p>
-        {unsafe && (
-          <Button onClick={() => onBreakingRun(unsafe)}>
-            {unsafe === comparison.setUp ? 'Show the run that breaks it' : 'Show the run that breaks yours'}
+        {unsafeConfig && (
+          <Button onClick={() => onBreakingRun(unsafeConfig)}>
+            {unsafeConfig === comparison.setUp ? 'Show the run that breaks it' : 'Show the run that breaks yours'}
           </Button>
         )}
       </div>

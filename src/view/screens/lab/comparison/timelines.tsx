@@ -1,6 +1,6 @@
 /**
- * Draws the two runs on one time axis. The drawing needs sight and a pointer, so `ComparisonPanel` also lists the same
- * entries as buttons.
+ * Draws a comparison's two runs on one time axis, as lanes of coloured bars. Using the drawing takes sight and a
+ * pointer, so `ComparisonPanel` also lists the same entries as buttons.
  */
 import type { VNode } from 'preact';
 import type { RunComparison } from '#simulation/lab/comparison/compare.ts';
@@ -25,14 +25,16 @@ import styles from './comparison.module.css';
 
 interface ComparisonTimelinesProps {
   readonly comparison: RunComparison;
+  /** The moments of each run that the learner can jump to. */
   readonly entries: Readonly<Record<ComparisonSide, readonly LabTimelineEntry[]>>;
   /** The moment that the sentence above the timelines is about. */
   readonly highlight: { readonly side: ComparisonSide; readonly at: number } | null;
+  /** Called to show one of the two runs on the board, at the given moment. */
   readonly onOpen: (side: ComparisonSide, mark: TimelineMark) => void;
 }
 
-/** Converts a time to its position on the axis, from 0 to 1. */
-type TimeScale = (at: number) => number;
+/** Converts a time to its position on the axis, from 0 to 1. Times outside the axis are clamped. */
+type TimeScale = (time: number) => number;
 
 const toPercent = (fraction: number): string => `${fraction * 100}%`;
 /** Fault numbers would overlap if they were closer together than this fraction of the axis. */
@@ -53,6 +55,7 @@ export function ComparisonTimelines({ comparison, entries, highlight, onOpen }: 
     ),
   ];
   const faultGroups = groupNearbyFaults(own.faults, scale);
+  // Only mark the requests' outcomes if a client with a lane has a failed request.
   const showsOutcomes = [...own.requests, ...changed.requests].some(
     ({ hasFailed, client }) => hasFailed && lanes.some(({ name }) => name === client),
   );
@@ -122,12 +125,12 @@ export function ComparisonTimelines({ comparison, entries, highlight, onOpen }: 
 interface LanesProps {
   readonly timeline: LabTimeline;
   readonly scale: TimeScale;
-  /** Every value that a node holds in either run, so that equal values get the same colour. */
+  /** The labels of both runs' `held` segments, such as stored values. A label's index here decides its colour. */
   readonly heldValues: readonly string[];
   readonly showsOutcomes: boolean;
   readonly highlightTime: number | null;
   /** Called with the tap's position on the axis, from 0 to 1. */
-  readonly onTap: (share: number) => void;
+  readonly onTap: (position: number) => void;
 }
 
 function Lanes({
@@ -139,7 +142,8 @@ function Lanes({
   onTap,
 }: LanesProps) {
   const styleAtTime = (time: number) => ({ left: toPercent(scale(time)) });
-  // If a lane already names the lock's holder, crowns would only repeat that.
+  // Only draw crowns if there's a `good` segment, in which a Raft cluster can commit. A lock's lane already names its
+  // holder, so crowns would only repeat that.
   const elections = lanes.some(({ stretches }) => stretches.some(({ tone }) => tone === 'good')) ? takeovers : [];
   const handleTap = ({ clientX, currentTarget }: MouseEvent): void => {
     const { left, width } = (currentTarget as HTMLElement).getBoundingClientRect();
@@ -193,6 +197,7 @@ const Outcomes = ({ requests, scale }: Pick<LabTimeline, 'requests'> & Pick<Lane
 interface BarProps {
   readonly segment: LaneSegment;
   readonly heldValues: readonly string[];
+  /** The bar's start and end on the axis, from 0 to 1. */
   readonly from: number;
   readonly until: number;
 }
@@ -204,6 +209,7 @@ function Bar({ segment: { label, tone }, heldValues, from, until }: BarProps) {
     <span
       class={styles.bar}
       data-tone={tone}
+      // The offset of 3 starts the cycle of colours at indigo.
       data-hue={tone === 'held' ? getTermHue(3 + heldValues.indexOf(label)) : undefined}
       style={{ left: toPercent(from), width: toPercent(until - from) }}
     >

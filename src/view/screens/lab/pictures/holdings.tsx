@@ -4,7 +4,9 @@ import type { FactColumn, NodeSummary } from '#simulation/simulator/node-summary
 import { getTermHue } from '#content/figures/term-hues.ts';
 import styles from './pictures.module.css';
 
-/** Only this many of a row's newest cells are shown, with the newest last. */
+/**
+ * A node's row is a list of cells, such as its log. Only this many of the newest cells are shown, with the newest last.
+ */
 const MAX_CELLS = 7;
 const MAX_CELLS_BESIDE_FACTS = 3;
 
@@ -56,7 +58,7 @@ export function HoldingsPicture({
   }
   const headings = guide.columns ?? {};
   const columns = Object.keys(headings) as FactColumn[];
-  const rowName = nodes.find(({ summary }) => summary.row)?.summary.row?.name;
+  const cellsHeading = nodes.find(({ summary }) => summary.row)?.summary.row?.name;
   const states = nodes.map(({ summary }) =>
     JSON.stringify([columns.map((column) => findFactValue(summary, column)), summary.row?.cells]),
   );
@@ -74,7 +76,7 @@ export function HoldingsPicture({
             <th scope="col">
               <span class="hidden-text">Replica</span>
             </th>
-            {[...Object.values(headings), ...(rowName ? [rowName] : [])].map((name) => (
+            {[...Object.values(headings), ...(cellsHeading ? [cellsHeading] : [])].map((name) => (
               <th key={name} scope="col">
                 {name}
               </th>
@@ -83,6 +85,7 @@ export function HoldingsPicture({
         </thead>
         <tbody>
           {nodes.map(({ node, summary }, index) => (
+            // The offset of 3 starts the cycle of colours at indigo.
             <tr key={node} data-hue={getTermHue(3 + distinctStates.indexOf(states[index] ?? ''))}>
               <th scope="row">{names[node]}</th>
               {columns.map((column) => {
@@ -99,7 +102,7 @@ export function HoldingsPicture({
                   </td>
                 );
               })}
-              {rowName && (
+              {cellsHeading && (
                 <td>
                   <Cells summary={summary} />
                 </td>

@@ -43,7 +43,8 @@ export function LeasePicture({ model }: { readonly model: LabModel }) {
   );
 }
 
-function describeEarlierStates(bars: readonly LeaseBar[], now: number): string {
-  const earlierLabels = bars.filter(({ label, until }) => label && until < now).map(({ label }) => label);
+/** Names up to two of a node's most recent past states, for screen readers. The text continues the current state's. */
+function describeEarlierStates(bars: readonly LeaseBar[], nowPosition: number): string {
+  const earlierLabels = bars.filter(({ label, until }) => label && until < nowPosition).map(({ label }) => label);
   return earlierLabels.length > 0 ? `. Before: ${earlierLabels.slice(-2).join('; ')}.` : '';
 }

@@ -15,8 +15,10 @@ export function LogPicture({ moment }: { readonly moment: LabMoment }) {
   );
   const columnsOnPhone = hasLongNames ? 5 : 6;
   const maxColumns = useIsWide() ? 9 : columnsOnPhone;
+  // Each column is a log index, counting from 1, or `null` for a gap where indexes are omitted.
   const { columns, rows } = layOutLogGrid(moment, maxColumns);
   const leadershipStatuses = rows.flatMap(({ node }) => getLeadershipStatus(setUp, world, node) ?? []);
+  // If several servers believe that they're the leader, use the one with the highest term.
   const leader = leadershipStatuses.filter(({ followers }) => followers).toSorted((a, b) => b.term - a.term)[0];
   const hues = getMomentTermHues(moment);
   const hasTerms = leadershipStatuses.length > 0;
@@ -26,10 +28,12 @@ export function LogPicture({ moment }: { readonly moment: LabMoment }) {
   const hiddenIfUnused = (index: number | null | undefined) => (index ?? 0) > lastUsedIndex || undefined;
   // Servers that have lost the same entries share a row.
   const getOverwrittenKey = (row: LogGridRow): string => JSON.stringify([...row.overwritten]);
+  /** Renders a server's current entries or, if `isStruck` is set, the entries that it has lost. */
   const renderCells = (row: LogGridRow, isStruck: boolean) => {
     const matchIndex = leader?.followers?.find(({ node }) => node === row.node)?.match;
     const cells = columns.map((index) => (isStruck ? row.overwritten.get(index ?? 0) : row.cells[(index ?? 0) - 1]));
     if (!isStruck && row.cells.length > 0 && !cells.some(Boolean)) {
+      // None of this log's entries are in the visible columns, so just say where it ends.
       return (
         <td class={styles.earlier} colSpan={columns.length}>
           ends at entry {row.cells.length}
