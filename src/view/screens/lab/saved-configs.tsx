@@ -20,7 +20,10 @@ import type { LabModel } from './lab-model.ts';
 import styles from './lab-fields.module.css';
 import { labHref, parseLabFragment } from './settings-link.ts';
 
-/** A saved configuration is a writing whose key is its name, and whose only field is the fragment of its link. */
+/**
+ * Each saved configuration is stored as a writing (a versioned record of text that the learner typed). The row's key is
+ * the configuration's name, and its only field, `link`, holds the settings as a URL fragment.
+ */
 function createSavedConfigsModel(services: Services) {
   const { state, set } = createModelState({ rows: [] as readonly WritingRow[], error: null as StorageError | null });
   const queue = createWriteQueue(services, (error) => set({ error }));
@@ -28,6 +31,7 @@ function createSavedConfigsModel(services: Services) {
     const rows = await services.progress.rows('labSetUp');
     if (rows.ok) set({ rows: rows.value.toSorted((a, b) => a.key.localeCompare(b.key)) });
   };
+  /** Resolves to whether the edit was saved. A `null` edit means that nothing changed, which counts as saved. */
   const write = async (edit: WritingEdit | null) =>
     edit === null || queue.write(buildTextsWrittenEvents('labSetUp', [edit], createVersionId(services)));
   return {
@@ -47,6 +51,7 @@ function createSavedConfigsModel(services: Services) {
   };
 }
 
+/** A form that saves the lab's current settings under a name, and a list of the configurations saved so far. */
 export function SavedLabConfigs({ model }: { readonly model: LabModel }) {
   const savedConfigs = useScreenModel(createSavedConfigsModel);
   const { rows, error } = savedConfigs.state.value;
@@ -60,6 +65,7 @@ export function SavedLabConfigs({ model }: { readonly model: LabModel }) {
     }
   };
   const remove = async (row: WritingRow) => {
+    // The Delete button is about to disappear, so move the focus off it first.
     document.getElementById(nameFieldId)?.focus();
     if (await savedConfigs.remove(row)) announce(`Deleted “${row.key}”.`);
   };

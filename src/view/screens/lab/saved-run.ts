@@ -27,6 +27,9 @@ export function readInitialLabSettings(navigation: NavigationService): LabSettin
   return parseLabFragment(isReturning ? savedMoment : fragment);
 }
 
+/**
+ * Saves the run whenever the learner might be leaving: on unmount, on `pagehide` and when the tab's visibility changes.
+ */
 export function useSaveRunOnLeave(model: LabModel | undefined): void {
   const { navigation } = useServices();
   const settings = model?.settings.value;

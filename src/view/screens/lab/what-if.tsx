@@ -60,22 +60,25 @@ function WhatIfList({ whatIfs, onAsk }: WhatIfListProps): VNode {
 
 interface WhatIfPanelProps {
   readonly model: LabModel;
+  /** Whether to play the run after a guess. If false, the run jumps straight to the answer. */
   readonly hasMotion: boolean;
-  /** Called once the question has been removed, along with the button that had the focus. */
+  /** Called after "Back to my run" has removed the panel, so that the caller can put the focus somewhere else. */
   readonly onExit: () => void;
 }
 
-/** Shows the active question. Its answer gives way to the narration once the learner moves on in the run. */
+/**
+ * Shows the active "What if?" question. Once it's answered, it's only shown while the run is at the answer's moment.
+ */
 export function WhatIfPanel({ model, hasMotion, onExit }: WhatIfPanelProps) {
   const activeWhatIf = model.activeWhatIf.value;
-  const ownRun = model.ownRunSettings.value;
+  const ownRunSettings = model.ownRunSettings.value;
   if (model.progress.value === null || activeWhatIf === null || (activeWhatIf.isAnswered && !isAtWhatIfAnswer(model))) {
     return null;
   }
   const submitGuess = (option: string, skipsPlayback = false) => model.guess(option, hasMotion && !skipsPlayback);
   return (
     <WhatIfQuestion key={activeWhatIf.whatIf.id} activeWhatIf={activeWhatIf} onGuess={submitGuess}>
-      {ownRun && (
+      {ownRunSettings && (
         <button type="button" class={styles.tool} onClick={() => (returnToOwnRun(model), setTimeout(onExit))}>
           Back to my run
         </button>
@@ -84,25 +87,28 @@ export function WhatIfPanel({ model, hasMotion, onExit }: WhatIfPanelProps) {
   );
 }
 
+/** Restores the run that the learner had before a "What if?" question replaced it. */
 function returnToOwnRun(model: LabModel): void {
-  const ownRun = model.ownRunSettings.peek();
-  if (ownRun) model.change(ownRun);
+  const ownRunSettings = model.ownRunSettings.peek();
+  if (ownRunSettings) model.change(ownRunSettings);
   announce('You’re back in your own run.');
 }
 
 interface WhatIfQuestionProps {
   readonly activeWhatIf: ActiveWhatIf;
   readonly onGuess: (option: string, skipsPlayback?: boolean) => void;
+  /** Only shown once the question has been answered. */
   readonly children: ComponentChildren;
 }
 
+/** Has three phases: asking for a guess, playing the run, and showing the answer. Each phase focuses its own text. */
 function WhatIfQuestion({ activeWhatIf, onGuess, children }: WhatIfQuestionProps) {
   const { whatIf, guess, isAnswered } = activeWhatIf;
   const isCorrect = guess === whatIf.answer;
   const chosenOption = whatIf.options.find((option) => option.id === guess);
   const correctOption = whatIf.options.find((option) => option.id === whatIf.answer);
-  const unansweredStage = guess === null ? 'asked' : 'playing';
-  const textRef = useFocus<HTMLParagraphElement>(isAnswered ? 'answered' : unansweredStage);
+  const unansweredPhase = guess === null ? 'asked' : 'playing';
+  const textRef = useFocus<HTMLParagraphElement>(isAnswered ? 'answered' : unansweredPhase);
   const renderQuestionOrVerdict = () => {
     if (isAnswered) {
       const why = (

@@ -32,8 +32,8 @@ interface WorkspaceProps {
 }
 
 /**
- * Identifies the open dialog: by name (`again` is the comparison), by its node, or as the messages dialog with the key
- * of the tapped message, if any.
+ * The open dialog. `setUp` is the configuration dialog, and `again` is the comparison with a changed run. `{ node }` is
+ * a node's dialog, and `{ message }` is the messages dialog, with the key of the tapped message, if any.
  */
 type ActiveDialog =
   | 'setUp'
@@ -48,14 +48,14 @@ export function LabWorkspace({ model, whatIfs, hasMotion }: WorkspaceProps) {
   const progress = model.progress.value;
   const isWide = useMediaQuery('(min-width: 900px) and (min-height: 561px) and (orientation: landscape)');
   const isTall = useMediaQuery('(min-width: 600px) and (min-height: 1000px)');
-  const hasRoom = isWide || isTall;
+  const hasRoomForHistory = isWide || isTall;
   const narrationRef = useRef<HTMLParagraphElement>(null);
   const { activeDialog, open, close } = useDialogs(model);
   usePlaybackLoop(model);
-  const questions = whatIfs.filter(({ protocol }) => protocol === model.settings.value.protocol);
+  const protocolWhatIfs = whatIfs.filter(({ protocol }) => protocol === model.settings.value.protocol);
   const isIntro = model.isIntro.value;
-  // Show the questions in place of the history until the run has some.
-  const showsQuestions = isIntro || (hasRoom && progress?.count === 0 && model.activeWhatIf.value === null);
+  // List the questions during the introduction, and in place of the history panel until the first move.
+  const showsQuestions = isIntro || (hasRoomForHistory && progress?.count === 0 && model.activeWhatIf.value === null);
   const makeMove = (move: LabMove): void => {
     model.act(move);
     close();
@@ -106,17 +106,17 @@ export function LabWorkspace({ model, whatIfs, hasMotion }: WorkspaceProps) {
               <LabNarration model={model} narrationRef={narrationRef} />
             )}
             {/* The dialog is rendered first, because it has to close before the chosen question can take the focus. */}
-            <WhatIfDialog model={model} whatIfs={questions} isOpen={activeDialog === 'whatIf'} onClose={close} />
+            <WhatIfDialog model={model} whatIfs={protocolWhatIfs} isOpen={activeDialog === 'whatIf'} onClose={close} />
             <WhatIfPanel model={model} hasMotion={hasMotion} onExit={() => moveFocus(narrationRef.current)} />
             <SafetyCheckPanel model={model} progress={progress} />
-            {showsQuestions && <WhatIfSection whatIfs={questions} onAsk={model.ask} />}
-            {hasRoom && !showsQuestions && (
+            {showsQuestions && <WhatIfSection whatIfs={protocolWhatIfs} onAsk={model.ask} />}
+            {hasRoomForHistory && !showsQuestions && (
               <aside class={layoutStyles.history} aria-label="Recent history">
                 <RecentLabEvents model={model} progress={progress} />
               </aside>
             )}
           </div>
-          <LabControls model={model} hasMotion={hasMotion} hasQuestions={questions.length > 0} onOpen={open} />
+          <LabControls model={model} hasMotion={hasMotion} hasQuestions={protocolWhatIfs.length > 0} onOpen={open} />
           {/*
            * These dialogs have a permanent wrapper, because adding a child to the workspace would make the browser
            * restyle all of it.
@@ -140,7 +140,10 @@ export function LabWorkspace({ model, whatIfs, hasMotion }: WorkspaceProps) {
   );
 }
 
-/** Tracks the open dialog, and pauses the run when one opens. Playback only resumes on closing a node's dialog. */
+/**
+ * Tracks the open dialog, and pauses the run when one opens. If the run was playing, closing a node's dialog resumes
+ * it. After any other dialog, it stays paused.
+ */
 function useDialogs(model: LabModel) {
   const [activeDialog, setActiveDialog] = useState<ActiveDialog | null>(null);
   const shouldResume = useRef(false);

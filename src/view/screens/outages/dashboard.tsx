@@ -14,16 +14,19 @@ import {
 import styles from './dashboard.module.css';
 import type { OutageModel } from './use-outage.ts';
 
-/** An outage's clock, graph and diagram, which stay in the same place on every step. */
+/**
+ * An outage's clock, graph and diagram, which stay in the same place on every step. An outage without a diagram shows
+ * the current moment's drawing instead.
+ */
 export function OutageDashboard({ model: { outage, play, inspect } }: { readonly model: OutageModel }) {
   const moment = getCurrentMoment(outage, play);
   const evidence = getAvailableEvidence(outage, play);
-  const handleTap = (part: string): void => {
-    const evidenceText = evidence.find((item) => item.part === part)?.text ?? '';
+  const handleTap = (partId: string): void => {
+    const evidenceText = evidence.find((item) => item.part === partId)?.text ?? '';
     // A tap during the alert also advances to the question, so announce that too.
     const prompt = moment.stage === 'alert' ? outage.moments[play.step + 1]?.question?.prompt : undefined;
-    inspect(part);
-    announce(markupToPlainText(`${getDiagramPartName(outage, part)}: ${evidenceText} ${prompt ?? ''}`));
+    inspect(partId);
+    announce(markupToPlainText(`${getDiagramPartName(outage, partId)}: ${evidenceText} ${prompt ?? ''}`));
   };
   if (!outage.diagram) {
     return (
@@ -60,6 +63,7 @@ interface OutageGraphProps {
 
 /** The graph is only drawn up to the current moment, so that it doesn't give away what happens next. */
 function OutageGraph({ graph: { label, levels }, moment: { graphUpTo = 0 } }: OutageGraphProps) {
+  // Levels run from 0 (normal) to 1. Map them onto the view box, where the axis runs from x = 3 to 147 at y = 23.
   const points = levels
     .slice(0, graphUpTo + 1)
     .map((level, index) => [3 + (index * 144) / (levels.length - 1), 23 - level * 19] as const);

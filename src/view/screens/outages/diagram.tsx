@@ -19,12 +19,16 @@ interface OutageDiagramViewProps {
   readonly seen?: readonly string[];
   /** The ID of the part that the text beside the diagram refers to. */
   readonly highlightedPart?: string | undefined;
+  /** Called with the ID of the part that was tapped. */
   readonly onTap?: (part: string) => void;
 }
 
 const { width, height } = DIAGRAM_SIZE;
 
-/** An outage's diagram, with a button overlaid on each part that has evidence. */
+/**
+ * An outage's system diagram. A part is one of its nodes, and evidence is what the learner finds by tapping a part.
+ * Each part that has evidence gets a button on top of it.
+ */
 export function OutageDiagramView({
   diagram,
   overrides,
@@ -86,8 +90,8 @@ function positionButton(button: HTMLElement | null, { name, at: [x, y] }: PartPl
 }
 
 /**
- * Notes go below their parts, except in the top row, where the wires lead down. There they go above, unless the part
- * has a crown.
+ * Returns the position of a part's note. Notes go below their parts, except in the top row, where the wires lead down.
+ * There they go above, unless the part has a crown.
  */
 const getNotePosition = ([x, y]: Point, hasCrown = false): Point => [
   x,
@@ -110,6 +114,7 @@ function buildDrawing({ parts, wires }: OutageDiagram, overrides: DiagramOverrid
   };
 }
 
+/** A labelled rectangle behind the parts, which groups them. */
 function Area({ name, from: [left, top], to: [right, bottom] }: NonNullable<OutageDiagram['areas']>[number]) {
   return (
     <g class={styles.area}>

@@ -28,7 +28,7 @@ interface OutageEndingProps {
 export function OutageEnding({ model: { outage, focusKey, play, goTo }, sources }: OutageEndingProps) {
   const headingRef = useFocus<HTMLHeadingElement>(focusKey);
   const [isSharing, setSharing] = useState(false);
-  const day = useDay();
+  const dayOverview = useDay();
   return (
     <>
       <h2 ref={headingRef} class={styles.prompt}>
@@ -60,7 +60,7 @@ export function OutageEnding({ model: { outage, focusKey, play, goTo }, sources 
         onBack={() => goTo(play.step - 1)}
         secondary={<FooterAction href={href('/outages/')}>All outages</FooterAction>}
       >
-        {day !== undefined && <NextActionButton action={getNextDayAction(day)} />}
+        {dayOverview !== undefined && <NextActionButton action={getNextDayAction(dayOverview)} />}
       </StudyFooter>
     </>
   );

@@ -15,9 +15,11 @@ interface OutageCardProps {
   readonly card: CompiledCard;
   /** Whether the answer has been revealed. */
   readonly isShown: boolean;
+  /** `undefined` until the learner has graded the card. */
   readonly grade: Grade | undefined;
-  /** Changes whenever the question should take the focus. */
+  /** Unless this is `false`, the question takes the focus when the card appears. The number itself is ignored. */
   readonly focusKey: number | false;
+  /** Reveals the answer. */
   readonly onShow: () => void;
   readonly onGrade: (grade: Grade, elapsedMs: number) => void;
   readonly onBack: () => void;
@@ -27,17 +29,19 @@ interface OutageCardProps {
 /** An outage's flashcard, which is added to the learner's reviews once they've graded it. */
 export function OutageCard({ card, isShown, grade, focusKey, onShow, onGrade, onBack, onNext }: OutageCardProps) {
   const { pageAgeMs } = useServices();
+  // `pageAgeMs` is a clock function, which `useState` calls once.
   const [openedAtMs] = useState(pageAgeMs);
-  const [shownAtMs, setShownAtMs] = useState<number | null>(null);
-  const [wasGraded] = useState(grade !== undefined);
-  const gradedNoteRef = useFocus<HTMLParagraphElement>(grade !== undefined && !wasGraded);
-  const show = (): void => {
-    setShownAtMs(pageAgeMs());
+  const [revealedAtMs, setRevealedAtMs] = useState<number | null>(null);
+  const [wasGradedOnMount] = useState(grade !== undefined);
+  const gradedNoteRef = useFocus<HTMLParagraphElement>(grade !== undefined && !wasGradedOnMount);
+  const revealAnswer = (): void => {
+    setRevealedAtMs(pageAgeMs());
     onShow();
   };
-  const answer = (isKnown: boolean): void => {
+  /** Grades the card, unless this is the second half of a double tap. The time counts from when the answer appeared. */
+  const gradeRecall = (isKnown: boolean): void => {
     const nowMs = pageAgeMs();
-    const startMs = shownAtMs ?? openedAtMs;
+    const startMs = revealedAtMs ?? openedAtMs;
     if (!isDoubleTap(startMs, nowMs)) onGrade(isKnown ? 'good' : 'again', Math.round(nowMs - startMs));
   };
   return (
@@ -47,13 +51,17 @@ export function OutageCard({ card, isShown, grade, focusKey, onShow, onGrade, on
           <CardFace
             card={card}
             isShown={isShown || grade !== undefined}
-            takesFocus={focusKey !== false || shownAtMs !== null}
+            takesFocus={focusKey !== false || revealedAtMs !== null}
           />
         </CardSurface>
         {grade && <p ref={gradedNoteRef}>This card will come back in your reviews.</p>}
       </section>
       <StudyFooter onBack={onBack} secondary={!grade && <FooterAction onClick={onNext}>Skip the card</FooterAction>}>
-        {grade ? <NextButton onNext={onNext} /> : <RecallButtons {...{ isShown, show, answer }} isFirst={false} />}
+        {grade ? (
+          <NextButton onNext={onNext} />
+        ) : (
+          <RecallButtons {...{ isShown, show: revealAnswer, answer: gradeRecall }} isFirst={false} />
+        )}
       </StudyFooter>
     </>
   );

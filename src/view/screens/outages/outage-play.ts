@@ -1,5 +1,9 @@
 /**
  * The learner's progress through an outage, and what the page shows as a result. Nothing here depends on the browser.
+ *
+ * An outage retells a real incident as a series of moments, starting with the alert. Some moments ask a question, and
+ * some questions have evidence, which the learner finds by tapping the parts (nodes) of the diagram. The steps are the
+ * moments, followed by the lesson (the takeaway), a flashcard and the ending.
  */
 import type { OutagePage, CompiledOutageMoment, CompiledOutageOption } from '#content/compiled.ts';
 import type { DiagramOverrides, Evidence } from '#content/outages/outage.ts';
@@ -22,6 +26,7 @@ export interface OutagePlayState {
    * revealed on another day is asked again.
    */
   readonly cardShownOn?: StudyDay;
+  /** The grade that the learner gave the card, if any. */
   readonly grade?: Grade;
   /** Whether the learner followed the link from the card to its lesson, and so has just seen the card's answer. */
   readonly isLookedUp?: boolean;
@@ -31,6 +36,7 @@ export interface OutagePlayState {
 
 export const initialPlayState: OutagePlayState = { step: 0, seen: [], answers: {} };
 
+/** Lists the steps in order. The card is left out for a learner who came here from that card. */
 export function listOutageSteps(
   { moments, lesson, card }: OutagePage,
   { isLookedUp }: OutagePlayState,
@@ -64,30 +70,34 @@ export function getAvailableEvidence({ moments }: OutagePage, { step }: OutagePl
 }
 
 /** Opens a part's evidence and marks it as seen. During the alert, this also advances to the question. */
-export function inspectPart(outage: OutagePage, play: OutagePlayState, part: string): OutagePlayState {
+export function inspectPart(outage: OutagePage, play: OutagePlayState, partId: string): OutagePlayState {
   const step = outage.moments[play.step]?.stage === 'alert' ? play.step + 1 : play.step;
-  return { ...play, step, open: { part }, seen: [...new Set([...play.seen, part])] };
+  return { ...play, step, open: { part: partId }, seen: [...new Set([...play.seen, partId])] };
 }
 
 /**
- * Opens an option and reveals all the evidence. Only the first choice counts as the answer; later ones just open their
- * explanations.
+ * Opens an option's explanation and marks all the question's evidence as seen. Only the first choice counts as the
+ * answer.
  */
 export function chooseOutageOption(
   play: OutagePlayState,
   { id, evidence }: NonNullable<CompiledOutageMoment['question']>,
-  option: string,
+  optionId: string,
 ): OutagePlayState {
   const seen = evidence ? evidence.map(({ part }) => part) : play.seen;
-  return { ...play, seen, open: { option }, answers: { [id]: option, ...play.answers } };
+  return { ...play, seen, open: { option: optionId }, answers: { [id]: optionId, ...play.answers } };
 }
 
+/** Returns the evidence that the learner has open, if any. */
 export function findOpenEvidence(outage: OutagePage, play: OutagePlayState): Evidence | undefined {
   const { open } = play;
   return open && 'part' in open ? getAvailableEvidence(outage, play).find(({ part }) => part === open.part) : undefined;
 }
 
-/** Returns the option whose explanation is open. That's the learner's answer, unless they've opened something else. */
+/**
+ * Returns the option whose explanation is open, which defaults to the learner's answer. Returns `undefined` if there's
+ * no answered question here, or while evidence is open.
+ */
 export function findOpenOption(
   { moments }: OutagePage,
   { step, open, answers }: OutagePlayState,
@@ -111,5 +121,5 @@ export function computeDiagramAppearance(outage: OutagePage, play: OutagePlaySta
   return { parts: { ...parts, ...option?.parts }, wires: { ...moment.wires, ...option?.wires } };
 }
 
-export const getDiagramPartName = ({ diagram }: OutagePage, part: string): string =>
-  diagram?.parts.find(({ id }) => id === part)?.name ?? part;
+export const getDiagramPartName = ({ diagram }: OutagePage, partId: string): string =>
+  diagram?.parts.find(({ id }) => id === partId)?.name ?? partId;

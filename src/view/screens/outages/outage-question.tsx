@@ -21,10 +21,11 @@ interface OutageQuestionProps {
 
 /** Asks for a diagnosis or a remedy. The learner gets one try, and it's never scored. */
 export function OutageQuestion({ model, moment, question }: OutageQuestionProps): VNode {
-  const answer = model.play.answers[question.id];
-  const isAnswered = answer !== undefined;
+  const chosenOptionId = model.play.answers[question.id];
+  const isAnswered = chosenOptionId !== undefined;
   const textRef = useFocus<HTMLDivElement>(!isAnswered && model.focusKey);
   const evidence = findOpenEvidence(model.outage, model.play);
+  // Evidence opens above the question, which may have scrolled out of view once the feedback was shown.
   useLayoutEffect(() => {
     if (isAnswered && evidence) textRef.current?.scrollIntoView({ block: 'nearest' });
   }, [evidence]);
@@ -38,7 +39,7 @@ export function OutageQuestion({ model, moment, question }: OutageQuestionProps)
         </h2>
       </div>
       {isAnswered ? (
-        <AnswerFeedback {...{ model, question, answer }} />
+        <AnswerFeedback {...{ model, question, answer: chosenOptionId }} />
       ) : (
         <AnswerButtons options={options} onTap={model.choose} />
       )}
@@ -46,6 +47,7 @@ export function OutageQuestion({ model, moment, question }: OutageQuestionProps)
   );
 }
 
+/** Lists the options with their explanations. `answer` is the ID of the option that the learner chose. */
 function AnswerFeedback({
   model,
   question,

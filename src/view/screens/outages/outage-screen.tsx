@@ -81,6 +81,7 @@ interface StepProps {
 
 function StepContent({ model, step }: StepProps) {
   const { outage, play, focusKey, showCard, gradeCard } = model;
+  // Only a moment has `texts`. The lesson, the card and the ending have nothing but a `stage`.
   if ('texts' in step && step.question) return <OutageQuestion model={model} moment={step} question={step.question} />;
   if (step.stage === 'card' && outage.card) {
     return (
@@ -118,6 +119,7 @@ function NarrativeStep({ model: { outage, play, focusKey }, step }: StepProps) {
   );
 }
 
+/** The Back and Next buttons. Next is hidden until the step's question, if any, has been answered. */
 function StepFooter({ model: { outage, play, goTo }, step }: StepProps) {
   const isUnanswered = 'texts' in step && step.question && play.answers[step.question.id] === undefined;
   const canLookAround = step.stage === 'alert' && getAvailableEvidence(outage, play).length > 0;

@@ -13,6 +13,7 @@ import type { Screen } from '#view/features/page/screen.ts';
 import styles from './outages-screen.module.css';
 
 interface OutagesData {
+  /** The course's outages. */
   readonly incidents: readonly OutageSummary[];
   readonly modules: readonly ModuleSummary[];
   readonly drawings: Drawings;
@@ -74,7 +75,9 @@ function splitTitle(title: string): { readonly who: string | undefined; readonly
   return { who, what: capitalise(what) };
 }
 
-/** Loads the learner's prompt rows, which record the outages they've finished. `prompts` is `null` until then. */
+/**
+ * Loads the learner's prompt rows, which record the outages they've finished. `prompts` is `null` until they've loaded.
+ */
 function createPromptsModel({ progress }: Services) {
   const { state, set } = createModelState<{ readonly prompts: readonly PromptRow[] | null }>({ prompts: null });
   const load = async () => {

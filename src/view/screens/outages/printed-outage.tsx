@@ -39,6 +39,7 @@ interface PrintedMomentProps {
 function PrintedMoment({ outage, moment, step }: PrintedMomentProps) {
   const { time, date, texts, meaning = '', drawing, question } = moment;
   const evidence = question?.evidence ?? [];
+  // Draw the diagram as if all the evidence had been seen.
   const overrides = computeDiagramAppearance(outage, {
     ...initialPlayState,
     step,

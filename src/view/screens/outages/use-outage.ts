@@ -12,6 +12,7 @@ import { useOutagePlayState } from './use-play-state.ts';
 
 export interface OutageModel {
   readonly outage: OutagePage;
+  /** The learner's progress through the outage. */
   readonly play: OutagePlayState;
   /**
    * Changes whenever the step's text should take the focus. It's `false` until the learner first changes step or
@@ -21,12 +22,15 @@ export interface OutageModel {
   readonly error: StorageError | null;
   /** Retries the writes that failed. */
   readonly retry: () => void;
+  /** Moves to the step with this index. Advancing past the last moment also records the outage as finished. */
   readonly goTo: (step: number) => void;
   /** Opens the evidence for a part of the diagram. */
   readonly inspect: (part: string) => void;
   /** Answers the current question, or opens another option's explanation if it's already answered. */
   readonly choose: (option: string) => void;
+  /** Whether the card's answer has been revealed today. */
   readonly isCardShown: boolean;
+  /** Reveals the card's answer. */
   readonly showCard: () => void;
   readonly gradeCard: (grade: Grade, elapsedMs: number) => void;
 }
@@ -37,18 +41,18 @@ export function useOutage(outage: OutagePage): OutageModel {
   const [error, setError] = useState<StorageError | null>(null);
   const queue = useMemo(() => createWriteQueue(services, setError), []);
   const [play, updatePlay] = useOutagePlayState(outage);
-  const [focusCount, setFocusCount] = useState(0);
+  const [focusRequestCount, setFocusRequestCount] = useState(0);
   return {
     outage,
     play,
-    focusKey: focusCount > 0 && focusCount,
+    focusKey: focusRequestCount > 0 && focusRequestCount,
     error,
     retry: () => void queue.flush(),
     goTo: (step) => {
       const isFinishing = step === outage.moments.length && step > play.step && !play.isFinished;
       if (isFinishing) void queue.write(buildOutageFinishEvents(outage.id, toStudyDay(clock.now())));
       updatePlay({ ...play, step, open: undefined, ...(isFinishing && { isFinished: true }) });
-      setFocusCount(focusCount + 1);
+      setFocusRequestCount(focusRequestCount + 1);
     },
     inspect: (part) => updatePlay(inspectPart(outage, play, part)),
     choose: (choice) => {
@@ -57,7 +61,7 @@ export function useOutage(outage: OutagePage): OutageModel {
       if (play.answers[question.id] === undefined) {
         const isRight = question.options.some((option) => option.id === choice && option.isRight);
         void queue.write([buildOutageAnswerEvent(outage.id, question.id, { choice, isRight })]);
-        setFocusCount(focusCount + 1);
+        setFocusRequestCount(focusRequestCount + 1);
       }
       updatePlay(chooseOutageOption(play, question, choice));
     },

@@ -27,42 +27,50 @@ export function useOutagePlayState(
   outage: OutagePage,
 ): readonly [OutagePlayState, (nextPlay: OutagePlayState) => void] {
   const { navigation, progress } = useServices();
-  const record = useMemo(() => openVisitRecord<OutageVisit>(navigation, `outage ${outage.id}`, outage), []);
+  const visitRecord = useMemo(() => openVisitRecord<OutageVisit>(navigation, `outage ${outage.id}`, outage), []);
   const [play, setPlay] = useState(initialPlayState);
   const wasFinished = useRef<boolean | undefined>(undefined);
   useLayoutEffect(() => {
-    const visit = record.read();
-    const restoredPlay = record.isReturn() ? visit?.play : navigation.entryState(LEGACY_PLAY_KEY);
+    // Use the first of these that exists: the state that this history entry had (after Back or a reload), the step that
+    // the URL fragment points at, an unfinished visit, or the start.
+    const savedVisit = visitRecord.read();
+    const restoredPlay = visitRecord.isReturn() ? savedVisit?.play : navigation.entryState(LEGACY_PLAY_KEY);
     const resumablePlay =
-      visit && !visit.play.isLookedUp && !isOutageOver(outage, visit.play) ? visit.play : initialPlayState;
+      savedVisit && !savedVisit.play.isLookedUp && !isOutageOver(outage, savedVisit.play)
+        ? savedVisit.play
+        : initialPlayState;
     const initialPlay =
       restoredPlay ?? getPlayStateForFragment(outage, navigation.currentUrl().fragment) ?? resumablePlay;
     setPlay(initialPlay);
+    // An outage has a prompt row in the log once it's been finished.
     void progress.row('prompt', outagePromptKey(outage.id)).then((row) => {
       if (!row.ok) return;
       wasFinished.current = row.value !== undefined;
-      // The learner may have acted, and so saved a visit, before the log was read.
-      const latestVisit = record.read();
+      // The learner may have saved a visit by acting before the log was read. If so, fill in its `wasFinished`.
+      const latestVisit = visitRecord.read();
       if (latestVisit && latestVisit.wasFinished === undefined) {
-        record.save({ ...latestVisit, wasFinished: wasFinished.current });
+        visitRecord.save({ ...latestVisit, wasFinished: wasFinished.current });
       }
-      const isFinishedElsewhere = wasFinished.current && visit?.wasFinished === false && !visit.play.isFinished;
-      if (isFinishedElsewhere) setPlay((current) => (current === visit.play ? initialPlayState : current));
+      // If the outage was finished elsewhere after this visit was saved, start again, unless the learner has already
+      // moved on.
+      const isFinishedElsewhere =
+        wasFinished.current && savedVisit?.wasFinished === false && !savedVisit.play.isFinished;
+      if (isFinishedElsewhere) setPlay((current) => (current === savedVisit.play ? initialPlayState : current));
     });
     return navigation.onUrlChange(({ fragment }) => {
-      if (!record.isReturn()) setPlay((current) => getPlayStateForFragment(outage, fragment) ?? current);
+      if (!visitRecord.isReturn()) setPlay((current) => getPlayStateForFragment(outage, fragment) ?? current);
     });
   }, []);
   const update = (nextPlay: OutagePlayState): void => {
-    record.save({ play: nextPlay, wasFinished: wasFinished.current });
+    visitRecord.save({ play: nextPlay, wasFinished: wasFinished.current });
     setPlay(nextPlay);
   };
   return [play, update];
 }
 
 /**
- * Returns a state at the step that a link to the lesson or to a source points at, or `undefined` for any other
- * fragment.
+ * Returns a fresh state at the lesson for `LESSON_FRAGMENT`, or at the ending for a source's anchor. Returns
+ * `undefined` for any other fragment.
  */
 function getPlayStateForFragment(outage: OutagePage, fragment: string): OutagePlayState | undefined {
   if (fragment === LESSON_FRAGMENT) return { ...initialPlayState, step: outage.moments.length, isLookedUp: true };

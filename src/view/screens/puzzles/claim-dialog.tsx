@@ -9,21 +9,24 @@ interface ClaimDialogProps {
   readonly reasons: readonly Reason[];
   readonly isOpen: boolean;
   readonly onClose: () => void;
+  /** `reason` is `undefined` if the round has no reasons to choose from. */
   readonly onClaim: (reason: Reason | undefined) => void;
 }
 
 /**
- * Lets the player claim that a round is impossible, in courses from earlier releases, by choosing a reason. The dialog
- * only knows the reasons, so it looks the same whether or not the round can be solved. Rounds from the first release
- * have no reasons, so for those it only asks for confirmation.
+ * Lets the player claim that a round is impossible by choosing a reason. It's only used by courses from earlier
+ * releases, whose rounds have `reasons` instead of a `claim`. The dialog only knows the reasons, so it looks the same
+ * whether or not the round can be solved. Rounds from the first release have an empty list, so for those it only asks
+ * for confirmation.
  */
 export function ClaimDialog({ reasons, isOpen, onClose, onClaim }: ClaimDialogProps) {
-  const [chosenId, setChosenId] = useState<string | null>(null);
-  const reason = chosenId === null ? undefined : reasons[Number(chosenId)];
+  const [chosenOptionId, setChosenOptionId] = useState<string | null>(null);
+  // An option's ID is its reason's index.
+  const reason = chosenOptionId === null ? undefined : reasons[Number(chosenOptionId)];
   const hasReasons = reasons.length > 0;
   const canSubmit = reason !== undefined || !hasReasons;
   const close = () => {
-    setChosenId(null);
+    setChosenOptionId(null);
     onClose();
   };
   const submitClaim = () => {
@@ -46,8 +49,8 @@ export function ClaimDialog({ reasons, isOpen, onClose, onClaim }: ClaimDialogPr
         <OptionList
           legend="Choose the reason."
           options={reasons.map(({ text }, index) => ({ id: `${index}`, text: <Prose text={text} /> }))}
-          chosen={chosenId}
-          onChoose={setChosenId}
+          chosen={chosenOptionId}
+          onChoose={setChosenOptionId}
           onSubmit={submitClaim}
           hasDigitShortcuts
         />

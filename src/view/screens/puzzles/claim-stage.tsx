@@ -37,13 +37,14 @@ interface ClaimStageProps extends PuzzleStageProps {
 interface WrongAnswer {
   /** The text of the rule or fact that the player tapped. */
   readonly text: string;
+  /** Why that answer is wrong. */
   readonly why: string;
 }
 
 /**
  * Shown when the player claims that a round is impossible. It displays the end of their attempt or of the example
- * attempt, and asks what blocks it. Until the player has answered, nothing here depends on whether the round can be
- * solved.
+ * attempt, and asks what blocks it. The player picks one of the claim's rules or, if the claim has `facts`, can tap a
+ * fact on the board instead. Until they've answered, nothing here depends on whether the round can be solved.
  */
 export function ClaimStage({ model, roundInPlay, attempt, claim, onWatch, onEnd }: ClaimStageProps) {
   const { game, round } = roundInPlay;
@@ -57,6 +58,7 @@ export function ClaimStage({ model, roundInPlay, attempt, claim, onWatch, onEnd 
   const isSplit = useIsSplit();
   const submitAnswer = (answerText: string): void => {
     const reason = judgeClaimAnswer(claim, answerText);
+    // A correct answer solves the round, and the ending replaces this component. Only a wrong answer has a `why`.
     model.apply({ kind: 'claim', reason });
     if (reason.why !== undefined) setWrongAnswer({ text: answerText, why: reason.why });
   };
@@ -115,6 +117,7 @@ export function ClaimStage({ model, roundInPlay, attempt, claim, onWatch, onEnd 
 interface ClaimQuestionProps {
   readonly claim: Claim;
   readonly wrongAnswer: WrongAnswer | null;
+  /** The answer handler and the wrong answer's text, shared with the tappable facts on the board. */
   readonly pointing: PointingState;
   /** Whether the board shows the player's own attempt. */
   readonly isOwn: boolean;
@@ -124,6 +127,7 @@ interface ClaimQuestionProps {
   readonly isSplit: boolean;
 }
 
+/** The question, the rules to choose from, and the feedback on a wrong answer. */
 function ClaimQuestion({ claim, wrongAnswer, pointing, isOwn, isRefuted, isSplit }: ClaimQuestionProps): VNode {
   const hasFacts = claim.facts !== undefined;
   const textRef = useFocus<HTMLParagraphElement>(wrongAnswer ?? true);

@@ -25,17 +25,19 @@ export function CustomGameBoard({
   ...stageProps
 }: RoundBoardProps): VNode {
   const { roundInPlay, attempt } = stageProps;
-  const { moves, shown, onMove, deliverRest } = board;
+  const { moves, shown: hintedMoveIndex, onMove, deliverRest } = board;
   const { replay } = attempt.play;
   const scenery = useScenery(stageProps);
   const replayBoard = useMemo(() => buildReplayBoard(roundInPlay.game, replay), [replay]);
-  const before = isAtRoundStart(roundInPlay, attempt) ? undefined : replayBoard.before;
-  const prompt = replayBoard.state.distances && before && shown === undefined && describeNextChoice(moves);
+  const previousBoardState = isAtRoundStart(roundInPlay, attempt) ? undefined : replayBoard.before;
+  // Only a game that's played on a site map has `distances`. It prompts for the next choice, unless a hint is showing.
+  const siteMapPrompt =
+    replayBoard.state.distances && previousBoardState && hintedMoveIndex === undefined && describeNextChoice(moves);
   const liveBoardProps = {
-    shown,
+    shown: hintedMoveIndex,
     caption: (
       <>
-        {caption} {prompt && <span aria-hidden="true">{prompt}</span>}
+        {caption} {siteMapPrompt && <span aria-hidden="true">{siteMapPrompt}</span>}
       </>
     ),
     isFrozen: showsMistake,
@@ -44,7 +46,11 @@ export function CustomGameBoard({
   };
   return (
     <div class={pageStyles.board} data-diagram="board" data-table="stage">
-      <Board {...replayBoard} {...{ before, scenery }} {...(isPreview ? { forbidden: [] } : liveBoardProps)} />
+      <Board
+        {...replayBoard}
+        {...{ before: previousBoardState, scenery }}
+        {...(isPreview ? { forbidden: [] } : liveBoardProps)}
+      />
     </div>
   );
 }

@@ -5,9 +5,9 @@ import { buildNodeTags, formatTagWithOwner } from '#view/figures/board/node-tags
 import { isRoundImpossible, judgeClaimAnswer } from '#simulation/puzzles/judge.ts';
 
 /**
- * Returns what to highlight on a round's final board. After a correct claim with facts, it highlights the facts that
- * the claim accepts as answers, so that the ending can't contradict the question. `hides` lists the facts that the
- * puzzle hides.
+ * Returns what to highlight on a round's final board, which is normally the round's `marks` and `causes`. In an
+ * impossible round whose claim has facts, it's the facts that the claim accepts as answers instead, so that the ending
+ * can't contradict the question. `hides` names the facts that the puzzle leaves off the board.
  */
 export function getEndingMarks(
   round: ProvenRound,

@@ -9,15 +9,16 @@ import { getSolutionPath } from '#simulation/puzzles/attempt.ts';
 export interface ExplainedStep {
   /** The move as a sentence, without a full stop. */
   readonly move: string;
+  /** Why the move was needed, if the round explains it. */
   readonly why: string | undefined;
   /** The parts of the goal that this move reached. */
   readonly reached: readonly string[];
 }
 
 interface ExplainedPaths {
-  /** The player's own path. Empty if a shorter one exists. */
+  /** The player's own path. Empty if they have none, or if it's longer than the stored solution. */
   readonly own: readonly ExplainedStep[];
-  /** The stored solution. Empty if the player's own path already includes all of its explanations. */
+  /** The stored shortest solution. Empty if `own` is shown and already includes all of its explanations. */
   readonly stored: readonly ExplainedStep[];
 }
 
@@ -45,7 +46,7 @@ const explainStoredPath = (game: Game, round: ProvenRound): readonly ExplainedSt
     why: round.why?.find(({ of }) => of === step.move)?.text,
   }));
 
-/** Lists a path's moves, each with the key of the position it's made from. */
+/** Lists a path's moves as unexplained steps, each with the key of the position it's made from. */
 function listPathSteps(game: Game, { parts }: ProvenRound, path: MovePath) {
   const { states, moves } = replayAll(game.system, path).replay;
   return moves.map((move, index) => {

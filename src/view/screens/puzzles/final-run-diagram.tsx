@@ -21,8 +21,8 @@ import { getRoundTimelineOptions } from './timeline-options.ts';
 import { useScenery } from './use-scenery.ts';
 
 /**
- * Shows the run that a round ends on: the player's solution or, after a correct claim, the attempt shown with the
- * claim.
+ * Shows the run that a round ends on. That's the player's solution or, in an impossible round, a failed attempt: the
+ * player's own if it hit the same obstacle as the example (`nearMiss`), and otherwise the example.
  */
 export function FinalRunDiagram(stageProps: PuzzleStageProps) {
   const { model, roundInPlay, attempt } = stageProps;
@@ -35,7 +35,7 @@ export function FinalRunDiagram(stageProps: PuzzleStageProps) {
     [game, attempt],
   );
   const board = useMemo(() => buildFinalBoard(game, replay, round.evidence), [replay]);
-  const { state, hiddenMessageCount, refused } = board;
+  const { state, hiddenMessageCount, refused: forbiddenMoves } = board;
   const marks = getEndingMarks(round, board, model.puzzle.hides);
   const usesStageBoard = !hasTimeline(game);
   const isTall = useMediaQuery('(min-width: 600px) and (min-height: 1000px) and (orientation: portrait)');
@@ -52,7 +52,7 @@ export function FinalRunDiagram(stageProps: PuzzleStageProps) {
           scrolls
         />
       )}
-      <ForbiddenMoveList moves={refused} />
+      <ForbiddenMoveList moves={forbiddenMoves} />
       {marks.pieces.length === 0 && !timelineOptions.highlights && (
         <GoalChecklist parts={evaluateGoalParts(game, round, replay)} />
       )}

@@ -19,18 +19,20 @@ interface HelpDialogProps extends PuzzleStageProps {
 }
 
 /**
- * Offers the written hints, a check of whether the goal is still reachable, and the next move. Each counts as a hint.
+ * Offers the written hints, a check of whether the goal is still reachable, and the next move. Each counts as help,
+ * unless the solver gives no answer.
  */
 export function HelpDialog({ isOpen, onClose, onShowMove, ...stageProps }: HelpDialogProps) {
   const { model, roundInPlay, attempt } = stageProps;
   const { round } = roundInPlay;
-  const { answer, isSearching, findPath } = usePathToGoal(stageProps);
+  const { answer: latestReachability, isSearching, findPath } = usePathToGoal(stageProps);
   const [lastQuestion, setLastQuestion] = useState<SolverQuestion>('reach');
   const revealHint = () => {
     const nextHint = round.hints[attempt.hints];
     model.apply({ kind: 'readHint' });
     if (nextHint !== undefined) announce(markupToPlainText(nextHint));
   };
+  /** Asks the solver. Only a definite answer (`open`, `lost` or `never`) counts as help. */
   const ask = async (question: SolverQuestion) => {
     setLastQuestion(question);
     const reachability = await findPath((result) => describeReachability(stageProps, result, question));
@@ -64,10 +66,10 @@ export function HelpDialog({ isOpen, onClose, onShowMove, ...stageProps }: HelpD
       <Button isDisabled={isSearching} onClick={() => void showMove()}>
         Show me one move
       </Button>
-      {answer && (
+      {latestReachability && (
         <div class={styles.answer}>
-          <p>{describeReachability(stageProps, answer, lastQuestion)}</p>
-          <RewindToSolvableButton {...stageProps} reachability={answer} onClose={onClose} />
+          <p>{describeReachability(stageProps, latestReachability, lastQuestion)}</p>
+          <RewindToSolvableButton {...stageProps} reachability={latestReachability} onClose={onClose} />
         </div>
       )}
       <RestartRoundButton {...stageProps} onClose={onClose} />
@@ -75,7 +77,9 @@ export function HelpDialog({ isOpen, onClose, onShowMove, ...stageProps }: HelpD
   );
 }
 
-/** Rounds have two hints, except for those from the first release. */
+/**
+ * Rounds have two hints, a nudge and then the approach. Only rounds from the first release can have a different number.
+ */
 function getHintButtonLabel(readCount: number, hintCount: number): string {
   if (readCount === hintCount) return hintCount === 2 ? 'You’ve read both hints' : 'You’ve read every hint';
   return ['Give me a nudge', 'Explain the approach'][readCount] ?? 'Give me another hint';

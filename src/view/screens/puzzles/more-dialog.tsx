@@ -19,6 +19,7 @@ import { RestartRoundButton } from './restart-round-button.tsx';
 import { getRoundTimelineOptions } from './timeline-options.ts';
 
 interface MoreDialogProps extends PuzzleStageProps {
+  /** Every legal move in this position, including those that the board doesn't offer. */
   readonly allMoves: readonly BoardMove[];
   readonly onClose: () => void;
 }
@@ -46,7 +47,8 @@ export function MoreDialog({ allMoves, onClose, ...stageProps }: MoreDialogProps
 }
 
 /**
- * After a mistake, the footer's button rewinds all the way to it. A player who kept playing can undo just one tap here.
+ * After a mistake, the footer's button rewinds all the way to just before it. If the player has kept playing since,
+ * this button undoes only their last tap.
  */
 function UndoAfterMistake({
   model,
@@ -63,6 +65,7 @@ function UndoAfterMistake({
   return <Button onClick={undo}>Undo the last move</Button>;
 }
 
+/** Lists every legal move as a button, followed by the rules that forbid other moves. */
 function SingleMoves({ model, roundInPlay: { game }, attempt, allMoves, onClose }: MoreDialogProps): VNode {
   const state = lastState(attempt.play.replay);
   const exhaustedFaults = listBudgetedFaults(game).filter(
@@ -94,6 +97,7 @@ function SingleMoves({ model, roundInPlay: { game }, attempt, allMoves, onClose 
   );
 }
 
+/** The player's run so far. A timeline also shows each node's current state, in a strip. */
 export function RunSoFar({ model, roundInPlay: { game, round }, attempt }: PuzzleStageProps): VNode {
   const { replay } = attempt.play;
   // Drop the puzzle's `strip` option, so that the state strip isn't limited to the facts it selects.

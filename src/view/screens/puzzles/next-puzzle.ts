@@ -3,7 +3,10 @@ import { listCorePuzzles } from '#study/progress/course/core-puzzles.ts';
 import { computePuzzleProgress } from '#study/progress/course/puzzle-progress.ts';
 import type { PuzzleRow } from '#study/progress/projections/rows.ts';
 
-/** Returns the next unsolved core puzzle after the one with the ID `lastId`, wrapping around at the end of the list. */
+/**
+ * Returns the next unsolved core puzzle after `lastId`, wrapping around but never returning `lastId` itself. If
+ * `lastId` isn't a core puzzle in the list, the search starts from the beginning.
+ */
 export function findNextPuzzle(
   puzzles: readonly PuzzleSummary[],
   rows: readonly PuzzleRow[],

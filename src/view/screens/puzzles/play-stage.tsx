@@ -45,20 +45,21 @@ type OpenDialog = 'more' | 'help' | 'claim' | 'guess' | null;
 
 /** The tap suggested by "Show me one move". */
 interface MoveHint {
-  /** The moves that had been made when the hint was given. */
+  /** The moves that had been made when the hint was given. It's compared by identity with the current path. */
   readonly after: MovePath;
   readonly choice: TapChoice;
 }
 
 /**
- * A round in progress, from its opening to its last move. The situation and the goal are above the board, and the
- * buttons below it.
+ * A round in progress, from its opening to its last move. The situation (the round's background text) and the goal are
+ * above the board, and the buttons below it. While the player is claiming that the round is impossible, the example
+ * attempt or the claim's question is shown instead.
  */
 export function PlayStage(stageProps: PuzzleStageProps): VNode {
   const { model, roundInPlay, attempt } = stageProps;
   const { game, round } = roundInPlay;
   const { replay } = attempt.play;
-  const [dialog, setDialog] = useState<OpenDialog>(null);
+  const [openDialog, setOpenDialog] = useState<OpenDialog>(null);
   const [hint, setHint] = useState<MoveHint | null>(null);
   // The hint no longer applies once a move has been made or undone.
   const board = useRoundBoard(stageProps, hint?.after === replay.indexes ? hint.choice : undefined);
@@ -66,37 +67,46 @@ export function PlayStage(stageProps: PuzzleStageProps): VNode {
   const [dismissedDeadEnd, setDismissedDeadEnd] = useState<MovePath>();
   const deadEndReason = dismissedDeadEnd === replay.indexes ? undefined : getDeadEndReason(stageProps);
   const { submitClaim, refutation } = useRefutation(stageProps);
-  const { activeClaim, isWatching, watch, button: claimButton, open: openClaim, end: endClaim } = useClaim(stageProps);
+  const {
+    activeClaim,
+    isWatching: isWatchingExample,
+    watch: setWatchingExample,
+    button: claimButton,
+    open: openClaim,
+    end: endClaim,
+  } = useClaim(stageProps);
   const goalParts = evaluateGoalParts(game, round, replay);
   const isSplit = useIsSplit();
-  const { placement, start } = useSituation(stageProps, {
+  const { placement: situationPlacement, start: dismissSituation } = useSituation(stageProps, {
     isDeadEnd: deadEndReason !== undefined,
     isClaiming: activeClaim !== undefined,
   });
   useOpeningAnnouncement(stageProps);
   useTapAnnouncements(stageProps, board, goalParts);
-  // An effect runs after the dialog has closed, which matters because closing returns the focus to the Hint button.
+  // Announce and focus the hinted move (`board.shown`) in an effect, which runs after the dialog has closed. Otherwise,
+  // closing it would return the focus to the Hint button.
   useEffect(() => {
     if (board.shown === undefined) return;
     announce(describeHintedMove(board));
     focusMove(board.shown);
   }, [hint]);
-  if (isWatching) return <ExampleAttemptStage {...stageProps} onWatched={() => watch(false)} />;
+  if (isWatchingExample) return <ExampleAttemptStage {...stageProps} onWatched={() => setWatchingExample(false)} />;
   if (activeClaim) {
-    return <ClaimStage {...stageProps} claim={activeClaim} onWatch={() => watch(true)} onEnd={endClaim} />;
+    return <ClaimStage {...stageProps} claim={activeClaim} onWatch={() => setWatchingExample(true)} onEnd={endClaim} />;
   }
   const usesStageBoard = !hasTimeline(game);
   const Board = usesStageBoard ? CustomGameBoard : RoundTimeline;
-  const close = (): void => setDialog(null);
-  const openGuessDialog = model.state.value.hasBegun ? undefined : () => setDialog('guess');
-  const showsGuessPrompt = placement === 'first' || placement === 'pinned';
+  const closeDialog = (): void => setOpenDialog(null);
+  const openGuessDialog = model.state.value.hasBegun ? undefined : () => setOpenDialog('guess');
+  const showsGuessPrompt = situationPlacement === 'first' || situationPlacement === 'pinned';
   const guessControls = (
     <>
       {showsGuessPrompt && openGuessDialog && <GuessPrompt round={round} onOpen={openGuessDialog} />}
-      {openGuessDialog && <GuessDialog {...stageProps} isOpen={dialog === 'guess'} onClose={close} />}
+      {openGuessDialog && <GuessDialog {...stageProps} isOpen={openDialog === 'guess'} onClose={closeDialog} />}
     </>
   );
-  if (placement === 'first') {
+  // The situation and the live board don't both fit, so show the situation with a preview until the player taps Start.
+  if (situationPlacement === 'first') {
     return (
       <>
         <RoundSituation model={model} />
@@ -104,7 +114,7 @@ export function PlayStage(stageProps: PuzzleStageProps): VNode {
         {guessControls}
         <Board {...stageProps} board={board} caption={describeOpening(roundInPlay.start.length)} isPreview />
         <StudyFooter>
-          <Button variant="go" onClick={start}>
+          <Button variant="go" onClick={dismissSituation}>
             Start
           </Button>
         </StudyFooter>
@@ -119,7 +129,7 @@ export function PlayStage(stageProps: PuzzleStageProps): VNode {
   };
   return (
     <>
-      {placement !== 'folded' && <RoundSituation model={model} />}
+      {situationPlacement !== 'folded' && <RoundSituation model={model} />}
       <RoundGoal
         round={round}
         parts={displayedReplay === replay ? goalParts : evaluateGoalParts(game, round, displayedReplay)}
@@ -141,26 +151,35 @@ export function PlayStage(stageProps: PuzzleStageProps): VNode {
       <RoundFooter
         {...stageProps}
         claimButton={claimButton}
-        onMore={() => setDialog('more')}
-        onHint={() => setDialog('help')}
+        onMore={() => setOpenDialog('more')}
+        onHint={() => setOpenDialog('help')}
         onGuess={showsGuessPrompt ? undefined : openGuessDialog}
         onKeepPlaying={deadEndReason === undefined ? undefined : keepPlaying}
-        onClaim={() => (round.claim ? openClaim() : setDialog('claim'))}
+        onClaim={() => (round.claim ? openClaim() : setOpenDialog('claim'))}
       />
-      {dialog === 'more' && <MoreDialog {...stageProps} allMoves={board.allMoves} onClose={close} />}
+      {openDialog === 'more' && <MoreDialog {...stageProps} allMoves={board.allMoves} onClose={closeDialog} />}
       <HelpDialog
         {...stageProps}
-        isOpen={dialog === 'help'}
-        onClose={close}
+        isOpen={openDialog === 'help'}
+        onClose={closeDialog}
         onShowMove={(path) => setHint({ after: replay.indexes, choice: chooseHintTap(roundInPlay, replay, path) })}
       />
       {round.reasons && (
-        <ClaimDialog reasons={round.reasons} isOpen={dialog === 'claim'} onClose={close} onClaim={submitClaim} />
+        <ClaimDialog
+          reasons={round.reasons}
+          isOpen={openDialog === 'claim'}
+          onClose={closeDialog}
+          onClaim={submitClaim}
+        />
       )}
     </>
   );
 }
 
+/**
+ * Returns the board's caption: the hinted move, else the response to a wrong claim, else a description of the last tap.
+ * At the start of the round, it introduces the round instead.
+ */
 function renderCaption(stageProps: PuzzleStageProps, board: RoundBoard, refutation: string | null): ComponentChildren {
   const { roundInPlay, attempt } = stageProps;
   const { round } = roundInPlay;

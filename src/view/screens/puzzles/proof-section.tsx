@@ -11,6 +11,7 @@ import { SIMULATOR_CAVEAT, describeProofOutcome } from './puzzle-messages.ts';
 import styles from './round-details.module.css';
 
 interface ProofSectionProps {
+  /** `truth` is the solver's stored result for reaching `goal` in `system`. */
   readonly round: Pick<ProvenRound, 'truth' | 'system' | 'goal'>;
   /** Names what the search looks for, such as "the goal". */
   readonly targetLabel?: string;

@@ -7,17 +7,17 @@ import type { PuzzleNextAction } from './puzzle-next-action.ts';
 
 interface PuzzleEndFooterProps {
   readonly nextAction: PuzzleNextAction;
-  /** A `FooterAction` that stays within the puzzle. */
+  /** A `FooterAction` that doesn't navigate away from the puzzle. */
   readonly extraAction: ComponentChildren;
 }
 
 /**
- * The footer of a finished puzzle. It waits for the log to load, because the position of every button depends on
- * today's plan.
+ * The footer of a finished puzzle. It shows only a disabled Continue until today's plan has loaded, so that the buttons
+ * don't move.
  */
 export function PuzzleEndFooter({ nextAction, extraAction }: PuzzleEndFooterProps): VNode {
-  const { day, planned } = nextAction;
-  if (day === undefined) {
+  const { day: dayOverview, planned: plannedAction } = nextAction;
+  if (dayOverview === undefined) {
     return (
       <StudyFooter>
         <Button variant="go" isDisabled>
@@ -26,18 +26,21 @@ export function PuzzleEndFooter({ nextAction, extraAction }: PuzzleEndFooterProp
       </StudyFooter>
     );
   }
-  // A phone only has room for three actions.
+  // A phone fits three actions, so drop Stop when both the study-ahead button and the extra action are shown. There's
+  // no Stop without a day overview either.
   const secondary = (
     <>
-      {day && !(planned && extraAction) && <StopStudyingButton day={day} action={planned} />}
+      {dayOverview && !(plannedAction && extraAction) && (
+        <StopStudyingButton day={dayOverview} action={plannedAction} />
+      )}
       {extraAction}
     </>
   );
   return (
     <StudyFooter secondary={secondary}>
-      {planned && <StudyAheadButton action={planned} />}
-      <Button variant="go" href={planned ? href(planned.path) : nextAction.href}>
-        {(planned ?? nextAction).label}
+      {plannedAction && <StudyAheadButton action={plannedAction} />}
+      <Button variant="go" href={plannedAction ? href(plannedAction.path) : nextAction.href}>
+        {(plannedAction ?? nextAction).label}
       </Button>
     </StudyFooter>
   );

@@ -7,8 +7,8 @@ export const SIMULATOR_CAVEAT =
   'This is a model of the real system. Its network never corrupts a message, a machine never stops in the middle of a step, and disks keep what was saved unless the round says otherwise.';
 
 /**
- * `stateCount` is how many states had been searched, and `targetLabel` names what the search looks for, such as "the
- * goal".
+ * Describes how a proof on this device ended. `stateCount` is how many states had been searched, and is only used if
+ * the player stopped it. `targetLabel` names what the search looks for, such as "the goal".
  */
 export function describeProofOutcome(outcome: ProofOutcome, stateCount: number, targetLabel: string): string {
   switch (outcome.kind) {

@@ -10,34 +10,46 @@ export interface PuzzleNextAction {
   readonly href: string;
   /** Whether this action continues the course. If so, it's offered after every round, not just the last. */
   readonly isCourse: boolean;
-  /** Replaces the main button after the last round, if today's plan has no more course steps. */
+  /**
+   * Set if the next course step is outside today's plan. After the last round, this action becomes the main button, and
+   * the course step (its `ahead`) is offered beside it.
+   */
   readonly planned?: NextAction;
-  /** `undefined` while the log loads. */
+  /** `undefined` while loading, and `null` if there's no overview, such as when the log is empty or can't be read. */
   readonly day: DayOverview | null | undefined;
 }
 
 /**
- * Returns where to go after a puzzle. If `query` says that it was opened from the end of its section, that's wherever
- * the section's ending leads. Otherwise, it's the next puzzle that the player is ready for.
+ * Returns where to go after a puzzle. If `query` has `from=lesson` and there's a next course step, that's wherever the
+ * ending of the puzzle's section leads. Otherwise, it's the next unsolved core puzzle from a section that the player
+ * knows, or else the puzzle list.
  */
 export function getActionAfterPuzzle(
   model: PuzzleModel,
-  day: PuzzleNextAction['day'],
+  dayOverview: PuzzleNextAction['day'],
   puzzles: readonly PuzzleSummary[],
   query: string,
 ): PuzzleNextAction {
   const { puzzle, state } = model;
   const { rows, standing } = state.value;
   const params = new URLSearchParams(query);
+  // `again` means that the player was rereading the section.
   const sectionAction =
-    day && params.get('from') === 'lesson' ? getActionAfterSection(day, puzzle.section, params.has('again')) : null;
-  const courseAction = { label: 'Continue the course', isCourse: true, day };
+    dayOverview && params.get('from') === 'lesson'
+      ? getActionAfterSection(dayOverview, puzzle.section, params.has('again'))
+      : null;
+  const courseAction = { label: 'Continue the course', isCourse: true, day: dayOverview };
   if (sectionAction?.ahead) return { ...courseAction, href: href(sectionAction.ahead.path), planned: sectionAction };
   if (sectionAction?.step) return { ...courseAction, href: href(sectionAction.path) };
   const readyPuzzles = puzzles.filter(({ section }) => standing.known.has(section));
   const nextPuzzle = findNextPuzzle(readyPuzzles, rows ?? [], puzzle.id);
   if (nextPuzzle) {
-    return { label: `Next: ${nextPuzzle.title}`, href: href(`/puzzles/${nextPuzzle.id}/`), isCourse: false, day };
+    return {
+      label: `Next: ${nextPuzzle.title}`,
+      href: href(`/puzzles/${nextPuzzle.id}/`),
+      isCourse: false,
+      day: dayOverview,
+    };
   }
-  return { label: 'All puzzles', href: href('/puzzles/'), isCourse: false, day };
+  return { label: 'All puzzles', href: href('/puzzles/'), isCourse: false, day: dayOverview };
 }

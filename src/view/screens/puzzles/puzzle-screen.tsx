@@ -52,15 +52,15 @@ function PuzzleView({ data }: { readonly data: PuzzleData }) {
   const services = useServices();
   const model = useMemo(() => createPuzzleModel(services, puzzle), []);
   const { roundInPlay, attempt, error, linkError, round, isRepairing } = model.state.value;
-  useSharedPosition(model);
+  useLoadAndSavePuzzle(model);
   const backLink = useBackLink(puzzle);
   // Only the ending has room for the source list, so citations are only shown there.
   const sources = useMemo(
     () => (attempt?.isSolved ? listCitedSources([puzzle.story, round], pages.sources) : []),
     [attempt?.isSolved, round],
   );
-  // The update prompt would cover the situation or the verdict, so hold it back. A game that fails to load may need the
-  // update, though, so this waits until the game has loaded.
+  // Hold back the app's update prompt, which would cover the situation or the verdict. Only do so once the game has
+  // loaded, because a game that fails to load may need the update.
   const isLoaded = roundInPlay !== null;
   useEffect(() => (isLoaded ? services.navigation.holdUpdates() : undefined), [isLoaded]);
   return (
@@ -108,13 +108,16 @@ interface CurrentStageProps {
   readonly sources: readonly Source[];
 }
 
+/**
+ * Shows whichever stage the puzzle is in: the repair round, an error, a placeholder, the ending or the round in play.
+ */
 function CurrentStage({ data, model, sources }: CurrentStageProps) {
   const { rows, round, roundInPlay, attempt, gameError, isRepairing } = model.state.value;
   useResetOnStageChange(`${round.id} ${attempt?.isSolved} ${isRepairing}`, Boolean(rows && attempt));
   const { repair } = data.puzzle;
   const { navigation } = useServices();
-  const day = useDay();
-  const getNextAction = () => getActionAfterPuzzle(model, day, data.puzzles, navigation.currentUrl().query);
+  const dayOverview = useDay();
+  const getNextAction = () => getActionAfterPuzzle(model, dayOverview, data.puzzles, navigation.currentUrl().query);
   if (isRepairing && repair) return <RepairRound model={model} repair={repair} nextAction={getNextAction()} />;
   if (gameError !== null) return <p>Couldn’t load this puzzle: {gameError}.</p>;
   // There's no board to show until the log has been read. Placeholders reserve its space, to avoid a layout shift.
@@ -146,10 +149,10 @@ function useResetOnStageChange(stageKey: string, isReady: boolean): void {
 }
 
 /**
- * Loads the puzzle, and saves the position when the player leaves. A URL fragment holds a shared position, which is
- * opened once and then removed from the URL.
+ * Loads the puzzle, and saves the position when the player leaves or the tab is hidden. If the URL fragment holds a
+ * shared position, it's opened once and then removed from the URL.
  */
-function useSharedPosition(model: PuzzleModel) {
+function useLoadAndSavePuzzle(model: PuzzleModel) {
   const { navigation } = useServices();
   const openFragment = (fragment: string) => {
     navigation.rewriteUrl({ fragment: '' });

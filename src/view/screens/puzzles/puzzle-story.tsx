@@ -27,6 +27,7 @@ export function PuzzleStory({ model, bounds }: PuzzleStoryProps) {
   const roundLabelId = useId();
   const mainRounds = listMainRounds(rounds);
   const roundCount = mainRounds.length + (repair ? 1 : 0);
+  // A round that has been replaced isn't listed, so it takes its replacement's label.
   const listedRound = resolveReplacementRound(rounds, round);
   const playedRoundLabel = listedRound.isExtra
     ? 'Extra round'

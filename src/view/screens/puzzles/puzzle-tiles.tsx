@@ -15,12 +15,14 @@ export interface PuzzleListProps {
   readonly modules: readonly ModuleSummary[];
   readonly concepts: Deck['concepts'];
   readonly drawings: Drawings;
+  /** The learner's stored progress in each puzzle. */
   readonly rows: readonly PuzzleRow[];
 }
 
 interface PuzzleTilesProps extends PuzzleListProps {
   /**
-   * Where the picture goes relative to the text. With `beside`, a tile has room for the key concept and the first goal.
+   * Where the picture goes relative to the text. With `beside`, a tile also shows the key concept and the first
+   * required round's goal.
    */
   readonly layout: 'beside' | 'above';
   /** A puzzle to highlight with a label, such as "Up next". */
@@ -28,12 +30,13 @@ interface PuzzleTilesProps extends PuzzleListProps {
 }
 
 export function PuzzleTiles({ puzzles, modules, concepts, drawings, rows, layout, mark }: PuzzleTilesProps): VNode {
-  const findConcept = (id: string | undefined) => concepts.find((concept) => concept.id === id);
+  const findConceptById = (id: string | undefined) => concepts.find((concept) => concept.id === id);
   const isWide = layout === 'beside';
   return (
     <ul class={gridStyles[layout]}>
       {puzzles.map((puzzle) => {
-        const concept = findConcept(puzzle.concept);
+        // A concept's `below` is the ID of the key concept that it belongs to.
+        const concept = findConceptById(puzzle.concept);
         return (
           <li key={puzzle.id}>
             <Tile
@@ -41,7 +44,7 @@ export function PuzzleTiles({ puzzles, modules, concepts, drawings, rows, layout
               hue={modules.find(({ id }) => id === puzzle.module)?.hue}
               layout={layout}
               picture={<DrawingView drawing={drawings[`puzzle:${puzzle.id}`]} isDecorative />}
-              kicker={isWide && (findConcept(concept?.below) ?? concept)?.name}
+              kicker={isWide && (findConceptById(concept?.below) ?? concept)?.name}
               title={puzzle.title}
               note={
                 <>
@@ -60,17 +63,17 @@ export function PuzzleTiles({ puzzles, modules, concepts, drawings, rows, layout
 
 function RoundProgress({
   puzzle,
-  rounds,
+  rounds: solvedFlags,
   isTried,
   isSolved,
 }: PuzzleProgress & { readonly puzzle: PuzzleSummary }): VNode {
   const untriedText = `${formatCount(puzzle.rounds.length, 'round')}${puzzle.hasRepair ? ' and a fix' : ''}`;
-  const solvedCount = rounds.filter(Boolean).length;
-  const triedText = solvedCount === 0 ? 'tried' : `${solvedCount} of ${rounds.length} solved`;
+  const solvedCount = solvedFlags.filter(Boolean).length;
+  const triedText = solvedCount === 0 ? 'tried' : `${solvedCount} of ${solvedFlags.length} solved`;
   const unsolvedText = isTried ? triedText : untriedText;
   return (
     <span class={styles.rounds}>
-      <ProgressDots dots={rounds.map((isLit) => ({ isLit }))} />
+      <ProgressDots dots={solvedFlags.map((isLit) => ({ isLit }))} />
       <span>{isSolved ? 'solved' : unsolvedText}</span>
     </span>
   );

@@ -25,8 +25,8 @@ export function createPuzzlesModel({ progress, content }: Services) {
     load,
     watch: () => loadAndWatch(progress, load, ['puzzle', 'section', 'check']),
     /**
-     * Suggests a puzzle from the sections that the learner knows: the last one played if it's an unsolved core puzzle,
-     * or else the next.
+     * Suggests a core puzzle from the sections that the learner knows: the last one played if it's still unsolved, or
+     * else the next unsolved one.
      */
     upNext: (puzzles: readonly PuzzleSummary[]): PuzzleSummary | undefined => {
       const readyPuzzles = puzzles.filter(({ section }) => knownSections.value.has(section));

@@ -63,7 +63,10 @@ interface CorePuzzlesProps extends PuzzleListProps {
   readonly hasSolved: boolean;
 }
 
-/** The suggested puzzle is labelled in place rather than moved to the top, so that the order never changes. */
+/**
+ * Lists the core puzzles, easiest first. The suggested puzzle is labelled in place rather than moved to the top, so
+ * that the order never changes.
+ */
 function CoreByDifficulty({ nextPuzzle, hasSolved, ...listProps }: CorePuzzlesProps): VNode {
   const { puzzles, rows } = listProps;
   const suggestedPuzzle = nextPuzzle ?? (hasSolved ? undefined : puzzles[0]);
@@ -83,8 +86,8 @@ function CoreByDifficulty({ nextPuzzle, hasSolved, ...listProps }: CorePuzzlesPr
 }
 
 /**
- * Used if the course doesn't rate its puzzles' difficulty. The easy puzzles are featured at the top until one is
- * solved, and then the next puzzle is.
+ * Lists the core puzzles by module, for a course that doesn't rate their difficulty. The easy puzzles are featured at
+ * the top until the learner has solved any puzzle. After that, the suggested puzzle is featured.
  */
 function CoreByModule({ nextPuzzle, hasSolved, ...listProps }: CorePuzzlesProps): VNode {
   const featuredPuzzles = listProps.puzzles.filter((puzzle) => (hasSolved ? puzzle === nextPuzzle : puzzle.isEasy));
@@ -106,8 +109,8 @@ function CoreByModule({ nextPuzzle, hasSolved, ...listProps }: CorePuzzlesProps)
 }
 
 /**
- * The list starts expanded if there are no core puzzles (`isAlone`), or if the learner has played an extra one, so that
- * their progress stays visible.
+ * A collapsible list of the extra puzzles. It starts expanded if there are no core puzzles (`isAlone`), or if the
+ * learner has played an extra one, so that their progress stays visible.
  */
 function ExtraPuzzles({ isAlone, ...listProps }: PuzzleListProps & { readonly isAlone: boolean }): VNode | null {
   const { puzzles, rows } = listProps;

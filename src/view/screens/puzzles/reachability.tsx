@@ -20,6 +20,10 @@ function formatMoveName({ roundInPlay, attempt }: PuzzleStageProps, moveIndex: n
   return moveIndex < openingMoveCount ? `move ${moveIndex + 1} of the opening` : `move ${playerTaps.length}`;
 }
 
+/**
+ * Words the solver's answer. The goal is reachable from here (`open`), was reachable until an earlier move (`lost`), or
+ * never was (`never`).
+ */
 export function describeReachability(
   stageProps: PuzzleStageProps,
   reachability: GoalReachability,
@@ -32,9 +36,9 @@ export function describeReachability(
         : `Yes. The shortest solution from here takes ${formatCount(reachability.path.length, 'more move')}.`;
     case 'lost': {
       const { states, moves } = stageProps.attempt.play.replay;
-      const { openUntil } = reachability;
+      const { openUntil: losingMoveIndex } = reachability;
       const answer = question === 'move' ? 'No move helps from here.' : 'Not from here.';
-      return `${answer} The goal became unreachable at ${formatMoveName(stageProps, openUntil)}: ${stageProps.roundInPlay.game.describeMove(states[openUntil], moves[openUntil])}.`;
+      return `${answer} The goal became unreachable at ${formatMoveName(stageProps, losingMoveIndex)}: ${stageProps.roundInPlay.game.describeMove(states[losingMoveIndex], moves[losingMoveIndex])}.`;
     }
     case 'never': {
       const advice =
@@ -55,7 +59,7 @@ interface RewindToSolvableButtonProps extends PuzzleStageProps {
   readonly onClose: () => void;
 }
 
-/** Rewinds to the last position from which the goal was reachable. */
+/** Rewinds to just before the tap that made the goal unreachable. Renders nothing unless there was such a tap. */
 export function RewindToSolvableButton({ reachability, onClose, ...stageProps }: RewindToSolvableButtonProps) {
   if (reachability?.kind !== 'lost') return null;
   const goBack = () => {

@@ -12,6 +12,7 @@ import type { PuzzleTimelineOptions } from './timeline-options.ts';
 
 interface RepairResultProps {
   readonly repair: Repair;
+  /** The fix that was tested. */
   readonly choice: RepairChoice;
   /** The switches that are on, if the repair was built from a kit. */
   readonly enabledSwitches: readonly RepairSwitch[];
@@ -20,7 +21,11 @@ interface RepairResultProps {
 }
 
 /**
- * The solver's verdict on a fix: either the run that breaks it, or the limits within which it holds and what it costs.
+ * The solver's verdict on a fix. A fix has to prevent the repair's `harm` while keeping its `good` outcome possible,
+ * and `truth` and `goodTruth` are the solver's stored results for those two. The verdicts are:
+ * - `breaks`: the harm can still happen, and the run that causes it is played.
+ * - `stalls`: the harm can't happen, but neither can the good outcome.
+ * - `holds`: the fix works, and its costs are listed.
  */
 export function RepairResult({ repair, choice, enabledSwitches, telling }: RepairResultProps) {
   const { truth, goodTruth, explanation, price } = choice;
@@ -28,6 +33,7 @@ export function RepairResult({ repair, choice, enabledSwitches, telling }: Repai
   const system = applyRepairChoice(repair, choice);
   const verdict = getRepairVerdict(choice);
   const explanationId = useId();
+  // A ready-made fix has its own price. A fix that's built from switches has one price per switch.
   const pricedItems = price === undefined ? enabledSwitches : [{ ...choice, price }];
   return (
     <>

@@ -35,13 +35,14 @@ const VERDICT_LABELS: Readonly<Record<RepairVerdict, string>> = {
 const isWorkingFix = (choice: RepairChoice): boolean => getRepairVerdict(choice) === 'holds';
 
 /**
- * The repair round swaps the roles: the player builds or chooses a fix, and the solver plays the network that attacks
- * it.
+ * The repair round swaps the roles: the player proposes a fix, and the solver plays the network that attacks it. The
+ * player either builds the fix from a `kit` of switches, within a budget, or picks one of the ready-made `choices`.
  */
 export function RepairRound({ model, repair, nextAction }: RepairRoundProps) {
   const { kit, choices = [] } = repair;
   const [enabledSwitches, setEnabledSwitches] = useState<readonly RepairSwitch[]>([]);
   const [pickedFix, setPickedFix] = useState<RepairChoice | null>(null);
+  // The fix whose result is on screen, or `null` while the player is choosing.
   const [testedFix, setTestedFix] = useState<RepairChoice | null>(null);
   const [triedFixes, setTriedFixes] = useState<readonly RepairChoice[]>([]);
   const builtFix =
@@ -55,6 +56,7 @@ export function RepairRound({ model, repair, nextAction }: RepairRoundProps) {
   const wasTried = ({ id }: RepairChoice): boolean => triedFixes.some((fix) => fix.id === id);
   const testFix = () => {
     if (currentFix === null) return;
+    // Record the solve on the first working fix. Every fix that was tried before it must have failed.
     if (isWorkingFix(currentFix) && !triedFixes.some(isWorkingFix)) model.recordRepairSolved(triedFixes.length);
     if (!wasTried(currentFix)) setTriedFixes([...triedFixes, currentFix]);
     setTestedFix(currentFix);

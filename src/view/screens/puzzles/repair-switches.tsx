@@ -56,6 +56,7 @@ export function RepairSwitches({ kit: { switches, budget }, enabledSwitches, onC
 const describeSpending = (totalCost: number, budget: number): string =>
   totalCost > budget ? `${totalCost - budget} over your budget of ${budget}` : `${totalCost} of ${budget} spent`;
 
+/** A row of `count` coins, of which the first `filled` are filled in. */
 const Coins = ({ count, filled }: { readonly count: number; readonly filled: number }) => (
   <span class={styles.coins} aria-hidden="true">
     {Array.from({ length: count }, (_, index) => (

@@ -6,7 +6,7 @@ interface RestartRoundButtonProps extends PuzzleStageProps {
   readonly onClose: () => void;
 }
 
-/** Returns to the round's opening position. It appears in every dialog that a stuck player might open. */
+/** Returns to the round's opening position, and closes the dialog that contains the button. */
 export function RestartRoundButton({ model, roundInPlay, attempt, onClose }: RestartRoundButtonProps) {
   return (
     <Button

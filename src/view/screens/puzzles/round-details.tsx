@@ -165,6 +165,7 @@ function ExplainedStepList({ title, steps }: { readonly title: string; readonly 
   );
 }
 
+/** Lists the round's traps: strategies that look promising but are proven to fail. */
 function Traps({ roundInPlay: { round } }: { readonly roundInPlay: RoundInPlay }) {
   if (round.traps.length === 0) return null;
   return (

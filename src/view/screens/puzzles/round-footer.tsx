@@ -10,10 +10,11 @@ import type { PuzzleStageProps } from './stage-props.ts';
 interface RoundFooterProps extends PuzzleStageProps {
   readonly onMore: () => void;
   readonly onHint: () => void;
-  /** Present while a mistake is being explained. */
+  /** Only set while a dead end is being explained. Its button replaces Hint. */
   readonly onKeepPlaying: (() => void) | undefined;
-  /** Present while the footer offers a guess, in place of Undo. */
+  /** Only set while the footer offers a guess. Its button replaces Undo. */
   readonly onGuess: (() => void) | undefined;
+  /** Called when the player taps Impossible. */
   readonly onClaim: () => void;
   /** A ref for the Impossible button. */
   readonly claimButton: Ref<HTMLElement>;
@@ -25,7 +26,8 @@ export function RoundFooter(props: RoundFooterProps): VNode {
   const { model, roundInPlay, attempt } = stageProps;
   const losingTap = findLosingTap(attempt);
   const tapToUndo = losingTap ?? attempt.taps.at(-1);
-  // A guide only works from the end of the opening, so the opening's moves can't be undone while it's active.
+  // A round's guide (its tailored buttons and explanations) only works from the end of the opening, so the opening's
+  // moves can't be undone while it's active.
   const minPathLength = getActiveGuide(roundInPlay, attempt.play.replay.indexes) ? roundInPlay.start.length : 0;
   const canUndo = tapToUndo !== undefined && tapToUndo.from >= minPathLength;
   const undo = (): void => {

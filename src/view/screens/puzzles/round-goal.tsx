@@ -7,9 +7,10 @@ import { Icon } from '#view/ui/styles/icon.tsx';
 import styles from './puzzle-screen.module.css';
 
 interface RoundGoalProps {
+  /** `ask` is the goal's text. */
   readonly round: Pick<ProvenRound, 'ask'>;
   readonly parts?: readonly GoalPartStatus[];
-  /** The limit that decides the round, such as the timeouts left. It's shown beside the goal's parts. */
+  /** A running count, such as the timeouts left. It's shown beside the goal's parts. */
   readonly counter?: string;
   /** Whether the goal may collapse if the board below it is short of space. */
   readonly canCollapse?: boolean;
@@ -24,14 +25,25 @@ interface RoundGoalProps {
 export function RoundGoal({ round, parts = [], counter = '', canCollapse = false, note }: RoundGoalProps) {
   const sectionRef = useRef<HTMLElement>(null);
   const isCollapsed = useIsCollapsed(sectionRef, canCollapse && parts.length > 0);
-  const [isOpen, setOpen] = useState(false);
+  const [isExpandedByPlayer, setExpandedByPlayer] = useState(false);
   const remainingParts = parts.filter(({ isReached }) => !isReached).map(({ text }) => text);
   return (
-    <section class={styles.goal} aria-label="Goal" data-goal ref={sectionRef} data-open={!isCollapsed || isOpen}>
+    <section
+      class={styles.goal}
+      aria-label="Goal"
+      data-goal
+      ref={sectionRef}
+      data-open={!isCollapsed || isExpandedByPlayer}
+    >
       {isCollapsed && (
-        <button type="button" class={styles.fold} aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
-          <span class="hidden-text">{!isOpen && 'Remaining goals: '}</span>
-          <span>{isOpen ? 'Goal' : remainingParts.map((text) => `○ ${text}`).join(' ')}</span>
+        <button
+          type="button"
+          class={styles.fold}
+          aria-expanded={isExpandedByPlayer}
+          onClick={() => setExpandedByPlayer(!isExpandedByPlayer)}
+        >
+          <span class="hidden-text">{!isExpandedByPlayer && 'Remaining goals: '}</span>
+          <span>{isExpandedByPlayer ? 'Goal' : remainingParts.map((text) => `○ ${text}`).join(' ')}</span>
           <Icon name="chevron" />
         </button>
       )}
@@ -67,7 +79,8 @@ function useIsCollapsed(sectionRef: { readonly current: HTMLElement | null }, ca
   const [isCollapsed, setCollapsed] = useState(false);
   const findBoard = () => sectionRef.current?.parentElement?.querySelector('[data-table]');
   /**
-   * Measures with the goal expanded (`data-measured`), so that the result doesn't depend on whether it's collapsed now.
+   * Whether the board's content overflows while the goal is expanded. `data-measured` expands it just for the
+   * measurement, so that the result doesn't depend on whether it's collapsed now.
    */
   const isCrowded = (): boolean => {
     const goal = sectionRef.current;

@@ -38,7 +38,7 @@ export function GuessDialog({ model, roundInPlay: { round }, isOpen, onClose }: 
   const saveGuess = (optionId: string): void => {
     model.predict(optionId);
     announce('Guess saved. You’ll find out at the end.');
-    // By then, the button that opened the dialog is gone, so the focus has nowhere to return to.
+    // The button that opened the dialog disappears once there's a guess, so focus the goal instead.
     requestAnimationFrame(focusGoal);
   };
   return (
@@ -73,6 +73,7 @@ export function GuessVerdict({ model }: Pick<PuzzleStageProps, 'model'>) {
   return <AnsweredOptions options={[{ id, text, why }]} chosen={[id]} right={prediction.isRight ? [id] : []} />;
 }
 
+/** Says when the card with this ID is next due, if that's known. */
 function CardReturnNote({ card }: { readonly card: string }) {
   const collection = useCollection();
   const returnTime = collection && describeCardReturn(collection, card);

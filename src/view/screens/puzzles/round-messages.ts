@@ -1,4 +1,7 @@
-/** The text that the board shows and announces about the player's last tap. */
+/**
+ * The text that the board shows and announces about the player's last tap. A tap is one player action, which may make
+ * several moves.
+ */
 import { useEffect, useRef } from 'preact/hooks';
 import { describeLastMove } from '#view/figures/play/describe-last-move.ts';
 import { appendFocusedMove } from '#view/figures/board/move-list.tsx';
@@ -14,7 +17,7 @@ import type { RoundBoard } from './use-round-board.ts';
 
 export const DEAD_END_MESSAGE = 'Dead end.';
 
-/** Every round opens with this message, so that it doesn't give away which rounds are impossible. */
+/** Shown at the start of every round, because showing it only in impossible rounds would give them away. */
 export const MAY_BE_IMPOSSIBLE_MESSAGE = 'Some goals are impossible.';
 
 /** Returns why the last tap led to a dead end, if it did. */
@@ -22,16 +25,22 @@ export const getDeadEndReason = ({ attempt }: PuzzleStageProps): string | undefi
   attempt.taps.at(-1)?.mistake?.why;
 
 /** Describes the last tap, and adds the player's remaining options if the board has nothing left to tap. */
-export function describeLastTap({ roundInPlay, attempt }: PuzzleStageProps, { moves, allMoves }: RoundBoard): string {
+export function describeLastTap(
+  { roundInPlay, attempt }: PuzzleStageProps,
+  { moves: offeredMoves, allMoves }: RoundBoard,
+): string {
   const tap = attempt.taps.at(-1);
   const tapText = tap && (tap.says ?? `${describeLastMove(roundInPlay.game, attempt.play.replay)}.`);
   const advice = findLosingTap(attempt) ? 'Try another way' : 'Undo, get a hint';
   const noMovesText =
     allMoves.length > 0 ? 'Any other moves are under More.' : `No moves left. ${advice}, or declare it impossible.`;
-  return [tapText, moves.length === 0 && noMovesText].filter(Boolean).join(' ');
+  return [tapText, offeredMoves.length === 0 && noMovesText].filter(Boolean).join(' ');
 }
 
-/** Formats the limit that decides the round, such as the timeouts left. Returns an empty string if there isn't one. */
+/**
+ * Formats the guide's counter or, without one, the clock ticks and timeouts left. Returns an empty string if there's
+ * nothing to count.
+ */
 export function formatRoundCounter(
   { roundInPlay: { game } }: PuzzleStageProps,
   { guide }: RoundBoard,
@@ -43,20 +52,25 @@ export function formatRoundCounter(
     : interpolateObservations(guide.counter, game, state);
 }
 
-/** Tells screen readers what each tap did, which parts of the goal it reached, and what the player can do next. */
+/**
+ * Tells screen readers what each tap did, which parts of the goal it reached, and what the player can do next. After an
+ * undo or a dead end, it announces that instead.
+ */
 export function useTapAnnouncements(
   stageProps: PuzzleStageProps,
   board: RoundBoard,
-  parts: readonly GoalPartStatus[],
+  goalParts: readonly GoalPartStatus[],
 ): void {
   const path = stageProps.attempt.play.replay.indexes;
-  const previousRef = useRef({ path, parts });
+  const previousRef = useRef({ path, parts: goalParts });
   useEffect(() => {
     const previous = previousRef.current;
-    previousRef.current = { path, parts };
+    previousRef.current = { path, parts: goalParts };
     if (previous.path === path) return;
     const deadEndReason = getDeadEndReason(stageProps);
-    const newlyReachedParts = parts.filter(({ isReached }, index) => isReached && !previous.parts[index]?.isReached);
+    const newlyReachedParts = goalParts.filter(
+      ({ isReached }, index) => isReached && !previous.parts[index]?.isReached,
+    );
     const announcement = [
       describeLastTap(stageProps, board),
       ...newlyReachedParts.map(({ text }) => `Reached: ${text}.`),

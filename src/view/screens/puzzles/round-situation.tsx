@@ -43,8 +43,9 @@ export function useOpeningAnnouncement({ model, roundInPlay, attempt }: PuzzleSt
 }
 
 /**
- * Returns the situation's paragraphs. A later round normally only says what has changed, but a player who starts there
- * hasn't read the earlier rounds, so they get the story and the rules.
+ * Returns the situation's paragraphs. The first round uses the puzzle's `intro`, or else its story and the rules. A
+ * later round only says what has changed (`change`), unless the visit started there. That player hasn't read the
+ * earlier rounds, so they get the story and the rules.
  */
 function getSituationTexts({ puzzle: { intro, story }, state }: PuzzleModel): readonly string[] {
   const { round, arrival } = state.value;

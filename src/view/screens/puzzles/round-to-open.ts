@@ -1,3 +1,7 @@
+/**
+ * Chooses which of a puzzle's rounds to open. In the player's stored `PuzzleRow`, a round's `open` field holds its
+ * unfinished attempt, if any.
+ */
 import type { ProvenRound } from '#content/compiled.ts';
 import { isRoundSolved } from '#study/progress/course/puzzle-progress.ts';
 import type { PuzzleRow } from '#study/progress/projections/rows.ts';
@@ -19,7 +23,11 @@ export const listRoundsAfter = (rounds: readonly ProvenRound[], round: ProvenRou
   listMainRounds(rounds.slice(rounds.indexOf(resolveReplacementRound(rounds, round)) + 1));
 
 /**
- * Returns the round that the player most recently left unfinished, or else the first that's neither solved nor skipped.
+ * Returns the first of these that exists:
+ * - the round that the player most recently left unfinished, unless they've since played its replacement
+ * - the first unsolved main round, passing over an optional one if a later round is solved
+ * - the first unsolved main round
+ * - the first round
  */
 export function chooseRoundToOpen(rounds: readonly ProvenRound[], row: PuzzleRow | undefined): ProvenRound | undefined {
   const isSolved = (round: ProvenRound): boolean => isRoundSolved(round, row);

@@ -4,6 +4,7 @@ import { FeedbackBox } from './feedback-box.tsx';
 
 interface RoundVerdictProps {
   readonly title: string;
+  /** Whether the box is styled as a success (the default) or a failure. Ignored if `isNeutral` is set. */
   readonly isRight?: boolean;
   /** Shows a neutral box, for a result that's correct but doesn't deserve praise. */
   readonly isNeutral?: boolean;
@@ -12,7 +13,7 @@ interface RoundVerdictProps {
   readonly children: ComponentChildren;
 }
 
-/** Replaces the goal once a round is over or a fix has been tested, and takes the focus. */
+/** Shown in place of the goal once a round is over or a fix has been tested. Its title takes the focus. */
 export function RoundVerdict({ title, isRight = true, isNeutral = false, describedBy, children }: RoundVerdictProps) {
   const headingRef = useFocus<HTMLHeadingElement>();
   return (

@@ -20,6 +20,7 @@ import type { PuzzleTimelineOptions } from './timeline-options.ts';
 import type { BoardState } from '#simulation/simulator/board.ts';
 
 interface RunPlaybackProps {
+  /** The run's moves. */
   readonly path: MovePath;
   /** The phrases to highlight at the end of the run. */
   readonly marks: MarkPhrases | undefined;
@@ -52,25 +53,26 @@ export function StoredRunPlayback({ system, ...playbackProps }: RunPlaybackProps
   );
 }
 
+/** Plays a run move by move, with playback controls. It starts by itself, unless the player prefers reduced motion. */
 export function RunPlayback({
   game,
   path,
   marks = [],
   evidence,
-  telling,
+  telling: timelineOptions,
   title = 'The attack',
   startAtMove = 0,
   onPlaybackEnd,
   isDiagram,
 }: RunPlaybackProps & { readonly game: Game }) {
   const player = useRunPlayer(path.length, startAtMove);
-  const { until, isPlaying, isAtEnd } = player;
-  const replay = useMemo(() => replayAll(game.system, path.slice(0, until)).replay, [until]);
+  const { until: playedMoveCount, isPlaying, isAtEnd } = player;
+  const replay = useMemo(() => replayAll(game.system, path.slice(0, playedMoveCount)).replay, [playedMoveCount]);
   const marking: BoardMarking | undefined = isAtEnd ? { pieces: marks, meaning: 'broken' } : undefined;
   useLayoutEffect(() => {
     if (isAtEnd) return;
+    // With reduced motion, don't autoplay. A timeline can jump straight to the end instead, which shows every move.
     if (!matchMedia('(prefers-reduced-motion: reduce)').matches) player.play();
-    // With reduced motion, a timeline can jump straight to the end, which shows every move.
     else if (hasTimeline(game)) player.seek(path.length);
   }, []);
   useLayoutEffect(() => {
@@ -80,27 +82,28 @@ export function RunPlayback({
     <>
       <div class={styles.stepper} role="group" aria-label={title}>
         <p aria-live={isPlaying ? 'off' : 'polite'}>
-          <b>{until === 0 ? 'The start' : `Move ${until} of ${path.length}:`}</b>{' '}
-          {until > 0 && `${describeLastMove(game, replay)}.`}
+          <b>{playedMoveCount === 0 ? 'The start' : `Move ${playedMoveCount} of ${path.length}:`}</b>{' '}
+          {playedMoveCount > 0 && `${describeLastMove(game, replay)}.`}
         </p>
         <PlayerButtons player={player} />
       </div>
       <div class={styles.attack} data-diagram={isDiagram && 'board'}>
         {hasTimeline(game) ? (
           <ReplayTimeline
-            {...{ game, replay, telling }}
+            {...{ game, replay, telling: timelineOptions }}
             ending={marking && { state: buildEndingState(game, replay, evidence), marks: marking }}
             title="The moves so far"
             scrolls
           />
         ) : (
-          <RunOnStage {...{ game, path, replay, telling, marking }} />
+          <RunOnStage {...{ game, path, replay, telling: timelineOptions, marking }} />
         )}
       </div>
     </>
   );
 }
 
+/** Returns the board at the end of the run. Messages are only drawn if the run names some as `evidence`. */
 function buildEndingState(
   game: Game,
   replay: Replay<unknown, unknown>,
@@ -116,8 +119,8 @@ interface RunOnStageProps extends Pick<RunPlaybackProps, 'path' | 'telling'> {
   readonly marking: BoardMarking | undefined;
 }
 
-function RunOnStage({ game, path, replay, telling, marking }: RunOnStageProps) {
-  const scenery = useMemo(() => buildGameScenery(game, path, telling.hides), [game]);
+function RunOnStage({ game, path, replay, telling: timelineOptions, marking }: RunOnStageProps) {
+  const scenery = useMemo(() => buildGameScenery(game, path, timelineOptions.hides), [game]);
   const board = useMemo(() => buildReplayBoard(game, replay), [replay]);
   return <Board {...board} forbidden={[]} scenery={scenery} marks={marking} />;
 }

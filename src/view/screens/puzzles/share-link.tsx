@@ -10,10 +10,10 @@ import type { PuzzleStageProps } from './stage-props.ts';
  */
 export function PuzzleShareLink({ model, roundInPlay: { round, game }, attempt }: PuzzleStageProps) {
   const makeLink = () => {
-    const puzzle = model.puzzle.id;
+    const puzzleId = model.puzzle.id;
     const replay = attempt.isSolved ? truncateReplay(attempt.play.replay, 0) : attempt.play.replay;
-    const fragment = encodeSharedRun(createSharedRun(game.system, { puzzle, round: round.id }, replay));
-    return fullHref(`/puzzles/${puzzle}/#${fragment}`);
+    const fragment = encodeSharedRun(createSharedRun(game.system, { puzzle: puzzleId, round: round.id }, replay));
+    return fullHref(`/puzzles/${puzzleId}/#${fragment}`);
   };
   return (
     <CopyLink variant="quiet" makeLink={makeLink}>

@@ -6,8 +6,8 @@ type TimelineSource = Pick<Puzzle, 'timeline' | 'hides'>;
 export type PuzzleTimelineOptions = RunTimeline & Pick<Puzzle, 'hides'>;
 
 /**
- * Returns the options for drawing a puzzle's runs. If `repair` is given, its `timeline` and `hides` override the
- * puzzle's.
+ * Returns the options for drawing a puzzle's runs. `hides` names the facts that the board leaves out. If `repair` has
+ * its own `timeline` or `hides`, it replaces the puzzle's.
  */
 export const getPuzzleTimelineOptions = (puzzle: TimelineSource, repair?: TimelineSource): PuzzleTimelineOptions => ({
   ...(repair?.timeline ?? puzzle.timeline),

@@ -15,8 +15,8 @@ interface Refutation {
 }
 
 /**
- * Submits a claim made through `ClaimDialog`, and explains what's wrong with the chosen reason until the next move. The
- * text is the same whether or not the round can be solved, unless every reason has failed or the round has none.
+ * Submits a claim made through `ClaimDialog`. If it's wrong, `refutation` explains why until the next move. The text is
+ * the same whether or not the round can be solved, unless every reason has failed or the round has none.
  */
 export function useRefutation({ model, roundInPlay: { round }, attempt }: PuzzleStageProps) {
   const { indexes } = attempt.play.replay;
@@ -33,6 +33,7 @@ export function useRefutation({ model, roundInPlay: { round }, attempt }: Puzzle
       }
       return;
     }
+    // Only a wrong reason has a `why`.
     if (reason.why === undefined) return;
     const refuted = new Set([...(lastRefutation?.refuted ?? []), reason]);
     const verdict =

@@ -1,5 +1,8 @@
 /**
  * Works out which moves a round's board offers in the player's position, and turns a tap on the board into an action.
+ *
+ * A round's optional guide chooses its buttons. The guide can add named actions, which are buttons that stand for a
+ * sequence of moves.
  */
 import { useMemo } from 'preact/hooks';
 import type { Guide } from '#content/puzzles/puzzle-guide.ts';
@@ -15,7 +18,7 @@ import { lastState } from '#simulation/simulator/replay.ts';
 import type { PuzzleStageProps } from './stage-props.ts';
 
 export interface RoundOffer extends MoveOffer {
-  /** All single moves, including those under More. */
+  /** Every legal move, including those that only the More dialog offers. */
   readonly allMoves: readonly BoardMove[];
 }
 
@@ -24,11 +27,17 @@ export interface RoundBoard extends RoundOffer {
   /** The index of the move that a hint points at. */
   readonly shown: number | undefined;
   readonly onMove: (index: number) => void;
-  /** Delivers the remaining messages. `undefined` while the player still has something to decide. */
+  /**
+   * Delivers the remaining messages. Only set if there's no guide, several deliveries remain, and the player has
+   * nothing left to decide.
+   */
   readonly deliverRest: (() => void) | undefined;
 }
 
-/** Named actions get move indexes from this number up, which is more moves than any position has. */
+/**
+ * The board identifies every button by a move index. Named actions get indexes from this number up, which is more moves
+ * than any position has.
+ */
 const FIRST_ACTION_INDEX = 1000;
 
 export function useRoundBoard(
@@ -63,11 +72,13 @@ export function useRoundBoard(
   };
 }
 
+/** Returns the move index of the button that stands for this choice. */
 function getChoiceIndex(choice: TapChoice, guide: Guide | undefined): number | undefined {
   if (choice.kind === 'action') return FIRST_ACTION_INDEX + (guide?.actions?.indexOf(choice.action) ?? 0);
   return choice.kind === 'move' ? choice.index : choice.moves[0];
 }
 
+/** Returns the board for a game state, with the moves and named actions on offer and those that are forbidden. */
 export function buildRoundOffer(
   roundInPlay: RoundInPlay,
   guide: Guide | undefined,

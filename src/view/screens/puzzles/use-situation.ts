@@ -1,4 +1,4 @@
-/** Decides whether a round's situation shares the screen with the live board. */
+/** Decides whether a round's situation (its background text) shares the screen with the live, playable board. */
 import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
 import { hasTimeline } from '#view/figures/timeline/story.ts';
 import { isAtRoundStart } from '#simulation/puzzles/attempt.ts';
@@ -31,8 +31,8 @@ interface Situation {
 }
 
 /**
- * A timeline's buttons are anchored to the bottom of the screen, so hiding the situation only makes the timeline
- * taller. The nodes on a custom game's stage would move, so a phone never shows the situation above a live stage.
+ * Only a timeline can share a small screen with the situation. Its buttons are anchored to the bottom, so hiding the
+ * situation just makes it taller. On a custom game's stage, the nodes would move.
  */
 export function useSituation(
   { roundInPlay, attempt }: PuzzleStageProps,
@@ -40,26 +40,27 @@ export function useSituation(
 ): Situation {
   const isSplit = useIsSplit();
   const isLarge = useMediaQuery('(min-width: 600px) and (min-height: 1000px)') || isSplit;
-  const isOpening = isAtRoundStart(roundInPlay, attempt);
+  const isAtStart = isAtRoundStart(roundInPlay, attempt);
   const canShare = hasTimeline(roundInPlay.game);
   const [isCrowded, setCrowded] = useState(false);
-  const [hasStarted, setStarted] = useState(!isOpening);
+  const [hasStarted, setStarted] = useState(!isAtStart);
   const canFit = canShare && !isCrowded && !isDeadEnd;
-  const placement = choosePlacement({ isLarge, canFit, isUnread: isOpening && !hasStarted });
+  const placement = choosePlacement({ isLarge, canFit, isUnread: isAtStart && !hasStarted });
   const isLive = placement !== 'first';
   useLayoutEffect(() => {
-    if (!isOpening) setStarted(true);
-  }, [isOpening]);
+    if (!isAtStart) setStarted(true);
+  }, [isAtStart]);
   // Once the player has touched a live board, a smaller window must not replace their menu or dialog with the situation.
   useEffect(() => {
     if (!isLive || hasStarted) return undefined;
     const markStarted = (): void => setStarted(true);
     return onWindowEvents({ pointerdown: markStarted, click: markStarted, keydown: markStarted });
   }, [isLive, hasStarted]);
+  // Once hidden for lack of space, the situation only gets another chance back at the start of the round.
   useLayoutEffect(() => {
     if (isDeadEnd) setCrowded(true);
-    else if (isOpening) setCrowded(false);
-  }, [isDeadEnd, isOpening]);
+    else if (isAtStart) setCrowded(false);
+  }, [isDeadEnd, isAtStart]);
   const shouldMeasure = placement === 'shared' && !isClaiming;
   useLayoutEffect(
     () => (shouldMeasure ? watchForCrowding(() => setCrowded(true)) : undefined),
@@ -85,7 +86,7 @@ function choosePlacement({
   return isUnread ? 'first' : 'folded';
 }
 
-/** Returns a function that stops watching. */
+/** Calls `onTap` on any click on the board. Returns a function that stops watching. */
 function watchBoardTaps(onTap: () => void): () => void {
   const board = document.querySelector('[data-table]');
   board?.addEventListener('click', onTap);
@@ -93,8 +94,8 @@ function watchBoardTaps(onTap: () => void): () => void {
 }
 
 /**
- * Checks the available space before the next paint, and whenever the window or the text is resized. Returns a function
- * that stops watching.
+ * Calls `onCrowded` if the situation leaves the timeline too little space. It checks before the next paint, and
+ * whenever the window or the text is resized. Returns a function that stops watching.
  */
 function watchForCrowding(onCrowded: () => void): () => void {
   const check = (): void => {
@@ -111,6 +112,7 @@ function watchForCrowding(onCrowded: () => void): () => void {
 /** A timeline needs this height to show a message and its response. That's 136 px at the default text size. */
 const MIN_TIMELINE_REM = 8.5;
 
+/** Whether the timeline's event area (`data-past`) is tall enough, and the page fits without scrolling. */
 function hasEnoughSpace(): boolean {
   const page = document.documentElement;
   const timeline = document.querySelector('[data-table] [data-past]');

@@ -8,6 +8,7 @@ import { ProgressRing } from '#view/ui/drawing/progress-ring.tsx';
 import { Tile } from '#view/ui/drawing/tile.tsx';
 import { loadAndWatch, createModelState, useScreenModel } from '#view/features/page/screen-model.ts';
 
+/** Loads the learner's design reviews, most recently changed first. */
 function createReviewsModel({ progress }: Services) {
   const { state, set } = createModelState<{ readonly reviews: readonly WritingRow[] }>({ reviews: [] });
   const load = async () => {
@@ -19,7 +20,7 @@ function createReviewsModel({ progress }: Services) {
 
 /**
  * Links to the learner's design reviews. Its ring has a node for each question, which is lit if the latest review
- * answers it.
+ * answers it. Renders nothing if the course doesn't offer reviews and the learner has none.
  */
 export function DesignReviewTile({ pages: { questions, offersReviews } }: { readonly pages: QuestionPages }) {
   const { reviews } = useScreenModel(createReviewsModel).state.value;

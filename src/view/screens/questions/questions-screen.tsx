@@ -94,6 +94,7 @@ function QuestionsView({ data }: { readonly data: QuestionsData }) {
   );
 }
 
+/** Links to the course's closing section, if there is one. It's among a module's optional (`deeper`) sections. */
 function ClosingSectionTile({ modules, drawings }: QuestionsData) {
   const module = modules.find(({ deeper }) => deeper.some(({ isClosing }) => isClosing));
   const section = module?.deeper.find(({ isClosing }) => isClosing);
@@ -122,22 +123,23 @@ function ExampleLinks({ examples }: { readonly examples: QuestionPages['workedEx
   );
 }
 
+/** A question and why it matters. If it has examples, traps or links, it expands to show them. */
 function QuestionRow({ question, data }: { readonly question: Question; readonly data: QuestionsData }) {
   const { id, text, why, section, examples, traps, links, concepts } = question;
   const { titles } = data.pages;
   const furtherReading = [...new Set([...links.map(({ to }) => to), ...concepts])].filter(
     (target) => target !== section,
   );
-  const row = (
+  const summary = (
     <div class={styles.row}>
       <h2 id={id}>{text}</h2> <span class="quiet">{markupToPlainText(why)}</span>
     </div>
   );
   if (!section && examples.length + traps.length + furtherReading.length === 0) {
-    return <div class={styles.plain}>{row}</div>;
+    return <div class={styles.plain}>{summary}</div>;
   }
   return (
-    <Disclosure summary={row}>
+    <Disclosure summary={summary}>
       <BulletList title="For example" texts={examples} />
       <BulletList title="Traps" texts={traps.map((trap) => trap.text)} />
       {section && <Button href={href(resolveQuestionLink(section, data.modules))}>Read “{titles[section]}”</Button>}

@@ -25,9 +25,9 @@ interface RecordDetailsProps {
 
 /** The page for one recorded run. */
 export function RecordDetails({ record, pages }: RecordDetailsProps) {
-  const { summary, steps, since = [] } = record;
-  const texts = [summary, ...steps.map(({ says = '' }) => says), ...since.map(({ text }) => text)];
-  const sources = listCitedSources(texts, pages.sources);
+  const { summary, steps, since: versionChanges = [] } = record;
+  const citingTexts = [summary, ...steps.map(({ says = '' }) => says), ...versionChanges.map(({ text }) => text)];
+  const sources = listCitedSources(citingTexts, pages.sources);
   const run = useMemo(() => recordToRun(record), [record]);
   return (
     <ReferencesProvider sources={sources} meanings={pages.meanings}>

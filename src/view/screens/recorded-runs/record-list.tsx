@@ -18,7 +18,8 @@ interface RecordListProps {
 }
 
 /**
- * Lists all the runs that were recorded on real servers, with a filter for people who are looking something up at work.
+ * Lists the records (runs that were recorded on real servers) by system, with a filter for people who are looking
+ * something up at work.
  */
 export function RecordList({ records, drawings }: RecordListProps) {
   const [query, setQuery] = useFilterText();

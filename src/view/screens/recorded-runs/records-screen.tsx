@@ -8,8 +8,9 @@ import { RecordList } from './record-list.tsx';
 
 interface RecordsData {
   readonly pages: RecordPages;
-  /** This and `removed` are both absent on the list page. */
+  /** The run to show. This and `removed` are both absent on the list page. */
   readonly record?: RecordPage;
+  /** Set instead of `record` if the URL names a run that the course has removed. */
   readonly removed?: RemovedRecord;
   /** Only loaded for the list. */
   readonly drawings?: Drawings;
@@ -19,6 +20,7 @@ interface RecordsData {
 export const recordsScreen: Screen<RecordsData> = {
   load: async ({ record: id }, content) => {
     const [pages, drawings] = await Promise.all([content.records(), id === undefined && content.drawings()]);
+    // Drawings are only loaded if the URL names no run, so this is the list page.
     if (drawings) return { pages, drawings };
     const record = pages.records.find((candidate) => candidate.id === id);
     if (record) return { pages, record };
@@ -39,8 +41,11 @@ export const recordsScreen: Screen<RecordsData> = {
   },
 };
 
-/** Shown instead of a redirect, so that anyone following an old link learns why the run was removed. */
-function RemovedRun({ model }: { readonly model: string }): JSX.Element {
+/**
+ * Shown instead of a redirect, so that anyone following an old link learns why the run was removed. `model` is the ID
+ * of the design model to suggest instead.
+ */
+function RemovedRun({ model: designModelId }: { readonly model: string }): JSX.Element {
   return (
     <div class="page">
       <PageHeader title="This run was removed" back={{ path: '/learn/records/', name: 'Recorded on real servers' }} />
@@ -49,8 +54,8 @@ function RemovedRun({ model }: { readonly model: string }): JSX.Element {
         following them can lose data, so do not rely on a copy that you have kept.
       </p>
       <p class="read">
-        <a href={href(`/design/${model}/`)}>Test your design</a> compares configurations of the same system, and links
-        to the maker’s own instructions.
+        <a href={href(`/design/${designModelId}/`)}>Test your design</a> compares configurations of the same system, and
+        links to the maker’s own instructions.
       </p>
     </div>
   );

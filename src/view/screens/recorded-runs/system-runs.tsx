@@ -14,7 +14,7 @@ interface SystemRunsProps {
   readonly system: RecordPage['system'];
   readonly runs: readonly RecordPage[];
   readonly drawings: Drawings;
-  /** Search results are expanded, and include their summaries. */
+  /** Whether the runs are search results. If so, the list is expanded and includes their summaries. */
   readonly isFiltered: boolean;
 }
 
@@ -25,6 +25,7 @@ const SYSTEM_HUES: Record<RecordPage['system'], Hue> = {
   ZooKeeper: 'indigo',
 };
 
+/** A collapsible list of the runs that were recorded on one system. */
 export function SystemRuns({ system, runs, drawings, isFiltered }: SystemRunsProps): VNode {
   const drawing = findSystemDrawing(system, drawings);
   const versions = [...new Set(runs.map(({ version }) => version))].sort();

@@ -55,8 +55,12 @@ export const referenceScreen: Screen<ReferenceData> = {
   View: ReferenceView,
 };
 
-function ReferenceView({ data: { page, others, meanings, sources, hue, drawing } }: { readonly data: ReferenceData }) {
-  const { protocol, name, summary, inLab, places } = page;
+function ReferenceView({
+  data: { page, others: otherPages, meanings, sources, hue, drawing },
+}: {
+  readonly data: ReferenceData;
+}) {
+  const { protocol, name, summary, inLab: labLimitations, places: courseLinks } = page;
   return (
     <ReferencesProvider sources={sources} meanings={meanings}>
       <div class="page prose" data-hue={hue}>
@@ -84,7 +88,7 @@ function ReferenceView({ data: { page, others, meanings, sources, hue, drawing }
           <ProtocolRulesSection page={page} />
           <section class={styles.after} data-print="no">
             <h2 class="subhead">Try it</h2>
-            <Prose as="p" class="read" text={inLab} />
+            <Prose as="p" class="read" text={labLimitations} />
             <RowList>
               <LinkRow href={buildProtocolLabLink(protocol)}>{name} in the lab</LinkRow>
             </RowList>
@@ -92,7 +96,7 @@ function ReferenceView({ data: { page, others, meanings, sources, hue, drawing }
           <section class={styles.after} data-print="no">
             <h2 class="subhead">Where the course explains it</h2>
             <RowList>
-              {places.map(({ path, title }) => (
+              {courseLinks.map(({ path, title }) => (
                 <LinkRow key={path} href={href(path)}>
                   {title}
                 </LinkRow>
@@ -102,7 +106,7 @@ function ReferenceView({ data: { page, others, meanings, sources, hue, drawing }
           <section class={styles.after}>
             <h2 class="subhead">Sources</h2>
             <SourceList sources={sources} />
-            {others.length > 0 && <OtherProtocolLinks pages={others} />}
+            {otherPages.length > 0 && <OtherProtocolLinks pages={otherPages} />}
           </section>
         </div>
       </div>

@@ -18,11 +18,11 @@ export function ProtocolStateSection({ page: { state, protocol } }: SectionProps
         Anything marked <span class={styles.disk}>on disk</span> must be persisted before the node sends a response that
         depends on it.
       </p>
-      {state.map(({ role, keeps }) => (
+      {state.map(({ role, keeps: variables }) => (
         <section key={role}>
           <h3>{role}</h3>
           <dl class={styles.list}>
-            {keeps.map(({ name, isOnDisk, text, ifLost }) => (
+            {variables.map(({ name, isOnDisk, text, ifLost }) => (
               <div key={name}>
                 <dt>
                   <code>{name}</code>{' '}
@@ -65,11 +65,11 @@ export function ProtocolMessagesSection({ page: { messages } }: SectionProps) {
   );
 }
 
-export function ProtocolRulesSection({ page: { rules: groups, protocol } }: SectionProps) {
+export function ProtocolRulesSection({ page: { rules: ruleGroups, protocol } }: SectionProps) {
   return (
     <section id="rules" class={styles.part}>
       <h2 class="subhead">Rules</h2>
-      {groups.map(({ role, rules }) => (
+      {ruleGroups.map(({ role, rules }) => (
         <section key={role}>
           <h3>{role}</h3>
           <ul class={styles.list}>
@@ -84,7 +84,7 @@ export function ProtocolRulesSection({ page: { rules: groups, protocol } }: Sect
 }
 
 function RuleEntry({
-  rule: { id, text, from, without },
+  rule: { id, text, from: citation, without: harmWithoutRule },
   protocol,
 }: {
   readonly rule: ReferenceRule;
@@ -95,12 +95,12 @@ function RuleEntry({
       <p class="read">
         <Prose text={text} />{' '}
         <span class="quiet">
-          <Prose text={`${from.place ?? ''} [@${from.source}]`} />
+          <Prose text={`${citation.place ?? ''} [@${citation.source}]`} />
         </span>
       </p>
-      {without && (
+      {harmWithoutRule && (
         <p class={styles.harm}>
-          <HarmText harm={without} protocol={protocol} />
+          <HarmText harm={harmWithoutRule} protocol={protocol} />
         </p>
       )}
     </li>
@@ -108,14 +108,20 @@ function RuleEntry({
 }
 
 /** Says what goes wrong without a rule or a piece of state, with a link to the lab if the lab can show it. */
-function HarmText({ harm: { text, broken }, protocol }: { readonly harm: RuleHarm; readonly protocol: string }) {
+function HarmText({
+  harm: { text, broken: ruleToDisable },
+  protocol,
+}: {
+  readonly harm: RuleHarm;
+  readonly protocol: string;
+}) {
   return (
     <>
       <Prose text={text} />
-      {broken !== undefined && (
+      {ruleToDisable !== undefined && (
         <>
           {' '}
-          <a href={buildProtocolLabLink(protocol, broken)}>See it in the lab</a>
+          <a href={buildProtocolLabLink(protocol, ruleToDisable)}>See it in the lab</a>
         </>
       )}
     </>

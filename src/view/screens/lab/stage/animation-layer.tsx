@@ -29,6 +29,7 @@ export function AnimationLayer({ model, appearances, stageSize, onMessage }: Ani
   const moment = useAnimatedMoment(model);
   // A different cluster may have been loaded since the nodes' appearances were computed.
   if (moment?.world.nodes.length !== appearances.length) return null;
+  // While paused, show the last delivery even if it wasn't narrated, unless a search for the next event found nothing.
   const messages = layOutStageMessages(moment, appearances, stageSize, !model.isPlaying.value && !model.isQuiet.value);
   // Labelled messages are drawn last, so that other messages can't cover their labels.
   const messagesInDrawOrder = messages.toReversed().sort((a, b) => Number(a.label !== null) - Number(b.label !== null));

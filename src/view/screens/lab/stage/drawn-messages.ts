@@ -1,4 +1,6 @@
-/** Decides where each message is drawn on the stage, and which messages get a label. */
+/**
+ * Decides where each message is drawn on the stage (the lab's drawing of the cluster), and which messages get a label.
+ */
 import type { Point } from '#content/figures/drawing.ts';
 import { classifyMessage, getMessageLabel, type MessageDisplayKind } from '#simulation/lab/guides/guide.ts';
 import { listInFlightMessages, type InFlightMessage, type LabMoment } from '#simulation/lab/moment.ts';
@@ -18,26 +20,30 @@ export interface DrawnMessage {
   readonly to: NodePlacement;
   /** The message's centre. */
   readonly at: Point;
+  /** `null` if the message is drawn as an icon alone. */
   readonly label: string | null;
   /**
-   * `cause` has just arrived, causing the current event, and `lost` has just been dropped. `stale` is a message that a
-   * script left undelivered, and is drawn faintly.
+   * - `moving`: in flight.
+   * - `cause`: has just arrived.
+   * - `lost`: has just been dropped.
+   * - `stale`: left undelivered by the script that set up the run, and drawn faintly.
    */
   readonly state: 'cause' | 'lost' | 'moving' | 'stale';
 }
 
 /** The width and height of a message without a label, in pixels. */
 const MESSAGE_SIZE: Point = [16, 16];
+/** Once this many labels are showing, in-flight messages don't get one. */
 const MAX_LABELS = 2;
 /** Estimates the width and height, in pixels, of the pill that holds a message's icon and label. */
 export const estimateMessagePillSize = (label: string): Point => [31 + 6 * label.length, 20];
 
 /**
- * Lays out the messages at this moment. The message that has just arrived or been lost stays on its wire, because the
- * narration describes it. An in-flight message only gets a label if no other message shows the same one, and if the
- * label covers nothing.
+ * Lays out the messages in flight, plus the one that the last move delivered or dropped. That one always has a label,
+ * because the narration describes it. An in-flight message only gets a label if it isn't routine, no other message
+ * shows the same label, and there's room.
  *
- * A delivery that didn't cause a narrated event is only shown if `showsAnyArrival` is set.
+ * If the last move wasn't narrated, its message is only shown with `showsAnyArrival`, and only until time moves on.
  */
 export function layOutStageMessages(
   moment: LabMoment,
@@ -51,10 +57,11 @@ export function layOutStageMessages(
   const occupiedBoxes = appearances.flatMap(getNodeBoundingBoxes);
   const usedLabels = new Set<string>();
   const messages: DrawnMessage[] = [];
-  /** Whether the box overlaps nothing, and sticks out less than 10 px beyond either side of the stage. */
+  /** Whether the box (`[centre, size]`) overlaps nothing, and sticks out less than 10 px beyond the stage's sides. */
   const isFree = (box: StageBox): boolean =>
     Math.abs(box[0][0] - stageSize.width / 2) < (stageSize.width - box[1][0]) / 2 + 10 &&
     !occupiedBoxes.some((occupiedBox) => boxesOverlap(occupiedBox, box));
+  /** Adds a message. Its label reserves space, so the messages added first get the first choice of position. */
   const addMessage = ({ packet, kind, progress }: InFlightMessage, state: DrawnMessage['state']): void => {
     const [from, to] = [packet.from, packet.to].map((node) => (appearances[node] as LabNodeAppearance).place) as [
       NodePlacement,
@@ -62,21 +69,22 @@ export function layOutStageMessages(
     ];
     const label = getMessageLabel(setUp, packet.message);
     const labelSize = estimateMessagePillSize(label);
-    const isCause = state === 'cause' || state === 'lost';
+    const isLastMove = state === 'cause' || state === 'lost';
     const shouldLabel =
       state === 'moving' && kind !== 'routine' && !usedLabels.has(label) && usedLabels.size < MAX_LABELS;
+    // The 4 px side offset lets messages in opposite directions pass each other.
     const positionsOnWire = shouldLabel ? [getPointBetweenNodes(from, to, progress, labelSize, 4)] : [];
-    const candidatePositions = isCause ? listCausePositions(from, to, labelSize) : positionsOnWire;
+    const candidatePositions = isLastMove ? listCausePositions(from, to, labelSize) : positionsOnWire;
     const labelPosition =
       candidatePositions.find((candidate) => isFree([candidate, labelSize])) ??
-      (isCause ? candidatePositions[0] : undefined);
+      (isLastMove ? candidatePositions[0] : undefined);
     if (labelPosition) {
       occupiedBoxes.push([labelPosition, [labelSize[0] + 4, labelSize[1] + 4]]);
       usedLabels.add(label);
     }
     const position = labelPosition ?? getPointBetweenNodes(from, to, progress, MESSAGE_SIZE, 4);
     messages.push({
-      key: isCause ? `cause ${packet.key}` : packet.key,
+      key: isLastMove ? `cause ${packet.key}` : packet.key,
       kind,
       from,
       to,
@@ -93,12 +101,14 @@ export function layOutStageMessages(
     const kind = classifyMessage(setUp, previousWorld, lastEntry.move.packet);
     const lastMessage = {
       packet: lastEntry.move.packet,
+      // A routine message that caused a narrated event matters, so draw it like a data message.
       kind: kind === 'routine' && lastEntry.event ? 'data' : kind,
       progress: 0.5,
     };
     addMessage(lastMessage, lastEntry.move.kind === 'drop' ? 'lost' : 'cause');
   }
-  // At time 0, a script may have left more messages in the network than there are nodes. The older ones are faded.
+  // At time 0, the run's script may have left more messages in the network than there are nodes. If so, fade those that
+  // were sent before its last move.
   const isCrowded = moment.at === 0 && moment.world.network.length > setUp.order.length;
   for (const flight of listInFlightMessages(moment)) {
     if (isCrowded && previousWorld.network.includes(flight.packet)) addMessage({ ...flight, kind: 'routine' }, 'stale');

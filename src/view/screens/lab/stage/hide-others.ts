@@ -31,7 +31,8 @@ export function hideOtherElements(layer: HTMLElement): () => void {
     },
     // From the browser's toolbar, the learner could tab into the page or search its text.
     blur: makeInert,
-    // A script can move the focus at any time, and Safari 15.4 doesn't support `inert`.
+    // Pull the focus back if it lands outside a dialog. A script can move it at any time, and Safari 15.4 doesn't
+    // support `inert`.
     focusin: () => {
       if (document.activeElement?.closest('dialog')) lastFocusedElement = document.activeElement;
       else if (lastFocusedElement instanceof HTMLElement) lastFocusedElement.focus({ preventScroll: true });

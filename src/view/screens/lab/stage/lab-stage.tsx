@@ -1,4 +1,4 @@
-/** Draws the cluster as a ring of nodes, each of which is a button. */
+/** The lab's stage: the cluster drawn as a ring of nodes, with a button over each node. */
 import { useRef } from 'preact/hooks';
 import { Stage } from '#view/figures/stage/stage.tsx';
 import { useStageSize } from '#view/figures/stage/use-stage-size.ts';

@@ -14,7 +14,10 @@ const SHAPES_BY_KIND: Readonly<Record<MessageDisplayKind, ShapePaths>> = {
   refusal: ['M0-8.5l8.5 8.5-8.5 8.5-8.5-8.5z', 'M-3.2 0h6.4'],
 };
 
-/** An envelope, a tick or a stop sign, drawn around the origin. An envelope is filled for data, and small if it's routine. */
+/**
+ * A message's icon, drawn around the origin: a tick for a response, a stop sign for a rejection, and otherwise an
+ * envelope, which is filled for data and small for a routine message.
+ */
 export function MessageShape({ kind }: { readonly kind: MessageDisplayKind }) {
   const [outline, symbol] = SHAPES_BY_KIND[kind];
   return (

@@ -15,7 +15,9 @@ import { getMomentTermHues } from '../moment-term-hues.ts';
 import { layOutLabRing } from './ring-layout.ts';
 
 export interface LabNodeAppearance extends StageNode {
+  /** The node's ID. */
   readonly node: number;
+  /** The text above or below the node: its status if it isn't up, or else its name or term if they need showing. */
   readonly caption: { readonly text: string; readonly box: StageBox } | null;
   readonly accessibleLabel: string;
 }
@@ -32,6 +34,7 @@ export function computeNodeAppearances(moment: LabMoment, stageSize: StageSize):
   const placements = layOutLabRing(stageSize, order, clients, pillHalfLengths);
   const cutOffNodes = findCutOffNodes(world, order);
   const leaderships = names.map((_, node) => getLeadershipStatus(setUp, world, node));
+  // Only a leader has `followers`. This is 0 if there's no leader.
   const newestLeaderTerm = Math.max(
     0,
     ...leaderships.map((leadership) => (leadership?.followers ? leadership.term : 0)),
@@ -47,7 +50,8 @@ export function computeNodeAppearances(moment: LabMoment, stageSize: StageSize):
     const cutOffText = cutOffNodes.includes(node)
       ? 'cut off'
       : unreachableNames.length > 0 && `cut off from ${unreachableNames.join(', ')}`;
-    // The newest leader's followers share its colour, so only the other nodes need their term spelled out.
+    // A node's colour stands for its term. Spell the term out for candidates, leaders, and nodes that aren't in the
+    // newest leader's term.
     const showsTerm =
       leadership &&
       (leadership.electionProgress !== null || leadership.followers || leadership.term !== newestLeaderTerm);
@@ -55,7 +59,8 @@ export function computeNodeAppearances(moment: LabMoment, stageSize: StageSize):
       ? [`term ${leadership.term}`, leadership.electionProgress].filter(Boolean).join(', ')
       : null;
     const isInCharge = getNodeSummary(config, world, node).isInCharge === true;
-    // In a crowded ring, a lone client's icon is enough to identify it.
+    // A name that was left off its node goes in the caption, except for a lone client in a crowded ring, whose icon is
+    // enough to identify it.
     const needsName = label === null && (order.length < 8 || clients.length > 1);
     const captionText = needsName ? name : termText;
     return {
@@ -83,8 +88,8 @@ function findSubjectNode({ run, cursor }: LabMoment): number | undefined {
 }
 
 /**
- * Puts the caption on the outer side of the ring, and shifts it sideways so that it doesn't overflow the stage's
- * margins. A caption above a node shares its line with the node's crown.
+ * Puts the caption above a node in the upper part of the ring and below any other, shifted sideways to stay within the
+ * margins. The crown, which marks a node that's in charge, goes above the node, to the left of any caption there.
  */
 function layOutCaptionAndCrown(
   { at: [x, y] }: NodePlacement,
@@ -93,13 +98,14 @@ function layOutCaptionAndCrown(
   hasCrown: boolean,
 ): Pick<LabNodeAppearance, 'caption' | 'crown'> {
   const isAbove = y < stageSize.height * 0.45;
-  const width = 5.8 * (text?.length ?? 0);
-  const crownOffset = text && isAbove && hasCrown ? 11 : 0;
+  // Estimate the text's width at 5.8 px per character.
+  const textWidth = 5.8 * (text?.length ?? 0);
+  const shiftForCrown = text && isAbove && hasCrown ? 11 : 0;
   // Leave room in the top corners for the time and the Messages button.
   const margin = isAbove && y < NODE_OUTER_RADIUS + 40 ? 60 : -10;
   const centreX = Math.min(
-    Math.max(x + crownOffset, margin + width / 2 + 2 * crownOffset),
-    stageSize.width - margin - width / 2,
+    Math.max(x + shiftForCrown, margin + textWidth / 2 + 2 * shiftForCrown),
+    stageSize.width - margin - textWidth / 2,
   );
   return {
     caption:
@@ -109,10 +115,10 @@ function layOutCaptionAndCrown(
             text,
             box: [
               [centreX, y + (isAbove ? -1 : 1) * (NODE_OUTER_RADIUS + 9)],
-              [width, 12],
+              [textWidth, 12],
             ],
           },
-    crown: hasCrown ? [crownOffset ? centreX - width / 2 - 13 : x, y - NODE_OUTER_RADIUS - 9] : null,
+    crown: hasCrown ? [shiftForCrown ? centreX - textWidth / 2 - 13 : x, y - NODE_OUTER_RADIUS - 9] : null,
   };
 }
 

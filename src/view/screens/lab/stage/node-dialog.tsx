@@ -66,11 +66,12 @@ export function NodeDialog({ moment, node, onMove, onClose }: NodeDialogProps) {
 /** Lets the learner partition the network by choosing which nodes stay on the same side as `node`. */
 function SplitNetworkForm({ moment: { setUp, world }, node, onMove }: Omit<NodeDialogProps, 'onClose'>) {
   const { names, order } = setUp;
-  const [side, setSide] = useState<readonly number[]>([node]);
-  const moves = buildPartitionMoves(setUp, world, side);
-  const verb = `Split ${formatList(side.map((member) => names[member] ?? ''))} from the rest`;
+  const [nodesOnSide, setNodesOnSide] = useState<readonly number[]>([node]);
+  const moves = buildPartitionMoves(setUp, world, nodesOnSide);
+  const verb = `Split ${formatList(nodesOnSide.map((member) => names[member] ?? ''))} from the rest`;
+  /** Adds or removes the peer, keeping the nodes in display order. */
   const togglePeer = (peer: number) =>
-    setSide(order.filter((candidate) => side.includes(candidate) !== (candidate === peer)));
+    setNodesOnSide(order.filter((candidate) => nodesOnSide.includes(candidate) !== (candidate === peer)));
   return (
     <>
       <fieldset class={formStyles.sides}>
@@ -79,7 +80,7 @@ function SplitNetworkForm({ moment: { setUp, world }, node, onMove }: Omit<NodeD
           (peer) =>
             peer !== node && (
               <label key={peer} class={formStyles.tick}>
-                <input type="checkbox" checked={side.includes(peer)} onChange={() => togglePeer(peer)} />
+                <input type="checkbox" checked={nodesOnSide.includes(peer)} onChange={() => togglePeer(peer)} />
                 <span>{names[peer]}</span>
               </label>
             ),
@@ -96,11 +97,11 @@ function SplitNetworkForm({ moment: { setUp, world }, node, onMove }: Omit<NodeD
 function describeNode(moment: LabMoment, node: number): string {
   const { setUp, world } = moment;
   const { config, names } = setUp;
-  const { facts = [], row } = getNodeSummary(config, world, node);
+  const { facts = [], row: stateRow } = getNodeSummary(config, world, node);
   const formatStoredState = (isOnDisk: boolean): string =>
     formatNodeState({
       facts: facts.filter((fact) => (fact.isOnDisk ?? false) === isOnDisk),
-      ...(row && (row.isOnDisk ?? false) === isOnDisk && { row }),
+      ...(stateRow && (stateRow.isOnDisk ?? false) === isOnDisk && { row: stateRow }),
     });
   const status = world.nodes[node]?.status;
   const countdown = getNodeCountdown(moment, node);

@@ -4,6 +4,9 @@ import { NODE_OUTER_RADIUS, type NodePlacement, type StageSize } from '#view/fig
 /**
  * Returns each node's placement, indexed by node ID. The nodes form a single ring, so that no wire passes through a
  * node and the top corners stay free. Clients go on the left.
+ *
+ * `order` lists the node IDs in display order. `pillHalfLengths`, indexed by node ID, says how much wider than a circle
+ * each node is on each side.
  */
 export function layOutLabRing(
   { width, height }: StageSize,
@@ -12,17 +15,18 @@ export function layOutLabRing(
   pillHalfLengths: readonly number[],
 ): readonly NodePlacement[] {
   const ring = [...clients.toReversed(), ...order.filter((node) => !clients.includes(node))];
-  const count = ring.length;
+  const nodeCount = ring.length;
   // Two clients face two servers in a square. Otherwise, the ring is rotated by about a quarter turn to bring the
   // clients to the left: an odd count has a node at the very top, and an even count has one at the far left.
   // Rotations are measured in nodes, clockwise from the top.
-  const isSquare = count === 4 && clients.length === 2;
-  const quarterTurn = count % 2 === 0 ? count / 4 : Math.round(count / 4);
+  const isSquare = nodeCount === 4 && clients.length === 2;
+  const quarterTurn = nodeCount % 2 === 0 ? nodeCount / 4 : Math.round(nodeCount / 4);
   const rotationToLeft = isSquare ? -1.5 : -quarterTurn;
-  const rotation = clients.length > 0 || count === 2 ? rotationToLeft : 0;
-  const angles = ring.map((_, index) => (2 * Math.PI * (index + rotation)) / count);
-  const preferredWidth = count === 2 ? 460 : Math.max(340, height * 1.5);
-  const margin = count > 3 ? 6 : 22;
+  const rotation = clients.length > 0 || nodeCount === 2 ? rotationToLeft : 0;
+  const angles = ring.map((_, index) => (2 * Math.PI * (index + rotation)) / nodeCount);
+  // On a stage that's wider than this, the ring is centred instead of stretched.
+  const preferredWidth = nodeCount === 2 ? 460 : Math.max(340, height * 1.5);
+  const margin = nodeCount > 3 ? 6 : 22;
   const sideInset = Math.max(0, (width - preferredWidth) / 2) + NODE_OUTER_RADIUS + (isSquare ? 46 : margin);
   const xs = scaleToRange(angles.map(Math.sin), sideInset, width - sideInset);
   // Leave room for a line of captions above and below the ring.
@@ -34,6 +38,7 @@ export function layOutLabRing(
   const placements: NodePlacement[] = [];
   ring.forEach((node, index) => {
     const half = pillHalfLengths[node] ?? 0;
+    // Pull a wide node inwards, so that it stays at least 2 px from the stage's edge.
     const x = Math.min(Math.max(xs[index] ?? 0, NODE_OUTER_RADIUS + half + 2), width - NODE_OUTER_RADIUS - half - 2);
     placements[node] = { at: [x, ys[index] ?? 0], half };
   });
@@ -41,8 +46,10 @@ export function layOutLabRing(
 }
 
 /** Scales the values linearly so that they span the range. If they're all equal, they go in its middle. */
-function scaleToRange(values: readonly number[], from: number, to: number): readonly number[] {
+function scaleToRange(values: readonly number[], rangeStart: number, rangeEnd: number): readonly number[] {
   const min = Math.min(...values);
   const max = Math.max(...values);
-  return values.map((value) => from + (to - from) * (max - min < 1e-6 ? 0.5 : (value - min) / (max - min)));
+  return values.map(
+    (value) => rangeStart + (rangeEnd - rangeStart) * (max - min < 1e-6 ? 0.5 : (value - min) / (max - min)),
+  );
 }

@@ -35,6 +35,7 @@ export function selectVisibleWires(moment: LabMoment): Readonly<Record<'wires' |
   };
 }
 
+/** Draws each island's path twice, with a thick stroke and a slightly thinner one on top, which leaves an outline. */
 export function Islands({ moment: { setUp, world }, appearances, stageSize }: IslandsProps) {
   const getPlacement = (node: number): NodePlacement => (appearances[node] as LabNodeAppearance).place;
   return (
@@ -53,9 +54,12 @@ export function Islands({ moment: { setUp, world }, appearances, stageSize }: Is
 }
 
 /**
- * Lists the wires worth drawing. A protocol with replicated logs connects each leader to the other servers. In other
- * protocols, only clusters of up to four nodes have wires: between all nodes if they're peers, and otherwise between
- * those that have exchanged messages recently.
+ * Lists the wires worth drawing. The first rule that applies wins:
+ * - Two nodes always have their wire.
+ * - With replicated logs, each leader is wired to the other servers, leaving out any that are down.
+ * - More than four nodes have no wires.
+ * - Peers (nodes without role names, called A, B, C and so on) are all wired to each other.
+ * - Otherwise, nodes are wired if they've exchanged messages recently.
  */
 function listWiresInUse({ setUp, world, run, cursor }: LabMoment): readonly StageLink[] {
   const { order, clients, guide, config } = setUp;
@@ -76,7 +80,7 @@ function listWiresInUse({ setUp, world, run, cursor }: LabMoment): readonly Stag
 
 /**
  * Returns an SVG path through an island's nodes, to be drawn with a thick stroke. Neighbours on the ring are joined
- * directly, and the others via the centre, so that the island doesn't cover any outside node.
+ * directly. Separate arcs are joined via the centre, so that the island doesn't cover any outside node.
  */
 function buildIslandPath(
   placements: readonly NodePlacement[],
