@@ -1,4 +1,7 @@
-/** Everything the build, the preview and the tests need to know about a step action. The app never loads this file. */
+/**
+ * Everything the build, the preview and the tests need to know about a step action, which is the question or task in a
+ * lesson step's `ask` field. The app never loads this file.
+ */
 import type { Result } from '#base/result.ts';
 import type { StepAction } from '#content/lessons/step.ts';
 import type { ContentIssue, Located } from './issue.ts';
@@ -10,7 +13,9 @@ export interface ActionAuthoring<Action extends StepAction, Answer> {
    * forbidden because the widget draws its `own`.
    */
   readonly picture: 'needed' | 'wanted' | 'optional' | 'own';
-  /** False for a plain question. Each section needs at least one hands-on action. */
+  /**
+   * False for a multiple-choice or written question. The lint rules expect a hands-on action in each section of steps.
+   */
   readonly isHandsOn: boolean;
   /** Whether the widget loads the simulator, which the build otherwise omits from a course without the lab. */
   readonly usesSimulator: boolean;
@@ -18,16 +23,18 @@ export interface ActionAuthoring<Action extends StepAction, Answer> {
   readonly seconds: number;
   /** Returns the text shown besides the step's `text`, `prompt` and `why`, which counts towards the reading time. */
   readonly textsRead: (ask: Action) => readonly string[];
-  /** Runs the content checks that the schema can't express. */
+  /** Returns the content issues that the schema can't detect. */
   readonly issues: (ask: Located<Action>) => readonly ContentIssue[];
-  /** Returns the message that tells the author of a strict course where to add this wrong answer's missing reason. */
+  /**
+   * Returns the message that tells a strict course's author where to add the missing feedback for this wrong answer.
+   */
   readonly describeMissingReason?: (ask: Action, answer: Answer) => string;
 
-  /** Updates legacy quotes of the simulator's phrases while the course is parsed. Runs are migrated separately. */
+  /** Replaces legacy quotes of the simulator's phrases during parsing. Simulated runs are migrated separately. */
   readonly migrateWording?: (ask: Action) => Action;
   /** Uses the simulator to work out the correct answer. This runs during parsing, so before the content check. */
   readonly resolveAnswers?: (ask: Action, runSimulation: RunSimulation) => Result<Action, string>;
-  /** Shuffles the question's parts at compile time, so that every learner sees the same order. */
+  /** Returns the action with its options shuffled. It runs at compile time, so every learner sees the same order. */
   readonly shuffled?: (ask: Action, seed: string) => Action;
   /** Adds precomputed data at compile time, so that the app doesn't have to compute it. */
   readonly addSolution?: (ask: Action) => Action;
@@ -35,13 +42,15 @@ export interface ActionAuthoring<Action extends StepAction, Answer> {
   /** A sample question for the shared tests, which show it under a picture with the nodes `north` and `south`. */
   readonly sample: Action;
   /**
-   * Returns one wrong answer for each reason the step can give, for the content check, the preview and the tests. It's
-   * `null` if the action isn't marked.
+   * Returns wrong answers that trigger the step's feedback, for the content check, the preview and the tests. It's
+   * `null` if the action's answers aren't marked right or wrong.
    */
   readonly wrongAnswers: ((ask: Action) => readonly Answer[]) | null;
-  /** Enters an answer through the widget, in the shared and browser tests. An unmarked action is passed no answer. */
+  /**
+   * Enters an answer through the widget, in the shared and browser tests. If `wrongAnswers` is `null`, ignore `answer`.
+   */
   readonly enter: (driver: StepDriver, ask: Action, answer: Answer) => Promise<void>;
-  /** Does whatever a learner has to do after a wrong answer before they can enter another one. */
+  /** Resets the widget after a wrong answer, as a learner would have to before entering another one. */
   readonly retry?: (driver: StepDriver, ask: Action) => Promise<void>;
   /** A Playwright selector for an element that may load late and must be visible before a test answers. */
   readonly readySelector?: string;

@@ -31,7 +31,10 @@ export interface CompiledCourse {
 export interface BuiltContent extends CompiledCourse, ContentFindings {
   /** Absent if parsing failed. */
   readonly course?: Course;
-  /** Whether the course needs any of the distributed-systems code: protocols, puzzles, drills or recorded runs. */
+  /**
+   * Whether the course needs any of the distributed-systems code: protocols, puzzles, drills or recorded runs. It's
+   * also true if parsing failed.
+   */
   readonly usesLab: boolean;
 }
 
@@ -77,6 +80,7 @@ export function collectFindings(parsed: CourseParseResult): ContentFindings {
   };
 }
 
+/** Lints the course and checks its puzzles. `gaps` are the parts of its files that couldn't be parsed. */
 const checkCourse = ({ course, gaps }: PartialCourse): readonly ContentIssue[] => [
   ...filterApplicableIssues(course, lintCourse(course, gaps)),
   ...withSeverity(

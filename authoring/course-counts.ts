@@ -15,6 +15,7 @@ export function formatModuleCounts(courseModule: CourseModule): string {
   const codeBlocks = listModuleSections(courseModule).flatMap(({ value }) =>
     getSectionBlocks(value).filter((block) => block.kind === 'code'),
   );
+  // Without an argument, this counts the blocks that haven't been checked.
   const countCheckedAs = (how?: string) => codeBlocks.filter(({ checked }) => checked?.how === how).length;
   return [
     formatRow('', ['words', 'figures', 'questions', 'runs', 'actions', 'cards', 'reading', 'exercises']),

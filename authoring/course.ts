@@ -30,14 +30,17 @@ export interface CourseModule {
   readonly deeperItems: readonly Located<Item>[];
 }
 
-/** The parsed contents of one track's files. It matches the schemas, but may still have dangling references. */
+/** The parsed contents of a course's files. It matches the schemas, but may still have dangling references. */
 export interface Course {
+  /** The course-wide settings, from `track.json`. */
   readonly track: Located<Track>;
   /** In the order of the learning path. */
   readonly modules: readonly CourseModule[];
   readonly concepts: readonly Located<Concept>[];
+  /** The "Questions to ask" about a design. The questions in checks are each module's `items`. */
   readonly questions: readonly Located<SourceQuestion>[];
   readonly workedExamples: readonly Located<WorkedExample>[];
+  /** Prediction questions that are played in the lab. */
   readonly whatIfs: readonly Located<WhatIf>[];
   /** The drill families, in the order of `drills.json`. Their titles come from their code. */
   readonly drills: readonly Located<DrillFamilySummary>[];

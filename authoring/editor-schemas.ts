@@ -68,7 +68,9 @@ function applyAuthoredRunSchema(json: JsonSchema): void {
   json.required = (json.required ?? []).filter((key) => key !== 'nodes' && key !== 'events');
 }
 
-/** Lets a picture's numbers be written as a quote of a queue's results. */
+/**
+ * Lets a picture's `value` or `values` be a string that quotes a queue's stored results, instead of literal numbers.
+ */
 function allowQueueQuotes({ properties = {} }: JsonSchema): void {
   for (const key of ['value', 'values']) {
     const property = properties[key];

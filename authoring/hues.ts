@@ -15,6 +15,7 @@ export const surfaceColours: Readonly<Record<Theme, readonly [paper: string, ...
   dark: ['#15161a', '#1d1f25', '#22252c'],
 };
 
+/** The share of the hue in its wash. The rest is the paper colour. */
 const WASH_HUE_FRACTION = 0.1;
 
 /** Parses `#rrggbb` into its red, green and blue channels. */

@@ -9,11 +9,11 @@ export interface Located<Value> {
 }
 
 /**
- * What an issue does to the app. `verdict.ts` decides from this which commands stop.
+ * How much an issue affects the app. `verdict.ts` uses this to decide which commands must stop.
  * - `broken`: the app can't show the content, or can't mark an answer.
  * - `progress`: the app works, but publishing the change could damage learners' progress.
  * - `flaw`: the app works, but something is missing, misleading or badly laid out.
- * - `style`: it breaks our house style, which only applies to a course with `isStrict`.
+ * - `style`: the content breaks our house style, which only applies to a course with `isStrict`.
  */
 export type Severity = 'broken' | 'progress' | 'flaw' | 'style';
 
@@ -38,6 +38,7 @@ export const locateChild = <Value>(parent: FileLocation, path: string, value: Va
   path: joinJsonPaths(parent.path, path),
 });
 
+/** Creates an issue at `path`, which is relative to `location`. Pass '' for the location itself. */
 export const issueAt = (location: FileLocation, path: string, reason: string): ContentIssue => ({
   file: location.file,
   path: joinJsonPaths(location.path, path),

@@ -16,10 +16,11 @@ export function listKeyConceptsInOrder({ track, concepts }: Course): readonly Co
 }
 
 /**
- * Returns the key concept that a card counts towards, given the card's concept and the section that teaches it. A key
- * concept that claims the whole section takes precedence.
+ * Returns the key concept that a card counts towards, given the card's concept and the section that teaches it. That's
+ * the key concept that lists the section in `sections`, or else the concept's parent (`below`), or else the concept
+ * itself.
  */
 export function resolveKeyConceptId({ concepts }: Course, conceptId: string, sectionId = ''): string {
-  const owner = concepts.find(({ value }) => value.sections?.includes(sectionId));
-  return owner?.value.id ?? concepts.find(({ value }) => value.id === conceptId)?.value.below ?? conceptId;
+  const sectionOwner = concepts.find(({ value }) => value.sections?.includes(sectionId));
+  return sectionOwner?.value.id ?? concepts.find(({ value }) => value.id === conceptId)?.value.below ?? conceptId;
 }

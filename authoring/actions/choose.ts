@@ -11,6 +11,7 @@ export const chooseAuthoring: ActionAuthoring<StepActionOf<'choose'>, PickedIds>
   isHandsOn: false,
   usesSimulator: false,
   seconds: 10,
+  // If the author supplied a simulation in `decidedBy`, its run decides which options are correct.
   resolveAnswers: (ask, runSimulation) => {
     const options = resolveCorrectOptions(ask.options, ask.decidedBy, runSimulation);
     return options.ok ? ok({ ...ask, options: options.value, decidedBy: undefined }) : options;

@@ -14,6 +14,7 @@ export const dialAuthoring: ActionAuthoring<StepActionOf<'dial'>, PickedIds> = {
   issues: (ask) => {
     const { positions, readings = [], varies } = ask.value;
     return [
+      // The dial is set to one position, but several positions may be correct.
       ...checkStepOptions(ask, dialPositionsToOptions(ask.value), 'several'),
       ...markAsFlaw(issueIf(positions[0]?.isRight === true, ask, '', 'the dial must not start at the answer')),
       ...positions

@@ -1,3 +1,4 @@
+/** In a `move` action, the learner has to reach a goal in a simulated system within a limited number of moves. */
 import type { MoveAnswer } from '#content/actions/move.ts';
 import type { StepActionOf } from '#content/lessons/step.ts';
 import type { ActionAuthoring } from '../action-authoring.ts';
@@ -29,15 +30,17 @@ export const moveAuthoring: ActionAuthoring<StepActionOf<'move'>, MoveAnswer> = 
       budget: { crashes: 0, drops: 1 },
       moves: ['request', 'deliver', 'drop'],
     },
+    // Get the customer charged in at most three moves. `missed` is the hint shown after a failed attempt.
     goal: { atLeast: 1, of: 'charges' },
     moves: 3,
     missed: 'The request has to arrive.',
   },
   wrongAnswers: (ask) => {
-    const { moves, reply } = findLosingMoves(ask);
-    return [{ moves: moves.map(({ index }) => index), hasReachedGoal: false, reply }];
+    const { moves, reply: feedback } = findLosingMoves(ask);
+    return [{ moves: moves.map(({ index }) => index), hasReachedGoal: false, reply: feedback }];
   },
   enter: async (driver, ask, { hasReachedGoal }) => {
+    // Play the solution for a correct answer, and otherwise the same losing moves that `wrongAnswers` returns.
     for (const { sentence } of hasReachedGoal ? (ask.solution ?? []) : findLosingMoves(ask).moves) {
       await driver.move(sentence);
     }

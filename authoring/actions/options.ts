@@ -59,7 +59,7 @@ export function checkStepOptions(
 
 /**
  * Reports option pictures that are never shown. A picture only appears if its option is wrong and the question stays
- * open after that mistake.
+ * open after that mistake, which takes at least three options. Skips questions with `needsAllCorrect` (multi-select).
  */
 export function checkUnseenOptionPictures(
   ask: Located<unknown>,
@@ -84,19 +84,22 @@ export function checkUnseenOptionPictures(
 }
 
 /**
- * Returns each wrong option as an answer. If the learner has to pick all the correct options, it instead returns the
- * correct set with one option too many or one too few.
+ * Returns each wrong option as an answer. With `needsAllCorrect` (multi-select), it instead returns every non-empty
+ * answer that differs from the correct set by one option.
  */
 export function listWrongPicks(options: readonly StepOption[], needsAllCorrect: boolean): readonly PickedIds[] {
   const correctIds = options.flatMap(({ id, isRight }) => (isRight ? id : []));
-  const tooMany = options.flatMap(({ id, isRight }) => (isRight ? [] : [needsAllCorrect ? [...correctIds, id] : [id]]));
-  const tooFew =
+  const withWrongOption = options.flatMap(({ id, isRight }) =>
+    isRight ? [] : [needsAllCorrect ? [...correctIds, id] : [id]],
+  );
+  const withoutCorrectOption =
     needsAllCorrect && correctIds.length > 1
       ? correctIds.map((id) => correctIds.filter((otherId) => otherId !== id))
       : [];
-  return [...tooMany, ...tooFew];
+  return [...withWrongOption, ...withoutCorrectOption];
 }
 
+/** Returns a message that tells the author which option needs a `why` to explain this wrong answer. */
 export function describeMissingReason(
   options: readonly StepOption[],
   pickedIds: PickedIds,

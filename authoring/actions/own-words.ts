@@ -1,3 +1,6 @@
+/**
+ * In an `own-words` action, the learner writes an answer and compares it with a model answer. The app doesn't mark it.
+ */
 import type { StepActionOf } from '#content/lessons/step.ts';
 import type { ActionAuthoring } from '../action-authoring.ts';
 

@@ -1,3 +1,4 @@
+/** In a `point` action, the learner answers by tapping one or more targets in the step's picture. */
 import { ok } from '#base/result.ts';
 import type { PickedIds } from '#content/actions/options.ts';
 import { targetsToOptions } from '#content/actions/point.ts';

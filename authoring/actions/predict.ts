@@ -1,3 +1,4 @@
+/** In a `predict` action, the learner sees the first `shownBefore` events of a run and predicts what happens next. */
 import { sampleRun } from '#study/assessment/kinds/samples.ts';
 import { ok } from '#base/result.ts';
 import type { PickedIds } from '#content/actions/options.ts';

@@ -6,12 +6,14 @@ import { installNewerServers } from '../field/newer-servers.ts';
 import { findMissingPackages } from '../field/systems.ts';
 
 /**
- * Implements `npm run field`, which has three stages:
+ * Implements `npm run field`, which tests the course against real servers in three stages:
  *
- * 1. Re-records runs on real servers, and reports facts that differ from the saved records. Pass run IDs to record only
- * those runs, and `--write` to save the results.
- * 2. Tests the command lists that the course prints. `--lists` runs only this stage.
+ * 1. Re-records runs, and reports facts that differ from the saved records.
+ * 2. Tests the command lists that the course prints. `--lists` runs only this stage, and `--zsh` uses zsh.
  * 3. Runs the sections' code blocks. `--blocks` runs only this stage.
+ *
+ * Pass IDs to test only those runs and lists, which skips stage 3. With `--blocks`, the IDs select blocks instead.
+ * `--write` saves the results. This file only prepares the environment, and `field/record-runs.ts` runs the stages.
  */
 export function main(root: string): number {
   const notices = describeRemovedRuns(root, process.argv.slice(3));

@@ -12,7 +12,7 @@ import { printCheckResult } from './print-check.ts';
 /**
  * Prints all content issues and warnings.
  *
- * - `--amounts` also lists what each module still lacks, even if its module.json has no `amounts`.
+ * - `--amounts` also lists where each complete module has too little or too much, even if it sets no `amounts`.
  * - `--counts` prints word counts, minutes, how often “Both” is the correct answer, and how the code was checked.
  */
 export function main(root: string): number {

@@ -36,7 +36,10 @@ export function main(): number {
   return 1;
 }
 
-/** Reruns a simulation up to the impossible move. `path` is the error's JSON path, such as `moves[3]`. */
+/**
+ * Reruns a simulation up to the impossible move. `path` is the error's JSON path, such as `moves[3]`. Returns
+ * `undefined` if the error is in the first move, or isn't about a move.
+ */
 function runUpToError(simulation: Simulation, path: string): ReturnType<RunSimulation> | undefined {
   const failingMoveIndex = Number(/^moves\[(\d+)\]$/.exec(path)?.[1] ?? 0);
   return failingMoveIndex === 0

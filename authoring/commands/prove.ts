@@ -1,3 +1,8 @@
+/**
+ * Runs the solver on the course's puzzles and saves the results in their files. A *truth* is a stored solver result:
+ * whether a goal can be reached, and if so, how. A *repair* is the part of a puzzle in which the player picks a fix,
+ * and the solver tests whether the *harm* can still happen.
+ */
 import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { convertLegacyPuzzle, selectPuzzleSchema, type PuzzleFile } from '#authoring/legacy-formats/legacy-puzzles.ts';
@@ -32,22 +37,23 @@ interface ProveOptions {
   readonly path: boolean;
   /** Whether to print each round's near miss (its example of a failed attempt) instead of searching. */
   readonly printsNearMisses: boolean;
-  /** Whether to check only the guides, and print examples. */
+  /** Whether to skip the searches for rounds and repairs, and only prove the guides and print examples. */
   readonly guide: boolean;
   /** With `guide`, the ID of the only round to check. */
   readonly round: string | undefined;
 }
 
 /**
- * Implements `npm run prove`, which runs the solver on the named puzzles and writes the results to their files. If no
- * puzzle is named, it proves them all, and also updates the stored queue results.
+ * Implements `npm run prove`, which proves the named puzzles, or all of them if none is named.
  *
  * - `--path` prints the shortest solutions.
  * - `--limit 5000000` lets each search visit more states.
  * - `--figures` searches the figures' questions instead, if their stored results are missing or stale.
  * - `--try` skips the search, and prints where each round's near miss ends.
- * - `--guide` only checks the guides and prints examples. Add `--round <id>` for a single round.
- * - `--queues` only updates the queue results.
+ * - `--guide` re-proves just the guides, saves their proofs and prints examples. Add `--round <id>` for one round.
+ * - `--queues` stops after updating the queue results, so it does nothing if a puzzle is named.
+ *
+ * Unless a puzzle is named or `--figures` is set, the stored queue results are updated first, even with `--try`.
  */
 export function main(root: string): number {
   const { values, positionals } = parseArgs({
@@ -64,8 +70,8 @@ export function main(root: string): number {
     allowPositionals: true,
   });
   if (values.figures) return proveFigures(root) ? 0 : 1;
-  const areQueuesValid = positionals.length > 0 || updateQueueResults(root, readContent(root));
-  if (values.queues) return areQueuesValid ? 0 : 1;
+  const isQueueUpdateOkOrSkipped = positionals.length > 0 || updateQueueResults(root, readContent(root));
+  if (values.queues) return isQueueUpdateOkOrSkipped ? 0 : 1;
   const options = {
     path: values.path,
     printsNearMisses: values.try,
@@ -81,10 +87,10 @@ export function main(root: string): number {
     (file) => positionals.length === 0 || positionals.includes(getPuzzleId(file)),
   );
   const results = selectedFiles.map((file) => provePuzzle(root, file, options));
-  return areQueuesValid && unknownIds.length === 0 && results.every(Boolean) ? 0 : 1;
+  return isQueueUpdateOkOrSkipped && unknownIds.length === 0 && results.every(Boolean) ? 0 : 1;
 }
 
-/** Returns whether everything in the file was proven. */
+/** Proves a puzzle, prints and saves the results, and returns whether that all succeeded without any issues. */
 function provePuzzle(root: string, sourceFile: ContentFile, options: ProveOptions): boolean {
   const file = sourceFile.path;
   const json = parseJson(sourceFile);
@@ -108,35 +114,46 @@ function provePuzzle(root: string, sourceFile: ContentFile, options: ProveOption
     for (const issue of moveNameIssues) console.error(formatIssue(issue));
     return false;
   }
-  const truths = puzzle.rounds.map((round) => (options.guide ? round.truth : proveAndPrint(puzzle, round, options)));
+  const roundTruths = puzzle.rounds.map((round) =>
+    options.guide ? round.truth : proveAndPrint(puzzle, round, options),
+  );
   const { repair } = puzzle;
   const repairTruths = repair && !options.guide ? proveRepairs(puzzle, repair, options) : [];
-  const rounds = puzzle.rounds.map((round, index) => migrateRoundWording({ ...round, truth: truths[index] }));
+  const rounds = puzzle.rounds.map((round, index) => migrateRoundWording({ ...round, truth: roundTruths[index] }));
   const onlyRoundId = options.guide ? options.round : undefined;
-  const { proofs, isValid } = provePuzzleGuides(
+  const { proofs: guideProofs, isValid: areGuidesValid } = provePuzzleGuides(
     { ...puzzle, rounds },
     { limit: options.limit, isVerbose: options.guide, only: onlyRoundId },
   );
-  writeProofResults(root, sourceFile, { truths, proofs, repairTruths });
-  const provenRounds = rounds.map((round, index) => ({ ...round, guideProof: proofs[index] ?? round.guideProof }));
+  writeProofResults(root, sourceFile, { truths: roundTruths, proofs: guideProofs, repairTruths });
+  const provenRounds = rounds.map((round, index) => ({ ...round, guideProof: guideProofs[index] ?? round.guideProof }));
+  // Check the rounds with their new results. Leave out the repair, because `puzzle` still has its old results.
   const issues = checkPuzzleGames({ file, path: '', value: { ...puzzle, rounds: provenRounds, repair: undefined } });
   for (const issue of issues) console.error(formatIssue(issue));
   return (
-    truths.every((truth) => truth !== undefined) && repairTruths.every(hasVerdict) && isValid && issues.length === 0
+    roundTruths.every((truth) => truth !== undefined) &&
+    repairTruths.every(hasVerdict) &&
+    areGuidesValid &&
+    issues.length === 0
   );
 }
 
-/** Returns whether the round's game could be created. */
-function printNearMiss({ id, hides }: Puzzle, round: Round): boolean {
+/** Prints where the round's near miss ends, and returns whether the round's game could be created. */
+function printNearMiss({ id, hides: hiddenFacts }: Puzzle, round: Round): boolean {
   console.log(`\n${id} / ${round.id}: ${round.truth?.kind ?? 'not proven yet'}`);
   const game = createGameSync(round.system);
-  console.log(game.ok ? formatNearMissReport(game.value, round, hides).join('\n') : `  ${game.error.reason}`);
+  console.log(game.ok ? formatNearMissReport(game.value, round, hiddenFacts).join('\n') : `  ${game.error.reason}`);
   return game.ok;
 }
 
-/** Returns the round's truth, which is the solver result stored in the puzzle's file, or `undefined` on failure. */
-function proveAndPrint({ id }: Puzzle, round: Round, { limit, path }: ProveOptions): Truth | undefined {
+/** Runs the solver on a round, prints the outcome, and returns the truth to store, or `undefined` on failure. */
+function proveAndPrint(
+  { id }: Puzzle,
+  round: Round,
+  { limit: stateLimit, path: printsSolution }: ProveOptions,
+): Truth | undefined {
   console.log(`\n${id} / ${round.id}`);
+  // Validate the round before searching, but without its claim, or the stored result that we're about to replace.
   const issues = checkRoundGame({ file: '', path: '', value: { ...round, claim: undefined, truth: undefined } });
   const game = createGameSync(round.system);
   if (issues.length > 0 || !game.ok) {
@@ -146,9 +163,9 @@ function proveAndPrint({ id }: Puzzle, round: Round, { limit, path }: ProveOptio
   const startedMs = performance.now();
   const onProgress = ({ states, depth }: { states: number; depth: number }) =>
     console.error(`  … ${states.toLocaleString('en')} states, depth ${depth}`);
-  const { proof, traps, truth } = proveRound(game.value, round, { limit, onProgress });
+  const { proof, traps, truth } = proveRound(game.value, round, { limit: stateLimit, onProgress });
   console.log(`  ${formatProof(proof)}`);
-  if (proof.kind === 'possible' && path) printMoves(game.value, proof.path);
+  if (proof.kind === 'possible' && printsSolution) printMoves(game.value, proof.path);
   if (proof.kind === 'impossible') console.log(`  within: ${game.value.bounds.join(', ')}`);
   for (const { trap, proof: trapProof } of traps) {
     if (trapProof.kind === 'impossible') console.log(`  trap ${trap.id} fails: ${formatStateCount(trapProof)}`);
@@ -163,27 +180,37 @@ function proveAndPrint({ id }: Puzzle, round: Round, { limit, path }: ProveOptio
   return truth;
 }
 
-/** A repair is decided if the harm is still possible, or if the search for the good outcome finished too. */
+/**
+ * A repair choice is decided if the harm is still possible (`truth`), or if the search for the good outcome
+ * (`goodTruth`) finished too.
+ */
 const hasVerdict = ({ truth, goodTruth }: RepairTruths): boolean =>
   truth?.kind === 'possible' || goodTruth !== undefined;
 
-function proveRepairs({ id }: Puzzle, repair: Repair, { limit, path }: ProveOptions): readonly RepairTruths[] {
-  // A switch that changes nothing in the model yields a system that has already been searched, so results are cached.
+/** Proves each repair choice and prints its verdict. Returns one entry per choice, which is empty if it's invalid. */
+function proveRepairs(
+  { id }: Puzzle,
+  repair: Repair,
+  { limit: stateLimit, path: printsSolution }: ProveOptions,
+): readonly RepairTruths[] {
+  // Different choices can produce the same system, so results are cached by system.
   const truthsBySystem = new Map<string, RepairTruths>();
   return listRepairChoices(repair).map(({ truth: _truth, goodTruth: _goodTruth, ...choice }) => {
     console.log(`\n${id} / repair ${choice.id}`);
+    // Validate this choice alone, without its old results. A `kit` would take precedence over `choices`.
     const issues = checkRepairProofs({ file: '', path: '', value: { ...repair, kit: undefined, choices: [choice] } });
     const system = applyRepairChoice(repair, choice);
     const game = createGameSync(system);
     for (const { reason } of issues) console.error(`  ${reason}`);
     if (issues.length > 0 || !game.ok) return {};
-    const truths = truthsBySystem.get(canonicalJson(system)) ?? proveRepairChoice(game.value, repair, { limit });
+    const truths =
+      truthsBySystem.get(canonicalJson(system)) ?? proveRepairChoice(game.value, repair, { limit: stateLimit });
     truthsBySystem.set(canonicalJson(system), truths);
     const { truth } = truths;
     if (truth && hasVerdict(truths)) {
       console.log(`  ${getRepairVerdict({ ...choice, ...truths })}: ${formatStateCount(truth)}`);
     } else console.error('  NO PROOF: the search gave up');
-    if (truth?.kind === 'possible' && path) printMoves(game.value, truth.path);
+    if (truth?.kind === 'possible' && printsSolution) printMoves(game.value, truth.path);
     return truths;
   });
 }
@@ -198,15 +225,18 @@ function formatProof(proof: ProofResult): string {
 
 const formatStateCount = ({ states }: Pick<ProofResult, 'states'>): string => `${states.toLocaleString('en')} states`;
 
-function printMoves(game: Game, path: readonly number[]): void {
-  describeMovePath(game, path).forEach((sentence, index) =>
+function printMoves(game: Game, moveIndexes: readonly number[]): void {
+  describeMovePath(game, moveIndexes).forEach((sentence, index) =>
     console.log(`  ${String(index + 1).padStart(4)}. ${sentence}`),
   );
 }
 
 interface ProofResults {
+  /** One per round, or `undefined` if the round has no result. */
   readonly truths: readonly (Truth | undefined)[];
+  /** One guide proof per round, or `undefined` if the guide wasn't proven. */
   readonly proofs: readonly (GuideProof | undefined)[];
+  /** In the order of `listRepairChoices`. Empty if the repair wasn't searched. */
   readonly repairTruths: readonly RepairTruths[];
 }
 
@@ -214,15 +244,15 @@ interface ProofResults {
 function writeProofResults(
   root: string,
   { path: file, text }: ContentFile,
-  { truths, proofs, repairTruths }: ProofResults,
+  { truths, proofs: guideProofs, repairTruths }: ProofResults,
 ): void {
-  const path = resolve(root, file);
+  const absolutePath = resolve(root, file);
   const oldJson = JSON.parse(text) as { rounds: Partial<Round>[]; repair?: Repair };
   // `JSON.stringify` omits keys that are still undefined.
   const rounds = oldJson.rounds.map(({ truth, guideProof, ...round }, index) => ({
     ...round,
     truth: truths[index] ?? truth,
-    guideProof: proofs[index] ?? guideProof,
+    guideProof: guideProofs[index] ?? guideProof,
   }));
   const newJson = {
     ...oldJson,
@@ -230,16 +260,20 @@ function writeProofResults(
     ...(oldJson.repair && { repair: mergeRepairTruths(oldJson.repair, repairTruths) }),
   };
   if (canonicalJson(newJson) === canonicalJson(oldJson)) return;
-  writeContentFile(path, JSON.stringify(newJson));
+  writeContentFile(absolutePath, JSON.stringify(newJson));
   console.log(`  written into ${file}`);
 }
 
+/**
+ * Stores the new results in the repair's choices, or in `kit.proofs` if the player builds a fix from a kit of switches.
+ * A choice without a new result keeps its old one.
+ */
 function mergeRepairTruths(repair: Repair, newTruths: readonly RepairTruths[]): Repair {
   const choices = listRepairChoices(repair).map((oldChoice, index) => {
     const { truth: _truth, goodTruth: _goodTruth, ...choice } = oldChoice;
     return newTruths[index]?.truth ? { ...choice, ...newTruths[index] } : oldChoice;
   });
   if (!repair.kit) return { ...repair, choices };
-  const proofs = Object.fromEntries(choices.map(({ id, truth, goodTruth }) => [id, { truth, goodTruth }]));
-  return { ...repair, kit: { ...repair.kit, proofs } };
+  const truthsByChoiceId = Object.fromEntries(choices.map(({ id, truth, goodTruth }) => [id, { truth, goodTruth }]));
+  return { ...repair, kit: { ...repair.kit, proofs: truthsByChoiceId } };
 }

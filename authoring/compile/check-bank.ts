@@ -18,6 +18,7 @@ export function buildCheckBank(
   paragraphs: ReadonlyMap<string, TeachingParagraph>,
 ): CheckBank {
   const items = sourceItems.map((item) => normaliseItemLayout(stripSchemaKey(item), QUESTION_BOUNDARY_PATTERN));
+  // Give each drill family a `card` as well, so that the lookups below can treat it like an item.
   const itemsAndDrills = [...items, ...drills.map((family) => ({ ...family, card: family.cards[0] }))];
   const cards = allCards(course).filter((card) => itemsAndDrills.some((item) => item.card === card.value.id));
   const concepts = course.concepts.filter(({ value }) => itemsAndDrills.some((item) => item.concept === value.id));
@@ -32,6 +33,7 @@ export function buildCheckBank(
   const sectionIdByCard = mapCardsToSections(course, paragraphs);
   const keyConceptNames = cards.map(({ value: card }) => {
     const keyConceptId = resolveKeyConceptId(course, card.concept, sectionIdByCard.get(card.id));
+    // If another module teaches the key concept, use the name of the card's own concept instead.
     const id = listKeyConceptIds(module, course).includes(keyConceptId) ? keyConceptId : card.concept;
     return [card.id, course.concepts.find(({ value }) => value.id === id)?.value.name ?? id] as const;
   });
@@ -60,6 +62,7 @@ export function buildCheckBank(
 export const listKeyConceptIds = ({ module }: CourseModule, { concepts }: Course): readonly string[] =>
   concepts.filter(({ value }) => value.isKey && value.module === module.value.id).map(({ value }) => value.id);
 
+/** Summarises every drill family in the course. A family that an extra step teaches is always practice-only. */
 export const buildDrillSummaries = (
   { drills }: Course,
   paragraphs: ReadonlyMap<string, TeachingParagraph>,
@@ -74,6 +77,7 @@ export const buildDrillSummaries = (
     };
   });
 
+/** Maps the ID of every question to its module and card. */
 export function buildQuestionLinks({ modules }: Course): Deck['questionLinks'] {
   const links = modules.flatMap((module) =>
     listModuleItems(module).map(

@@ -62,10 +62,10 @@ export function compileFiles(sourceCourse: Course): CompiledFiles {
   const course = shuffleCourseOptions({ ...sourceCourse, records });
   const paragraphs = indexParagraphs(course);
   const sectionIdByCard = mapCardsToSections(course, paragraphs);
-  const summaries = course.modules.map((module) => buildModuleSummary(module, course, sectionIdByCard));
+  const moduleSummaries = course.modules.map((module) => buildModuleSummary(module, course, sectionIdByCard));
   const deck = buildDeck(course, paragraphs, sectionIdByCard);
   const files = new Map<string, object>();
-  files.set('track', buildTrackIndex(course, summaries));
+  files.set('track', buildTrackIndex(course, moduleSummaries));
   const { updateNotes = [], ...track } = stripSchemaKey(course.track);
   if (updateNotes.length > 0) files.set('update-notes', { notes: updateNotes } satisfies UpdateNotes);
   files.set('front', {
@@ -74,7 +74,7 @@ export function compileFiles(sourceCourse: Course): CompiledFiles {
     sources: course.sources.map(stripSchemaKey),
   } satisfies TrackFrontPage);
   course.modules.forEach((module, index) => {
-    const summary = summaries[index];
+    const summary = moduleSummaries[index];
     if (summary !== undefined) files.set(`module-${summary.id}`, buildModuleContent(module, summary, course, deck));
   });
   files.set('cards', deck);
@@ -107,6 +107,7 @@ export function compileFiles(sourceCourse: Course): CompiledFiles {
   return files;
 }
 
+/** Returns every section, question and drill family ID that learners' logs can refer to, including removed ones. */
 function listStoredIds(course: Course): readonly string[] {
   const tombstones = course.tombstones.filter(({ value }) => value.kind === 'section' || value.kind === 'item');
   return [...allSections(course), ...allItems(course), ...course.drills, ...tombstones]
@@ -123,6 +124,7 @@ const stripSays = <Value extends object>(value: Value): Value =>
     JSON.stringify(value, (key, child: unknown) => (key === 'says' && Array.isArray(child) ? undefined : child)),
   ) as Value;
 
+/** Adds the steps' precomputed solutions, and removes the fields that the app doesn't need. */
 const prepareSection = memoiseByObject((value: Section): Section =>
   stripSays(addStepSolutions(stripSchemaKey({ value }))),
 );
@@ -258,23 +260,26 @@ function findRecordLinks(recordId: string, course: Course): RecordPages['records
   return [...sections, ...concepts];
 }
 
+/**
+ * Builds `cards.json`. Cards are sorted by the paragraph that teaches them. Those with an unknown paragraph come last.
+ */
 function buildDeck(course: Course, paragraphs: ParagraphIndex, sectionIdByCard: SectionIdByCard): Deck {
   const paragraphOrder = [...paragraphs.keys()];
   const getParagraphPosition = (card: DeckCard) =>
     paragraphs.has(card.paragraph) ? paragraphOrder.indexOf(card.paragraph) : paragraphOrder.length;
   const cards = course.modules.flatMap((module) =>
     module.cards.map(({ value: card }): DeckCard => {
-      const section = sectionIdByCard.get(card.id);
+      const sectionId = sectionIdByCard.get(card.id);
       const extraStep = paragraphs.get(card.paragraph)?.extraStep;
       const isDeeper =
         extraStep !== undefined ||
         isOutageRef(card.paragraph) ||
-        module.deeper.some(({ value }) => value.id === section);
+        module.deeper.some(({ value }) => value.id === sectionId);
       return {
         ...toCompiledCard(card),
         module: module.module.value.id,
-        keyConcept: resolveKeyConceptId(course, card.concept, section),
-        ...(section !== undefined && { section }),
+        keyConcept: resolveKeyConceptId(course, card.concept, sectionId),
+        ...(sectionId !== undefined && { section: sectionId }),
         ...(isDeeper && { isDeeper }),
         ...(extraStep !== undefined && { extraStep }),
       };

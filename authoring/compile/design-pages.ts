@@ -15,9 +15,11 @@ export function buildDesignPages(course: Course): DesignPages {
       lessons,
       ...publicDesign
     } = stripSchemaKey(design);
-    const lessonLinks = Object.entries(lessons).flatMap(([question, id]) => {
-      const section = sectionsById.get(id);
-      return section ? [[question, { path: `/learn/${section.module}/${id}/`, title: section.title }] as const] : [];
+    const lessonLinks = Object.entries(lessons).flatMap(([questionId, sectionId]) => {
+      const section = sectionsById.get(sectionId);
+      return section
+        ? [[questionId, { path: `/learn/${section.module}/${sectionId}/`, title: section.title }] as const]
+        : [];
     });
     return {
       ...publicDesign,
@@ -38,7 +40,7 @@ export function buildDesignPages(course: Course): DesignPages {
 const listAvailableDesigns = ({ designs }: Course): Course['designs'] =>
   Object.keys(designModels).flatMap((id) => designs.filter(({ value }) => value.id === id));
 
-/** A model belongs to the module of the section that explains its first answer. */
+/** A model belongs to the module of the first section in its `lessons`. Returns '' if there's no such section. */
 const findModelModuleId = (lessons: Readonly<Record<string, string>>, course: Course): string =>
   allSections(course).find(({ value }) => value.id === Object.values(lessons)[0])?.value.module ?? '';
 
@@ -49,6 +51,7 @@ export const buildModelSummaries = (course: Course): QuestionPages['models'] =>
     module: findModelModuleId(lessons, course),
   }));
 
+/** Returns the recorded runs that replayed this model's counterexamples on real servers. */
 const listModelRecords = (modelId: string, { records }: Course): DesignPage['records'] =>
   records.flatMap(({ value: { id, system, version, design } }) => {
     if (design?.model !== modelId) return [];

@@ -23,7 +23,7 @@ export function collectConceptMeanings(value: unknown, course: Course): Readonly
 }
 
 /**
- * Returns the sources in the order in which `value` cites them, so the layout of the files in `sources/` doesn't
+ * Returns the sources that `value` cites, in order of first citation, so the layout of the files in `sources/` doesn't
  * matter.
  */
 export function collectCitedSources(value: unknown, course: Course): readonly Source[] {

@@ -2,8 +2,8 @@ import type { ConceptPages } from '#content/compiled.ts';
 import { allSections, type Course } from '../course.ts';
 
 /**
- * Maps each non-key concept to the section that introduces it. A section in the concept's own module is preferred to an
- * earlier one that only touches on it.
+ * Maps each non-key concept to the first section in its own module that lists it in `concepts`, or failing that, to the
+ * first such section in the course.
  */
 export function findIntroducingSections(course: Course): ConceptPages['introducedIn'] {
   return Object.fromEntries(

@@ -1,4 +1,7 @@
-/** Compiles both section formats (steps, and text screens) into the single lesson format that the app uses. */
+/**
+ * Compiles both section formats (steps, and text screens) into the single lesson format that the app uses. Every step
+ * gets a screen number, which is what older versions of the app save as the reading position.
+ */
 import type { Lesson, LessonStep } from '#content/lessons/lesson.ts';
 import { openingCaseToBlocks, OPENING_CASE_ID } from '#content/lessons/opening-case.ts';
 import type { Guess, Section, SectionScreen } from '#content/lessons/section.ts';
@@ -21,6 +24,7 @@ export function compileLesson(section: Section, module: Pick<Module, 'openingCas
     steps,
     mainSteps: sourceSteps ? listMainSteps(section).length : steps.length,
     ...(extra && { extraTitle: extra.title }),
+    // `savedScreens` is the number of screens that the released section had, if it has since been restructured.
     cardsScreen: (savedScreens ?? Math.max(...steps.map(({ screen }) => screen))) + 1,
   };
 }
@@ -37,6 +41,7 @@ function assignScreenNumbers(steps: readonly Step[]): readonly LessonStep[] {
   });
 }
 
+/** Turns the question that opens a text section into a `choose` step. The correct option's `why` becomes the step's. */
 function guessToStep({ prompt, options }: Guess, { drawing }: Section): LessonStep {
   const { facts: text, question } = splitPrompt(prompt);
   return {
@@ -55,14 +60,14 @@ function guessToStep({ prompt, options }: Guess, { drawing }: Section): LessonSt
 }
 
 /**
- * An inserted screen shares the previous screen's number, so that reading positions saved before it was added stay
- * valid.
+ * Numbers the screens from 1, in a way that keeps saved reading positions valid. An inserted screen shares the previous
+ * screen's number, and `savedAs` lets the screen after a removed one keep its old number.
  */
 function screensToSteps(screens: readonly SectionScreen[]): readonly LessonStep[] {
-  let screen = 0;
+  let screenNumber = 0;
   return screens.map(({ id, isInserted, savedAs, replaces, drawing, ...page }) => {
-    screen = savedAs ?? screen + (isInserted ? 0 : 1);
-    return { id, screen, replaces, drawing, page };
+    screenNumber = savedAs ?? screenNumber + (isInserted ? 0 : 1);
+    return { id, screen: screenNumber, replaces, drawing, page };
   });
 }
 

@@ -14,7 +14,7 @@ export interface NormalisedOutage
 /** Converting a legacy incident runs a search on its design model, so the results are cached per course. */
 const outagesByCourse = new WeakMap<Course, readonly NormalisedOutage[]>();
 
-/** Returns the outages in the order of the sections that explain them. */
+/** Returns the outages in the order of the sections that explain them. Omits an outage if its section doesn't exist. */
 export function normaliseOutages(course: Course): readonly NormalisedOutage[] {
   const cachedOutages = outagesByCourse.get(course);
   if (cachedOutages) return cachedOutages;
@@ -35,6 +35,10 @@ function normaliseOutageFile(file: OutageFile): NormalisedOutage {
   return { ...commonFields, diagram: file.diagram, graph: file.graph, moments: buildMoments(file), model: file.model };
 }
 
+/**
+ * Lists the outage's moments, which are the steps that the learner goes through. The diagnosis reuses the alert's
+ * scene.
+ */
 function buildMoments({ alert, diagnosis, remedy, story }: Outage): readonly CompiledOutageMoment[] {
   const { id, prompt, options, ...remedyMoment } = remedy;
   return [
@@ -49,6 +53,7 @@ function compileMoment(stage: CompiledOutageMoment['stage'], { text, ...rest }: 
   return { stage, texts: [text], ...rest };
 }
 
+/** Converts the incidents that earlier releases stored in a design's file. Skips designs that have no model. */
 function normaliseLegacyIncidents({ designs }: Course): readonly NormalisedOutage[] {
   return designs.flatMap(({ value: design }) => {
     const model = loadedDesignModels.find(({ id }) => id === design.id);

@@ -11,9 +11,10 @@ import { memoiseByObject } from '../memoise.ts';
 import { shuffleQuestionOptions } from './shuffle-options.ts';
 
 /**
- * Shuffles the options of all guesses and predictions and of the opening question, seeded by their IDs. Authors tend to
- * write the correct option second, and learners would soon notice. Shuffling at compile time means that everyone sees
- * the same order, on every visit and in print. An option that refers to the other options stays last.
+ * Shuffles the options of the opening question, and of the questions in sections, puzzles and outages, seeded by their
+ * IDs. Authors tend to write the correct option second, and learners would soon notice. Shuffling at compile time means
+ * that everyone sees the same order, on every visit and in print. What-ifs aren't shuffled. An option that refers to
+ * the other options goes last.
  */
 export function shuffleCourseOptions(course: Course): Course {
   const track = course.track.value;
@@ -57,6 +58,7 @@ function shuffleStepOptions(step: Step, seed: string): Step {
 function shuffleOutageOptions(outage: OutageFile): OutageFile {
   const causeSeed = `${outage.id}:cause`;
   const remedySeed = `${outage.id}:remedy`;
+  // Only the legacy format has `frames`, and it calls the diagnosis `cause`.
   if ('frames' in outage) {
     return {
       ...outage,

@@ -18,7 +18,8 @@ export function buildPracticeLinks(course: Course, moduleId: string): readonly P
 
 /**
  * Assigns each key concept's summary card to the end of a section. Unless the concept sets `endsSection`, that's the
- * first section in its module that teaches more than one of its main flashcards.
+ * first core section in its module that teaches more than one of its required flashcards. If there's no such section,
+ * the card is left out.
  */
 export function buildConceptCards(
   course: Course,
@@ -32,8 +33,8 @@ export function buildConceptCards(
       const firstTeachingSection = sections.find(
         (section) => cards.filter((card) => card.section === section.id).length > 1,
       );
-      const section = endsSection ?? firstTeachingSection?.id;
-      return section ? { id, name, meaning, drawing, summary, section } : [];
+      const sectionId = endsSection ?? firstTeachingSection?.id;
+      return sectionId ? { id, name, meaning, drawing, summary, section: sectionId } : [];
     },
   );
 }

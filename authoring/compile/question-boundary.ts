@@ -1,6 +1,7 @@
 /**
- * Matches the sentence break before a question or an instruction. A full stop may belong to an abbreviation, so a break
- * only counts if the next word is one that questions and instructions typically start with.
+ * Matches the sentence break before a question or an instruction. A full stop may belong to an abbreviation, so the
+ * lookbehind rejects common ones (Dr, Mr, e.g.), and the next word must be one that questions and instructions
+ * typically start with. That word may be wrapped in `*` for emphasis.
  *
  * The app must not import this file, because Safari before 16.4 can't parse a lookbehind.
  */

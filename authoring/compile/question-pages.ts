@@ -6,6 +6,9 @@ import { buildModelSummaries } from './design-pages.ts';
 import { buildOutageSummaries } from './outage-pages.ts';
 import { collectCitedSources, collectConceptMeanings, pick, stripSchemaKey } from './extract.ts';
 
+/**
+ * Builds `questions.json`, for the course's "Questions to ask" about a design. These aren't the questions in checks.
+ */
 export function buildQuestionPages(course: Course): QuestionPages {
   const questions = course.questions.map((question) => ({
     ...stripSchemaKey(question),

@@ -6,9 +6,9 @@ import type { RemovedRecord } from '#content/compiled.ts';
 import type { Course } from '../course.ts';
 
 /**
- * Returns the records that the design models list as removed, plus those that a course written for an earlier release
- * still has as files. A record that a lesson or concept refers to isn't removed, because that text would lose its
- * evidence.
+ * Returns the records that the designs list in `removedRecords`, plus any record file from an earlier release that
+ * `followed` a design's advice. Such a file is kept if `isReferenced`, because a lesson or concept would otherwise lose
+ * its evidence.
  */
 export function listRemovedRecords(
   { designs, records }: Course,

@@ -96,11 +96,13 @@ export function buildSearchFile(course: Course): SearchFile {
   return { entries, synonyms: course.track.value.synonyms ?? [] };
 }
 
+/** The two "Questions to ask" pages only exist in some courses. Every other app page is always available. */
 function isPageAvailable(path: string, course: Course): boolean {
   if (path === '/questions/review/') return offersDesignReviews(course);
   return path !== '/questions/' || course.questions.length > 0;
 }
 
+/** Returns entries for the module and its sections, and for its revision sheet and check if it has them. */
 function buildModuleEntries(courseModule: CourseModule, course: Course): readonly SearchEntry[] {
   const { module, sections, deeper, items } = courseModule;
   const { id, title, topics, summary = '' } = module.value;

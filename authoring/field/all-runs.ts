@@ -1,4 +1,4 @@
-/** Every run that can be recorded, in the order in which `npm run field` prints them. */
+/** Every run that `npm run field` can record on real servers, in the order in which it runs them. */
 import type { RecordedRun } from '#content/figures/record.ts';
 import { redisDesignRuns } from './designs/redis-adapter.ts';
 import type { RunScript, RunScripts } from './recorder.ts';

@@ -24,7 +24,10 @@ interface EtcdOptions {
   readonly flags?: readonly string[];
 }
 
-/** The first leader is always named A, so that every recording produces the same transcript. */
+/**
+ * Starts a cluster and waits for a leader. That leader is always named A, so that every recording produces the same
+ * transcript.
+ */
 export async function startEtcd(recorder: Recorder, { size = 3, flags = [] }: EtcdOptions = {}): Promise<EtcdCluster> {
   const cluster = new EtcdCluster(
     recorder,
@@ -131,6 +134,7 @@ export class EtcdCluster {
   async waitUntilReady(member: Member): Promise<void> {
     await waitFor(
       `etcd ${member.name}`,
+      // Only a successful response has a `header`.
       async () => (await postToApi(member, 'kv/range', { key: toBase64('x') }))['header'],
     );
   }
@@ -146,8 +150,8 @@ export class EtcdCluster {
   }
 
   /**
-   * Returns each member's last log index and term. The members must be idle, because this reflects what they've
-   * applied.
+   * Returns each member's last log index and term. These are taken from its status, so they're only accurate while the
+   * cluster is idle.
    */
   async readLastLogEntries(): Promise<NonNullable<RecordedRun['logsBefore']>> {
     const sortedMembers = this.members.toSorted((a, b) => a.name.localeCompare(b.name));
@@ -159,7 +163,7 @@ export class EtcdCluster {
     );
   }
 
-  /** Waits until the candidates agree that one of them is the leader, and returns that member. */
+  /** Waits until all the candidates agree that one of them is the leader, and returns that member. */
   async leader(candidates: readonly Member[] = this.members): Promise<Member> {
     return waitFor('a leader', async () => {
       const [leaderName, ...otherLeaderNames] = await Promise.all(
@@ -172,8 +176,8 @@ export class EtcdCluster {
   }
 
   /**
-   * Gives a new leader this name, by swapping names with the member that has it. The two members must have had
-   * equivalent roles so far.
+   * Gives a new leader this name, by swapping names with the member that has it, and returns the leader. The two
+   * members must have had equivalent roles so far.
    */
   nameLeader(name: string, leader: Member): Member {
     this.#named(name).name = leader.name;
@@ -201,7 +205,7 @@ export class EtcdCluster {
     return readFileSync(join(this.#recorder.folder, `${id}.log`), 'utf8');
   }
 
-  /** Returns the highest term that the member has entered, even if no other member has heard of it. */
+  /** Returns the highest term in the member's log file, even if no other member has heard of that term. */
   newestTerm(member: Member): number {
     return Math.max(...Array.from(this.log(member).matchAll(/became \S+ at term (\d+)/g), ([, term]) => Number(term)));
   }

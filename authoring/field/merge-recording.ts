@@ -8,10 +8,11 @@ export interface NewRecording extends Recording {
   readonly id: string;
   readonly system: RecordedRun['system'];
   readonly version: string;
+  /** The date of the recording, as YYYY-MM-DD. */
   readonly recorded: string;
 }
 
-/** Returns one line for each fact that has changed. */
+/** Returns one line for each fact that was added, removed or changed. */
 export function describeFactChanges(
   savedRecord: Pick<RecordedRun, 'facts'>,
   recording: Pick<RecordedRun, 'facts'>,
@@ -41,10 +42,16 @@ export function mergeRecording(
   );
   const mergedSteps = steps.map((step, index) => {
     const key = buildStepKey(step, index, steps);
-    const { says, marked } = savedStepsByKey.get(key) ?? {};
+    // Authors can comment on a step (`says`), and highlight lines of its output by index (`marked`).
+    const { says: comment, marked: markedLines } = savedStepsByKey.get(key) ?? {};
+    // Whatever remains in the map afterwards is a saved step that no longer exists.
     savedStepsByKey.delete(key);
-    const validMarks = marked?.filter((line) => line < (step.output?.length ?? 0));
-    return { ...step, ...(validMarks?.length && { marked: validMarks }), ...(says !== undefined && { says }) };
+    const validMarks = markedLines?.filter((line) => line < (step.output?.length ?? 0));
+    return {
+      ...step,
+      ...(validMarks?.length && { marked: validMarks }),
+      ...(comment !== undefined && { says: comment }),
+    };
   });
   const record: RecordedRun = {
     ...(savedRecord ?? blankAuthorFields),
@@ -82,6 +89,7 @@ function buildStepKey(step: RecordedStep, index: number, steps: readonly Recorde
   return `${serialise(step)} ${earlierDuplicates.length}`;
 }
 
+/** Widens each new duration's range to include the saved range with the same ID. */
 function widenTimeRanges(savedTimes: RecordedRun['times'], newTimes: RecordedRun['times']): RecordedRun['times'] {
   return newTimes.map((time) => {
     const savedTime = savedTimes.find(({ id }) => id === time.id) ?? time;

@@ -22,6 +22,7 @@ interface Connection {
 export class PeerLinks {
   readonly #recorder: Recorder;
   readonly #connections = new Set<Connection>();
+  /** The keys of the links that are cut, from `toLinkKey`. */
   readonly #cuts = new Set<string>();
   /** Every Raft message so far. `from` and `to` are member IDs rather than names. */
   readonly messages: RecordedMessage[] = [];
@@ -40,12 +41,14 @@ export class PeerLinks {
     this.#cuts.clear();
   }
 
+  /** Starts the proxy through which the other members reach this one. */
   async listenFor(peer: EtcdPeer): Promise<void> {
     const server = createServer((caller) => this.#connect(caller.setNoDelay(true), peer));
     await new Promise<void>((resolve) => server.listen(peer.linkPort, '127.0.0.1', resolve));
     this.#recorder.addCleanUp(() => void server.close());
   }
 
+  /** Forwards one incoming connection to the member, unless its link is cut, and collects the Raft messages on it. */
   #connect(caller: Socket, { id: to, peerPort }: EtcdPeer): void {
     const target = connect(peerPort, '127.0.0.1').setNoDelay(true);
     const connection: Connection = {

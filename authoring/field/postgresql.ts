@@ -20,6 +20,7 @@ export class PostgresCluster {
     this.standby = createPostgresServer(recorder, 'standby', 5433);
   }
 
+  /** Creates a new database with these settings, and starts its server. */
   async startPrimary(settings: Settings = {}, primary = this.primary): Promise<PostgresServer> {
     await this.#runTool(`initdb -D ${primary.folder} -U postgres -A trust -N --no-instructions --locale=C -E UTF8`);
     appendSettings(primary, { ...minimalSettings, ...settings });
@@ -99,8 +100,8 @@ export class PostgresCluster {
   }
 
   /**
-   * Each connection has its own process, so kill the postmaster and all its children at once, and then whatever started
-   * it.
+   * Kills a server without recording it. Each connection has its own process, so this kills the postmaster and all its
+   * children at once, and then the process that started the postmaster.
    */
   async kill({ folder, process }: PostgresServer): Promise<void> {
     const pidFile = `${folder}/postmaster.pid`;
@@ -146,6 +147,7 @@ export function findPostgresFolder(): string | undefined {
   return newestVersion === undefined ? undefined : `${versionsFolder}/${newestVersion}/bin`;
 }
 
+/** Describes a server without creating its database or starting it. */
 export function createPostgresServer(recorder: Recorder, name: string, port: number): PostgresServer {
   const environment = {
     PGHOST: '127.0.0.1',

@@ -5,6 +5,7 @@ import type { Recorder } from './recorder.ts';
 export interface ProxyLink {
   /** Closes all connections, and refuses new ones. */
   readonly cut: () => void;
+  /** Lets new connections through again after `cut` or `dropResponseTo`. Use `release` to undo `hold`. */
   readonly heal: () => void;
   /** Silently stops forwarding data, so that neither side notices that the other is unreachable. */
   readonly hold: () => void;

@@ -62,17 +62,17 @@ export function toRaftMessage(message: EtcdMessage, { atMs, from, to }: Envelope
 }
 
 /**
- * Reads one direction of a stream between two members. `take` consumes more bytes, and returns the messages they
- * complete.
+ * Reads one direction of a stream between two members. `take` accepts the next bytes, and returns the messages that are
+ * now complete.
  */
 export interface RaftStreamReader {
   readonly take: (data: Buffer) => EtcdMessage[];
 }
 
-/** `requestLine` is the HTTP request that opened the connection. Returns `null` unless it opens a Raft stream. */
-export function createRaftStreamReader(requestLine: string): RaftStreamReader | null {
-  if (!requestLine.startsWith('GET /raft/stream/')) return null;
-  const readMessages = requestLine.includes('/msgapp') ? createAppendEntriesReader() : readPlainMessages;
+/** `request` is the HTTP request that opened the connection. Returns `null` unless it opens a Raft stream. */
+export function createRaftStreamReader(request: string): RaftStreamReader | null {
+  if (!request.startsWith('GET /raft/stream/')) return null;
+  const readMessages = request.includes('/msgapp') ? createAppendEntriesReader() : readPlainMessages;
   const readBody = createHttpBodyReader();
   let unparsedBytes: Buffer = Buffer.alloc(0);
   return {
@@ -98,24 +98,25 @@ function createHttpBodyReader(): (data: Buffer) => Buffer {
       isInHeaders = false;
     }
     const chunks: Buffer[] = [];
+    // Each chunk is a length in hex, CRLF, the data, and another CRLF. An incomplete chunk stays in the buffer.
     for (;;) {
       const lengthLineEnd = buffer.indexOf('\r\n');
-      const length = Number.parseInt(buffer.subarray(0, Math.max(lengthLineEnd, 0)).toString(), 16);
-      if (lengthLineEnd < 0 || buffer.length < lengthLineEnd + 2 + length + 2) return Buffer.concat(chunks);
-      chunks.push(buffer.subarray(lengthLineEnd + 2, lengthLineEnd + 2 + length));
-      buffer = buffer.subarray(lengthLineEnd + 2 + length + 2);
+      const chunkLength = Number.parseInt(buffer.subarray(0, Math.max(lengthLineEnd, 0)).toString(), 16);
+      if (lengthLineEnd < 0 || buffer.length < lengthLineEnd + 2 + chunkLength + 2) return Buffer.concat(chunks);
+      chunks.push(buffer.subarray(lengthLineEnd + 2, lengthLineEnd + 2 + chunkLength));
+      buffer = buffer.subarray(lengthLineEnd + 2 + chunkLength + 2);
     }
   };
 }
 
-/** Each message is prefixed with its length. */
+/** Reads the general stream, in which each message is sent in full and prefixed with its length. */
 function readPlainMessages(cursor: Cursor): EtcdMessage[] {
   return cursor.readWhileComplete(() => decodeMessage(cursor.bytes(cursor.number())));
 }
 
 /**
- * The AppendEntries stream omits whatever the receiver can infer: after one full message, only the new entries and the
- * commit index are sent.
+ * Returns a reader for the AppendEntries stream, which omits whatever the receiver can infer: after one full message,
+ * only the new entries and the commit index are sent.
  */
 function createAppendEntriesReader(): (cursor: Cursor) => EtcdMessage[] {
   let lastMessage: EtcdMessage | null = null;
@@ -173,14 +174,16 @@ function decodeProtobufFields(bytes: Buffer): (readonly [number, number | Buffer
   while (offset < bytes.length) {
     // A key's low three bits are the wire type (0 for a varint), and the other bits are the field number.
     const key = readVarint();
-    const isNumber = key % 8 === 0;
+    const isVarint = key % 8 === 0;
+    // For a length-delimited field, this varint is the length of the bytes that follow.
     const value = readVarint();
-    fields.push([Math.floor(key / 8), isNumber ? value : bytes.subarray(offset, offset + value)]);
-    if (!isNumber) offset += value;
+    fields.push([Math.floor(key / 8), isVarint ? value : bytes.subarray(offset, offset + value)]);
+    if (!isVarint) offset += value;
   }
   return fields;
 }
 
+/** Thrown by a `Cursor` that runs out of bytes in the middle of a message. */
 class IncompleteError extends Error {}
 
 /** Reads from a buffer that may end in the middle of a message. */
@@ -201,7 +204,9 @@ class Cursor {
     this.#offset = end;
     return bytes;
   }
-  /** Collects items until the buffer runs out, and then rewinds to the start of the incomplete item. */
+  /**
+   * Collects items until the buffer runs out, and then rewinds to the start of the incomplete item. Skips `null` items.
+   */
   readWhileComplete<Item>(readItem: () => Item | null): Item[] {
     const items: Item[] = [];
     for (;;) {

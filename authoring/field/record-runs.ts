@@ -13,7 +13,7 @@ import { normaliseTranscript } from './normalise-transcript.ts';
 import { Recorder, type Recording } from './recorder.ts';
 import { readProgramVersion } from './systems.ts';
 
-/** The part of `npm run field` that runs inside the namespaces. */
+/** The part of `npm run field` that runs inside the namespaces. See `commands/field.ts` for its stages and options. */
 export async function main(root: string): Promise<number> {
   const { values, positionals } = parseArgs({
     args: process.argv.slice(3),
@@ -54,7 +54,9 @@ export async function main(root: string): Promise<number> {
 }
 
 /**
- * Returns whether the run succeeded and its facts match the saved record. A skipped run only counts as a failure in CI.
+ * Plays a run, prints how its facts compare with the saved record, and saves the new record if `shouldWrite` is set.
+ * Returns false if the run failed, if a fact changed, or if saving would lose an author's comment. A skipped run only
+ * counts as a failure in CI.
  */
 async function recordRun(
   { id, system, play }: (typeof allFieldRuns)[number],

@@ -1,6 +1,7 @@
 /**
- * Records who typed which command, how the servers responded, and what happened to them. Nothing here is specific to
- * one system.
+ * Runs commands against real servers, and records who typed each one, how the servers responded, and what happened to
+ * them. Methods called `type…` add the command to this transcript, while `run` and `start` don't. Nothing here is
+ * specific to one system.
  */
 import { spawn, type ChildProcess } from 'node:child_process';
 import { mkdtempSync, openSync, chmodSync, readdirSync, rmSync, closeSync } from 'node:fs';
@@ -31,6 +32,7 @@ export interface RunningProcess {
   readonly exited: Promise<void>;
 }
 
+/** A placeholder for the `process` of a server that hasn't been started yet. */
 export const unstartedProcess: RunningProcess = {
   pid: 0,
   printed: () => '',
@@ -49,7 +51,7 @@ interface CommandOptions {
   /** The server that the command should talk to. */
   readonly at?: FieldServer;
   readonly timeoutMs?: number;
-  /** Shortens the output in the transcript, for example to the lines that matter. */
+  /** Shortens the output in the transcript, for example to the lines that matter. The caller still gets all of it. */
   readonly shorten?: (output: string) => string;
 }
 
@@ -78,7 +80,7 @@ export class Recorder {
     chmodSync(this.folder, 0o777);
   }
 
-  /** The time since the recording started. */
+  /** The milliseconds since the recording started. */
   get atMs(): number {
     return Math.round(performance.now() - this.#startedMs);
   }
@@ -105,7 +107,7 @@ export class Recorder {
     return timedStep;
   }
 
-  /** Records the Raft traffic between the servers. */
+  /** Records the Raft traffic between the servers, and where each server's log ended before that traffic. */
   messages(messages: readonly RecordedMessage[], logsBefore: NonNullable<RecordedRun['logsBefore']>): void {
     this.#recording.messages = [...messages];
     this.#recording.logsBefore = logsBefore;
@@ -144,7 +146,7 @@ export class Recorder {
     });
   }
 
-  /** Runs a command without recording it. */
+  /** Runs a shell command without recording it. The output includes stderr. The command is killed if it times out. */
   async run(command: string, { at: server, timeoutMs = 20_000 }: CommandOptions = {}): Promise<CommandResult> {
     const child = spawn('bash', ['-c', `exec 2>&1; ${command}`], {
       cwd: this.folder,
@@ -162,7 +164,10 @@ export class Recorder {
     return { output: output.split('\n').filter(isServerOutput).join('\n').trim(), ok: exitCode === 0 };
   }
 
-  /** Starts a process that runs until the end of the recording, unless it exits or is killed first. */
+  /**
+   * Starts a process that runs until `endServers`, unless it exits or is killed first. `onLine` receives each non-empty
+   * line of output, and only works without a `logFile`.
+   */
   start(
     command: readonly string[],
     environment: EnvironmentVariables = {},
@@ -230,7 +235,10 @@ export class Recorder {
   }
 }
 
-/** Polls `attempt` until it returns a truthy value. Throws on timeout, with `description` in the message. */
+/**
+ * Polls `attempt` until it returns a truthy value, and returns that value. An error counts as a failed attempt. Throws
+ * on timeout, with `description` in the message.
+ */
 export async function waitFor<Value>(
   description: string,
   attempt: () => Value | Promise<Value>,
@@ -260,5 +268,5 @@ function signalGroup({ pid }: ChildProcess, signal: NodeJS.Signals): void {
   }
 }
 
-/** Filters out the command-line clients' own log (one JSON object per line), which says nothing about the server. */
+/** False for a line of a command-line client's own JSON log, which says nothing about the server. */
 const isServerOutput = (line: string): boolean => !line.startsWith('{"level":');

@@ -9,7 +9,10 @@ export interface RedisServer extends FieldServer {
   readonly clockFile: string;
 }
 
-/** To start a follower, set `follows` to the port of its leader, or of a proxy link to the leader. */
+/**
+ * Starts a server, whose `name` must be A, B or C. To start a follower, set `follows` to the port of its leader, or of
+ * a proxy link to the leader.
+ */
 export async function startRedis(
   recorder: Recorder,
   name: string,
@@ -55,6 +58,7 @@ export async function waitForReplicaSync(recorder: Recorder, follower: RedisServ
   );
 }
 
+/** Sets the server's wall clock this many seconds ahead of the real time, and records the event. Calls don't add up. */
 export function advanceRedisClock(recorder: Recorder, { name, clockFile }: RedisServer, seconds: number): void {
   writeFileSync(clockFile, `+${seconds}`);
   recorder.event(name, `sees its wall clock jump ${seconds} s ahead`);

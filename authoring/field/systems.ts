@@ -35,6 +35,7 @@ const debianPackages: readonly { readonly name: string; readonly isInstalled: ()
   { name: 'iproute2', isInstalled: () => hasProgram('ip') },
 ];
 
+/** Returns the names of the Debian packages that still have to be installed. */
 export const findMissingPackages = (needsZsh: boolean): readonly string[] => [
   ...debianPackages.filter(({ isInstalled }) => !isInstalled()).map(({ name }) => name),
   ...(needsZsh && !hasProgram('zsh') ? ['zsh'] : []),
@@ -43,7 +44,10 @@ export const findMissingPackages = (needsZsh: boolean): readonly string[] => [
 const hasProgram = (name: string): boolean =>
   (process.env['PATH'] ?? '').split(':').some((folder) => existsSync(`${folder}/${name}`));
 
-/** Pass `programFolder` if the run used a server from that folder rather than the system's own. */
+/**
+ * Returns the program's version, such as `15.4`. Pass `programFolder` if the run used a server from that folder rather
+ * than the system's own.
+ */
 export function readProgramVersion(program: FieldProgram, programFolder?: string): string {
   const command = versionCommands[program];
   const resolvedCommand = programFolder === undefined ? command : `${programFolder}/${basename(command)}`;

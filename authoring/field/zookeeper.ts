@@ -9,13 +9,19 @@ import { waitFor, type CommandResult, type Recorder, type RunningProcess, type F
 export const ZOOKEEPER_JAR_PATH = '/usr/share/java/zookeeper.jar';
 
 interface ZooKeeperServer extends FieldServer {
+  /** The server's ZooKeeper ID (`myid`), counting from 1. */
   readonly number: number;
   readonly port: number;
-  /** The link that carries each other server's messages to this one while that server leads, keyed by its number. */
+  /**
+   * The proxies through which this server reaches the others, keyed by their numbers. While it follows one of them,
+   * that proxy carries the leader's messages.
+   */
   readonly linkFrom: ReadonlyMap<number, ProxyLink>;
 }
 
-/** Returns the leader first, named A, followed by B and C. With a `size` of 1, only the first element exists. */
+/**
+ * Starts the servers, and returns them as A (the leader), B and C. With a `size` of 1, only the first element exists.
+ */
 export async function startZooKeeper(
   recorder: Recorder,
   size: 1 | 3 = 1,
@@ -95,6 +101,7 @@ export class ZooKeeperClient {
   readonly process: RunningProcess;
   /** The offset up to which the process's output has been consumed. */
   #readOffset = 0;
+  /** The number of watch notifications that have already been recorded. */
   #noticesSeen = 0;
 
   constructor(recorder: Recorder, who: string, server: ZooKeeperServer, sessionTimeoutMs = 10_000) {
@@ -143,4 +150,5 @@ export class ZooKeeperClient {
   }
 }
 
+/** Removes the `WATCHER::` notifications, which the client prints in between the responses to commands. */
 const stripNotifications = (output: string): string => output.replaceAll(/\n?WATCHER::\n\nWatchedEvent .*\n/g, '');

@@ -47,10 +47,12 @@ const legacyCardsFile = cardsFile.extend({ cards: z.array(legacyCard) });
 /** The contents of a file in `cards/`, in either the current or the legacy format. */
 export type CardsFile = z.infer<typeof legacyCardsFile>;
 
-/** Accepts a whole file or a single card. Only legacy figures have these keys. */
+/** Accepts a whole file or a single card. Only legacy figures have the keys `steps` or `grid`. */
 export const hasLegacyFigure = (json: unknown): boolean => /"(steps|grid)":/.test(JSON.stringify(json));
 
-/** The legacy schema is only used if needed, so that other authors' error messages never mention legacy figures. */
+/**
+ * The legacy schema is only used for a file that needs it, so that other files' errors never mention legacy figures.
+ */
 export const selectCardsSchema = (json: unknown): z.ZodType<CardsFile> =>
   hasLegacyFigure(json) ? legacyCardsFile : cardsFile;
 
@@ -64,6 +66,7 @@ const TONE_BY_LEGACY_TONE = { key: 'strong', bad: 'bad' } as const;
 
 function timelineToSequence({ meaning, lanes, steps }: z.infer<typeof legacyTimeline>): AnswerFigure {
   const toLaneId = (name = ''): string => (lanes.includes(name) ? `lane-${lanes.indexOf(name)}` : name);
+  // Each step starts a new row, unless `isBeside` keeps it in the previous step's row.
   const rowByStep = steps.map((_, index) => steps.slice(1, index + 1).filter(({ isBeside }) => !isBeside).length);
   const events = steps.map((step, index): PictureOf<'sequence'>['events'][number] => {
     const event = {
@@ -82,6 +85,7 @@ function timelineToSequence({ meaning, lanes, steps }: z.infer<typeof legacyTime
       case 'crash':
         return { ...event, at: toLaneId(step.lane), label: 'crash', state: 'down' };
       case 'cut':
+        // A legacy cut separates its lane from the next one.
         const to = toLaneId(lanes[lanes.indexOf(step.lane) + 1]);
         return { ...event, from: toLaneId(step.lane), to, label: 'cut', state: 'cut' };
       case 'message':

@@ -5,7 +5,8 @@ const trackWithConceptMap = z.looseObject({
 });
 
 /**
- * Earlier releases drew the key concepts from `conceptMap` in track.json. Only the order of its `places` still matters.
+ * Converts the `conceptMap` of an older track.json to `conceptOrder`, since only the order of its `places` still
+ * matters. An existing `conceptOrder` takes precedence.
  */
 export function convertLegacyConceptMap(json: unknown): unknown {
   const parsed = trackWithConceptMap.safeParse(json);

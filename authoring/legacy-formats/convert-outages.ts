@@ -1,6 +1,6 @@
 /**
  * Earlier releases described an outage in frames, or as a design model's incident. Both are converted to a list of
- * moments.
+ * *moments*, the steps that a learner goes through on an outage's page.
  */
 import type { CompiledOutageMoment } from '#content/compiled.ts';
 import type { LegacyIncident } from '#content/simulations/design.ts';
@@ -9,7 +9,7 @@ import { computeDesignAnswers } from '#simulation/design/answers.ts';
 import type { DesignModel, SettingValues } from '#simulation/design/model.ts';
 import { buildIncidentConfig, withstandsIncident } from './incident-config.ts';
 
-/** The remedy comes last here, because its question may refer to the frames. */
+/** Unlike in the current format, the remedy comes after the story, because its question may refer to the frames. */
 export function convertFramesToMoments({
   drawing,
   symptoms,
@@ -49,6 +49,9 @@ export function convertIncidentToMoments(
   ];
 }
 
+/**
+ * Returns whether the system would have survived the incident's faults with this change. An invalid change gives false.
+ */
 function preventsIncident(change: SettingValues, incident: LegacyIncident, model: DesignModel): boolean {
   const config = buildIncidentConfig(model, incident, change);
   if (!config.ok) return false;

@@ -9,6 +9,7 @@ import type { DesignModel, SettingValues, DesignConfig } from '#simulation/desig
 import { validateDesignSettings } from '#simulation/design/model-settings.ts';
 
 export interface IncidentFacts {
+  /** The ID of the model's question about the harm that occurred, such as `lostWrite`. */
   readonly question: string;
   /** One entry for each fault that occurred. */
   readonly faults: readonly string[];

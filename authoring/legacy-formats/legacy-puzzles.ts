@@ -45,7 +45,10 @@ export const convertLegacyPuzzle = (file: PuzzleFile): Puzzle => ({
   ),
 });
 
-/** Up to 1.1.0, an impossible round listed its ending's marks separately from the facts that its claim accepts. */
+/**
+ * Up to 1.1.0, an impossible round listed its ending's `marks` and `causes` separately from its claim's `facts`. This
+ * drops both if the claim has facts.
+ */
 function dropRedundantMarks(sourceRound: Round): Round {
   const { marks: _marks, causes: _causes, ...rest } = sourceRound;
   return sourceRound.claim?.facts && sourceRound.truth?.kind === 'impossible' ? rest : sourceRound;
@@ -57,5 +60,5 @@ function convertLegacyRound({ live, hintMoves: _hintMoves, ...rest }: z.infer<ty
   return { ...rest, parts: text === '' ? [] : [{ text, when: rest.goal }], reasons: [] };
 }
 
-/** Only a converted round can have an empty list of reasons. Rules that were added later don't apply to it. */
+/** Only a converted round can have an empty list of reasons. Lint rules that were added later skip such a round. */
 export const isLegacyRound = ({ reasons }: Round): boolean => reasons?.length === 0;

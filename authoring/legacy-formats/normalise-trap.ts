@@ -3,8 +3,8 @@ import { markupToPlainText } from '#content/text/markup.ts';
 import type { QuestionTrap } from '#content/track.ts';
 
 /**
- * A legacy trap is a plain string. Its ID is the checksum of its text, because that's the key under which design
- * reviews store whether it's ticked.
+ * Converts a legacy trap (a tempting but wrong answer to a design question), which is a plain string. Its ID is the
+ * checksum of its text, because design reviews store whether it's ticked under that key.
  */
 export const normaliseTrap = (trap: string | QuestionTrap): QuestionTrap =>
   typeof trap === 'string' ? { id: computeChecksum(markupToPlainText(trap)), text: trap } : trap;

@@ -22,7 +22,10 @@ export const migratePlaceholders = (system: QuotedSystem, text: string): string 
 export const migrateMoveNames = (system: QuotedSystem, names: readonly string[]): string[] =>
   names.map((name) => migrateName(system, 'move', name));
 
-/** `part` is either the whole `system`, or the keys that a repair changes in it. */
+/**
+ * Migrates the move names and the `within` condition in `part`, which is either the whole `system` or the keys that a
+ * repair changes in it.
+ */
 export function migrateSystem<Part extends Pick<PuzzleSystem, 'moves' | 'within'>>(
   system: QuotedSystem,
   part: Part,

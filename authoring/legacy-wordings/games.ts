@@ -36,6 +36,9 @@ export function migratePuzzleWording(puzzle: Puzzle): Puzzle {
   };
 }
 
+/**
+ * Names are migrated first, because migrating the quotes means playing the round's game, whose system uses those names.
+ */
 export const migrateRoundWording = (round: Round): Round => migrateRoundQuotes(migrateRoundNames(round));
 
 export function migrateMoveAskWording(ask: StepActionOf<'move'>): StepActionOf<'move'> {
@@ -52,6 +55,7 @@ export function migrateMoveAskWording(ask: StepActionOf<'move'>): StepActionOf<'
   };
 }
 
+/** A fact's current name can differ between systems, so this returns its name in each of them, without duplicates. */
 const migrateFactNames = (systems: readonly QuotedSystem[], names: readonly string[]): string[] => [
   ...new Set(names.flatMap((name) => systems.map((system) => migrateName(system, 'fact', name)))),
 ];
@@ -87,28 +91,32 @@ function migrateRoundQuotes(sourceRound: Round): Round {
   const gameResult = createGameSync(system);
   if (!gameResult.ok) return sourceRound;
   const game = gameResult.value;
+  // The near miss (an example of a failed attempt) continues from the `start` moves, so migrate them as one sequence.
   const sentences = migrateMoveSentences(system, game, [...(start ?? []), ...(nearMiss ?? [])]);
   const round = {
     ...sourceRound,
     ...(start && { start: sentences.slice(0, start.length) }),
     ...(nearMiss && { nearMiss: sentences.slice(-nearMiss.length) }),
   };
+  // The remaining quotes refer to the stored solution, or to the near miss if the round has no solution.
   const { replay } = replayAll(game.system, truth?.kind === 'possible' ? truth.path : resolveNearMissPath(game, round));
   const turns = replay.moves.map((move, index) => ({ state: replay.states[index], move }));
   const migrateFinalMarks = (quotes: readonly string[]) => migrateMarks(system, game, lastState(replay), quotes);
   return {
     ...round,
     ...(why && {
-      why: why.flatMap((entry) => {
+      why: why.flatMap((explanation) => {
         const currentSentences = new Set(
-          findQuotedTurns(system, game, entry.of, turns).map(({ state, move }) => game.describeMove(state, move)),
+          findQuotedTurns(system, game, explanation.of, turns).map(({ state, move }) => game.describeMove(state, move)),
         );
-        return currentSentences.size === 0 ? [entry] : [...currentSentences].map((of) => ({ ...entry, of }));
+        return currentSentences.size === 0
+          ? [explanation]
+          : [...currentSentences].map((of) => ({ ...explanation, of }));
       }),
     }),
     ...(marks && { marks: migrateFinalMarks(marks) }),
     ...(causes && { causes: migrateFinalMarks(causes) }),
-    // Each fragment draws only one message: the latest one that contains it.
+    // A quote only draws the latest message that contains it, so search backwards and keep the first match.
     ...(evidence && {
       evidence: evidence.map(
         (quote) =>
@@ -118,13 +126,15 @@ function migrateRoundQuotes(sourceRound: Round): Round {
   };
 }
 
+/** A mark quotes a phrase on one of the board's nodes, so marks are migrated against the board in `state`. */
 const migrateMarks = (system: QuotedSystem, game: Game, state: unknown, quotes: readonly string[]): string[] =>
   quotes.flatMap((quote) =>
     migratePartialQuote(system, 'mark', quote, game.board(state).nodes.flatMap(listMarkablePhrases)),
   );
 
 /**
- * Migrates a sequence of moves by playing them from the initial state. It stops migrating at the first unmatched quote.
+ * Migrates a sequence of moves by playing them from the initial state. From the first quote that matches no possible
+ * move, the rest are returned unchanged.
  */
 function migrateMoveSentences(system: QuotedSystem, game: Game, quotes: readonly string[]): string[] {
   const sentences: string[] = [];

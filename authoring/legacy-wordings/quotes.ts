@@ -1,4 +1,7 @@
-/** Maps a quote to the simulator's current wording. A quote that the simulator still produces is left unchanged. */
+/**
+ * A *phrase* is text that the simulator produces, and a *quote* is a course's copy of all or part of one. This file
+ * maps quotes to the current wording. A quote that the simulator still produces is left unchanged.
+ */
 import { rewordings, type PhraseKind, type Rewording } from './rewordings.ts';
 import { matchesWording, hasNoWildcards, applyRewording } from './templates.ts';
 
@@ -9,7 +12,7 @@ export interface QuotedSystem {
   readonly names?: readonly string[] | undefined;
 }
 
-/** Returns the current `phrases` that a quote of a whole phrase refers to. */
+/** Returns the current `phrases` that a quote of a whole phrase refers to, either exactly or in an older wording. */
 export function findCurrentPhrases(
   system: QuotedSystem,
   kind: PhraseKind,
@@ -42,7 +45,10 @@ export function migratePartialQuote(
   return fragments.length === 0 ? [quote] : [...new Set(fragments)];
 }
 
-/** Migrates a quote that doesn't depend on a particular state, such as the name of a move or an invariant. */
+/**
+ * Migrates a quote that doesn't depend on a particular state, such as the name of a move or an invariant. Returns it
+ * unchanged if the new wording needs a value that the quote doesn't contain.
+ */
 export function migrateName(system: QuotedSystem, kind: PhraseKind, quote: string): string {
   const currentName = listApplicableRewordings(system, kind).reduce(
     (name, { was, now }) => applyRewording(name, was, now),
@@ -57,10 +63,14 @@ function listLegacyWordings(system: QuotedSystem, kind: PhraseKind, phrase: stri
   for (const { was, now } of listApplicableRewordings(system, kind).toReversed()) {
     for (const laterWording of Array.from(wordings)) wordings.add(applyRewording(laterWording, now, was));
   }
+  // The first entry is the current phrase itself.
   return [...wordings].slice(1);
 }
 
-/** Skips a rewording if the course has given a node its old name back. */
+/**
+ * Returns the rewordings for this protocol and kind of phrase, except any whose old wording the course uses as a node's
+ * name.
+ */
 const listApplicableRewordings = ({ protocol, names = [] }: QuotedSystem, kind: PhraseKind): readonly Rewording[] =>
   rewordings.filter(
     (rewording) =>
@@ -70,8 +80,9 @@ const listApplicableRewordings = ({ protocol, names = [] }: QuotedSystem, kind: 
   );
 
 /**
- * If the quote overlaps the changed words, it's widened to their whole replacement, but to nothing else in the phrase.
- * That way "stored at" still marks any list of servers, even on a board that the player reached by different moves.
+ * Returns the part of `currentPhrase` that corresponds to the quoted part of `legacyWording`. If the quote overlaps the
+ * changed words, the result covers their whole replacement, but nothing more. That way the quote "stored at" becomes
+ * "confirmed by" and still marks any list of servers, even on a board that the player reached by different moves.
  */
 function findReplacementFragment(quote: string, legacyWording: string, currentPhrase: string): string {
   const legacyTokens = tokenise(legacyWording);

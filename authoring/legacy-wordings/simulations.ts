@@ -12,6 +12,7 @@ import { unlimitedFaults } from '#simulation/simulator/scripted-faults.ts';
 import { loadedProtocols } from '../loaded-protocols.ts';
 import { findCurrentPhrases, migrateName } from './quotes.ts';
 
+/** The author's replacement sentences for a run's steps. `of` quotes a step, and `nth` picks one of its occurrences. */
 type StepOverrides = NonNullable<Simulation['says']>;
 
 export function migrateSimulationWording(source: Simulation): Simulation {
@@ -27,6 +28,10 @@ export function migrateSimulationWording(source: Simulation): Simulation {
   return says ? { ...simulation, says: migrateSays(simulation, says) } : simulation;
 }
 
+/**
+ * Migrates a script by playing it from the initial world. From the first line that matches no possible move, the rest
+ * are returned unchanged.
+ */
 function migrateScript(simulation: Simulation, script: readonly string[]): string[] {
   const protocolEntry = loadedProtocols.get(simulation.protocol);
   const example = protocolEntry && buildExample(protocolEntry, simulation);
@@ -47,21 +52,25 @@ function migrateScript(simulation: Simulation, script: readonly string[]): strin
   return [...lines, ...script.slice(lines.length)];
 }
 
-/** Steps that shared a legacy sentence may now have different ones, so each step gets its own entry. */
+/**
+ * Migrates the step that each override quotes. Steps that shared a legacy sentence may now have different ones, so each
+ * matching step gets its own override, unless `nth` selects just one.
+ */
 function migrateSays(simulation: Simulation, says: StepOverrides): StepOverrides {
   const protocolEntry = loadedProtocols.get(simulation.protocol);
   const run = protocolEntry && simulate(protocolEntry, { ...simulation, says: undefined });
   if (!run?.ok) return says;
-  const texts = run.value.events.map(({ text }) => text);
+  const stepTexts = run.value.events.map(({ text }) => text);
   return says.flatMap((override) => {
-    if (texts.includes(override.of)) return [override];
-    const currentTexts = findCurrentPhrases(simulation, 'event', override.of, texts);
-    const overrides = texts.flatMap((of, index) =>
-      currentTexts.includes(of)
-        ? [{ ...override, of, nth: texts.slice(0, index + 1).filter((text) => text === of).length }]
+    if (stepTexts.includes(override.of)) return [override];
+    const matchingTexts = findCurrentPhrases(simulation, 'event', override.of, stepTexts);
+    const overridesPerStep = stepTexts.flatMap((of, index) =>
+      matchingTexts.includes(of)
+        ? [{ ...override, of, nth: stepTexts.slice(0, index + 1).filter((text) => text === of).length }]
         : [],
     );
-    const selectedOverrides = override.nth === undefined ? overrides : overrides.slice(override.nth - 1, override.nth);
+    const selectedOverrides =
+      override.nth === undefined ? overridesPerStep : overridesPerStep.slice(override.nth - 1, override.nth);
     return selectedOverrides.length === 0 ? [override] : selectedOverrides;
   });
 }

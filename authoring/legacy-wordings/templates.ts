@@ -1,5 +1,6 @@
 /** Applies the templates in `rewordings.ts` to a phrase, in either direction. */
 
+/** Matches `{name}` (one word) or `{name…}` (any text), and captures the name and the ellipsis. */
 const PLACEHOLDER_PATTERN = /\{(\w+)(…?)\}/g;
 const WORD_SOURCE = '[^\\s,;.]+';
 const ALPHANUMERIC_SOURCE = '[\\p{L}\\p{N}]';
@@ -8,7 +9,10 @@ const ALPHANUMERIC_SOURCE = '[\\p{L}\\p{N}]';
 const WORD_WILDCARD = '\uE000';
 const TEXT_WILDCARD = '\uE001';
 
-/** Replaces every match of the template `from` in the phrase with the template `to`. */
+/**
+ * Replaces every match of the template `from` in the phrase with the template `to`. A placeholder that only `to` has
+ * becomes a wildcard.
+ */
 export function applyRewording(phrase: string, from: string, to: string): string {
   return phrase.replaceAll(compileTemplate(from), (...replacerArgs: unknown[]) => {
     // The replacer's last argument holds the named groups, if the pattern has any.
@@ -41,6 +45,7 @@ function compileTemplate(template: string): RegExp {
   const source = template
     .split(/(\{\w+…?\})/)
     .map((part, index) =>
+      // Splitting on a capture group leaves literal text at even indexes, and placeholders at odd ones.
       index % 2 === 0
         ? escapeRegExp(part)
         : part.replace(PLACEHOLDER_PATTERN, (_, name, ellipsis) => `(?<${name}>${ellipsis ? '.*' : WORD_SOURCE})`),

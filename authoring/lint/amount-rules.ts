@@ -10,14 +10,18 @@ import { estimateStudyTimes, measureWorkload } from '../reading-time.ts';
 import { isInAmountRange, formatAmountRange, FIGURE_WORD_RANGE, type AmountRange } from './amounts.ts';
 import { listCompleteModules } from './lint-index.ts';
 
-/** These are only warnings, so that authors don't cut a reason or a caveat just to meet a target. */
+/**
+ * Checks the complete modules that plan their `amounts`. These are only warnings, so that authors don't cut a reason or
+ * a caveat just to meet a target.
+ */
 export const findAmountWarnings = (course: Course): readonly ContentIssue[] =>
   listCompleteModules(course).flatMap((courseModule) =>
     courseModule.module.value.amounts ? checkModuleAmounts(courseModule) : [],
   );
 
 /**
- * Reports where a module has too little or too much. `npm run content:check -- --amounts` runs this for every module.
+ * Reports where a module has too little or too much, compared with the ranges that it plans in `amounts`, and reports
+ * wordy figures. `npm run content:check -- --amounts` runs this for every complete module.
  */
 export function checkModuleAmounts(courseModule: CourseModule): readonly ContentIssue[] {
   const { module, deeper, cards, items } = courseModule;
@@ -34,7 +38,8 @@ export function checkModuleAmounts(courseModule: CourseModule): readonly Content
   const { amounts = {} } = module.value;
   const ownWordsCount = coreSections.flatMap(getSectionBlocks).filter(({ kind }) => kind === 'own-words').length;
   const { minutes, readingMinutes } = estimateStudyTimes(coreSections, module.value);
-  // A module without `minutesWithExercises` planned its `minutes` with an older formula, and has to stay valid.
+  // Only check the upper limit on reading time, and only if the module plans `minutesWithExercises`. Other modules
+  // planned their `minutes` with an older formula, and have to stay valid.
   const readingRange = amounts.minutesWithExercises && { ...module.value.minutes, least: 0 };
   return [
     ...checkRange(readingMinutes, readingRange, 'minutes', 'minutes of reading'),
@@ -61,7 +66,10 @@ export function checkModuleAmounts(courseModule: CourseModule): readonly Content
   ];
 }
 
-/** List items and frame captions also count as paragraphs, and so does collapsed text. */
+/**
+ * Checks the word count of each paragraph in the opening case and the core sections. List items, frame captions and
+ * collapsed text also count as paragraphs.
+ */
 function checkParagraphLengths({ module, sections }: CourseModule, range: AmountRange): readonly ContentIssue[] {
   const checkBlock = (location: Located<unknown>, path: string, block: Block) =>
     getBlockProse(block)

@@ -40,11 +40,13 @@ export const MIN_CARDS_PER_KEY_CONCEPT = 2;
 export const MIN_CARDS_PER_OUTLINE_CONCEPT = 6;
 
 /**
- * These three limit how well a learner with no knowledge can score, by choosing options for their length or for
- * familiar words.
+ * The maximum share of single-choice questions in which the longest option is correct. Like the next two limits, it
+ * stops learners from scoring well by guessing.
  */
 export const MAX_LONGEST_CORRECT_SHARE = 0.4;
+/** Always picking the longest option, or always the shortest, must score less than this. */
 export const LENGTH_GUESS_SCORE_LIMIT = 0.45;
+/** Always picking the option with the most words from its section, or the fewest, must score less than this. */
 export const WORD_GUESS_SCORE_LIMIT = 0.5;
 /**
  * In a bank with only a few single-choice questions, a guesser often reaches those scores by luck. So a bank with

@@ -14,14 +14,18 @@ const GIVEAWAY_WORDS = ['Both', 'Neither', 'Either'] as const;
 
 export interface AnswerKeyCount {
   readonly word: string;
-  /** The IDs of the questions in which an option with this word is correct, and of those in which it's wrong. */
+  /** The IDs of the questions in which an option that starts with this word is correct. */
   readonly correctItemIds: readonly string[];
+  /** The IDs of the questions that offer such an option, but in which it's wrong. */
   readonly wrongItemIds: readonly string[];
   /** The expected number of questions in which the word would be correct if every key were chosen at random. */
   readonly expectedByChance: number;
 }
 
-/** Each check in a strict course is counted separately, so that a balanced one can't hide an unbalanced one. */
+/**
+ * Reports a module's check if one of these words is the key too rarely or too often. This only applies to a strict
+ * course. Each check is counted separately, so that a balanced one can't hide an unbalanced one.
+ */
 export const checkAnswerKeyBalance: LintRule = ({ track, modules }) =>
   (track.value.isStrict ? modules : []).flatMap((module) =>
     countAnswerKeys(module.items.map(({ value }) => value)).flatMap((count) => {
@@ -36,11 +40,12 @@ export const checkAnswerKeyBalance: LintRule = ({ track, modules }) =>
     }),
   );
 
-/** Each twin counts as a separate question. */
+/** Counts how often each of `GIVEAWAY_WORDS` is the key in these single-choice questions. Twins count separately. */
 export const countAnswerKeys = (items: readonly Item[]): readonly AnswerKeyCount[] =>
   GIVEAWAY_WORDS.map((word) => countKeysForWord(word, items));
 
 function countKeysForWord(word: string, items: readonly Item[]): AnswerKeyCount {
+  // Matches an option that starts with the word, possibly after a preposition: "Both servers" or "On both".
   const openingPattern = new RegExp(`^(?:(?:in|on|at|from|with|to|for) )?${word}\\b`, 'i');
   const occurrences = items.flatMap((item) => {
     const options = getSingleChoiceOptions(item);

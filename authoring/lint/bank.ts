@@ -10,7 +10,10 @@ import { MIN_APPLIED_ITEM_SHARE, MIN_ITEMS_PER_KEY_CONCEPT, MIN_ITEMS_PER_OBJECT
 import { checkGuessableBank } from './guessable-banks.ts';
 import { listCompleteModules, type LintIndex, type LintRule } from './lint-index.ts';
 
-/** The pass mark is fixed, so a shorter check would be hard or impossible to pass. */
+/**
+ * A module's *bank* is the pool of questions that its check draws from, and it must be large enough to fill a check.
+ * The pass mark is fixed, so a shorter check would be hard or impossible to pass.
+ */
 export const checkBankSizes: LintRule = (course) =>
   listCompleteModules(course).flatMap((module) => {
     const itemCount = dedupeTwins(module.items.map(({ value }) => value)).length;
@@ -34,6 +37,7 @@ export const checkBankFairness: LintRule = (course, lintIndex) =>
     ];
   });
 
+/** Each objective and key concept needs a minimum number of questions, and enough questions must go beyond recall. */
 function checkBankCoverage(module: CourseModule, keyConceptIds: readonly string[]): readonly ContentIssue[] {
   const distinctItems = dedupeTwins(module.items.map(({ value }) => value));
   const folder = getCheckFolderLocation(module);
@@ -68,7 +72,7 @@ interface LocatedPrompt {
   readonly prompt: string;
 }
 
-/** An item must not repeat a question from the lessons, or another item. */
+/** An item must not repeat a question from the module's lessons, or an earlier item other than its twin. */
 function checkDuplicateQuestions(module: CourseModule, lintIndex: LintIndex): readonly ContentIssue[] {
   const items = listModuleItems(module);
   const lessonPrompts = listModuleSections(module).flatMap(({ value: section }): readonly LocatedPrompt[] => [
@@ -95,6 +99,7 @@ function checkDuplicateQuestions(module: CourseModule, lintIndex: LintIndex): re
     }),
   }));
   return bankEntries.flatMap(({ item, words }, index) => {
+    // Lesson prompts are compared without a picture's description, so leave out the item's too.
     const wordsWithoutPicture = extractMeaningfulWords([getFullQuestionText(item.value)]);
     const duplicate =
       lessonEntries.find((entry) => isSimilar(LESSON_SIMILARITY_THRESHOLD, entry.words, wordsWithoutPicture)) ??

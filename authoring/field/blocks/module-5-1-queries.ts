@@ -1,6 +1,10 @@
 /** Test scripts for the PostgreSQL code blocks in module 5.1. */
 import type { CodeBlockRun } from './block-run.ts';
 
+/**
+ * Describes a test that starts PostgreSQL and runs `setupSql` before `script`. In a script, `sql_with` (from
+ * `servers.sh`) runs the block in psql, with its arguments as `$1`, `$2` and so on.
+ */
 const createPostgresRun = (block: string, setupSql: string, script: string, expectedOutput: RegExp): CodeBlockRun => ({
   block,
   programs: ['PostgreSQL'],

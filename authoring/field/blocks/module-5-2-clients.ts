@@ -1,4 +1,6 @@
-/** Test scripts for the application code blocks in module 5.2. */
+/**
+ * Test scripts for the application code blocks in module 5.2. The shell helpers are in `servers.sh` and `consensus.sh`.
+ */
 import type { CodeBlockRun } from './block-run.ts';
 
 export const clientBlocks: readonly CodeBlockRun[] = [

@@ -1,4 +1,7 @@
-/** Test scripts for the commands and queries that module 5.2 uses to inspect etcd. */
+/**
+ * Test scripts for the commands and queries that module 5.2 uses to inspect etcd. The shell helpers are in `servers.sh`
+ * and `consensus.sh`.
+ */
 import type { CodeBlockRun } from './block-run.ts';
 
 export const operatorBlocks: readonly CodeBlockRun[] = [

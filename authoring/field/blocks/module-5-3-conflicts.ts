@@ -1,4 +1,7 @@
-/** Test scripts for the code blocks about conflicting writes: version checks, transactions and CRDTs. */
+/**
+ * Test scripts for the code blocks about conflicting writes: version checks, transactions and CRDTs. The shell helpers
+ * are in `servers.sh` and `replication.sh`.
+ */
 import type { CodeBlockRun } from './block-run.ts';
 
 const shopSetupScript = `start_postgresql

@@ -1,4 +1,7 @@
-/** Test scripts for the code blocks about caches, read models and followers. */
+/**
+ * Test scripts for the code blocks about caches, read models and followers. The shell helpers are in `servers.sh` and
+ * `replication.sh`.
+ */
 import type { CodeBlockRun } from './block-run.ts';
 
 const shopSetupScript = `start_postgresql

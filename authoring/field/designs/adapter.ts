@@ -1,6 +1,7 @@
 /**
  * The interface that each product implements so that its design model's counterexamples can be replayed on real
- * servers.
+ * servers. A counterexample is a list of moves that ends in a *harm*, such as a lost write. A *question* is the ID of
+ * the harm to look for, such as `lostWrite`.
  */
 import type { FaultScope } from '#simulation/design/harm-finder.ts';
 import type { FaultKind } from '#simulation/design/faults.ts';
@@ -42,7 +43,9 @@ export interface DesignCase {
   readonly question: string;
   /** Must list every setting, except that one added to the model later (`isAdded`) can be left at its default. */
   readonly settings: SettingValues;
+  /** The kinds of fault that the search mustn't use. */
   readonly ruledOut?: readonly FaultKind[];
+  /** Whether to replay the answer for failing servers (the default) or for a lost zone. */
   readonly scope?: FaultScope;
   /** The settings that differ in the second pass, including any that only apply in that pass. */
   readonly change: SettingValues;

@@ -61,7 +61,7 @@ async function playCase<Move>(
   });
 }
 
-/** Drops any settings that no longer apply after the change. */
+/** Returns the settings with `change` applied, without any that no longer apply afterwards. */
 function applySettingsChange(model: DesignModel, settings: SettingValues, change: SettingValues): SettingValues {
   const applicableSettings = completeSettings(model, { ...settings, ...change });
   const remainingEntries = Object.entries(settings).filter(([id]) => id in applicableSettings);
@@ -69,7 +69,8 @@ function applySettingsChange(model: DesignModel, settings: SettingValues, change
 }
 
 /**
- * A record keeps its saved moves as long as they still cause the harm in the model, even if the search prefers others.
+ * Returns the case's moves, each as JSON. A record keeps its saved moves as long as they still cause the harm in the
+ * model, even if the search now prefers others.
  */
 function loadOrPredictMoves(model: DesignModel, id: string, designCase: DesignCase): readonly string[] {
   const file = `content/distributed-systems/records/${id}.json`;
@@ -86,6 +87,9 @@ function loadOrPredictMoves(model: DesignModel, id: string, designCase: DesignCa
   return predictCounterexample(model, designCase).steps.map(({ move }) => JSON.stringify(move));
 }
 
+/**
+ * Lists the settings whose values changed, using their labels from the design form. Added settings aren't mentioned.
+ */
 const describeChange = (model: DesignModel, before: SettingValues, after: SettingValues): string =>
   model.settings
     .filter(({ id }) => id in before && id in after && before[id] !== after[id])
@@ -95,6 +99,7 @@ const describeChange = (model: DesignModel, before: SettingValues, after: Settin
     })
     .join(' and ');
 
+/** Starts fresh servers with these settings, plays the moves on them, and reports whether the harm occurred. */
 async function playPass<Move>(
   recorder: Recorder,
   adapter: DesignAdapter<Move>,

@@ -11,6 +11,7 @@ const adapter: DesignAdapter<Move> = {
   model: etcdModel,
   start: async (recorder, settings) => {
     const config = toEtcdConfig(settings);
+    // `zones` has one entry per member, so any members beyond the voters are learners.
     if (config.zones.length > config.voters || !config.hasFsync) {
       throw new Error('Learners and --unsafe-no-fsync are not played on etcd.');
     }

@@ -1,4 +1,7 @@
-/** Performs the etcd model's moves on a real cluster. The members hold their own elections. */
+/**
+ * Performs the etcd model's moves on a real cluster. The members hold their own elections. The key x starts at 1, and
+ * the write under test sets it to 2. See `src/simulation/design/models/etcd/moves.ts` for what each move means.
+ */
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { formatList } from '#base/format-list.ts';
@@ -94,6 +97,7 @@ export class LiveEtcd implements LiveCluster<Move> {
         : 'The read failed instead of returning a stale value.';
       return { isHarmed, text: isHarmed ? 'A read returned 1 after 2 was acknowledged.' : harmlessText };
     }
+    // The remaining questions, `doneTwice` and `lostWrite`, depend on the final value of x.
     const { output, ok } = await this.#get(await this.#etcd.leader(this.#availableMembers()), true);
     if (!ok) throw new Error(output);
     if (question === 'doneTwice') {
@@ -103,6 +107,7 @@ export class LiveEtcd implements LiveCluster<Move> {
     return { isHarmed: output !== '2', text: `The write of 2 was acknowledged, and in the end x is ${output}.` };
   }
 
+  /** Returns the member that has this index in the model. */
   #member = (node: number): Member => this.#etcd.members.find(({ name }) => name === memberName(node)) as Member;
   /**
    * Returns the members in the model's order (A, B, C…), which can differ from the order in which they were started.
@@ -118,7 +123,10 @@ export class LiveEtcd implements LiveCluster<Move> {
       at: member,
     });
 
-  /** As in the model, only a bare majority receives the write. */
+  /**
+   * Sets x to 2. If no member is unavailable, it first cuts off some followers, so that only a bare majority receives
+   * the write, as in the model.
+   */
   async #put(leader: Member): Promise<void> {
     const followers = this.#availableMembers().filter((member) => member !== leader);
     const laggingFollowers = followers.slice(this.#config.majority - 1);
@@ -164,12 +172,14 @@ export class LiveEtcd implements LiveCluster<Move> {
     this.#unavailableMembers.delete(member);
   }
 
+  /** Tries a write at the last available member, and returns whether it was acknowledged. */
   async #canWrite(who: string, key: string): Promise<boolean> {
     await this.#settle();
     const member = this.#availableMembers().at(-1) as Member;
     return (await this.#recorder.type(who, `etcdctl put ${key} 2`, { at: member })).ok;
   }
 
+  /** Restores the snapshot into a new cluster that consists of this member alone. */
   async #restore(member: Member): Promise<void> {
     const url = `http://127.0.0.1:${member.linkPort}`;
     const singleMemberFlags = `--name ${member.id} --initial-cluster ${member.id}=${url} --initial-advertise-peer-urls ${url}`;
@@ -184,6 +194,7 @@ export class LiveEtcd implements LiveCluster<Move> {
     await this.#etcd.waitUntilReady(member);
   }
 
+  /** Sends the write through a proxy that drops the response, so the client can't tell that it succeeded. */
   async #writeWithoutResponse(leader: Member): Promise<void> {
     const link = await openProxyLink(this.#recorder, CLIENT_LINK_PORT, leader.port);
     link.dropResponseTo(PUT_BYTES);
@@ -198,6 +209,9 @@ export class LiveEtcd implements LiveCluster<Move> {
     }
   }
 
+  /**
+   * Retries the increment. A guarded retry resends the same transaction, while a plain one reads x again and adds 1.
+   */
   async #repeat(member: Member): Promise<void> {
     const isGuarded = this.#config.retry === 'guarded';
     const command = isGuarded

@@ -35,6 +35,7 @@ export async function openMachineNetwork(recorder: Recorder): Promise<MachineNet
       const rules = groupA.flatMap((addressA) =>
         groupB.flatMap((addressB) => [`from ${addressA} to ${addressB}`, `from ${addressB} to ${addressA}`]),
       );
+      // Each call gets its own priority, ahead of the local rule at 1000.
       const blackholeRules = rules.map((rule) => `pref ${blockCount} ${rule} blackhole`);
       await runIpCommands(blackholeRules.map((rule) => `rule add ${rule}`));
       const undo = async (): Promise<void> => {

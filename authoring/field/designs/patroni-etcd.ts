@@ -14,7 +14,7 @@ export async function startPatroniEtcd(recorder: Recorder): Promise<void> {
 
 const peerUrl = (port: number): string => `http://127.0.0.1:${port + 1}`;
 
-/** Returns the configuration file's name. */
+/** Writes a member's configuration file, and returns its name. */
 function writeMemberConfig(recorder: Recorder, port: number): string {
   const file = `e${port}.yml`;
   const settings = {

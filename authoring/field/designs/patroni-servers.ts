@@ -14,6 +14,9 @@ const WAIT_OPTIONS = { timeoutMs: 120_000, everyMs: 500 };
 /** Three times the leader key's TTL. */
 const FAILOVER_TIMEOUT_MS = 60_000;
 
+/**
+ * Starts the cluster, and waits until every standby is streaming. Throws for configurations that we can't reproduce.
+ */
 export async function startPatroniServers(
   recorder: Recorder,
   postgres: PostgresCluster,
@@ -35,6 +38,7 @@ export async function startPatroniServers(
       async () => (await postgres.query(primary, countStreamingSql)) === `${index}`,
       WAIT_OPTIONS,
     );
+    // If Patroni manages synchronous replication, also wait until it has listed this standby as synchronous.
     if (!config.isManaged || !config.voters.includes(index)) continue;
     const readSyncStateCommand = `ETCDCTL_API=3 etcdctl get --print-value-only /service/shop/sync`;
     await waitFor(
@@ -58,6 +62,7 @@ export async function startPatroniServers(
     },
     hang(server) {
       recorder.event(server.name, 'runs on, but its Patroni is paused with `kill -STOP`');
+      // `server.process` is Patroni. Signal only that process, so that its child PostgreSQL keeps running.
       process.kill(server.process.pid, 'SIGSTOP');
     },
     async failOver(oldPrimary, standbys) {

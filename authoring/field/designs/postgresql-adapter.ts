@@ -1,6 +1,6 @@
 /**
  * Performs the PostgreSQL model's moves on real servers. Replication lag is imitated by pausing the processes that send
- * or replay the WAL.
+ * or replay the WAL. See `src/simulation/design/models/postgresql/moves.ts` for what each move means.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { SettingValues } from '#simulation/design/model.ts';
@@ -53,15 +53,16 @@ class LivePostgres implements LiveCluster<Move> {
   readonly #postgres: PostgresCluster;
   readonly #config: Config;
   readonly #cluster: ReplicatedServers;
-  /** The servers that have crashed or are cut off. */
+  /** The servers that have crashed, lost their disk or been cut off. A server stays in this set after a restart. */
   readonly #failed = new Set<PostgresServer>();
   /** The process ID of each paused WAL sender, keyed by its standby's name. */
   readonly #pausedSenderPids = new Map<string, number>();
   #primary: PostgresServer;
   /** Whether the `write` move has finished, so that a later response to the commit needs its own transcript step. */
   #hasWaited = false;
-  /** The response to the client's write, once it has arrived. */
+  /** The response to the client's write, or `null` until it arrives. */
   #commit: CommandResult | null = null;
+  /** The server that was last read from, and its response. */
   #lastRead: { readonly at: PostgresServer; readonly answer: CommandResult } | null = null;
 
   constructor(recorder: Recorder, postgres: PostgresCluster, config: Config, cluster: ReplicatedServers) {
@@ -120,6 +121,7 @@ class LivePostgres implements LiveCluster<Move> {
   async observe(question: string): Promise<HarmObservation> {
     const commit = this.#commit;
     const hasWarning = commit?.output.includes('canceling wait for synchronous replication') ?? false;
+    // A commit whose wait was cancelled succeeds with a warning. The settings say whether the client trusts that.
     const isAcknowledged = commit?.ok === true && (this.#config.trustsCancelled || !hasWarning);
     if (question === 'writesStop') {
       if (isAcknowledged) return { isHarmed: false, text: 'The write is acknowledged.' };
@@ -133,6 +135,7 @@ class LivePostgres implements LiveCluster<Move> {
       if (!(await this.#isUp(this.#primary))) await this.#cluster.restart?.(this.#primary);
       await this.#readAt(this.#primary);
     }
+    // A server that restarted on an empty volume has no table, which counts as not having the write.
     const hasNoTable = this.#lastRead?.answer.output.includes('relation "paid" does not exist') ?? false;
     if (commit === null || this.#lastRead === null || !(this.#lastRead.answer.ok || hasNoTable)) {
       throw new Error('The write or the read got no answer.');
@@ -150,7 +153,9 @@ class LivePostgres implements LiveCluster<Move> {
   }
 
   /**
-   * Pauses WAL sending, replay or flushing, and starts the commit. Returns once the commit has finished or is waiting.
+   * Starts the commit, and returns once it has finished or is waiting for a standby. To stop the write from spreading,
+   * it first pauses the WAL senders. It also pauses replay if clients read from standbys, and the WAL writer if there's
+   * only one server.
    */
   async #write(server: PostgresServer): Promise<void> {
     await this.#pauseSenders(server);
@@ -177,6 +182,7 @@ class LivePostgres implements LiveCluster<Move> {
 
   async #pauseSenders(server: PostgresServer): Promise<void> {
     const senders = await this.#postgres.query(server, 'select application_name, pid from pg_stat_replication');
+    // Each row of the output looks like `B|1234`.
     for (const [, name = '', pid] of senders.matchAll(/^(\w)\|(\d+)$/gm)) this.#pausedSenderPids.set(name, Number(pid));
     for (const pid of this.#pausedSenderPids.values()) process.kill(pid, 'SIGSTOP');
     if (this.#pausedSenderPids.size > 0) {
@@ -184,7 +190,10 @@ class LivePostgres implements LiveCluster<Move> {
     }
   }
 
-  /** The bulk load is rolled back, so it doesn't wait for any standby, and none of it is acknowledged to a client. */
+  /**
+   * Makes every standby fall far behind, by running a bulk load while the WAL senders are paused. The load is rolled
+   * back, so it doesn't wait for any standby, and none of it is acknowledged to a client.
+   */
   async #letStandbysLag(): Promise<void> {
     const primary = this.#primary;
     await this.#pauseSenders(primary);
@@ -201,7 +210,9 @@ class LivePostgres implements LiveCluster<Move> {
     );
   }
 
-  /** A server that refuses to start is replaced like any other failed server. */
+  /**
+   * Restarts a server whose data directory was emptied. If it refuses to start, fails over as for any failed server.
+   */
   async #startEmpty(server: PostgresServer): Promise<void> {
     const { startsEmpty } = this.#config;
     const isUp = await startPostgresWithCommand(
@@ -241,7 +252,10 @@ class LivePostgres implements LiveCluster<Move> {
     await this.#postgres.waitForQueryResult(standby, `select pg_last_wal_receive_lsn() >= '${walEnd}'`, 't');
   }
 
-  /** If the settings make the commit wait, resumes the WAL senders and then replay, one at a time, until it returns. */
+  /**
+   * Waits for the commit to return. While it's blocked, resumes the synchronous standbys' WAL senders and then each
+   * standby's replay, one at a time.
+   */
   async #confirm(server: PostgresServer): Promise<void> {
     const syncStandbysSql = `select application_name from pg_stat_replication where sync_state in ('sync', 'quorum') order by 1`;
     const pausedStandbyNames = (await this.#postgres.query(server, syncStandbysSql))
@@ -267,6 +281,7 @@ class LivePostgres implements LiveCluster<Move> {
     this.#lastRead = { at: server, answer: await this.#postgres.type('client', server, READ_SQL) };
   }
 
+  /** Tries the write, after a failover if the primary has failed, and gives up after `STALL_TIMEOUT_MS`. */
   async #tryToWrite(): Promise<void> {
     if (this.#failed.has(this.#primary)) await this.#failOver();
     this.#commit = await this.#postgres.type('client', this.#primary, WRITE_SQL, STALL_TIMEOUT_MS);
@@ -276,13 +291,16 @@ class LivePostgres implements LiveCluster<Move> {
     this.#primary = await this.#cluster.failOver(this.#primary, this.#standbys, preferredStandby);
   }
 
-  /** Returns `server` if it claims to be a primary, because a client would stay with it, or else the current one. */
+  /**
+   * Returns `server` if it still acts as a primary, because a client would stay with it. Otherwise returns `#primary`.
+   */
   async #resolvePrimary(server: PostgresServer): Promise<PostgresServer> {
     return (await this.#postgres.query(server, 'select pg_is_in_recovery()')) === 'f' ? server : this.#primary;
   }
 
   #isUp = async (server: PostgresServer): Promise<boolean> => (await this.#postgres.query(server, 'select 1')) === '1';
 
+  /** The standbys that haven't failed. */
   get #standbys(): readonly PostgresServer[] {
     return this.#cluster.servers.filter((server) => server !== this.#primary && !this.#failed.has(server));
   }

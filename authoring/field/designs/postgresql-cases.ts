@@ -1,4 +1,7 @@
-/** The PostgreSQL model's counterexamples that are replayed on real servers. */
+/**
+ * The PostgreSQL model's counterexamples that are replayed on real servers, keyed by record ID. Each case should show
+ * its harm with `settings`, and no longer show it after `change`. The keys and values are those of the design form.
+ */
 import { withNewerServers } from '../newer-servers.ts';
 import type { RunScripts } from '../recorder.ts';
 import { createDesignRuns } from './design-runs.ts';
@@ -26,6 +29,7 @@ const patroniDefaults = {
   reads: 'primary',
 };
 
+/** These runs use Debian's version of PostgreSQL, while `newerServerRuns` use conda-forge's. */
 const debianRuns = createDesignRuns(postgresqlAdapter, {
   'pg-default-failover': { question: 'lostWrite', settings: asyncPair, change: waitForStandby },
   'pg-commit-off': {

@@ -10,28 +10,30 @@ export interface ReplicatedServers {
   readonly servers: readonly PostgresServer[];
   readonly crash: (server: PostgresServer) => Promise<void>;
   /**
-   * Fails over as the settings specify, and returns the resulting primary. `preferredStandby` is only used if the
-   * failover setting is `hand`.
+   * Fails over as the settings specify, and returns the new primary, or `oldPrimary` if no standby was promoted.
+   * `preferredStandby` is only used if the failover setting is `hand`.
    */
   readonly failOver: (
     oldPrimary: PostgresServer,
     standbys: readonly PostgresServer[],
     preferredStandby?: PostgresServer,
   ) => Promise<PostgresServer>;
-  /** The remaining faults are absent if these servers don't support them. */
+  /** Cuts a server's replication links. Only available without Patroni. */
   readonly cut?: (server: PostgresServer) => void;
+  /** Pauses a server's Patroni, while PostgreSQL keeps running. Only available with Patroni. */
   readonly hang?: (server: PostgresServer) => void;
+  /** Restarts a crashed server. Only available without Patroni. */
   readonly restart?: (server: PostgresServer) => Promise<void>;
 }
 
 /**
- * Builds the shell command that starts a server. With `startsEmpty`, it first initialises an empty data directory, as
- * the Docker image's entry point does.
+ * Builds the shell command that starts a server. With `startsEmpty`, it first runs `initdb` if the data directory has
+ * no database, as the Docker image's entry point does.
  */
 export const buildPostgresStartCommand = (folder: string, startsEmpty: boolean): string =>
   `${startsEmpty ? `test -s ${folder}/PG_VERSION || initdb -D ${folder} -U postgres -A trust -N --locale=C; ` : ''}exec postgres -D ${folder} -k ''`;
 
-/** Returns whether the server started successfully. */
+/** Starts the server with this shell command. Returns true once it accepts queries, or false if it exits first. */
 export async function startPostgresWithCommand(
   recorder: Recorder,
   postgres: PostgresCluster,
@@ -48,10 +50,14 @@ export async function startPostgresWithCommand(
   return !hasExited;
 }
 
+/** Describes one server for each entry in `zones`, without starting them. The first is the primary. */
 export const createPostgresServers = (recorder: Recorder, { zones }: Config): readonly PostgresServer[] =>
   zones.map((_, id) => createPostgresServer(recorder, postgresServerName(id), 5432 + id));
 
-/** Starts servers without Patroni. If the settings specify a failover tool, this code imitates it. */
+/**
+ * Starts servers without Patroni. If the settings specify a failover tool, this code imitates it. `standbyNames` is the
+ * value of `synchronous_standby_names`.
+ */
 export async function startServersWithoutPatroni(
   recorder: Recorder,
   postgres: PostgresCluster,
@@ -105,7 +111,7 @@ export async function startServersWithoutPatroni(
       recorder.event('network', `${server.name} is cut off from the other servers`);
     },
     async restart(server) {
-      // The delay only affects a standby, and only once its data is consistent.
+      // Delay replay by an hour. That only affects a standby, and only once its data is consistent.
       const isStandby = (await recorder.run(`test -e ${server.folder}/standby.signal`)).ok;
       await postgres.start(server, ['-c', 'recovery_min_apply_delay=1h']);
       crashedServers.delete(server);

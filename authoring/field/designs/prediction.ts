@@ -5,7 +5,7 @@ import { validateDesignSettings } from '#simulation/design/model-settings.ts';
 import { createStateGraph } from '#simulation/design/state-graph.ts';
 import type { DesignCase } from './adapter.ts';
 
-/** Returns the shortest harmful run, as the app would show it. Throws if there isn't one. */
+/** Returns the harmful run that the app would show for this case. Throws if there isn't one. */
 export function predictCounterexample(model: DesignModel, designCase: Omit<DesignCase, 'change'>): Finding {
   const { question, ruledOut = [], scope = 'servers' } = designCase;
   const singleQuestionModel = { ...model, questions: model.questions.filter(({ id }) => id === question) };
@@ -20,8 +20,9 @@ export function predictCounterexample(model: DesignModel, designCase: Omit<Desig
 }
 
 /**
- * Throws unless every setting is specified, so that changing a default in the design form can't change a case. Only a
- * setting that was added later may be omitted, because its default never changes.
+ * Validates and returns a case's settings. Throws if an applicable setting is missing, so that changing a default in
+ * the design form can't change a case. Only a setting that was added later may be omitted, because its default never
+ * changes.
  */
 export function requireExplicitSettings(model: DesignModel, explicitSettings: SettingValues): SettingValues {
   const settings = validateDesignSettings(model, explicitSettings);
@@ -34,8 +35,8 @@ export function requireExplicitSettings(model: DesignModel, explicitSettings: Se
 }
 
 /**
- * Replays JSON-encoded moves in the model, and returns how many of them are faults. Returns `null` if the model doesn't
- * allow the moves, or if they don't end in the harm.
+ * Replays JSON-encoded moves in the model, and returns how many of them are faults. Returns `null` if the question
+ * doesn't apply to these settings, if the model doesn't allow the moves, or if they don't end in the harm.
  */
 export function countFaultsInReplay(
   model: DesignModel,
@@ -56,6 +57,7 @@ export function countFaultsInReplay(
     if (system.faultOf(move, state) !== null) faultCount += 1;
     state = system.apply(state, move);
   }
+  // Some harms depend on what can still happen from the final state, so let `isHarmed` search from there.
   const graph = createStateGraph({ ...system, init: () => state });
   return isHarmed(state, (goal) => graph.canReach(graph.start, goal)) ? faultCount : null;
 }

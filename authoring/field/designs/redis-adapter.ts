@@ -1,4 +1,7 @@
-/** The Redis model's counterexamples that are replayed on real servers. */
+/**
+ * The Redis model's counterexamples that are replayed on real servers, keyed by record ID. Each case should show its
+ * harm with `settings`, and no longer show it after `change`. The keys and values are those of the design form.
+ */
 import { redisModel } from '#simulation/design/models/redis/model.ts';
 import type { Move } from '#simulation/design/models/redis/moves.ts';
 import { toRedisConfig, type Config } from '#simulation/design/models/redis/settings.ts';
@@ -32,6 +35,7 @@ const threeServers = {
 };
 const twoServers = { ...threeServers, replicas: '1', zones: '1+1' };
 
+/** These runs use Debian's version of Redis, while `newerServerRuns` use conda-forge's. */
 const debianRuns = createDesignRuns(
   createAdapter(() => shortRedisTimers),
   {

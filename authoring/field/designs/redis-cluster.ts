@@ -1,4 +1,7 @@
-/** Performs the Redis model's moves on real servers. Real Sentinels carry out the failovers. */
+/**
+ * Performs the Redis model's moves on real servers. Real Sentinels carry out the failovers. The key x starts at 1, and
+ * the write under test sets it to 2. See `src/simulation/design/models/redis/moves.ts` for what each move means.
+ */
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Move } from '#simulation/design/models/redis/moves.ts';
 import type { Config } from '#simulation/design/models/redis/settings.ts';
@@ -15,14 +18,17 @@ export class LiveRedis implements LiveCluster<Move> {
   readonly #recorder: Recorder;
   readonly #config: Config;
   readonly #network: MachineNetwork;
+  /** In the model's order. `#awaitFailover` may swap two entries. */
   readonly #servers: RedisProcess[];
   readonly #sentinels: RedisServers['sentinels'];
   readonly #timers: RedisServers['timers'];
-  /** The replicas that the write is still held back from, each with a function that lets it through. */
+  /**
+   * For each replica that the write was held back from, a function that lets it through. Calling one twice is harmless.
+   */
   readonly #delays = new Map<RedisProcess, Undo>();
   /** A function to heal each network partition. */
   readonly #cuts: Undo[] = [];
-  /** The processes that are dead or cut off. */
+  /** The processes that were killed or cut off. Only a restart removes one, so healing a partition doesn't. */
   readonly #unavailableProcesses = new Set<RedisProcess>();
   #master: RedisProcess;
   /** Resolves to whether the client treats its latest write as acknowledged. */
@@ -119,6 +125,7 @@ export class LiveRedis implements LiveCluster<Move> {
         'The read saw the acknowledged write.',
       );
     }
+    // For the remaining questions, heal any partition, and check whether the write has survived on the master.
     if (this.#cuts.length > 0) await this.#rejoin();
     const isLost = (await this.#get(this.#master)) !== '"2"';
     return toObservation(
@@ -133,7 +140,9 @@ export class LiveRedis implements LiveCluster<Move> {
   #get = async (server: RedisProcess): Promise<string> =>
     (await this.#recorder.type('reader', 'redis-cli GET x', { at: server })).output;
 
-  /** Returns whether the client treats the write as acknowledged. */
+  /**
+   * Sets x to 2, followed by the configured WAIT command, if any. Returns whether the client treats it as acknowledged.
+   */
   async #write(server: RedisProcess): Promise<boolean> {
     const { waitCommand, waitCount, ignoresCount } = this.#config;
     const command =
@@ -143,6 +152,7 @@ export class LiveRedis implements LiveCluster<Move> {
     return output.startsWith('OK') && (ignoresCount || ackCount >= waitCount);
   }
 
+  /** Starts the write while the replicas are cut off from the master. Doesn't wait for a WAIT command to return. */
   async #writeWithDelay(master: RedisProcess): Promise<void> {
     for (const replica of this.#servers.filter((server) => server !== master)) {
       this.#delays.set(replica, await this.#network.block([master.address], [replica.address]));
@@ -156,7 +166,10 @@ export class LiveRedis implements LiveCluster<Move> {
     if (this.#config.waitCommand === null) await this.#isAcknowledged;
   }
 
-  /** Lag isn't a fault and clears by itself, so a waiting client gets its response before the next step. */
+  /**
+   * If the client is waiting for lagging replicas, ends the lag and waits for its response. Lag isn't a fault, so it
+   * clears by itself before the next step.
+   */
   async #letClientFinish(): Promise<void> {
     if (this.#config.waitCommand === null || this.#delays.size === 0) return;
     this.#recorder.event('network', 'lets the write through while the client is waiting');
@@ -181,6 +194,7 @@ export class LiveRedis implements LiveCluster<Move> {
   }
 
   async #restart(server: RedisProcess): Promise<void> {
+    // If the master's restart is held back, Sentinel gets to promote a replica first.
     if (server === this.#master && !this.#config.restartsAtOnce) await this.#awaitFailover(this.#server(1));
     this.#recorder.event(server.name, 'is started again');
     await server.start();
@@ -188,6 +202,7 @@ export class LiveRedis implements LiveCluster<Move> {
     if (server !== this.#master) await this.#follow(server);
   }
 
+  /** Returns the Redis servers and Sentinels on these machines. */
   #processesOn = (nodes: readonly number[]): readonly RedisProcess[] =>
     nodes.flatMap((node) => [this.#server(node), this.#sentinels.get(node) ?? []].flat());
 
@@ -209,6 +224,7 @@ export class LiveRedis implements LiveCluster<Move> {
     this.#recorder.event('network', 'all links work again');
   }
 
+  /** Heals the network, and waits until the servers that were cut off have synchronised with the master. */
   async #rejoin(): Promise<void> {
     await this.#heal();
     for (const server of this.#servers.filter((candidate) => this.#unavailableProcesses.has(candidate))) {
@@ -216,7 +232,7 @@ export class LiveRedis implements LiveCluster<Move> {
     }
   }
 
-  /** Lets a replica reach the master, and waits until it has synchronised. */
+  /** Ends the imitated lag for this replica, and waits until it has synchronised with the master. */
   async #follow(server: RedisProcess): Promise<void> {
     if (server === this.#master) return;
     await this.#delays.get(server)?.();
@@ -232,14 +248,17 @@ export class LiveRedis implements LiveCluster<Move> {
     this.#recorder.event(server.name, `has synchronised with the master ${this.#master.name}`);
   }
 
-  /** Returns the server that a reachable Sentinel reports as the master. */
+  /** Returns the server that the first reachable Sentinel reports as the master, if there is such a Sentinel. */
   async #findReportedMaster(): Promise<RedisProcess | undefined> {
     const sentinel = [...this.#sentinels.values()].find((candidate) => !this.#unavailableProcesses.has(candidate));
     const masterAddress = (await sentinel?.ask('SENTINEL get-master-addr-by-name main'))?.split('\n')[0];
     return this.#servers.find(({ address }) => address === masterAddress);
   }
 
-  /** Sentinel picks among equivalent replicas by chance, so the one it promotes is given the name the model expects. */
+  /**
+   * Waits until Sentinel has promoted a replica. It picks among equivalent replicas by chance, so the promoted one
+   * swaps its name and index with the one that the model expects.
+   */
   async #awaitFailover(expectedServer: RedisProcess): Promise<void> {
     const unlessCurrentMaster = (server?: RedisProcess): RedisProcess | undefined =>
       server === this.#master ? undefined : server;

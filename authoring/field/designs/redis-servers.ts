@@ -22,7 +22,9 @@ export interface RedisServers {
 }
 
 export interface RedisTimers {
+  /** Sentinel's `down-after-milliseconds`. */
   readonly downAfterMs: number;
+  /** Redis's `min-replicas-max-lag`, in milliseconds. */
   readonly maxLagMs: number;
 }
 

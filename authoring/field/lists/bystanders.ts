@@ -1,4 +1,6 @@
-/** Bystanders are servers that represent the learner's own. A command list must never change or stop them. */
+/**
+ * Bystanders stand in for servers that the learner already runs. A printed command list must never change or stop them.
+ */
 import { execFile, spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { rmSync } from 'node:fs';
@@ -23,6 +25,7 @@ export interface Bystanders {
   readonly stop: () => Promise<void>;
 }
 
+/** Starts etcd, Redis and PostgreSQL on these ports, and stores some data in each. Throws if a port is in use. */
 export async function startBystanders(ports: BystanderPorts): Promise<Bystanders> {
   // Listening fails if a port is in use, so the code below can't reach a server that we didn't start.
   for (const port of [ports.etcd, ports.etcdPeers, ports.redis, ports.postgresql]) {
@@ -56,6 +59,7 @@ export async function startBystanders(ports: BystanderPorts): Promise<Bystanders
   };
 
   const seedScript = `${etcdctl} put x old; ${etcdctl} put x mine; ${redisCli} SET lock mine; ${psql} -c 'create table mine ()'`;
+  // Retry the seed script until all three servers are up.
   for (let attempt = 1; !(await run(seedScript).catch(() => '')); attempt += 1) {
     if (attempt === 30) await stop().then(() => Promise.reject(new Error('The bystanders did not start.')));
     await pause(500);

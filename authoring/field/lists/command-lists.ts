@@ -5,6 +5,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { RecordedRun } from '#content/figures/record.ts';
 
+/** Shell commands for a learner to paste into a terminal. */
 export interface CommandList {
   /** The ID of the record or code block. */
   readonly id: string;
@@ -16,7 +17,8 @@ interface CodeBlock extends CommandList {
 }
 
 /**
- * The first line of a list that starts its own servers. It makes bash run the rest, whichever shell it's pasted into.
+ * The first line of a list that starts its own servers. It runs the rest in bash with a clean environment, whichever
+ * shell the list is pasted into.
  */
 export const ISOLATED_SHELL_LINE = `env -i PATH="$PATH" LC_ALL=C bash <<'END'`;
 
@@ -28,6 +30,7 @@ export const readRecordCommandLists = (root: string): readonly CommandList[] =>
     return { id, lines: tryIt };
   });
 
+/** Returns every code block in the course's sections and concepts. */
 export const readCodeBlocks = (root: string): readonly CodeBlock[] =>
   readContentFiles(root, /^(modules\/.*\/sections|concepts)\/.*\.json$/).flatMap((text) =>
     findCodeBlocks(JSON.parse(text)),

@@ -8,6 +8,7 @@ import { expectedListOutputs } from './expected-outputs.ts';
 import { readCodeBlocks, usesIsolatedShell, readRecordCommandLists, type CommandList } from './command-lists.ts';
 import { createTempFolder, pasteIntoTerminal, TERMINAL_INTACT_MESSAGE, type Terminal } from './terminal.ts';
 
+/** The products' standard ports, where a learner's own servers would be listening. */
 const defaultPorts: BystanderPorts = {
   etcd: 2379,
   etcdPeers: 2380,
@@ -26,6 +27,7 @@ const commandListPorts: BystanderPorts = {
 
 interface Scenario {
   readonly name: string;
+  /** The ports that the bystanders listen on. */
   readonly ports: BystanderPorts;
   /** Programs that are replaced with a script that fails immediately. */
   readonly brokenPrograms?: readonly string[];
@@ -48,6 +50,7 @@ const scenarios: readonly Scenario[] = [
   },
 ];
 
+/** Returns the lists that start their own servers. The others aren't tested here. */
 export const readRunnableCommandLists = (root: string): readonly CommandList[] =>
   [...readRecordCommandLists(root), ...readCodeBlocks(root)].filter(usesIsolatedShell);
 
@@ -63,6 +66,7 @@ export async function runCommandLists(
     const bystanders = await startBystanders(ports);
     const folder = createTempFolder();
     for (const program of brokenPrograms) writeFileSync(join(folder, program), '#!/bin/sh\nexit 1\n', { mode: 0o755 });
+    // Some lists expect the learner to have saved the lesson's small server as shop.py.
     const shopBlock = readCodeBlocks(root).find(({ id }) => id === 'the-small-shop');
     writeFileSync(join(folder, 'shop.py'), shopBlock?.lines.join('\n') ?? '');
     const terminal = { shell, folder, environment: buildLearnerEnvironment(ports, folder) };
@@ -88,7 +92,9 @@ export async function runCommandLists(
   return failureCount;
 }
 
-/** Returns the environment variables of a learner who works with the bystanders every day. */
+/**
+ * Returns the environment of a learner whose tools point at the bystanders, so that a careless list would reach them.
+ */
 const buildLearnerEnvironment = (ports: BystanderPorts, folder: string): Terminal['environment'] => ({
   PATH: `${folder}:${process.env['PATH']}`,
   HOME: folder,

@@ -11,6 +11,7 @@ import { join } from 'node:path';
 export const unprivilegedUser: { readonly uid?: number; readonly gid?: number } =
   process.getuid?.() === 0 ? { uid: 65534, gid: 65534 } : {};
 
+/** Creates a temporary folder that `unprivilegedUser` can write to. */
 export function createTempFolder(): string {
   const folder = mkdtempSync(join(tmpdir(), 'field-'));
   if (unprivilegedUser.uid !== undefined) chownSync(folder, unprivilegedUser.uid, unprivilegedUser.uid);
@@ -26,10 +27,10 @@ export interface Terminal {
   readonly environment: Readonly<Record<string, string>>;
 }
 
-/** The learner's shell prints this last, if it has survived with its background job, folder and variables intact. */
+/** The shell prints this after the list, if its background job, working directory and variables are still intact. */
 export const TERMINAL_INTACT_MESSAGE = 'The terminal is as it was.';
 
-/** Returns everything that the terminal printed. */
+/** Pastes the lines into a new interactive shell, and returns everything that the shell printed. */
 export async function pasteIntoTerminal(
   lines: readonly string[],
   { shell, folder, environment }: Terminal,

@@ -1,3 +1,4 @@
+/** Runs that show how etcd's leadership reacts to crashes, network partitions and slow disks, keyed by record ID. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { startEtcd } from '../etcd.ts';
 import { waitFor, type Recorder, type RunningProcess, type RunScripts, type FieldServer } from '../recorder.ts';
@@ -17,10 +18,14 @@ export const etcdElectionRuns: RunScripts = {
     const survivorMessages = etcd.messagesSince(killedMs).filter(({ from, to }) => from !== 'A' && to !== 'A');
     const firstRequestVoteIndex = survivorMessages.findIndex(({ kind }) => kind === 'RequestVote');
     const messages = survivorMessages.slice(firstRequestVoteIndex).filter(({ kind }) => !kind.startsWith('Heartbeat'));
-    const [request, vote, append] = messages;
+    const [voteRequest, vote, firstAppend] = messages;
     const isGranted = vote?.kind === 'Vote' && vote.voteGranted;
-    const hasOneEntry = append?.kind === 'AppendEntries' && append.entryTerms.length === 1;
-    recorder.time('silence', 'From the death of the leader until B asks for votes', (request?.atMs ?? 0) - killedMs);
+    const hasOneEntry = firstAppend?.kind === 'AppendEntries' && firstAppend.entryTerms.length === 1;
+    recorder.time(
+      'silence',
+      'From the death of the leader until B asks for votes',
+      (voteRequest?.atMs ?? 0) - killedMs,
+    );
     recorder.fact('vote', `B asks C for its vote, and C ${isGranted ? 'grants it' : 'refuses'}.`);
     recorder.fact(
       'first-entry',
@@ -41,7 +46,7 @@ export const etcdElectionRuns: RunScripts = {
     etcd.cutOff(A);
     const isolatedWrite = recorder.type('client 1', 'etcdctl put x lonely --command-timeout=4s', { at: A });
     const isolatedRead = recorder.type('client 2', 'etcdctl get x --command-timeout=4s', { at: A });
-    const pendingStepDown = waitFor('A to step down', async () => (await etcd.status(A)).leader === undefined).then(
+    const pendingStepDownMs = waitFor('A to step down', async () => (await etcd.status(A)).leader === undefined).then(
       () => {
         recorder.event('A', 'no longer takes itself for the leader');
         return recorder.atMs;
@@ -50,7 +55,7 @@ export const etcdElectionRuns: RunScripts = {
     const B = etcd.nameLeader('B', await etcd.leader(followers));
     const electedMs = recorder.atMs;
     recorder.event('B', 'is the new leader');
-    const steppedDownMs = await pendingStepDown;
+    const steppedDownMs = await pendingStepDownMs;
     recorder.time('new-leader', 'From the cut until B leads', electedMs - cutMs);
     recorder.time('old-leader', 'From the cut until A steps down', steppedDownMs - cutMs);
     recorder.time('two-leaders', 'Both believe that they lead', Math.max(0, steppedDownMs - electedMs));
@@ -180,8 +185,11 @@ async function playReturningFollower(recorder: Recorder, flags: readonly string[
   etcd.cutOff(C);
   await sleep(6000);
   await recorder.type('client', 'etcdctl put x 2', { at: A });
-  const isAhead = etcd.newestTerm(C) > term;
-  recorder.fact('term', `While it is cut off, C ${isAhead ? 'raises its term again and again' : 'keeps its term'}.`);
+  const hasRaisedTerm = etcd.newestTerm(C) > term;
+  recorder.fact(
+    'term',
+    `While it is cut off, C ${hasRaisedTerm ? 'raises its term again and again' : 'keeps its term'}.`,
+  );
   const writer = keepWriting(() => etcd.put(B, 'x', '3', 300));
   await sleep(300);
   etcd.heal();

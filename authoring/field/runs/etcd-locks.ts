@@ -1,3 +1,4 @@
+/** Runs that show what `etcdctl lock` does and doesn't guarantee, keyed by record ID. */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { startEtcd } from '../etcd.ts';
@@ -36,6 +37,7 @@ export const etcdLockRuns: RunScripts = {
     });
     await recorder.type('client 3', 'etcdctl put x 1', { at: anyMember });
     await client2.exited;
+    // Matches the numbers in `ETCD_LOCK_REV is 5` and `"ModRevision" : 5`.
     const parseRevisions = (output: string) => Array.from(output.matchAll(/(?:is|:) (\d+)/g), ([, number]) => number);
     const [lockRevision, keyRevision] = parseRevisions(client1.printed());
     const [laterLockRevision, laterKeyRevision] = parseRevisions(client2.printed());
@@ -56,7 +58,10 @@ const buildLockCommand = (argument: string): string => `etcdctl lock job --ttl=2
 const writeJobScript = ({ folder }: Recorder, lines: readonly string[]): void =>
   writeFileSync(join(folder, 'job.sh'), `${lines.join('\n')}\n`);
 
-/** Client 1 gets the lock, and is paused until its lease has expired and client 2 has finished the same job. */
+/**
+ * Client 1 gets the lock, and is paused until its lease has expired and client 2 has finished the same job.
+ * `writeLines` is the part of the job's script that writes the result.
+ */
 async function playPausedLockHolder(recorder: Recorder, writeLines: readonly string[]): Promise<void> {
   const { anyMember } = await startEtcd(recorder);
   writeJobScript(recorder, ['echo "has the lock"', 'sleep 1', ...writeLines]);

@@ -1,3 +1,4 @@
+/** Runs that add a member to etcd, or bring back one that has fallen behind, keyed by record ID. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { startEtcd, type EtcdCluster } from '../etcd.ts';
 import { waitFor, type CommandResult, type RunScripts } from '../recorder.ts';
@@ -79,7 +80,10 @@ export const etcdMemberRuns: RunScripts = {
 
 const describeWriteImpact = ({ ok }: CommandResult): string => (ok ? 'does not stop the writes' : 'stops all writes');
 
-/** Each write becomes its own log entry. The final write sets the key `last` to `writeCount`. */
+/**
+ * Makes roughly `writeCount` writes, each of which becomes its own log entry. The final write sets the key `last` to
+ * `writeCount`.
+ */
 async function writeInBatches(etcd: EtcdCluster, writeCount: number): Promise<void> {
   const batchSize = 50;
   for (let doneCount = 0; doneCount < writeCount - batchSize; doneCount += batchSize) {

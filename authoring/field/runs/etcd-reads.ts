@@ -1,3 +1,4 @@
+/** Runs that show how etcd serves reads and watches, and which messages each request costs, keyed by record ID. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { RecordedMessage } from '#content/figures/record.ts';
 import { startEtcd } from '../etcd.ts';
@@ -34,6 +35,7 @@ export const etcdReadRuns: RunScripts = {
     const { A, C } = etcd;
     await recorder.type('client', 'etcdctl put x 1', { at: A });
     await waitFor('x at C', () => etcd.localValue(C, 'x'));
+    // `etcdctl watch` fails once its member has no leader, whereas a plain watch through the HTTP API stays open.
     const strictWatcher = recorder.typeAndFollow('watcher 1', 'etcdctl watch x', C);
     const filterCommand = `grep --line-buffered -oE '"created"|"value":"[^"]*"'`;
     const plainWatchCommand = `curl -sN $ETCDCTL_ENDPOINTS/v3/watch -d '${WATCH_X_REQUEST}' | ${filterCommand}`;
@@ -80,6 +82,7 @@ export const etcdReadRuns: RunScripts = {
       etcd.messagesSince(sinceMs).filter((message) => !isHeartbeat(message) || message.isReadCheck);
     const firstCommandMs = recorder.atMs;
 
+    // Returns a summary such as "2 AppendEntries, 2 AppendEntriesReply", or '' if there were no messages.
     const runAndCountMessages = async (command: string): Promise<string> => {
       const startedMs = recorder.atMs;
       await recorder.type('client', command, { at: A });

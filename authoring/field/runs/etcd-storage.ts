@@ -1,3 +1,4 @@
+/** Runs that show how etcd handles retries, compaction, disk space and leases, keyed by record ID. */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -33,6 +34,7 @@ export const etcdStorageRuns: RunScripts = {
     const { A } = etcd;
     await recorder.type('client', 'etcdctl put stock 10', { at: A });
     await recorder.type('client', 'etcdctl get stock -w fields | grep ModRevision', { at: A });
+    // The input for `etcdctl txn`: the conditions, the operations if they hold, and the operations if they don't.
     writeFileSync(
       join(recorder.folder, 'sell.txt'),
       'mod("stock") = "2"\ncreate("sales/8c42") = "0"\n\nput stock 9\nput sales/8c42 sold\n\nget sales/8c42\n\n',
@@ -120,6 +122,7 @@ export const etcdStorageRuns: RunScripts = {
     const grantedMs = recorder.atMs;
     const leaseId = /lease (\w+)/.exec(grantResult.output)?.[1] ?? '';
     await recorder.type('owner', `etcdctl put job mine --lease=${leaseId}`, { at: A });
+    // Kill the leader 3 seconds into the 4-second lease.
     await sleep(3000 - (recorder.atMs - grantedMs));
     await recorder.kill(A);
     const B = etcd.nameLeader('B', await etcd.leader(followers));
@@ -135,7 +138,8 @@ export const etcdStorageRuns: RunScripts = {
 };
 
 /**
- * The leader stores the write, but the followers are paused, so they can't acknowledge it before the client gives up.
+ * Runs a write that times out. The leader stores it, but the followers are paused, so they can't acknowledge it until
+ * the client has given up.
  */
 async function writeWithoutResponse(recorder: Recorder, { A, B, C }: EtcdCluster, command: string) {
   recorder.pause('B', B.process);

@@ -1,6 +1,6 @@
 /**
- * Ann and Ben change the price of the same shoes in separate transactions. The runs show how PostgreSQL handles this at
- * each isolation level.
+ * In these runs, Ann and Ben work on the same pair of shoes in concurrent transactions, changing the price or adding a
+ * coupon. The runs show how PostgreSQL handles this at each isolation level.
  */
 import { PostgresCluster } from '../postgresql.ts';
 import { PsqlSession } from '../psql-session.ts';
@@ -100,7 +100,8 @@ export const postgresqlIsolationRuns: RunScripts = {
 };
 
 /**
- * The shoes cost the shop 30, so they must never sell for less. Their price starts at 50, and there's no coupon yet.
+ * Starts the shop's database, and opens a session for each person. The shoes cost the shop 30, so they must never sell
+ * for less. Their price starts at 50, and there's no coupon yet.
  */
 async function startShop(recorder: Recorder) {
   const database = new PostgresCluster(recorder);

@@ -1,3 +1,4 @@
+/** Runs that show how PostgreSQL handles failovers, lost responses and prepared transactions, keyed by record ID. */
 import type { ProxyLink } from '../proxy-link.ts';
 import { PostgresCluster } from '../postgresql.ts';
 import type { Recorder, RunScripts } from '../recorder.ts';
@@ -167,7 +168,9 @@ export const postgresqlRuns: RunScripts = {
 
 const formatTimes = (count: string): string => (count === '1' ? 'once' : count === '2' ? 'twice' : `${count} times`);
 
-/** Starts a primary and its standby, and waits until both have the first payment. */
+/**
+ * Starts a primary and its standby, and waits until both have the first payment (10). `link` carries their replication.
+ */
 async function startPrimaryAndStandby(
   recorder: Recorder,
   { isSynchronous = false } = {},

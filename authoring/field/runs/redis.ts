@@ -1,3 +1,4 @@
+/** Runs that show how Redis locks and replication can fail, keyed by record ID. */
 import { openProxyLink } from '../proxy-link.ts';
 import { waitFor, type Recorder, type RunScripts } from '../recorder.ts';
 import { waitForReplicaSync, advanceRedisClock, startRedis, type RedisServer } from '../redis.ts';
@@ -32,6 +33,7 @@ export const redisRuns: RunScripts = {
   'redlock-clock': async (recorder) => {
     const servers = [await startRedis(recorder, 'A'), await startRedis(recorder, 'B'), await startRedis(recorder, 'C')];
     const [, B] = servers as [RedisServer, RedisServer, RedisServer];
+    // Tries to take the lock on each target, and returns how many of them granted it.
     const acquireLock = async (who: string, lockValue: string, targets: readonly RedisServer[]): Promise<number> => {
       let grantCount = 0;
       for (const server of targets) {

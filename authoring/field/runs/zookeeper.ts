@@ -1,3 +1,4 @@
+/** Runs that show how ZooKeeper's watches, reads and sessions behave, keyed by record ID. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { waitFor, type Recorder, type RunScripts } from '../recorder.ts';
 import { startZooKeeper, ZooKeeperClient } from '../zookeeper.ts';
@@ -92,6 +93,7 @@ async function passLockAlong(
   for (const index of queue.keys()) if (index > 0) await watch(index);
   recorder.event(
     'clients 2 to 6',
+    // Tell the two strategies apart by what the last of the six clients watches.
     getWatchedIndex(5) === 0 ? 'all watch the first node' : 'each watch the node before their own',
   );
   let notificationCount = 0;
@@ -104,6 +106,7 @@ async function passLockAlong(
       client.recordNewNotifications() > 0 ? [index] : [],
     );
     notificationCount += notifiedIndexes.length;
+    // A watch only fires once, so each notified client that's still waiting has to set a new one.
     for (const index of notifiedIndexes) if (index > 0) await watch(index);
   }
   return notificationCount;
