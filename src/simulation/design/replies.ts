@@ -1,6 +1,6 @@
 /**
- * Answers a design model's questions for one configuration, then compares it with its alternatives. This file contains
- * no worker or threading code.
+ * Analyses one configuration in the design tool: answers its model's questions, then looks for changes that improve the
+ * answers. It contains no worker or threading code.
  */
 import { assert } from '#base/assert.ts';
 import { findAlternatives, type Alternative } from './alternatives.ts';
@@ -13,13 +13,14 @@ import type { DesignConfig } from './model.ts';
 export interface DesignRequest {
   /** The configuration to analyse. Its settings must be complete and valid. */
   readonly setUp: DesignConfig;
+  /** The course's suggested changes, from which the alternatives are built. */
   readonly changes: readonly ChangeRule[];
 }
 
 /** Replies arrive in this order, so the page can show each one while the next is still being computed. */
 export type DesignReply =
   | { readonly kind: 'answers'; readonly answers: DesignAnswers }
-  /** The alternatives that make a single change. */
+  /** The alternatives that apply a single change rule. */
   | { readonly kind: 'singles'; readonly singles: readonly Alternative[] }
   | { readonly kind: 'combinations'; readonly combinations: Combinations };
 

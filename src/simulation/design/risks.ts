@@ -1,12 +1,16 @@
 /**
- * Ranks a configuration's answers. It never says which risks are acceptable, because only the user knows their target.
+ * Ranks a configuration's answers. An answer says how a harm, such as a lost write, can happen. It holds findings,
+ * which are runs that end in that harm: `servers` has no lost zone, and `zone` has one.
+ *
+ * The ranking never says which risks are acceptable, because only the user knows their target.
  */
 import type { DesignAnswer, Finding, FindingId } from './answers.ts';
 import { MAX_SEARCH_FAULTS } from './faults.ts';
 import { severities, type DesignQuestion } from './model.ts';
 
 /**
- * Returns the finding with the fewest faults, counting a lost zone as one. A tie goes to the one without a lost zone.
+ * Returns whichever of `servers` and `zone` needs fewer faults, counting a lost zone as one, or `null` if the answer
+ * has neither. A tie goes to `servers`.
  */
 export const getEasiestFinding = ({ servers, zone }: DesignAnswer): Finding | null =>
   countFindingFaults(zone) < countFindingFaults(servers) ? zone : servers;
@@ -21,8 +25,8 @@ export const isRemoteRisk = ({ severity }: DesignQuestion, finding: Finding | nu
   countFindingFaults(finding) > (severity === 'loss' ? 2 : 1);
 
 /**
- * Sorts by severity: permanent loss, then outages, then temporary effects. Within each severity, answers that need the
- * fewest faults come first, and ties keep the model's order.
+ * Sorts by severity: permanent loss, then outages, then temporary effects. Within a severity, answers that need fewer
+ * faults come first, then those that need fewer without a lost zone. Remaining ties keep their order.
  */
 export const rankAnswers = (answers: readonly DesignAnswer[]): readonly DesignAnswer[] =>
   answers.toSorted(
@@ -32,7 +36,7 @@ export const rankAnswers = (answers: readonly DesignAnswer[]): readonly DesignAn
       countFindingFaults(a.servers) - countFindingFaults(b.servers),
   );
 
-/** Lists all of the search's findings, worst first. */
+/** Lists the IDs of the answers' `servers` and `zone` findings, in the order of `rankAnswers`. */
 export const listFindingIds = (answers: readonly DesignAnswer[]): readonly FindingId[] =>
   rankAnswers(answers).flatMap((answer) =>
     (['servers', 'zone'] as const)

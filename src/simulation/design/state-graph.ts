@@ -6,6 +6,7 @@ import type { FaultKind } from './faults.ts';
 import type { DesignSystem } from './model.ts';
 
 export interface GraphNode<State, Move> {
+  /** The order in which the node was created, counting from 0. */
   readonly index: number;
   readonly key: string;
   /** The first state that was found with this key. */
@@ -16,6 +17,7 @@ export interface GraphNode<State, Move> {
 
 export interface GraphEdge<State, Move> {
   readonly move: Move;
+  /** `null` if the move is normal operation. */
   readonly fault: FaultKind | null;
   /** `null` until `follow` computes it. */
   to: GraphNode<State, Move> | null;
@@ -23,10 +25,14 @@ export interface GraphEdge<State, Move> {
 
 export interface StateGraph<State, Move> {
   readonly start: GraphNode<State, Move>;
+  /** How many nodes have been created so far. */
   readonly size: () => number;
   readonly edgesOf: (node: GraphNode<State, Move>) => readonly GraphEdge<State, Move>[];
   readonly follow: (node: GraphNode<State, Move>, edge: GraphEdge<State, Move>) => GraphNode<State, Move>;
-  /** Whether the goal can be reached without a fault and without a repair. */
+  /**
+   * Whether the goal can be reached without a fault or a repair. Results are cached by `goal`, so pass the same
+   * function each time.
+   */
   readonly canReach: (node: GraphNode<State, Move>, goal: (state: State) => boolean) => boolean;
 }
 
@@ -68,8 +74,8 @@ export function createStateGraph<State, Move>(system: DesignSystem<State, Move>)
       return canReachGoal;
     };
     if (visit(from)) return true;
-    // Failures are only cached now, because during the search a node can fail just for looping back into the current
-    // path.
+    // Only cache failures once the whole search has failed. Until then, `visit` can return false just because a node
+    // leads back to one that's still being visited.
     for (const node of seen) cache.set(node, false);
     return false;
   }

@@ -16,7 +16,10 @@ import type { BoardMessage, BoardState } from '#simulation/simulator/board.ts';
  */
 export type MarkKind = 'action' | 'trouble' | 'fact' | 'harm' | 'crown' | 'stop' | 'pause' | 'recovery';
 
-/** An event happens on all its `nodes` at once, and draws nothing if there are none. */
+/**
+ * An event with `nodes` happens on all of them at once, and draws nothing if the list is empty. For a message, they're
+ * the receivers.
+ */
 export type StepEvent =
   | { readonly kind: MarkKind; readonly nodes: readonly number[]; readonly label: string }
   | {
@@ -76,6 +79,7 @@ export const ACKNOWLEDGED = 'acknowledged';
 
 export const failureLabels = { crash: 'crashes', powerLoss: 'loses power', lostDisk: 'loses its disk' } as const;
 
+/** Returns the events if `condition` holds, and otherwise none. */
 export const when = (condition: boolean, ...events: readonly StepEvent[]): readonly StepEvent[] =>
   condition ? events : [];
 

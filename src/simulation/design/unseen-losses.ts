@@ -10,15 +10,17 @@ import type { SettingValues } from './model.ts';
 
 interface UnseenLoss {
   /**
-   * If a setting was added after its model's release, a saved review's link omits its default value. So list `''`
-   * alongside that default.
+   * The settings under which this loss can happen. `{}` matches every configuration.
+   *
+   * A saved review's link omits a setting that was added after the model's release while it has its default value. To
+   * match such a default, also list `''`.
    */
   readonly when: SettingCondition;
   /** Backticks mark code. */
   readonly text: string;
 }
 
-/** In seconds, from shortest to longest. */
+/** The choices for how long an idempotency key is kept, in seconds, from shortest to longest. */
 const KEY_LIFETIMES = ['10', '600', '3600', '86400', '259200', '604800'];
 
 const lossesByModel: Readonly<Record<string, readonly UnseenLoss[]>> = {
@@ -127,6 +129,7 @@ const lossesByModel: Readonly<Record<string, readonly UnseenLoss[]>> = {
       when: { key: ['none', 'each'] },
       text: 'The model tracks a single request, but a slow service makes many callers time out and retry at once, so duplicates come in bulk.',
     },
+    // For each lifetime, match every `lastRetry` that's at least as long.
     ...KEY_LIFETIMES.map((lifetime, index) => ({
       when: { lifetime: [lifetime], lastRetry: KEY_LIFETIMES.slice(index) },
       text: 'Your keys don’t outlive your retries, so you have no margin. A retry that’s delayed in a queue or in the network can find its key expired, and repeat the work.',
@@ -145,6 +148,7 @@ export const UNSEEN_LOSSES_HEADING = 'Data loss outside the model';
 /** Returns the ID of the question that the model's unseen losses belong to. */
 export const getUnseenLossQuestionId = (model: string): string => (model === 'retry' ? 'doneTwice' : 'lostWrite');
 
+/** Returns the text of each unseen loss that applies to these settings. */
 export const listUnseenLosses = (model: string, settings: SettingValues): readonly string[] =>
   Object.hasOwn(lossesByModel, model)
     ? (lossesByModel[model] ?? []).filter(({ when }) => matchesCondition(when, settings)).map(({ text }) => text)

@@ -48,7 +48,10 @@ export function evenZonesSetting(countServers: (earlierSettings: SettingValues) 
   };
 }
 
-/** Combines the servers' keys into one that ignores the order of servers within a zone, and the order of the zones. */
+/**
+ * Combines the servers' state keys into one that ignores the order of servers within a zone, and the order of the
+ * zones. `zones` gives each server's zone. Without it, they're all in one.
+ */
 export function keyByZone(serverKeys: readonly string[], zones?: readonly number[]): string {
   const groups: string[][] = [];
   serverKeys.forEach((serverKey, index) => (groups[zones?.[index] ?? 0] ??= []).push(serverKey));
@@ -78,7 +81,10 @@ export const zoneLossEvents = (
   ),
 ];
 
-/** Lists the distinct ways to spread servers across up to three zones, fewest zones first. */
+/**
+ * Lists the distinct ways to spread servers across up to three zones, fewest zones first. Each gives the server count
+ * per zone, in descending order. If `isFirstSpecial`, the first zone can have any size.
+ */
 function listPlacements(serverCount: number, isFirstSpecial: boolean): readonly (readonly number[])[] {
   const placements: number[][] = [];
   for (let firstCount = serverCount; firstCount >= 1; firstCount--) {

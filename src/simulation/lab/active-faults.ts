@@ -18,11 +18,14 @@ export interface ActiveFault {
   readonly networkFaults?: readonly NetworkFault[];
 }
 
-/** Needs the path that led to `world`, because the learner may already have repaired the network along the way. */
+/**
+ * Lists stopped nodes, cut-off nodes, partitions among the other nodes, and then message loss and duplication. The
+ * run's path shows whether the learner has already ended the loss or duplication.
+ */
 export function listActiveFaults(
   { names, order, timed }: LabConfig,
   world: World<AnyProtocol>,
-  { made }: RunPath,
+  { made: interventions }: RunPath,
 ): readonly ActiveFault[] {
   const formatNames = (nodes: readonly NodeId[]): string => nodes.map((node) => names[node]).join(', ');
   const cutOffNodes = findCutOffNodes(world, order);
@@ -54,7 +57,7 @@ export function listActiveFaults(
       (['loss', 'duplication'] as const).filter(
         (fault) =>
           timed.link[fault] > 0 &&
-          !made.some((intervention) => 'repaired' in intervention && intervention.repaired === fault),
+          !interventions.some((intervention) => 'repaired' in intervention && intervention.repaired === fault),
       ),
       timed.link,
     ),

@@ -3,6 +3,7 @@ import type { ConfigAssessment, CatalogEntry, ExampleOptions } from '#simulation
 import { findVariationError } from '#simulation/protocols/kit/variation.ts';
 import type { LabSettings } from './lab-settings.ts';
 
+/** Returns the chosen size, or else the protocol's default. Returns 0 for a protocol whose size is fixed. */
 export const resolveClusterSize = (entry: CatalogEntry, settings: LabSettings): number =>
   settings.size ?? entry.sizes?.[0] ?? 0;
 
@@ -14,7 +15,10 @@ export const resolveProtocolOptions = (entry: CatalogEntry, settings: LabSetting
 });
 
 /**
- * Returns `null` if the protocol has no `assess` function, or if the settings use a size or option it doesn't support.
+ * Returns the protocol's verdict on the settings, or `null` if:
+ * - the protocol has no `assess` function,
+ * - it doesn't support the chosen broken rule, size or options, or
+ * - a rule is broken and the verdict isn't `invalid`.
  */
 export function assessLabSettings(entry: CatalogEntry, settings: LabSettings): ConfigAssessment | null {
   if (entry.assess === undefined || findVariationError(entry, settings)) return null;
@@ -29,7 +33,7 @@ export function assessLabSettings(entry: CatalogEntry, settings: LabSettings): C
   return settings.broken === undefined || assessment.kind === 'invalid' ? assessment : null;
 }
 
-/** Returns the reason why the settings are rejected, or `null` if they're accepted. */
+/** Returns the reason if the protocol assesses the settings as `invalid` or `impossible`, and otherwise `null`. */
 export function validateLabSettings(entry: CatalogEntry, settings: LabSettings): string | null {
   const assessment = assessLabSettings(entry, settings);
   return assessment?.kind === 'invalid' || assessment?.kind === 'impossible' ? assessment.text : null;

@@ -5,7 +5,7 @@ import type { AnyProtocol, NodeId } from '#simulation/simulator/protocol.ts';
 import { isLinkCut, type World } from '#simulation/simulator/world.ts';
 
 export type NodePair = readonly [NodeId, NodeId];
-type WorldWithCuts = Pick<World<AnyProtocol>, 'cuts'>;
+type CutLinks = Pick<World<AnyProtocol>, 'cuts'>;
 
 /** Two groups of nodes. Every link from one group to the other is cut. */
 export interface NetworkSplit {
@@ -17,17 +17,20 @@ export const toHealMoves = (links: readonly NodePair[]): readonly Move<AnyProtoc
   links.map((between) => ({ kind: 'heal', between }));
 
 /**
- * Finds the nodes that can't reach any other node. In a two-node cluster there are none, because neither node is more
- * cut off than the other.
+ * Finds the nodes whose links to all the other nodes are cut. In a two-node cluster there are none, because neither
+ * node is more cut off than the other.
  */
-export function findCutOffNodes(world: WorldWithCuts, nodes: readonly NodeId[]): readonly NodeId[] {
+export function findCutOffNodes(world: CutLinks, nodes: readonly NodeId[]): readonly NodeId[] {
   return nodes.length < 3
     ? []
     : nodes.filter((node) => nodes.every((peer) => peer === node || isLinkCut(world, node, peer)));
 }
 
-/** Finds the connected components of the network, except for the largest, which counts as the rest of the cluster. */
-export function findIslands(world: WorldWithCuts, nodes: readonly NodeId[]): readonly (readonly NodeId[])[] {
+/**
+ * Finds the network's connected components, except for the largest, which counts as the rest of the cluster. In a tie,
+ * that's the one whose last node comes first in `nodes`. Returns nothing for fewer than three nodes.
+ */
+export function findIslands(world: CutLinks, nodes: readonly NodeId[]): readonly (readonly NodeId[])[] {
   let groups: readonly (readonly NodeId[])[] = [];
   for (const node of nodes) {
     const reachableGroups = groups.filter((group) => group.some((peer) => !isLinkCut(world, node, peer)));
@@ -37,14 +40,10 @@ export function findIslands(world: WorldWithCuts, nodes: readonly NodeId[]): rea
 }
 
 /**
- * Finds the links to heal in order to reconnect a cut-off node. Other cut-off nodes stay cut off, unless there are no
- * other nodes to connect to.
+ * Finds the links to heal in order to reconnect a cut-off node. Its links to other cut-off nodes stay cut, unless every
+ * peer is cut off.
  */
-export function findLinksToReconnect(
-  world: WorldWithCuts,
-  node: NodeId,
-  nodes: readonly NodeId[],
-): readonly NodePair[] {
+export function findLinksToReconnect(world: CutLinks, node: NodeId, nodes: readonly NodeId[]): readonly NodePair[] {
   const cutOffNodes = findCutOffNodes(world, nodes);
   const peers = nodes.filter((peer) => peer !== node);
   const connectedPeers = peers.filter((peer) => !cutOffNodes.includes(peer));
@@ -52,10 +51,10 @@ export function findLinksToReconnect(
 }
 
 /**
- * Finds the fewest splits that explain the cut links between these nodes. Nodes that are cut off from the same peers
- * form a group, so the links between two groups are either all cut or all working.
+ * Groups the nodes by the peers that their links are cut to, and returns a split for each pair of groups whose links
+ * are cut. The links between two such groups are either all cut or all working.
  */
-export function findNetworkSplits(world: WorldWithCuts, nodes: readonly NodeId[]): readonly NetworkSplit[] {
+export function findNetworkSplits(world: CutLinks, nodes: readonly NodeId[]): readonly NetworkSplit[] {
   const groupsByCutPeers = groupBy(nodes, (node) => nodes.filter((peer) => isLinkCut(world, node, peer)).join());
   const groups = [...groupsByCutPeers.values()];
   return groups.flatMap((sideA, index) =>
@@ -66,4 +65,5 @@ export function findNetworkSplits(world: WorldWithCuts, nodes: readonly NodeId[]
   );
 }
 
+/** Puts the lower ID first. */
 export const toNodePair = (a: NodeId, b: NodeId): NodePair => [Math.min(a, b), Math.max(a, b)];

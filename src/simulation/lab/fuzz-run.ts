@@ -62,7 +62,7 @@ function generateBiasedRun(example: AnyExample, isGoal: Goal, random: Random): r
     const nextWorld = applyMove(example.config, world, move);
     if (isGoal(nextWorld)) return [...playedMoves, move];
     const nextMoves = listMovesWithinBounds(example, nextWorld);
-    // A move that leaves the bounds would end the run, so discard it and pick another.
+    // Discard a move that would end the run, by leaving the bounds or reaching a dead end, and pick another.
     if (nextMoves.length === 0) candidateMoves = candidateMoves.toSpliced(index, 1);
     else {
       playedMoves.push(move);
@@ -72,7 +72,7 @@ function generateBiasedRun(example: AnyExample, isGoal: Goal, random: Random): r
   return null;
 }
 
-/** Removes every move that isn't needed to reach the goal, so that only the relevant ones are left. */
+/** Removes one move at a time, until no single move can be removed without losing the goal. */
 function shrinkRun(example: AnyExample, isGoal: Goal, run: readonly AnyMove[]): readonly AnyMove[] {
   for (let index = run.length - 1; index >= 0; index--) {
     const shorterRun = replayUntilGoal(example, isGoal, run.toSpliced(index, 1));

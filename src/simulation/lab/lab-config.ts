@@ -27,12 +27,16 @@ export interface LabConfig {
   readonly timed: ScheduleOptions<AnyProtocol>;
   readonly invariants: ProtocolExample<AnyProtocol>['invariants'];
   readonly observations: ProtocolExample<AnyProtocol>['observations'];
+  /** The nodes' display names, indexed by node ID. */
   readonly names: readonly string[];
   /** The nodes that can make client requests. */
   readonly requestingNodes: readonly number[];
   /** The nodes in the order that the board shows them, with `clients` first. */
   readonly order: readonly number[];
-  /** The nodes that never crash, which in most protocols are the clients. They're drawn apart from the other nodes. */
+  /**
+   * The nodes that never crash in the protocol's example, which are usually its clients. The lab draws them apart from
+   * the other nodes, but does let them crash.
+   */
   readonly clients: readonly number[];
   /** The faults that happen at fixed times. */
   readonly faults: readonly LabFault[];
@@ -63,27 +67,28 @@ export function buildLabConfig(entry: CatalogEntry, settings: LabSettings): Resu
     ? buildExample(entry, { ...variation, options: { ...entry.options, ...options } })
     : initialResult;
   if (!exampleResult.ok) return failed(`${entry.name}: ${describeVariationError(exampleResult.error)}.`);
-  const { config: example, timed, invariants, observations } = exampleResult.value;
-  const requestingNodes = example.requests.flatMap((requests, node) => (requests.length > 0 ? [node] : []));
+  const { config: exampleConfig, timed, invariants, observations } = exampleResult.value;
+  const requestingNodes = exampleConfig.requests.flatMap((requests, node) => (requests.length > 0 ? [node] : []));
   const activeClients = new Set(requestingNodes.slice(0, settings.clients));
-  const requests = example.requests.map((nodeRequests, node) =>
+  const requests = exampleConfig.requests.map((nodeRequests, node) =>
     activeClients.has(node) ? repeatRequests(nodeRequests, rounds) : [],
   );
-  const config = { ...example, requests, budget: unlimitedFaults, sheltered: [] };
+  // The learner may cause any number of faults, on any node.
+  const config = { ...exampleConfig, requests, budget: unlimitedFaults, sheltered: [] };
   const requestedFaults = settings.faults ?? parseScriptedFaults(config, settings.told);
-  const faults = requestedFaults.filter(({ node, other = 0 }) => Math.max(node, other) < example.size);
-  const nodes = Array.from({ length: example.size }, (_, node) => node);
-  const clients = example.sheltered ?? [];
+  const faults = requestedFaults.filter(({ node, other = 0 }) => Math.max(node, other) < exampleConfig.size);
+  const nodes = Array.from({ length: exampleConfig.size }, (_, node) => node);
+  const clients = exampleConfig.sheltered ?? [];
   return ok({
     entry,
     guide: getLabGuide(entry.id),
     settings,
     config,
     start: initialWorld(config),
-    timed: buildScheduleOptions(settings, timed, example.size, faults),
+    timed: buildScheduleOptions(settings, timed, exampleConfig.size, faults),
     invariants,
     observations: { ...entry.observations, ...observations },
-    names: nodes.map((node) => nodeName(example, node)),
+    names: nodes.map((node) => nodeName(exampleConfig, node)),
     requestingNodes,
     order: [...clients, ...nodes.filter((node) => !clients.includes(node))],
     clients,
@@ -105,7 +110,7 @@ function buildScheduleOptions(
   };
   return {
     link,
-    // The example's per-link overrides differ in latency. If the learner chooses a latency, it applies to every link.
+    // The example's per-link overrides have their own latencies, so drop them if the learner has chosen one.
     ...(defaults.links && latency === undefined && { links: defaults.links }),
     ...((thinkTime ?? defaults.thinkTime) && { thinkTime: thinkTime ?? defaults.thinkTime }),
     ...((clockRates ?? defaults.clockRates) && { clockRates: clockRates ?? defaults.clockRates }),
@@ -148,8 +153,8 @@ function repeatRequests<Request>(requests: readonly Request[], rounds: number): 
 }
 
 /**
- * All the examples write single-letter values. Later rounds add a number (x, x2, x3), because the checkers tell writes
- * apart by their values.
+ * Returns a copy of a request for the given round, counting from 0. All the examples write single-letter values, and
+ * later rounds add a number (x, x2, x3), because the checkers tell writes apart by their values.
  */
 function withUniqueValues<Value>(value: Value, round: number): Value {
   if (round === 0) return value;

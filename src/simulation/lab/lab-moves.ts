@@ -17,13 +17,17 @@ export interface LabMove {
   readonly moves: readonly AnyMove[];
 }
 
-/** Lists faults first, because they're the usual reason for tapping a node. */
+/**
+ * Lists the actions for a node. Faults come first, because they're the usual reason for tapping a node. Clock ticks are
+ * only offered if the run has clock rates.
+ */
 export function listNodeMoves(labConfig: LabConfig, world: AnyWorld, node: NodeId): readonly LabMove[] {
   const { order, timed, config } = labConfig;
   const nodeMoves = listPossibleMoves(config, world).filter(
     (move) => 'node' in move && move.node === node && (move.kind !== 'tick' || timed.clockRates !== undefined),
   );
   const isNormalStep = ({ kind }: AnyMove): boolean => kind === 'fire' || kind === 'request' || kind === 'tick';
+  // `findCutOffNodes` ignores two-node clusters, where both nodes count as cut off if their one link is cut.
   const isCutOff = order.length > 2 ? findCutOffNodes(world, order).includes(node) : world.cuts.length > 0;
   return [
     ...nodeMoves.filter((move) => !isNormalStep(move)).map((move) => toLabMove(labConfig, world, move)),

@@ -47,17 +47,22 @@ export interface LabRun {
   readonly getTimeSpan: (packetOrTimer: object) => NumericRange | undefined;
   /** Whether a move is scheduled at or before `until`. */
   readonly isDue: (until: number) => boolean;
-  /** The first invariant violation. The run stops there once, and can then be continued. */
+  /**
+   * The first invariant violation. `advance` and `advanceToEvent` stop there once, and the run can then be continued.
+   */
   readonly violation: () => LabViolation | null;
+  /** Whether no moves are left, or only clock ticks (see `MAX_IDLE_TICKS`). */
   readonly hasEnded: () => boolean;
   /**
    * Advances virtual time to `until`. Returns false if it stopped early, either because `shouldContinue` returned false
    * or because an invariant was violated.
    */
   readonly advance: (until: number, shouldContinue: () => boolean) => boolean;
-  /** Makes the next scheduled move. Returns false if there isn't one. */
+  /**
+   * Makes scheduled moves up to and including the next one that isn't a clock tick. Returns false if there isn't one.
+   */
   readonly step: () => boolean;
-  /** Like `advance`, but stops at the next event. Returns whether it reached one. */
+  /** Like `advance`, but stops at the next narrated event or the first violation. Returns whether it reached either. */
   readonly advanceToEvent: (until: number, shouldContinue: () => boolean) => boolean;
   /** Makes a manual move, if it's possible. */
   readonly makeMove: (move: Move<AnyProtocol>) => void;
@@ -95,8 +100,9 @@ export function createLabRun(
   let history: RunHistoryEntry[] = [];
   let worldBeforeHistory = start;
   let world = start;
+  /** The number of scheduled moves made, including clock ticks. */
   let steps = 0;
-  let made: RunPath['made'] = [];
+  let interventions: RunPath['made'] = [];
   let moveCount = 0;
   let now = 0;
   let lastMoveTime = 0;
@@ -109,15 +115,17 @@ export function createLabRun(
     now = lastMoveTime = timedMove.at;
     world = timedMove.world;
     // Clock ticks aren't added to the history, because they'd crowd out other moves. The next world shows their effect.
-    if (timedMove.move.kind === 'tick') onMove?.({ ...timedMove, path: { steps, made }, event: null }, isManual);
+    if (timedMove.move.kind === 'tick')
+      onMove?.({ ...timedMove, path: { steps, made: interventions }, event: null }, isManual);
     else {
       moveCount++;
       const { event, replacesLast } = narrate(previousWorld, timedMove, isManual);
+      // A fault that takes several moves is narrated and counted once, so take the event off its previous move.
       if (replacesLast) history.push({ ...(history.pop() as RunHistoryEntry), event: null });
       else if (event) {
         for (const kind of [event.kind, undefined]) eventCounts.set(kind, (eventCounts.get(kind) ?? 0) + 1);
       }
-      const historyEntry = { ...timedMove, path: { steps, made }, event };
+      const historyEntry = { ...timedMove, path: { steps, made: interventions }, event };
       history.push(historyEntry);
       onMove?.(historyEntry, isManual);
       if (history.length >= 2 * RUN_HISTORY_SIZE) {
@@ -134,20 +142,22 @@ export function createLabRun(
     if (timedMove) steps++;
     return timedMove;
   };
+  /** `index` is the move's position among the possible moves. Does nothing if there's no such move, as for -1. */
   const makeManualMove = (index: number): void => {
     const move = listPossibleMoves(config, world)[index];
     if (move === undefined) return;
-    made = [...made, { after: steps, index }];
+    interventions = [...interventions, { after: steps, index }];
     isIdle = false;
     recordMove(timedRun.make(move), true);
   };
 
   const repairNetwork = (fault: NetworkFault): void => {
-    if (made.some((intervention) => 'repaired' in intervention && intervention.repaired === fault)) return;
-    made = [...made, { after: steps, repaired: fault }];
+    if (interventions.some((intervention) => 'repaired' in intervention && intervention.repaired === fault)) return;
+    interventions = [...interventions, { after: steps, repaired: fault }];
     timedRun.repairNetwork(fault);
   };
 
+  // Replay `initialPath`, making each intervention after the same number of scheduled moves as before.
   for (const intervention of initialPath.made) {
     replayScheduledMoves(intervention.after);
     if ('index' in intervention) makeManualMove(intervention.index);
@@ -171,7 +181,7 @@ export function createLabRun(
     history: () => history,
     worldBeforeHistory: () => worldBeforeHistory,
     world: () => world,
-    currentPath: () => ({ steps, made }),
+    currentPath: () => ({ steps, made: interventions }),
     countEvents: (kind) => eventCounts.get(kind) ?? 0,
     getTimeSpan: (packetOrTimer) => timeSpans.get(packetOrTimer),
     isDue: timedRun.isDue,

@@ -53,8 +53,9 @@ export interface LabSettings {
   readonly told?: readonly { readonly at: number; readonly move: string }[] | undefined;
   /** The ID of a question to ask when the lab opens. The question has its own settings. */
   readonly ask?: string | undefined;
-  /** The point at which the lab opens the run: a virtual time, or the end of a shared position's moves. */
+  /** The virtual time to advance to when the lab opens, after any `position` or `script` has been replayed. */
   readonly time?: number | undefined;
+  /** The moves to replay when the lab opens, from a shared link. */
   readonly position?: SharedPosition | undefined;
   /** If set, the run that the other settings describe is compared with a changed run. */
   readonly change?: ChosenChange | undefined;
@@ -95,7 +96,7 @@ export interface SharedPosition extends RunPath {
   readonly end: string;
 }
 
-/** The allowed range of each setting: wide enough to show any behaviour, but not enough to exhaust a phone's memory. */
+/** Each setting's inclusive range: wide enough to show any behaviour, but not enough to exhaust a phone's memory. */
 export const labLimits = {
   seed: [0, 4_294_967_295],
   latency: [0, 10_000],

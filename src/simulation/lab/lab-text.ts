@@ -31,6 +31,7 @@ export interface MomentText {
 
 /** Formats the time and move number of the moment being viewed. */
 export function formatLabMoment({ setUp, run, cursor, at }: LabMoment): MomentText {
+  // The history drops old moves, so count back from the total. Moves are numbered from 1.
   const moveNumber = run.moveCount() - run.history().length + cursor + 1;
   return {
     time: at === 0 && moveNumber > 0 ? null : formatVirtualTime(at, setUp.entry),
@@ -57,7 +58,7 @@ export const labFaultVerbs: Readonly<Record<LabFaultKind, string>> = {
   heal: 'is reconnected',
 };
 
-/** "At 400 ms: B crashes", "At 800 ms: the link between A and B is cut". */
+/** Describes a scheduled fault, such as "At 400 ms: B crashes" or "At 800 ms: the link between A and B is cut". */
 export function describeLabFault({ at, kind, node, other }: LabFault, { names, entry }: LabConfig): string {
   const name = names[node] ?? '';
   return other === undefined
@@ -66,6 +67,7 @@ export function describeLabFault({ at, kind, node, other }: LabFault, { names, e
 }
 
 export interface OperationLine {
+  /** The operation's ID. */
   readonly operation: number;
   readonly client: string;
   readonly request: string;
@@ -108,7 +110,7 @@ export const formatOperationLabel = ({ op, returnedAt }: RecordedOperation<Regis
 
 /**
  * Turns an invariant's violation reason into a sentence. The first letter isn't capitalised if it starts a name such as
- * "etcd" or "db-0", or a value such as "x".
+ * "etcd" or "db-0", or a one-letter value such as "x" or "x2" (other than the word "a").
  */
 export const formatViolationReason = (reason: string): string =>
   `${reason.replace(/\.$/, '').replace(/^(?!etcd|\w+-\d|[b-z]\d* )./, (letter) => letter.toUpperCase())}.`;

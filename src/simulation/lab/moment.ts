@@ -13,7 +13,10 @@ export interface LabMoment extends StartedRun {
   readonly at: number;
 }
 
-/** Returns the moment at `historyIndex`, or the latest moment if that's `null`. */
+/**
+ * Returns the moment at `historyIndex`, or the latest moment if that's `null`. `time` overrides a history entry's time,
+ * for a moment between two moves.
+ */
 export function getLabMoment({ setUp, run }: StartedRun, historyIndex: number | null, time?: number): LabMoment {
   if (historyIndex === null) return { setUp, run, cursor: run.history().length - 1, world: run.world(), at: run.now() };
   const historyEntry = run.history()[historyIndex];
@@ -42,15 +45,15 @@ export const listInFlightMessages = ({ setUp, run, world, at }: LabMoment): read
 
 export interface Countdown {
   readonly name: string;
-  /** How much time is left. */
+  /** How much virtual time is left. */
   readonly left: number;
   /** The time left as a fraction of the maximum duration, so a timer with a shorter random timeout starts below 1. */
   readonly share: number;
 }
 
 /**
- * Returns the countdown to a node's deadline. If it has none, uses its longest timer, because short timers only repeat
- * or poll.
+ * Returns the countdown to a node's deadline. If the guide gives none, it uses the node's longest timer, because short
+ * timers only repeat or poll. Returns `null` if the node is down or has nothing to count down to.
  */
 export function getNodeCountdown({ setUp, run, world, at }: LabMoment, self: NodeId): Countdown | null {
   const { config, guide, entry, settings, timed } = setUp;
@@ -61,6 +64,7 @@ export function getNodeCountdown({ setUp, run, world, at }: LabMoment, self: Nod
     const left = Math.max(0, deadline.left) / (timed.clockRates?.[self] ?? 1);
     return { name: deadline.name, left, share: clampToUnit(deadline.left / deadline.of) };
   }
+  // `most` is a timer's maximum duration on the node's own clock. A tie goes to the timer that fires first.
   const [longestTimer] = node.timers
     .map((armed) => ({ armed, span: run.getTimeSpan(armed) ?? [at, at] }))
     .toSorted((a, b) => b.armed.most - a.armed.most || a.span[1] - b.span[1]);

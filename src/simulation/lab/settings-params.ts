@@ -11,9 +11,12 @@ import {
   type NumericRange,
 } from './lab-settings.ts';
 
-/** The maximum length of a list in a link. No script has more moves than this. */
+/** The maximum length of a JSON list or a list of interventions in a link. No script has more moves than this. */
 const MAX_LIST_LENGTH = 300;
 
+/**
+ * Returns the query string. `script` and `told` are never written, and `time` is only written along with a `position`.
+ */
 export function serialiseLabSettings(settings: LabSettings): string {
   const { protocol, broken, size, options, seed, latency, loss, duplication, thinkTime } = settings;
   const { clients, rounds, clockRates, faults, requests, names, ask, time, position, change, changed } = settings;
@@ -46,7 +49,10 @@ export function serialiseLabSettings(settings: LabSettings): string {
     .join('&');
 }
 
-/** Returns `undefined` if the parameters don't include a protocol. Unknown or invalid parameters are ignored. */
+/**
+ * Returns `undefined` if the parameters don't include a protocol. Unknown or invalid parameters are ignored, except
+ * that an invalid position becomes `INVALID_POSITION`.
+ */
 export function parseLabSettings(params: { get(name: string): string | null }): LabSettings | undefined {
   const readParam = <Value>(name: string, parse: (value: string) => Value | undefined): Value | undefined => {
     const value = params.get(name);
@@ -105,6 +111,7 @@ const serialisePosition = ({ steps, end, made }: SharedPosition): string =>
 const serialiseIntervention = (intervention: Intervention): string =>
   `${intervention.after}~${'index' in intervention ? intervention.index : intervention.repaired}`;
 
+/** The inverse of `serialisePosition`. */
 function parsePosition(text: string): SharedPosition | undefined {
   const {
     steps,

@@ -14,7 +14,10 @@ export interface StartedRun {
 }
 
 export interface LabStartResult {
-  /** The settings without the fields that only say where to open the run. */
+  /**
+   * The settings without the fields that say where to open the run or what to compare it with. Scripted faults (`told`)
+   * are replaced by their parsed form, `faults`.
+   */
   readonly settings: LabSettings;
   /** `null` if the settings don't produce a valid cluster. */
   readonly started: StartedRun | null;
@@ -63,6 +66,7 @@ export function restoreLabRun(
   if (script && !playScript(labConfig, run, script)) {
     error = 'The lab has changed since this link was made, so some of its moves couldn’t be replayed.';
   }
+  // After a failed replay of a position, its time no longer applies.
   if (time !== undefined && !(position && error)) advanceRunTo(run, time);
   return { run, error };
 }
@@ -74,7 +78,7 @@ export function getRunLocation({ setUp, run }: StartedRun, index: number | null)
   const world = index === null ? run.world() : (run.history()[index]?.world ?? run.worldBeforeHistory());
   const path = (index === null ? run.currentPath() : run.history()[index]?.path) ?? emptyRunPath;
   const position = { ...path, end: shortDigest(systemOf(setUp.config), world) };
-  // A run that was paused between two moves shows a later time than its last move.
+  // Playback can stop between two moves, and the link then needs the time too, rounded down to two decimals.
   const hasWaited = run.hasWaited() && (index === null || index === run.history().length - 1);
   return { position, ...(hasWaited && { time: Math.floor(run.now() * 100) / 100 }) };
 }

@@ -16,10 +16,11 @@ type AnyWorld = World<AnyProtocol>;
 /** Describes which invariant was violated, when and why. */
 export interface LabViolation {
   readonly at: number;
-  /** How many moves had been made by then. */
+  /** How many moves had been made by then, not counting clock ticks. */
   readonly step: number;
   readonly invariant: string;
   readonly why: string;
+  /** Only set for a violation of linearizability. */
   readonly history: HistoryViolation | null;
 }
 
@@ -32,6 +33,7 @@ export interface HistoryViolation {
   readonly operations: readonly RecordedOperation<RegisterOp>[];
   /** Each operation's position in the longest linearizable prefix, counting from 1. */
   readonly order: ReadonlyMap<RecordedOperation<RegisterOp>, number>;
+  /** The operation that doesn't fit after that prefix. */
   readonly cannotPlace: RecordedOperation<RegisterOp>;
   readonly explanation: string;
 }

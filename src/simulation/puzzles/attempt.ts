@@ -31,7 +31,10 @@ export interface RoundAttempt {
   readonly hints: number;
   /** All other help: asking the solver, starting from a shared link, and any help used on earlier visits. */
   readonly otherHelpCount: number;
-  /** How many times the player has claimed that a solvable round is impossible, or has given the wrong reason. */
+  /**
+   * Counts each wrong claim that the round is impossible, each wrong reason, and each time the player opens the claim
+   * in a solvable round.
+   */
   readonly wrongClaims: number;
   /** Whether the player solved the round by correctly claiming that it's impossible. */
   readonly isClaimed: boolean;
@@ -39,7 +42,9 @@ export interface RoundAttempt {
 
 export type AttemptAction =
   | TapChoice
+  // `length` is the number of moves to keep.
   | { readonly kind: 'goBack'; readonly length: number }
+  // Replaces the moves on the board with those of `path`.
   | { readonly kind: 'follow'; readonly path: MovePath }
   | { readonly kind: 'readHint' | 'useHelp' }
   /** The player starts to claim that the round is impossible, and is shown an example attempt that fails. */
@@ -78,8 +83,8 @@ export function startRoundAttempt(
 }
 
 /**
- * Starts an attempt with the moves from a shared link. If those moves solve the round, it starts from the beginning
- * instead, because there would be nothing left to play.
+ * Starts an attempt with the moves from a shared link, which counts as help. It starts a normal attempt instead if the
+ * link has no moves, has only the opening moves, or already solves the round.
  */
 export function startSharedAttempt(roundInPlay: RoundInPlay, path: MovePath): RoundAttempt {
   const { round, game } = roundInPlay;
@@ -90,8 +95,10 @@ export function startSharedAttempt(roundInPlay: RoundInPlay, path: MovePath): Ro
     : { ...attempt, otherHelpCount: 1 };
 }
 
+/** Returns the stored shortest solution, or an empty path if the round has none. */
 export const getSolutionPath = ({ truth }: ProvenRound): MovePath => (truth.kind === 'possible' ? truth.path : []);
 
+/** Returns the attempt after the action. A solved attempt never changes. */
 export function applyAttemptAction(
   roundInPlay: RoundInPlay,
   attempt: RoundAttempt,
@@ -154,7 +161,9 @@ function withLostRun(roundInPlay: RoundInPlay, attempt: RoundAttempt): RoundAtte
   return { ...attempt, lostRuns: [...otherLostRuns, { mistake, run: playOutMistake(roundInPlay, attempt) }] };
 }
 
-/** Finds the player's latest run that hit the same obstacle as the round's example attempt. */
+/**
+ * Finds the player's latest lost run whose mistake has the same explanation as the one in the round's example attempt.
+ */
 export function findBlockedRun(
   roundInPlay: RoundInPlay,
   { lostRuns }: RoundAttempt,

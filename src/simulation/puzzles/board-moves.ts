@@ -11,8 +11,7 @@ export interface BoardMove {
 
 /**
  * Lists the moves that the board offers. A move that exceeds the puzzle's limits is omitted unless it reaches the goal,
- * because no move could follow it. If several moves have the same sentence, they're numbered in the order of their
- * messages.
+ * because no move could follow it. Moves with the same sentence get a suffix such as "(1 of 2)".
  */
 export function listBoardMoves(
   game: Game,

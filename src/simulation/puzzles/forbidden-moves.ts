@@ -8,9 +8,13 @@ import { createMoveFilter } from './puzzle-restrictions.ts';
 /** The fallback for a round that doesn't have its own message for a limit. */
 export const BEYOND_LIMITS_MESSAGE = 'This would go beyond the limits of this round, which you find under Story.';
 
-/** Wraps a game so that it also shows the moves that the round forbids. */
+/**
+ * Wraps a game so that `forbidden` also lists the moves that exceed the round's limits, and the withheld moves that the
+ * round explains. The explanations come from the round's `refusals`.
+ */
 export function withForbiddenMoves(game: Game, { goal, refusals = [] }: Pick<Round, 'goal' | 'refusals'>): Game {
   const isGoal = compileCondition(goal, game);
+  /** Returns the explanation from the first refusal that matches the move and state. */
   const findRule = (candidates: typeof refusals, move: unknown, state: unknown): string | undefined =>
     candidates.find(
       ({ moves, when }) =>
@@ -25,8 +29,8 @@ export function withForbiddenMoves(game: Game, { goal, refusals = [] }: Pick<Rou
       if (game.isWithin(nextState) || isGoal(nextState)) return [];
       return toForbiddenMoves(state, move, findRule(refusals, move, nextState) ?? BEYOND_LIMITS_MESSAGE);
     });
-  // Players won't miss most of the moves that a round withholds, so only show those that an unconditional refusal
-  // names.
+  // Players won't miss most of the moves that a round withholds, so only show those named by a refusal that has no
+  // `when` condition.
   const unconditionalRefusals = refusals.filter(({ moves, when }) => moves !== undefined && when === undefined);
   const listExplainedWithheldMoves = (state: unknown) =>
     (game.listWithheldMoves?.(state) ?? []).flatMap((move) =>

@@ -30,7 +30,10 @@ export interface Game<State = unknown, GameMove = unknown>
   readonly bounds: readonly string[];
   /** Lists the moves that are possible in the underlying system, but that the puzzle doesn't let the player make. */
   readonly listWithheldMoves?: (state: State) => readonly GameMove[];
-  /** How to draw a run: from its worlds (for a protocol's cluster), or with `draw` (for a hand-written system). */
+  /**
+   * How to draw a run. The `kind` also tells the two sorts of game apart: `worlds` is a protocol's cluster, drawn from
+   * its worlds, and `steps` is a hand-written system, drawn with `draw`.
+   */
   readonly picture:
     | { readonly kind: 'worlds'; readonly config: RunConfig<AnyProtocol>; readonly variant: PuzzleSystem }
     | {

@@ -22,7 +22,7 @@ export function evaluateGoalParts(
 ): readonly GoalPartStatus[] {
   const state = lastState(replay);
   return parts.map(({ text, when }) => ({
-    // A value that can't be measured yet is left out.
+    // An observation that can't be measured yet shows as "?", so remove that part of the text.
     text: interpolateObservations(text, game, state).replace(' (now ?)', ''),
     isReached: compileCondition(when, game)(state),
   }));
@@ -35,14 +35,18 @@ export const isRoundImpossible = ({ truth }: Pick<ProvenRound, 'truth'>): boolea
 export const findClaimFact = ({ facts }: Claim, tappedText: string): Pick<Reason, 'why'> | undefined =>
   facts?.find(({ says }) => tappedText.includes(says));
 
-/** Judges a tap on the rule or fact with this text. The result only has a `why` if the answer is wrong. */
+/**
+ * Judges the player's answer to what makes the round impossible, given the text of the rule or fact that they tapped.
+ * The result only has a `why` if the answer is wrong.
+ */
 export const judgeClaimAnswer = (claim: Claim, tappedText: string): Pick<Reason, 'why'> =>
   claim.rules.find(({ text }) => text === tappedText) ?? findClaimFact(claim, tappedText) ?? { why: claim.otherFacts };
 
 /** How a round was solved. */
 export interface SolveStats {
+  /** How many times the player used a hint or other help. */
   readonly hints: number;
-  /** How many times the player wrongly claimed that the round is impossible. */
+  /** How many times the player wrongly claimed that the round is impossible, or gave the wrong reason. */
   readonly wrongClaims: number;
 }
 

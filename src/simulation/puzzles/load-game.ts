@@ -9,6 +9,7 @@ import type { GameResult } from './game.ts';
 import { compileSearchBound, restrictMoves, describeMoveRestriction } from './puzzle-restrictions.ts';
 import { createWorldGame } from './world-game.ts';
 
+/** Creates a puzzle's game from a hand-written system (`GameEntry`) or a protocol (`CatalogEntry`). */
 export function createGame(entry: CatalogEntry | GameEntry, puzzleSystem: PuzzleSystem): GameResult {
   return 'game' in entry
     ? createHandWrittenGame(entry, puzzleSystem)
@@ -52,18 +53,18 @@ function createHandWrittenGame(entry: GameEntry, puzzleSystem: PuzzleSystem): Ga
     puzzleSystem.size,
     puzzleSystem.options,
   );
-  const boundResult = compileSearchBound(puzzleSystem, rules, system.init(), () => true);
-  if (!boundResult.ok) return boundResult;
+  const isWithinResult = compileSearchBound(puzzleSystem, rules, system.init(), () => true);
+  if (!isWithinResult.ok) return isWithinResult;
   const boundedSystem = {
     ...system,
-    moves: (state: unknown) => (boundResult.value(state) ? system.moves(state) : []),
+    moves: (state: unknown) => (isWithinResult.value(state) ? system.moves(state) : []),
   };
   const playableSystem = restrictMoves(boundedSystem, puzzleSystem.moves, rules.listMoveNames);
   return ok({
     ...rules,
     system: playableSystem,
     searchSystem: playableSystem,
-    isWithin: boundResult.value,
+    isWithin: isWithinResult.value,
     names: nodes,
     bounds: [...bounds, ...(puzzleSystem.bounds ?? []), ...describeMoveRestriction(puzzleSystem)],
     picture: { kind: 'steps', draw },

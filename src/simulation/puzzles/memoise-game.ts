@@ -1,10 +1,13 @@
 import type { Game } from './game.ts';
 
 /**
- * Wraps a game so that it caches its results for each state. The board asks for the same results several times per tap,
- * and again for every earlier move. A search must not use it, because it would keep every state in memory.
+ * Wraps a protocol's game so that it caches its results for each state. The board asks for the same results several
+ * times per tap, and again for every earlier move.
+ *
+ * Don't search a memoised game: each cached state keeps its successors alive, so none is freed.
  */
 export function memoiseGame(game: Game): Game {
+  // Hand-written games are returned unchanged. Their moves can be plain numbers, which can't be WeakMap keys.
   if (game.picture.kind !== 'worlds') return game;
   const { system } = game;
   return {
@@ -16,6 +19,7 @@ export function memoiseGame(game: Game): Game {
   };
 }
 
+/** Keys are compared by identity, and must be objects. */
 function memoiseByObject<Value>(compute: (key: unknown) => Value): (key: unknown) => Value {
   const cache = new WeakMap<object, Value>();
   return (key) => {
@@ -28,6 +32,6 @@ function memoiseByObject<Value>(compute: (key: unknown) => Value): (key: unknown
 function memoiseByStateAndMove<Value>(
   compute: (state: unknown, move: unknown) => Value,
 ): (state: unknown, move: unknown) => Value {
-  const getComputeForState = memoiseByObject((state) => memoiseByObject((move) => compute(state, move)));
-  return (state, move) => getComputeForState(state)(move);
+  const getMoveCache = memoiseByObject((state) => memoiseByObject((move) => compute(state, move)));
+  return (state, move) => getMoveCache(state)(move);
 }

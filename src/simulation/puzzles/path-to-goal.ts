@@ -21,7 +21,10 @@ export type PathToGoal =
     }
   | { readonly kind: 'unknown' };
 
-/** The round must be solvable. The generator yields its progress, and the caller may stop at any yield. */
+/**
+ * Returns `open` if the goal is still reachable after `playedMoves`, `lost` if it isn't, and `unknown` if a search hits
+ * its limit. The round must be solvable. The generator yields its progress, and the caller may stop at any yield.
+ */
 export function* pathToGoalInSlices(
   game: Game,
   goal: Condition,

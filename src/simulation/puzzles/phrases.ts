@@ -1,6 +1,6 @@
 /**
  * Matches the phrases that a course uses to refer to moves, facts and labels. A placeholder in braces, as in "term
- * {n}", matches any text. Capitalised placeholders, as in "{X}: voted for {Y}", must match different values.
+ * {n}", matches any non-empty text. Capitalised placeholders, as in "{X}: voted for {Y}", must match different values.
  */
 import type { RunTimeline } from '#content/simulations/run-timeline.ts';
 
@@ -21,10 +21,14 @@ export function matchPhrase(text: string, phrase: string, boundValues: PhraseVal
   return new Set(capitalisedValues).size === capitalisedValues.length ? values : undefined;
 }
 
+/** Replaces the placeholders that have a value, and leaves the others as they are. */
 export const fillPhrase = (phrase: string, values: PhraseValues): string =>
   phrase.replaceAll(PLACEHOLDER, (placeholder, name: string) => values[name] ?? placeholder);
 
-/** Rewrites a label in the course's own wording. Returns `''` if the course hides the label. */
+/**
+ * Rewrites a label using the first matching phrase in the timeline's `words`, if there is one. Returns `''` if the
+ * course hides the label.
+ */
 export function rewordLabel(text: string, { words = {} }: RunTimeline): string {
   for (const [phrase, label] of Object.entries(words)) {
     const values = matchPhrase(text, phrase);

@@ -9,6 +9,7 @@ import type { System } from '#simulation/simulator/system.ts';
 export type MovePath = readonly number[];
 
 export interface PlayState {
+  /** The moves that are currently on the board, and their states. */
   readonly replay: Replay<unknown, unknown>;
   /** The path that the learner is following. After an undo, it still includes the undone moves. */
   readonly path: MovePath;
@@ -27,7 +28,10 @@ export function startPlay(system: AnySystem, path: MovePath = []): PlayState {
   return { replay, path: replay.indexes, otherPaths: [] };
 }
 
-/** Makes a move. If it differs from the move previously made at this point, the old path is saved in `otherPaths`. */
+/**
+ * Makes the move at `index`, if it's possible. If it differs from the move previously made at this point, the old path
+ * is saved in `otherPaths`.
+ */
 export function playMove(system: AnySystem, play: PlayState, index: number): PlayState {
   const replay = extendReplay(system, play.replay, index);
   if (replay === undefined) return play;

@@ -22,6 +22,7 @@ export const MAX_PROOF_STATES = 50_000;
 export type ProofResult =
   /**
    * `path` is a shortest solution. It gives each move as its index among the moves that were possible at that point.
+   * `states` is how many states the search found.
    */
   | { readonly kind: 'possible'; readonly path: readonly number[]; readonly states: number }
   | ImpossibleResult
@@ -33,8 +34,8 @@ export interface ProofOptions {
   /** How many states are expanded between two progress reports. */
   readonly slice?: number;
   /**
-   * Whether to compute a digest of all the states, which takes as long as the search itself. `proveInSlices` does by
-   * default.
+   * Whether to compute a digest of all the states, which takes as long as the search itself. For `proveInSlices`, the
+   * default is true.
    */
   readonly withDigest?: boolean;
 }
@@ -58,11 +59,12 @@ export function* proveTrapInSlices(
   const isMoveAllowed = moves === undefined ? () => true : createMoveFilter(moves, game.listMoveNames);
   const isStateAvoided = without === undefined ? () => false : compileCondition(without, game);
   const isGoal = compileCondition(goal, game);
-  // A strategy may name a node that the search treats as interchangeable with others, so search the unreduced system.
-  // States that the strategy avoids are still found, but the search doesn't expand them.
+  // A strategy's `moves` may name a node that the search treats as interchangeable with others, so in that case search
+  // the unreduced system.
   const gameToSearch = moves === undefined ? game : { ...game, searchSystem: game.system };
   return yield* searchGame(gameToSearch, (state) => isGoal(state) && !isStateAvoided(state), {
     ...options,
+    // States that the strategy avoids are still found, but the search doesn't expand them.
     allow: (move, state) => isMoveAllowed(move) && !isStateAvoided(state),
   });
 }

@@ -6,16 +6,16 @@ import type { GameError } from './game.ts';
 import { findConditionErrors, compileCondition, type ConditionScope } from './game-condition.ts';
 
 /**
- * Compiles the puzzle's `within` condition, or returns `defaultBound` if it has none. `sampleState` can be any state,
- * and is only used to validate the condition.
+ * Returns a test for whether the search may explore a state: the puzzle's `within` condition, or `isWithinDefaultBound`
+ * if it has none. Fails if the condition is invalid. `sampleState` can be any state, and is only used for that check.
  */
 export function compileSearchBound<State>(
   { within }: PuzzleSystem,
   scope: ConditionScope<State>,
   sampleState: State,
-  defaultBound: (state: State) => boolean,
+  isWithinDefaultBound: (state: State) => boolean,
 ): Result<(state: State) => boolean, GameError> {
-  if (within === undefined) return ok(defaultBound);
+  if (within === undefined) return ok(isWithinDefaultBound);
   const [reason] = findConditionErrors(within, scope, sampleState);
   return reason === undefined ? ok(compileCondition(within, scope)) : failed({ path: 'within', reason });
 }
@@ -31,6 +31,7 @@ export function restrictMoves<State, GameMove>(
   return { ...system, moves: (state) => system.moves(state).filter(isAllowed) };
 }
 
+/** Returns a test for whether any of a move's names is in `names`. */
 export function createMoveFilter<GameMove>(
   names: readonly string[],
   listMoveNames: (move: GameMove) => readonly string[],
@@ -39,6 +40,10 @@ export function createMoveFilter<GameMove>(
   return (move) => listMoveNames(move).some((name) => allowedNames.has(name));
 }
 
+/**
+ * The plural noun for each kind of move. `fire` is a timer firing. `pause` and `resume` share a label, so they're
+ * listed once.
+ */
 const moveKindLabels: Readonly<Record<string, string>> = {
   request: 'requests',
   deliver: 'deliveries',
@@ -54,9 +59,10 @@ const moveKindLabels: Readonly<Record<string, string>> = {
   heal: 'repaired links',
 };
 
-/** Restricting the moves also limits what a proof covers, so the restriction is listed among its bounds. */
+/** Describes the allowed moves, for the list of limits shown with a proof. Returns nothing if all moves are allowed. */
 export function describeMoveRestriction({ moves }: PuzzleSystem): readonly string[] {
   if (moves === undefined) return [];
+  // A move's kind is the first word of its name: "elect: S1" gives "elect", and "deliver to A" gives "deliver".
   const kinds = moves.map((name) => name.replace(/[: ].*/, '')).map((kind) => moveKindLabels[kind] ?? kind);
   return [`no moves except this round’s ${new Intl.ListFormat('en-GB').format(new Set(kinds))}`];
 }

@@ -10,8 +10,8 @@ interface Delivery {
 }
 
 /**
- * Returns the indexes of the deliveries, or an empty list if the player still has a decision to make. There's no
- * decision in two cases:
+ * Returns the indexes of two or more deliveries that leave the player nothing to decide, or else an empty list. There's
+ * nothing to decide in two cases:
  * - Every ordering of the pending messages reaches the goal. The result is then the shortest one.
  * - A single delivery is the only move. The result then continues for as long as that stays true.
  */
@@ -43,7 +43,10 @@ function listDeliveries(game: Game, state: unknown, isGoal: (state: unknown) => 
   return { deliveries, hasOthers };
 }
 
-/** Returns the shortest sequence of deliveries that reaches the goal, or `null` unless every ordering reaches it. */
+/**
+ * Returns the shortest sequence of deliveries that reaches the goal. Returns `null` if any ordering fails to reach it,
+ * or if there are more than `MAX_POSITIONS` positions to check.
+ */
 function findPathIfEveryOrderWins(
   game: Game,
   start: unknown,

@@ -2,6 +2,7 @@ import type { ProvenRound } from '#content/compiled.ts';
 import type { Game } from './game.ts';
 import type { MovePath } from './play.ts';
 
+/** A puzzle round, together with the game that it's played on. */
 export interface RoundInPlay {
   readonly round: ProvenRound;
   readonly game: Game;

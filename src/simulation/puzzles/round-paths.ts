@@ -5,7 +5,10 @@ import type { Game } from './game.ts';
 export const resolveOpeningPath = (game: Game, { start = [] }: Pick<Round, 'start'>): readonly number[] =>
   resolveSentences(game, start);
 
-/** Returns the path of the example attempt that a claim shows, including the opening moves. */
+/**
+ * Returns the path of the round's example attempt (`nearMiss`), including the opening moves. The player sees it when
+ * they claim that the round is impossible.
+ */
 export const resolveNearMissPath = (game: Game, { start = [], nearMiss = [] }: Round): readonly number[] =>
   resolveSentences(game, [...start, ...nearMiss]);
 

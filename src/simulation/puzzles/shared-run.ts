@@ -43,7 +43,7 @@ export function createSharedRun<State, GameMove>(
   return { ...roundIds, moves: replay.indexes, end: computeEndDigest(system, replay) };
 }
 
-/** The puzzle has changed since the link was made. `at` is how many of its moves can still be made. */
+/** The puzzle has changed since the link was made. `at` is how many of the link's moves can still be made. */
 export interface StaleLinkError {
   readonly kind: 'stale';
   readonly at: number;

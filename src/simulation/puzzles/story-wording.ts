@@ -57,6 +57,7 @@ export function replacePhrasesDeep<Data>(data: Data, words: PhraseReplacements):
 function buildPhrasePattern(words: NonNullable<PhraseReplacements>): RegExp {
   const phrases = Object.keys(words)
     .toSorted((a, b) => b.length - a.length)
+    // Escape the phrase, then add `\b` at each end that's a word character.
     .map((phrase) => phrase.replaceAll(/[$()*+.?[\\\]^{|}]/g, '\\$&').replaceAll(/^\b|\b$/g, '\\b'));
   return new RegExp(phrases.join('|'), 'g');
 }

@@ -11,7 +11,8 @@ import type { RunConfig, World } from '#simulation/simulator/world.ts';
 type AnyWorld = World<AnyProtocol>;
 
 /**
- * `isMoveAllowed` says whether the round allows a move, and `defaultConfig` is the protocol's cluster outside puzzles.
+ * Hides empty logs and unused clocks, marks idle messages, and adds the timing of requests. `isMoveAllowed` says
+ * whether the round allows a move, and `defaultConfig` is the protocol's cluster outside puzzles.
  */
 export function buildPuzzleBoard(
   { config, withoutIdlePackets }: ProtocolExample<AnyProtocol>,
@@ -47,7 +48,10 @@ export function buildPuzzleBoard(
   };
 }
 
-/** Describes whether this node's latest request began during or after the previous request from another node. */
+/**
+ * Describes whether this node's latest request began during or after the previous request from another node. Returns
+ * `undefined` if either request doesn't exist.
+ */
 function describeRequestTiming(
   config: RunConfig<AnyProtocol>,
   { history }: AnyWorld,

@@ -43,10 +43,10 @@ export function createWorldGame(entry: CatalogEntry, puzzleSystem: PuzzleSystem)
     observations: { ...createWorldObservations(config), ...entry.observations, ...example.observations },
     invariants,
   };
-  const boundResult = compileSearchBound(puzzleSystem, scope, initialWorld(config), example.within ?? (() => true));
-  if (!boundResult.ok) return boundResult;
+  const isWithinResult = compileSearchBound(puzzleSystem, scope, initialWorld(config), example.within ?? (() => true));
+  if (!isWithinResult.ok) return isWithinResult;
   const listMoveNames = (move: AnyMove): readonly string[] => listClusterMoveNames(config, move);
-  const unrestrictedSystem = systemOf(config, boundResult.value);
+  const unrestrictedSystem = systemOf(config, isWithinResult.value);
   const system = restrictMoves(unrestrictedSystem, puzzleSystem.moves, listMoveNames);
   const isMoveAllowed =
     puzzleSystem.moves === undefined ? () => true : createMoveFilter(puzzleSystem.moves, listMoveNames);
@@ -57,7 +57,7 @@ export function createWorldGame(entry: CatalogEntry, puzzleSystem: PuzzleSystem)
     system,
     searchSystem: buildSearchSystem(system, example, puzzleSystem),
     representative: puzzleSystem.withoutIdle ? example.withoutIdlePackets : undefined,
-    isWithin: boundResult.value,
+    isWithin: isWithinResult.value,
     names,
     bounds: [
       ...describeSearchBounds({ config, bounds: puzzleSystem.bounds ?? example.bounds ?? [] }),
@@ -90,12 +90,14 @@ const budgetKeysByMoveKind: readonly (readonly [kind: AnyMove['kind'], budget: k
 const zeroUnusedBudgets = ({ moves }: PuzzleSystem): Partial<FaultBudget> =>
   Object.fromEntries(
     budgetKeysByMoveKind
+      // Keep the kinds that no allowed move name starts with. Without `moves`, everything is allowed, so none is kept.
       .filter(([kind]) => moves?.every((name) => !new RegExp(`^${kind}\\b`).test(name)))
       .map(([, budgetKey]) => [budgetKey, 0]),
   );
 
 /**
- * Checks that the example supports the state-space reductions that the puzzle asks for: `symmetric` and `withoutIdle`.
+ * Returns an error if the puzzle asks for a state-space reduction (`symmetric` or `withoutIdle`) that the example
+ * doesn't support, or uses `symmetric` while its `moves` name one of the interchangeable nodes.
  */
 function findReductionError(
   { config, symmetry, withoutIdlePackets }: ProtocolExample<AnyProtocol>,
@@ -146,8 +148,13 @@ function listClusterMoveNames(config: RunConfig<AnyProtocol>, move: AnyMove): re
   return [kind, `${kind}: ${'between' in move ? move.between.map(getNodeName).join(' and ') : getNodeName(move.node)}`];
 }
 
-/** Returns the observations that every world supports, whatever its protocol. */
-export function createWorldObservations({ budget }: RunConfig<AnyProtocol>): Observations<World<AnyProtocol>> {
+/**
+ * Returns the observations that every world supports, whatever its protocol. A world's `budget` holds the faults that
+ * are left, so subtracting it from the initial budget gives the number used.
+ */
+export function createWorldObservations({
+  budget: initialBudget,
+}: RunConfig<AnyProtocol>): Observations<World<AnyProtocol>> {
   const countRequests = (world: World<AnyProtocol>): number =>
     world.requestsMade.reduce((sum, count) => sum + count, 0);
   const countWaiting = (world: World<AnyProtocol>): number =>
@@ -159,13 +166,15 @@ export function createWorldObservations({ budget }: RunConfig<AnyProtocol>): Obs
     'operations waiting': countWaiting,
     up: ({ nodes }) => nodes.filter(({ status }) => status === 'up').length,
     cuts: ({ cuts }) => cuts.length,
-    crashes: (world) => budget.crashes - world.budget.crashes,
+    crashes: (world) => initialBudget.crashes - world.budget.crashes,
     'crashes and firings': (world) =>
-      budget.crashes - world.budget.crashes + (Number.isFinite(budget.fires) ? budget.fires - world.budget.fires : 0),
+      initialBudget.crashes -
+      world.budget.crashes +
+      (Number.isFinite(initialBudget.fires) ? initialBudget.fires - world.budget.fires : 0),
     'crashes left': (world) => world.budget.crashes,
-    losses: (world) => budget.drops - world.budget.drops,
-    copies: (world) => budget.duplicates - world.budget.duplicates,
-    pauses: (world) => budget.pauses - world.budget.pauses,
-    ticks: (world) => budget.ticks - world.budget.ticks,
+    losses: (world) => initialBudget.drops - world.budget.drops,
+    copies: (world) => initialBudget.duplicates - world.budget.duplicates,
+    pauses: (world) => initialBudget.pauses - world.budget.pauses,
+    ticks: (world) => initialBudget.ticks - world.budget.ticks,
   };
 }

@@ -22,7 +22,8 @@ interface DrawSubject {
   /** Identifies one timer on one node, one client's requests, or all messages of one kind from one node to another. */
   readonly series: string;
   /**
-   * Distinguishes it within its series: the serialised message, or the request's sequence number. Empty for a timer.
+   * Distinguishes the subjects in a series: the serialised message, or the request's sequence number. Empty for a
+   * timer.
    */
   readonly content: string;
 }
@@ -53,14 +54,17 @@ export function createReplayingChance(
   return (planning) => {
     const { series, content } = getSubject(planning);
     const matchingDraws = drawsByContent.get(`${series} ${content}`) ?? [];
+    // Prefer the draw from exactly the same time in the same series. Otherwise, look for a nearby one with the same
+    // content.
     const draw =
       drawsByTime.get(`${series} ${planning.at}`)?.shift() ??
       (planning.move.kind === 'fire'
         ? findLongestRunningTimer(matchingDraws, planning)
         : findNearestUnusedDraw(matchingDraws, planning.at, usedDraws));
     if (draw) usedDraws.add(draw);
-    const count = incrementCount(countsBySeries, series);
-    return (purpose) => draw?.numbers[purpose] ?? createRandom(hashText(`${seed} ${series} ${count} ${purpose}`))();
+    const positionInSeries = incrementCount(countsBySeries, series);
+    return (purpose) =>
+      draw?.numbers[purpose] ?? createRandom(hashText(`${seed} ${series} ${positionInSeries} ${purpose}`))();
   };
 }
 
@@ -79,17 +83,18 @@ function createSubjectResolver(names: readonly string[]): (planning: MovePlannin
 }
 
 /**
- * Every heartbeat resets an election timer, and two runs' heartbeats are rarely in sync. So among the times the timer
- * was set around this moment (within half its minimum duration), pick the one that ran longest before being reset.
+ * Picks the recorded draw for a timer that's being set now. Every heartbeat resets an election timer, and two runs'
+ * heartbeats are rarely in sync. So among the draws made around this moment (within half the timer's minimum duration),
+ * it picks the one whose timer ran longest before being reset.
  */
 function findLongestRunningTimer(
   timerDraws: readonly RecordedDraw[],
-  { at, least }: MovePlanningContext<AnyProtocol>,
+  { at, least: minDuration }: MovePlanningContext<AnyProtocol>,
 ): RecordedDraw | undefined {
   let longestTimer: { readonly draw: RecordedDraw; readonly lasted: number } | undefined;
-  for (let index = findLowerBound(timerDraws, at - least / 2); index < timerDraws.length; index++) {
+  for (let index = findLowerBound(timerDraws, at - minDuration / 2); index < timerDraws.length; index++) {
     const draw = timerDraws[index] as RecordedDraw;
-    if (draw.at > at + least / 2) break;
+    if (draw.at > at + minDuration / 2) break;
     const lasted = (timerDraws[index + 1]?.at ?? Infinity) - draw.at;
     if (longestTimer === undefined || lasted > longestTimer.lasted) longestTimer = { draw, lasted };
   }
@@ -99,7 +104,10 @@ function findLongestRunningTimer(
 /** How many identical messages to consider on each side of the target time. */
 const SEARCH_RADIUS_DRAWS = 4;
 
-/** Each draw is only used once, because otherwise a lost message would be lost again on every retry. */
+/**
+ * Returns the unused draw that's closest to `time`, if there's one within the search radius. Draws aren't reused,
+ * because a lost message would then be lost again on every retry.
+ */
 function findNearestUnusedDraw(
   matchingDraws: readonly RecordedDraw[],
   time: number,
@@ -124,6 +132,7 @@ function findLowerBound(sortedDraws: readonly RecordedDraw[], time: number): num
   return low;
 }
 
+/** Adds one to the key's count, and returns the new count. */
 function incrementCount(counts: Map<string, number>, key: string): number {
   const count = (counts.get(key) ?? 0) + 1;
   counts.set(key, count);

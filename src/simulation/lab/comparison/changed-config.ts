@@ -15,6 +15,10 @@ import { withManualMoves, type ManualMove, type RunWithManualMoves } from './man
 import type { OriginalRun, TimestampedMove } from './original-run.ts';
 
 export interface ChangedLabConfig extends LabConfig {
+  /**
+   * Starts the run with the original's random numbers and manual moves. It calls `onRepair` when the learner's repair
+   * of a network fault is due.
+   */
   readonly follow: (
     options: ScheduleOptions<AnyProtocol>,
     onRepair: (fault: NetworkFault) => void,
@@ -77,8 +81,10 @@ function inheritEnvironment(
       config: { ...setUp.config, requests: originalConfig.config.requests },
     };
   }
+  // Any change other than the size keeps the same nodes, so the settings already carry the environment over.
   if (settingsOverride.size === undefined) return setUp;
   const faults = plannedFaults.flatMap(toLabFaults);
+  // Match clock rates by node name. A new node's clock is accurate.
   const originalRates = originalConfig.timed.clockRates;
   const clockRates = originalRates && setUp.names.map((name) => originalRates[originalConfig.names.indexOf(name)] ?? 1);
   return {
@@ -100,6 +106,7 @@ function createMoveTranslator(
   joins: readonly NodeId[],
 ): (move: Move<AnyProtocol>) => readonly Move<AnyProtocol>[] {
   const toChangedNodeId = (node: NodeId): NodeId => names.indexOf(originalConfig.names[node] ?? '');
+  // Returns the node's new ID, unless the change removes it, plus the IDs of the added nodes that join its side.
   const withJoinedNodes = (node: NodeId): readonly NodeId[] =>
     [
       toChangedNodeId(node),

@@ -20,28 +20,35 @@ export interface RunComparison {
   readonly joins: readonly NodeId[];
   /** The changed run's configuration. */
   readonly setUp: LabConfig;
-  /** The original run's timeline. */
+  /** The timeline of the learner's own (original) run. */
   readonly own: LabTimeline;
+  /** The changed run's timeline. */
   readonly changed: LabTimeline;
   /** The point where the two runs diverge, or `null` if they don't. */
   readonly divergence: RunDivergence | null;
   /** The time range that's worth drawing. */
   readonly span: NumericRange;
-  /** The nodes in charge in each run when the first fault happens, or `null` if they're the same. */
+  /**
+   * The names of the nodes in charge in each run when the first fault happens. `null` if they're the same, or if
+   * there's no fault.
+   */
   readonly otherRoles: { readonly own: readonly string[]; readonly changed: readonly string[] } | null;
   /** How many of the learner's moves weren't possible in the changed run. */
   readonly missedMoves: number;
 }
 
 /**
- * `change` comes from `listLabChanges(original)`. `joins` has one of the original's nodes for each node that it adds.
+ * Replays `original` with and without `change`, which must come from `listLabChanges(original)`. For each node that the
+ * change adds, `joins` names the original node whose side it takes in a partition.
  */
 export function compareRuns(original: OriginalRun, change: LabChange, joins: readonly NodeId[] = []): RunComparison {
   const { setUp: originalConfig, path, until } = original;
   const recordedDraws: RecordedDraw[] = [];
   const chance = createRecordingChance(originalConfig.names, recordedDraws);
+  // Replay the original first, because that fills `recordedDraws` for the changed run.
   const own = recordLabTimeline({ ...originalConfig, timed: { ...originalConfig.timed, chance } }, path, until);
   const { setUp, otherRoles } = findConfigWithSameRoles({ original, recordedDraws, joins }, change);
+  // Keep hold of the run that `recordLabTimeline` starts, to ask it afterwards which manual moves it missed.
   let changedRun: RunWithManualMoves | undefined;
   const changed = recordLabTimeline(
     { ...setUp, follow: (...args) => (changedRun = setUp.follow(...args)) },
@@ -54,12 +61,13 @@ export function compareRuns(original: OriginalRun, change: LabChange, joins: rea
   return { original, change, joins, setUp, own, changed, divergence, span, otherRoles, missedMoves };
 }
 
-const MAX_ATTEMPTS = 30;
+const MAX_SAME_ROLES_ATTEMPTS = 30;
 
 /**
- * A new server might win the first election, and then the fault that crashed the leader would hit a follower. So this
- * retries with different random numbers for anything that only the changed run has, until the same nodes are in charge
- * at the first fault.
+ * Builds the changed run's configuration. A new server might win the first election, and then the fault that crashed
+ * the leader would hit a follower. So this tries different random numbers for anything that only the changed run has,
+ * until the same nodes are in charge at the first fault. If no attempt succeeds, it returns the first, with
+ * `otherRoles` set.
  */
 function findConfigWithSameRoles(
   replayContext: ReplayContext,
@@ -74,7 +82,7 @@ function findConfigWithSameRoles(
     buildChangedLabConfig(replayContext, emptyChange, 0),
     firstFaultTime,
   );
-  for (let attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
+  for (let attempt = 0; attempt < MAX_SAME_ROLES_ATTEMPTS; attempt++) {
     const candidateConfig = buildChangedLabConfig(replayContext, change, attempt);
     if (findNamesInChargeAtFault(candidateConfig, firstFaultTime).join() === originalInCharge.join()) {
       return { setUp: candidateConfig, otherRoles: null };
@@ -86,6 +94,7 @@ function findConfigWithSameRoles(
   };
 }
 
+/** Plays the run until just before its first fault, and returns the names of the nodes that are then in charge. */
 function findNamesInChargeAtFault(labConfig: ChangedLabConfig, faultTime: number): readonly string[] {
   const run = labConfig.follow(labConfig.timed, (fault) => run.repairNetwork(fault));
   let world = labConfig.start;
@@ -103,8 +112,9 @@ function findNamesInChargeAtFault(labConfig: ChangedLabConfig, faultTime: number
 const MARGIN_FRACTION = 0.25;
 
 /**
- * Trims a long healthy start. Also trims an end where nothing changes, unless it shows that the cluster keeps working
- * or stays broken.
+ * Returns the time range to draw. It starts shortly before the first fault, violation or divergence, or at 0 if there's
+ * no fault or violation. It ends shortly after the last activity, or at `until` if the whole cluster ends in a good or
+ * bad state, to show that it keeps working or stays broken.
  */
 function computeVisibleSpan(
   until: number,

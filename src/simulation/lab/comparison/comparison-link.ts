@@ -13,7 +13,8 @@ export const toComparisonSettings = ({ original, change, joins }: RunComparison)
 });
 
 /**
- * Starts the run that the settings describe. If they include a location in the changed run, starts that run instead.
+ * Starts the run that the settings describe, and compares it with the changed run if they include a `change`. If they
+ * also include a location in the changed run, `started` is that run instead.
  */
 export function startRunWithComparison(
   entries: readonly CatalogEntry[],
@@ -26,6 +27,7 @@ export function startRunWithComparison(
   const { id, joins } = settings.change;
   const original = captureOriginalRun(startResult.started);
   const change = listLabChanges(original).find((candidate) => candidate.id === id);
+  // This is also true if there's no such change.
   if (change?.added.length !== joins.length || joins.some((node) => node >= original.setUp.names.length)) {
     return {
       ...startResult,

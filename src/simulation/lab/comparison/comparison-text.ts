@@ -55,6 +55,8 @@ function summariseDifference(comparison: RunComparison): ComparisonSummary {
   const { side } = divergence;
   const divergenceText = describeDivergence(comparison, divergence);
   const cause = divergence[side].cause && `At that moment in ${runNouns[side]}: ${divergence[side].cause}`;
+  // The divergence is the headline if it never ends, or if no metric changed and the runs end differently. Otherwise,
+  // it's only given as the cause.
   const isDivergenceTheResult = divergence.endsAt === null || (metricText === null && !haveSameEnding(comparison));
   if (isDivergenceTheResult) {
     return { sentence: joinSentences(metricText, divergenceText), cause, side, mark: divergence };
@@ -97,7 +99,8 @@ function selectRelevantMetrics(comparison: RunComparison): readonly ComparisonMe
   if (badTime === undefined || isNetworkChange(change)) {
     return metrics.filter(({ kind }) => kind !== 'inside' || divergence !== null);
   }
-  // A switch is meant to prevent something, so it had no effect if both runs go through the same states.
+  // A `switch` change (such as turning on Pre-Vote) is meant to prevent something, so it had no effect if both runs go
+  // through the same states.
   return change.group === 'switch' && getStateSequenceKey(own) === getStateSequenceKey(changed) ? [] : [badTime];
 }
 
@@ -114,6 +117,7 @@ function describeDivergence({ setUp }: RunComparison, { at, endsAt, own, changed
   return `At ${formatTime(at)} the runs diverge${durationText}. In your run, ${own.clause}. In the changed run, ${changed.clause}.`;
 }
 
+/** Whether every lane that both runs have ends in the same state. */
 const haveSameEnding = ({ own, changed }: RunComparison): boolean =>
   own.lanes.every(({ name, stretches }) => {
     const changedLane = changed.lanes.find((lane) => lane.name === name);
@@ -126,8 +130,8 @@ function describeNoEffect(comparison: RunComparison): string {
 }
 
 /**
- * Describes the outcome that both runs share, or returns `''` if a few words can't sum it up. It's worth stating
- * because the learner may have expected something else.
+ * Describes the outcome that both runs share, as a clause that starts with ": ", or returns `''` if a few words can't
+ * sum it up. It's worth stating because the learner may have expected something else.
  */
 function describeCommonResult(comparison: RunComparison): string {
   const { original, own, setUp } = comparison;
@@ -140,6 +144,7 @@ function describeCommonResult(comparison: RunComparison): string {
         : `${originalText} in your run and ${changedText} in the changed run`;
     return `: ${badTime.subject.toLowerCase()} is ${durationsText}`;
   }
+  // Otherwise, report the final value, provided that all the nodes that end with one agree on it.
   const lanesWithValue = own.lanes.filter(
     ({ name, stretches }) => setUp.names.includes(name) && stretches.at(-1)?.tone === 'held',
   );
@@ -197,6 +202,7 @@ export function describeFaultsAt({ setUp, faults }: OriginalRun, time: number): 
   return formatList(clauses);
 }
 
+/** Returns a clause for each network split that the moves of this kind make or heal. */
 function describeLinkChanges(
   labConfig: LabConfig,
   moves: readonly TimestampedMove['move'][],
@@ -205,6 +211,7 @@ function describeLinkChanges(
   const cuts = moves.flatMap((move) => (move.kind === kind && 'between' in move ? [move.between] : []));
   return findNetworkSplits({ cuts }, labConfig.order).map(({ sides }) => {
     const [smallerSide = [], largerSide = []] = sides.toSorted((a, b) => a.length - b.length);
+    // One node against all the others, in a cluster of at least three, reads as "D is cut off".
     if (smallerSide.length === 1 && largerSide.length > 1 && largerSide.length === labConfig.order.length - 1) {
       return `${formatNodeList(labConfig, smallerSide)} ${labFaultVerbs[kind]}`;
     }
@@ -240,7 +247,10 @@ export interface LabTimelineEntry extends TimelineMark {
   readonly text: string;
 }
 
-/** Describes everything on one run's timeline, as sentences in chronological order. */
+/**
+ * Describes one run's timeline in chronological order, with one sentence per point in time. States and takeovers from
+ * before the visible time range are left out.
+ */
 export function listTimelineEntries(
   { original, setUp, span: [startTime], ...timelines }: RunComparison,
   side: ComparisonSide,

@@ -1,4 +1,7 @@
-/** Finds the point where two runs' timelines diverge. */
+/**
+ * Finds the point where two runs' timelines diverge. A timeline has a lane for each node, or one for the whole cluster,
+ * and each lane is a series of segments in which its state doesn't change.
+ */
 import { findSegmentAt, type TimelineMark, type LaneSegment, type LabTimeline } from './timeline.ts';
 
 /** `own` is the learner's original run, and `changed` is its replay with one change. */
@@ -7,6 +10,7 @@ export type ComparisonSide = 'own' | 'changed';
 export interface RunDivergence extends TimelineMark {
   /** The run whose state changed at this moment. */
   readonly side: ComparisonSide;
+  /** Each run's segment at the moment when they diverge. */
   readonly own: LaneSegment;
   readonly changed: LaneSegment;
   /** The time at which the two runs agree on this lane again, or `null` if they never do. */
@@ -17,8 +21,8 @@ export interface RunDivergence extends TimelineMark {
 const NEGLIGIBLE_DURATION_RATIO = 3;
 
 /**
- * Finds the first lasting difference. It prefers one that extends past the first fault, because the learner wants to
- * see the fault's effect, not that the first election took slightly longer.
+ * Finds the first lasting difference, or returns `null` if the lanes never differ. It prefers one that extends past the
+ * first fault, because the learner wants to see the fault's effect, not that the first election took slightly longer.
  */
 export function findRunDivergence(own: LabTimeline, changed: LabTimeline, endTime: number): RunDivergence | null {
   const divergences = own.lanes.flatMap(({ name, stretches }) =>
@@ -35,6 +39,9 @@ export function findRunDivergence(own: LabTimeline, changed: LabTimeline, endTim
   return lastingDivergences.toSorted((a, b) => a.at - b.at)[0] ?? null;
 }
 
+/**
+ * Lists the periods in which one lane's clause differs between the runs. There are none if only one run has the lane.
+ */
 function findLaneDivergences(
   originalSegments: readonly LaneSegment[],
   changedSegments: readonly LaneSegment[],

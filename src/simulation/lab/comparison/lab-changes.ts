@@ -13,6 +13,7 @@ export interface LabChange extends ChangeOffer {
   readonly added: readonly string[];
 }
 
+/** A candidate change, which hasn't been validated or applied yet. */
 interface ChangeOffer {
   /** Identifies the change in links. */
   readonly id: string;
@@ -25,6 +26,7 @@ interface ChangeOffer {
   readonly settingsOverride: Partial<LabSettings>;
 }
 
+/** Lists the changes that give valid settings and differ from the original in just one respect. */
 export function listLabChanges(original: OriginalRun): readonly LabChange[] {
   const { setUp } = original;
   const { entry, settings, names } = setUp;
@@ -57,7 +59,10 @@ export function listLabChanges(original: OriginalRun): readonly LabChange[] {
 export const isNetworkChange = ({ settingsOverride }: LabChange): boolean =>
   settingsOverride.loss !== undefined || settingsOverride.latency !== undefined;
 
-/** Returns the settings without the fields that only control where and how a link opens the run. */
+/**
+ * Returns the settings without the fields that only control where and how a link opens the run. Scripted faults
+ * (`told`) are replaced by their parsed form, `faults`.
+ */
 export function getBaseLabSettings({ settings, faults }: LabConfig): LabSettings {
   const { position: _position, script: _script, time: _time, told, ask: _ask, ...rest } = settings;
   const { change: _change, changed: _changed, ...baseSettings } = rest;
@@ -85,6 +90,7 @@ const fixRuleOffer: ChangeOffer = {
 function listOptionOffers({ entry, settings, guide }: LabConfig): readonly ChangeOffer[] {
   const optionValues = resolveProtocolOptions(entry, settings);
   const buildOverride = (options: Readonly<Record<string, unknown>>): Pick<ChangeOffer, 'id' | 'settingsOverride'> => ({
+    // Such as `preVote~true_checkQuorum~true`.
     id: Object.entries(options)
       .map(([option, value]) => `${option}~${String(value)}`)
       .join('_'),
@@ -118,6 +124,10 @@ function listOptionOffers({ entry, settings, guide }: LabConfig): readonly Chang
   ];
 }
 
+/**
+ * Offers the supported sizes that are within two of the current one. There are none if the settings have custom
+ * requests, which are listed per node.
+ */
 function listSizeOffers({ entry, settings }: LabConfig): readonly ChangeOffer[] {
   if (settings.requests) return [];
   const size = resolveClusterSize(entry, settings);
@@ -142,6 +152,9 @@ function listSizeOffers({ entry, settings }: LabConfig): readonly ChangeOffer[] 
     });
 }
 
+/**
+ * Offers to turn message loss on or off, and to triple the latency if it's above zero and would stay within the limit.
+ */
 function listNetworkOffers({ timed }: LabConfig): readonly ChangeOffer[] {
   const { latency, loss } = timed.link;
   const lossOffer: ChangeOffer =

@@ -38,6 +38,10 @@ const lockProtocolIds: readonly string[] = ['lease-lock', 'etcd-lease', 'zookeep
 export const getNodeNoun = ({ config, names }: LabConfig, node: NodeId): string =>
   config.protocol.labels.nodeNoun?.(node, config.size) ?? names[node] ?? '';
 
+/**
+ * Chooses what the timelines show. Raft and the lock protocols get one lane for the whole cluster, and the others get
+ * one per node.
+ */
 export function getTimelineTopic(labConfig: LabConfig): TimelineTopic {
   const { entry, guide, order, clients, names } = labConfig;
   if (entry.id === 'raft') {
@@ -69,10 +73,14 @@ export function getTimelineTopic(labConfig: LabConfig): TimelineTopic {
 export const findNodesInCharge = ({ order, config }: LabConfig, world: AnyWorld): readonly NodeId[] =>
   order.filter((node) => world.nodes[node]?.status !== 'down' && getNodeSummary(config, world, node).isInCharge);
 
-/** A leader can commit if it can reach a majority that hasn't moved on to a later term. */
+/**
+ * The state is good if a running leader can reach a quorum that hasn't moved on to a later term, and a client (if there
+ * are any) can reach that leader.
+ */
 function getCommitState(labConfig: LabConfig, world: AnyWorld): LaneState {
   const { order, clients, names, settings } = labConfig;
   const servers = order.filter((node) => !clients.includes(node));
+  // This can be fractional: 2.5 means that 3 servers are needed.
   const quorumSize = settings.broken === 'quorumIsHalf' ? servers.length / 2 : (servers.length + 1) / 2;
   const isUp = (node: NodeId): boolean => world.nodes[node]?.status === 'up';
   const termOf = (node: NodeId): number => world.nodes[node]?.durable.currentTerm;
@@ -99,6 +107,9 @@ function getInChargeState(labConfig: LabConfig, world: AnyWorld): LaneState {
     : { label, clause: `${label} each believe they’re in charge`, tone: 'bad' };
 }
 
+/**
+ * Describes a node by the detail that the guide's picture focuses on: its belief, its whole state or its stored value.
+ */
 function getNodeLaneState(labConfig: LabConfig, world: AnyWorld, node: NodeId): LaneState {
   const { config, guide, names } = labConfig;
   const name = getNodeNoun(labConfig, node);

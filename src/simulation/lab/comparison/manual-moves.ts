@@ -25,7 +25,7 @@ export const nextMoveTime = (previous: MoveTime, at: number): MoveTime => ({
 export type ManualMove = MoveTime & ({ readonly move: AnyMove } | { readonly repaired: NetworkFault });
 
 export interface RunWithManualMoves extends TimedRun<AnyProtocol> {
-  /** The learner's moves that weren't possible in this run when they were due. */
+  /** The learner's moves that this run hasn't made, because they weren't possible when due or are still pending. */
   readonly missed: () => readonly AnyMove[];
 }
 
@@ -46,11 +46,16 @@ export function withManualMoves(
   };
   const findPossibleMove = (target: AnyMove, isMatch: typeof isSameMove): AnyMove | undefined =>
     listPossibleMoves(config, world).find((move) => isMatch(move, target));
+  /** Finds the same move in this run, or else one that acts on a message of the same kind between the same nodes. */
   const findCounterpart = (move: AnyMove): AnyMove | undefined =>
     findPossibleMove(move, isSameMove) ?? findPossibleMove(move, isSameKindOfMessage);
-  /** A message that the learner dropped may be sent later in this run. If so, it's dropped as soon as it's sent. */
+  /**
+   * A message that the learner dropped may be sent later in this run. This finds a missed drop that has become
+   * possible, so that `next` can make it at once.
+   */
   const findDelayedDrop = (): AnyMove | undefined =>
     missedMoves.find((move) => move.kind === 'drop' && findPossibleMove(move, isSameMove));
+  /** Whether a pending manual move (of this kind, if given) is due by `until` and possible in the current world. */
   const isManualMoveDue = (until: number, kind?: AnyMove['kind']): boolean =>
     pendingMoves.some(
       (manualMove) =>
@@ -72,14 +77,20 @@ export function withManualMoves(
     return timedMove;
   };
 
+  /**
+   * Makes one move: a delayed drop if there is one, and otherwise the next scheduled or manual move. Manual moves that
+   * aren't possible are skipped.
+   */
   const next = (until: number): TimedMove<AnyProtocol> | undefined => {
     const delayedDrop = findDelayedDrop();
     if (delayedDrop) {
       missedMoves = missedMoves.filter((move) => move !== delayedDrop);
       return trackWorld(run.make(findPossibleMove(delayedDrop, isSameMove) ?? delayedDrop));
     }
-    // Skipped moves only count as missed once another move is made, so the run doesn't depend on how often it's paused.
+    // Skipped moves only join `missedMoves` once another move is made, so that the run doesn't depend on how often it's
+    // paused.
     const skippedMoves: AnyMove[] = [];
+    // `consumedCount` is how many of `pendingMoves` were made, skipped or applied as a repair.
     const finishStep = (timedMove: TimedMove<AnyProtocol>, consumedCount: number): TimedMove<AnyProtocol> => {
       if (consumedCount > 0) {
         [pendingMoves, missedMoves] = [pendingMoves.slice(consumedCount), [...missedMoves, ...skippedMoves]];

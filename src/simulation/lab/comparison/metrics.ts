@@ -23,8 +23,8 @@ type MetricDefinition = Omit<ComparisonMetric, 'own' | 'changed'> & {
 };
 
 /**
- * Returns the metrics, most important first. Time spent in a bad state only covers the visible time range, while the
- * other metrics cover the whole run.
+ * Returns the metrics, most important first, omitting any that are zero in both runs. Time spent in a bad state only
+ * covers the visible time range, while the other metrics cover the whole run.
  */
 export function computeComparisonMetrics(comparison: RunComparison): readonly ComparisonMetric[] {
   return listMetricDefinitions(comparison)
@@ -101,14 +101,14 @@ function listMetricDefinitions({ setUp, span, own, changed }: RunComparison): re
 }
 
 /**
- * Adds up the time spent in a bad state. In a run with faults, start-up time before the first fault is excluded,
- * because it would hide their effect.
+ * Adds up the time that the cluster's lane spends in a bad state within the range. In a run with faults, the lane's
+ * first segment only counts from the first fault, because start-up time would hide the faults' effect.
  */
 function computeBadTime({ lanes, faults }: LabTimeline, [from, until]: NumericRange): number {
-  const stretches = lanes[0]?.stretches ?? [];
-  return stretches.reduce((sum, { at, tone }, index) => {
+  const segments = lanes[0]?.stretches ?? [];
+  return segments.reduce((sum, { at, tone }, index) => {
     const start = index === 0 ? (faults[0]?.at ?? at) : at;
-    const duration = Math.min(stretches[index + 1]?.at ?? until, until) - Math.max(start, from);
+    const duration = Math.min(segments[index + 1]?.at ?? until, until) - Math.max(start, from);
     return tone === 'bad' ? sum + Math.max(0, duration) : sum;
   }, 0);
 }

@@ -16,6 +16,7 @@ export function explainNoEffect(comparison: RunComparison): string {
 }
 
 function explainNoEffectOfLoss({ change, own, changed, divergence }: RunComparison): string {
+  // Describe whichever run has message loss turned on.
   const [{ losses }, runName] = change.settingsOverride.loss === 0 ? [own, 'Your run'] : [changed, 'The changed run'];
   if (losses === 0) return `${runName} doesn’t happen to lose any messages.`;
   const [lostMessages, pronoun] = losses === 1 ? ['one message', 'it'] : [`${losses} messages`, 'them'];
@@ -23,6 +24,7 @@ function explainNoEffectOfLoss({ change, own, changed, divergence }: RunComparis
   return `${runName} loses ${lostMessages}, but nothing on the timelines depended on ${pronoun}.`;
 }
 
+/** Returns the names of the options that the change affects, or just `size` if it changes the size. */
 function listChangedSettings({ change, original, setUp }: RunComparison): readonly string[] {
   if (change.settingsOverride.size !== undefined) return ['size'];
   const { entry } = setUp;

@@ -9,6 +9,7 @@ import type { RunPath, RunLocation } from '../lab-settings.ts';
 import { getRunLocation, type StartedRun } from '../start-run.ts';
 import { nextMoveTime, startOfRun, type ManualMove } from './manual-moves.ts';
 
+/** A move and its virtual time. */
 export interface TimestampedMove {
   readonly at: number;
   readonly move: Move<AnyProtocol>;
@@ -50,14 +51,15 @@ export function captureOriginalRun(started: StartedRun): OriginalRun {
 }
 
 /** A path only stores the learner's moves as indexes, so it has to be replayed to find out what they were. */
-function resolveManualMoves(labConfig: LabConfig, { made }: RunPath): readonly ManualMove[] {
+function resolveManualMoves(labConfig: LabConfig, { made: interventions }: RunPath): readonly ManualMove[] {
+  // `moveTimes[n]` is the time after `n` scheduled moves.
   const moveTimes = [startOfRun];
   const moves: Move<AnyProtocol>[] = [];
-  createLabRun(labConfig, { steps: 0, made }, ({ at, move }, isManual) => {
+  createLabRun(labConfig, { steps: 0, made: interventions }, ({ at, move }, isManual) => {
     if (isManual) moves.push(move);
     else moveTimes.push(nextMoveTime(moveTimes.at(-1) ?? startOfRun, at));
   });
-  return made.flatMap((intervention): ManualMove[] => {
+  return interventions.flatMap((intervention): ManualMove[] => {
     const moveTime = moveTimes[intervention.after] ?? startOfRun;
     if ('repaired' in intervention) return [{ ...moveTime, repaired: intervention.repaired }];
     const move = moves.shift();
@@ -66,7 +68,8 @@ function resolveManualMoves(labConfig: LabConfig, { made }: RunPath): readonly M
 }
 
 /**
- * Groups the nodes whose links are cut and healed in the same way throughout the run. With no cuts, there's one group.
+ * Groups the nodes whose links are cut and healed in the same way throughout the run, which gives the sides of its
+ * partitions. With no cuts, there's one group.
  */
 export function groupNodesByPartition({ setUp, faults }: OriginalRun): readonly (readonly NodeId[])[] {
   const sides = groupBy(setUp.order, (node) => {

@@ -31,6 +31,10 @@ export interface ClientRequest {
 }
 
 export interface LabTimeline {
+  /**
+   * `stretches` are the lane's segments in chronological order. `name` is `''` for a lane that represents the whole
+   * cluster.
+   */
   readonly lanes: readonly { readonly name: string; readonly stretches: readonly LaneSegment[] }[];
   /** The moments when a node took charge, each with that node's name. */
   readonly takeovers: readonly (TimelineMark & { readonly name: string })[];
@@ -40,6 +44,7 @@ export interface LabTimeline {
   readonly stepDownCount: number;
   /** How many messages were lost. */
   readonly losses: number;
+  /** Indexed by operation ID. */
   readonly requests: readonly ClientRequest[];
   /** The final world. */
   readonly end: World<AnyProtocol>;
@@ -55,6 +60,7 @@ const FAILURE_RESPONSES: ReadonlySet<unknown> = new Set([
   'session expired',
 ]);
 
+/** Replays `path`, lets the run continue until the time `until`, and returns its timeline. */
 export function recordLabTimeline(labConfig: LabConfig, path: RunPath, until: number): LabTimeline {
   const { names, start } = labConfig;
   const lanes = getTimelineTopic(labConfig).lanes.map((lane) => ({
@@ -113,8 +119,9 @@ export function recordLabTimeline(labConfig: LabConfig, path: RunPath, until: nu
 }
 
 /**
- * Adds a segment if the state has changed. Zero-length segments are dropped, and a state caused by a partition starts
- * at the move that cuts its last link.
+ * Adds a segment if the label has changed. If the previous segment starts at the same time and has a different label,
+ * it would have no length, so it's removed. It's also replaced during a fault that takes several moves, so that the
+ * state starts at the fault's last move.
  */
 function appendSegment(segments: LaneSegment[], segment: LaneSegment, isSameFault: boolean): void {
   const lastSegment = segments.at(-1);

@@ -13,6 +13,10 @@ export interface ComparisonWarning {
   readonly unsafe: LabConfig | null;
 }
 
+/**
+ * Warns if the changed configuration is unsafe, or else if the original is, or else if the changed one can stall.
+ * Otherwise, returns `null`.
+ */
 export function getComparisonWarning({ original, setUp, own, changed }: RunComparison): ComparisonWarning | null {
   const originalReason = getUnsafeReason(original.setUp);
   const changedReason = getUnsafeReason(setUp);
@@ -40,8 +44,8 @@ export function getComparisonWarning({ original, setUp, own, changed }: RunCompa
 }
 
 /**
- * Returns why a configuration is known to be unsafe, or `null` if it isn't. Every breakable rule has a run that
- * demonstrates the problem.
+ * Returns why a configuration is known to be unsafe, or `null` if it isn't. Breaking a rule always counts as unsafe,
+ * because every breakable rule has a run that demonstrates the problem.
  */
 export function getUnsafeReason({ settings, assessment }: LabConfig): string | null {
   if (settings.broken !== undefined) {

@@ -12,6 +12,13 @@ import type { NodeState, Packet, RunConfig, World } from '#simulation/simulator/
 export type MessageDisplayKind = MessageKind | 'routine';
 
 export interface LabGuide<P extends AnyProtocol = AnyProtocol> {
+  /**
+   * How the lab draws the nodes' state:
+   * - `logs`: a grid of their log entries.
+   * - `replicas`: a table that compares their values.
+   * - `leases`: their beliefs, as bars on a time axis.
+   * - `holdings`: each node's own state.
+   */
   readonly picture: 'logs' | 'replicas' | 'leases' | 'holdings';
   /** The introduction shown before anything has happened. It has to stay true when a rule is broken. */
   readonly about?: string;
@@ -29,7 +36,10 @@ export interface LabGuide<P extends AnyProtocol = AnyProtocol> {
   readonly kinds?: Readonly<
     Record<string, MessageDisplayKind | 'sync' | ((packet: Packet<P>, receiver: NodeState<P>) => MessageDisplayKind)>
   >;
-  /** Replaces the protocol's own labels, which can't change because courses quote them. */
+  /**
+   * Maps the protocol's own short labels to the lab's replacements. The originals can't change, because courses quote
+   * them.
+   */
   readonly messageLabels?: Readonly<Record<string, string>>;
   /**
    * Describes a deadline that a node checks against its clock, and which therefore has no timer. `left` is the number
@@ -72,6 +82,10 @@ export interface LeadershipStatus {
   readonly followers?: readonly { readonly node: NodeId; readonly match: number; readonly next: number }[];
 }
 
+/**
+ * Returns how to display a message. The guide's `kinds` take priority over the protocol's classification, and the
+ * default is `data`.
+ */
 export function classifyMessage(
   { guide, config }: { readonly guide: LabGuide; readonly config: RunConfig<AnyProtocol> },
   { nodes }: World<AnyProtocol>,
@@ -126,6 +140,7 @@ export const getLeadershipStatus = (
 export const findFactValue = ({ facts }: NodeSummary, column: FactColumn): string | undefined =>
   facts?.find((fact) => fact.column === column)?.value;
 
+/** Returns `null` if the node is down or has no role. */
 export function getNodeRole(
   { protocol }: RunConfig<AnyProtocol>,
   { nodes }: World<AnyProtocol>,

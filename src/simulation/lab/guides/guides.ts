@@ -1,4 +1,4 @@
-/** The lab guide for each protocol in the catalogue. */
+/** The lab guide for each protocol in the catalogue, by protocol ID. `LabGuide` in `guide.ts` explains the keys. */
 import { describeLogChange } from '#simulation/protocols/kit/families/log-change.ts';
 import type { Heartbeats } from '#simulation/protocols/heartbeats/protocol.ts';
 import { lockServiceNode, storeNode, type LeaseLock } from '#simulation/protocols/lease-lock/protocol.ts';
@@ -72,6 +72,7 @@ const guides: Readonly<Record<string, LabGuide>> = {
       label: ({ volatile }) => {
         if (volatile === null) return undefined;
         if (volatile.sentAt !== null) return 'sends heartbeats';
+        // `undefined` falls back to the node's role.
         return volatile.watched.some(({ isSuspected }) => isSuspected) ? undefined : 'suspects nobody';
       },
     },
@@ -135,6 +136,8 @@ const guides: Readonly<Record<string, LabGuide>> = {
     kinds: { Acquire: 'routine' },
     bars: {
       span: 8,
+      // The lock service shows the lease's holder, the store shows its value, and a client shows its token while it
+      // believes that it holds the lock.
       label: ({ durable: { lease, written }, volatile, clock }, self, names) => {
         if (self === lockServiceNode) return lease && `granted to ${names[lease.client]}`;
         if (self === storeNode) return written?.value ?? null;
@@ -165,6 +168,7 @@ const guides: Readonly<Record<string, LabGuide>> = {
     },
     bars: {
       span: 100,
+      // etcd shows the lock's owner, and the clients fall back to their roles.
       label: ({ durable: { lock } }, self, names) =>
         self === etcdLeaseNode ? (names[lock?.owner] ?? null) : undefined,
     },
@@ -182,6 +186,7 @@ const guides: Readonly<Record<string, LabGuide>> = {
     },
     bars: {
       span: 100,
+      // ZooKeeper shows the owner of the first node in the queue, and the clients fall back to their roles.
       label: ({ durable: { locks } }, self, names) =>
         self === zooKeeperNode ? (names[locks[0]?.owner] ?? null) : undefined,
     },

@@ -39,6 +39,7 @@ export const raftGuide: LabGuide<Raft> = {
     if (node === undefined || node.volatile?.role === 'client') return null;
     const { durable, volatile } = node;
     const term = durable.currentTerm;
+    // `tally` counts the votes in a running election.
     if (tally) return { term, electionProgress: `${tally.votes}/${tally.needed} votes` };
     if (volatile?.role === 'pre-candidate') return { term, electionProgress: 'asking' };
     if (volatile?.role !== 'leader') return { term, electionProgress: null };

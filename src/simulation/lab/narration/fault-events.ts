@@ -19,7 +19,8 @@ export const isFaultMove = (move: Move<AnyProtocol>): move is FaultMove =>
   labFaultKinds.some((kind) => kind === move.kind);
 
 /**
- * `moves` must all be of one kind and happen at the same time. The protocol supplies the sentence about their effect.
+ * Narrates fault moves as one event. They must all be of one kind and happen at the same time. If the protocol has a
+ * sentence about the effect (`entry.cause`), that replaces the generic consequence.
  */
 export function narrateFault(
   labConfig: LabConfig,
@@ -44,6 +45,10 @@ export function narrateFault(
   };
 }
 
+/**
+ * Uses the first description that fits: whole nodes that are cut off or reconnected, a single link, a single split, or
+ * the number of links.
+ */
 function describeLinkFault(
   { names, order }: Pick<LabConfig, 'names' | 'order'>,
   moves: readonly FaultMove[],
@@ -53,10 +58,10 @@ function describeLinkFault(
   const formatNames = (nodes: readonly NodeId[]): string => formatList(nodes.map((node) => names[node] ?? ''));
   const isCutting = moves[0]?.kind === 'cut';
   const links = moves.flatMap((move) => ('between' in move ? [move.between] : []));
-  const [cutOffWithLinks, cutOffWithoutLinks] = (isCutting ? [before, after] : [after, before]).map((world) =>
+  const [cutOffWhileLinksWork, cutOffWhileLinksCut] = (isCutting ? [before, after] : [after, before]).map((world) =>
     findCutOffNodes(world, order),
   );
-  const affectedNodes = cutOffWithoutLinks?.filter((node) => !cutOffWithLinks?.includes(node)) ?? [];
+  const affectedNodes = cutOffWhileLinksCut?.filter((node) => !cutOffWhileLinksWork?.includes(node)) ?? [];
   if (affectedNodes.length > 0 && links.every((link) => link.some((node) => affectedNodes.includes(node)))) {
     return `${formatNames(affectedNodes)} ${affectedNodes.length === 1 ? 'is' : 'are'} ${isCutting ? 'cut off' : 'reconnected'}`;
   }
@@ -71,6 +76,7 @@ function describeLinkFault(
   return `${formatNames(sideA)} can ${isCutting ? 'no longer' : 'once again'} reach ${formatNames(sideB)}`;
 }
 
+/** Says why a message was lost. Returns `null` for a routine message, such as a heartbeat. */
 export function narrateMessageLoss(
   labConfig: LabConfig,
   narrator: Narrator,

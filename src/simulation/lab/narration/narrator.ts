@@ -3,7 +3,7 @@ import type { Move } from '#simulation/simulator/move.ts';
 import type { AnyProtocol } from '#simulation/simulator/protocol.ts';
 import type { TimedMove } from '#simulation/simulator/schedule.ts';
 import { createMoveNarrator, type Narrator } from '#simulation/narration/narrate.ts';
-import { markRecurring, type NarrationSentence as Decision } from '#simulation/narration/move-narration.ts';
+import { markRecurring, type NarrationSentence } from '#simulation/narration/move-narration.ts';
 import type { World } from '#simulation/simulator/world.ts';
 import type { LabConfig } from '../lab-config.ts';
 import { classifyMessage, getNodeSummary } from '#simulation/lab/guides/guide.ts';
@@ -27,6 +27,7 @@ type RunNarrator = (
   isManual: boolean,
 ) => NarrationResult;
 
+/** Returns a narrator that remembers earlier moves, so it must be called for a single run's moves, in order. */
 export function createLabNarrator(labConfig: LabConfig): RunNarrator {
   const narrator = createMoveNarrator(labConfig.config, labConfig.settings);
   let recentTopics: readonly (string | undefined)[] = [];
@@ -54,6 +55,10 @@ export function createLabNarrator(labConfig: LabConfig): RunNarrator {
   };
 }
 
+/**
+ * Narrates a move that isn't a fault. Returns `null` for a tick or a routine loss, and for any other routine move
+ * unless it's manual or changes whether the node is in charge.
+ */
 function narrateMove(
   labConfig: LabConfig,
   narrator: Narrator,
@@ -82,8 +87,8 @@ function narrateMove(
 }
 
 /**
- * The fallback for a move that the narrator has no explanation for. A timer only counts as significant if it makes the
- * node send a non-routine message.
+ * The fallback for a move that the narrator has no explanation for. A timer counts as routine unless it makes the node
+ * send a message that's neither routine nor a `sync` message.
  */
 function narrateWithDefaultSentence(
   labConfig: LabConfig,
@@ -91,7 +96,7 @@ function narrateWithDefaultSentence(
   move: Move<AnyProtocol>,
   before: World<AnyProtocol>,
   after: World<AnyProtocol>,
-): Decision {
+): NarrationSentence {
   const text = narrator.sentence(before, move);
   if (move.kind !== 'fire') return { text };
   const isSignificant = after.network.some(

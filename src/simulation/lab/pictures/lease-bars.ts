@@ -35,11 +35,12 @@ export function layOutLeaseBars(moment: LabMoment): LeaseBars {
   const now = isMoveAxis ? cursor + 2 : at;
   const maxSpan = isMoveAxis ? VISIBLE_MOVE_COUNT : (setUp.guide.bars?.span ?? 100);
   // Zoom in on a run that has only just started, so that its history fills the picture.
-  const span = Math.min(maxSpan, now / NOW_POSITION);
-  const start = now - NOW_POSITION * span;
+  const visibleSpan = Math.min(maxSpan, now / NOW_POSITION);
+  const windowStart = now - NOW_POSITION * visibleSpan;
   const toPosition = (time: number): number =>
-    time === now ? NOW_POSITION : Math.max(0, Math.min(1, (time - start) / span));
+    time === now ? NOW_POSITION : Math.max(0, Math.min(1, (time - windowStart) / visibleSpan));
   const snapshots = [{ from: toPosition(isMoveAxis ? now - 1 : now), world }];
+  // Walk back through the history until the picture's left edge. Index -1 is the world before the first entry.
   for (let index = cursor; index >= -1 && (snapshots.at(-1)?.from ?? 0) > 0; index--) {
     const historyEntry = run.history()[index];
     snapshots.push({
@@ -71,6 +72,7 @@ export function layOutLeaseBars(moment: LabMoment): LeaseBars {
 
 type BarState = Pick<LeaseBar, 'kind' | 'label'> | null;
 
+/** Returns the guide's label for the node, or else its role. `null` means that there's no bar. */
 function getBeliefState({ config, guide, names }: LabConfig, world: World<AnyProtocol>, node: NodeId): BarState {
   const summary = getNodeSummary(config, world, node);
   const state = world.nodes[node];

@@ -21,6 +21,10 @@ export interface LogGridRow {
 /** How many moves an overwritten entry stays visible for. */
 const OVERWRITE_LOOKBACK_MOVES = 400;
 
+/**
+ * Shows the last `maxColumns` indexes. If the logs diverge before those, it splits the columns between the divergence
+ * and the end, with a gap in between.
+ */
 export function layOutLogGrid(moment: LabMoment, maxColumns: number): LogGrid {
   const { setUp, world } = moment;
   const rows = setUp.order.flatMap((node): LogGridRow[] => {
@@ -30,7 +34,8 @@ export function layOutLogGrid(moment: LabMoment, maxColumns: number): LogGrid {
   const maxLogIndex = Math.max(0, ...rows.flatMap(({ cells, overwritten }) => [cells.length, ...overwritten.keys()]));
   const lastIndex = Math.max(maxColumns, maxLogIndex);
   const range = (start: number, count: number): number[] => Array.from({ length: count }, (_, index) => start + index);
-  // Keep the index where the logs diverge in view, however long they've grown since.
+  // The first index where the logs differ or an entry was overwritten. It stays in view however long the logs have
+  // grown since.
   const divergenceIndex = range(1, maxLogIndex).find((index) =>
     rows.some(
       ({ cells, overwritten }) => overwritten.has(index) || !isSameCell(cells[index - 1], rows[0]?.cells[index - 1]),
@@ -54,6 +59,10 @@ export function layOutLogGrid(moment: LabMoment, maxColumns: number): LogGrid {
 const isSameCell = (a: SummaryCell | undefined, b: SummaryCell | undefined): boolean =>
   a?.text === b?.text && a?.tag === b?.tag;
 
+/**
+ * Finds the latest recent move that removed or replaced entries in the node's log, and returns the old entries by log
+ * index, counting from 1.
+ */
 function findOverwrittenEntries({ setUp, run, cursor }: LabMoment, node: NodeId): ReadonlyMap<number, SummaryCell> {
   const worldAt = (index: number): World<AnyProtocol> => run.history()[index]?.world ?? run.worldBeforeHistory();
   for (let index = cursor; index >= 0 && index > cursor - OVERWRITE_LOOKBACK_MOVES; index--) {

@@ -23,12 +23,13 @@ export interface GamePresentation<State, GameMove> {
   /** Lists the moves that a rule currently forbids. The board shows each one with its rule. */
   readonly forbidden?: (state: State) => readonly ForbiddenMove[];
   /**
-   * Lists the names that a puzzle can use to allow or forbid a move.
-   * Each starts with the move's kind, as in `fire` and `fire: retry timer`.
+   * Lists the names that a puzzle can use to allow or forbid a move. Each starts with the move's kind, as in `fire` and
+   * `fire: retry timer`.
    */
   readonly listMoveNames: (move: GameMove) => readonly string[];
 }
 
+/** What a hand-written game defines. `load-game.ts` adds a puzzle's restrictions to turn it into a `Game`. */
 export interface GameRules<State, GameMove> extends GamePresentation<State, GameMove> {
   readonly system: System<State, GameMove>;
   /** The node names, in the order of the diagram's columns. */
@@ -51,5 +52,9 @@ export interface GameEntry<State = unknown, GameMove = unknown> {
   readonly sizes?: readonly number[];
   /** Additional options by name, with their default values. */
   readonly options?: ExampleOptions;
+  /**
+   * Creates the rules. `broken` is a key of `brokenRules`, `size` is one of `sizes`, and `options` overrides the
+   * defaults.
+   */
   readonly game: (broken?: string, size?: number, options?: ExampleOptions) => GameRules<State, GameMove>;
 }

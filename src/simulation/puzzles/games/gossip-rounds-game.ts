@@ -18,11 +18,11 @@ const countNodes = (nodeSet: number): number => (nodeSet === 0 ? 0 : (nodeSet & 
 const defaultOptions = { rounds: Infinity };
 
 const withRoundLimit = (
-  rounds: number,
+  maxRounds: number,
   system: System<GossipRounds, GossipMove>,
 ): System<GossipRounds, GossipMove> => ({
   ...system,
-  moves: (state) => (state.round < rounds ? system.moves(state) : []),
+  moves: (state) => (state.round < maxRounds ? system.moves(state) : []),
 });
 
 /**
@@ -37,9 +37,9 @@ export const gossipRoundsGame: GameEntry<GossipRounds, GossipMove> = {
   sizes: [8, 2, 3, 4, 5, 6, 7],
   options: defaultOptions,
   game: (_broken, size = 8, overrides) => {
-    const { rounds } = { ...defaultOptions, ...overrides };
+    const { rounds: maxRounds } = { ...defaultOptions, ...overrides };
     return {
-      system: withRoundLimit(rounds, gossipRounds(size)),
+      system: withRoundLimit(maxRounds, gossipRounds(size)),
       nodes: Array.from({ length: size }, (_, node) => nodeLetter(node)),
       bounds: [`${size} nodes`, 'each that knew when a round began tells one other in it', 'no faults'],
       describeMove: (_, { from, to }) => `${nodeLetter(from)} tells ${nodeLetter(to)}`,
@@ -58,7 +58,7 @@ export const gossipRoundsGame: GameEntry<GossipRounds, GossipMove> = {
         nodes: Array.from({ length: size }, (_, node) => ({
           name: nodeLetter(node),
           status: 'up',
-          role: getRole(state, node, rounds),
+          role: getRole(state, node, maxRounds),
           troubles: [],
           summary: {},
         })),
@@ -81,7 +81,7 @@ function explainMove(size: number, before: GossipRounds, { from, to }: GossipMov
   return `${nodeLetter(from)} tells ${nodeLetter(to)}, ${effect}${after.round > before.round ? roundEndText : ''}`;
 }
 
-function getRole({ round, knew, told, chooser }: GossipRounds, node: number, rounds: number): string | null {
+function getRole({ round, knew, told, chooser }: GossipRounds, node: number, maxRounds: number): string | null {
   if (!hasNode(knew, node)) return hasNode(told, node) ? 'just heard' : null;
-  return node === chooser && round < rounds ? 'tells next' : 'knows it';
+  return node === chooser && round < maxRounds ? 'tells next' : 'knows it';
 }

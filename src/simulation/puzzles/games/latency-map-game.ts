@@ -26,6 +26,7 @@ const getSiteName = (site: number): string => latencySites[site] ?? '';
 const formatMedian = (latencies: CustomerLatencies | null): string =>
   latencies ? `${medianLatency(latencies.times)}${latencies.isLowerBound ? '+' : ''}` : '?';
 
+/** Returns `null` if there are no latencies yet. `median` is the index of the site that has the median latency. */
 const buildLatencies = (name: string, times: readonly number[], isLowerBound: boolean): CustomerLatencies | null =>
   times.length === 0 ? null : { name, times, median: times.indexOf(medianLatency(times)), isLowerBound };
 
@@ -39,14 +40,14 @@ export const latencyMapGame: GameEntry<ReplicaPlacement, PlacementStep> = {
   source: 'Microsoft 2025, Azure network round-trip latency statistics; Grigorik 2013, chapter 1',
   brokenRules: { nearestAnswers: 'The nearest replica answers a read from its own copy, which may be behind.' },
   options: defaultOptions,
-  game: (broken, _size, overrides) => {
+  game: (brokenRuleId, _size, overrides) => {
     const { network } = { ...defaultOptions, ...overrides };
-    const readsFromNearest = broken === 'nearestAnswers';
+    const readsFromNearest = brokenRuleId === 'nearestAnswers';
     const getMedianReadMs = (placement: ReplicaPlacement): number =>
       (readsFromNearest ? medianNearestReadMs : medianReadMs)(network, placement);
     // Until W or R is chosen, the round trip to the leader is a lower bound on a request's latency.
-    const getLatenciesViaLeader = (name: string, placement: ReplicaPlacement, replicas: number | null) =>
-      buildLatencies(name, latenciesViaLeaderMs(network, placement, replicas ?? 1), replicas === null);
+    const getLatenciesViaLeader = (name: string, placement: ReplicaPlacement, quorumSize: number | null) =>
+      buildLatencies(name, latenciesViaLeaderMs(network, placement, quorumSize ?? 1), quorumSize === null);
     const getWriteLatencies = (placement: ReplicaPlacement) =>
       getLatenciesViaLeader('writes', placement, placement.write);
     const getReadLatencies = (placement: ReplicaPlacement) =>

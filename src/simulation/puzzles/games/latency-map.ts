@@ -1,7 +1,8 @@
 /**
  * A model for choosing where to put replicas, and how many of them a request should wait for. There are five sites with
- * one customer each, and three replicas, one of which is the leader. Reads and writes go through the leader, which
- * waits for the replicas that respond fastest. The model ignores faults, processing time and tail latency.
+ * one customer each, and three replicas, one of which is the leader. Requests go through the leader, which waits for
+ * the replicas that respond fastest, although one variant lets the nearest replica serve reads. The model ignores
+ * faults, processing time and tail latency.
  */
 import { assert } from '#base/assert.ts';
 import type { System } from '#simulation/simulator/system.ts';
@@ -29,6 +30,7 @@ export interface ReplicaPlacement {
   readonly read: number | null;
 }
 
+/** `lead` places the leader, `place` places a follower, and `write` and `read` choose W and R. */
 export type PlacementStep =
   | { readonly kind: 'lead' | 'place'; readonly site: number }
   | { readonly kind: 'write' | 'read'; readonly replicas: number };
@@ -114,26 +116,32 @@ export function latencyMap({
   };
 }
 
-/** Returns how long the leader waits for `replicas` replicas to respond. The leader itself counts as the first. */
+/**
+ * Returns how long the leader waits for `quorumSize` replicas to respond, or `Infinity` if there aren't enough. The
+ * leader itself counts as the first, so the nearest follower is the second.
+ */
 export function quorumWaitMs(
   network: LatencySource,
   { leader, followers }: ReplicaPlacement,
-  replicas: number,
+  quorumSize: number,
 ): number {
   if (leader === null) return Infinity;
   const roundTripsMs = followers.map((follower) => roundTripMs(network, leader, follower)).toSorted((a, b) => a - b);
-  return replicas === 1 ? 0 : (roundTripsMs[replicas - 2] ?? Infinity);
+  return quorumSize === 1 ? 0 : (roundTripsMs[quorumSize - 2] ?? Infinity);
 }
 
-/** Returns each customer's latency if the leader waits for `replicas` replicas before it responds. */
+/**
+ * Returns each customer's latency if the leader waits for `quorumSize` replicas before it responds. Empty until the
+ * leader is placed.
+ */
 export const latenciesViaLeaderMs = (
   network: LatencySource,
   placement: ReplicaPlacement,
-  replicas: number,
+  quorumSize: number,
 ): readonly number[] => {
   const { leader } = placement;
   if (leader === null) return [];
-  const waitMs = quorumWaitMs(network, placement, replicas);
+  const waitMs = quorumWaitMs(network, placement, quorumSize);
   return latencySites.map((_, customer) => roundTripMs(network, customer, leader) + waitMs);
 };
 
@@ -165,5 +173,6 @@ export const medianNearestReadMs = (network: LatencySource, placement: ReplicaPl
 export const hasOverlappingQuorums = ({ write, read }: ReplicaPlacement): boolean =>
   write !== null && read !== null && write + read > REPLICA_COUNT;
 
+/** Returns `Infinity` for an empty list. */
 export const medianLatency = (times: readonly number[]): number =>
   times.toSorted((a, b) => a - b)[Math.floor(times.length / 2)] ?? Infinity;

@@ -3,14 +3,14 @@ import { latencyMapGame } from './latency-map-game.ts';
 import { roundTripMs, latencySites, medianWriteMs, type LatencySource, type ReplicaPlacement } from './latency-map.ts';
 
 interface OutageState {
-  /** The site of the follower that is down. */
+  /** The site of the follower that's down, or `null` if none is. */
   readonly down: number | null;
   readonly hasWritten: boolean;
 }
 
 type OutageStep = { readonly kind: 'crash'; readonly site: number } | { readonly kind: 'write' };
 
-/** Sites are indexes into `latencySites`. */
+/** Sites are indexes into `latencySites`, and `write` and `read` are the quorum sizes W and R. */
 const defaultOptions = { network: 'cables' as LatencySource, leader: 1, followers: [0, 2], write: 3, read: 1 };
 
 /** A completed placement on the latency map, where one follower may fail before the customers write. */

@@ -6,12 +6,13 @@ interface ForbiddenStep {
 }
 
 /**
- * Finds the steps that each rule or limit forbids, by listing the extra steps in a system without that rule or limit.
+ * Returns a function that lists a state's forbidden steps, each with an explanation. It finds them by removing one rule
+ * or raising one limit at a time, and listing the extra steps that this allows.
  */
 export function createForbiddenStepFinder(
   options: RaftStepsOptions,
 ): (state: RaftStepsState) => readonly ForbiddenStep[] {
-  const { terms, entries } = options;
+  const { terms: maxTerm, entries: maxLogLength } = options;
   const actualSystem = raftSteps(options);
   const relaxRule = (action: RaftStep['action'], overrides: Partial<RaftStepsOptions>, rule: string) => ({
     action,
@@ -29,8 +30,8 @@ export function createForbiddenStepFinder(
       { broken: 'noLogCheckOnVotes' },
       'A server refuses its vote if its own log ends with a later term, or with the same term and is longer.',
     ),
-    relaxRule('elect', { terms: terms + 1 }, `This round ends with term ${terms}.`),
-    relaxRule('append', { entries: entries + 1 }, `In this round, a log holds at most ${entries} entries.`),
+    relaxRule('elect', { terms: maxTerm + 1 }, `This round ends with term ${maxTerm}.`),
+    relaxRule('append', { entries: maxLogLength + 1 }, `In this round, a log holds at most ${maxLogLength} entries.`),
   ];
   return (state) => {
     const allowedSteps = new Set(actualSystem.moves(state).map((step) => JSON.stringify(step)));

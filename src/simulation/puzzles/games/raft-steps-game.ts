@@ -1,3 +1,7 @@
+/**
+ * Presents the model in `raft-steps.ts` as a game. Every log, including `committed`, is a string with one digit per
+ * entry, which gives the entry's term.
+ */
 import { unreachable } from '#base/assert.ts';
 import type { SummaryCell } from '#simulation/simulator/node-summary.ts';
 import type { GameEntry, GameDiagramEvent } from './game-entry.ts';
@@ -19,8 +23,8 @@ const formatServerList = (servers: readonly number[]): string =>
   `${servers.slice(0, -1).map(getServerName).join(', ')} and ${getServerName(servers.at(-1) ?? 0)}`;
 
 /**
- * The system's limits. With `fromFigure8`, it starts from the Raft paper's figure 8 (a), with five servers and the logs
- * left by two terms.
+ * `terms` is the highest term allowed, and `entries` is the maximum log length. `fromFigure8` starts from the Raft
+ * paper's figure 8 (a), which has five servers, so it overrides `servers`.
  */
 const defaultOptions = { servers: 3, terms: 4, entries: 2, fromFigure8: false };
 
@@ -34,15 +38,31 @@ export const raftStepsGame: GameEntry<RaftStepsState, RaftStep> = {
     noLogCheckOnVotes: 'A server votes for a candidate whose log lacks entries that it has.',
   },
   options: defaultOptions,
-  game: (broken, _size, overrides) => {
-    const { terms, entries, fromFigure8, ...otherOptions } = { ...defaultOptions, ...overrides };
-    const servers = fromFigure8 ? figure8State.terms.length : otherOptions.servers;
-    const brokenRule = broken as RaftStepsOptions['broken'];
-    const findForbiddenSteps = createForbiddenStepFinder({ servers, terms, entries, broken: brokenRule });
+  game: (brokenRuleId, _size, overrides) => {
+    const { terms: maxTerm, entries: maxLogLength, fromFigure8, ...otherOptions } = { ...defaultOptions, ...overrides };
+    const serverCount = fromFigure8 ? figure8State.terms.length : otherOptions.servers;
+    const brokenRule = brokenRuleId as RaftStepsOptions['broken'];
+    const findForbiddenSteps = createForbiddenStepFinder({
+      servers: serverCount,
+      terms: maxTerm,
+      entries: maxLogLength,
+      broken: brokenRule,
+    });
     return {
-      system: raftSteps({ servers, terms, entries, broken: brokenRule, ...(fromFigure8 && { start: figure8State }) }),
-      nodes: Array.from({ length: servers }, (_, server) => getServerName(server)),
-      bounds: [`${servers} servers`, `${terms} terms`, `logs of at most ${entries} entries`, 'no vote is lost'],
+      system: raftSteps({
+        servers: serverCount,
+        terms: maxTerm,
+        entries: maxLogLength,
+        broken: brokenRule,
+        ...(fromFigure8 && { start: figure8State }),
+      }),
+      nodes: Array.from({ length: serverCount }, (_, server) => getServerName(server)),
+      bounds: [
+        `${serverCount} servers`,
+        `${maxTerm} terms`,
+        `logs of at most ${maxLogLength} entries`,
+        'no vote is lost',
+      ],
       describeMove: describeStep,
       explainMove: (before, step, after) => explainStep(before, step, after, brokenRule),
       listMoveNames: (step) => [step.action, `${step.action}: ${getServerName(step.leader)}`],
@@ -82,23 +102,24 @@ export const raftStepsGame: GameEntry<RaftStepsState, RaftStep> = {
 };
 
 /**
- * When a committed entry is erased, the follower that just lost it has the leader's entry at the end of its log, so
- * that cell is marked `overwriting`.
+ * Builds the cells of a server's log, and marks those that match the committed log. Once a committed entry is no longer
+ * on a majority, it also marks the entry that may have replaced it as `overwriting`: the last one in a non-leader's log
+ * that differs from the committed log and is no longer than it.
  */
 function buildLogCells(state: RaftStepsState, server: number): readonly SummaryCell[] {
   const { leads, logs, committed } = state;
   const log = logs[server] ?? '';
-  const hasLostEntry = hasErasedCommittedEntry(state) && !leads[server] && log.length <= committed.length;
+  const mayHaveLostEntry = hasErasedCommittedEntry(state) && !leads[server] && log.length <= committed.length;
   return Array.from(log, (term, index): SummaryCell => {
     const cell = { text: `term ${term}`, term: Number(term) };
     if (committed.startsWith(log.slice(0, index + 1))) return { ...cell, mark: 'committed' };
-    return hasLostEntry && index === log.length - 1 ? { ...cell, mark: 'overwriting' } : cell;
+    return mayHaveLostEntry && index === log.length - 1 ? { ...cell, mark: 'overwriting' } : cell;
   });
 }
 
 /**
- * Says how many servers hold the last committed entry, because once it's overwritten, no log shows that it was
- * committed.
+ * Says which servers still store the last committed entry. The logs alone can't show that it was committed once it has
+ * been overwritten.
  */
 function buildNotes(logs: readonly string[], committed: string): readonly string[] {
   if (committed === '') return [];
@@ -128,13 +149,13 @@ function explainStep(
   before: RaftStepsState,
   step: RaftStep,
   after: RaftStepsState,
-  broken: RaftStepsOptions['broken'],
+  brokenRule: RaftStepsOptions['broken'],
 ): string {
   const leader = getServerName(step.leader);
   const term = after.terms[step.leader] ?? 0;
   switch (step.action) {
     case 'elect': {
-      const reason = broken === 'noLogCheckOnVotes' ? 'no voter looks at its log' : 'no voter has a newer log';
+      const reason = brokenRule === 'noLogCheckOnVotes' ? 'no voter looks at its log' : 'no voter has a newer log';
       return `${leader} wins term ${term} with the votes of ${formatServerList(step.voters)}, because ${reason}`;
     }
     case 'append':

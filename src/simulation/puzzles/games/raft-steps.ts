@@ -7,10 +7,11 @@
 import type { System } from '#simulation/simulator/system.ts';
 
 export interface RaftStepsOptions {
-  /** At most 9. */
+  /** The number of servers, at most 9. */
   readonly servers: number;
-  /** The limits: how many terms may begin (at most 9), and how many entries a log may hold. */
+  /** How many terms may begin, at most 9. */
   readonly terms: number;
+  /** How many entries a log may hold. */
   readonly entries: number;
   /** The state to start from. If absent, all logs are empty. */
   readonly start?: RaftStepsState;
@@ -37,7 +38,7 @@ export interface RaftStepsState {
    * an entry (the Log Matching property).
    */
   readonly logs: readonly string[];
-  /** The longest log that a leader has declared committed. */
+  /** The longest log that a leader has declared committed. It stops changing once `disagreed` is set. */
   readonly committed: string;
   /** Whether another leader has declared a different log committed. */
   readonly disagreed: boolean;
@@ -64,14 +65,14 @@ export const isFollowerMissingEntry = ({ logs }: RaftStepsState, leader: number,
 };
 
 export function raftSteps({
-  servers,
+  servers: serverCount,
   terms: maxTerm,
-  entries,
+  entries: maxLogLength,
   start,
   broken,
 }: RaftStepsOptions): System<RaftStepsState, RaftStep> {
-  const quorumSize = Math.floor(servers / 2) + 1;
-  const serverIds = Array.from({ length: servers }, (_, server) => server);
+  const quorumSize = Math.floor(serverCount / 2) + 1;
+  const serverIds = Array.from({ length: serverCount }, (_, server) => server);
   const quorums = listSubsets(serverIds, quorumSize);
 
   const getNextTerm = ({ terms }: RaftStepsState, voters: readonly number[]): number =>
@@ -80,8 +81,9 @@ export function raftSteps({
     broken === 'noLogCheckOnVotes' || voters.every((voter) => isUpToDate(logs[leader] ?? '', logs[voter] ?? ''));
 
   /**
-   * Returns the longest prefix of the leader's log that it may declare committed: a majority of servers are in its term
-   * and hold that prefix, and the prefix's last entry is from the leader's own term.
+   * Returns the longest prefix of the leader's log that it may declare committed, or `''` if there's none. A majority
+   * of servers must be in the leader's term and hold that prefix. Its last entry must be from that term too, unless the
+   * rule is broken.
    */
   const findCommittablePrefix = ({ terms, logs }: RaftStepsState, leader: number): string => {
     const log = logs[leader] ?? '';
@@ -123,7 +125,7 @@ export function raftSteps({
         if (!state.leads[leader]) continue;
         const log = state.logs[leader] ?? '';
         const term = state.terms[leader] ?? 0;
-        if (log.length < entries) steps.push({ action: 'append', leader });
+        if (log.length < maxLogLength) steps.push({ action: 'append', leader });
         for (const follower of serverIds) {
           const isBehind = (state.terms[follower] ?? 0) < term || isFollowerMissingEntry(state, leader, follower);
           if (follower !== leader && isBehind && (state.terms[follower] ?? 0) <= term) {
@@ -131,6 +133,7 @@ export function raftSteps({
           }
         }
         const committablePrefix = findCommittablePrefix(state, leader);
+        // Only offer a commit that adds to the committed log or conflicts with it.
         if (!state.committed.startsWith(committablePrefix)) steps.push({ action: 'commit', leader });
       }
       return steps;

@@ -31,8 +31,8 @@ const defaultOptions: SplitVoteOptions = {
 };
 
 /**
- * Extra ticks to add to the timeouts. `longer` applies to every server, `stagger` adds that much more for each
- * successive server, and `spread` only raises the maximum, which widens the random range.
+ * Extra ticks to add to the timeouts. `longer` applies to every server, `stagger` is added once for B, twice for C and
+ * so on, and `spread` only raises the maximum, which widens the random range.
  */
 const defaultTimeoutAdjustments = { longer: 0, stagger: 0, spread: 0 };
 
@@ -125,6 +125,10 @@ function describeStep(step: SplitVoteStep): string {
     : `${getMessageNoun(step.message)} reaches ${to}`;
 }
 
+/**
+ * `servers` is from the state after the step. Stale messages never arrive, so a request always wins a vote, and a vote
+ * always completes the majority.
+ */
 function explainStep(step: SplitVoteStep, { servers }: SplitVoteState): string | null {
   if (step.kind === 'fire') {
     return `${nodeLetter(step.server)}’s timer runs out, so it stands for election in term ${servers[step.server]?.term} and gives its vote to itself`;
@@ -208,10 +212,16 @@ function describeWorstCase(leaderlessTerms: number, maxTerms: number): string {
   return `but the network can still keep ${leaderlessTerms < maxTerms ? '' : 'at least '}${formatCount(leaderlessTerms, 'term')} without a leader`;
 }
 
-/** Every timeout starts at `least` ticks, and the player can raise it up to `most`. */
+/**
+ * Every timeout starts at `least` ticks, and the player can raise it up to `most`. `delay` is the maximum message
+ * delay, and `terms` is how many leaderless terms the search counts up to.
+ */
 const defaultTimeoutOptions = { servers: 3, least: 2, most: 6, delay: 1, terms: 3 };
 
-/** The player chooses the timeouts. A search then finds the worst that the network can do with them. */
+/**
+ * The player chooses the timeouts, and a search then finds the worst that the network can do with them. A move is the
+ * index of the server whose timeout is raised by one tick.
+ */
 export const electionTimeoutsGame: GameEntry<ServerTimeouts, number> = {
   id: 'election-timeouts',
   name: 'Raft’s election timeouts',
@@ -219,27 +229,33 @@ export const electionTimeoutsGame: GameEntry<ServerTimeouts, number> = {
   brokenRules: {},
   options: defaultTimeoutOptions,
   game: (_broken, _size, overrides) => {
-    const { servers, least, most, delay, terms } = { ...defaultTimeoutOptions, ...overrides };
+    const {
+      servers: serverCount,
+      least: minTimeout,
+      most: maxTimeout,
+      delay,
+      terms: maxTerms,
+    } = { ...defaultTimeoutOptions, ...overrides };
     const worstCaseCache = new Map<string, number>();
     const getWorstCase = (timeouts: ServerTimeouts): number => {
       const key = timeouts.join();
-      const leaderlessTerms = worstCaseCache.get(key) ?? findMaxLeaderlessTerms(timeouts, delay, terms);
+      const leaderlessTerms = worstCaseCache.get(key) ?? findMaxLeaderlessTerms(timeouts, delay, maxTerms);
       worstCaseCache.set(key, leaderlessTerms);
       return leaderlessTerms;
     };
     return {
-      system: electionTimeouts(servers, least, most),
-      nodes: Array.from({ length: servers }, (_, server) => nodeLetter(server)),
+      system: electionTimeouts(serverCount, minTimeout, maxTimeout),
+      nodes: Array.from({ length: serverCount }, (_, server) => nodeLetter(server)),
       bounds: [
-        `${servers} servers with empty logs`,
-        `timeouts of ${least} to ${most} ticks`,
+        `${serverCount} servers with empty logs`,
+        `timeouts of ${minTimeout} to ${maxTimeout} ticks`,
         `delays of at most ${formatCount(delay, 'tick', 'ticks')}`,
         'no faults',
-        `${terms} terms`,
+        `${maxTerms} terms`,
       ],
       describeMove: (timeouts, server) => `Raise ${nodeLetter(server)}’s timeout to ${(timeouts[server] ?? 0) + 1}`,
       explainMove: (_, server, after) =>
-        `${nodeLetter(server)} now waits ${after[server]} ticks, ${describeWorstCase(getWorstCase(after), terms)}`,
+        `${nodeLetter(server)} now waits ${after[server]} ticks, ${describeWorstCase(getWorstCase(after), maxTerms)}`,
       listMoveNames: (server) => ['raise', `raise: ${nodeLetter(server)}`],
       observations: {
         /** The largest number of terms without a leader that the network can cause with these timeouts. */

@@ -24,7 +24,7 @@ interface Server {
   readonly term: number;
   /** The server it voted for in its current term. */
   readonly votedFor: number | null;
-  /** How many votes it has as a candidate in its current term, or 0 if it isn't a candidate. */
+  /** How many votes it has won in its current term, including its own, or 0 if it isn't standing in that term. */
   readonly votes: number;
   /** Ticks since its timer was last set. */
   readonly waited: number;
@@ -50,6 +50,7 @@ export type SplitVoteStep =
 
 export const SPLIT_VOTE_MAJORITY = 2;
 
+/** Returns -1 if there's no leader yet. */
 export const findLeaderIndex = ({ servers }: SplitVoteState): number =>
   servers.findIndex(({ votes }) => votes >= SPLIT_VOTE_MAJORITY);
 export const newestTerm = ({ servers }: SplitVoteState): number => Math.max(...servers.map(({ term }) => term));
@@ -84,7 +85,12 @@ export function countLeaderlessTerms(state: SplitVoteState): number {
   return canStillElect ? lowestTerm - 1 : lowestTerm;
 }
 
-export function splitVote({ timeouts, delay, losses, terms }: SplitVoteOptions): System<SplitVoteState, SplitVoteStep> {
+export function splitVote({
+  timeouts,
+  delay: maxDelay,
+  losses,
+  terms: maxTerm,
+}: SplitVoteOptions): System<SplitVoteState, SplitVoteStep> {
   const getTimeoutRange = (server: number): readonly [least: number, most: number] => timeouts[server] ?? [1, 1];
   const serverIds = timeouts.map((_, server) => server);
 
@@ -105,6 +111,7 @@ export function splitVote({ timeouts, delay, losses, terms }: SplitVoteOptions):
     const servers = state.servers.with(to, { term, votedFor: from, votes: 0, waited: 0 });
     return { ...state, servers, messages: [...state.messages, { kind: 'Vote', from: to, to: from, term, age: 0 }] };
   };
+  /** Removes stale messages and sorts the rest, so that equivalent states get the same key. */
   const normaliseMessages = (state: SplitVoteState): SplitVoteState => ({
     ...state,
     messages: removeStaleMessages(state.servers, state.messages).toSorted((a, b) => (keyOf(a) < keyOf(b) ? -1 : 1)),
@@ -112,7 +119,7 @@ export function splitVote({ timeouts, delay, losses, terms }: SplitVoteOptions):
   /** How many ticks may pass before something else becomes possible or has to happen. */
   const getTicksUntilNextEvent = ({ servers, messages }: SplitVoteState): number =>
     Math.min(
-      ...messages.map(({ age }) => delay - age),
+      ...messages.map(({ age }) => maxDelay - age),
       ...servers.map(({ waited }, server) => {
         const [minTimeout, maxTimeout] = getTimeoutRange(server);
         return waited < minTimeout ? minTimeout - waited : maxTimeout - waited;
@@ -131,7 +138,7 @@ export function splitVote({ timeouts, delay, losses, terms }: SplitVoteOptions):
       const ticks = getTicksUntilNextEvent(state);
       const timedOutServers = serverIds.filter((server) => {
         const { term, waited } = servers[server] as Server;
-        return term < terms && waited >= getTimeoutRange(server)[0];
+        return term < maxTerm && waited >= getTimeoutRange(server)[0];
       });
       return [
         ...(ticks > 0 ? [{ kind: 'wait', ticks } as const] : []),
@@ -179,8 +186,8 @@ export const electionTimeouts = (
 });
 
 /**
- * Finds the largest number of leaderless terms that the network can cause with these timeouts, using delays alone.
- * Counting stops at `maxTerms`.
+ * Finds the largest number of leaderless terms that the network can cause with these timeouts, using delays alone. The
+ * search stops at `maxTerms`, or after 20,000 states.
  */
 export function findMaxLeaderlessTerms(timeouts: ServerTimeouts, delay: number, maxTerms: number): number {
   const ranges = timeouts.map((timeout) => [timeout, timeout] as const);

@@ -1,4 +1,7 @@
-/** Describes a position as a list of facts, which a guide tests with its `shows` and `lacks` phrases. */
+/**
+ * Describes a position as a list of facts, such as "B: term 2", which a guide tests with its `shows` and `lacks`
+ * phrases.
+ */
 import type { PositionTest } from '#content/puzzles/puzzle-guide.ts';
 import type { BoardNode } from '#simulation/simulator/board.ts';
 import type { CellRow } from '#simulation/simulator/node-summary.ts';
@@ -34,7 +37,10 @@ export function createPositionMatcher(roundInPlay: RoundInPlay, state: unknown):
   };
 }
 
-/** Omits idle messages, which can no longer change anything, because the solver doesn't keep them either. */
+/**
+ * Lists the facts about the nodes, messages, cut links, notes, possible moves and remaining faults. It omits idle
+ * messages, which can no longer change anything, because the solver doesn't keep them either.
+ */
 export function listPositionFacts(roundInPlay: RoundInPlay, state: unknown): readonly string[] {
   const { game } = roundInPlay;
   const { nodes, messages, cuts = [], notes = [] } = buildGuidedBoard(roundInPlay, state);
@@ -69,6 +75,7 @@ function formatRow({ name, cells }: CellRow): string {
   return `${name} ${entries.join(', ') || 'empty'}`;
 }
 
+/** Returns facts such as "crashes left: 1", for each kind of fault that the round allows a limited number of times. */
 function listBudgetFacts({ picture }: Game, state: unknown): readonly string[] {
   if (picture.kind !== 'worlds') return [];
   const initialBudget: Readonly<Record<string, number>> = { ...picture.config.budget };

@@ -2,7 +2,10 @@ import type { BoardMessage, BoardState } from '#simulation/simulator/board.ts';
 import type { RoundInPlay } from '../round-in-play.ts';
 import { matchPhrase } from '../phrases.ts';
 
-/** Builds the game's board, except that messages listed in the guide's `keeps` are never marked as idle. */
+/**
+ * Builds the game's board, except that messages listed in the guide's `keeps` are never marked as idle (unable to
+ * change anything), so that they stay visible.
+ */
 export function buildGuidedBoard({ game, round }: RoundInPlay, state: unknown): BoardState {
   const board = game.board(state);
   const keeps = round.guide?.keeps;

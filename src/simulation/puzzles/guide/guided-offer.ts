@@ -18,7 +18,10 @@ export interface GuidedOffer {
   readonly allMoves: readonly BoardMove[];
 }
 
-/** The move at `hintedIndex` is always shown. */
+/**
+ * Applies the guide to the board and its moves. A hand-written game shows everything. The move at `hintedIndex` is
+ * always shown.
+ */
 export function buildGuidedOffer(
   roundInPlay: RoundInPlay,
   guide: Guide | undefined,
@@ -37,6 +40,7 @@ export function buildGuidedOffer(
   const actionPhrases = guide?.actions?.flatMap(({ moves }) => moves);
   const moves = allMoves.filter(({ index, sentence, handles: [handle] }) => {
     if (index === hintedIndex || !handle) return true;
+    // A restart, resume or heal that's part of a named action doesn't need its own button.
     const isCoveredByAction = isRecovery(handle) && matchesAnyPhrase(sentence, actionPhrases);
     return (
       hasBoardButton(handle, guide, visibleBoard) && !isCoveredByAction && !matchesAnyPhrase(sentence, guide?.more)
@@ -55,7 +59,12 @@ export const listTapChoices = ({ actions, moves }: GuidedOffer): readonly TapCho
   ...moves.map(({ index }): TapChoice => ({ kind: 'move', index })),
 ];
 
-/** Whether this kind of move gets a button on the board. `board` must contain only the visible messages. */
+/**
+ * Whether this kind of move gets a button on the board. `board` must contain only the visible messages.
+ * - Moves for the whole board, recoveries and deliveries of visible messages always do.
+ * - Requests, timers and ticks only do if the guide has no named actions.
+ * - A fault does if the guide lists it in `faults`, or has no such list.
+ */
 export function hasBoardButton(handle: MoveHandle, { actions, faults }: Guide = {}, board: BoardState): boolean {
   if (handle.on === 'board' || isRecovery(handle)) return true;
   if (handle.on === 'message' && !board.messages.some(({ key }) => key === handle.key)) return false;

@@ -7,14 +7,16 @@ import { listTapChoices, buildGuidedOffer } from './guided-offer.ts';
 import { getActiveGuide, resolveTap, type TapChoice } from './taps.ts';
 
 /**
- * `path` leads from the end of `replay` to the goal. A multi-move tap may reorder those moves or add others, so a tap
- * qualifies if the rest of the path still works after it. If none qualifies, the hint is the path's first move.
+ * Chooses the tap that a hint points to. `path` leads from the end of `replay` to the goal. A multi-move tap may
+ * reorder those moves or add others, so a tap qualifies if it makes at least one of them, isn't a mistake, and the rest
+ * still reach the goal afterwards. If none qualifies, the hint is the path's first move.
  */
 export function chooseHintTap(roundInPlay: RoundInPlay, replay: Replay<unknown, unknown>, path: MovePath): TapChoice {
   const { system } = roundInPlay.game;
   const playedCount = replay.moves.length;
   const replayWith = (moves: MovePath): Replay<unknown, unknown> =>
     replayAll(system, [...replay.indexes, ...moves]).replay;
+  // Identify the moves by their content, because their indexes change when they're reordered.
   const plan = replayWith(path).moves.slice(playedCount).map(getMoveKey);
   const [firstMoveIndex = 0] = path;
   const guide = getActiveGuide(roundInPlay, replay.indexes);
@@ -48,6 +50,7 @@ const subtractPlayedMoves = (plan: readonly string[], playedMoves: readonly stri
     plan,
   );
 
+/** Whether playing the moves with these keys, in order, reaches the goal. */
 function leadsToGoal({ game, round }: RoundInPlay, startState: unknown, plan: readonly string[]): boolean {
   const isGoal = compileCondition(round.goal, game);
   let state = startState;

@@ -18,6 +18,10 @@ export interface MistakeMatch {
   readonly values: PhraseValues;
 }
 
+/**
+ * Returns the first of the guide's mistakes that matches this move. A move that reaches the goal, or acts on an idle
+ * message, is never a mistake.
+ */
 export function findMistakeAfterMove(
   roundInPlay: RoundInPlay,
   { before, move, after }: Omit<GuideStep, 'index'>,
@@ -38,7 +42,10 @@ export function findMistakeAfterMove(
   return undefined;
 }
 
-/** A move on an idle message can't lose a round, and the solver's check of the guide never sees one. */
+/**
+ * An idle message can't change anything, so a move on one can't lose a round. The solver's check of the guide never
+ * sees such a move either.
+ */
 function isIdleMessageMove(roundInPlay: RoundInPlay, state: unknown, move: unknown): boolean {
   const [handle] = roundInPlay.game.handles(state, move);
   return (

@@ -3,7 +3,9 @@ import type { RoundInPlay } from '../round-in-play.ts';
 import { compileCondition } from '../game-condition.ts';
 import { matchPhrase, type PhraseValues } from '../phrases.ts';
 
+/** One move, with the states around it. */
 export interface GuideStep {
+  /** The move's index among those possible in `before`. */
   readonly index: number;
   readonly before: unknown;
   readonly move: unknown;

@@ -1,4 +1,7 @@
-/** Expands a tap into single moves, and reconstructs the taps in a saved run, which only stores single moves. */
+/**
+ * Expands a tap (one player action) into single moves, and reconstructs the taps in a saved run, which only stores
+ * single moves.
+ */
 import type { MoveChain, Guide, GuideMistake, NamedAction } from '#content/puzzles/puzzle-guide.ts';
 import { truncateReplay, lastState, type Replay } from '#simulation/simulator/replay.ts';
 import type { RoundInPlay } from '../round-in-play.ts';
@@ -12,7 +15,9 @@ import { runGuideScript, tryGuideStep, type GuideStep } from './script.ts';
 export type TapChoice =
   /** A move on the board, plus any chain of moves that the guide makes after it. */
   | { readonly kind: 'move'; readonly index: number }
+  /** Exactly these moves, without any chain. */
   | { readonly kind: 'singleMoves'; readonly moves: MovePath }
+  /** A button that the guide defines. */
   | { readonly kind: 'action'; readonly action: NamedAction };
 
 export interface Tap {
@@ -37,8 +42,8 @@ export interface TapMistake {
 type PartialReplay = Pick<Replay<unknown, unknown>, 'states' | 'indexes'>;
 
 /**
- * A guide is only verified from the round's opening position, so an older attempt that deviates from the opening moves
- * is played without it.
+ * Returns the round's guide, or `undefined` if `path` doesn't start with the round's opening moves, as in an older
+ * attempt. A guide is only verified from the opening position.
  */
 export const getActiveGuide = ({ round, start }: RoundInPlay, path: MovePath): Guide | undefined =>
   pathStartsWith(path, start) ? round.guide : undefined;
@@ -47,7 +52,8 @@ export const hasMultiMoveTaps = ({ actions = [], chains = [] }: Guide = {}): boo
   chains.length > 0 || actions.some(({ moves, until }) => moves.length > 1 || until !== undefined);
 
 /**
- * Returns a tap with no moves if the choice isn't possible. If the attempt `isLost`, no further mistakes are reported.
+ * Expands a choice into its moves, and reports the first mistake among them. A tap that reaches the goal has no
+ * mistake, and nor does any tap once the attempt `isLost`. If the choice isn't possible, the tap has no moves.
  */
 export function resolveTap(
   roundInPlay: RoundInPlay,
@@ -103,6 +109,10 @@ function expandTap(
   return (firstStep && choice.kind === 'move' && expandChain(roundInPlay, guide?.chains ?? [], firstStep)) || { steps };
 }
 
+/**
+ * Plays the first chain that `firstStep` triggers, or returns `undefined` if there's none. The chain's caption is only
+ * used if all its moves were made.
+ */
 function expandChain(
   roundInPlay: RoundInPlay,
   chains: readonly MoveChain[],
@@ -125,6 +135,10 @@ function expandChain(
 /** Stops an action whose `until` condition never becomes true. */
 const MAX_ACTION_REPEATS = 20;
 
+/**
+ * Plays the action's moves once, or repeats them until its `until` condition holds. There are no steps if its position
+ * test fails. The caption is only used if the last repeat made all the moves.
+ */
 function expandAction(roundInPlay: RoundInPlay, startState: unknown, action: NamedAction): TapExpansion {
   const boundValues = createPositionMatcher(roundInPlay, startState)(action);
   const isDone = action.until ? compileCondition(action.until, roundInPlay.game) : undefined;
@@ -159,9 +173,13 @@ export function groupMovesIntoTaps(
   return taps;
 }
 
+/** How many moves have been made by the end of the tap, or 0 if there's no tap. */
 export const tapEndIndex = (tap: Tap | undefined): number => (tap ? tap.from + tap.moves.length : 0);
 
-/** Finds the longest tap whose moves match the start of `remainingMoves`. */
+/**
+ * Finds the longest tap whose moves match the start of `remainingMoves`. The fallback is a tap with just the first
+ * move.
+ */
 function findLongestTap(
   roundInPlay: RoundInPlay,
   replay: Replay<unknown, unknown>,
