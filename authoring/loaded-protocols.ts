@@ -16,7 +16,10 @@ async function loadCatalog<Entry>(catalog: Readonly<Record<string, () => Promise
 export const loadedProtocols = await loadCatalog(protocolCatalog);
 const gameEntries = await loadCatalog(gameCatalog);
 
-/** Creates a round's game synchronously. The app can't do this, because it has to wait for the protocol to load. */
+/**
+ * Creates a round's game synchronously, which only works because everything is loaded up front. `system.protocol` names
+ * either a protocol or a hand-written game.
+ */
 export function createGameSync(system: PuzzleSystem): GameResult {
   const entry = loadedProtocols.get(system.protocol) ?? gameEntries.get(system.protocol);
   if (entry !== undefined) return createGame(entry, system);

@@ -13,7 +13,7 @@ export function listMainSteps({ steps = [], extra }: Section): readonly Step[] {
 export const listExtraSteps = (section: Section): readonly Step[] =>
   (section.steps ?? []).slice(listMainSteps(section).length);
 
-/** Whether a reference such as `section#block` points to an extra step of this section. */
+/** Whether a reference such as `section#step` names an extra step of this section, or a block that one has replaced. */
 export const refersToExtraStep = (section: Section, ref: string): boolean =>
   listExtraSteps(section).some(({ id, replaces = [] }) =>
     [id, ...replaces].some((stepId) => ref === `${section.id}#${stepId}`),

@@ -10,6 +10,7 @@ export const extractMeaningfulWords = (texts: readonly string[]): ReadonlySet<st
   new Set(texts.flatMap(extractWords));
 
 const extractWords = memoiseByText((text): readonly string[] => {
+  // A word can contain dots, apostrophes and hyphens, as in "read-only" or "3.5", but can't start or end with one.
   const words =
     markupToPlainText(text)
       .toLowerCase()

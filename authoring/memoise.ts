@@ -1,6 +1,6 @@
 /**
- * Caches the result for each object, for as long as that object is alive. A course is never mutated, so the result
- * can't go stale as long as it only depends on the object.
+ * Caches the result for each object, for as long as that object is alive. `compute` must only depend on its argument,
+ * which must never be mutated.
  */
 export function memoiseByObject<Key extends object, Value>(compute: (key: Key) => Value): (key: Key) => Value {
   const results = new WeakMap<Key, Value>();

@@ -53,6 +53,7 @@ export function indexParagraphs(course: Course): ReadonlyMap<string, TeachingPar
 const listSectionParagraphs = memoiseByObject((section: Section): readonly TeachingParagraph[] => {
   const atWorkBlocks = [...(section.atWork ?? []), ...section.screens.flatMap(({ atWork = [] }) => atWork)];
   return getSectionBlocks(section).flatMap((block) => {
+    // A screen's `replaces` belongs to its first block.
     const stepOrScreen =
       section.steps?.find(({ id }) => id === block.id) ?? section.screens.find(({ blocks }) => blocks[0] === block);
     const replacedIds = stepOrScreen?.replaces ?? [];
@@ -123,9 +124,9 @@ const locateSectionBlocks = memoiseByObject((section: Located<Section>): readonl
 ]);
 
 /**
- * Maps each card's ID to the section that adds the card to the learner's reviews once it's been read. If a section
- * teaches the card, that's the section. If a concept's page teaches it, it's the module's first section that teaches
- * the concept. An outage's card has no section, because the outage itself asks it.
+ * Maps each card's ID to the section that adds the card to the learner's reviews. That's the section that teaches the
+ * card or, if a concept's page teaches it, the module's first section that lists the concept. Cards with no such
+ * section are left out, and so is an outage's card, which the outage itself asks.
  */
 export function mapCardsToSections(
   course: Course,

@@ -17,7 +17,10 @@ export interface FileParseGap extends ParseGap {
  */
 export type RuleScope = 'value' | 'value and names' | 'picture' | 'entry' | 'entry and names' | 'course';
 
-/** Returns only the issues that `findIssues` would still report if the gaps were fixed. */
+/**
+ * Runs `findIssues`, and drops any issue that a gap might have caused. If the gaps could affect all of a rule's issues,
+ * or make it throw, the result is empty.
+ */
 export function findReliableIssues(
   findIssues: () => readonly ContentIssue[],
   scope: RuleScope,
@@ -43,28 +46,34 @@ export function tryDespiteParseGaps<Value>(compute: () => Value): Value | undefi
   }
 }
 
-/** Whether the gap could have caused an issue at `path` in the same file, for a rule with this scope. */
-function couldAffect(gap: ParseGap, path: string, scope: RuleScope): boolean {
-  if (isWithinPath(path, gap.path)) return true;
-  if (scope === 'picture') return preventsPictureLayout(gap) && isWithinPath(path, getEntryPath(gap));
+/** Whether the gap could have caused an issue at `issuePath` in the same file, for a rule with this scope. */
+function couldAffect(gap: ParseGap, issuePath: string, scope: RuleScope): boolean {
+  if (isWithinPath(issuePath, gap.path)) return true;
+  if (scope === 'picture') return preventsPictureLayout(gap) && isWithinPath(issuePath, getEntryPath(gap));
+  // A gap elsewhere in the entry only affects rules that read the whole entry, and only if it isn't in a picture or
+  // prose.
   if (!scope.startsWith('entry') || isInPicture(gap) || isProse(gap)) return false;
-  return isWithinPath(path, getEntryPath(gap)) || isWithinPath(gap.path, path);
+  return isWithinPath(issuePath, getEntryPath(gap)) || isWithinPath(gap.path, issuePath);
 }
 
 /** Returns the path of the entry that contains the gap, such as `steps[3]` or a top-level key. */
 const getEntryPath = ({ path }: ParseGap): string => /^\w*(\[\d+\])?/.exec(path)?.[0] ?? '';
 
+/** A step's `after` counts too, because it's a change to the picture. */
 const isInPicture = ({ path }: ParseGap): boolean => /\.(picture|after)\b/.test(path);
 
-/** Matches text that no rule draws conclusions from, unlike IDs, option text, and the prompts of cards and twins. */
+/**
+ * Matches the paths of text that's only displayed. Rules do depend on IDs, option text, and the prompts of cards and
+ * twins.
+ */
 const PROSE_KEY_PATTERN =
   /\b(why|title|caption|meaning|label|name|note|missed|ask\.prompt|(steps|blocks)\[\d+\]\.text)$/;
 
 const isProse = ({ path, lost }: ParseGap): boolean => lost === 'text' && PROSE_KEY_PATTERN.test(path);
 
 /**
- * A picture can be laid out without a label or a state, but not without its parts or the changes that the step's action
- * makes to it.
+ * Whether the gap loses something that a picture's layout needs: its parts, an ID or `basedOn`, or the step's action
+ * (`ask`), which can change the picture. A lost label or state doesn't matter.
  */
 export const preventsPictureLayout = (gap: ParseGap): boolean =>
   isInPicture(gap)
@@ -75,6 +84,9 @@ export const preventsPictureLayout = (gap: ParseGap): boolean =>
 const ID_KEY_PATTERN =
   /\b(id|module|concept|paragraph|teaches|isKey|replaces|steps|blocks|atWork|screens|cards|items|concepts|explanation|questions|sources|facts|objectives|covers|sections|deeper|modules|hues|tombstones|diagram(\.\w+)?)(\[\d+\])?$/;
 
+/**
+ * Whether the gap might hide an ID that other content refers to. That includes losing a whole file or top-level list.
+ */
 const couldHideIds = ({ path, lost }: ParseGap): boolean =>
   (lost === 'parts' && /^[\w-]*$/.test(path)) ||
   (ID_KEY_PATTERN.test(path) && !/\.(picture|after|ask|options)\b/.test(path));

@@ -27,18 +27,22 @@ const SECONDS_PER_CARD = 20;
 export interface ReadingWorkload {
   /** Words in the body text, including the text of steps and summaries. */
   readonly runningWords: number;
+  /** Words in interactive figures and maps. */
   readonly figureWords: number;
+  /** Words in questions, including their options and the explanations that a learner sees. */
   readonly questionWords: number;
   /** The number of interactive figures, recorded runs with a prediction, and code blocks. */
   readonly tasks: number;
   /** The number of steps that have an action. */
   readonly actions: number;
   readonly actionSeconds: number;
+  /** The number of cards asked at the ends of sections, plus the blocks that ask for the learner's own words. */
   readonly cards: number;
 }
 
 /**
- * If the module's first section is an article rather than steps, it also shows the opening case, so that's counted too.
+ * Counts the words and tasks in the given sections. If they include the module's first section and it's an article
+ * rather than steps, the module's opening case is counted too, because that section shows it.
  */
 export function measureWorkload(sections: readonly Section[], module: Module): ReadingWorkload {
   const blocks = sections.flatMap(({ screens }) => screens.flatMap((screen) => screen.blocks));
@@ -46,6 +50,7 @@ export function measureWorkload(sections: readonly Section[], module: Module): R
   const asks = steps.flatMap(({ ask }) => ask ?? []);
   const showsOpeningCase = sections.some((section) => section.id === module.sections[0] && !section.steps);
   const openingBlocks = showsOpeningCase && module.openingCase ? openingCaseToBlocks(module.openingCase) : [];
+  // An article opens with a `guess`. A section's `ask` is the question for the learner to take away.
   const guessTexts = sections.flatMap(({ guess, ask }) =>
     guess ? [...listQuestionTexts(guess, guess.options.find(({ isRight }) => isRight)?.id), ask?.text ?? ''] : [],
   );
@@ -74,18 +79,19 @@ export function measureWorkload(sections: readonly Section[], module: Module): R
 const listStepQuestionTexts = ({ ask, why = '' }: Step): readonly string[] =>
   ask ? [ask.prompt, ...getActionAuthoring(ask).textsRead(ask), why] : [];
 
-/** The result isn't rounded. */
+/** Returns the unrounded time to read the body text and figures, without answering anything. */
 export const estimateReadingMinutes = ({ runningWords, figureWords }: ReadingWorkload): number =>
   (runningWords + figureWords) / WORDS_PER_MINUTE;
 
-/** The result isn't rounded. */
+/** Returns the unrounded time to read everything and do all the questions, tasks and cards. */
 export const estimateMinutesWithExercises = (workload: ReadingWorkload): number =>
   estimateReadingMinutes(workload) +
   workload.questionWords / WORDS_PER_MINUTE +
   (workload.tasks * SECONDS_PER_TASK + workload.actionSeconds + workload.cards * SECONDS_PER_CARD) / 60;
 
 /**
- * Returns both estimates in whole minutes. An outline has no text yet, so it gets the midpoint of its planned range.
+ * Returns the time with exercises (`minutes`) and without (`readingMinutes`), in whole minutes. An outline has no text
+ * yet, so both are the midpoint of its planned range.
  */
 export function estimateStudyTimes(
   sections: readonly Section[],

@@ -30,6 +30,7 @@ const BLOCKING_SEVERITIES: Readonly<Record<BuildPurpose, readonly Severity[]>> =
 /** More warnings than this would scroll the first ones off the screen. */
 const MAX_PRINTED_WARNINGS = 25;
 
+/** Stops if any issue is serious enough for this purpose. Otherwise, all the issues are reported as warnings. */
 export function decideBuildVerdict({ issues, warnings }: ContentFindings, purpose: BuildPurpose): BuildVerdict {
   const errors = issues.filter((issue) => BLOCKING_SEVERITIES[purpose].includes(getSeverity(issue)));
   if (errors.length > 0) return { mustStop: true, report: formatStopReport(errors) };

@@ -13,18 +13,19 @@ const MAX_ANSWER_WORDS = 20;
 const MAX_ANSWER_LIST_ITEMS = 4;
 const MAX_SEQUENCE_ROWS = 7;
 
-/** Checks that each card asks for a single fact, and that a learner can't answer it without knowing that fact. */
+/** Checks that each card has either an answer or one cloze, asks for a single fact, and isn't a yes-or-no question. */
 export const checkCards: LintRule = (course) =>
   allCards(course).flatMap((card) => [...checkCardFormat(card), ...markAsStyle(checkSingleFact(card))]);
 
+/** Checks the picture that's shown with a card's answer. `drawing-rules.ts` checks figures of the kind `drawing`. */
 export const checkCardFigures: LintRule = (course) =>
   allCards(course).flatMap((card) => {
     const { figure } = card.value;
     if (!figure) return [];
     const isLegacy = hasLegacyFigure(getValueAtPath(course.writtenFiles.get(card.file), card.path));
     const { errors, flaws } = findFigureProblems(figure, isLegacy);
-    const toIssue = (reason: string): ContentIssue => issueAt(card, 'figure', reason);
-    return [...errors.map(toIssue), ...markAsFlaw(flaws.map(toIssue))];
+    const toFigureIssue = (reason: string): ContentIssue => issueAt(card, 'figure', reason);
+    return [...errors.map(toFigureIssue), ...markAsFlaw(flaws.map(toFigureIssue))];
   });
 
 /** A figure converted from a legacy format was designed for a different layout, so its layout isn't checked. */
@@ -32,6 +33,7 @@ function findFigureProblems(figure: AnswerFigure, isLegacy: boolean): Pick<Pictu
   if (figure.kind === 'drawing') return { errors: [], flaws: [] };
   if (isLegacy) return { errors: figure.kind === 'sequence' ? findSemanticErrors(figure, []) : [], flaws: [] };
   const { errors, shortRows, flaws } = findPictureProblems([], { id: 'figure', picture: figure });
+  // An event with `isBeside` doesn't start a new row.
   const rowCount = figure.kind === 'sequence' ? figure.events.filter(({ isBeside }) => !isBeside).length : 0;
   const lengthFlaws =
     rowCount > MAX_SEQUENCE_ROWS ? [`it has ${rowCount} rows; at most ${MAX_SEQUENCE_ROWS} fit below an answer`] : [];
@@ -78,19 +80,26 @@ function checkSingleFact(card: Located<Card>): readonly ContentIssue[] {
 const LEADING_AUXILIARY_VERB =
   /^(is|are|was|were|does|do|did|can|could|will|would|should|has|have|had|must|may|might)(n[’']t)? /i;
 
+/**
+ * True if the answer starts with "yes" or "no", or the prompt ends with a question such as "Is it safe?" with no "or".
+ */
 export function isYesNoQuestion(prompt: string, answer: string): boolean {
-  // The answer starts with "yes" or "no", except in phrases such as "no one" and "no longer".
+  // Phrases such as "no one" and "no longer" don't count as a "no".
   if (/^(yes|no)\b(?! (one|more|longer|node|other))/i.test(answer)) return true;
-  const question = prompt.split(/(?<=[.?:]) /).at(-1) ?? prompt;
-  return LEADING_AUXILIARY_VERB.test(question) && question.endsWith('?') && !/ or /i.test(question);
+  const lastSentence = prompt.split(/(?<=[.?:]) /).at(-1) ?? prompt;
+  return LEADING_AUXILIARY_VERB.test(lastSentence) && lastSentence.endsWith('?') && !/ or /i.test(lastSentence);
 }
 
-/** Counts the items in the longest list in the text, separated by commas or semicolons. "a, b, c and d" has four. */
+/**
+ * Counts the items in the text's longest list, so "a, b, c and d" has four. Commas only make a list if it ends with
+ * "and" or "or", but semicolons always do. Returns 1 if there's no list.
+ */
 export function measureLongestList(text: string): number {
   const clauses = text.match(/[^.;:()]+/g) ?? [];
   const listLengths = clauses.map((clause) => {
     const beforeLastItem = /(.*?),? (?:and|or) [^,]*$/is.exec(clause)?.[1];
     const commaCount = beforeLastItem?.match(/, /g)?.length ?? 0;
+    // Add 2 for the item after the last comma and the item after "and" or "or".
     return commaCount === 0 ? 1 : commaCount + 2;
   });
   return Math.max(1, ...listLengths, (text.match(/;/g)?.length ?? 0) + 1);

@@ -26,7 +26,8 @@ const DEFINITION_HINTS: Readonly<Record<string, string>> = {
 };
 
 /**
- * `noun` completes the message "there is no <noun> <id>". An undefined `id` is an omitted optional key, so it passes.
+ * Returns an issue if `id` isn't in `validIds`. An undefined `id` is an omitted optional key, so it passes. `noun`
+ * completes the message "there is no <noun> <id>".
  */
 export function checkReference(
   located: Located<unknown>,
@@ -40,7 +41,7 @@ export function checkReference(
   return withRemedy(remedy || undefined, [issueAt(located, path, `there is no ${noun} ${id}`)]);
 }
 
-/** In `path`, `[]` is a placeholder for the index of each ID, as in `books[].source`. */
+/** Runs `checkReference` on each ID. In `path`, `[]` is a placeholder for the ID's index, as in `books[].source`. */
 export function checkReferenceList(
   located: Located<unknown>,
   path: string,
@@ -51,8 +52,10 @@ export function checkReferenceList(
   return ids.flatMap((id, index) => checkReference(located, path.replace('[]', `[${index}]`), id, validIds, noun));
 }
 
+/** Returns a sentence that suggests the closest valid ID, or else lists them all if there are only a few. */
 function suggestId(id: string, validIds: readonly string[]): string | undefined {
-  // References to steps in the same section share a long prefix, so only the part after the # is compared.
+  // If `id` is `<section>#<step>` and that section has valid IDs, only compare their step parts, because the shared
+  // prefix would make them all look similar.
   const sectionPrefix = `${id.split('#')[0]}#`;
   const prefix = validIds.some((validId) => validId.startsWith(sectionPrefix)) ? sectionPrefix : '';
   const candidates = validIds

@@ -12,8 +12,8 @@ import { findMeasuredNumber, describeUnsourcedNumber } from './measured-numbers.
 const HOW_TO_CITE = 'cite one from sources/ as [@source-id]';
 
 /**
- * Text about a real event or measurement must cite a source, or a recorded run that demonstrates it. We can't detect
- * every such claim automatically, so this looks for two kinds: incidents, and numbers that look measured.
+ * Checks that text about a real event or measurement cites a source, or in some places a recorded run (`records`). We
+ * can't detect every such claim, so this looks for incidents, "Did you know" facts and numbers that look measured.
  */
 export const checkCitations: LintRule = (course, lintIndex) => [
   ...allBlocks(course).flatMap(checkBlockCitations),
@@ -71,6 +71,7 @@ function checkConceptCitations({ concepts }: Course): readonly ContentIssue[] {
   });
 }
 
+/** Returns a style issue if the text has a number that looks measured, and no citation. */
 export function checkUncitedNumber(located: Located<unknown>, path: string, text: string): readonly ContentIssue[] {
   const measuredNumber = findCitations(text).length > 0 ? undefined : findMeasuredNumber(text);
   return measuredNumber === undefined
@@ -79,8 +80,8 @@ export function checkUncitedNumber(located: Located<unknown>, path: string, text
 }
 
 /**
- * A card without a source implies that its fact is common knowledge. So it mustn't contain a measured number, and the
- * paragraph that teaches it mustn't cite any source.
+ * A card with no source or recorded run is treated as common knowledge. So it mustn't contain a measured number, and
+ * the paragraph that teaches it mustn't cite any source.
  */
 function checkCardCitations(course: Course, lintIndex: LintIndex): readonly ContentIssue[] {
   return allCards(course).flatMap((card) => {

@@ -1,6 +1,6 @@
 /**
- * Lint rules for a puzzle round's claim that don't need the simulator. `prove/claim-board-issues.ts` checks the claim's
- * board.
+ * A round's `claim` is the question for a player who says that the round is impossible: which rule, or which fact on
+ * the board, is the obstacle? These checks don't need the simulator. `prove/claim-board-issues.ts` has those that do.
  */
 import { markupToPlainText } from '#content/text/markup.ts';
 import type { Claim, Round } from '#content/puzzles/puzzle.ts';
@@ -15,15 +15,18 @@ const MAX_WHY_LENGTH = 150;
 const isCorrect = ({ why }: { readonly why?: string | undefined }): boolean => why === undefined;
 
 export function checkRoundClaim(round: Located<Round>, claim: Claim): readonly ContentIssue[] {
+  // `nearMiss` is the failed example attempt that the claim asks about, and `truth` is the solver's result. `change`
+  // says what's different from the previous round, and `rule` is its short form.
   const { nearMiss, rule, change, truth } = round.value;
   const { caption, rules, facts = [], otherFacts } = claim;
   const answers = [...rules, ...facts];
   const ruleTexts = rules.map(({ text }) => text);
+  // `otherFacts` is the explanation for any fact on the board that `facts` doesn't list.
   const explanations = [...answers.flatMap(({ why }) => why ?? []), otherFacts ?? ''].map((why) =>
     markupToPlainText(why),
   );
   const maxChangedRules = change === undefined ? 0 : 1;
-  const checks: readonly (readonly [isWrong: boolean, path: string, reason: string])[] = [
+  const conditions: readonly (readonly [isWrong: boolean, path: string, reason: string])[] = [
     [nearMiss === undefined, 'nearMiss', 'a claim needs a good try, also in a round that can be solved'],
     [rule !== undefined && change === undefined, 'rule', 'only a round with a change has a rule'],
     [
@@ -50,7 +53,7 @@ export function checkRoundClaim(round: Located<Round>, claim: Claim): readonly C
     ],
   ];
   return [
-    ...checks.flatMap(([isWrong, path, reason]) => issueIf(isWrong, round, path, reason)),
+    ...conditions.flatMap(([isWrong, path, reason]) => issueIf(isWrong, round, path, reason)),
     ...markAsFlaw(
       issueIf(
         markupToPlainText(caption).length > MAX_CAPTION_LENGTH,

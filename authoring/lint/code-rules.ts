@@ -4,7 +4,10 @@ import { allBlocks } from '../paragraphs.ts';
 import type { LintRule } from './lint-index.ts';
 import { checkReference } from './check-reference.ts';
 
-/** A code block can only be marked as run if its lines haven't changed since `npm run field` ran them. */
+/**
+ * Checks each code block's `checked` key. A block that was checked by reading must name a source that exists. One
+ * that's marked as run must still have the lines that `npm run field` ran.
+ */
 export const checkCodeBlocks: LintRule = (course, lintIndex) =>
   allBlocks(course).flatMap((block) => {
     if (block.value.kind !== 'code' || block.value.checked === undefined) return [];

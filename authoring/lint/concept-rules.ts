@@ -6,13 +6,14 @@ import { MIN_CARDS_PER_KEY_CONCEPT, MIN_CARDS_PER_OUTLINE_CONCEPT } from './amou
 import type { LintRule } from './lint-index.ts';
 
 /**
- * Checks that each concept either is a key concept or belongs to one, and that each key concept has enough cards
- * outside the extra steps.
+ * Checks that each concept is either a key concept or belongs to one (named in `below`), and that each key concept has
+ * enough cards, not counting those taught by extra steps.
  */
 export const checkConcepts: LintRule = (course, { paragraphs }) =>
   course.concepts.flatMap((concept) => {
     const { id, isKey, below, lookAlikes, sections = [] } = concept.value;
-    const conflictingSection = sections.find((section) => resolveKeyConceptId(course, id, section) !== id);
+    // A key concept can claim all the cards of a section, but only the first concept to list that section gets them.
+    const conflictingSectionId = sections.find((section) => resolveKeyConceptId(course, id, section) !== id);
     const module = course.modules.find((courseModule) => courseModule.module.value.id === concept.value.module)?.module
       .value;
     const minCardCount = module?.status === 'outline' ? MIN_CARDS_PER_OUTLINE_CONCEPT : MIN_CARDS_PER_KEY_CONCEPT;
@@ -27,10 +28,10 @@ export const checkConcepts: LintRule = (course, { paragraphs }) =>
       ...issueIf(isKey && below !== undefined, concept, 'below', 'a key concept cannot belong to another one'),
       ...issueIf(!isKey && sections.length > 0, concept, 'sections', 'cards can only count towards a key concept'),
       ...issueIf(
-        conflictingSection !== undefined,
+        conflictingSectionId !== undefined,
         concept,
         'sections',
-        `another key concept already lists ${conflictingSection}`,
+        `another key concept already lists ${conflictingSectionId}`,
       ),
       ...issueIf(
         isOrphan,

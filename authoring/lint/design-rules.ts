@@ -1,3 +1,7 @@
+/**
+ * Lint rules for the files in `designs/`. Each holds the text for one design model: a model of a system, with settings
+ * that the learner chooses and questions about what can go wrong.
+ */
 import { findCitations } from '#content/text/markup.ts';
 import { designModels } from '#simulation/design/catalog.ts';
 import type { SettingValues } from '#simulation/design/model.ts';
@@ -7,7 +11,7 @@ import type { LintRule } from './lint-index.ts';
 import { loadedDesignModels } from './loaded-models.ts';
 import { checkReference, checkReferenceList } from './check-reference.ts';
 
-/** Checks that each rule of a design model cites its source, and that the lessons its answers link to exist. */
+/** Checks that each file is named after an existing model, that its rules cite sources, and that its lessons exist. */
 export const checkDesigns: LintRule = ({ designs }, lintIndex) =>
   designs.flatMap((design) => {
     const { id, rules, lessons } = design.value;
@@ -32,15 +36,15 @@ export const checkDesigns: LintRule = ({ designs }, lintIndex) =>
           ),
         ),
       ),
-      ...Object.entries(lessons).flatMap(([question, section]) =>
-        checkReference(design, `lessons.${question}`, section, lintIndex.sections, 'section'),
+      ...Object.entries(lessons).flatMap(([questionId, sectionId]) =>
+        checkReference(design, `lessons.${questionId}`, sectionId, lintIndex.sections, 'section'),
       ),
     ];
   });
 
 /**
- * Checks that each incident has a unique ID (for its URL), cites its report, and only uses configurations that its
- * model accepts.
+ * An incident recreates a real failure in a model. Checks that it has a unique ID (for its URL), cites its report, and
+ * only uses settings that its model accepts.
  */
 export const checkIncidents: LintRule = ({ designs }) => {
   const incidents = designs.flatMap((design) =>
@@ -68,6 +72,7 @@ export const checkIncidents: LintRule = ({ designs }) => {
           issueIf(Object.hasOwn(reported, key), incident, `assumed.${key}`, 'a setting is either reported or assumed'),
         ),
       ),
+      // Each change builds on the incident's own settings, so only check the changes if those are valid.
       ...(baseConfigIssues.length > 0
         ? baseConfigIssues
         : changes.flatMap(({ settings }, changeIndex) => checkConfig(`changes[${changeIndex}]`, settings))),
@@ -101,8 +106,8 @@ export const checkDesignAdvice: LintRule = ({ designs }, { sources, records }) =
       ...checkModelReferences('question', 'assumes', Object.keys(assumes)),
       ...checkModelReferences('setting', 'assumes', conditionSettingIds),
       ...checkModelReferences('setting', 'lookUp', Object.keys(lookUp)),
-      ...removedRecords.flatMap((record) =>
-        markAsFlaw(issueIf(records.has(record), design, 'removedRecords', `the record ${record} still exists`)),
+      ...removedRecords.flatMap((recordId) =>
+        markAsFlaw(issueIf(records.has(recordId), design, 'removedRecords', `the record ${recordId} still exists`)),
       ),
       ...advice.flatMap((change, index) => {
         const path = `advice[${index}]`;

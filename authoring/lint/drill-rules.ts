@@ -3,8 +3,9 @@ import { issueAt, issueIf } from '../issue.ts';
 import type { LintRule } from './lint-index.ts';
 
 /**
- * Drills appear in their module's check, so a core section of the module has to teach their rule. A practice-only drill
- * can be taught by a deeper section too.
+ * Checks that each drill family's module, objective, concept and cards exist. Drills appear in their module's check, so
+ * `teaches` must point into one of its core sections. A practice-only drill can point into a deeper (optional) section
+ * too.
  */
 export const checkDrills: LintRule = (course, lintIndex) =>
   course.drills.flatMap((family) => {
@@ -20,8 +21,8 @@ export const checkDrills: LintRule = (course, lintIndex) =>
     return [
       ...issueIf(!hasObjective, family, 'objective', `module ${moduleId} has no objective ${objective}`),
       ...issueIf(!lintIndex.concepts.has(concept), family, 'concept', `there is no concept ${concept}`),
-      ...cards.flatMap((card, index) =>
-        issueIf(!lintIndex.cards.has(card), family, `cards[${index}]`, `there is no card ${card}`),
+      ...cards.flatMap((cardId, index) =>
+        issueIf(!lintIndex.cards.has(cardId), family, `cards[${index}]`, `there is no card ${cardId}`),
       ),
       ...issueIf(!isTaught, family, 'teaches', `no core section of module ${moduleId} has the paragraph ${teaches}`),
     ];

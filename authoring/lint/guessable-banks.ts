@@ -19,12 +19,16 @@ import {
 } from './guesser.ts';
 import type { LintIndex } from './lint-index.ts';
 
+/** A bank is a module's pool of check questions. Only its single-choice questions are tested here. */
 export function checkGuessableBank(module: CourseModule, lintIndex: LintIndex): readonly ContentIssue[] {
-  const bank = module.items.map(({ value }) => value).filter((item) => getSingleChoiceOptions(item).length > 0);
-  if (bank.length < SMALL_BANK_LIMITS.least) return [];
-  const isSmallBank = bank.length <= SMALL_BANK_LIMITS.most;
+  const singleChoiceItems = module.items
+    .map(({ value }) => value)
+    .filter((item) => getSingleChoiceOptions(item).length > 0);
+  // A guesser scores well by luck on a few questions, so a tiny bank is skipped and a small one has a higher limit.
+  if (singleChoiceItems.length < SMALL_BANK_LIMITS.least) return [];
+  const isSmallBank = singleChoiceItems.length <= SMALL_BANK_LIMITS.most;
   const folder = getCheckFolderLocation(module);
-  const longestCorrectShare = computeLongestCorrectShare(bank) ?? 0;
+  const longestCorrectShare = computeLongestCorrectShare(singleChoiceItems) ?? 0;
   const rankByFamiliarWords = createFamiliarWordsStrategy(createTaughtWordsLookup(lintIndex));
   // `description` goes in the issue's message, and the strategy's score has to stay under `scoreLimit`.
   const guessers = [
@@ -48,14 +52,14 @@ export function checkGuessableBank(module: CourseModule, lintIndex: LintIndex): 
   const longestCorrectReason = `the right option is the longest in ${formatPercent(longestCorrectShare)} of the items; at most ${formatPercent(MAX_LONGEST_CORRECT_SHARE)}`;
   return [
     ...withRemedy(
-      suggestRewording(bank.filter((item) => computeLongestCorrectShare([item]) === 1)),
+      suggestRewording(singleChoiceItems.filter((item) => computeLongestCorrectShare([item]) === 1)),
       issueIf(!isSmallBank && longestCorrectShare > MAX_LONGEST_CORRECT_SHARE, folder, '', longestCorrectReason),
     ),
     ...guessers.flatMap(({ description, strategy, scoreLimit }) => {
-      const score = computeGuesserScore(bank, strategy) ?? 0;
+      const score = computeGuesserScore(singleChoiceItems, strategy) ?? 0;
       const limit = isSmallBank ? SMALL_BANK_LIMITS.guessScoreLimit : scoreLimit;
       if (score < limit) return [];
-      const guessableItems = bank.filter((item) => (computeGuesserScore([item], strategy) ?? 0) >= limit);
+      const guessableItems = singleChoiceItems.filter((item) => (computeGuesserScore([item], strategy) ?? 0) >= limit);
       const reason = `picking ${description} scores ${formatPercent(score)}; it must score less than ${formatPercent(limit)}`;
       return withRemedy(suggestRewording(guessableItems), [issueAt(folder, '', reason)]);
     }),

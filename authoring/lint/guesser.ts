@@ -12,7 +12,7 @@ export type GuessingStrategy = (option: ItemOption, item: Item) => number;
 
 /**
  * Returns the proportion of items that a guesser is expected to answer correctly, from 0 to 1. Only items with exactly
- * one correct option count, and the result is `null` if there are none.
+ * one correct option count, and the result is `null` if no item qualifies.
  */
 export function computeGuesserScore(items: readonly Item[], strategy: GuessingStrategy): number | null {
   const scores = items.flatMap((item) => {

@@ -5,7 +5,7 @@ import type { LintRule } from './lint-index.ts';
 /** The contrast ratio that WCAG 2.2 requires for text at level AA. */
 const MIN_CONTRAST_RATIO = 4.5;
 
-/** Checks that each module's hue exists, and that text in the course's custom hues is readable in both themes. */
+/** Checks that each module's hue (accent colour) exists, and that text in a custom hue is readable in both themes. */
 export const checkHues: LintRule = ({ track, modules }) => {
   const { hues = [] } = track.value;
   const hueIds = [...new Set([...builtInHues, ...hues.map(({ id }) => id)])];
@@ -16,6 +16,7 @@ export const checkHues: LintRule = ({ track, modules }) => {
     }),
     ...hues.flatMap((hue, index) =>
       themes.flatMap((theme) => {
+        // Text can appear on any surface, or on the hue's own pale background (its wash).
         const worstContrast = Math.min(
           ...[...surfaceColours[theme], computeWashColour(hue, theme)].map((background) =>
             computeContrastRatio(hue[theme], background),

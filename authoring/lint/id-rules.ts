@@ -9,8 +9,8 @@ import type { LintRule } from './lint-index.ts';
 const POSITIONAL_ID_PATTERN = /^(a|p|q|b|card|item|question|section|screen|block|paragraph|figure|concept)?-?\d+$/;
 
 /**
- * Checks that IDs are unique within their parent. An ID that's also used outside its parent must describe the content
- * rather than its position.
+ * Checks that IDs are unique within their parent, and that the IDs of cards, steps and other linkable content aren't
+ * just positions. `parse/parse.ts` checks for duplicates across the whole course.
  */
 export const checkIds: LintRule = (course) => [
   ...checkDuplicateIds(course.track, 'updateNotes', course.track.value.updateNotes ?? []),
@@ -26,6 +26,7 @@ export const checkIds: LintRule = (course) => [
     ...checkDuplicateIds(section, 'screens', section.value.screens),
     ...checkDuplicateIds(section, section.value.steps ? 'steps' : 'screens[].blocks', [
       ...getSectionBlocks(section.value),
+      // The IDs of replaced blocks still work as links, so they count as taken.
       ...(section.value.steps ?? section.value.screens).flatMap(({ replaces = [] }) => replaces.map((id) => ({ id }))),
     ]),
     ...checkDuplicateIds(section, 'guess.options', section.value.guess?.options ?? []),

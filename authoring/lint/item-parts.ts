@@ -24,6 +24,7 @@ export function findItemPartLists(item: Item): readonly ItemPartList[] {
   return schema === undefined ? [] : collectPartLists(schema.shape, item, '');
 }
 
+/** Collects each array of objects in `value`, including nested ones. `path` is the path of `value` within the item. */
 function collectPartLists(shape: z.core.$ZodShape, value: object, path: string): readonly ItemPartList[] {
   return Object.entries(shape).flatMap(([key, fieldSchema]) => {
     const unwrappedSchema = fieldSchema instanceof z.ZodOptional ? fieldSchema.unwrap() : fieldSchema;

@@ -39,11 +39,12 @@ import { checkMarkup, checkWording } from './wording.ts';
 import { checkWorkedExamples } from './worked-example-rules.ts';
 
 /**
- * Each rule with its scope and its default severity. The scope is how much of the course the rule reads, which decides
- * whether its issues are reported while a file has parse gaps (see `parse-gaps.ts`). A rule downgrades its less serious
- * issues itself, using `markAsFlaw` or `markAsStyle`.
+ * Each rule with its scope and default severity (see `Severity` in `issue.ts`). The scope is how much of the course the
+ * rule reads, which decides whether its issues can be trusted while a file has parse errors (see `parse-gaps.ts`). A
+ * rule can override the severity with `markAsFlaw` or `markAsStyle`.
  */
 const LINT_RULES: readonly (readonly [LintRule, RuleScope, Severity])[] = [
+  // The parser has already found these: misnamed files and duplicate keys.
   [({ ignored }) => ignored, 'value', 'style'],
   [checkReferences, 'value and names', 'broken'],
   [checkIds, 'entry', 'broken'],
@@ -90,6 +91,7 @@ const LINT_RULES: readonly (readonly [LintRule, RuleScope, Severity])[] = [
   [checkRemovedIds, 'course', 'progress'],
 ];
 
+/** `gaps` lists the values that couldn't be parsed. Issues that they might have caused are left out. */
 export function lintCourse(course: Course, gaps: readonly FileParseGap[] = []): readonly ContentIssue[] {
   const lintIndex = buildLintIndex(course);
   const allGaps = [...gaps, ...findInheritedParseGaps(course, gaps)];

@@ -11,10 +11,13 @@ export interface LintIndex {
   readonly cards: ReadonlyMap<string, Card>;
   readonly sections: ReadonlyMap<string, Section>;
   readonly concepts: ReadonlyMap<string, Concept>;
+  /** The IDs of the questions to ask, from `questions.json`. These aren't the items in checks. */
   readonly questions: ReadonlySet<string>;
+  /** The runs that were recorded on real servers. */
   readonly records: ReadonlyMap<string, RecordedRun>;
   readonly sources: ReadonlySet<string>;
   readonly modules: ReadonlySet<string>;
+  /** Keyed by reference, such as `<section>#<step>`. */
   readonly paragraphs: ReadonlyMap<string, TeachingParagraph>;
 }
 

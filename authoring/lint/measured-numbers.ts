@@ -28,19 +28,23 @@ const EXEMPT_SENTENCE_PATTERN = /^(say|suppose|imagine)\b|\bsay,? (\w+ )?\d|\bfo
 /** Numbers that only identify a module, a chapter or a software version. */
 const IDENTIFIER_NUMBER_PATTERN = /\b(module|version|chapter) \d[\d.]*/giu;
 
-/** Returns the first fragment of the text that looks like a measured number, or `undefined` if there is none. */
+/** Returns a fragment from the first sentence that seems to have a measured number, or `undefined` if none does. */
 export function findMeasuredNumber(text: string): string | undefined {
-  const fragments = listMarkupNodes(text).map((node) =>
+  // Replace code, citations and other markup with spaces, so that their digits don't count.
+  const proseFragments = listMarkupNodes(text).map((node) =>
     node.kind === 'text' || node.kind === 'blank' ? node.text : ' ',
   );
-  return fragments
-    .join('')
-    .replaceAll(IDENTIFIER_NUMBER_PATTERN, ' ')
-    .split(/(?<=[.!?:]) (?=\p{Lu})/u)
-    .filter((sentence) => !EXEMPT_SENTENCE_PATTERN.test(sentence))
-    .flatMap((sentence) => MEASUREMENT_PATTERNS.flatMap((pattern) => pattern.exec(sentence)?.[0] ?? []))[0];
+  return (
+    proseFragments
+      .join('')
+      .replaceAll(IDENTIFIER_NUMBER_PATTERN, ' ')
+      // Split into sentences, at punctuation that's followed by a capital letter.
+      .split(/(?<=[.!?:]) (?=\p{Lu})/u)
+      .filter((sentence) => !EXEMPT_SENTENCE_PATTERN.test(sentence))
+      .flatMap((sentence) => MEASUREMENT_PATTERNS.flatMap((pattern) => pattern.exec(sentence)?.[0] ?? []))[0]
+  );
 }
 
 /** Returns the issue's message for a measured number that has no source. */
-export const describeUnsourcedNumber = (number: string): string =>
-  `“${number}” looks measured, so name its source; if it is the number of an example, begin the sentence with “say” or “suppose”`;
+export const describeUnsourcedNumber = (numberText: string): string =>
+  `“${numberText}” looks measured, so name its source; if it is the number of an example, begin the sentence with “say” or “suppose”`;

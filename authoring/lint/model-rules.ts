@@ -6,8 +6,8 @@ import type { LintIndex, LintRule } from './lint-index.ts';
 import { checkReferenceList } from './check-reference.ts';
 
 /**
- * Checks each map of consistency models. Its models must form a partial order, and its claims about which models forbid
- * each history must agree with that order.
+ * Checks each `models` block, which is a map of consistency models. `implies` mustn't form a cycle. Each model has an
+ * example history of operations, and the list of models that forbid it (`forbiddenBy`) must agree with `implies`.
  */
 export const checkConsistencyModels: LintRule = (course, lintIndex) =>
   allBlocks(course).flatMap((block) => {
@@ -22,23 +22,24 @@ function checkModel(
   located: Located<ConsistencyModel>,
   index: number,
   models: readonly ConsistencyModel[],
-  sources: LintIndex['sources'],
+  sourceIds: LintIndex['sources'],
 ): readonly ContentIssue[] {
   const model = located.value;
-  const ids = new Set(models.map(({ id }) => id));
+  const modelIds = new Set(models.map(({ id }) => id));
   const isDuplicate = models.findIndex(({ id }) => id === model.id) < index;
   const hasCycle = findImpliedModels(models, model.id).has(model.id);
   return [
-    ...checkReferenceList(located, 'sources[]', model.sources, sources, 'source'),
+    ...checkReferenceList(located, 'sources[]', model.sources, sourceIds, 'source'),
     ...issueIf(isDuplicate, located, 'id', `the id ${model.id} is used more than once`),
-    ...checkReferenceList(located, 'implies[]', model.implies, ids, 'model'),
+    ...checkReferenceList(located, 'implies[]', model.implies, modelIds, 'model'),
     ...issueIf(hasCycle, located, 'implies', `${model.id} implies itself through other models`),
-    ...checkReferenceList(located, 'history.forbiddenBy[]', model.history.forbiddenBy, ids, 'model'),
+    ...checkReferenceList(located, 'history.forbiddenBy[]', model.history.forbiddenBy, modelIds, 'model'),
     ...checkOperations(located),
     ...markAsFlaw(checkForbiddenBy(located, models)),
   ];
 }
 
+/** Checks that a history's operations are sorted by start time, and that each client only has one in progress. */
 function checkOperations(located: Located<ConsistencyModel>): readonly ContentIssue[] {
   const { operations } = located.value.history;
   return operations.flatMap(({ client, from, until }, index) => {
@@ -55,8 +56,8 @@ function checkOperations(located: Located<ConsistencyModel>): readonly ContentIs
 }
 
 /**
- * A model allows its own example history, and so does every model that it implies. The next stronger models must forbid
- * that history. If any model forbids it, every stronger model must forbid it too.
+ * A model allows its own example history, and so does every weaker model that it implies. The models that directly
+ * imply it must forbid that history, and so must any model that implies one in `forbiddenBy`.
  */
 function checkForbiddenBy(
   located: Located<ConsistencyModel>,

@@ -8,12 +8,13 @@ import { isInAmountRange, MIN_ITEMS_PER_DEEPER_SECTION, formatAmountRange, SCREE
 import { listCompleteModules, type LintRule } from './lint-index.ts';
 
 /**
- * Checks that each complete module teaches the topics and objectives that it lists, and that its sections are readable.
+ * Checks each complete module: its core sections must cover its topics and objectives, its articles must follow the
+ * layout rules, and its deeper (optional) sections need enough questions.
  */
 export const checkModules: LintRule = (course) =>
   listCompleteModules(course).flatMap((module) => [
     ...markAsStyle(checkCoverage(module)),
-    ...listModuleSections(module).flatMap(checkSectionScreens),
+    ...listModuleSections(module).flatMap(checkArticleScreens),
     ...module.deeper.flatMap((section) => checkDeeperSection(section, module.deeperItems)),
   ]);
 
@@ -61,7 +62,8 @@ function checkCoverage({ module, sections }: CourseModule): readonly ContentIssu
   ];
 }
 
-function checkSectionScreens(section: Located<Section>): readonly ContentIssue[] {
+/** An article is a section that has `screens` of blocks instead of `steps`. */
+function checkArticleScreens(section: Located<Section>): readonly ContentIssue[] {
   const { screens, steps } = section.value;
   if (steps) return [];
   const hasFigure = getSectionBlocks(section.value).some((block) => block.kind === 'figure');
@@ -96,8 +98,8 @@ function checkDeeperSection(section: Located<Section>, items: readonly Located<I
 }
 
 /**
- * When a section is split, the second half must come after the first. Both halves store their answers under the first
- * half's ID, so they can't share a step ID.
+ * A section with `splitFrom` is the second half of the section that it names, and must come after it. Both halves store
+ * their answers under the first half's ID, so they can't share a step ID.
  */
 export const checkSplitSections: LintRule = (course) =>
   course.modules.map(listModuleSections).flatMap((sections) =>

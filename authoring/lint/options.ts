@@ -24,6 +24,10 @@ const MAX_LENGTH_RATIO = 1.6;
 /** An explanation needs a few words, because "Wrong." explains nothing. */
 const MIN_EXPLANATION_WORDS = 4;
 
+/**
+ * Checks multiple-choice options: the number marked correct, their lengths and explanations, and that their wording
+ * survives shuffling.
+ */
 export const checkOptions: LintRule = (course) => [
   ...listShuffledOptionLists(course).flatMap(checkOptionCrossReferences),
   ...checkHookOptions(course),
@@ -79,12 +83,13 @@ const listShuffledOptionLists = (course: Course): readonly Located<OptionList>[]
   ),
 ];
 
+/** Matches wording that depends on the other options, such as "the first option", "option B" or "both of these". */
 const OPTION_REFERENCE_PATTERN =
   /\b(?:(?:first|second|third|last|previous|next|other) options?|options? [A-D1-4]|(?:both|either|neither) of (?:these|the above))\b/i;
 
 /**
- * An option that refers to the other options must use a wording that `refersToOtherOptions` recognises, so that it
- * stays last.
+ * Reports options that refer to the others and would be shuffled among them. An option only stays last if
+ * `refersToOtherOptions` recognises its wording.
  */
 export const checkOptionCrossReferences = (list: Located<OptionList>): readonly ContentIssue[] =>
   markAsFlaw(
@@ -112,16 +117,20 @@ export function checkOneCorrectOption(
   );
 }
 
+/**
+ * Checks that each list has one correct option where required and no repeated text, then runs the item kind's own
+ * checks.
+ */
 function checkItemAnswers(located: Located<Item>): readonly ContentIssue[] {
   const { value: item } = located;
-  const { hasMultipleCorrect, errors } = itemAuthoring[item.kind] as ItemAuthoring<Item, AnswerForm>;
+  const { hasMultipleCorrect, errors: findKindErrors } = itemAuthoring[item.kind] as ItemAuthoring<Item, AnswerForm>;
   const lists = findItemPartLists(item);
   return [
     ...lists
       .filter(({ hasCorrectParts }) => hasCorrectParts && !hasMultipleCorrect)
       .flatMap(({ path, parts }) => checkOneCorrectOption({ ...located, value: parts }, path)),
     ...markAsFlaw(lists.flatMap(({ path, parts }) => checkDistinctTexts(located, path, parts))),
-    ...(errors?.(item) ?? []).map(({ path, reason }) => issueAt(located, path, reason)),
+    ...(findKindErrors?.(item) ?? []).map(({ path, reason }) => issueAt(located, path, reason)),
   ];
 }
 
@@ -130,7 +139,7 @@ function checkDistinctTexts(
   path: string,
   parts: ItemPartList['parts'],
 ): readonly ContentIssue[] {
-  // The parts of a matching question are pairs, which are compared by their right-hand side.
+  // Compare a matching question's pairs by their `right` side, and any other part by its `text`.
   const texts = parts.flatMap(({ text, right = text }) =>
     right === undefined ? [] : [markupToPlainText(right).toLowerCase()],
   );
@@ -159,7 +168,7 @@ const checkItemOptionLengths = (item: Located<Item>): readonly ContentIssue[] =>
     getItemOptions(item.value).map(({ text }) => markupToPlainText(text)),
   );
 
-/** An option that's much longer than the others looks like the correct one. */
+/** Reports options whose lengths differ too much, because a much longer option looks like the correct one. */
 export function checkOptionLengths(
   located: Located<unknown>,
   path: string,

@@ -1,3 +1,7 @@
+/**
+ * Lint rules for outages, which replay a real incident on a diagram. The learner sees an `alert`, may look for evidence
+ * and make a `diagnosis`, chooses a `remedy`, and then reads the `story` of what really happened.
+ */
 import { findCitations } from '#content/text/markup.ts';
 import { getOutageWireKey } from '#content/outages/outage-diagram.ts';
 import type { DiagramOverrides, Outage, OutageMoment } from '#content/outages/outage.ts';
@@ -12,22 +16,22 @@ import { checkOptionLengths, checkOneCorrectOption } from './options.ts';
 import { checkReference } from './check-reference.ts';
 
 /**
- * Checks that each outage cites its report, asks fair questions, only changes parts that its diagram has, and teaches
- * its own card.
+ * Checks that each outage cites its report, has valid options, only refers to parts of its diagram that exist, and
+ * teaches its own card.
  */
 export const checkOutages: LintRule = ({ outages, designs }, lintIndex) =>
   outages.flatMap((outage) => {
-    const { id, section, card } = outage.value;
+    const { id, section: sectionId, card: cardId } = outage.value;
     const isIdTaken = designs.some(({ value }) => value.incidents?.some((incident) => incident.id === id));
-    const isCardTaughtHere = card === undefined || lintIndex.cards.get(card)?.paragraph === getOutageLessonRef(id);
+    const isCardTaughtHere = cardId === undefined || lintIndex.cards.get(cardId)?.paragraph === getOutageLessonRef(id);
     return [
       ...issueIf(isIdTaken, outage, 'id', `an incident of a design model has the id ${id}`),
-      ...checkReference(outage, 'section', section, lintIndex.sections, 'section'),
+      ...checkReference(outage, 'section', sectionId, lintIndex.sections, 'section'),
       ...issueIf(
         !isCardTaughtHere,
         outage,
         'card',
-        `there is no card ${card} whose paragraph is ${getOutageLessonRef(id)}`,
+        `there is no card ${cardId} whose paragraph is ${getOutageLessonRef(id)}`,
       ),
       ...checkOutageBody(outage, designs),
     ];
@@ -74,6 +78,7 @@ function checkQuestionOptions(options: Located<OptionList>): readonly ContentIss
 function checkDiagram(outage: Located<Outage>): readonly ContentIssue[] {
   const { diagram, graph, alert, remedy, story } = outage.value;
   const partIds = diagram.parts.map(({ id }) => id);
+  // A moment is a point in the outage. Like a remedy option, it can override how parts and wires look.
   const moments: readonly Located<OutageMoment>[] = [
     locateChild(outage, 'alert', alert),
     locateChild(outage, 'remedy', remedy),
@@ -102,6 +107,7 @@ function checkDiagram(outage: Located<Outage>): readonly ContentIssue[] {
       ),
     ]),
     ...moments.flatMap((moment) => {
+      // If there's a graph, every moment needs `graphUpTo`. The -1 makes a missing one invalid too.
       const hasInvalidGraphIndex = graph !== undefined && graph.levels[moment.value.graphUpTo ?? -1] === undefined;
       return issueIf(
         hasInvalidGraphIndex,
@@ -120,7 +126,7 @@ const checkDiagramReferences = (
   validIds: readonly string[],
 ) => referencedIds.flatMap((id) => issueIf(!validIds.includes(id), located, path, `the diagram has no ${id}`));
 
-/** Checks that the learner can confirm or rule out each option, using evidence that they can find in the diagram. */
+/** Checks that each option's `seenAt` names a part of the diagram that has evidence to confirm it or rule it out. */
 function checkDiagnosis(outage: Located<Outage>): readonly ContentIssue[] {
   const { diagram, diagnosis, remedy } = outage.value;
   if (!diagnosis) return [];
@@ -147,6 +153,7 @@ function checkDiagnosis(outage: Located<Outage>): readonly ContentIssue[] {
   ];
 }
 
+/** An outage can link to a design model, with settings under which the same failure can happen. */
 function checkModelConfig(outage: Located<Outage>, designs: Course['designs']): readonly ContentIssue[] {
   const config = outage.value.model;
   if (!config) return [];

@@ -29,7 +29,10 @@ const checkItemPictures = memoiseByObject((item: Located<Item>): readonly Conten
   });
 });
 
-/** Returns the tolerated issues as warnings. In a strict course, `checkSectionPictures` reports them instead. */
+/**
+ * Returns the issues that earlier releases accepted, as warnings. In a strict course, `checkSectionPictures` reports
+ * them instead.
+ */
 export const findPictureWarnings = (course: Course): readonly ContentIssue[] =>
   isStrict(course)
     ? []
@@ -61,6 +64,7 @@ const inspectSectionPictures = memoiseByObject((section: Located<Section>): read
   };
   return [
     ...steps.map((step, index) => inspectPicture(`steps[${index}]`, step, steps)),
+    // `summary-rules.ts` reports a summary picture that has `basedOn`.
     ...(summary && !('basedOn' in summary.picture)
       ? [inspectPicture('summary', { id: 'summary', picture: summary.picture }, [])]
       : []),
@@ -68,9 +72,9 @@ const inspectSectionPictures = memoiseByObject((section: Located<Section>): read
 });
 
 /**
- * If a picture has a parse gap that prevents its layout, every picture that's `basedOn` it gets a gap too. And if a
- * step's ID couldn't be read, a `basedOn` that matches no step might refer to that step, so that picture also gets a
- * gap.
+ * Returns extra parse gaps (see `parse-gaps.ts`) for pictures that are `basedOn` an unreliable step. A step is
+ * unreliable if a gap prevents its picture's layout, or its own base is unreliable. A `basedOn` that matches no step
+ * counts too if a step's ID couldn't be read, since it might have meant that step.
  */
 export const findInheritedParseGaps = (course: Course, gaps: readonly FileParseGap[]): readonly FileParseGap[] =>
   allSections(course).flatMap(({ file, value: { steps = [] } }) => {

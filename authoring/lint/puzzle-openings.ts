@@ -5,9 +5,9 @@ import { ROUND_OPENING_LIMITS } from './amounts.ts';
 import type { LintRule } from './lint-index.ts';
 
 /**
- * Checks that each round's situation, goal and guess are short enough to fit on a phone screen with its board. This
- * only applies to a strict course that ranks its puzzles by `difficulty`, so that a course written for an earlier
- * release still passes.
+ * Checks that each round's situation (`change` or `intro`), goal (`ask`) and guess (`prediction`) fit on a phone screen
+ * with its board. Courses for earlier releases predate this rule, so it only applies to a strict course that gives a
+ * puzzle a `difficulty`.
  */
 export const checkPuzzleOpenings: LintRule = ({ puzzles, track }) => {
   if (!track.value.isStrict || puzzles.every(({ value }) => value.difficulty === undefined)) return [];

@@ -17,8 +17,8 @@ import { checkOptionLengths } from './options.ts';
 import { checkReference, checkReferenceList } from './check-reference.ts';
 
 /**
- * Checks that each puzzle's file is named after its ID, and that the puzzle links to the section that teaches it and
- * has a proof. The checks that need the simulator are in `prove/puzzle-issues.ts`.
+ * Checks each puzzle's file name, references, rounds and repair round. A round's `truth` is the solver's stored result,
+ * which says whether it's possible. The checks that need the simulator are in `prove/puzzle-issues.ts`.
  */
 export const checkPuzzles: LintRule = ({ puzzles, track }, lintIndex) =>
   puzzles.flatMap((puzzle, index) => {
@@ -35,6 +35,7 @@ export const checkPuzzles: LintRule = ({ puzzles, track }, lintIndex) =>
       ...rounds.flatMap((round, roundIndex) => checkRound(locateChild(puzzle, `rounds[${roundIndex}]`, round))),
       ...markAsStyle(
         issueIf(
+          // `start` lists the moves that have already been made when a round opens.
           new Set(rounds.slice(1).flatMap(({ isExtra, start = [] }) => (isExtra ? [] : start.length))).size > 1,
           puzzle,
           'rounds',
@@ -63,17 +64,18 @@ export const checkPuzzles: LintRule = ({ puzzles, track }, lintIndex) =>
   });
 
 function checkPuzzleReferences(puzzle: Located<Puzzle>, lintIndex: LintIndex): readonly ContentIssue[] {
-  const { module, concept, section, cards } = puzzle.value;
-  const isSectionInModule = lintIndex.sections.get(section)?.module === module;
+  const { module: moduleId, concept: conceptId, section: sectionId, cards: cardIds } = puzzle.value;
+  const isSectionInModule = lintIndex.sections.get(sectionId)?.module === moduleId;
+  // `below` names the key concept that a concept belongs to. A key concept doesn't have it.
   const getKeyConceptId = (id: string | undefined) => lintIndex.concepts.get(id ?? '')?.below ?? id;
   return [
-    ...checkReference(puzzle, 'concept', concept, lintIndex.concepts, 'concept'),
-    ...issueIf(!isSectionInModule, puzzle, 'section', `there is no section ${section} in module ${module}`),
-    ...checkReferenceList(puzzle, 'cards[]', cards, lintIndex.cards, 'card'),
-    ...cards.flatMap((id, index) => {
+    ...checkReference(puzzle, 'concept', conceptId, lintIndex.concepts, 'concept'),
+    ...issueIf(!isSectionInModule, puzzle, 'section', `there is no section ${sectionId} in module ${moduleId}`),
+    ...checkReferenceList(puzzle, 'cards[]', cardIds, lintIndex.cards, 'card'),
+    ...cardIds.flatMap((id, index) => {
       const card = lintIndex.cards.get(id);
-      const hasOtherKeyConcept = card !== undefined && getKeyConceptId(card.concept) !== getKeyConceptId(concept);
-      const reason = `the card ${id} belongs to another key concept than ${concept}`;
+      const hasOtherKeyConcept = card !== undefined && getKeyConceptId(card.concept) !== getKeyConceptId(conceptId);
+      const reason = `the card ${id} belongs to another key concept than ${conceptId}`;
       return markAsStyle(issueIf(hasOtherKeyConcept, puzzle, `cards[${index}]`, reason));
     }),
   ];
@@ -103,6 +105,7 @@ function checkReplacedRounds(puzzle: Located<Puzzle>): readonly ContentIssue[] {
 function checkRound(round: Located<Round>): readonly ContentIssue[] {
   const { change, rule, claim, reasons, prediction, traps, system, truth } = round.value;
   const hasAnswer = prediction.options.some(({ id }) => id === prediction.answer);
+  // `within` limits the search, and `bounds` describes those limits to the player.
   const hasUnexplainedBounds = system.within !== undefined && system.bounds === undefined;
   return [
     ...checkDuplicateIds(round, 'prediction.options', prediction.options),
@@ -123,22 +126,26 @@ function checkRound(round: Located<Round>): readonly ContentIssue[] {
   ];
 }
 
+/**
+ * In the repair round, the player picks a fix from `choices` or builds one from a `kit` of switches. A fix `breaks` if
+ * the harm can still happen, `stalls` if it prevents both the harm and the good outcome, and otherwise `holds`.
+ */
 function checkRepair(repair: Located<Repair>): readonly ContentIssue[] {
   const { kit } = repair.value;
   const choices = listRepairChoices(repair.value);
-  const key = kit ? 'kit' : 'choices';
+  const fixesKey = kit ? 'kit' : 'choices';
   // The good outcome (`goodTruth`) only needs a proof if the harm (`truth`) isn't possible.
   const isProven = choices.every(({ truth, goodTruth }) => truth?.kind === 'possible' || (truth && goodTruth));
-  if (!isProven) return issueIf(true, repair, key, 'there is no proof yet; run npm run prove');
+  if (!isProven) return issueIf(true, repair, fixesKey, 'there is no proof yet; run npm run prove');
   const verdicts = choices.map(getRepairVerdict);
   return [
     ...checkDuplicateIds(repair, 'choices', choices),
-    ...issueIf(!verdicts.includes('holds'), repair, key, 'at least one repair has to hold'),
+    ...issueIf(!verdicts.includes('holds'), repair, fixesKey, 'at least one repair has to hold'),
     ...markAsFlaw(
       issueIf(
         !verdicts.includes('breaks'),
         repair,
-        key,
+        fixesKey,
         'at least one repair has to break, or else the limits may be too narrow for any harm',
       ),
     ),
@@ -154,6 +161,7 @@ function checkRepair(repair: Located<Repair>): readonly ContentIssue[] {
   ];
 }
 
+/** Checks that every explanation is used, and that every affordable combination gets one with the solver's verdict. */
 function checkRepairKit(repair: Located<Repair>, kit: RepairKit): readonly ContentIssue[] {
   const combinations = listSwitchCombinations(kit);
   const usedExplanations = new Set(combinations.map((enabledSwitches) => findRepairExplanation(kit, enabledSwitches)));

@@ -16,7 +16,9 @@ export const checkRecords: LintRule = (course, lintIndex) => [
   ...allBlocks(course).flatMap((block) => {
     if (block.value.kind !== 'record' || block.value.ask === undefined) return [];
     const record = lintIndex.records.get(block.value.id);
+    // `shownBefore` is the number of steps that the learner sees before the question.
     const { shownBefore, answer, options } = block.value.ask;
+    // `references.ts` reports a missing record, so `Infinity` avoids a second issue here.
     const stepCount = record === undefined ? Infinity : (recordToRun(record)?.events ?? record.steps).length;
     return [
       ...(shownBefore < stepCount ? [] : [issueAt(block, 'ask.shownBefore', 'nothing is left to predict')]),

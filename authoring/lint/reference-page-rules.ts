@@ -12,28 +12,32 @@ import { checkReference, checkReferenceList } from './check-reference.ts';
 export const checkReferencePages: LintRule = ({ referencePages }, lintIndex) =>
   referencePages.flatMap((page) => {
     const { protocol } = page.value;
-    const entry = loadedProtocols.get(protocol);
+    const protocolEntry = loadedProtocols.get(protocol);
     const isMisnamed = !page.file.endsWith(`/${protocol}.json`);
     return [
       ...markAsFlaw(issueIf(isMisnamed, page, 'protocol', `the file of this page must be called ${protocol}.json`)),
-      ...(entry
-        ? checkHarms(page, Object.keys(entry.brokenRules))
+      ...(protocolEntry
+        ? checkHarms(page, Object.keys(protocolEntry.brokenRules))
         : [issueAt(page, 'protocol', `there is no protocol ${protocol} in the catalog`)]),
       ...checkPageReferences(page, lintIndex),
     ];
   });
 
-function checkHarms(page: Located<ReferencePage>, breakableRules: readonly string[]): readonly ContentIssue[] {
+/**
+ * A harm describes what goes wrong without a rule or a piece of state. Its `broken` key, if any, must name a rule that
+ * the lab can turn off, and every such rule needs a harm.
+ */
+function checkHarms(page: Located<ReferencePage>, breakableRuleIds: readonly string[]): readonly ContentIssue[] {
   const labHarms = listHarms(page).flatMap((harm) => (harm.value.broken === undefined ? [] : [harm]));
-  const explainedRules = new Set(labHarms.map(({ value }) => value.broken));
+  const explainedRuleIds = new Set(labHarms.map(({ value }) => value.broken));
   return [
     ...labHarms.flatMap((harm) =>
-      checkReference(harm, 'broken', harm.value.broken ?? '', new Set(breakableRules), 'rule'),
+      checkReference(harm, 'broken', harm.value.broken ?? '', new Set(breakableRuleIds), 'rule'),
     ),
     ...markAsFlaw(
-      breakableRules
-        .filter((rule) => !explainedRules.has(rule))
-        .map((rule) => issueAt(page, '', `it does not say what goes wrong with ${rule}, which the lab can show`)),
+      breakableRuleIds
+        .filter((ruleId) => !explainedRuleIds.has(ruleId))
+        .map((ruleId) => issueAt(page, '', `it does not say what goes wrong with ${ruleId}, which the lab can show`)),
     ),
   ];
 }

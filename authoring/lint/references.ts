@@ -17,7 +17,10 @@ import { checkDuplicateIds } from './id-rules.ts';
 import { allTexts } from './texts.ts';
 import { checkReference, checkReferenceList } from './check-reference.ts';
 
-/** Checks that every ID that the content refers to exists. */
+/**
+ * Checks that the IDs that the track, modules, sections, cards, items, concepts, questions and links refer to exist.
+ * Puzzles, drills, outages and other content check their references in their own rule files.
+ */
 export const checkReferences: LintRule = (course, lintIndex) => [
   ...checkTrackReferences(course, lintIndex),
   ...course.modules.flatMap((module) => [
@@ -38,11 +41,11 @@ const toIdSet = (entries: readonly { readonly id: string }[]): ReadonlySet<strin
   new Set(entries.map(({ id }) => id));
 
 function checkTrackReferences({ track, modules }: Course, lintIndex: LintIndex): readonly ContentIssue[] {
-  const { path, books, papers, quote, hook, closingSection } = track.value;
+  const { path: learningPath, books, papers, quote, hook, closingSection } = track.value;
   const deeperSectionIds = new Set(modules.flatMap(({ module }) => module.value.deeper ?? []));
-  const modulesOnPath = new Set(path.modules);
+  const modulesOnPath = new Set(learningPath.modules);
   return [
-    ...checkReferenceList(track, 'path.modules[]', path.modules, lintIndex.modules, 'module'),
+    ...checkReferenceList(track, 'path.modules[]', learningPath.modules, lintIndex.modules, 'module'),
     ...[...lintIndex.modules].flatMap((id) =>
       issueIf(
         !modulesOnPath.has(id),
@@ -95,6 +98,7 @@ function checkSectionReferences(
 ): readonly ContentIssue[] {
   const { covers, objectives, concepts, recall, guess, ask, id, screens, furtherReading = [] } = section.value;
   const blockIds = toIdSet(getSectionBlocks(section.value));
+  // `recall` lists the cards that are asked at the end of the section, and they must be taught in it.
   const taughtCardIds = toIdSet([...lintIndex.cards.values()].filter((card) => card.paragraph.startsWith(`${id}#`)));
   const figures = screens.flatMap((screen, screenIndex) =>
     screen.blocks.flatMap((block, index) =>
@@ -220,6 +224,7 @@ function checkQuestionReferences(course: Course, lintIndex: LintIndex): readonly
   ]);
 }
 
+/** Checks the links and citations in markup. */
 function checkLinkReferences(course: Course, lintIndex: LintIndex): readonly ContentIssue[] {
   const sectionRefs = new Set(allSections(course).map(({ value }) => `${value.module}/${value.id}`));
   return allTexts(course).flatMap((text) => {

@@ -1,3 +1,4 @@
+/** A run is a sequence of timed events on several nodes, drawn with one lane per node. */
 import { allItems, type Course } from '../course.ts';
 import { type ContentIssue, type Located, issueAt, issueIf, locateChild } from '../issue.ts';
 import { joinJsonPaths } from '../json-path.ts';
@@ -8,7 +9,10 @@ import type { LintRule } from './lint-index.ts';
 
 type LintError = readonly [path: string, reason: string];
 
-/** Checks that the runs in figures are possible: every event could have happened, in the order shown. */
+/**
+ * Checks that every event in the runs of figures, items and the hook could have happened, and that each figure's
+ * prediction can be answered.
+ */
 export const checkRuns: LintRule = (course) => [
   ...listRuns(course).flatMap((run) => findRunErrors(run.value).map(([path, reason]) => issueAt(run, path, reason))),
   ...allBlocks(course).flatMap(checkFigurePrediction),
@@ -17,6 +21,7 @@ export const checkRuns: LintRule = (course) => [
 function listRuns(course: Course): readonly Located<Run>[] {
   const figureRuns = allBlocks(course).flatMap((block) => {
     if (block.value.kind !== 'figure') return [];
+    // `again` is a figure's optional second run.
     const { again } = block.value;
     return [locateChild(block, '', block.value), ...(again ? [locateChild(block, 'again', again)] : [])];
   });
@@ -27,6 +32,7 @@ function listRuns(course: Course): readonly Located<Run>[] {
   return [...(hook ? [locateChild(course.track, 'hook.run', hook.run)] : []), ...figureRuns, ...itemRuns];
 }
 
+/** Returns the run's impossible events and duplicate nodes, with paths relative to the run. */
 export function findRunErrors(run: Run): readonly LintError[] {
   const nodeIds = run.nodes.map((node) => node.id);
   const hasDuplicateNode = nodeIds.some((id, index) => nodeIds.indexOf(id) !== index);
@@ -53,6 +59,7 @@ function findEventErrors(event: RunEvent, index: number, run: Run, nodeIds: Read
   if (event.arrives <= event.at) errors.push(['arrives', 'a message must arrive after it was sent']);
   if (event.from === event.to) errors.push(['to', 'a message must go to another lane']);
   if (isDown(run, event.from, event.at)) errors.push(['from', `${event.from} has crashed and cannot send`]);
+  // The remaining checks only apply to a message that arrives.
   if (event.isLost === true || event.isUnderWay === true) return errors;
   if (isDown(run, event.to, event.arrives)) errors.push(['to', `${event.to} has crashed, so the message must be lost`]);
   if (isCut(run, event.from, event.to, event.arrives)) {
@@ -67,14 +74,17 @@ function listEventNodes(event: RunEvent): readonly string[] {
 }
 
 /** Whether the node crashed strictly before `time`, and hasn't restarted by then. */
-function isDown(run: Run, node: string, time: number): boolean {
+function isDown(run: Run, nodeId: string, time: number): boolean {
   const crashesAndRestarts = run.events.filter(
-    (event) => (event.kind === 'crash' || event.kind === 'restart') && event.node === node && event.at < time,
+    (event) => (event.kind === 'crash' || event.kind === 'restart') && event.node === nodeId && event.at < time,
   );
-  const restartsNow = run.events.some((event) => event.kind === 'restart' && event.node === node && event.at === time);
+  const restartsNow = run.events.some(
+    (event) => event.kind === 'restart' && event.node === nodeId && event.at === time,
+  );
   return crashesAndRestarts.at(-1)?.kind === 'crash' && !restartsNow;
 }
 
+/** Whether the link between the two nodes is cut at `time`, in either direction. */
 function isCut(run: Run, from: string, to: string, time: number): boolean {
   return run.events.some(
     (event) =>
@@ -88,6 +98,7 @@ function isCut(run: Run, from: string, to: string, time: number): boolean {
 
 function checkFigurePrediction(block: Located<Block>): readonly ContentIssue[] {
   if (block.value.kind !== 'figure') return [];
+  // `shownBefore` is the number of events that the learner sees before the question.
   const { shownBefore, events, prediction } = block.value;
   const hasAnswer = prediction.options.some((option) => option.id === prediction.answer);
   return [

@@ -22,7 +22,8 @@ const MAX_MAIN_STEPS = 12;
 const MAX_STEP_WORDS = 70;
 
 /**
- * Checks that each section of steps keeps the learner active, and that each step has the fields that its action needs.
+ * Checks that each section of steps keeps the learner active, and that each step has the right fields for its action
+ * (`ask`), which is the question or task that the step sets.
  */
 export const checkSteps: LintRule = (course) =>
   allSections(course).flatMap((section) => {
@@ -42,14 +43,14 @@ export const checkSteps: LintRule = (course) =>
   });
 
 function checkPacing(section: Located<Section>, steps: readonly Step[]): readonly ContentIssue[] {
-  const asks = steps.flatMap(({ ask }) => ask ?? []);
+  const actions = steps.flatMap(({ ask }) => ask ?? []);
   const hasThreePassiveSteps = steps.some(
     (_, index) => index >= 2 && steps.slice(index - 2, index + 1).every(({ ask }) => !ask),
   );
-  const hasHandsOnAction = asks.some((ask) => getActionAuthoring(ask).isHandsOn);
+  const hasHandsOnAction = actions.some((ask) => getActionAuthoring(ask).isHandsOn);
   return [
     ...issueIf(
-      asks.length * 3 < steps.length * 2,
+      actions.length * 3 < steps.length * 2,
       section,
       'steps',
       'two steps in three need an action, so add an "ask" to more of them',
@@ -66,8 +67,10 @@ function checkPacing(section: Located<Section>, steps: readonly Step[]): readonl
 
 function checkStepFields(step: Located<Step>): readonly ContentIssue[] {
   const { text, ask, why, picture, after } = step.value;
-  const hasVerdict = hasStepVerdict(step.value);
-  const asksForOwnWords = ask !== undefined && !hasVerdict;
+  const isMarked = hasStepVerdict(step.value);
+  // The only action that isn't marked right or wrong is answering in your own words.
+  const asksForOwnWords = ask !== undefined && !isMarked;
+  // `needed` is required, `wanted` is only house style, and `own` means that the action draws its own picture.
   const pictureRequirement = ask ? getActionAuthoring(ask).picture : 'wanted';
   const textIssues = issueIf(
     (text === undefined) !== asksForOwnWords,
@@ -76,16 +79,11 @@ function checkStepFields(step: Located<Step>): readonly ContentIssue[] {
     'every step has a text, unless it asks for own words',
   );
   return [
-    ...(hasVerdict ? markAsStyle(textIssues) : textIssues),
-    ...issueIf(
-      hasVerdict && why === undefined,
-      step,
-      'why',
-      'add a “why” beside “ask”, which explains the right answer',
-    ),
+    ...(isMarked ? markAsStyle(textIssues) : textIssues),
+    ...issueIf(isMarked && why === undefined, step, 'why', 'add a “why” beside “ask”, which explains the right answer'),
     ...markAsFlaw(
       issueIf(
-        !hasVerdict && why !== undefined,
+        !isMarked && why !== undefined,
         step,
         'why',
         'this step has no right answer to explain, so remove its “why”',
@@ -101,12 +99,8 @@ function checkStepFields(step: Located<Step>): readonly ContentIssue[] {
       'picture',
       'the run or the stage is the picture of this step',
     ),
-    ...issueIf(
-      after !== undefined && !(hasVerdict && picture),
-      step,
-      'after',
-      'there is no answer or picture to change',
-    ),
+    // `after` says how the correct answer changes the picture.
+    ...issueIf(after !== undefined && !(isMarked && picture), step, 'after', 'there is no answer or picture to change'),
   ];
 }
 

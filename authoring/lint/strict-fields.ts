@@ -75,6 +75,7 @@ export const checkStrictCourseFields: LintRule = (course) => {
   ];
 };
 
+/** A twin shares its original's `objective`, `style` and options, so only a numeric twin has a field to check. */
 function getItemFields({ value: { kind }, path }: Located<{ readonly kind: string }>): RequiredFields {
   if (path.endsWith('.twin')) return kind === 'numeric' ? NUMERIC_FIELDS : {};
   return { ...ITEM_FIELDS, ...(kind === 'single' && SINGLE_CHOICE_FIELDS), ...(kind === 'numeric' && NUMERIC_FIELDS) };

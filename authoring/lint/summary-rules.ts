@@ -8,8 +8,8 @@ import { checkUncitedNumber } from './citation-rules.ts';
 import type { LintRule } from './lint-index.ts';
 
 /**
- * Checks that each summary makes sense without its steps. In a strict course, every section of steps needs a summary,
- * and the summaries replace the module's `takeaways`.
+ * Checks that each summary can be shown without its steps. In a strict course, every section of steps needs a summary,
+ * and a module whose summaries make a revision sheet mustn't also have `takeaways`.
  */
 export const checkSummaries: LintRule = (course) => [
   ...allSections(course).flatMap(checkSummary),

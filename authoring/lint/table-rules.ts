@@ -12,7 +12,8 @@ import type { LintRule } from './lint-index.ts';
 import { findValuesBySchema } from './texts.ts';
 
 /**
- * Every row needs a cell for each column, or else the cells after a missing one would appear under the wrong headings.
+ * Checks that every row has a cell for each column, or else cells would appear under the wrong headings. This only
+ * applies to a strict course.
  */
 export const checkTables: LintRule = (course) => (course.track.value.isStrict ? findUnevenRows(course) : []);
 

@@ -8,9 +8,9 @@ import type { LintIndex, LintRule } from './lint-index.ts';
 const MIN_MAIN_STEPS = 2;
 
 /**
- * In a strict course, each core card and question must name the step that teaches it. Naming a block that a step has
- * replaced isn't enough, because the step may no longer say what the block said. `checkAskedTextIsVisible` handles the
- * "At work" blocks.
+ * In a strict course, cards, core questions and drills mustn't refer to a block that a step has replaced, because the
+ * step may no longer say what the block said. Those questions and drills also mustn't refer to a concept's page or an
+ * outage, which a learner might not see.
  */
 export const checkTeachingStepReferences: LintRule = (course) => {
   if (!course.track.value.isStrict) return [];

@@ -34,7 +34,7 @@ interface WalkResult {
   readonly objects: (Located<unknown> & { readonly schema: Schema })[];
 }
 
-/** Returns all the text in the course, except for the list of sources, whose titles we didn't write. */
+/** Returns the course's text, for the wording and markup rules. See `walkCourse` for what's left out. */
 export const allTexts = memoiseByObject((course: Course): readonly LocatedText[] => [
   ...walkCourse(course).flatMap(({ texts }) => texts),
   // Skip the lines that the servers printed, because we don't control their wording.
@@ -44,20 +44,23 @@ export const allTexts = memoiseByObject((course: Course): readonly LocatedText[]
 export const collectLocatedTexts = (schema: Schema, located: Located<unknown>): readonly LocatedText[] =>
   createCollector(schema)(located).texts;
 
-/** Returns every object in the course that's described by exactly this schema. */
+/** Returns every object that `walkCourse` finds with exactly this schema, such as every drawing. */
 export const findValuesBySchema = <Value>(course: Course, targetSchema: z.ZodType<Value>): readonly Located<Value>[] =>
   walkCourse(course).flatMap(({ objects }) =>
     objects.filter(({ schema }) => isSameSchema(schema, targetSchema)),
   ) as Located<Value>[];
 
-/** Walks the course's own content. Sources and recorded runs aren't included. */
+/**
+ * Walks the content that we wrote. Sources are left out because their titles aren't ours, and `allTexts` adds the
+ * recorded runs itself.
+ */
 const walkCourse = (course: Course): readonly WalkResult[] => [
   createCollector(track)(course.track),
   ...course.modules.map((courseModule) => createCollector(moduleFile)(courseModule.module)),
   ...allSections(course).map(createCollector(section)),
   ...allCards(course).map(createCollector(card)),
-  // Skip the text of twins that are written as one paragraph (with no `text` or `picture`), because released courses
-  // have some that would fail the rules.
+  // Skip the text of both twins in a pair if they're written as just a prompt (with no `text` or `picture`), because
+  // released courses have some that would fail the rules.
   ...allItems(course).map((locatedItem) => ({
     ...createCollector(item)(locatedItem),
     ...(locatedItem.value.twin && !locatedItem.value.text && !locatedItem.value.picture && { texts: [] }),
@@ -112,7 +115,7 @@ const getWalker: (schema: Schema) => Walker = memoiseByObject((schema: Schema): 
       );
   }
   if (schema instanceof z.ZodDiscriminatedUnion) return createUnionWalker(schema);
-  // A trap is either a plain string or an object, so its union has no discriminator.
+  // A trap (in `questions.json`) is either a plain string or an object, so its union has no discriminator.
   if (schema === trap) {
     return (located, result) => getWalker(trap.options[typeof located.value === 'string' ? 0 : 1])(located, result);
   }
@@ -129,6 +132,7 @@ function walkInto(
   if (value !== undefined) getWalker(schema)({ value, file, path: joinJsonPaths(path, key) }, result);
 }
 
+/** Walks the member of the union that matches the value's discriminator. */
 function createUnionWalker(union: z.ZodDiscriminatedUnion): Walker {
   const key = union.def.discriminator;
   return (located, result) => {

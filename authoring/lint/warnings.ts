@@ -19,16 +19,13 @@ export const findAdvisoryWarnings = (course: Course): readonly ContentIssue[] =>
 ];
 
 /**
- * Returns likely typos, which make the app omit content or show raw markup. In a strict course, the lint rules already
- * report these as issues. Any other course passes the content check despite them, so every command prints them as
- * warnings.
+ * Returns likely typos, which make the app omit content or show raw markup. They're warnings that never stop a command.
+ * A strict course gets none, because the lint rules already report them as issues.
  */
 export const findTypoWarnings = (course: Course): readonly ContentIssue[] =>
   course.track.value.isStrict ? [] : [...course.ignored, ...checkMarkup(course)];
 
-/**
- * Checks the limits on minutes, words and other counts. An author can exceed them when an explanation needs the space.
- */
+/** Warns about exceeding the limits on minutes, words and other counts, which is allowed if an explanation needs it. */
 const findLengthWarnings = (course: Course): readonly ContentIssue[] => [
   ...findAmountWarnings(course),
   ...markAsStyle(findStepWarnings(course)),
@@ -54,6 +51,7 @@ const findDesignAdviceWarnings = ({ designs }: Course): readonly ContentIssue[] 
     ...checkOperatingSettings(design),
   ]);
 
+/** Warns about advice that changes a setting for how a team operates its servers, because the app never shows it. */
 function checkOperatingSettings(design: Course['designs'][number]): readonly ContentIssue[] {
   const { id, advice = [] } = design.value;
   const model = loadedDesignModels.find((candidate) => candidate.id === id);

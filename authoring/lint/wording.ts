@@ -14,6 +14,7 @@ import {
 } from './banned-phrases.ts';
 import { allTexts, type LocatedText } from './texts.ts';
 
+/** Reports banned phrases in any text, and double negatives in the items' text, prompts and options. */
 export const checkWording: LintRule = (course) =>
   withRemedy('Reword the text without that.', [
     ...allTexts(course).flatMap((text) =>
@@ -59,6 +60,7 @@ const STRAY_MARKUP_PATTERNS: readonly (readonly [RegExp, string])[] = [
   [/^#+ |^- |\n/m, 'headings, dashes and line breaks are not understood'],
 ];
 
+/** Returns a message for each kind of stray markup in the text, and for each cloze in Anki's syntax. */
 export const findMarkupErrors = (text: string, nodes = listMarkupNodes(text)): readonly string[] => [
   ...STRAY_MARKUP_PATTERNS.filter(([pattern]) =>
     nodes.some((node) => node.kind === 'text' && pattern.test(node.text)),

@@ -7,8 +7,9 @@ import type { LintRule } from './lint-index.ts';
 import { checkReferenceList } from './check-reference.ts';
 
 /**
- * Checks that a worked example answers the questions in order, at about the length that a learner would write. It can
- * skip questions, so that adding a question doesn't mean extending every example.
+ * A worked example answers the questions in `questions.json` for one system. Checks that its answers are in order, and
+ * about as long as a learner's would be. It can skip questions, so that adding one doesn't mean extending every
+ * example.
  */
 export const checkWorkedExamples: LintRule = ({ workedExamples }, { questions }) =>
   workedExamples.flatMap((example) => {

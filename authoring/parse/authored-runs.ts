@@ -69,7 +69,11 @@ export const convertAuthoredRun = ({ lanes, events }: z.infer<typeof authoredRun
 
 const EVENT_KIND_BY_STATE = { down: 'crash', up: 'restart', paused: 'pause', resumed: 'resume' } as const;
 
+/**
+ * Authored events have no `kind`, so it's inferred from their keys. The order matters, because the shapes share keys.
+ */
 function toRunEvent(authored: z.infer<typeof authoredEvent>): RunEvent {
+  // In the authored format, `at` is a lane. In a `RunEvent`, it's the time.
   const commonFields = { at: authored.time, text: authored.text };
   if ('arrives' in authored) {
     const { time: _time, state, ...message } = authored;

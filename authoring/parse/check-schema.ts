@@ -52,7 +52,9 @@ interface Mismatch {
 /** Replaces all of zod's default messages, so any other message on an issue must be a custom one from our schemas. */
 const NO_MESSAGE = 'no message';
 
-/** Validates the value at `keys` in the file's `json`, which by default is the whole file. */
+/**
+ * Validates the value at `keys` in `json`, or the whole of `json` by default. Error paths start at the root of `json`.
+ */
 export function checkSchema<Value>(
   schema: z.ZodType<Value>,
   json: unknown,
@@ -63,6 +65,7 @@ export function checkSchema<Value>(
   if (parsed.success) return ok(parsed.data);
   const mismatches = findMismatches({ keys, value, schema });
   const errors = mismatches
+    // Don't report a key as missing if it's already reported as misspelt.
     .filter((mismatch) => !mismatches.some(({ intendedPath }) => intendedPath === formatJsonPath(mismatch.keys)))
     .map((mismatch) => {
       const location = describeJsonLocation(json, mismatch.keys);
@@ -84,6 +87,7 @@ const getDescendant = (root: JsonNode, keys: KeyPath): JsonNode => ({
   schema: getSchemaAtPath(root.schema, root.value, keys),
 });
 
+/** Validates the node with zod, and rewrites each of zod's issues in plain English. */
 function findMismatches(root: JsonNode): readonly Mismatch[] {
   return getZodIssues(root).flatMap((issue): readonly Mismatch[] => {
     const node = getDescendant(root, issue.path);
@@ -99,6 +103,9 @@ function findMismatches(root: JsonNode): readonly Mismatch[] {
   });
 }
 
+/**
+ * Describes an issue with a value that's present: an invalid record key, a custom rule, a size limit or a wrong value.
+ */
 function reportValueIssue(node: JsonNode, issue: ZodIssue): Mismatch {
   const { keys, value, schema } = node;
   if (issue.code === 'invalid_key') {
@@ -123,7 +130,7 @@ const reportMissingKey = ({ keys, schema }: JsonNode): Mismatch => ({
 function reportWrongValue({ keys, value, schema }: JsonNode): Mismatch {
   const allowedValues = listAllowedValues(schema);
   const nearest = typeof value === 'string' ? findNearestWord(value, allowedValues.map(String)) : undefined;
-  const advice =
+  const adviceSuffix =
     nearest === undefined || nearest === value ? describePurpose(schema) : ` Did you mean ${quoteValue(nearest)}?`;
   const expected =
     allowedValues.length === 1 && isOptionalSchema(schema)
@@ -131,10 +138,11 @@ function reportWrongValue({ keys, value, schema }: JsonNode): Mismatch {
       : describeExpectedValue(schema);
   return {
     keys,
-    reason: `${describeKeyPath(keys)} must be ${expected}, but it is ${describeActualValue(value)}.${advice}`,
+    reason: `${describeKeyPath(keys)} must be ${expected}, but it is ${describeActualValue(value)}.${adviceSuffix}`,
   };
 }
 
+/** `rules` are custom messages from our schemas, such as "a trap limits moves or states". */
 const reportBrokenRules = ({ keys, value }: JsonNode, rules: readonly string[]): Mismatch => ({
   keys,
   reason: `${describeKeyPath(keys)} is ${describeActualValue(value)}, but ${rules.join(', or ')}`,
@@ -173,9 +181,10 @@ function findUnionMismatches(node: JsonNode): readonly Mismatch[] {
   const members = findClosestUnionMembers(union, node.value).map((schema) => ({ ...node, schema }));
   const [closestMember, tiedMember] = members;
   if (closestMember && !tiedMember) return findMismatches(closestMember);
-  const rules = members.flatMap(getZodIssues).map(({ message }) => message);
-  if (isObject(node.value) || rules.length === 0 || rules.includes(NO_MESSAGE)) return [reportWrongValue(node)];
-  return [reportBrokenRules(node, rules)];
+  // Several members fit equally well. If the value isn't an object and only broke their custom rules, list those rules.
+  const messages = members.flatMap(getZodIssues).map(({ message }) => message);
+  if (isObject(node.value) || messages.length === 0 || messages.includes(NO_MESSAGE)) return [reportWrongValue(node)];
+  return [reportBrokenRules(node, messages)];
 }
 
 function describeSizeLimit(issue: z.core.$ZodIssueTooSmall | z.core.$ZodIssueTooBig, value: unknown): string {

@@ -22,12 +22,17 @@ const parseCache = new WeakMap<ContentFile, CachedParse>();
 
 /** Parses a course's files one kind at a time, and collects their issues. */
 export class CourseReader {
+  /** The issues that make the course malformed. */
   readonly issues: ContentIssue[] = [];
+  /** The values that couldn't be parsed (see `parse-gaps.ts`). */
   readonly gaps: FileParseGap[] = [];
+  /** Issues about content that's skipped without failing the parse: misnamed files and duplicate keys. */
   readonly ignored: ContentIssue[] = [];
+  /** The raw JSON of each file that has been read, keyed by path. */
   readonly writtenFiles = new Map<string, unknown>();
   /** The path of the course's folder, with a trailing slash. */
   readonly folder: string;
+  /** The runs recorded on real servers, which the constructor reads. */
   readonly records: readonly Located<RecordedRun>[];
 
   readonly #files: readonly ContentFile[];
@@ -39,6 +44,8 @@ export class CourseReader {
   #quotable = '';
 
   constructor(files: readonly ContentFile[], runSimulation: RunSimulation) {
+    // If `track.json` is missing, assume that the first file's first two folders are the course, as in
+    // `content/<track>/`.
     const trackFile = files.find((file) => file.path.endsWith('/track.json'));
     this.folder =
       trackFile?.path.replace(/track\.json$/, '') ?? files[0]?.path.replace(/^([^/]+\/[^/]+\/).*$/, '$1') ?? '';
@@ -56,11 +63,15 @@ export class CourseReader {
     const queueResults = this.read(contentFileFormats.queues).flatMap(({ value: { id, result } }) =>
       result ? [[id, result] as const] : [],
     );
+    // Leave `queues` undefined if `queues.json` has issues, so that they aren't repeated for every file that quotes it.
     this.#updateContext({ queues: this.issues.length === issueCountBefore ? new Map(queueResults) : undefined });
     this.records = this.read(contentFileFormats.record);
     this.#updateContext({ records: this.records.map(({ value }) => value) });
   }
 
+  /**
+   * Parses every file of this format and returns their entries. Their issues and gaps are added to this reader's lists.
+   */
   read<Value, Entry>(format: FileFormatWithPath<Value, Entry>): Located<Entry>[] {
     return this.#files
       .filter((file) => this.#matchesPath(format.path, file))
@@ -99,8 +110,8 @@ export class CourseReader {
     this.#quotable = JSON.stringify([queues && [...queues], records.map(({ id, facts }) => [id, facts])]);
   }
 
-  #matchesPath(path: RegExp, file: ContentFile): boolean {
-    return path.test(file.path.startsWith(this.folder) ? file.path.slice(this.folder.length) : file.path);
+  #matchesPath(pathPattern: RegExp, file: ContentFile): boolean {
+    return pathPattern.test(file.path.startsWith(this.folder) ? file.path.slice(this.folder.length) : file.path);
   }
 
   /** Reports an issue with a whole file, and records all of that file as a parse gap. */

@@ -1,6 +1,8 @@
 import type { ContentFile } from './parse-json.ts';
 
-/** Decodes a file in any encoding that editors commonly save: UTF-8 or UTF-16, with or without a byte order mark. */
+/**
+ * Decodes a file as UTF-8 or UTF-16, with or without a byte order mark. Invalid bytes set `error` instead of throwing.
+ */
 export function decodeContentFile(path: string, bytes: Uint8Array): ContentFile {
   const encoding = detectEncoding(bytes);
   try {

@@ -91,7 +91,7 @@ export function describeActualValue(value: unknown): string {
   return keys.length === 0 ? 'an empty object' : `an object with ${joinWithAnd(keys.map(quoteValue))}`;
 }
 
-/** Names the last key in the path, such as “at”, or entry 2 of “hints”. */
+/** Names the last key in the path for a message, as in `“at”` or `entry 2 of “hints”`. */
 export function describeKeyPath(keys: KeyPath): string {
   const lastKey = keys.at(-1);
   if (lastKey === undefined) return 'the file';

@@ -11,7 +11,10 @@ export type RunSimulation = (simulation: Simulation) => Result<Run, SimulationEr
 
 type KeyPath = readonly (string | number)[];
 
-/** Fills in the `nodes` and `events` of every run in a file's JSON, or returns the errors that prevent it. */
+/**
+ * Fills in the `nodes` and `events` of every run in a file's JSON, or returns the errors that prevent it. An author
+ * writes a run either as a `simulation` for the simulator to play, or by hand as `lanes` and `events`.
+ */
 export function expandRuns(json: unknown, runSimulation: RunSimulation): Result<unknown, readonly SimulationError[]> {
   const { value, errors } = expandValidRuns(json, runSimulation);
   return errors.length === 0 ? ok(value) : failed(errors);
@@ -19,7 +22,7 @@ export function expandRuns(json: unknown, runSimulation: RunSimulation): Result<
 
 /**
  * Like `expandRuns`, but a run with an error is left unexpanded. `unexpandedPaths` lists the paths of those runs'
- * `simulation`, `nodes` and `events` keys.
+ * `simulation`, `nodes` and `events` keys, so that the caller can ignore schema errors there.
  */
 export function expandValidRuns(
   json: unknown,
@@ -48,8 +51,8 @@ export function expandValidRuns(
 type RunResult = Result<Run, readonly SimulationError[]>;
 
 /**
- * Sequence pictures and their changes have `lanes` too, so a run is recognised by where it appears. A run that already
- * has `nodes` is in the legacy format.
+ * Whether the object is a hand-written run. Sequence pictures have `lanes` too, so it must also be a figure or be under
+ * `run` or `again`. A run without `lanes` counts if it has `events`, unless it has `nodes` (the legacy format).
  */
 const isAuthoredRun = ({ kind, lanes, nodes, events }: Record<string, unknown>, keys: KeyPath): boolean =>
   (kind === 'figure' || keys.at(-1) === 'run' || keys.at(-1) === 'again') && Boolean(lanes ?? (!nodes && events));

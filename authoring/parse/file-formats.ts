@@ -32,6 +32,7 @@ import type { FileEntries, ContentFileFormat, ParseContext } from './parse-file.
 import { expandTwins } from './twins.ts';
 
 export interface FileFormatWithPath<Value, Entry> extends ContentFileFormat<Value, Entry> {
+  /** Matches the paths of this format's files, relative to the course's folder. */
   readonly path: RegExp;
 }
 
@@ -87,6 +88,9 @@ function removeRetiredKeys(json: unknown): unknown {
   return rest;
 }
 
+/**
+ * Checks a section's claims about queues and removes them, then uses the simulator to mark its steps' correct answers.
+ */
 function extractSection(file: Located<Section>, { queues, runSimulation }: ParseContext): FileEntries<Section> {
   const folderIssues = checkModuleFolder(file, file.value.module);
   if (!file.value.steps) return { entries: [file], issues: folderIssues };
@@ -102,8 +106,8 @@ function extractSection(file: Located<Section>, { queues, runSimulation }: Parse
 }
 
 /**
- * If a question's answers or twin can't be resolved, the question is kept as written, so that the rest of it still gets
- * linted.
+ * Expands each question into its item and twin. If that fails, the question is kept as written, so that the rest of it
+ * still gets linted.
  */
 function extractItems(file: Located<z.infer<typeof checkFile>>, { runSimulation }: ParseContext): FileEntries<Item> {
   const expansions = extractList(file, 'items').entries.map((source) => ({

@@ -14,7 +14,7 @@ const JSON_LIKE_EXTENSION = /\.(h?json[c5l]?|jsn|josn|jsno)(\.(txt|rtf|md|docx?|
 const OTHER_FORMAT_PATH =
   /^((?:modules\/[^/]+\/(?:sections|cards|check)\/[\w -]+)|concepts|questions)(\.(txt|ya?ml|[ct]sv))?$/i;
 
-/** Whether a file seems to be intended as content. `allNames` has the paths of all the files in the course's folder. */
+/** Whether a file seems to be intended as content. Both `name` and `allNames` are paths within the course's folder. */
 export function looksLikeContent(name: string, allNames: readonly string[]): boolean {
   const stem = OTHER_FORMAT_PATH.exec(name)?.[1];
   // If there's a JSON file with the same name, this is probably just the spreadsheet that it was generated from.

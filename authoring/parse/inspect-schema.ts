@@ -17,6 +17,7 @@ export function getSchemaAtPath(schema: AnySchema, value: unknown, [key, ...rest
   return getSchemaAtPath(getPropertySchema(resolveIntendedSchema(schema, value), key), getMember(value, key), rest);
 }
 
+/** Returns the schema of the value at `key`, or `z.unknown()` if the schema doesn't describe one. */
 function getPropertySchema(schema: AnySchema, key: PropertyKey): AnySchema {
   if (schema instanceof z.ZodObject) return (schema.shape[String(key)] as AnySchema | undefined) ?? z.unknown();
   if (schema instanceof z.ZodArray) return schema.element;
@@ -29,6 +30,7 @@ function getPropertySchema(schema: AnySchema, key: PropertyKey): AnySchema {
 }
 
 function getInnerSchema(schema: AnySchema): AnySchema | undefined {
+  // A pipe that starts with a transform is a `z.preprocess`, whose real schema is its output.
   if (schema instanceof z.ZodPipe) return schema.in instanceof z.ZodTransform ? schema.out : schema.in;
   if (schema instanceof z.ZodLazy) return schema.unwrap();
   return getMember(getMember(schema, 'def'), 'innerType') as AnySchema | undefined;

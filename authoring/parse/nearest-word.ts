@@ -1,6 +1,7 @@
 /**
- * Returns the candidate that the author probably meant, ignoring case. It must be within one edit for every three
- * characters of the input (and at least one is allowed), or start or end with an input of four or more characters.
+ * Returns the candidate that the author probably meant, ignoring case, or `undefined` if none is close. A candidate is
+ * close if it's within one edit per three input characters (minimum one edit). For an input of four or more characters,
+ * it's also close if it starts or ends with the input.
  */
 export function findNearestWord(input: string, candidates: readonly string[]): string | undefined {
   const word = input.toLowerCase();
@@ -17,6 +18,8 @@ export function findNearestWord(input: string, candidates: readonly string[]): s
  * swaps two adjacent ones.
  */
 function computeEditDistance(source: string, target: string): number {
+  // `distances[row][column]` is the distance between the first `row` characters of `source` and the first `column` of
+  // `target`.
   const distances: number[][] = [];
   const getDistance = (row: number, column: number): number => distances[row]?.[column] ?? Infinity;
   for (let row = 0; row <= source.length; row++) {

@@ -15,12 +15,14 @@ import { expandValidRuns, type RunSimulation } from './expand-runs.ts';
 /** Everything that parsing a file needs from outside that file. */
 export interface ParseContext {
   readonly runSimulation: RunSimulation;
+  /** The runs recorded on real servers, whose facts a file can quote. */
   readonly records: readonly RecordedRun[];
   /** `undefined` if `queues.json` itself has errors. */
   readonly queues: QueueResults | undefined;
 }
 
 export interface ContentFileFormat<Value, Entry> {
+  /** Either the schema, or a function that picks the schema for the file's version of the format. */
   readonly schema: z.ZodType<Value> | ((json: unknown) => z.ZodType<Value>);
   /** Extracts the entries that the file adds to the course, such as its cards. */
   readonly entriesOf: (file: Located<Value>, context: ParseContext) => FileEntries<Entry>;
@@ -36,9 +38,14 @@ export interface FileParseResult<Entry> extends Required<FileEntries<Entry>> {
   readonly json: unknown;
   /** Issues about duplicate keys, whose earlier values are ignored. */
   readonly ignored: readonly ContentIssue[];
+  /** The locations of values that couldn't be read or that have an issue (see `parse-gaps.ts`). */
   readonly gaps: readonly FileParseGap[];
 }
 
+/**
+ * Returns the file's entries and issues. If the JSON is invalid, or is too broken to extract entries from, there are no
+ * entries and the whole file is one gap.
+ */
 export function parseContentFile<Value, Entry>(
   file: ContentFile,
   { schema, entriesOf }: ContentFileFormat<Value, Entry>,
@@ -59,13 +66,14 @@ export function parseContentFile<Value, Entry>(
     ignored,
     entries: extracted.entries,
     issues: [...errors.map(withFilePath), ...issues],
+    // Treat each extraction issue as a gap too, so that the lint rules don't report its side effects.
     gaps: [...gaps, ...issues.map(({ path }) => ({ path, lost: 'choice' }) as const)].map(withFilePath),
   };
 }
 
 /**
  * Fills in the quoted queue results and record facts, expands the runs, and then validates the result against the
- * schema.
+ * schema. If validation fails, `value` is whatever could be salvaged.
  */
 function resolveAndValidate<Value>(
   text: string,
@@ -74,6 +82,7 @@ function resolveAndValidate<Value>(
   { runSimulation, records, queues }: ParseContext,
 ) {
   const toUnchangedResult = (value: unknown) => ({ value, errors: [], unexpandedPaths: [] });
+  // Each step walks the whole JSON, so it's skipped unless the file's text shows that it's needed.
   const withQueueResults = text.includes('{queue:')
     ? interpolateQueueResults(json, queues ?? new Map())
     : toUnchangedResult(json);
@@ -87,11 +96,13 @@ function resolveAndValidate<Value>(
   const selectedSchema = typeof schema === 'function' ? schema(withRuns.value) : schema;
   const parsed = checkSchema(selectedSchema, withRuns.value);
   const { value, gaps } = parsed.ok ? { value: parsed.value, gaps: [] } : salvageValue(selectedSchema, withRuns.value);
+  // Don't add schema errors for a value that's only invalid because it couldn't be filled in.
   const schemaErrors = parsed.ok
     ? []
     : parsed.error.filter(({ path }) => !unresolvedPaths.some((unresolvedPath) => isWithinPath(path, unresolvedPath)));
   return {
     value,
+    // Without `queues`, every quote fails, and the real error has already been reported for `queues.json`.
     errors: [...(queues ? withQueueResults.errors : []), ...withRuns.errors, ...schemaErrors],
     gaps: [...gaps, ...unresolvedPaths.map((path) => ({ path, lost: 'parts' }) as const)],
   };

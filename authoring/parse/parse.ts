@@ -23,6 +23,7 @@ export interface PartialCourse {
   readonly gaps: readonly FileParseGap[];
 }
 
+/** If parsing fails, `draft` has the parts that could be read, unless `track.json` itself couldn't be. */
 export type CourseParseResult = Result<Course, readonly ContentIssue[]> & { readonly draft?: PartialCourse };
 
 export function parseCourse(
@@ -50,9 +51,13 @@ export function parseCourse(
   );
   const issues = [...reader.issues, ...idIssues];
   if (issues.length === 0) return ok(course);
-  // Files are read in alphabetical order, so the first use of a duplicate ID might be the one that has to change.
-  const ambiguousIds = [...idIssues, ...duplicates.map(({ first }) => issueAt(first, 'id', ''))];
-  const gaps = [...reader.gaps, ...ambiguousIds.map(({ file, path }): FileParseGap => ({ file, path, lost: 'text' }))];
+  // Mark both uses of a duplicate ID as gaps. Files are read in alphabetical order, so the first use might be the newer
+  // one, which has to change.
+  const ambiguousIdLocations = [...idIssues, ...duplicates.map(({ first }) => issueAt(first, 'id', ''))];
+  const gaps = [
+    ...reader.gaps,
+    ...ambiguousIdLocations.map(({ file, path }): FileParseGap => ({ file, path, lost: 'text' })),
+  ];
   return { ...failed(issues), draft: { course, gaps } };
 }
 
@@ -115,7 +120,10 @@ interface ModuleContent {
   readonly items: readonly Located<Item>[];
 }
 
-/** Combines a module with the sections, cards and items in its folder. */
+/**
+ * Combines a module with the sections, cards and items in its folder. Items are grouped by what `teaches` points to: a
+ * main step, an extra step, or a deeper (optional) section.
+ */
 function buildCourseModule(module: Located<Module>, { sections, cards, items }: ModuleContent): CourseModule {
   const folder = module.file.replace(/module\.json$/, '');
   const isInModuleFolder = (entry: Located<unknown>) => entry.file.startsWith(folder);

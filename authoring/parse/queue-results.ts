@@ -12,6 +12,7 @@ import { isQueueResultFresh } from '../queue/results.ts';
 
 const RUN_PROVE_HINT = 'run npm run prove -- --queues';
 
+/** Reports queues whose parameters are invalid, or whose stored result is missing or stale. */
 export function checkQueueResults(queues: readonly Located<QueueDefinition>[]): readonly ContentIssue[] {
   const definitions = queues.map(({ value }) => value);
   return queues.flatMap((queue) => {
@@ -27,7 +28,10 @@ export function checkQueueResults(queues: readonly Located<QueueDefinition>[]): 
   });
 }
 
-/** Reports stored `isRight` values that disagree with the queue model's results. */
+/**
+ * Reports answers whose `claims` (such as `storm/goodput > 250`) are invalid, or whose stored `isRight` disagrees with
+ * the queue model's results. See `queue/claims.ts`.
+ */
 export function checkQueueClaims(section: Located<Section>, results: QueueResults): readonly ContentIssue[] {
   return (section.value.steps ?? []).flatMap((step, index) => {
     const ask = (step.ask ?? {}) as AskWithQueueClaims;

@@ -13,7 +13,8 @@ interface OptionWithClaims {
 }
 
 /**
- * Replaces each option's `said` and `unsaid` with `isRight`. Without a simulation, the options are returned unchanged.
+ * Runs the simulation, and replaces each option's `said` and `unsaid` with `isRight`. It fails if no option is correct.
+ * Without a simulation, the options mustn't have those keys, and are returned unchanged.
  */
 export function resolveCorrectOptions<Option extends OptionWithClaims>(
   options: readonly Option[],

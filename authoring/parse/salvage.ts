@@ -20,8 +20,8 @@ import { listAllowedValues } from './describe-schema.ts';
 export interface ParseGap {
   readonly path: string;
   /**
-   * The kind of value that was lost. A `choice` is an enum value or a boolean, and `parts` covers lists, objects and
-   * numbers.
+   * The kind of value that was lost. `text` is a string, and `parts` is a list, an object or a number. `choice` is a
+   * smaller loss: an enum value, a boolean, a list that's too short, or an unknown key with a primitive value.
    */
   readonly lost: 'text' | 'choice' | 'parts';
 }
@@ -33,8 +33,8 @@ type Fields = Readonly<Record<string, unknown>>;
 
 /**
  * Returns a value with the types that the schema expects, in which every list element keeps its index. Misspelt keys
- * and enum values are corrected. Any other error leaves a gap, which holds a placeholder unless the schema allows it to
- * be empty.
+ * and enum values are corrected, and any other error is recorded as a gap. Invalid text or an invalid required value is
+ * replaced with a placeholder, and any other invalid value is treated as omitted.
  */
 export function salvageValue<Value>(
   schema: z.ZodType<Value>,
@@ -67,6 +67,7 @@ export function salvageValue<Value>(
 
   function salvageObject({ shape }: z.ZodObject, source: Fields, keys: KeyPath): Fields {
     const fields: Record<string, unknown> = { ...source };
+    // Move each unknown key's value to the missing key that it most resembles.
     for (const [key, value] of Object.entries(source).filter(([sourceKey]) => !Object.hasOwn(shape, sourceKey))) {
       const missingKeys = Object.keys(shape).filter((schemaKey) => fields[schemaKey] === undefined);
       const intendedKey = findNearestWord(key, missingKeys);
@@ -79,6 +80,7 @@ export function salvageValue<Value>(
   return { value: salvage(schema, json, []) as Value, gaps };
 }
 
+/** Returns the allowed value that a misspelt one resembles, or `undefined` if there's nothing to correct. */
 function correctEnumValue(schema: AnySchema, value: unknown): string | undefined {
   const allowedValues = listAllowedValues(schema).filter((allowedValue) => typeof allowedValue === 'string');
   return typeof value === 'string' && !allowedValues.includes(value)
@@ -86,6 +88,7 @@ function correctEnumValue(schema: AnySchema, value: unknown): string | undefined
     : undefined;
 }
 
+/** Returns a copy of the object with its misspelt discriminator (such as `kind`) corrected, or else `undefined`. */
 function correctDiscriminator(schema: AnySchema, value: unknown): Fields | undefined {
   if (!(schema instanceof z.ZodDiscriminatedUnion) || !isObject(value)) return undefined;
   const key = schema.def.discriminator;
@@ -98,6 +101,7 @@ function classifyLoss(schema: AnySchema): ParseGap['lost'] {
   return schema._zod.def.type === 'string' ? 'text' : 'parts';
 }
 
+/** Returns a dummy value of the schema's type. It doesn't have to satisfy the schema's other rules. */
 function createPlaceholder(wrappedSchema: AnySchema): unknown {
   if (isOptionalSchema(wrappedSchema)) return z.parse(wrappedSchema, undefined);
   const schema = unwrapSchema(wrappedSchema);
@@ -108,6 +112,7 @@ function createPlaceholder(wrappedSchema: AnySchema): unknown {
   return listAllowedValues(schema)[0] ?? placeholderByType[schema._zod.def.type] ?? MISSING_TEXT_PLACEHOLDER;
 }
 
+/** Builds an object with a value for each key in `shape`, omitting those that are `undefined`. */
 const mapShape = (
   shape: Readonly<Record<string, AnySchema>>,
   getValue: (schema: AnySchema, key: string) => unknown,

@@ -29,6 +29,7 @@ export function describeJsonSyntaxError(text: string): string | undefined {
   parse(text, errors, { disallowComments: true });
   if (errors[0] === undefined) return undefined;
   const context = buildErrorContext(text, errors[0]);
+  // The order matters: the most specific explanations come first, and the last one always returns something.
   return (
     explainStringError(context) ??
     explainForeignSyntax(context) ??
@@ -38,6 +39,7 @@ export function describeJsonSyntaxError(text: string): string | undefined {
   );
 }
 
+/** Scans the tokens up to the error's offset, keeping track of the brackets that are open. */
 function buildErrorContext(text: string, { error, offset }: ParseError): ErrorContext {
   const scanner = createScanner(text, true);
   const openBrackets: Token[] = [];
@@ -51,7 +53,8 @@ function buildErrorContext(text: string, { error, offset }: ParseError): ErrorCo
     scanner.scan();
     const token = createToken(scanner.getTokenOffset(), scanner.getTokenLength(), scanner.getTokenStartLine() + 1);
     if (token.offset >= offset) {
-      // The scanner skips comments, so the error might come before this token.
+      // The scanner skips comments, so the error might be a comment before this token. Its opening `//` or `/*` is then
+      // used as the token.
       const line = text.slice(0, offset).split(/\r\n?|\n/).length;
       const errorToken = token.offset === offset ? token : createToken(offset, 2, line);
       const code = printParseErrorCode(error);
@@ -81,6 +84,7 @@ function explainStringError(context: ErrorContext): string | undefined {
   if (/[“”‘’»«][\s\]}]*[,:][\s[{]*"$/.test(previous.text) && isAdjacentToPrevious(context)) {
     return formatError(token, CURLY_QUOTE_MESSAGE);
   }
+  // Text straight after a closing quote suggests an unescaped quote, unless it's the next key after a missing comma.
   if (
     previous.text.startsWith('"') &&
     isAdjacentToPrevious(context) &&
@@ -125,6 +129,7 @@ function explainForeignSyntax({ token, rest }: ErrorContext): string | undefined
 
 function explainValueError(context: ErrorContext): string | undefined {
   const { code, token, previous, bracket, rest } = context;
+  // These two catch a number with a unit, such as `30ms`, and one with a decimal comma, such as `0,5`.
   const followsDigits = /^-?\d/.test(previous.text) && isAdjacentToPrevious(context) && /^[\w.%]/.test(rest);
   const followsDecimalComma =
     bracket?.text === '{' && previous.text === ',' && isAdjacentToPrevious(context) && /^\d/.test(rest);

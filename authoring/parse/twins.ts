@@ -16,6 +16,7 @@ import { resolveCorrectOptions } from './resolve-options.ts';
 import type { RunSimulation } from './expand-runs.ts';
 
 type TwinnableItem = ItemOf<'single' | 'numeric'>;
+/** The twin's own fields. Its text is the original's, with the phrase `fact` replaced by `instead`. */
 type TwinChanges = Pick<
   NonNullable<SourceNumericItem['twin']>,
   'id' | 'rev' | 'revReason' | 'fact' | 'instead' | 'picture' | 'idea' | 'teaches' | 'card' | 'solution'
@@ -24,6 +25,7 @@ type WithResolvedSolution<Source> = Omit<Source, 'solution'> & Pick<Item, 'solut
 type SourcePicture = NonNullable<TwinChanges['picture']>;
 type ItemsResult = Result<readonly Located<Item>[], ContentIssue>;
 
+/** Returns one item, or two if the question has a twin. Only single-choice and numeric questions can have one. */
 export function expandTwins(source: Located<SourceItem>, runSimulation: RunSimulation): ItemsResult {
   const { value } = source;
   if (value.kind !== 'single' && value.kind !== 'numeric') return ok([{ ...source, value }]);
@@ -38,6 +40,8 @@ function expandSingleChoice(
   source: Located<WithResolvedSolution<SourceSingleItem>>,
   runSimulation: RunSimulation,
 ): ItemsResult {
+  // `decidedBy` is a simulation that determines the correct option. Otherwise, a twin names its correct option in
+  // `right`.
   const { twin, decidedBy, ...rest } = source.value;
   const options = resolveCorrectOptions(rest.options, decidedBy, runSimulation);
   if (!options.ok) return failed(issueAt(source, 'options', options.error));
@@ -66,6 +70,7 @@ function expandNumeric(source: Located<WithResolvedSolution<SourceNumericItem>>)
   const { twin, ...original } = source.value;
   if (!twin) return ok([{ ...source, value: original }]);
   const { answer, why, traps } = twin;
+  // Each twin accepts answers within `tolerance` of its own, so the two ranges mustn't overlap.
   if (Math.abs(answer - original.answer) <= 2 * original.tolerance) {
     return failed(issueAt(source, 'twin.answer', 'no number may be right for both twins'));
   }
@@ -122,7 +127,10 @@ function buildTwinPair(
   ]);
 }
 
-/** Replaces `fact` with `instead`. The fact has to occur exactly once across the text and the prompt. */
+/**
+ * Replaces `fact` with `instead`. The fact has to occur exactly once across the text and the prompt. A twin that
+ * changes the picture can omit both, and keep the text.
+ */
 function buildTwinText(
   source: Located<unknown>,
   { text, prompt }: TwinnableItem,
@@ -134,6 +142,7 @@ function buildTwinText(
   }
   const textSegments = text?.split(fact);
   const promptSegments = prompt.split(fact);
+  // Splitting gives one more segment than there are matches, for each of the two strings.
   const occurrenceCount = (textSegments?.length ?? 1) + promptSegments.length - 2;
   const searchedFields = text === undefined ? 'the prompt' : 'the text or the prompt';
   if (occurrenceCount !== 1) {
@@ -147,6 +156,7 @@ function buildTwinText(
   return ok({ text: textSegments?.join(instead), prompt: promptSegments.join(instead) });
 }
 
+/** Returns the twin's picture: the original, a complete replacement, or the original with a change applied. */
 function buildTwinPicture(
   original: Picture | undefined,
   change: TwinChanges['picture'],
@@ -156,6 +166,7 @@ function buildTwinPicture(
   return isCompletePicture(change) ? requireVisibleChange(original, change) : applyCheckedChange(original, change);
 }
 
+/** A solution's picture can be written as a change to the question's picture. This turns it into a complete picture. */
 function resolveSolution(
   questionPicture: Picture | undefined,
   solution: TwinChanges['solution'],
@@ -183,6 +194,7 @@ function applyCheckedChange(original: Picture, change: PictureChange): Result<Pi
     : requireVisibleChange(original, applyPictureChange(original, change) as Picture);
 }
 
+/** Returns `changed`, or fails if it only differs in `meaning`, which is the description for screen readers. */
 function requireVisibleChange(original: Picture, changed: Picture): Result<Picture, string> {
   const isSame = JSON.stringify(original) === JSON.stringify({ ...changed, meaning: original.meaning });
   return isSame ? failed('it changes nothing that can be seen') : ok(changed);

@@ -25,6 +25,7 @@ import { joinWithAnd, quoteValue } from '#authoring/parse/describe-schema.ts';
  */
 const PIXEL_LISTS = ['nodes', 'wires', 'notes', 'bars', 'charts', 'logs', 'crosses'] as const;
 
+/** Returns a message for each error that applying `change` to the picture `before` would cause. */
 export function findPictureChangeErrors(before: StepPicture, change: PictureChange): readonly string[] {
   if (!isStructuredPicture(before)) return findPixelChangeErrors(before, change);
   const unsupportedKeys = PIXEL_LISTS.filter((list) => change[list]);
@@ -33,6 +34,7 @@ export function findPictureChangeErrors(before: StepPicture, change: PictureChan
       `a change of a ${before.kind} uses “set”, “add”, “without” and “caption”, but not ${quoteValue(unsupportedKeys[0])}`,
     ];
   }
+  // `set` can refer to a part that this change adds, so check its names against the picture with those parts.
   const withAddedParts = applyPictureChange(before, { ...change, set: {} }) as Picture;
   const referenceErrors = [
     ...(change.without ?? []).flatMap((name) => checkPartReference(before, name)),

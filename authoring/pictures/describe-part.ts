@@ -7,10 +7,13 @@ import { describeTableCell, describeLogRow } from '#view/figures/pictures/descri
 const joinNonEmpty = (separator: string, fragments: readonly unknown[]): string =>
   fragments.filter(Boolean).join(separator);
 
-/** `counterpart` is the same part in the other picture of the comparison, if it exists there. */
+/**
+ * Describes a part that differs between two pictures. `listKey` is the picture's key that holds the part, such as
+ * `wires`. `counterpart` is the same part in the other picture, if it exists there.
+ */
 export function describeChangedPart(
   picture: Picture,
-  list: string,
+  listKey: string,
   part: PicturePart,
   counterpart: PicturePart | undefined,
 ): string {
@@ -26,7 +29,7 @@ export function describeChangedPart(
       name,
       joinNonEmpty(', ', [...details, getStateLabel(part, counterpart), hasCrown && 'in charge']),
     ]);
-  switch (list) {
+  switch (listKey) {
     case 'events':
     case 'wires':
       return describe(from ? `${getLabel(from)} to ${getLabel(to)}` : getLabel(at), label);
@@ -40,6 +43,7 @@ export function describeChangedPart(
     case 'bars':
     case 'limits':
     case 'series':
+      // `shown` is the author's own label for the value.
       return describe(label, part['shown'] ?? formatAmount(value ?? values));
     default:
       return describe(label, note);
@@ -57,6 +61,7 @@ const OPPOSITE_STATES: Readonly<Record<string, string>> = {
 const getStateLabel = (part: PicturePart, counterpart: PicturePart | undefined): unknown =>
   part['state'] ?? OPPOSITE_STATES[String(counterpart?.['state'])];
 
+/** Describes one cell of a table, as in “row label, column label: value”. */
 export function describeChangedCell(picture: Picture, row: PicturePart, index: number): string {
   const columns = getPartLists(picture).get('columns') ?? [];
   const cellName = joinNonEmpty(', ', [row['label'], columns.length > 1 && columns[index]?.['label']]);

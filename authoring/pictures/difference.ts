@@ -16,7 +16,10 @@ interface PartChange {
   readonly after: string | undefined;
 }
 
-/** Also returns a copy of `second` in which every part has an ID, because a part needs one to be outlined. */
+/**
+ * Returns the parts to outline, and a description of each side: `fact` for `first`, and `instead` for `second`. It also
+ * returns a copy of `second` in which every part has an ID, because a part needs one to be outlined.
+ */
 export function comparePictures(first: Picture, second: Picture): { picture: Picture; difference: PictureDifference } {
   const before = withPartIds(first);
   const after = withPartIds(second);
@@ -42,38 +45,41 @@ export function comparePictures(first: Picture, second: Picture): { picture: Pic
  * make all the later parts look new.
  */
 function withPartIds(picture: Picture): Picture {
-  const lists = [...getPartLists(picture)].map(([list, parts]) => {
+  const lists = [...getPartLists(picture)].map(([listKey, parts]) => {
     const partsWithIds = parts.map((part, index) => {
-      if (getPicturePartId(list, part) !== undefined) return part;
+      if (getPicturePartId(listKey, part) !== undefined) return part;
       const duplicateCount = parts.slice(0, index).filter((earlier) => isDeepStrictEqual(earlier, part)).length;
-      return { ...part, id: `${list}-${hashText(canonicalJson(part))}-${duplicateCount}` };
+      return { ...part, id: `${listKey}-${hashText(canonicalJson(part))}-${duplicateCount}` };
     });
-    return [list, partsWithIds] as const;
+    return [listKey, partsWithIds] as const;
   });
   return { ...picture, ...Object.fromEntries(lists) };
 }
 
+/** Matches the parts of the two pictures by ID, and returns a change for each one that was added, removed or edited. */
 function findChanges(before: Picture, after: Picture): readonly PartChange[] {
   const lists = new Set([...getPartLists(before).keys(), ...getPartLists(after).keys()]);
   // A log's column headings only number its cells, so changes to them are ignored.
   if (after.kind === 'logs') lists.delete('columns');
-  return [...lists].flatMap((list) => {
-    const oldParts = indexPartsById(before, list);
-    const newParts = indexPartsById(after, list);
+  return [...lists].flatMap((listKey) => {
+    const oldParts = indexPartsById(before, listKey);
+    const newParts = indexPartsById(after, listKey);
     return [...new Set([...oldParts.keys(), ...newParts.keys()])].flatMap((id): readonly PartChange[] => {
       const oldPart = oldParts.get(id);
       const newPart = newParts.get(id);
       if (isDeepStrictEqual(oldPart, newPart)) return [];
       const descriptions = {
-        before: oldPart && describeChangedPart(before, list, oldPart, newPart),
-        after: newPart && describeChangedPart(after, list, newPart, oldPart),
+        before: oldPart && describeChangedPart(before, listKey, oldPart, newPart),
+        after: newPart && describeChangedPart(after, listKey, newPart, oldPart),
       };
       if (!oldPart || !newPart) return [{ parts: newPart ? [id] : [], ...descriptions }];
-      if (list === 'zones' && differsOnlyIn('nodes', oldPart, newPart)) {
+      // Outline as little as possible: only the nodes that a zone gains, or only the cells that differ in a row.
+      if (listKey === 'zones' && differsOnlyIn('nodes', oldPart, newPart)) {
         return [{ parts: findAddedNodes(oldPart, newPart), ...descriptions }];
       }
       if (!isTableOrLogs(after) || !differsOnlyIn('cells', oldPart, newPart)) return [{ parts: [id], ...descriptions }];
       const changedIndexes = findChangedCells(oldPart, newPart);
+      // A cell's ID is `<row>.<column>`, where the column is its ID or else its one-based number.
       const getCellId = (index: number): string => `${id}.${after.columns?.[index]?.id ?? index + 1}`;
       if (after.kind === 'logs') return [{ parts: changedIndexes.map(getCellId), ...descriptions }];
       return changedIndexes.map((index) => ({
@@ -85,8 +91,8 @@ function findChanges(before: Picture, after: Picture): readonly PartChange[] {
   });
 }
 
-const indexPartsById = (picture: Picture, list: string): ReadonlyMap<string, PicturePart> =>
-  new Map((getPartLists(picture).get(list) ?? []).map((part) => [getPicturePartId(list, part) ?? '', part]));
+const indexPartsById = (picture: Picture, listKey: string): ReadonlyMap<string, PicturePart> =>
+  new Map((getPartLists(picture).get(listKey) ?? []).map((part) => [getPicturePartId(listKey, part) ?? '', part]));
 
 const differsOnlyIn = (key: string, oldPart: PicturePart, newPart: PicturePart): boolean =>
   isDeepStrictEqual({ ...oldPart, [key]: null }, { ...newPart, [key]: null });

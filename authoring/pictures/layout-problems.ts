@@ -24,7 +24,10 @@ const ADVICE_BY_KIND: Readonly<Record<string, string>> = {
   network: 'Shorten the words, or give the nodes other “places”.',
 };
 
-/** `states` lists every version of the picture that the step can show. */
+/**
+ * Returns a message for each layout problem. `states` lists every version of the picture that the step can show, and
+ * `targets` lists the parts that the learner can tap.
+ */
 export function findLayoutProblems(
   picture: StepPicture,
   states: readonly StepPicture[],
@@ -60,6 +63,7 @@ function findCanvasFlaws(
   const layout = layOutPicture(picture, states, targets, widthPx);
   const advice = ADVICE_BY_KIND[picture.kind ?? ''] ?? 'Move it, or give the picture a “kind”, which places its parts.';
   return [
+    // A collision without an `other` shape means that the shape crosses the picture's edge.
     ...findSceneCollisions(layout).map(({ shape, other }) =>
       other ? `${shape.name} and ${other.name} collide. ${advice}` : `${shape.name} leaves the picture. ${advice}`,
     ),
@@ -71,6 +75,7 @@ function findCanvasFlaws(
   ];
 }
 
+/** Reports wires that run through a node, and zones (frames around nodes) that overlap a node that isn't a member. */
 function findNetworkFlaws(
   layout: PictureLayout,
   zones: readonly { id: string; nodes: readonly string[] }[],
@@ -84,6 +89,7 @@ function findNetworkFlaws(
     ...zones
       .filter((zone) => {
         const area = getArea(zone.id);
+        // Treat the node as a 20 px square.
         return area && !zone.nodes.includes(id) && areasOverlap(area, { at, size: [20, 20] });
       })
       .map(

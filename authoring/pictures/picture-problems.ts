@@ -1,5 +1,6 @@
 /**
- * Finds every problem with a step's picture, in each of its states. Both the content check and the preview use this.
+ * Finds every problem with a step's picture, in each of its states. The states are the picture that the step opens
+ * with, and the versions that its action and its answer produce. Both the content check and the preview use this.
  */
 import { getActionRules } from '#content/actions/actions.ts';
 import { applyPictureChange, isStructuredPicture } from '#content/figures/picture-changes.ts';
@@ -30,6 +31,7 @@ export interface PictureProblems {
 
 const NO_PROBLEMS: PictureProblems = { errors: [], shortRows: [], flaws: [], isInPixels: false, canBeDrawn: true };
 
+/** `steps` are the steps of the same section, which the picture can be `basedOn`. */
 export function findPictureProblems(steps: readonly Step[], step: Step): PictureProblems {
   const { errors, shortRows, flaws, isInPixels, canBeDrawn } = findOwnAndInheritedProblems(steps, step);
   const baseStep = findBaseStep(steps, step);
@@ -55,6 +57,7 @@ function findOwnAndInheritedProblems(steps: readonly Step[], step: Step): Pictur
   if (hasMissingBase(steps, step)) {
     return { ...NO_PROBLEMS, errors: findBaseErrors(steps, step), isInPixels, canBeDrawn: false };
   }
+  // Drop invalid values here, and contradictory parts below, so that the rest of the picture can still be checked.
   const initialState = salvagePicture(openingPicture);
   if (!initialState) return { ...NO_PROBLEMS, errors: findBaseErrors(steps, step), canBeDrawn: false };
   const laterStates = listPictureStates(initialState, step).filter((state) => state !== initialState);
@@ -96,6 +99,7 @@ const getBaseStepId = ({ picture }: Step): string | undefined =>
 const findBaseStep = (steps: readonly Step[], step: Step): Step | undefined =>
   steps.slice(0, steps.indexOf(step)).find(({ id, picture }) => picture && id === getBaseStepId(step));
 
+/** Whether any picture in the chain of `basedOn` references names a step that isn't an earlier step with a picture. */
 function hasMissingBase(steps: readonly Step[], step: Step): boolean {
   const baseStep = findBaseStep(steps, step);
   return baseStep ? hasMissingBase(steps, baseStep) : getBaseStepId(step) !== undefined;
@@ -107,6 +111,7 @@ function findBaseErrors(steps: readonly Step[], step: Step): readonly string[] {
   if (!picture || isStructuredPicture(picture)) return [];
   const baseStep = findBaseStep(steps, step);
   if (!baseStep) {
+    // Without `basedOn`, this is a standalone pixel picture, so check it as a change to an empty one.
     return picture.basedOn
       ? [`no earlier step ${picture.basedOn} has a picture`]
       : findPictureChangeErrors({ meaning: '' }, picture);
@@ -132,6 +137,10 @@ function findStepChangeErrors(openingPicture: StepPicture, { ask, after }: Step)
   ];
 }
 
+/**
+ * Checks that a tap target refers to something that's drawn. If the picture can't be laid out, it's assumed to be
+ * drawn.
+ */
 function findTargetErrors(openingPicture: StepPicture, target: PointTarget, canBeLaidOut: boolean): readonly string[] {
   const { id, at, size, label } = target;
   const isDrawn = () =>

@@ -53,6 +53,7 @@ function findKindSpecificErrors(picture: Picture, states: readonly Picture[]): r
   }
 }
 
+/** Reports rows that have too many cells. `checkShortRows` reports those with too few. */
 function findTableErrors({ columns, rows }: PictureOf<'table' | 'logs'>): readonly string[] {
   const maxCells = columns?.length ?? Infinity;
   return rows.flatMap(({ id, cells }) =>
@@ -89,6 +90,7 @@ export function describeCellCountMismatch(cellCount: number, columnCount: number
 
 function findSequenceErrors({ lanes, events }: PictureOf<'sequence'>): readonly string[] {
   return events.flatMap(({ from, to, at, label, state, arrivesAfter, until, hasCrown }, index) => {
+    // An event with `from` and `to` is a message or a link between two lanes. One with `at` happens on a single lane.
     const isMessage = from !== undefined || to !== undefined;
     const eventName = `the event ${quoteValue(label)}`;
     return [
@@ -121,6 +123,7 @@ function findTimelineErrors({ rows, spans = [], marks = [] }: PictureOf<'timelin
 
 function findNetworkErrors(picture: PictureOf<'network'>, states: readonly PictureOf<'network'>[]): readonly string[] {
   const { places, nodes, wires = [], zones = [] } = picture;
+  // `places` can be rows of node IDs such as "a . b", where a dot is an empty position.
   const placedIds = Array.isArray(places) ? places.flatMap(parseRowIds).filter((id) => id !== '.') : undefined;
   const nodesInAnyState = states.flatMap((state) => state.nodes);
   const wireEndPairs = wires.map(({ from, to }) => [from, to].toSorted().map(quoteValue).join(' and '));

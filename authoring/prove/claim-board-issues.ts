@@ -11,7 +11,8 @@ import { markAsFlaw, type ContentIssue, type Located, issueIf } from '../issue.t
 
 /**
  * Checks the board that's shown when a player claims that a round is impossible. The round's example attempt
- * (`nearMiss`) must fail, and the facts that the claim refers to must be on the board at the end of that attempt.
+ * (`nearMiss`) must fail, and the facts and messages that the claim refers to must be on the board when it ends.
+ * `hiddenFacts` is the puzzle's `hides`, which the claim can override.
  */
 export function checkClaimBoard(
   round: Located<Round>,
@@ -25,6 +26,7 @@ export function checkClaimBoard(
   const { state: finalState } = buildFinalBoard(game, replay, claim.evidence);
   const state = { ...finalState, messages: finalState.messages.filter(({ isIdle }) => !isIdle) };
   const scenery = buildScenery([{ board: game.board(replay.states[0]) }], claim.hides ?? hiddenFacts);
+  // The targets are the facts and messages that the player can tap as an answer. A correct one has no `why`.
   const targets = claim.facts ? listBoardTargets(state, scenery.hides) : [];
   const correctTargets = targets.filter((target) => judgeClaimAnswer(claim, target).why === undefined);
   return [

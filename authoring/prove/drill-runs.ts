@@ -1,4 +1,7 @@
-/** Searches every configuration that the design drills can show, and describes each harmful run in a few sentences. */
+/**
+ * For every configuration that the design drills can show, searches for a run that causes each harm (such as a lost
+ * write), and describes it in a few sentences. The results are stored, so that the drills don't have to search.
+ */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
@@ -62,25 +65,27 @@ export function assertDrillRunsAreFresh(root: string): void {
   }
 }
 
+/** A subject is the system that a drill asks about. It lists the settings that vary, and the threats to search for. */
 function searchSubjectRuns(model: DesignModel, subject: DrillSubject): StoredRuns {
   const finders = listSubjectConfigs(subject).map((config) => {
     const requestedSettings = { ...subject.fixed, ...config };
     const settings = completeSettings(model, requestedSettings);
+    // `completeSettings` silently replaces a value that the model doesn't offer, so check that it hasn't.
     const isSupported = Object.entries(requestedSettings).every(([id, value]) => (settings[id] ?? value) === value);
     assert(isSupported, `${model.id} offers ${JSON.stringify(requestedSettings)}`);
     return createHarmFinder(model, { model: model.id, settings, ruledOut: [] });
   });
-  const texts: string[] = [];
+  const descriptions: string[] = [];
   // Each distinct description is stored once and referred to by its index. -1 means that there's no harmful run.
-  const internRun = (run: string | null): number => {
-    if (run === null) return -1;
-    if (!texts.includes(run)) texts.push(run);
-    return texts.indexOf(run);
+  const internRun = (description: string | null): number => {
+    if (description === null) return -1;
+    if (!descriptions.includes(description)) descriptions.push(description);
+    return descriptions.indexOf(description);
   };
   const runIndexesByThreat = Object.entries(subject.threats).map(
     ([id, threat]) => [id, finders.map((finder) => internRun(findAndDescribeRun(model, finder, threat)))] as const,
   );
-  return { texts, found: Object.fromEntries(runIndexesByThreat) };
+  return { texts: descriptions, found: Object.fromEntries(runIndexesByThreat) };
 }
 
 /** Describes the harmful run with the fewest faults, or returns `null` if there is none. */
@@ -89,15 +94,18 @@ function findAndDescribeRun(
   finder: HarmFinder,
   { question, faults }: SubjectThreat,
 ): string | null {
+  // `faults` is `[kind, maximum count]`, and is absent if nothing fails.
   const faultKind = model.faults.find((fault) => fault === faults?.[0]);
   assert(faults === undefined || faultKind !== undefined, `${model.id} has the fault ${faults?.[0]}`);
   for (let faultCount = 0; faultCount <= (faults?.[1] ?? 0); faultCount++) {
+    // The `servers` scope excludes the loss of a whole zone.
     const moves = finder.find(question, 'servers', faultCount, faultKind);
     if (moves !== null) return describeRun(finder.searches[question] as AnyHarmSearch, moves);
   }
   return null;
 }
 
+/** Replays the moves, and joins their sentences and the outcome into a paragraph. Faults are never left out. */
 function describeRun({ system, outcome }: AnyHarmSearch, moves: readonly unknown[]): string {
   let state: unknown = system.init();
   const sentences = moves.flatMap((move) => {

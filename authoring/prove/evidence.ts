@@ -27,6 +27,7 @@ export interface SafetyClaim {
 
 /** Each run is serialised as a space-separated list of move indexes. A field is `null` if no such run was found. */
 export interface ProofEvidence {
+  /** A run in which the protocol does its job. */
   readonly goodRun: string | null;
   /** A run that breaks an invariant when the protocol's `rule` is turned off. */
   readonly weakened: { readonly rule: string; readonly run: string } | null;
@@ -36,6 +37,7 @@ export interface ProofEvidence {
 const MAX_RANDOM_WALKS = 150;
 const MAX_SEARCH_WORLDS = 60_000;
 
+/** Returns a predicate for worlds that break one of the example's invariants. */
 export const createViolationTest =
   ({ invariants }: AnyExample): Goal =>
   (world) =>
@@ -91,6 +93,9 @@ function buildWeakenedExample({ entry, variation, example }: SafetyClaim, rule: 
   return { ...example, withoutIdlePackets, invariants, config: { ...example.config, protocol: config.protocol } };
 }
 
+/**
+ * Searches for the two runs. For the weakened one, it tries random walks with each rule before any exhaustive search.
+ */
 export function findProofEvidence(claim: SafetyClaim): ProofEvidence {
   const { entry, example } = claim;
   const weakenedVariants = Object.keys(entry.brokenRules).flatMap((rule) => {
@@ -137,6 +142,7 @@ function findBySearch(example: AnyExample, isGoal: Goal): string | null {
   return result.kind === 'found' ? serialiseRun(example, result.path) : null;
 }
 
+/** Encodes a run as the index of each move among those that were possible at that point, as in "0 2 1". */
 export function serialiseRun(example: AnyExample, path: readonly Move<AnyProtocol>[]): string {
   let world = initialWorld(example.config);
   const indexes = path.map((move) => {

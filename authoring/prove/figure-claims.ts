@@ -1,6 +1,6 @@
 /**
  * Turns each simulated figure in the course into the cheapest search that still answers the question in its proof
- * panel.
+ * panel: can any run break an invariant? A `FigureClaim` describes that search.
  */
 import { assert } from '#base/assert.ts';
 import { createRandom } from '#base/random.ts';
@@ -21,6 +21,7 @@ import { createViolationTest, type SafetyClaim } from './evidence.ts';
 export interface FigureClaim extends SafetyClaim {
   /** The key under which the search's result is stored. */
   readonly key: string;
+  /** The name of the section's file, without `.json`. */
   readonly section: string;
   readonly simulation: Simulation;
   /** Sentences that tell the learner how this search differs from the one that their device would run. */
@@ -62,10 +63,12 @@ function findSimulations(json: unknown): readonly Simulation[] {
   );
 }
 
+/** Builds the figure's search. Each way in which it departs from the figure adds a note for the learner. */
 function buildFigureClaim(section: string, figure: Simulation): FigureClaim {
   const { protocol, broken, options, names } = figure;
   const entry = loadedProtocols.get(protocol);
   assert(entry !== undefined, `there is a protocol ${protocol}`);
+  // A protocol lists its default size first.
   const size = DEFAULT_SIZE_ONLY_PROTOCOLS.has(protocol) ? entry.sizes?.[0] : figure.size;
   const updates = figure.requests?.flat().filter((request) => (request as { kind?: unknown }).kind !== 'read');
   const hasTooFewUpdates = updates !== undefined && updates.length < (MIN_UPDATES_BY_PROTOCOL[protocol] ?? 0);
@@ -74,6 +77,7 @@ function buildFigureClaim(section: string, figure: Simulation): FigureClaim {
   const baseExample = buildExample(entry, variation);
   assert(baseExample.ok, `the figure in ${section} names a cluster`);
   const fullExample = allowScriptedFaults(baseExample.value, listFigureMoves(figure)) ?? baseExample.value;
+  // The budget is the maximum number of each kind of fault.
   const { budget } = fullExample.config;
   const replacesFaultsWithDelays = DELAY_ONLY_PROTOCOLS.has(protocol) && budget.drops + budget.cuts + budget.pauses > 0;
   const example = replacesFaultsWithDelays

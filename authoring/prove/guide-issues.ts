@@ -1,4 +1,7 @@
-/** The checks on a round's guide that don't need a search. */
+/**
+ * Checks on a round's guide and timeline highlights that don't need a search. A guide has `actions` (buttons), `chains`
+ * (routine moves that follow a tap) and `mistakes` (explained ways to lose).
+ */
 import type { Puzzle, Round } from '#content/puzzles/puzzle.ts';
 import { matchesHighlightPhrase } from '#view/figures/timeline/ending.ts';
 import { hasTimeline, buildStory } from '#view/figures/timeline/story.ts';
@@ -12,20 +15,24 @@ import { issueAt, issueIf, type ContentIssue, type Located } from '../issue.ts';
 /** These keys only hold wording, so editing them doesn't change what the solver finds. */
 const WORDING_KEYS = new Set(['label', 'says', 'whyNot', 'why', 'counter']);
 
+/**
+ * Hashes the round's setup and guide, so that a stale `guideProof` can be detected. The guide's wording is left out.
+ */
 export function computeGuideDigest({ system, goal, start, nearMiss, guide }: Round): string {
-  const rules: unknown = JSON.parse(
+  const guideWithoutWording: unknown = JSON.parse(
     JSON.stringify(guide, (key, value: unknown) => (WORDING_KEYS.has(key) ? undefined : value)),
   );
-  return formatDigest(hash64(canonicalJson({ system, goal, start, nearMiss, rules })));
+  return formatDigest(hash64(canonicalJson({ system, goal, start, nearMiss, rules: guideWithoutWording })));
 }
 
 /**
- * Reports errors that would stop the solver from checking the guide. The round's guide must already include the
- * puzzle's (see `mergeSharedGuide`).
+ * Reports unsupported keys, invalid conditions, unknown observations and duplicate labels in a guide. Call
+ * `mergeSharedGuide` on the round first.
  */
 export function checkGuideNames(located: Located<Round>, game: Game): readonly ContentIssue[] {
   const { guide } = located.value;
   if (!guide) return [];
+  // Only a protocol's game has a timeline. A hand-written game doesn't.
   if (!hasTimeline(game) && Object.keys(guide).some((key) => key !== 'mistakes')) {
     return [issueAt(located, 'guide', 'the guide of a hand-written game can only have mistakes')];
   }
@@ -49,7 +56,10 @@ export function checkGuideProofIsFresh(located: Located<Round>): readonly Conten
   return issueIf(isStale, located, 'guideProof', 'the solver hasn’t checked this guide yet; run npm run prove');
 }
 
-/** Each highlight must match an event in every stored solution or, for an impossible round, in the example attempt. */
+/**
+ * Each highlight must match an event in every stored solution or, if the round is impossible, in its failed example
+ * attempt (`nearMiss`). `truth` is the solver's stored result.
+ */
 export function checkHighlights(located: Located<Round>, game: Game, puzzle: Puzzle): readonly ContentIssue[] {
   const round = located.value;
   const { truth, guideProof } = round;
@@ -64,13 +74,15 @@ export function checkHighlights(located: Located<Round>, game: Game, puzzle: Puz
     const unmatchedStory = stories.find(
       ({ events, names }) => !events.some((event) => matchesHighlightPhrase(event, names, phrase)),
     );
-    const labels = unmatchedStory?.events.flatMap((event) =>
+    // `{any}` matches any text, so this lists every event that a highlight could name. It's `undefined` if all stories
+    // match.
+    const availableLabels = unmatchedStory?.events.flatMap((event) =>
       matchesHighlightPhrase(event, unmatchedStory.names, '{any}') && 'node' in event
         ? `${unmatchedStory.names[event.node]}: ${event.label}`
         : [],
     );
-    return labels
-      ? issueAt(located, 'timeline.highlights', `nothing says “${phrase}”; there are ${labels.join('; ')}`)
+    return availableLabels
+      ? issueAt(located, 'timeline.highlights', `nothing says “${phrase}”; there are ${availableLabels.join('; ')}`)
       : [];
   });
 }

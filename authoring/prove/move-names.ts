@@ -30,18 +30,19 @@ export function checkMoveNames(puzzle: Located<Puzzle>): readonly ContentIssue[]
   );
 }
 
-/** Whether a move with this name is possible in one of the first `limit` states of the round. */
-const canMoveOccur = ({ system }: Round, name: string, limit: number): boolean =>
-  collectMoveNames(system, limit, name).has(name);
+/** Whether a move with this name is possible in one of the first `maxStates` states of the round. */
+const canMoveOccur = ({ system }: Round, name: string, maxStates: number): boolean =>
+  collectMoveNames(system, maxStates, name).has(name);
 
-/** Collects the names of all moves in the first `limit` states. The search stops early once it finds `targetName`. */
-function collectMoveNames(system: PuzzleSystem, limit: number, targetName?: string): ReadonlySet<string> {
+/** Collects the names of all moves in the first `maxStates` states. It stops early once it finds `targetName`. */
+function collectMoveNames(system: PuzzleSystem, maxStates: number, targetName?: string): ReadonlySet<string> {
   const names = new Set<string>();
   const game = createGameSync(system);
   if (!game.ok) return names;
   const { system: gameSystem, listMoveNames } = game.value;
   search(gameSystem, () => targetName !== undefined && names.has(targetName), {
-    limit,
+    limit: maxStates,
+    // `allow` is only used to observe each move, so it never rejects one.
     allow: (move) => {
       for (const name of listMoveNames(move)) names.add(name);
       return true;

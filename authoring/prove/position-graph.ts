@@ -1,4 +1,4 @@
-/** Finds every position that's reachable from a round's opening, and each position's distance from the goal. */
+/** Finds every position (game state) that's reachable from a round's opening, and each one's distance from the goal. */
 import type { RoundInPlay } from '#simulation/puzzles/round-in-play.ts';
 import { compileCondition } from '#simulation/puzzles/game-condition.ts';
 import { lastState, replayAll } from '#simulation/simulator/replay.ts';
@@ -11,8 +11,8 @@ export interface PositionNode {
   /** The previous position and move on that shortest path. It's `undefined` for the opening. */
   readonly origin: { readonly from: PositionNode; readonly move: unknown } | undefined;
   /**
-   * The position after each of the system's moves, by move index. It's `undefined` if the move breaks one of the
-   * round's limits.
+   * The position after each of the system's moves, by move index. An entry is `undefined` if the move breaks one of the
+   * round's limits without reaching the goal. The list is empty for a goal position.
    */
   readonly next: (PositionNode | undefined)[];
   /** The fewest moves to the goal, which is `Infinity` if the position is lost. */
@@ -26,8 +26,9 @@ export interface PositionGraph {
 }
 
 /**
- * Returns a function that removes idle messages, which can no longer change anything, from a state. They aren't removed
- * if the guide keeps some, or if the round counts messages and its proof doesn't remove them either.
+ * Returns a function that removes idle messages, which can no longer change anything, so that equivalent states get the
+ * same key. It removes nothing if the guide has `keeps`, or if the round counts messages (`packets`) and doesn't set
+ * `withoutIdle` itself.
  */
 export function createStateNormaliser({
   game,

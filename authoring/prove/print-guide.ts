@@ -1,4 +1,4 @@
-/** Formats the result of checking a guide, for the guide's author. */
+/** Formats the result of checking a guide (see `prove-guide.ts`), for the guide's author. */
 import { groupBy } from '#base/group-by.ts';
 import { describeLastMove } from '#view/figures/play/describe-last-move.ts';
 import type { RoundInPlay } from '#simulation/puzzles/round-in-play.ts';
@@ -11,9 +11,10 @@ import type { PositionNode } from './position-graph.ts';
 import { isFalseAlarm, countExplainedLosses, type GuideCheckResult, type JudgedMove } from './prove-guide.ts';
 import { findPossiblyWinnableNodes, type TapNode } from './tap-graph.ts';
 
-/** The limit on examples per section of the report. Sections that list moves show three times as many. */
+/** The number of example runs in most sections of the report. Sections that list moves show three times as many. */
 const MAX_EXAMPLES = 4;
 
+/** Returns one line that says how many losing moves and dead ends the guide explains. */
 export function formatGuideSummary({ judgedMoves, graph, taps }: GuideCheckResult): string {
   const deadEndSummary = `${taps.losses.length} explained and ${taps.nodes.filter(isSilentDeadEnd).length} silent dead ends by taps`;
   if (!graph) return `guide: ${deadEndSummary}`;
@@ -32,9 +33,11 @@ const formatFacts = (play: RoundInPlay, state: unknown): string =>
 /** A silent dead end is a position with no taps left and no explanation. */
 const isSilentDeadEnd = ({ next, isGoal }: TapNode): boolean => next?.length === 0 && !isGoal;
 
+/** Returns the lines of the detailed report, with examples of each finding. Empty sections are left out. */
 export function formatGuideReport(play: RoundInPlay, result: GuideCheckResult): readonly string[] {
   const { game } = play;
   const { judgedMoves, graph, taps } = result;
+  // `isWinnable` allows every move, whereas `winnableByTaps` only uses the buttons on the board.
   const isWinnable = ({ state }: TapNode): boolean => (graph?.find(state)?.distance ?? Infinity) !== Infinity;
   const winnableByTaps = findPossiblyWinnableNodes(taps);
   const unexplainedMoves = judgedMoves
@@ -71,12 +74,16 @@ export function formatGuideReport(play: RoundInPlay, result: GuideCheckResult): 
   );
 }
 
-/** Authors need to see each way that a mistake can play out, because its explanation has to be true for all of them. */
+/**
+ * Returns a key for grouping losses by their mistake and by how many moves play it out. Authors need to see each
+ * variant, because the explanation has to be true for all of them.
+ */
 function getMistakeVariantKey({ round }: RoundInPlay, { taps }: TapNode): string {
   const mistake = taps.at(-1)?.mistake;
   return `${mistake && round.guide?.mistakes?.indexOf(mistake.definition)} ${mistake?.playsOut.length}`;
 }
 
+/** A winning run gets one line per tap. Any other run gets its taps on one line, then its mistake and final facts. */
 function formatRun(play: RoundInPlay, { path, taps, state, isGoal }: TapNode): readonly string[] {
   const { game } = play;
   const sentences = describeMovePath(game, path);
@@ -94,6 +101,7 @@ function formatRun(play: RoundInPlay, { path, taps, state, isGoal }: TapNode): r
   ];
 }
 
+/** Groups the moves by title, and shows the first move of each group as an example. */
 function formatMoveExamples(
   play: RoundInPlay,
   moves: readonly JudgedMove[],
@@ -113,6 +121,7 @@ function formatMoveExamples(
   });
 }
 
+/** Describes the moves of a shortest path from a winnable position to the goal. */
 function describePathToGoal(game: RoundInPlay['game'], { state, next, distance }: PositionNode): readonly string[] {
   const index = next.findIndex((to) => to?.distance === distance - 1);
   const to = next[index];

@@ -21,6 +21,7 @@ export function formatNearMissReport(
   const { replay, state, scenery } = buildClaimBoard(game, round, hiddenFacts);
   const finalState = lastState(replay);
   const scriptedMoves = [...start, ...nearMiss];
+  // The replay stops at the first move that can't be played.
   const playedCount = replay.moves.length;
   const formatVerdict = (target: string): string =>
     claim?.facts ? ` → ${judgeClaimAnswer(claim, target).why ?? 'RIGHT'}` : '';

@@ -1,6 +1,6 @@
 /**
  * Runs the searches for the figures ahead of time. The results are stored in `figure-results.json`, so tests only have
- * to replay them. The answers that a phone couldn't compute itself are shipped with the app, in `stored-answers.json`.
+ * to replay them. Answers that the app can't compute itself are shipped with it, in `stored-answers.json`.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -24,7 +24,7 @@ const MAX_SEARCH_WORLDS = 400_000;
 
 /**
  * `found` means that a run breaks an invariant, `holds` means that none does, and `unknown` means that the search gave
- * up.
+ * up. `states` is the number of states that the search found.
  */
 export type FigureResult = { readonly fingerprint: string; readonly states: number } & (
   | { readonly kind: 'found'; readonly run: string }
@@ -52,6 +52,7 @@ export function checkFigureResult(claim: FigureClaim, result: FigureResult | und
   }
   if (result.kind === 'unknown') return ['the search gave up, so ask a smaller question'];
   if (result.kind === 'holds') {
+    // `breaks` is set if the figure itself shows an invariant being broken.
     return claim.simulation.breaks === undefined
       ? checkProofEvidence(claim, result)
       : ['the search denies what the figure shows'];
@@ -81,6 +82,7 @@ export function buildStoredAnswers(
           : ({ kind: 'impossible', states, depth: result.depth, edges: 0 } as const);
       const answer = toSearchAnswer(example, searchResult);
       if (answer.kind === 'holds') return [[claim.key, { ...answer, notes, isNarrower }]];
+      // If the figure turns off one of the protocol's rules, the answer includes that mistake's description.
       const missingRule = entry.brokenRules[variation.broken ?? ''];
       const { path: _, ...answerWithoutPath } = answer;
       return [[claim.key, { ...answerWithoutPath, ...(missingRule !== undefined && { missing: missingRule }) }]];
@@ -88,7 +90,9 @@ export function buildStoredAnswers(
   );
 }
 
-/** Searches the figures whose results are missing or stale. Returns whether every figure now has a valid result. */
+/**
+ * Searches the figures that have no valid result, and rewrites both files. Returns whether every figure now has one.
+ */
 export function proveFigures(root: string): boolean {
   const claims = loadFigureClaims(root);
   const previousResults = readFigureResults(root);

@@ -1,6 +1,7 @@
 /**
- * Checks a round's guide against every reachable position. This is slow, so the result is stored with the round's
- * proof.
+ * Checks a round's guide in two ways. For a solvable round, it tries every move from every winnable position, to find
+ * mistakes that the guide gets wrong or misses. For any round, it plays with only the board's buttons (taps). This is
+ * slow, so the result is stored with the round's proof.
  */
 import type { GuideProof, GuideMistake } from '#content/puzzles/puzzle-guide.ts';
 import type { RoundInPlay } from '#simulation/puzzles/round-in-play.ts';
@@ -26,19 +27,22 @@ export interface GuideCheckResult {
   /** Absent if there are `errors`. */
   readonly proof?: GuideProof;
   readonly errors: readonly string[];
-  /** Only a solvable round has a graph, because every position in an impossible round is lost. */
+  /** `undefined` if the search gave up, or if the round is impossible, since then every position is lost. */
   readonly graph: PositionGraph | undefined;
   readonly judgedMoves: readonly JudgedMove[];
+  /** The positions that the board's buttons can reach. */
   readonly taps: TapGraph;
 }
 
 /** A false alarm is a move that the guide calls a mistake even though the round can still be won. */
 export const isFalseAlarm = ({ to }: JudgedMove): boolean => to.distance !== Infinity;
 
+/** `limit` is the number of positions after which the search of all moves gives up. */
 export function proveGuide(play: RoundInPlay, limit: number): GuideCheckResult {
   const isPossible = play.round.truth.kind === 'possible';
   const graph = isPossible ? buildPositionGraph(play, limit) : undefined;
   const judgedMoves = graph ? judgeMoves(play, graph) : [];
+  // `nearMiss` is the round's example of a failed attempt. A mistake has to explain it if the round is impossible.
   const nearMissExplanation = findExampleMistake(play)?.definition.why;
   const endsLikeNearMiss = ({ taps }: TapGraph['losses'][number]): boolean =>
     taps.at(-1)?.mistake?.definition.why === nearMissExplanation;
@@ -76,12 +80,16 @@ export function proveGuide(play: RoundInPlay, limit: number): GuideCheckResult {
   return { ...(errors.length === 0 && { proof }), errors, graph, judgedMoves, taps: tapGraph };
 }
 
+/** Counts the losing moves that the guide explains, and all losing moves. */
 export function countExplainedLosses(judgedMoves: readonly JudgedMove[]): [explained: number, all: number] {
   const losingMoves = judgedMoves.filter((move) => !isFalseAlarm(move));
   return [losingMoves.filter(({ mistake }) => mistake).length, losingMoves.length];
 }
 
-/** A lost position never leads to a winnable one, so only moves from winnable positions can raise a false alarm. */
+/**
+ * Returns the moves that lose the round or match a mistake. It skips lost positions, because they never lead to a
+ * winnable one, so their moves can't be false alarms.
+ */
 function judgeMoves(play: RoundInPlay, { opening, positions }: PositionGraph): readonly JudgedMove[] {
   const { system } = play.game;
   return positions.flatMap((from) => {
@@ -103,6 +111,7 @@ function isNearMissPlayedInFull(play: RoundInPlay): boolean {
   const { game, round } = play;
   const { replay } = replayAll(game.system, resolveNearMissPath(game, round));
   const match = findExampleMistake(play);
+  // `made` is the number of moves up to and including the mistake.
   if (!match || match.made === replay.moves.length) return true;
   const { steps } = runGuideScript(play, replay.states[match.made], match.definition.playsOut ?? [], match.values);
   const finalStateKey = game.system.key(lastState(replay));

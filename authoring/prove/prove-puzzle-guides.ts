@@ -10,6 +10,7 @@ import { formatGuideReport, formatGuideSummary } from './print-guide.ts';
 import { proveGuide, type GuideCheckResult } from './prove-guide.ts';
 
 interface ProveGuidesOptions {
+  /** The number of positions after which a search gives up. */
   readonly limit: number;
   /** Whether to print examples of everything that the check finds. */
   readonly isVerbose: boolean;
@@ -20,6 +21,7 @@ interface ProveGuidesOptions {
 export interface PuzzleGuideProofs {
   /** One per round. An entry is `undefined` if the round has no guide, wasn't checked, or failed the check. */
   readonly proofs: readonly (GuideProof | undefined)[];
+  /** Whether every guide that had to be checked got a proof. */
   readonly isValid: boolean;
 }
 
@@ -36,6 +38,10 @@ export function provePuzzleGuides(puzzle: Puzzle, options: ProveGuidesOptions): 
   return { proofs: results.map((result) => result?.proof), isValid };
 }
 
+/**
+ * Returns `undefined` without searching if the round has no `truth` yet, its game can't be built, or its guide is
+ * invalid.
+ */
 function checkAndPrint(
   { id }: Puzzle,
   round: Round,
@@ -57,8 +63,8 @@ function checkAndPrint(
 }
 
 /**
- * An entry that never matched probably has a typo. But in an impossible round it might only be reachable with single
- * moves, which aren't searched, so it isn't treated as an error.
+ * Returns the actions, chains and mistakes that never matched, which probably have a typo. They aren't errors, because
+ * in an impossible round only taps are searched, and an entry might need other moves.
  */
 function findUnusedGuideEntries(
   rounds: readonly Round[],

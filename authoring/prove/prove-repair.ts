@@ -1,4 +1,7 @@
-/** Searches for runs that break each of a puzzle's repairs, and checks the stored proofs. */
+/**
+ * A repair is a fix that must make a bad outcome (`harm`) impossible, while keeping a `good` one possible. This
+ * searches for both outcomes, and checks the stored results.
+ */
 import type { Condition } from '#content/puzzles/puzzle-system.ts';
 import type { Repair, RepairChoice } from '#content/puzzles/puzzle.ts';
 import { applyRepairChoice, listRepairChoices } from '#content/puzzles/repair.ts';
@@ -9,6 +12,7 @@ import { markAsFlaw, type ContentIssue, issueAt, issueIf, type Located, locateCh
 import { createGameSync } from '../loaded-protocols.ts';
 import { proveRound, type ProvingOptions } from './prove-round.ts';
 
+/** The search results for the harm (`truth`) and for the good outcome (`goodTruth`). */
 export type RepairTruths = Pick<RepairChoice, 'truth' | 'goodTruth'>;
 
 /** Searches for the harm and, if that's impossible, for the good outcome. A result is absent if its search gave up. */
@@ -19,7 +23,7 @@ export function proveRepairChoice(game: Game, { harm, good }: Repair, options: P
   return { ...(truth && { truth }), ...(goodTruth && { goodTruth }) };
 }
 
-/** Reports unknown names, and stored runs that no longer reach their outcome. It doesn't search. */
+/** Reports unknown names, stored runs that no longer reach their outcome, and oversized proofs. It doesn't search. */
 export const checkRepairProofs = (located: Located<Repair>): readonly ContentIssue[] =>
   listRepairChoices(located.value).flatMap((choice, index) =>
     checkChoiceProofs(

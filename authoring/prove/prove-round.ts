@@ -7,6 +7,7 @@ import type { SearchProgress } from '#simulation/simulator/search.ts';
 import type { Game } from '#simulation/puzzles/game.ts';
 import { proveInSlices, proveTrapInSlices, type ProofResult } from '#simulation/puzzles/prove.ts';
 
+/** A trap is a tempting strategy that's meant to fail. `proof` is the result of searching with only that strategy. */
 export interface TrapProof {
   readonly trap: PuzzleTrap;
   readonly proof: ProofResult;
@@ -15,7 +16,7 @@ export interface TrapProof {
 export interface RoundProof {
   readonly proof: ProofResult;
   readonly traps: readonly TrapProof[];
-  /** Absent if a search gave up, or if a trap reaches the goal. */
+  /** The summary to store in the puzzle's file. Absent if a search gave up, or if a trap reaches the goal. */
   readonly truth?: Truth;
 }
 
@@ -30,6 +31,7 @@ export interface ProvingOptions {
  */
 export function proveRound(game: Game, round: Pick<Round, 'goal' | 'traps'>, options: ProvingOptions): RoundProof {
   const { limit, onProgress = () => undefined } = options;
+  // `slice` is the number of states between progress reports.
   const searchOptions = { limit, slice: 20_000 };
   const proof = searchToEnd(proveInSlices(game, round.goal, searchOptions), onProgress);
   const traps = round.traps.map((trap) => ({

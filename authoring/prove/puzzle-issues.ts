@@ -45,6 +45,7 @@ const checkGuides = (puzzle: Located<Puzzle>): readonly ContentIssue[] =>
     ];
   });
 
+/** Checks that each lane that the puzzle's or the repair's timeline lists is a machine in at least one round. */
 function checkTimelineLanes(puzzle: Located<Puzzle>): readonly ContentIssue[] {
   const { rounds, repair, timeline } = puzzle.value;
   const games = [...rounds, ...(repair ? [repair] : [])].map(({ system }) => createGameSync(system));
@@ -64,7 +65,7 @@ function checkTimelineLanes(puzzle: Located<Puzzle>): readonly ContentIssue[] {
   ];
 }
 
-/** `hiddenFacts` is the puzzle's `hides`. */
+/** Loads a round's game and checks the round against it. `hiddenFacts` is the puzzle's `hides`. */
 export function checkRoundGame(located: Located<Round>, hiddenFacts?: readonly string[]): readonly ContentIssue[] {
   const game = createGameSync(located.value.system);
   if (!game.ok) return [issueAt(located, `system.${game.error.path}`, game.error.reason)];
@@ -79,6 +80,9 @@ export function checkRoundGame(located: Located<Round>, hiddenFacts?: readonly s
   ];
 }
 
+/**
+ * Checks the conditions and placeholders in a round, which refer to observations: named values that the game exposes.
+ */
 function checkObservationNames(located: Located<Round>, game: Game): readonly ContentIssue[] {
   const { goal, parts, traps, refusals = [] } = located.value;
   const initialState = game.system.init();
@@ -119,6 +123,10 @@ function checkScriptedMoves(located: Located<Round>, game: Game): readonly Conte
 const nodeShowsText = (node: BoardNode, fragment: string): boolean =>
   hasMarkedTag(node, [fragment]) || listMarkablePhrases(node).some((phrase) => matchesAnyMark(phrase, [fragment]));
 
+/**
+ * Checks that the text fragments in `marks`, `causes` and `evidence` match the board at the end of the round. That
+ * board follows the stored solution or, if the round is impossible, the example attempt (`nearMiss`).
+ */
 function checkFinalBoard(located: Located<Round>, game: Game): readonly ContentIssue[] {
   const { nearMiss, claim, marks = [], evidence = [], causes = [], truth } = located.value;
   if (truth === undefined) return [];
@@ -129,15 +137,17 @@ function checkFinalBoard(located: Located<Round>, game: Game): readonly ContentI
     game.system,
     truth.kind === 'possible' ? truth.path : resolveNearMissPath(game, located.value),
   );
-  const { state, senders, refused } = buildFinalBoard(game, replay, evidence);
+  const { state, senders: evidenceSenders, refused: forbiddenMoves } = buildFinalBoard(game, replay, evidence);
   const { nodes, messages } = state;
-  const messageTexts = [...messages.map(formatMessageEvidence), ...refused.map(({ handle }) => handle.verb)];
+  const messageTexts = [...messages.map(formatMessageEvidence), ...forbiddenMoves.map(({ handle }) => handle.verb)];
   return [
     ...marks
       .filter((mark) => !nodes.some((node) => nodeShowsText(node, mark)))
       .map((mark) => issueAt(located, 'marks', `no machine says “${mark}” on the final board`)),
     ...causes
-      .filter((cause) => !nodes.some((node, nodeIndex) => senders.includes(nodeIndex) && nodeShowsText(node, cause)))
+      .filter(
+        (cause) => !nodes.some((node, nodeIndex) => evidenceSenders.includes(nodeIndex) && nodeShowsText(node, cause)),
+      )
       .map((cause) => issueAt(located, 'causes', `no sender of the evidence says “${cause}” on the final board`)),
     ...evidence
       .filter((fragment) => !messageTexts.some((text) => text.includes(fragment)))
@@ -145,9 +155,13 @@ function checkFinalBoard(located: Located<Round>, game: Game): readonly ContentI
   ];
 }
 
+/**
+ * Replays the stored solution, and checks it against the goal, the goal's `parts` and the move explanations in `why`.
+ */
 function checkStoredSolution(located: Located<Round>, game: Game): readonly ContentIssue[] {
   const { goal, parts, why = [], truth } = located.value;
   if (truth?.kind !== 'possible') return [];
+  // `checkObservationNames` reports an invalid goal.
   if (findConditionErrors(goal, game, game.system.init()).length > 0) return [];
   if (truth.path.length !== truth.par || !pathReachesGoal(game, goal, truth.path)) {
     return [issueAt(located, 'truth', 'its path does not lead to the goal; run npm run prove')];
@@ -160,8 +174,8 @@ function checkStoredSolution(located: Located<Round>, game: Game): readonly Cont
   }
   const sentences = describeMovePath(game, truth.path);
   const reason = `no move of the shortest solution says this; its moves: ${sentences.join('; ')}`;
-  return why.flatMap(({ of }, index) =>
-    markAsFlaw(issueIf(!sentences.includes(of), located, `why[${index}].of`, reason)),
+  return why.flatMap(({ of: sentence }, index) =>
+    markAsFlaw(issueIf(!sentences.includes(sentence), located, `why[${index}].of`, reason)),
   );
 }
 

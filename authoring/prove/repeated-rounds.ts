@@ -5,9 +5,8 @@ import { type ContentIssue, issueIf } from '../issue.ts';
 import { createGameSync } from '../loaded-protocols.ts';
 
 /**
- * Warns about rounds that a player can win by repeating the solution to the previous solvable round. That happens if
- * the shortest solution only uses moves from the previous one, or uses the same moves on different machines. Optional
- * rounds are exempt.
+ * Warns about rounds that a player can win by repeating the solution to the previous solvable round (see `isRepeat`).
+ * Extra rounds are ignored, and optional rounds never get a warning.
  */
 export const findRepeatedRoundWarnings = ({ puzzles }: Course): readonly ContentIssue[] =>
   puzzles.flatMap((puzzle) => {
@@ -34,6 +33,10 @@ interface DescribedMove {
   readonly isOpeningMove: boolean;
 }
 
+/**
+ * True if the player's moves all appear among their moves in the previous solution. It's also true if the two solutions
+ * use the same kinds of move, ignoring which machines make them.
+ */
 function isRepeat(solution: readonly DescribedMove[], previousSolution: readonly DescribedMove[]): boolean {
   const playerMoves = solution.filter(({ isOpeningMove }) => !isOpeningMove);
   const previousPlayerMoves = previousSolution.filter(({ isOpeningMove }) => !isOpeningMove);
@@ -51,6 +54,7 @@ function isRepeat(solution: readonly DescribedMove[], previousSolution: readonly
 function describeSolution({ system, start = [], truth }: Round): readonly DescribedMove[] {
   const game = createGameSync(system);
   if (!game.ok || truth?.kind !== 'possible') return [];
+  // Each opening move only accounts for one occurrence of its sentence.
   const remainingOpeningMoves = [...start];
   return describeMovePath(game.value, truth.path).map((sentence) => {
     const isOpeningMove = remainingOpeningMoves.includes(sentence);

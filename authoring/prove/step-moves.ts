@@ -1,4 +1,7 @@
-/** Solves a lesson step's `move` action, by trying every sequence of the few moves that it allows. */
+/**
+ * Solves a lesson step's `move` action, in which the learner has to reach a goal in at most `ask.moves` moves. It tries
+ * every sequence.
+ */
 import { failed, ok, type Result } from '#base/result.ts';
 import type { StepActionOf } from '#content/lessons/step.ts';
 import { listArrivedMessages } from '#view/figures/play/final-board.ts';
@@ -40,6 +43,7 @@ export const solveMoveStep = memoiseByObject((ask: StepActionOf<'move'>): Result
   const game = gameResult.value;
   const openingPath = resolveOpeningPath(game, ask);
   const state = lastState(replayAll(game.system, openingPath).replay);
+  // `openingPath` stops at the first move in `start` that can't be played.
   const unplayableMove = ask.start?.[openingPath.length];
   if (unplayableMove !== undefined) {
     return failed(`“${unplayableMove}” cannot be done here; what can: ${describePossibleMoves(game, state)}`);
@@ -70,8 +74,8 @@ export const solveMoveStep = memoiseByObject((ask: StepActionOf<'move'>): Result
 });
 
 /**
- * Finds a shortest sequence of the board's moves that puts the goal out of reach. `moves` is empty if the step wouldn't
- * work.
+ * Finds a shortest sequence of the board's moves after which the goal can't be reached in time. `moves` is empty if
+ * there's no such sequence, or if `solveMoveStep` fails.
  */
 export const findLosingMoves = memoiseByObject((ask: StepActionOf<'move'>): LosingPath => {
   const game = createGameSync(ask.system);
@@ -79,6 +83,7 @@ export const findLosingMoves = memoiseByObject((ask: StepActionOf<'move'>): Losi
   if (!game.ok || !solution.ok) return { moves: [] };
   const play = createStepPlay(game.value, { ...ask, solution: solution.value });
   const queue: MoveList[] = [[]];
+  // Breadth-first search: the loop also visits the entries that are pushed on to the queue.
   for (const prefix of queue) {
     const playedIndexes = prefix.map(({ index }) => index);
     for (const { index, sentence } of buildStepBoard(play, playedIndexes).moves) {
@@ -92,6 +97,7 @@ export const findLosingMoves = memoiseByObject((ask: StepActionOf<'move'>): Losi
   return { moves: [] };
 });
 
+/** Counts the distinct nodes that receive a message after the opening moves. */
 function countReceivers(game: Game, openingPath: readonly number[], played: PlayedPath): number {
   const { replay } = replayAll(game.system, [...openingPath, ...played.moves.map(({ index }) => index)]);
   const replayAfterOpening = {
@@ -102,6 +108,9 @@ function countReceivers(game: Game, openingPath: readonly number[], played: Play
   return new Set(listArrivedMessages(game, replayAfterOpening).map(({ to }) => to)).size;
 }
 
+/**
+ * Returns an error if the step has both `shows` and `hides`, or if `shows` names a fact that's in none of the states.
+ */
 function findShownFactsError(
   { shows, hides }: StepActionOf<'move'>,
   game: Game,

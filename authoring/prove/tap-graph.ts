@@ -14,18 +14,17 @@ export interface TapNode {
   readonly taps: readonly Tap[];
   readonly isGoal: boolean;
   /**
-   * Absent if the search stopped before expanding this node. A tap that makes a mistake always leads to a separate
-   * node.
+   * The node after each available tap. Absent if the search stopped before expanding this node, or if it's in `losses`.
    */
   next?: readonly TapNode[];
 }
 
 export interface TapGraph {
-  /** Sorted by their number of taps. */
+  /** The nodes that don't end in an explained mistake, sorted by their number of taps. The first is the opening. */
   readonly nodes: readonly TapNode[];
   /** The nodes that end in an explained mistake. Their paths include the moves that play the mistake out. */
   readonly losses: readonly TapNode[];
-  /** The guide's actions and chains that at least one tap used. */
+  /** The guide's actions and chains that at least one tap used, plus `undefined` if a tap used neither. */
   readonly bundles: ReadonlySet<Tap['bundle']>;
 }
 
@@ -47,6 +46,7 @@ export function buildTapGraph(play: RoundInPlay, isTarget: (node: TapNode) => bo
   const bundles = new Set<Tap['bundle']>();
   let expandedCount = 0;
   let hasFoundTarget = false;
+  // Returns the node that the tap leads to. A mistake always gets a new node, and isn't explored any further.
   const applyTap = (from: TapNode, tap: Tap): TapNode => {
     const moves = [...tap.moves, ...(tap.mistake?.playsOut ?? [])];
     const state = moves.reduce((before, index) => system.apply(before, system.moves(before)[index]), from.state);
@@ -75,6 +75,7 @@ export function buildTapGraph(play: RoundInPlay, isTarget: (node: TapNode) => bo
  */
 export function findPossiblyWinnableNodes({ nodes }: TapGraph): ReadonlySet<TapNode> {
   const winnableNodes = new Set(nodes.filter(({ isGoal, next }) => isGoal || !next));
+  // Keep adding the parents of winnable nodes until the set stops growing.
   for (let previousSize = 0; previousSize !== winnableNodes.size;) {
     previousSize = winnableNodes.size;
     for (const node of nodes.toReversed()) {

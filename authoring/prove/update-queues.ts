@@ -12,7 +12,7 @@ import type { QueueResults } from '../queue/quotations.ts';
 import { isQueueResultFresh, computeQueueResult } from '../queue/results.ts';
 import { writeContentFile } from '../write-content.ts';
 
-/** Returns whether the update succeeded without any issues. */
+/** Prints any issues, and returns whether there were none. A course without `queues.json` counts as a success. */
 export function updateQueueResults(root: string, files: readonly ContentFile[]): boolean {
   const file = files.find(({ path }) => path.endsWith('/queues.json'));
   if (!file) return true;
@@ -24,6 +24,7 @@ export function updateQueueResults(root: string, files: readonly ContentFile[]):
   return issues.length === 0;
 }
 
+/** Rewrites `queues.json` with fresh results, and returns them by queue ID. Any problems are appended to `issues`. */
 function updateStoredResults(root: string, file: ContentFile, issues: ContentIssue[]): QueueResults {
   const json = parseJson(file);
   const parsed = json.ok ? checkSchema(queuesFile, json.value) : undefined;
@@ -42,6 +43,7 @@ function updateStoredResults(root: string, file: ContentFile, issues: ContentIss
   return new Map(queues.flatMap(({ id, result }) => (result ? [[id, result]] : [])));
 }
 
+/** Rewrites a section's file with `isRight` set from its answers' claims. Any problems are appended to `issues`. */
 function updateSectionAnswers(root: string, file: ContentFile, results: QueueResults, issues: ContentIssue[]): void {
   const json = parseJson(file);
   if (!json.ok) {

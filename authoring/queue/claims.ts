@@ -23,12 +23,14 @@ export interface AskWithQueueClaims {
 /** Matches `<queue>/<metric> <operator> <threshold>`. */
 const CLAIM_PATTERN = /^([^/\s]+)\/(\S+) ([<>]) (\d+(?:\.\d+)?)$/;
 
+/** Returns the key of the list whose answers have `claims`, or `undefined` if there's no such list. */
 export const findClaimListKey = (ask: AskWithQueueClaims): 'options' | 'targets' | 'positions' | undefined =>
   (['options', 'targets', 'positions'] as const).find((listKey) => ask[listKey]?.some(({ claims }) => claims));
 
 /**
- * Returns the answers with `isRight` set from the model's results. It fails if a claim only holds for some of the
- * seeds.
+ * Returns the answers with `isRight` set from the model's results. An answer must satisfy all its claims, and `wanted`
+ * can then pick the first or last such answer. It fails if an answer has no claims, a claim can't be decided, or no
+ * answer is correct.
  */
 export function resolveQueueClaims(
   answers: readonly Answer[],
@@ -52,11 +54,15 @@ export function resolveQueueClaims(
   return ok(answers.map((answer) => ({ ...answer, isRight: correctAnswers.includes(answer) || undefined })));
 }
 
+/**
+ * Returns whether the claim holds. It fails if the claim is malformed, names an unknown metric, or depends on the seed.
+ */
 function evaluateClaim(claim: string, results: QueueResults): Result<boolean, string> {
   const [, queueId, metric, operator, threshold] = CLAIM_PATTERN.exec(claim) ?? [];
   if (!queueId || !metric) return failed(`a claim is written like “storm/goodput > 250”, and not “${claim}”`);
   const range = results.get(queueId)?.figures[metric];
   if (!range) return failed(describeMissingMetric(results, queueId, metric));
+  // The range is [min, mean, max] across the seeds.
   const [min, , max] = range;
   const holdsFor = (value: number): boolean =>
     operator === '<' ? value < Number(threshold) : value > Number(threshold);

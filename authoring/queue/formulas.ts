@@ -4,6 +4,11 @@
  */
 import type { QueueParameters } from './queues-file.ts';
 
+/**
+ * Metrics by the names that the course quotes. `capacity`, `sent`, `rejected`, `finished` and `goodput` are per second.
+ * `utilisation` and `delayed` (the share of requests that have to wait) are percentages. `latency` and `p99` are in
+ * milliseconds. `needed` is a number of workers, and `inside` is the number of requests waiting or being processed.
+ */
 export type QueueMetrics = Readonly<Record<string, number>>;
 
 /** Returns the average number of workers that the new requests keep busy. */
@@ -16,15 +21,16 @@ export const computeBasicMetrics = (queue: QueueParameters): QueueMetrics => ({
   utilisation: (100 * computeOfferedLoad(queue)) / queue.workers,
 });
 
-/** Returns `undefined` if no formula applies, in which case the queue has to be simulated. */
+/** Returns the queue's long-run metrics, or `undefined` if no formula applies and the queue has to be simulated. */
 export function computeExactMetrics(queue: QueueParameters): QueueMetrics | undefined {
   const { perSecond, workers, workMs, isWorkFixed, limit, order = 'oldest' } = queue;
   const hasTimedEvents = [queue.timeoutMs, queue.retries, queue.skipsAfterMs, queue.stallMs].some(Boolean);
   if (hasTimedEvents || queue.laterPerSecond !== undefined || queue.isEmptied || order !== 'oldest') return undefined;
   const load = computeOfferedLoad(queue);
+  // `limit` is the number of requests that may wait, so with 0, a request is rejected if every worker is busy.
   if (limit === 0) return { rejected: perSecond * computeErlangB(workers, load) };
   if (limit !== undefined || (isWorkFixed && workers > 1)) return undefined;
-  // The queue grows without bound, so it has no long-run latency.
+  // An overloaded queue grows without bound, so every request waits and there's no long-run latency.
   if (load >= workers) return { delayed: 100 };
   const waitProbability = computeErlangC(workers, load);
   const waitMs = (waitProbability * workMs) / (workers - load);
@@ -33,6 +39,7 @@ export function computeExactMetrics(queue: QueueParameters): QueueMetrics | unde
   return {
     delayed: 100 * waitProbability,
     latency,
+    // Little's law.
     inside: (perSecond * latency) / 1000,
     // With one worker and exponentially distributed work times, the latency is exponentially distributed too.
     ...(workers === 1 && !isWorkFixed && { p99: latency * Math.log(100) }),

@@ -14,15 +14,18 @@ interface QuotationError {
   readonly reason: string;
 }
 
-/** Replaces the placeholders anywhere in a file's JSON with the results that they quote. */
+/**
+ * Replaces the placeholders anywhere in a file's JSON with the results that they quote. An unknown one becomes 0, and
+ * adds an error.
+ */
 export function interpolateQueueResults(
   json: unknown,
   results: QueueResults,
 ): { value: unknown; errors: readonly QuotationError[] } {
   const errors: QuotationError[] = [];
   const lookUpValue = (id: string, name: string, path: string, allowsCurve: boolean): number | number[] => {
-    const { figures = {}, curves = {} } = results.get(id) ?? {};
-    const range = figures[name];
+    const { figures: metricRanges = {}, curves = {} } = results.get(id) ?? {};
+    const range = metricRanges[name];
     // A range is [min, mean, max] across the seeds, and the mean is the value that's quoted.
     if (range) return roundForDisplay(range[1]);
     if (allowsCurve && curves[name]) return curves[name];
@@ -37,6 +40,7 @@ export function interpolateQueueResults(
       );
     }
     if (typeof value !== 'string') return value;
+    // A numeric field that holds only a placeholder becomes a number, or a list for a curve. Anything else stays text.
     const [, id, name] = WHOLE_QUEUE_QUOTE_PATTERN.exec(value) ?? [];
     if (id && name && NUMERIC_KEY_PATTERN.test(path)) return lookUpValue(id, name, path, true);
     return value.replaceAll(QUEUE_QUOTE_PATTERN, (_, queueId, metric) =>

@@ -39,8 +39,8 @@ function measureByFormula(queue: QueueParameters, exactMetrics: QueueMetrics): Q
 }
 
 /**
- * The curve runs from no load to full load. Values beyond the queue's own load are 0, so turning a dial reveals the
- * curve bit by bit.
+ * Returns the mean latency at each load from 0% to 100% of capacity. Points beyond the queue's own load are 0, so
+ * turning a dial reveals the curve bit by bit.
  */
 function computeLatencyByLoad(queue: QueueParameters): number[] {
   const capacity = (queue.workers * 1000) / queue.workMs;
@@ -63,6 +63,7 @@ function measureBySimulation(queue: QueueParameters): QueueMeasurements {
     });
   return {
     figures: computeRanges(
+      // Use the last tenth of each run, to measure the state that the queue ends up in.
       runs.map((run) => ({ ...computeBasicMetrics(queue), ...computeRunMetrics(queue, run, 0.1) })),
     ),
     curves: {
@@ -73,7 +74,10 @@ function measureBySimulation(queue: QueueParameters): QueueMeasurements {
   };
 }
 
-/** Counts are averaged over the last `tailFraction` of the run, whereas latencies cover the whole run. */
+/**
+ * Counts are averaged over the last `tailFraction` of the run. Latencies cover the whole run, and `outage` covers
+ * everything after the stall.
+ */
 export function computeRunMetrics(queue: QueueParameters, run: QueueRun, tailFraction: number): QueueMetrics {
   const computeTailMean = (counts: readonly number[]): number =>
     mean(counts.slice(-Math.round(counts.length * tailFraction)));
@@ -88,7 +92,7 @@ export function computeRunMetrics(queue: QueueParameters, run: QueueRun, tailFra
     delayed: (100 * computeTailMean(run.delayed)) / (computeTailMean(run.sent) || 1),
     latency: mean(run.latenciesMs),
     p99: latencies[Math.floor(latencies.length * 0.99)] ?? 0,
-    // The number of seconds after the stall in which goodput is below half the arrival rate.
+    // The number of seconds, from the end of the stall onwards, whose goodput is below half the final arrival rate.
     outage: goodputAfterStall.filter((responseCount) => responseCount < (queue.laterPerSecond ?? queue.perSecond) / 2)
       .length,
   };

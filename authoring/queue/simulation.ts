@@ -1,11 +1,13 @@
 /**
- * A seeded discrete-event simulation of a queue and its clients. Requests arrive at random, however slow the responses
- * are. Rejecting or skipping a request costs nothing, and workers don't slow down when the queue is long.
+ * A seeded discrete-event simulation of a queue and its clients. New requests arrive at random, however slow the
+ * responses are. Each request makes one attempt, plus one for each retry. Rejecting or skipping an attempt costs
+ * nothing, and workers don't slow down when the queue is long.
  */
 import { createRandom, type Random } from '#base/random.ts';
 import { Heap } from '#simulation/simulator/heap.ts';
 import type { QueueParameters } from './queues-file.ts';
 
+/** The time at which the workers stop taking new work, if the queue has `stallMs`. */
 export const STALL_START_MS = 20_000;
 /** The time at which an operator intervenes, by changing the traffic or emptying the queue. */
 const INTERVENTION_AT_MS = 60_000;
@@ -87,6 +89,7 @@ class QueueSimulation {
    */
   readonly #pendingTimeouts = new AttemptQueue();
   #busyCount = 0;
+  /** The retries left in the budget that all clients share. It's ignored if the queue has no `budget`. */
   #savedRetries = MAX_SAVED_RETRIES;
   #isStalled = false;
   #nowMs = 0;
@@ -117,6 +120,7 @@ class QueueSimulation {
     return { ...this.#counts, latenciesMs: this.#latenciesMs };
   }
 
+  /** Processes events and timeouts in time order, up to but not including `endMs`. */
   #runUntil(endMs: number): void {
     const { timeoutMs = Infinity } = this.#parameters;
     for (;;) {
@@ -182,6 +186,7 @@ class QueueSimulation {
     this.#schedule(this.#random() * jitterMs, () => this.#send(attempt.retriesLeft - 1));
   }
 
+  /** Gives each free worker a waiting attempt, dropping any that have waited longer than `skipsAfterMs`. */
   #fillWorkers(): void {
     const { workMs, isWorkFixed, order, skipsAfterMs = Infinity } = this.#parameters;
     while (this.#hasFreeWorker()) {
@@ -215,6 +220,7 @@ class QueueSimulation {
     return -meanMs * Math.log(1 - this.#random());
   }
 
+  /** Adds one to the current second's count. */
   #count(counts: number[]): void {
     const second = Math.floor(this.#nowMs / 1000);
     counts[second] = (counts[second] ?? 0) + 1;

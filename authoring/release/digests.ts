@@ -1,6 +1,7 @@
 /**
- * A digest in the ledger only covers what the author wrote in the file. It excludes anything that the build or a
- * command generates, so a change to the simulator never looks like an edit.
+ * The ledger (`released.json`) stores a digest of each released entry, to detect later edits. A digest covers the JSON
+ * in the file, without the solver's results or anything that the build adds, so that a change to the simulator doesn't
+ * look like an edit.
  */
 import { hashText } from '#base/random.ts';
 import type { ReleasedKind } from '#content/ledger.ts';
@@ -29,7 +30,7 @@ function withoutRevision(content: object): Json {
   return rest;
 }
 
-/** A `JSON.stringify` replacer that drops the keys that `npm run prove` writes. */
+/** A `JSON.stringify` replacer that drops the solver's results. A round's `guideProof` isn't dropped. */
 const omitProofs = (key: string, value: unknown): unknown =>
   ['truth', 'goodTruth', 'proofs'].includes(key) ? undefined : value;
 

@@ -11,7 +11,9 @@ import { computeReleaseDigest, isLegacyDigest, computeLegacyDigest } from './dig
 
 export interface VersionedContent {
   readonly id: string;
+  /** The revision, as `<major>.<minor>`. */
   readonly rev?: string | undefined;
+  /** Why the major revision was raised. It's required from revision 2.0 onwards. */
   readonly revReason?: string | undefined;
 }
 
@@ -41,7 +43,10 @@ export function buildNextLedger(course: Course): Ledger {
   return Object.fromEntries(allEntries.toSorted(([a], [b]) => (a < b ? -1 : 1)));
 }
 
-/** Checks that every edit to released content raises its revision, and that no ID with a tombstone is reused. */
+/**
+ * Checks each entry against the ledger: an edit must raise its revision, a new major revision needs a reason, and its
+ * ID mustn't have a tombstone (the record of a removed ID) or have been released as another kind.
+ */
 export function checkRevisions(course: Course): readonly ContentIssue[] {
   const tombstoneIds = getTombstoneIds(course);
   return listReleasableEntries(course).flatMap((entry) => checkEntryRevision(entry, course.ledger.value, tombstoneIds));
@@ -108,7 +113,10 @@ function isEditedWithoutNewRevision(entry: ReleasableEntry, ledger: Ledger): boo
   return releasedDigest !== undefined && !isLegacyDigest(releasedDigest) && releasedDigest !== entry.digest;
 }
 
-/** A legacy digest also changes when the simulator does, so a mismatch doesn't prove that the entry was edited. */
+/**
+ * Warns about entries that don't match their legacy digest. That digest also changes when the simulator does, so a
+ * mismatch doesn't prove that the entry was edited.
+ */
 export const findLegacyDigestWarnings = (course: Course): readonly ContentIssue[] =>
   listReleasableEntries(course).flatMap((entry) => {
     const releasedDigest = findReleasedDigest(entry, course.ledger.value);
