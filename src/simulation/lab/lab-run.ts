@@ -115,9 +115,9 @@ export function createLabRun(
     now = lastMoveTime = timedMove.at;
     world = timedMove.world;
     // Clock ticks aren't added to the history, because they'd crowd out other moves. The next world shows their effect.
-    if (timedMove.move.kind === 'tick')
+    if (timedMove.move.kind === 'tick') {
       onMove?.({ ...timedMove, path: { steps, made: interventions }, event: null }, isManual);
-    else {
+    } else {
       moveCount++;
       const { event, replacesLast } = narrate(previousWorld, timedMove, isManual);
       // A fault that takes several moves is narrated and counted once, so take the event off its previous move.
