@@ -15,9 +15,11 @@ export function createModelState<State extends object>(initial: State) {
 }
 
 /**
- * Calls `load` now and after every change to the log, or only after changes to `kinds`, if given. It also reloads when
- * the learner returns to the app and when the study day changes, so `load` must read the clock each time, and mustn't
- * overwrite what the learner is typing. Returns a function that stops watching.
+ * Calls `load` now and after every change to the log (or, if `kinds` is given, to those kinds of row). Returns a
+ * function that stops watching.
+ *
+ * `load` also runs when the learner returns to the app and when the study day changes, so it must read the clock each
+ * time, and mustn't overwrite what the learner is typing.
  */
 export function loadAndWatch(
   progress: Services['progress'],
@@ -36,8 +38,8 @@ export function loadAndWatch(
 }
 
 /**
- * Wraps `load` to guard against races. A load that starts earlier but finishes later has stale data, so `load` should
- * check `isLatest` before it shows anything.
+ * Wraps `load` to guard against overlapping calls. `isLatest` becomes false once a newer call has started, so `load`
+ * should check it before showing data that may be stale.
  */
 export function createLatestLoader(load: (isLatest: () => boolean) => Promise<void>): () => Promise<void> {
   let latestLoadId = 0;
@@ -47,7 +49,7 @@ export function createLatestLoader(load: (isLatest: () => boolean) => Promise<vo
   };
 }
 
-/** Creates a screen's model, and has it watch the log for as long as the screen is open. */
+/** Creates a screen's model once, on mount, and has it watch the log until the component unmounts. */
 export function useScreenModel<Model extends { readonly watch: () => () => void }>(
   create: (services: Services) => Model,
 ): Model {

@@ -25,6 +25,10 @@ interface PrintedStepsProps {
   readonly renderBelowStep?: (block: Block) => ComponentChildren;
 }
 
+/**
+ * A step with a `page` was written as part of an article, so it's rendered as that article's blocks. The first
+ * `mainSteps` steps are required, and the rest go under "Go deeper".
+ */
 export function PrintedSteps({
   section,
   content: { records, questions },
@@ -75,6 +79,7 @@ interface PrintedBlockProps {
   readonly records: ModuleContent['records'];
 }
 
+/** Renders a block of an article. Interactive blocks are replaced with a static version. */
 export function PrintedBlock({ block, records }: PrintedBlockProps) {
   switch (block.kind) {
     case 'figure':
@@ -125,19 +130,19 @@ const PrintedRecord = ({ record }: { readonly record: RecordSummary | undefined 
     </p>
   );
 
-/** A figure for print: the complete diagram, with the same steps as text beside it. */
+/** A figure for print: the complete diagram, with the same steps as text beside it. Its second run, if any, follows. */
 function PrintedFigure({ figure }: { readonly figure: Figure }) {
-  const { title, prediction, again, outcome } = figure;
+  const { title, prediction, again: secondRun, outcome } = figure;
   const titleId = useId();
   return (
     <figure class={styles.figure} aria-labelledby={titleId}>
       <figcaption id={titleId}>{title}</figcaption>
       <Prose as="p" text={prediction.prompt} />
       <PrintedRun run={figure} title={title} />
-      {again && (
+      {secondRun && (
         <>
-          <p class={styles.again}>Then: {again.title}</p>
-          <PrintedRun run={again} title={again.title} />
+          <p class={styles.again}>Then: {secondRun.title}</p>
+          <PrintedRun run={secondRun} title={secondRun.title} />
         </>
       )}
       <Prose as="p" class="read" text={outcome} />
@@ -145,6 +150,7 @@ function PrintedFigure({ figure }: { readonly figure: Figure }) {
   );
 }
 
+/** A run is the sequence of events that a figure plays. This shows it as a diagram and as a numbered list. */
 function PrintedRun({ run, title }: { readonly run: Run; readonly title: string }) {
   return (
     <div class={styles.run}>

@@ -1,7 +1,7 @@
 import { openingCaseToBlocks, type OpeningCase } from '#content/lessons/opening-case.ts';
 import { ProseBlock } from './prose-block.tsx';
 
-/** The frames and paragraphs of a module's opening case, without its title. */
+/** The illustrated frames and paragraphs of the case study that opens a module, without its title. */
 export const CaseStudyText = ({ openingCase }: { readonly openingCase: OpeningCase }) => (
   <>
     {openingCaseToBlocks(openingCase).map((block) => (

@@ -2,8 +2,8 @@ import { findCitations } from '#content/text/markup.ts';
 import type { Source } from '#content/reference/source.ts';
 
 /**
- * Returns the sources that any string in `content` cites or refers to by ID, in order of first occurrence. A page's
- * citations are numbered in this order.
+ * Returns the sources that any string in `content` cites (as in `[@id]`) or is the ID of, in order of first occurrence.
+ * A page's citations are numbered in this order. `content` can be any nested data.
  */
 export function listCitedSources(content: unknown, sources: readonly Source[]): readonly Source[] {
   const sourcesById = new Map(sources.map((source) => [source.id, source]));

@@ -7,7 +7,10 @@ import { getParagraphPath } from './paragraph-path.ts';
 import { Paragraphs } from './paragraphs.tsx';
 import styles from './prose-block.module.css';
 
-/** Quotes the paragraph that teaches a point, with a link to it in the course. */
+/**
+ * Quotes the paragraph that teaches a point, with a link to it. `paragraph` is a reference such as `section#block`, and
+ * `module` is a module ID. Renders nothing while loading, or if the page that it refers to can't be loaded.
+ */
 export function LessonExcerpt({ paragraph, module }: { readonly paragraph: string; readonly module: string }) {
   const { content } = useServices();
   const [excerpt, setExcerpt] = useState<ParagraphExcerpt | null | undefined>();

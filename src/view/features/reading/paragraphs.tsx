@@ -6,7 +6,8 @@ import { Markup } from '#view/ui/text/markup.tsx';
 interface ParagraphsProps {
   readonly text: string;
   /**
-   * Goes on an element that contains all the paragraphs, because cards, notes and links refer to the text as a whole.
+   * The anchor ID. It's set on an element that contains all the paragraphs, because cards, notes and links refer to the
+   * text as a whole.
    */
   readonly id?: string | undefined;
   /** Appended to the last paragraph. */

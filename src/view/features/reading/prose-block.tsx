@@ -88,7 +88,7 @@ export const RecordedRunLinks = ({ records }: { readonly records: readonly Recor
   </>
 );
 
-/** On a phone, a three-column row has room for one long cell, plus this many characters in its other cells. */
+/** On a phone, a row of three or more cells has room for its longest cell, plus this many characters in the others. */
 const MAX_OTHER_CELLS_CHARACTERS = 30;
 
 const isCrowded = (row: readonly string[]): boolean =>

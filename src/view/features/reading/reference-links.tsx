@@ -23,6 +23,7 @@ export const renderReferenceRow = ({ protocol, name }: ReferencePage) => (
   </LinkRow>
 );
 
+/** Returns the protocol reference pages for `subject`. The list is empty while loading, or if they aren't available. */
 export function useReferencePages(subject: ReferenceLinksProps['subject']): readonly ReferencePage[] {
   const { content } = useServices();
   const [pages, setPages] = useState<readonly ReferencePage[]>([]);

@@ -13,7 +13,7 @@ interface SectionRecapProps {
   /** A concept card that replaces the picture. It comes first in the DOM, so screen readers read it first. */
   readonly card?: ComponentChildren;
   /**
-   * Whether `card` already states the main idea, in which case the takeaway and any points that repeat it are left out.
+   * Whether `card` already states the main idea. If so, the takeaway and any points that repeat the card are left out.
    */
   readonly isOnCard?: boolean;
   /**
@@ -25,7 +25,7 @@ interface SectionRecapProps {
   readonly children?: ComponentChildren;
 }
 
-/** A section's summary: a picture, the takeaway and an ordered list of points. */
+/** A section's summary: a picture, the takeaway and an ordered list of points. Renders nothing if it has no summary. */
 export function SectionRecap({
   section: { summary, takeaway = '' },
   heading: Heading,

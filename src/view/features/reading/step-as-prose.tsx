@@ -9,6 +9,7 @@ import { RecordedRunLinks } from './prose-block.tsx';
 import styles from './step-as-prose.module.css';
 
 interface StepAsProseProps {
+  /** All of the section's steps, because a step's picture can be based on an earlier one. */
   readonly steps: readonly Step[];
   readonly step: Step;
   readonly records: readonly RecordSummary[];

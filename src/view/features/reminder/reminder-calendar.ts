@@ -55,24 +55,25 @@ interface EventSeries {
 }
 
 /**
- * A learner with a deadline reviews every day until then. In that case, a weekly reminder starts after the deadline,
- * and a second, daily event covers the days up to it.
+ * Returns the events to create, which is normally just one. The exception is a weekly reviewer with a deadline
+ * (`readyBy`), who reviews every day until then. They get a daily event up to the deadline, and a weekly one after it.
  */
 function buildSeries({ day, hour, settings }: Reminder): readonly EventSeries[] {
   const firstDay = getAlarmStudyDay(day, hour);
   if (settings.reviewOn === 'everyDay') return [{ name: 'review', firstDay, rule: 'FREQ=DAILY' }];
-  const dailyDays = Math.max(0, settings.readyBy + 1 - firstDay);
+  // `readyBy` is 0 if there's no deadline, so this is 0 too.
+  const daysUntilDeadline = Math.max(0, settings.readyBy + 1 - firstDay);
   const weeklySeries = {
     name: 'review',
-    firstDay: getNextReviewDay(settings, firstDay + dailyDays),
+    firstDay: getNextReviewDay(settings, firstDay + daysUntilDeadline),
     rule: 'FREQ=WEEKLY',
   };
-  return dailyDays === 0
+  return daysUntilDeadline === 0
     ? [weeklySeries]
-    : [weeklySeries, { name: 'deadline', firstDay, rule: `FREQ=DAILY;COUNT=${dailyDays}` }];
+    : [weeklySeries, { name: 'deadline', firstDay, rule: `FREQ=DAILY;COUNT=${daysUntilDeadline}` }];
 }
 
-/** An alarm before 04:00 belongs to the previous date's study day. */
+/** Returns the study day of an alarm at `hour` on the calendar date `day`. Before 04:00, that's the previous day. */
 const getAlarmStudyDay = (day: number, hour: number): StudyDay =>
   toStudyDay({ at: day * DAY_MS + hour * 3_600_000, offset: 0 });
 

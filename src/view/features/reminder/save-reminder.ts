@@ -22,6 +22,7 @@ export async function saveReminder(
     progress.summary(),
   ]);
   const { at, offset } = clock.now();
+  // Today's local calendar date, as days since 1970. `offset` is the UTC offset in minutes.
   const day = Math.floor((at + offset * 60_000) / DAY_MS);
   const url = hasSeparateStorage() ? null : fullHref('/review/');
   const text = buildReminderCalendar({
@@ -33,7 +34,7 @@ export async function saveReminder(
     url,
   });
   device.downloadFile(FILE_NAME, 'text/calendar', text);
-  // In the installed iOS app the download may silently fail, so don't dismiss the reminder offer that follows a review.
+  // In the installed iOS app the download may silently fail, so return early without dismissing the reminder offer.
   if (isInstalledOnIos()) {
     return 'Add the reminder when it opens. If nothing opens, create a repeating event in Calendar.';
   }

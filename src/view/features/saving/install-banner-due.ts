@@ -1,6 +1,7 @@
 import { signal } from '@preact/signals';
 
 /**
- * Set after start-up, unless the app is installed, so that the banner's code never delays the first question or card.
+ * Becomes true after start-up, unless the app is installed. It starts false so that loading the install banner's code
+ * never delays the first question or card.
  */
 export const isInstallBannerDue = signal(false);

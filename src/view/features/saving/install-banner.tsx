@@ -70,6 +70,7 @@ function keepClearOfButtons(banner: HTMLElement | null): (() => void) | undefine
   const main = banner?.closest('main');
   if (!banner || !main) return undefined;
   const updatePosition = (): void => {
+    // The y position of the banner's bottom edge while it's stuck to the bottom of the viewport.
     const stickyBottom = innerHeight - (Number.parseFloat(getComputedStyle(banner).bottom) || 0);
     const isCovered = (button: Element): boolean => {
       if (banner.dataset['installLine'] === 'warning' && button.closest('[data-secondary]')) return false;
@@ -80,7 +81,7 @@ function keepClearOfButtons(banner: HTMLElement | null): (() => void) | undefine
         !banner.contains(button)
       );
     };
-    // `Button` gives its links this attribute, which ordinary links don't have.
+    // `data-print=no` picks out the links that `Button` renders, because ordinary links don't have it.
     banner.toggleAttribute('data-in-flow', [...main.querySelectorAll('button, a[data-print=no]')].some(isCovered));
   };
   const cleanups = [observeSize(main, updatePosition), onWindowEvents({ resize: updatePosition })];
@@ -98,6 +99,7 @@ const readinessLabels: Readonly<Record<OfflineReadiness, string>> = {
 function ReadinessStatus(): VNode {
   const [reportedReadiness, setReportedReadiness] = useState<OfflineReadiness | null>(null);
   useEffect(() => watchOfflineReadiness(setReportedReadiness), []);
+  // If saving the offline copy has failed, don't keep saying that it's in progress.
   const readiness = reportedReadiness === 'no-worker' && offlineError.value ? 'unsupported' : reportedReadiness;
   return (
     <p class={styles.readiness}>

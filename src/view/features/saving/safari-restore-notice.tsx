@@ -3,7 +3,10 @@ import { hasSeparateStorage } from '#device/services/device/separate-storage.ts'
 import { Button } from '#view/ui/controls/button.tsx';
 import { Notice } from '#view/ui/layout/notice.tsx';
 
-/** The last step of installing on an Apple device: prompts the learner to restore a backup into the still-empty app. */
+/**
+ * The installed app on an Apple device doesn't share Safari's storage, so this offers to restore a backup. It doesn't
+ * check whether the app is empty, so only render it on a first visit.
+ */
 export function SafariRestoreNotice() {
   if (!hasSeparateStorage()) return null;
   return (

@@ -9,7 +9,7 @@ interface StorageNoticeProps {
 
 const loadErrorNotice = async () => (await import('./storage-error-notice.tsx')).StorageErrorNotice;
 
-/** Tells the learner that an answer couldn't be saved. The answer stays in the journal until it can be. */
+/** Shows a storage error, if there is one. An answer that couldn't be saved stays in the journal until it can be. */
 export function StorageNotice({ error, onRetry }: StorageNoticeProps) {
   return error && <Deferred load={loadErrorNotice} props={{ error, onRetry }} />;
 }

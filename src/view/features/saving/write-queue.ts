@@ -10,9 +10,11 @@ import { onWindowEvents } from '#view/ui/layout/window-event.ts';
 type LogOperation = () => Promise<Result<unknown, StorageError>>;
 
 /**
- * Runs reads and writes of the log one at a time, so that each sees the previous one's writes. If one fails, the queue
- * stops there until `flush` is called again. Queued answers are also in the journal, so they survive closing the screen
- * or the page. After each run, `onError` is called with the error that stopped the queue, or with `null`.
+ * Runs reads and writes of the log one at a time, so that each sees the previous one's writes. If one fails, it stays
+ * at the front of the queue, and the next `flush`, `add` or `write` retries it.
+ *
+ * Queued answers are also in the journal, a write-ahead buffer in `localStorage`, so they survive closing the screen or
+ * the page. Whenever the queue stops, `onError` is called with the error, or with `null` if there was none.
  */
 export function createWriteQueue(
   services: Pick<Services, 'journal' | 'progress' | 'content' | 'clock'>,
@@ -31,8 +33,9 @@ export function createWriteQueue(
   };
 
   /**
-   * Leaving a page cancels its downloads, including the code that the first write needs. The browser reports the
-   * failure either before the page is frozen or after it's restored, so we retry both immediately and on `pageshow`.
+   * Runs an operation, retrying if its code couldn't be downloaded, as happens when leaving the page cancels the
+   * download. The browser reports that either before the page is frozen or after it's restored, so we retry both
+   * immediately and on `pageshow`.
    */
   const attemptOperation = async (operation: LogOperation): ReturnType<LogOperation> => {
     const result = (await operation().catch(nullIfImportFailed)) ?? (await operation().catch(nullIfImportFailed));
@@ -66,8 +69,8 @@ export function createWriteQueue(
   };
 
   /**
-   * Resolves when the queue is empty or an operation has failed. A queued operation must not await this, because it
-   * would deadlock.
+   * Runs the queue, and resolves when it's empty or an operation has failed. A queued operation must not await this,
+   * because it would deadlock.
    */
   const flush = (): Promise<void> => (currentRun ??= drainQueue());
 
@@ -83,7 +86,7 @@ export function createWriteQueue(
      * this before they read the log.
      */
     leftoversWritten: hasLeftovers ? flush() : Promise.resolve(),
-    /** Adds a read or write of the log to the queue. */
+    /** Queues a read or write of the log, and resolves like `flush`. */
     add,
     /**
      * Adds the events to the journal immediately, and queues a write to the log. `onWritten` is called once they're in

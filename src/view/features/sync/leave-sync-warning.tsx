@@ -27,9 +27,11 @@ export function LeaveSyncWarning() {
   );
 }
 
+/** Says how many of this device's changes haven't been uploaded, and offers to sync them. */
 function UnsentChangesNotice({ sync, pairing }: { readonly sync: SyncService; readonly pairing: Pairing }) {
   const { progress } = useServices();
-  const { isRunning, failed } = sync.state.value;
+  const { isRunning, failed: lastFailure } = sync.state.value;
+  // `null` until the first count has finished, and 'unknown' if counting failed.
   const [unsentCount, setUnsentCount] = useState<number | 'unknown' | null>(null);
   const [hasRequestedSync, setRequestedSync] = useState(false);
   const refreshUnsentCount = async () => {
@@ -49,7 +51,7 @@ function UnsentChangesNotice({ sync, pairing }: { readonly sync: SyncService; re
     const message = describeUnsentChanges(await refreshUnsentCount(), failure !== undefined);
     announce(failure ? `${describeSyncFailure(failure, pairing.access)} ${message}` : message);
   };
-  const isFullySynced = unsentCount === 0 && !failed;
+  const isFullySynced = unsentCount === 0 && !lastFailure;
   const idleLabel = isFullySynced ? 'Sync again' : 'Sync first';
   const resultTone = isFullySynced ? 'good' : 'bad';
   // The button stays once it's been used, so that it keeps focus and nothing shifts under the learner's finger.
@@ -60,11 +62,13 @@ function UnsentChangesNotice({ sync, pairing }: { readonly sync: SyncService; re
   );
   return (
     <Notice tone={unsentCount === null ? 'plain' : resultTone} actions={button || undefined}>
-      {unsentCount === null ? 'Counting unsynced changes…' : describeUnsentChanges(unsentCount, failed !== undefined)}
-      {hasRequestedSync && failed && !isRunning && (
+      {unsentCount === null
+        ? 'Counting unsynced changes…'
+        : describeUnsentChanges(unsentCount, lastFailure !== undefined)}
+      {hasRequestedSync && lastFailure && !isRunning && (
         <>
-          {` ${describeSyncFailure(failed, pairing.access)}`}
-          <ServerMessage problem={failed.problem} />
+          {` ${describeSyncFailure(lastFailure, pairing.access)}`}
+          <ServerMessage problem={lastFailure.problem} />
         </>
       )}
     </Notice>

@@ -6,14 +6,17 @@ import { getRemoteWebUrl } from '#device/services/sync/access-fields.ts';
 import type { SyncFailure, RemoteAccess, SyncProblem, SyncStatus } from '#device/services/sync/sync-service.ts';
 import { isUnconfirmedFailure } from '#device/services/sync/sync-status.ts';
 
-/** Describes a failure on a device that already has sync turned on. */
+/**
+ * Describes a failure on a device that already has sync turned on. A rejection that has only happened once is described
+ * as temporary.
+ */
 export function describeSyncFailure(failure: SyncFailure, access: RemoteAccess): string {
   if (!isUnconfirmedFailure(failure)) return describeSyncProblem(failure.problem, access, true);
   const { host } = new URL(getRemoteWebUrl(access));
   return `The last sync with ${host} didn’t go through. This is often temporary, so Quorum will try again soon.`;
 }
 
-/** `hasWorked` is true if any device has already synced with this storage URL. */
+/** Explains a problem and how to fix it. `hasWorked` is true if any device has already synced with this storage URL. */
 export function describeSyncProblem(problem: SyncProblem, access: RemoteAccess, hasWorked: boolean): string {
   const { host } = new URL(getRemoteWebUrl(access));
   if (problem.kind === 'no-cors' && hasWorked) {
@@ -96,6 +99,7 @@ const causeDescribers: { readonly [Kind in SyncProblem['kind']]: CauseDescriber<
 export const describeOversizedImages = (imageCount: number): string =>
   `${formatCount(imageCount, 'image seems', 'images seem')} too large for your storage, but everything else was synced. A poor connection can look the same, so Quorum tries again every day, and when you choose “Sync now”. If this continues, put a smaller image on the card, or raise the server’s upload limit.`;
 
+/** How to fix a CORS failure on storage that has never worked. */
 const corsRemedies: Readonly<Record<RemoteAccess['kind'], string>> = {
   github: 'GitHub itself allows every site, so it may be down, or a proxy or a browser extension may be blocking it.',
   gitea:
@@ -103,6 +107,7 @@ const corsRemedies: Readonly<Record<RemoteAccess['kind'], string>> = {
   s3: 'Make sure that the service is up and the bucket’s name is correct. If so, give the bucket the CORS rule on this page. A rejected access key can look the same, so check both of its parts too.',
 };
 
+/** What to suspect after a CORS failure on storage that used to work. Each completes "If this continues, …". */
 const outageRemedies: Readonly<Record<RemoteAccess['kind'], string>> = {
   github: 'a proxy or a browser extension may be blocking it',
   gitea: 'check its CORS settings',
@@ -123,6 +128,7 @@ const permissionRemedies: Readonly<Record<RemoteAccess['kind'], string>> = {
 
 type SyncFileIssue = NonNullable<SyncStatus['worked']>['troubles'][number]['trouble'];
 
+/** Messages about individual files that a successful sync couldn't read, or could only partly read. */
 export const syncFileIssueMessages: Readonly<Record<SyncFileIssue, string>> = {
   damaged:
     'A file in the storage is damaged, but everything else was synced. The device that wrote the file replaces it at its next sync. If you no longer have that device, delete the file.',

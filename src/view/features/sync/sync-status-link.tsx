@@ -5,7 +5,10 @@ import { Button } from '#view/ui/controls/button.tsx';
 import { formatSyncStatus } from './sync-status-text.ts';
 import { useSync } from './use-sync.ts';
 
-/** Shows when sync last succeeded. A learner who sees this has just finished a step, so it also syncs their answers. */
+/**
+ * Shows the sync status on Today. Learners return there after finishing a step, so mounting it also syncs their
+ * changes.
+ */
 export function SyncStatusLink() {
   const { clock } = useServices();
   const sync = useSync();

@@ -3,8 +3,8 @@ import type { Instant } from '#study/scheduling/study-day.ts';
 import type { SyncProblem, SyncState } from '#device/services/sync/sync-service.ts';
 import { isUnconfirmedFailure } from '#device/services/sync/sync-status.ts';
 
-export const formatLastSync = ({ worked }: SyncState, now: Instant): string =>
-  worked ? `Synced ${formatDateTime(worked.at, now)}` : 'Not synced yet';
+export const formatLastSync = ({ worked: lastSuccess }: SyncState, now: Instant): string =>
+  lastSuccess ? `Synced ${formatDateTime(lastSuccess.at, now)}` : 'Not synced yet';
 
 const problemLabels: Partial<Record<SyncProblem['kind'], string>> = {
   offline: 'offline now',
@@ -16,11 +16,15 @@ const problemLabels: Partial<Record<SyncProblem['kind'], string>> = {
   'bad-token': 'needs a new token',
 };
 
-/** The status line on Today. It doesn't change while a sync is running, to avoid flicker. */
+/**
+ * Returns the last sync's time and any problem, as in "Not synced yet · offline now". It doesn't change while a sync is
+ * running, to avoid flicker.
+ */
 export function formatSyncStatus(state: SyncState, now: Instant): string {
-  const { failed, worked } = state;
-  if (failed && isUnconfirmedFailure(failed)) return `${formatLastSync(state, now)} · will try again`;
-  const hasProblem = failed !== undefined || (worked?.troubles.length ?? 0) > 0 || !!worked?.images?.tooLarge;
-  const reason = (failed && problemLabels[failed.problem.kind]) ?? 'needs your attention';
+  const { failed: lastFailure, worked: lastSuccess } = state;
+  if (lastFailure && isUnconfirmedFailure(lastFailure)) return `${formatLastSync(state, now)} · will try again`;
+  const hasProblem =
+    lastFailure !== undefined || (lastSuccess?.troubles.length ?? 0) > 0 || !!lastSuccess?.images?.tooLarge;
+  const reason = (lastFailure && problemLabels[lastFailure.problem.kind]) ?? 'needs your attention';
   return formatLastSync(state, now) + (hasProblem ? ` · ${reason}` : '');
 }

@@ -43,6 +43,7 @@ function createConflictsModel({ progress, content }: Services) {
       return (rows.ok ? rows.value : []).filter(hasWritingConflict).map((row) => ({ kind, row }));
     });
     conflicts.value = (await Promise.all(conflictsByKind)).flat();
+    // A design review's fields are labelled with the course's questions, so only load those if they're needed.
     if (!conflicts.value.some(({ kind }) => kind === 'designReview')) return;
     const questions = (await content.questions().catch(nullIfUnavailable))?.questions ?? [];
     labels.value = {
@@ -53,7 +54,10 @@ function createConflictsModel({ progress, content }: Services) {
   return { conflicts, labels, watch: () => loadAndWatch(progress, load, writingKinds) };
 }
 
-/** Lists every writing that has an unresolved conflict, so that the learner doesn't have to stumble on each one. */
+/**
+ * Lists the learner's writings (cards, notes, answers and so on) that have conflicting edits, so that they can be
+ * resolved in one place.
+ */
 export function ConflictList() {
   const { conflicts, labels } = useScreenModel(createConflictsModel);
   if (conflicts.value.length === 0) return null;
@@ -70,6 +74,7 @@ export function ConflictList() {
 }
 
 function formatConflictTitle(kind: WritingKind, row: WritingRow): string {
+  // `system` is a design review's name. A lab configuration's name is its key.
   const { system, prompt, text } = getFieldTexts(row);
   const name = (kind === 'labSetUp' ? row.key : (system ?? prompt ?? text ?? '')).trim();
   if (name === '') return kindLabels[kind];

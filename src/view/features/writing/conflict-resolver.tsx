@@ -49,7 +49,10 @@ const isProseField = (kind: WritingKind, field: string): boolean =>
 
 const loadCardSideDiff = async () => (await import('#view/features/cards/card-side-diff.tsx')).CardSideDiffView;
 
-/** Pairs a version of a card side with the markup that was saved with it, falling back to the card's current markup. */
+/**
+ * Pairs a version of a card side with the format (Markdown or plain text) that was saved with it, falling back to the
+ * card's current format.
+ */
 function toSideVersion(row: WritingRow, { text, version }: TextVersion): SideVersion {
   const savedMarkup = row.versions.find(
     (candidate) => candidate.field === MARKUP_FIELD && candidate.version === version,
@@ -57,7 +60,10 @@ function toSideVersion(row: WritingRow, { text, version }: TextVersion): SideVer
   return { text, markup: (savedMarkup?.text ?? getFieldText(row, MARKUP_FIELD)) === 'markdown' ? 'markdown' : '' };
 }
 
-/** Shows the versions that two devices wrote concurrently, and saves the one that the learner chooses. */
+/**
+ * Shows the conflicting versions that different devices wrote, and saves the one that the learner chooses. Renders
+ * nothing if `row` has no conflict.
+ */
 export function ConflictResolver({ kind, row, labels }: ConflictResolverProps) {
   const services = useServices();
   const [error, setError] = useState<StorageError | null>(null);
@@ -115,7 +121,9 @@ interface ConflictingVersionsProps {
   readonly label: string;
   /** The conflicting versions of the field, newest first. */
   readonly versions: readonly TextVersion[];
-  /** Set if the field is a side of one of the learner's own cards, so that the versions can be shown as a diff. */
+  /**
+   * The card's row, if the field is a side of one of the learner's own cards. The versions are then shown as a diff.
+   */
   readonly card: WritingRow | undefined;
   readonly describeVersion: (text: string) => string;
   readonly canJoin: (joinedText: string) => boolean;

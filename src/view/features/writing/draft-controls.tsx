@@ -16,9 +16,7 @@ export function DraftNotice<Value>({ draft }: { readonly draft: FormDraft<Value>
   );
 }
 
-/**
- * The only way to get rid of a draft without saving it. Discarding can be undone until the form is closed or edited.
- */
+/** Discards the draft, and then turns into an Undo button until the form is closed or edited. */
 export function DiscardButton<Value>({ draft }: { readonly draft: FormDraft<Value> }) {
   const { discarded } = draft;
   const toggle = (): void => {

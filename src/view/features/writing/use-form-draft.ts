@@ -10,7 +10,10 @@ interface DraftState<Value> {
 }
 
 interface DraftOptions<Value> {
-  /** If set, the form opens without restoring a draft, and instead offers the drafts whose subject starts with this. */
+  /**
+   * If set, the form starts a new draft instead of restoring one, and offers the existing drafts whose subject starts
+   * with this prefix.
+   */
   readonly offerSubjectPrefix?: string | undefined;
   /** Looks for a draft that was saved by an earlier release. */
   readonly readLegacyDraft?: () => Value | undefined;
@@ -19,8 +22,8 @@ interface DraftOptions<Value> {
 export type FormDraft<Value> = ReturnType<typeof useFormDraft<Value>>;
 
 /**
- * Holds a form's values, and stores them on the device as a draft until they're saved or discarded. `subject`
- * identifies the draft, and `savedValue` is the value that's currently saved.
+ * Holds a form's values, and stores them on the device as a draft until they're saved or discarded. `subject` is the ID
+ * that the draft is stored under. `savedValue` is the form's value without a draft, and is only read on mount.
  */
 export function useFormDraft<Value>(subject: string, savedValue: Value, options: DraftOptions<Value> = {}) {
   const [initialValue] = useState(savedValue);
@@ -34,6 +37,7 @@ export function useFormDraft<Value>(subject: string, savedValue: Value, options:
 
   const change = (value: Value): void => {
     latestValueRef.current = value;
+    // A value that's back to the saved one needs no draft.
     if (!isChanged(value)) draftRef.current.remove();
     const isStored = !isChanged(value) || draftRef.current.save(value);
     setState({ value, isStored });
@@ -45,6 +49,7 @@ export function useFormDraft<Value>(subject: string, savedValue: Value, options:
     /** Returns the latest value, for async callbacks whose closure may hold a stale `value`. */
     latest: (): Value => latestValueRef.current,
     change,
+    /** Other unsaved drafts that the learner can switch to. */
     offered: offeredDrafts,
     /**
      * Switches to one of the offered drafts. Anything typed so far stays a separate draft, and is added to the offers.
@@ -64,7 +69,7 @@ export function useFormDraft<Value>(subject: string, savedValue: Value, options:
       change(initialValue);
       setState({ value: initialValue, isStored: true, discarded });
     },
-    /** Call this once the values are saved. */
+    /** Deletes the stored draft. Call this once the values are saved. */
     remove: draft.remove,
   };
 }

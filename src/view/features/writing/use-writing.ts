@@ -8,13 +8,16 @@ import { createWritingModel } from './writing-model.ts';
 export type WritingEditor = ReturnType<typeof useWriting>;
 
 /**
- * Edits a writing whose fields autosave. Call `type` on each input event and `save` when a field loses focus. `key`
- * must not change while the component is mounted. Pass `initialRow` if the row has already been read.
+ * Edits a writing (text that the learner types, such as a note) whose fields autosave. Call `type` on each input event
+ * and `save` when a field loses focus. It also saves when the page is hidden or the component unmounts.
+ *
+ * `key` must not change while the component is mounted. Pass `initialRow` if the row has already been read.
  */
 export function useWriting(kind: WritingKind, key: string, initialRow?: WritingRow) {
   const { navigation } = useServices();
   const model = useScreenModel((services) => createWritingModel(services, kind, key, initialRow));
   const isSaved = model.isSaved.value;
+  // Don't prompt the learner to reload for an update while they have unsaved text.
   useEffect(() => (isSaved ? undefined : navigation.holdUpdates()), [isSaved]);
   useEffect(() => {
     const saveIfNeeded = () => void (model.isSaved.value || model.save());

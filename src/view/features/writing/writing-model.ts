@@ -1,6 +1,7 @@
 /**
- * The model for editing one writing. Each keystroke goes into the journal, replacing the previous entry, and the log
- * gets a single event when the learner leaves the field. Text that's too long for the log is stored as a draft.
+ * The model for editing one writing, such as a note. Text is saved in two stages. Each keystroke goes into the journal
+ * (a write-ahead buffer in `localStorage`), replacing the previous keystroke's entry. The log then gets a single event
+ * when the learner leaves the field. Text that's too long for the log is stored as a draft instead.
  */
 import { computed } from '@preact/signals';
 import type { WritingEdit } from '#study/progress/log/event.ts';
@@ -33,7 +34,7 @@ interface WritingState {
   readonly typing: TypingState | null;
   /** Text that stays in its field but can't be saved until the learner shortens it. */
   readonly tooLong: FieldTexts;
-  /** Whether the journal has changes that haven't been written to the log yet. */
+  /** Whether the journal has edits to this writing, other than `typing`, that haven't been written to the log yet. */
   readonly isWaiting: boolean;
   readonly error: StorageError | null;
 }
@@ -41,16 +42,20 @@ interface WritingState {
 /** The edits typed since the last save. */
 interface TypingState {
   /**
-   * The row on screen when typing started. The learner hasn't seen versions that arrive later, so those aren't
-   * replaced.
+   * The row on screen when typing started. The edit only replaces this row's versions, because the learner hasn't seen
+   * any that arrive later.
    */
   readonly baseRow: WritingRow;
+  /** The latest text of each field that has been typed in. */
   readonly texts: FieldTexts;
+  /** The latest keystroke's version ID and journal entry. */
   readonly version: string;
   readonly entry: JournalEntry;
 }
 
-/** Applies the journal's pending edits to the rows from the log, adding a row for each new writing. */
+/**
+ * Applies the journal's pending edits to the rows from the log, adding a row for each new writing. Returns them by key.
+ */
 export function applyJournalEdits(
   kind: WritingKind,
   rows: readonly WritingRow[],
@@ -85,6 +90,7 @@ export function createWritingModel(services: Services, kind: WritingKind, key: s
 
   const applyEntries = (row: WritingRow, entries: readonly JournalEntry[]) =>
     applyJournalEdits(kind, [row], entries).get(key) ?? row;
+  /** Returns the journal entries that edit this writing, except for the one that's being typed. */
   const listPendingEntries = () =>
     journal
       .entries()
@@ -103,7 +109,7 @@ export function createWritingModel(services: Services, kind: WritingKind, key: s
     });
   };
 
-  /** Writes a journal entry to the log, and resolves to whether that succeeded. */
+  /** Shows an entry's edit at once, and writes it to the log. Resolves to true if no edits are left waiting. */
   const commit = async (entry: JournalEntry): Promise<boolean> => {
     set({ row: applyEntries(state.value.row ?? createEmptyWriting(key), [entry]), typing: null, isWaiting: true });
     await queue.add(() => moveEntryToLog(services, entry));
@@ -120,6 +126,7 @@ export function createWritingModel(services: Services, kind: WritingKind, key: s
     set({ tooLong });
   };
 
+  /** Handles a keystroke. `text` is the field's whole new text. */
   const type = (field: string, text: string): void => {
     const { [field]: _previousText, ...otherFields } = state.value.tooLong;
     if (checkTextLength(text) !== null) return setTooLongTexts({ ...otherFields, [field]: text });
@@ -133,6 +140,7 @@ export function createWritingModel(services: Services, kind: WritingKind, key: s
     const baseRow = typing?.baseRow ?? row ?? createEmptyWriting(key);
     const texts = { ...typing?.texts, [field]: text };
     const edit = buildWritingEdit(key, baseRow, texts);
+    // There's no edit if the text is back to how it started.
     if (edit === null) set({ typing: null });
     else {
       // Also replace the previous keystroke's version, in case it's being written to the log right now.
@@ -143,12 +151,13 @@ export function createWritingModel(services: Services, kind: WritingKind, key: s
       const entry = addToJournal({ ...edit, replaces: [...(edit.replaces ?? []), ...previousVersions] }, version);
       set({ typing: { baseRow, texts, version, entry } });
     }
+    // Only remove the previous keystroke's entry now that its replacement, if any, is in the journal.
     if (typing) journal.remove(typing.entry);
   };
 
   const isTooLong = computed(() => Object.keys(state.value.tooLong).length > 0);
 
-  /** Resolves to whether the log now holds everything that was typed. */
+  /** Writes any edits to the log, and resolves to whether it now holds everything that was typed. */
   const save = async (): Promise<boolean> => {
     const { typing } = state.value;
     if (typing) return (await commit(typing.entry)) && !isTooLong.value;
@@ -157,7 +166,7 @@ export function createWritingModel(services: Services, kind: WritingKind, key: s
     return !state.value.isWaiting && !isTooLong.value;
   };
 
-  /** Starts saving anything that was typed, and returns the writing with those edits applied. */
+  /** Starts saving anything that was typed, and returns the writing with those edits applied, without waiting. */
   const finish = (): WritingRow => {
     if (state.value.typing) void save();
     return state.value.row ?? createEmptyWriting(key);
@@ -167,6 +176,7 @@ export function createWritingModel(services: Services, kind: WritingKind, key: s
     state,
     isSaved: computed(() => state.value.typing === null && !state.value.isWaiting && !isTooLong.value),
     isTooLong,
+    /** Returns the text to show in a field, including unsaved edits. */
     text: (field: string): string =>
       state.value.tooLong[field] ??
       state.value.typing?.texts[field] ??
@@ -174,6 +184,7 @@ export function createWritingModel(services: Services, kind: WritingKind, key: s
     type,
     save,
     finish,
+    /** Deletes the writing. */
     remove: (): Promise<boolean> => {
       setTooLongTexts({});
       return commit(addToJournal(buildDeleteEdit(finish())));

@@ -9,12 +9,16 @@ import { CollapsibleRow, RowList } from '#view/features/page/collapsible-row.tsx
 import styles from './learn-screen.module.css';
 
 interface AboutCourseProps {
+  /** The course's outline. */
   readonly index: TrackIndex;
+  /** The course's introductory text and sources. */
   readonly front: TrackFrontPage;
 }
 
 /** Background information about the course, in one collapsible row. */
 export function AboutCourse({ index, front }: AboutCourseProps) {
+  // In `track`, `exactly` elaborates on `difficulties`, `recap` lists prerequisites, and `leadsTo` lists follow-on
+  // topics.
   const { track } = front;
   const hasNextSteps = track.leadsTo.length > 0;
   return (

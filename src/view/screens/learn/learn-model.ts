@@ -13,15 +13,21 @@ interface LearnState {
   readonly isCoursePassed: boolean;
   /** By module ID. */
   readonly moduleStates: ReadonlyMap<string, ModuleState>;
+  /** Each section's status, by section ID. */
   readonly marks: SectionStatuses;
+  /** The unplayed extra steps of finished sections, by section ID. */
   readonly extras: ExtraStepOffers;
-  /** The expanded module, whose sections are listed. `undefined` once there's nothing left to do. */
+  /**
+   * The expanded module, which is the one with the learner's next step. `undefined` if there's no next step, or if that
+   * step is the course's closing section.
+   */
   readonly openModule: ModuleSummary | undefined;
 }
 
 /** Tracks how much of each module the learner has done, and updates whenever the log changes. */
 export function createLearnModel({ progress, content, clock }: Services, { modules }: TrackIndex) {
-  const openModule = modules.find(({ status }) => status === 'complete');
+  // Until the log has been read, expand the first module that's written. (`complete` doesn't refer to progress.)
+  const firstWrittenModule = modules.find(({ status }) => status === 'complete');
   let extraStepOffers: ExtraStepOffers = new Map();
   const state = signal<LearnState>({
     isLoaded: false,
@@ -29,7 +35,7 @@ export function createLearnModel({ progress, content, clock }: Services, { modul
     moduleStates: new Map(),
     marks: new Map(),
     extras: extraStepOffers,
-    openModule,
+    openModule: firstWrittenModule,
   });
 
   const load = createLatestLoader(async (isLatest) => {

@@ -19,7 +19,10 @@ interface LearnData {
   readonly drawings: Drawings;
 }
 
-/** Thumbnails only appear here on a phone, and only for the expanded module. */
+/**
+ * Passed to the collapsed modules, because this screen only shows thumbnails for the expanded one (and only on a
+ * phone).
+ */
 const NO_DRAWINGS: Drawings = {};
 
 export const learnScreen: Screen<LearnData> = {
@@ -33,8 +36,8 @@ export const learnScreen: Screen<LearnData> = {
 
 function LearnView({ data: { index, front, drawings } }: { readonly data: LearnData }) {
   const model = useScreenModel((services) => createLearnModel(services, index));
-  const { isLoaded, isCoursePassed, moduleStates, marks, extras, openModule } = model.state.value;
-  const { title, path } = front.track;
+  const { isLoaded, isCoursePassed, moduleStates, marks: statuses, extras, openModule } = model.state.value;
+  const { title, path: learningPath } = front.track;
   const passedCount = index.modules.filter(({ id }) => moduleStates.get(id)?.isPassed).length;
   return (
     <div class={classNames('page', styles.page, !isLoaded && styles.loading)} data-columns>
@@ -57,7 +60,7 @@ function LearnView({ data: { index, front, drawings } }: { readonly data: LearnD
             {module.status === 'complete' && (
               <div class={styles.sections}>
                 <CoreSections
-                  {...{ module, statuses: marks, extras }}
+                  {...{ module, statuses, extras }}
                   drawings={module === openModule ? drawings : NO_DRAWINGS}
                   state={moduleStates.get(module.id)}
                   isOverview
@@ -83,11 +86,13 @@ function LearnView({ data: { index, front, drawings } }: { readonly data: LearnD
           picture={
             <ProgressRing nodes={index.modules.map(({ hue }) => ({ hue, isLit: true }))} centre={{ seal: true }} />
           }
-          title={path.end}
+          title={learningPath.end}
           note="You’ve passed every check. See where you stand."
         />
       )}
-      {path.note !== undefined && passedCount === 0 && <p class={`quiet ${styles.note}`}>{path.note}</p>}
+      {learningPath.note !== undefined && passedCount === 0 && (
+        <p class={`quiet ${styles.note}`}>{learningPath.note}</p>
+      )}
       <div class={styles.more}>
         <AboutCourse index={index} front={front} />
       </div>

@@ -20,10 +20,11 @@ interface AboutModuleProps {
 /** The module's supporting text, in three collapsible rows: an overview, points to remember, and further reading. */
 export function AboutModule({ content, sources, conceptNames }: AboutModuleProps) {
   const { module, summary } = content;
-  const isComplete = module.status === 'complete';
+  const isWritten = module.status === 'complete';
   const { openingCase, takeaways = [], mistakes = [], didYouKnow = [] } = module;
+  // The takeaways are left out if the module has a revision sheet.
   const toRemember = [...(summary.hasRevisionSheet ? [] : takeaways), ...mistakes, ...didYouKnow];
-  const hasFurtherReading = isComplete && Boolean(module.furtherReading?.length);
+  const hasFurtherReading = isWritten && Boolean(module.furtherReading?.length);
   return (
     <RowList>
       {(module.objectives.length + summary.keyConcepts.length > 0 || openingCase) && (
@@ -36,8 +37,9 @@ export function AboutModule({ content, sources, conceptNames }: AboutModuleProps
               </li>
             ))}
           </ul>
-          {isComplete && openingCase && (
-            // Don't print a case study with frames twice: a first section that's a text already starts with it.
+          {isWritten && openingCase && (
+            // If the first section is an article, it already starts with the case study's frames, so don't print them
+            // twice.
             <div class="stack loose" data-print={openingCase.frames && summary.sections[0]?.isText ? 'no' : undefined}>
               <h3>Case study: {openingCase.title}</h3>
               <CaseStudyText openingCase={openingCase} />
@@ -45,7 +47,7 @@ export function AboutModule({ content, sources, conceptNames }: AboutModuleProps
           )}
         </CollapsibleRow>
       )}
-      {isComplete && toRemember.length > 0 && (
+      {isWritten && toRemember.length > 0 && (
         <CollapsibleRow title={summary.hasRevisionSheet ? 'Myths and surprises' : 'What to remember'}>
           {!summary.hasRevisionSheet && <BulletList title="Key takeaways" texts={takeaways} />}
           <Mistakes mistakes={mistakes} />

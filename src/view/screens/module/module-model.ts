@@ -7,9 +7,11 @@ import { loadAndWatch, createLatestLoader, createModelState } from '#view/featur
 import { readStanding } from '#device/services/study/read-standing.ts';
 
 interface ModulePageState {
+  /** Each section's status, by section ID. */
   readonly marks: SectionStatuses;
+  /** The unplayed extra steps of finished sections, by section ID. */
   readonly extras: ExtraStepOffers;
-  /** `undefined` until the log has been read. */
+  /** The learner's progress in the module, or `undefined` until the log has been read. */
   readonly state: ModuleState | undefined;
 }
 

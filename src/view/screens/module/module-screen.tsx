@@ -62,7 +62,10 @@ export const moduleScreen: Screen<ModuleData> = {
 
 const loadPrintedSections = async () => (await import('#view/features/print/printed-reading.tsx')).PrintedSections;
 
-/** Returns all of the page's text from top to bottom, which is the order in which citations are numbered. */
+/**
+ * Returns the page's text from top to bottom, which is the order in which citations are numbered. The result is nested,
+ * and only meant for `listCitedSources`.
+ */
 function listPageTexts({ status, summary, objectives, ...supportingText }: Module) {
   const { openingCase, mistakes, didYouKnow, takeaways, furtherReading = [] } = supportingText;
   const readingNotes = furtherReading.map(({ text }) => text);
@@ -72,9 +75,13 @@ function listPageTexts({ status, summary, objectives, ...supportingText }: Modul
 function ModuleView({ data }: { readonly data: ModuleData }) {
   const { content, sources, drawings } = data;
   const { summary: module } = content;
-  const { marks, extras, state } = useScreenModel((services) => createModuleModel(services, module)).state.value;
+  const {
+    marks: statuses,
+    extras,
+    state,
+  } = useScreenModel((services) => createModuleModel(services, module)).state.value;
   const { next: nextStep } = state ?? computeModuleState(module, emptyStanding);
-  const isReadable = module.status === 'complete';
+  const isWritten = module.status === 'complete';
   return (
     <ReferencesProvider sources={sources} meanings={content.meanings}>
       <div class={classNames('page', styles.page)} data-hue={module.hue} data-columns>
@@ -92,7 +99,7 @@ function ModuleView({ data }: { readonly data: ModuleData }) {
         </div>
         <div class={`stack roomy ${styles.summary}`}>
           {content.module.summary && <Prose as="p" class="read" text={content.module.summary} />}
-          {isReadable ? (
+          {isWritten ? (
             module.items > 0 && <CheckPrompt module={module.id} state={state} />
           ) : (
             <Notice>
@@ -100,10 +107,10 @@ function ModuleView({ data }: { readonly data: ModuleData }) {
             </Notice>
           )}
         </div>
-        {isReadable && (
+        {isWritten && (
           <section class={styles.sections}>
             <h2 class="hidden-text">Sections</h2>
-            <CoreSections {...{ module, state, statuses: marks, extras, drawings }} />
+            <CoreSections {...{ module, state, statuses, extras, drawings }} />
             {module.hasRevisionSheet && (
               <div class={styles.revise} data-print="no">
                 <RowList>
@@ -115,12 +122,12 @@ function ModuleView({ data }: { readonly data: ModuleData }) {
             )}
           </section>
         )}
-        {isReadable && module.deeper.length > 0 && (
+        {isWritten && module.deeper.length > 0 && (
           <div class={styles.deeper}>
             <RowList>
               <CollapsibleRow title="Go deeper" end={formatCount(module.deeper.length, 'section')}>
                 <p class="quiet">For people who build or run these systems. Not covered in the check.</p>
-                <DeeperSections {...{ module, statuses: marks, extras, drawings }} />
+                <DeeperSections {...{ module, statuses, extras, drawings }} />
               </CollapsibleRow>
             </RowList>
           </div>
@@ -129,17 +136,17 @@ function ModuleView({ data }: { readonly data: ModuleData }) {
           <AboutModule content={content} sources={sources} conceptNames={data.conceptNames} />
           <ModuleTools module={module} />
         </div>
-        {isReadable && (
+        {isWritten && (
           <div class={styles.foot}>
             <Footer>
               <Button variant="go" href={href(nextStep ? getCourseStepPath(nextStep) : '/')}>
-                {getNextStepLabel(nextStep, marks)}
+                {getNextStepLabel(nextStep, statuses)}
               </Button>
             </Footer>
           </div>
         )}
       </div>
-      {isReadable && <PrintOnly load={loadPrintedSections} props={{ content }} isAppended />}
+      {isWritten && <PrintOnly load={loadPrintedSections} props={{ content }} isAppended />}
     </ReferencesProvider>
   );
 }
@@ -150,7 +157,7 @@ function getNextStepLabel(nextStep: ModuleState['next'], sectionStatuses: Sectio
   return `${sectionStatuses.get(nextStep.section.id) === 'open' ? 'Continue' : 'Start'}: ${nextStep.section.title}`;
 }
 
-/** Offers to take the check before reading the module, or shows the learner's result. */
+/** Offers to take the check before reading the module, or shows the learner's result. `module` is a module ID. */
 function CheckPrompt({ module, state }: { readonly module: string; readonly state: ModuleState | undefined }) {
   return (
     <p class="quiet" data-print="no">

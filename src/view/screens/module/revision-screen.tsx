@@ -34,7 +34,7 @@ export const revisionScreen: Screen<RevisionData> = {
 };
 
 function RevisionView({ data: { content, sources } }: { readonly data: RevisionData }) {
-  const { id, title, hue, items } = content.summary;
+  const { id, title, hue, items: checkItemCount } = content.summary;
   return (
     <ReferencesProvider sources={sources} meanings={content.meanings}>
       <StudyFrame
@@ -60,7 +60,7 @@ function RevisionView({ data: { content, sources } }: { readonly data: RevisionD
           </section>
         )}
         <StudyFooter secondary={<FooterAction onClick={() => print()}>Print</FooterAction>}>
-          {items > 0 && (
+          {checkItemCount > 0 && (
             <Button variant="go" href={href(`/check/${id}/`)}>
               Take the check
             </Button>

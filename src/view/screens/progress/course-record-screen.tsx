@@ -29,7 +29,9 @@ interface CourseRecordData {
 }
 
 const TITLE = 'Course record';
-/** This is only exceeded if more sections than this have been added since the learner finished the course. */
+/**
+ * How many unread sections to suggest. Sections added since the learner finished are all suggested, even beyond this.
+ */
 const DEFAULT_OFFER_COUNT = 3;
 
 /** The printable course record. It's also what the learner sees after passing the last check. */
@@ -50,7 +52,7 @@ function CourseRecordView({ data }: { readonly data: CourseRecordData }) {
   const [name, setName] = useState('');
   const state = model.state.value;
   const finishingPass = state && findCourseFinishingPass(state);
-  const day = useDay();
+  const dayOverview = useDay();
   return (
     <div class="page" data-columns>
       <div data-print="no">
@@ -70,7 +72,7 @@ function CourseRecordView({ data }: { readonly data: CourseRecordData }) {
           </section>
         </CourseRecord>
       )}
-      {finishingPass && day && <NextActionFooter day={day} action={getNextCourseAction(day)} />}
+      {finishingPass && dayOverview && <NextActionFooter day={dayOverview} action={getNextCourseAction(dayOverview)} />}
     </div>
   );
 }

@@ -49,6 +49,7 @@ export function CourseRecord({ index, track, state, name, children }: CourseReco
     : describeCourseProgress(modules, state);
   const finishingPass = findCourseFinishingPass(state);
   const now = useServices().clock.now();
+  // A finished course's record is dated to the day of the pass that finished it.
   const recordDay = finishingPass ? getAttemptDay(finishingPass, state, now.offset) : today;
   const studyDays = listActiveDays(state.days, recordDay).map(({ day }) => day);
   return (
@@ -152,8 +153,8 @@ function CheckHistory({
 const MAX_ATTEMPTS_TO_PRINT_ALL = 5;
 
 /**
- * If there are too many attempts for one sheet, picks one for each module: its first pass, or else its latest attempt.
- * `attempts` must be sorted newest first.
+ * Returns all the attempts if they fit on one printed page. Otherwise, picks one for each module: its first pass, or
+ * else its latest attempt. `attempts` must be sorted newest first.
  */
 function selectPrintedAttempts(attempts: readonly CheckRow[], modules: readonly ModuleSummary[]): readonly CheckRow[] {
   if (attempts.length <= MAX_ATTEMPTS_TO_PRINT_ALL) return attempts;
@@ -163,6 +164,7 @@ function selectPrintedAttempts(attempts: readonly CheckRow[], modules: readonly 
   });
 }
 
+/** An attempt with no result is unfinished: either still open, or abandoned ("left"). */
 function formatAttemptResult({ result, answers, items }: CheckRow, isOpen: boolean): string {
   if (result === null) return `${isOpen ? 'open' : 'left'}, ${answers.length} of ${items.length} answered`;
   const score = `${result.right} of ${result.of}`;

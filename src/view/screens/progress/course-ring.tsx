@@ -4,6 +4,7 @@ import { computeModuleProgress } from '#study/progress/course/module-progress.ts
 import type { Standing } from '#study/progress/course/standing.ts';
 import styles from './course-ring.module.css';
 
+/** Lengths are in SVG user units. */
 const RADIUS = 31;
 const CIRCUMFERENCE = 2 * Math.PI * RADIUS;
 const ARC_GAP = 2.5;
@@ -27,19 +28,23 @@ export function CourseRing({
       done:
         computeModuleProgress(module, standing.known).done + Number(module.items > 0 && standing.passed.has(module.id)),
     }));
+  // Sums the total or finished steps of the arcs before `endIndex`, or of every arc if it's omitted.
   const sumSteps = (key: 'all' | 'done', endIndex?: number): number =>
     arcs.slice(0, endIndex).reduce((total, arc) => total + arc[key], 0);
   if (arcs.length === 0) return null;
   const lengthPerStep = CIRCUMFERENCE / sumSteps('all');
   return (
     <svg class={styles.ring} viewBox="-36 -36 72 72" aria-hidden>
-      {arcs.map(({ hue, all, done }, index) => {
-        const arcLength = Math.max(0, all * lengthPerStep - (arcs.length > 1 ? ARC_GAP : 0));
+      {arcs.map(({ hue, all: stepCount, done: doneCount }, index) => {
+        const arcLength = Math.max(0, stepCount * lengthPerStep - (arcs.length > 1 ? ARC_GAP : 0));
+        // A circle's stroke starts at 3 o'clock, so the rotation below subtracts 90° to start at the top.
         const startOffset = sumSteps('all', index) * lengthPerStep + ARC_GAP / 2;
         return (
           <g key={index} data-hue={hue} transform={`rotate(${(360 * startOffset) / CIRCUMFERENCE - 90})`}>
             <circle r={RADIUS} stroke-dasharray={`${arcLength} ${CIRCUMFERENCE}`} opacity="0.24" />
-            {done > 0 && <circle r={RADIUS} stroke-dasharray={`${(arcLength * done) / all} ${CIRCUMFERENCE}`} />}
+            {doneCount > 0 && (
+              <circle r={RADIUS} stroke-dasharray={`${(arcLength * doneCount) / stepCount} ${CIRCUMFERENCE}`} />
+            )}
           </g>
         );
       })}

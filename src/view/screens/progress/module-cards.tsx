@@ -25,16 +25,19 @@ export function ModuleCards({ index: { modules, keyConcepts }, standing, levels,
   return (
     <ul class={styles.modules} aria-label="Modules">
       {modules.map((module) => {
-        const state = computeModuleState(module, standing);
+        const moduleState = computeModuleState(module, standing);
         const concepts = keyConcepts.filter((concept) => concept.module === module.id);
         const isUntouched =
-          state.state === 'new' &&
-          !state.best &&
+          moduleState.state === 'new' &&
+          !moduleState.best &&
           !standing.open.has(module.id) &&
           !concepts.some(({ id }) => levels?.has(id));
         return (
           <li key={module.id} class={styles.card} data-hue={module.hue}>
-            <ModuleHeader {...{ state, standing, isUntouched }} isCurrent={upNext?.module.id === module.id} />
+            <ModuleHeader
+              {...{ state: moduleState, standing, isUntouched }}
+              isCurrent={upNext?.module.id === module.id}
+            />
             {isUntouched && concepts.length > 0 && (
               <p class={`quiet ${styles.names}`}>{concepts.map(({ name }) => name).join(', ')}</p>
             )}
@@ -60,28 +63,33 @@ export function ModuleCards({ index: { modules, keyConcepts }, standing, levels,
   );
 }
 
-/** If the concept has a level, links straight to the explanation of that level. */
+/** Returns the path of a concept's page. If the concept has a level, it points to the explanation of that level. */
 const getConceptPath = (id: string, level: ConceptLevel | undefined): string =>
   `/concepts/${id}/${level ? '#your-memory' : ''}`;
 
-/** Only a low count is highlighted, so that weak concepts stand out. */
+/**
+ * Shows how well the concept's cards were recalled recently. Only a low count is highlighted, so weak concepts stand
+ * out.
+ */
 function RecallCount({ level }: { readonly level: ConceptLevel | undefined }): VNode | null {
-  const count = formatRecentRecall(level);
-  if (!level || !count) return null;
-  return <small data-low={isRecallLow(level) || undefined}>{count} </small>;
+  const recallText = formatRecentRecall(level);
+  if (!level || !recallText) return null;
+  return <small data-low={isRecallLow(level) || undefined}>{recallText} </small>;
 }
 
 interface ModuleHeaderProps {
   readonly state: ModuleState;
   readonly standing: Standing;
+  /** Whether the learner hasn't started the module's sections, check or key concepts. */
   readonly isUntouched: boolean;
+  /** Whether to show the module's next step as the learner's next step. */
   readonly isCurrent: boolean;
 }
 
 /** `covered` means that the section is unread, but the module's check has been passed. */
 type SectionMark = 'read' | 'skipped' | 'covered' | 'new';
 
-/** The top of a module's card, which links to the next step in that module. */
+/** The top of a module's card. It links to the module's next step, or to its page if there's none. */
 function ModuleHeader({ state, standing, isUntouched, isCurrent }: ModuleHeaderProps): VNode {
   const { module, isPassed, next: nextStep } = state;
   const lastResult = findLastCheckResult(module.id, standing);

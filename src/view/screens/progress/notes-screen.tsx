@@ -74,11 +74,10 @@ function NotesView({ data: { title, modules } }: { readonly data: TrackIndex }) 
   );
 }
 
-/**
- * Notes on a section that has been removed from the course come first. Within a section, the oldest note comes first.
- */
+/** Sorts by section, and then oldest first. Notes on a section that has been removed from the course come first. */
 function sortInCourseOrder(notes: readonly LearnerNote[], modules: readonly ModuleSummary[]): readonly LearnerNote[] {
   const sectionIds = modules.flatMap((module) => [...module.sections, ...module.deeper].map(({ id }) => id));
+  // A note's key starts with its section ID, followed by `#`.
   const getSectionIndex = ({ key }: LearnerNote) => sectionIds.indexOf(key.split('#')[0] ?? '');
   return notes.toSorted((a, b) => getSectionIndex(a) - getSectionIndex(b) || a.row.createdAt - b.row.createdAt);
 }

@@ -19,8 +19,9 @@ export interface ProgressScreenState extends StudyRows {
   /** `collection` and `levels` are `null` if the course's cards aren't on this device. */
   readonly collection: Collection | null;
   readonly levels: ConceptLevels | null;
+  /** How often the learner was right at each confidence level. */
   readonly calibration: readonly Calibration[];
-  /** All the cards that are worth another look. */
+  /** The cards that the learner keeps missing, or got wrong despite being sure. */
   readonly difficultCards: readonly DifficultCard[];
   /** Links for the few of those cards that the page lists. */
   readonly revisitLinks: readonly RevisitLink[];
@@ -34,36 +35,36 @@ export function createProgressModel({ progress, content, clock }: Services) {
   const error = signal<StorageError | null>(null);
 
   const load = createLatestLoader(async (isLatest) => {
-    const [deck, rows, calibrationRow] = await Promise.all([
+    const [deck, rowsResult, calibrationResult] = await Promise.all([
       content.deck().catch(nullIfUnavailable),
       readStudyRows({ progress, content, clock }),
       progress.row('calibration', 'all'),
     ]);
-    if (!rows.ok) {
-      if (isLatest()) error.value = rows.error;
+    if (!rowsResult.ok) {
+      if (isLatest()) error.value = rowsResult.error;
       return;
     }
     const day = buildDayOverview({
-      modules: rows.value.modules,
-      rows: rows.value,
+      modules: rowsResult.value.modules,
+      rows: rowsResult.value,
       deck,
       index: null,
       now: clock.now(),
     });
     const { today, collection } = day;
     const difficultCards = collection ? listDifficultCards(collection.deck.cards, collection.rows) : [];
-    const revisitLinks = await loadRevisitLinks(content, difficultCards, rows.value);
+    const revisitLinks = await loadRevisitLinks(content, difficultCards, rowsResult.value);
     if (!isLatest()) return;
-    if (!calibrationRow.ok) error.value = calibrationRow.error;
+    if (!calibrationResult.ok) error.value = calibrationResult.error;
     else {
       error.value = null;
       state.value = {
-        ...rows.value,
+        ...rowsResult.value,
         levels: collection && computeConceptLevels(collection),
         day,
         today,
         collection,
-        calibration: computeCalibration(calibrationRow.value?.counts ?? emptyCalibrationCounts),
+        calibration: computeCalibration(calibrationResult.value?.counts ?? emptyCalibrationCounts),
         difficultCards,
         revisitLinks,
       };

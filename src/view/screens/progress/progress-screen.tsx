@@ -66,13 +66,14 @@ function ProgressView({ data }: { readonly data: ProgressData }) {
   const state = model.state.value;
   const { notes } = useNotes();
   useEffect(() => {
-    // Redirect old links to the settings page, because bookmarks or an older service worker may still send them here.
+    // Bookmarks or an older service worker may still open the settings at this URL, so redirect those to the settings
+    // page. `received=` marks a file that was shared with the app.
     const { query, fragment } = services.navigation.currentUrl();
     const urlSuffix = query + (fragment && `#${fragment}`);
     if (/received=|#(settings|backup|about)$/.test(urlSuffix)) {
       services.navigation.replace(`/you/settings/${urlSuffix}`);
     }
-    // The modules section isn't in its final position until the log has been read, so this runs again then.
+    // `#remembered` is the modules section. It moves once the log has been read, so the effect runs again then.
     if (fragment === 'remembered') document.getElementById(fragment)?.scrollIntoView();
   }, [state === null]);
   return (
@@ -94,7 +95,10 @@ function ProgressView({ data }: { readonly data: ProgressData }) {
   );
 }
 
-/** A learner who has their own cards but hasn't started the course sees progress on those cards instead. */
+/**
+ * The tab's content. If the learner has their own cards but hasn't started the course, it shows progress on those cards
+ * instead of on the course.
+ */
 function ProgressOverview({
   index,
   puzzles,
@@ -145,24 +149,27 @@ function ProgressOverview({
 }
 
 /**
- * Without `state`, this shows what a new learner sees, so the layout doesn't shift when their empty log has been read.
+ * The headline, suggestion and module cards. Until `state` has loaded, it shows what a new learner sees, so that the
+ * layout doesn't shift for them.
  */
 function CourseProgress({ index, state }: { readonly index: TrackIndex; readonly state?: ProgressScreenState }) {
   const { modules } = index;
   const standing = state ?? emptyStanding;
   const levels = state ? state.levels : new Map<string, never>();
-  const step = state ? state.day.plan.step : findNextCourseStep(modules, standing);
+  const nextStep = state ? state.day.plan.step : findNextCourseStep(modules, standing);
   const fadingCount = [...(levels?.values() ?? [])].filter(({ isFading }) => isFading).length;
-  const suggestion = state ? getDaySuggestion(state.day, fadingCount) : step && suggestCourseStep(step, standing);
+  const suggestion = state
+    ? getDaySuggestion(state.day, fadingCount)
+    : nextStep && suggestCourseStep(nextStep, standing);
   // Don't repeat the next step on its module's card if the suggestion is already a step in that module.
-  const upNext = suggestion?.step?.module.id === step?.module.id ? null : step;
+  const upNext = suggestion?.step?.module.id === nextStep?.module.id ? null : nextStep;
   return (
     <>
       <div class={`${styles.pair} ${styles.top}`}>
         <Headline
           headline={
             standing.isCoursePassed
-              ? describeFinishedCourse(levels, index, step !== null)
+              ? describeFinishedCourse(levels, index, nextStep !== null)
               : describeCourseProgress(modules, standing)
           }
         >

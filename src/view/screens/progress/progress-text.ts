@@ -32,6 +32,7 @@ export function describeCourseProgress(modules: readonly ModuleSummary[], standi
   ];
 }
 
+/** The headline once every check is passed. `hasStepLeft` is true if the course still has a next step to suggest. */
 export function describeFinishedCourse(
   levels: ConceptLevels | null,
   { keyConcepts: { length: conceptCount } }: TrackIndex,
@@ -71,7 +72,7 @@ export function describeOwnCardProgress(collection: Collection): ProgressHeadlin
 export const countStartedOwnCards = ({ ownCards, rows, studyRows: { ownDeck } }: Collection): number =>
   ownCards.filter((card) => (rows.has(card) ? rows.get(card)?.memory : ownDeck?.imported?.dueDays.has(card))).length;
 
-/** For a learner who has passed the course. Only counts core sections that weren't skipped. */
+/** Says how much was read by a learner who has passed the course. It only counts core sections that weren't skipped. */
 export function describeSectionsRead(modules: readonly ModuleSummary[], rows: readonly SectionRow[]): string {
   const coreSectionIds = modules.flatMap(({ sections }) => sections.map(({ id }) => id));
   const readCount = rows.filter(
@@ -92,17 +93,22 @@ const MIN_RELIABLE_ANSWERS = 20;
  * Returns text such as "12 of 14 right, 86 %". The percentage is left out if there are only a few answers, because it
  * would suggest false precision.
  */
-export function formatAccuracy({ right, of, share, verdict }: Calibration): string {
-  if (share === null) return 'no answer yet';
-  const score = `${right} of ${of} right`;
-  return verdict === 'too-few-answers' ? score : `${score}, ${Math.round(share * 100)} %`;
+export function formatAccuracy({
+  right: correctCount,
+  of: answerCount,
+  share: accuracy,
+  verdict,
+}: Calibration): string {
+  if (accuracy === null) return 'no answer yet';
+  const score = `${correctCount} of ${answerCount} right`;
+  return verdict === 'too-few-answers' ? score : `${score}, ${Math.round(accuracy * 100)} %`;
 }
 
 /** Explains how well the learner's confidence matches their accuracy. */
-export function describeCalibration({ confidence, of, verdict }: Calibration): string {
+export function describeCalibration({ confidence, of: answerCount, verdict }: Calibration): string {
   switch (verdict) {
     case 'too-few-answers':
-      return of === 0 ? '' : 'Not enough answers to tell yet.';
+      return answerCount === 0 ? '' : 'Not enough answers to tell yet.';
     case 'too-confident':
       return confidence === 'sure'
         ? 'When you’re sure, you should be right nine times out of ten. Ask yourself first what could prove you wrong.'
@@ -112,8 +118,8 @@ export function describeCalibration({ confidence, of, verdict }: Calibration): s
         ? 'These were better than guesses, so you know more than you think.'
         : 'You were right so often that you can afford to be sure.';
     case 'as-expected':
-      return of < MIN_RELIABLE_ANSWERS
-        ? `Your confidence matches your results so far, based on only ${formatCount(of, 'answer')}.`
+      return answerCount < MIN_RELIABLE_ANSWERS
+        ? `Your confidence matches your results so far, based on only ${formatCount(answerCount, 'answer')}.`
         : 'Your confidence matches your results.';
   }
 }

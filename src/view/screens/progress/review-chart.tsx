@@ -64,6 +64,7 @@ function Bars({ days, today }: ReviewChartProps): VNode {
     <svg viewBox={`0 0 ${PLOT_RIGHT} ${PLOT_BOTTOM + 20}`} aria-hidden>
       <path class={chartStyles.grid} d={`M${PLOT_LEFT} ${PLOT_TOP}H${PLOT_RIGHT}`} />
       {days.map(({ day, recalled, missed }, index) => {
+        // Each bar takes up the middle 60% of its day's width.
         const column = { x: PLOT_LEFT + dayWidth * (index + 0.2), width: dayWidth * 0.6 };
         return (
           <g key={day}>

@@ -10,6 +10,7 @@ import type { ContentService } from '#device/services/content/content-service.ts
 import { loadQuestion } from '#device/services/study/load-question.ts';
 
 export interface RevisitLink {
+  /** The link's text, which names the card or question. */
   readonly name: string;
   readonly reason: string;
   /** The path of the step that teaches the card or question. */

@@ -10,12 +10,12 @@ import { formatRelativeDate, formatMonth, formatWeekday } from '#view/features/f
 import styles from './study-calendar.module.css';
 
 const MAX_WEEKS = 5;
-/** Study day 0 was a Thursday. */
+/** The first study day that's a Monday, since day 0 was a Thursday. */
 const FIRST_MONDAY = 4;
 
 /**
- * A calendar of recent study days. It never starts before the first week of study, because empty weeks would look
- * missed.
+ * A calendar of recent study days, in whole weeks. It never starts before the first week of study, because earlier
+ * weeks would look as if the learner had missed them.
  */
 export function StudyCalendar({
   days,

@@ -58,5 +58,6 @@ export function SuggestionCard({ suggestion, day, fadingCount }: SuggestionCardP
   );
 }
 
+/** Returns the module whose hue the card uses: the suggestion's, or else the next step's, or else the last module. */
 const findSuggestedModule = (suggestion: Suggestion | null, day: DayOverview | undefined): ModuleSummary | undefined =>
   suggestion?.redoModule ?? (suggestion?.step ?? day?.plan.step)?.module ?? day?.modules.at(-1);

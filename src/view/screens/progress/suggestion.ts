@@ -1,4 +1,4 @@
-/** Turns the first item in today's plan into the Progress tab's suggestion, so that the two never disagree. */
+/** Derives the Progress tab's suggestion from the Today screen's plan, so that the two never disagree. */
 import { formatCount } from '#base/plural.ts';
 import type { ModuleSummary } from '#content/compiled.ts';
 import type { DayOverview } from '#study/planner/day-overview.ts';
@@ -16,9 +16,14 @@ export interface Suggestion extends ActionLink {
   readonly isWarning?: true;
   /** The module of a section to redo, which isn't part of the plan. */
   readonly redoModule?: ModuleSummary;
+  /** The course step, if that's what is suggested. */
   readonly step?: CourseStep;
 }
 
+/**
+ * In order of preference, suggests a section to redo (if that's the day's first offer), the review (if that's the first
+ * open task), or the next course step. Returns `null` if there's none of these.
+ */
 export function getDaySuggestion({ plan, rows, offers: [offer] }: DayOverview, fadingCount: number): Suggestion | null {
   const [task] = plan.open;
   if (offer?.kind === 'redo') return suggestRedo(offer);
@@ -36,6 +41,7 @@ export function suggestCourseStep(step: CourseStep, standing: Standing): Suggest
 
 function suggestReview(task: ReviewTask, standing: Standing): Suggestion {
   const labels = describeTask(task, standing);
+  // After a break, the review may be cut down to a few cards.
   const label =
     task.isPart && task.isWelcome ? `Start with ${formatCount(task.cards + task.retries, 'card')}` : labels.label;
   return { ...labels, label, note: `About ${formatCount(task.minutes, 'minute')}` };

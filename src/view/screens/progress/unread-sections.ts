@@ -5,14 +5,16 @@ import type { SectionRow } from '#study/progress/projections/rows.ts';
 export interface UnreadSection {
   readonly module: ModuleSummary;
   readonly section: SectionSummary;
+  /** True for an optional "Go deeper" section. */
   readonly isDeeper: boolean;
 }
 
 /**
- * Lists the sections that a learner who has finished the course has neither read nor marked as known, least familiar
- * first. On a tie, "Go deeper" sections come before core sections, which a passed check has covered, and then the
- * modules are interleaved. Sections added since the learner finished aren't interleaved, so they stay in course order.
- * The closing section is left out, because the main button links to it.
+ * Lists the sections that a learner who has finished the course has neither read nor marked as known. The closing
+ * section is left out, because the main button links to it. The order is:
+ * 1. Least familiar first (see `rankSectionFamiliarity`).
+ * 2. "Go deeper" sections before core sections, which a passed check has covered.
+ * 3. One from each module in turn, except that sections added since `finishedAt` stay in course order.
  */
 export function listUnreadSections(
   modules: readonly ModuleSummary[],

@@ -44,6 +44,7 @@ export function CardMenu({ isOpen, onClose, ...props }: CardMenuProps) {
  */
 export function OftenMissedNotice({ onLeave, ...props }: CardActionsProps & { readonly onLeave: () => void }) {
   const { card, model } = props;
+  // Only the learner's own cards have `text`, and they have no lesson.
   const lessonPath = 'text' in card ? null : getParagraphPath(card.paragraph, card.module);
   const { suspend, edit, dialog } = useCardActions(props);
   const actions = (
@@ -76,6 +77,7 @@ export function OftenMissedNotice({ onLeave, ...props }: CardActionsProps & { re
 interface CardActions extends Readonly<Record<'bury' | 'suspend' | 'edit', () => Promise<void>>> {
   /** `null` for the learner's own cards, because only course cards can be reported. */
   readonly report: (() => void) | null;
+  /** The edit or report dialog, which the caller must render. */
   readonly dialog: ComponentChildren;
 }
 
@@ -88,17 +90,17 @@ function useCardActions({ card, model, onCardRemoved }: CardActionsProps): CardA
   return {
     bury: async () => {
       if (!(await model.bury())) return;
-      const collection = await readCollection(services);
-      const returnDate = collection.ok && describeCardReturn(collection.value, card.id);
-      onCardRemoved(returnDate ? `Postponed. It comes back ${returnDate}.` : 'Postponed.');
+      const collectionResult = await readCollection(services);
+      const returnText = collectionResult.ok && describeCardReturn(collectionResult.value, card.id);
+      onCardRemoved(returnText ? `Postponed. It comes back ${returnText}.` : 'Postponed.');
     },
     suspend: async () => {
       const confirmation = model.state.value.question ? 'Card suspended, along with its questions.' : 'Suspended.';
       if (await model.suspend()) onCardRemoved(`${confirmation} You can unsuspend it in Flashcards.`);
     },
     edit: async () => {
-      // Read the row from the log, because while a question's explanation is open, the model only tracks the next
-      // card's row.
+      // Read the row from the log, because the model's copy may be stale: while a question's explanation is open, the
+      // model only keeps the next card's row up to date.
       const rowResult = await services.progress.row('card', card.id);
       open({ kind: 'edit', card, row: rowResult.ok ? rowResult.value : model.rowOf(card.id) });
     },

@@ -1,5 +1,6 @@
 /**
- * Loads a review's questions. Each loader also preloads the question view, so that a question never waits for its code.
+ * Loads a review's questions (`ReviewQuestion` describes the three kinds). Each loader also preloads the question view,
+ * so that a question never waits for its code.
  */
 import { parseDrillId } from '#study/assessment/drill-metadata.ts';
 import { getItemSectionId } from '#study/assessment/mixed-draw.ts';
@@ -28,7 +29,10 @@ export async function loadMissedQuestions(
   return questions.flat();
 }
 
-/** A review adds at most one new question, which is loaded while its first card is open. */
+/**
+ * Returns at most one new question: a drill if there's a suitable one, or else a quiz question. It's called while the
+ * review's first card is open.
+ */
 export async function loadNewQuestion(
   services: Pick<Services, 'content' | 'newSeed'>,
   review: LoadedReview,
@@ -40,7 +44,8 @@ export async function loadNewQuestion(
 }
 
 /**
- * Adds no new drill if the review already repeats a missed one. The drill families' code is only loaded when needed.
+ * Generates a drill to replace one of the review's cards. Returns `undefined` if none fits, or if the review already
+ * repeats a missed drill. The generators' code is only loaded once a drill has been chosen.
  */
 async function loadDrill(
   { newSeed }: Pick<Services, 'newSeed'>,
@@ -71,7 +76,10 @@ function findReplaceableRows({ entries, missed, collection }: LoadedReview): rea
   });
 }
 
-/** Picks the earliest card that has a question, because it will be the least fresh in memory when the review ends. */
+/**
+ * Finds a quiz question for the earliest card that has a suitable one, because that card will be the least fresh in
+ * memory when the review ends. There's none if the review repeats a missed question, or isn't the day's first.
+ */
 async function loadQuizQuestion(
   { content }: Pick<Services, 'content'>,
   { entries, missed, collection }: LoadedReview,

@@ -6,15 +6,18 @@ import type { QuestionAnswer, ReviewQuestion } from './review-question.ts';
 import { askCard, buildUndo, type PendingReviewStep, recordGrade, type ReviewState } from './review-state.ts';
 
 /**
- * A question can't be answered until the previous answer is saved. If it replaces a card, it also has to wait for that
- * card's due days (`preview`).
+ * A question can't be answered until the previous answer is saved. If it replaces a card, the answer grades that card,
+ * so the card's `preview` must have loaded too.
  */
 export const canAnswer = ({ question, preview, isWriting }: ReviewState): boolean =>
   !isWriting && (question?.kind === 'quiz' || preview !== null);
 
 /**
- * Records the answer, and leaves the question open to show its explanation. Only a drill's answer can be undone. For
- * other questions, the learner has now seen the solution and could turn a miss into a correct answer.
+ * Records the answer, and leaves the question open to show its explanation. Returns `null` if no question can be
+ * answered now.
+ *
+ * Only a drill's answer can be undone. Any other answer clears the undo history, because the learner has now seen the
+ * solution and could turn a miss into a correct answer.
  */
 export function answerQuestion(
   state: ReviewState,
@@ -29,6 +32,7 @@ export function answerQuestion(
     answers: new Map(answers).set(question, answer),
     undos: question.kind === 'drill' ? state.undos : [],
   });
+  // A quiz answer isn't logged. (`canAnswer` has already ensured that the other kinds have a preview.)
   if (question.kind === 'quiz' || !preview) return { state: withAnswer({ isRight }), events: [] };
 
   const { kind, item, module, card } = question;
@@ -45,12 +49,15 @@ export function answerQuestion(
   return kind === 'drill' ? step : { state: { ...step.state, undos: [] }, events: [...events, ...step.events] };
 }
 
-/** Continues after an answered question. */
+/**
+ * Continues after an answered question. If the answer is still being saved, `markStepSaved` updates the counter later.
+ */
 export const closeQuestion = (state: ReviewState, nowMs: number): ReviewState =>
   askCard(state.isWriting ? state : { ...state, counts: getSessionCounts(state.session) }, nowMs);
 
 /**
- * Skips an unanswered question and shows its card or, after the last card, the summary. A missed question stays missed.
+ * Skips an unanswered question, and shows its card instead (or the summary, for a quiz question). A missed question
+ * stays missed.
  */
 export function skipQuestion(state: ReviewState, nowMs: number): ReviewState {
   const { question, answers, skippedCards, undos } = state;
@@ -61,7 +68,10 @@ export function skipQuestion(state: ReviewState, nowMs: number): ReviewState {
   );
 }
 
-/** Returns the quiz question to ask after the last card. There's none if its card was removed or never reached. */
+/**
+ * Returns the quiz question to ask after the last card, unless it's been answered or skipped. Its card must have been
+ * graded in this review.
+ */
 export function findPendingQuiz({
   questions,
   answers,

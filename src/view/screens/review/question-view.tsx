@@ -33,7 +33,8 @@ export function QuestionView({ question, state, onAnswer, onSkip, onNext, onLook
   const { kind, item, module } = question;
   const answer = state.answers.get(question);
   const today = toStudyDay(useServices().clock.now());
-  const nextReview = state.review && describeDue(getNextReviewDay(state.review.collection.settings, today + 1), today);
+  const nextReviewText =
+    state.review && describeDue(getNextReviewDay(state.review.collection.settings, today + 1), today);
   return (
     <UnscoredQuestion
       item={item}
@@ -42,7 +43,7 @@ export function QuestionView({ question, state, onAnswer, onSkip, onNext, onLook
       onWork={(work) => savedWork.set(question, work)}
       onLookUp={onLookUp}
       kicker={kickers[kind]}
-      comesBack={kind === 'missed' ? nextReview : null}
+      comesBack={kind === 'missed' ? nextReviewText : null}
       isSubmitDisabled={!canAnswer(state)}
       hint={formatHint(question, answer)}
       onCorrect={() => onAnswer(true)}
@@ -59,6 +60,7 @@ export function QuestionView({ question, state, onAnswer, onSkip, onNext, onLook
   );
 }
 
+/** Says how the answer will affect, or has affected, the question's card. */
 function formatHint({ kind }: ReviewQuestion, answer: QuestionAnswer | undefined): string {
   if (kind === 'quiz') return 'This isn’t scored, and doesn’t affect your cards.';
   if (!answer) return 'Your answer rates this card.';

@@ -49,7 +49,7 @@ export function ReviewEnd({ model, modules, review }: ReviewEndProps) {
   const { session, rowsAtStart } = model.state.value;
   const { clock } = useServices();
   // The review has just read the rows, so the overview can be built from them without waiting.
-  const day = useMemo(
+  const dayOverview = useMemo(
     () => buildDayOverview({ modules, rows: collection.studyRows, deck, index: null, now: clock.now() }),
     [review],
   );
@@ -61,28 +61,33 @@ export function ReviewEnd({ model, modules, review }: ReviewEndProps) {
   );
   const firstGrades = gradeFirstTries(session, listCardsToRetry({ ...collection, rows: rowsAtStart }));
   const cardsDoneToday = scheduledRows.filter(({ lastDay }) => lastDay === today).map(({ card }) => card);
-  const reviewTask = filter ? undefined : day.plan.open.find((openTask) => openTask.kind === 'review');
+  // Set if today's plan still requires a review, as when the learner only did part of it.
+  const reviewTask = filter ? undefined : dayOverview.plan.open.find((openTask) => openTask.kind === 'review');
   const remaining = filter
     ? { due: countDueCards(reviewedCollection, today), fresh: 0, toRetry: listCardsToRetry(reviewedCollection).length }
-    : day.left;
+    : dayOverview.left;
+  // An open review task already counts the retries, so don't mention them twice.
   const remainingText = describeRemainingCards(
     reviewTask ? { ...remaining, toRetry: 0 } : remaining,
     reviewTask ? reviewTask.cards + reviewTask.retries : 0,
   );
   const hasCardsLeft = remainingText !== '';
   const statusText = getEndStatus(
-    day,
+    dayOverview,
     hasCardsLeft,
     firstGrades.size + cardsDoneToday.length > 0,
     filter !== undefined,
   );
   const describeNextDue = (): string =>
-    filter ? describeNextFilteredReview(collection, filter) : describeNextPlannedReview(day.collection ?? collection);
-  const restOfTodayText = filter ? describeRestOfToday(day) : '';
+    filter
+      ? describeNextFilteredReview(collection, filter)
+      : describeNextPlannedReview(dayOverview.collection ?? collection);
+  const restOfTodayText = filter ? describeRestOfToday(dayOverview) : '';
   const isOutOfTime =
     !hasTimeForCard(session.leftMs) && firstGrades.size > 0 && entries.some(({ card }) => !firstGrades.has(card));
   const timeLimitText = isOutOfTime ? `You’ve reached your ${getReviewMinutes(settings, today)}-minute limit. ` : '';
   const outlook = timeLimitText + (remainingText || describeNextDue()) + restOfTodayText;
+  // If nothing was graded in this review, the ring shows the cards that were graded earlier today.
   const ringCardIds =
     firstGrades.size > 0 ? entries.map(({ card }) => card).filter((card) => firstGrades.has(card)) : cardsDoneToday;
   const nodes = buildReviewDots(ringCardIds, (card) => firstGrades.get(card) !== 'again', model.moduleOf, modules);
@@ -98,7 +103,7 @@ export function ReviewEnd({ model, modules, review }: ReviewEndProps) {
           {outlook}
         </Milestone>
         {hasCardsLeft && !reviewTask && <Button onClick={() => void model.loadMore()}>Study more</Button>}
-        {!filter && <RedoLink day={day} />}
+        {!filter && <RedoLink day={dayOverview} />}
         {firstGrades.size > 0 && isReminderOffered && <ReminderOffer settings={settings} />}
         {firstGrades.size === 0 && !hasCardsLeft && scheduledRows.length > 0 && (
           <Button variant="quiet" href={href(`/cards/cram/${filter?.query ?? '?show=started'}`)}>
@@ -106,7 +111,7 @@ export function ReviewEnd({ model, modules, review }: ReviewEndProps) {
           </Button>
         )}
       </div>
-      <ReviewEndFooter model={model} day={day} filter={filter} />
+      <ReviewEndFooter model={model} day={dayOverview} filter={filter} />
     </>
   );
 }
@@ -120,7 +125,9 @@ function gradeFirstTries(session: Session, cardsToRetry: readonly string[]): Rea
   return firstGrades;
 }
 
-/** The planner only offers a redo once no task is open, so this follows the day's last review. */
+/**
+ * Suggests a section to redo. The planner only offers one once no task is open, so it appears after the last review.
+ */
 function RedoLink({ day: { offers } }: { readonly day: DayOverview }): VNode | null {
   const redo = offers.find((offer) => offer.kind === 'redo');
   if (!redo) return null;
@@ -172,7 +179,7 @@ function getEndStatus(
 }
 
 /**
- * Describes all the cards that are left, however the review ended. `plannedCount` is how many today's plan still
+ * Describes the cards that are left, or returns '' if there are none. `plannedCount` is how many today's plan still
  * requires.
  */
 function describeRemainingCards(
@@ -191,6 +198,7 @@ function describeRemainingCards(
 const describeNextPlannedReview = (collection: Collection): string =>
   describeUpcomingPlan(collection) || 'Read a section to add cards to your reviews.';
 
+/** Says when the next of the filtered cards is due, and whether the new-card limit is holding any of them back. */
 function describeNextFilteredReview(
   collection: Collection,
   { ids, isAtLimit }: NonNullable<LoadedReview['filter']>,
@@ -207,6 +215,7 @@ function describeNextFilteredReview(
   return `${dueText} New cards are on hold because your limit is ${formatCount(settings.newCardsPerDay, 'new card')} a day.`.trim();
 }
 
+/** Returns '' or a sentence with a leading space, ready to append. */
 function describeRestOfToday({ collection }: DayOverview): string {
   const count = collection ? getPlannedReviewCards(collection).length : 0;
   return count > 0 ? ` Today’s review has ${formatCount(count, 'card')} left.` : '';

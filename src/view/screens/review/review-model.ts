@@ -35,8 +35,8 @@ import {
 } from './review-state.ts';
 
 /**
- * To start quickly, a review only waits for the text of own cards among this many cards at the front of the queue. The
- * rest are read before the first answer is saved, and until then the learner can't get past the second card.
+ * To start quickly, a review only waits for the text of the learner's own cards among this many at the front of the
+ * queue. The rest are read before the first answer is saved, and until then the learner can't get past the second card.
  */
 const INITIAL_TEXT_COUNT = 2;
 
@@ -44,12 +44,16 @@ const INITIAL_TEXT_COUNT = 2;
 const loadQuestions = (loader: 'loadMissedQuestions' | 'loadNewQuestion', services: Services, review: LoadedReview) =>
   import('./load-questions.ts').then((loaders) => loaders[loader](services, review)).catch(() => []);
 
-/** The planner is too large to load before the first card. If it fails to load, the review counts as unfinished. */
+/**
+ * Whether today's plan has no open review task. The planner is imported lazily, because it's too large to load before
+ * the first card. If the import fails, the review counts as unfinished.
+ */
 const isReviewFinished = (collection: Collection): Promise<boolean> =>
   import('#study/planner/day-plan.ts')
     .then(({ findOpenReviewTask }) => !findOpenReviewTask(collection))
     .catch(() => false);
 
+/** Reads the learner's own cards among the review's first `count` entries, or among all of them. */
 const readOwnCardsInReview = ({ progress }: Services, { entries, collection }: LoadedReview, count?: number) =>
   readOwnCards(
     progress,
@@ -102,7 +106,9 @@ export function createReviewModel(services: Services) {
     return readNextStepData();
   };
 
-  /** Applies a step optimistically, then writes its events. Resolves to true if they were saved. */
+  /**
+   * Applies a step optimistically, then writes its events. Resolves to false if there's no step or the write failed.
+   */
   const applyStep = async (step: PendingReviewStep | null) => {
     if (!step) return false;
     set(step.state);
@@ -114,15 +120,15 @@ export function createReviewModel(services: Services) {
     });
   };
 
-  /** Reads the text of every own card in the review. It's also called after a card is edited. */
+  /** Reads the text of every own card in the review, then the next step's data. Call it after a card is edited. */
   const refresh = () =>
     writeQueue.add(async () => {
-      const ownCards = state.value.review
+      const ownCardsResult = state.value.review
         ? await readOwnCardsInReview(services, state.value.review)
         : ok(state.value.ownCards);
-      if (!ownCards.ok) return ownCards;
-      void preloadCardRenderers(ownCards.value.values());
-      set(applyLoadedOwnCards(state.value, ownCards.value));
+      if (!ownCardsResult.ok) return ownCardsResult;
+      void preloadCardRenderers(ownCardsResult.value.values());
+      set(applyLoadedOwnCards(state.value, ownCardsResult.value));
       return readNextStepData();
     });
 
@@ -135,8 +141,9 @@ export function createReviewModel(services: Services) {
     }
   };
 
-  /** The card list's query string, if the learner is only reviewing the cards that match it. */
+  /** The card list's query string if the learner is only reviewing the cards that match it, or '' otherwise. */
   let filterQuery = '';
+  /** Reads the filtered review if there's a filter. Otherwise, `selectCards` builds the review from the collection. */
   const readReview = async (
     selectCards: (collection: Collection) => Review,
   ): Promise<Result<LoadedReview, StorageError>> => {
@@ -148,27 +155,29 @@ export function createReviewModel(services: Services) {
     return result.ok ? ok({ ...selectCards(result.value), collection: result.value }) : result;
   };
 
-  /** Loads and starts a review. `maxCards` limits it to that many cards from the front of the day's queue. */
+  /**
+   * Loads and starts a review. `maxCards` limits it to that many cards from the front of the day's queue, plus retries.
+   */
   const load = (maxCards?: number, selectCards = (collection: Collection) => buildReview(collection, { maxCards })) =>
     writeQueue.add(async () => {
-      const result = await readReview(selectCards);
-      if (!result.ok) return result;
-      const review = result.value;
+      const reviewResult = await readReview(selectCards);
+      if (!reviewResult.ok) return reviewResult;
+      const review = reviewResult.value;
       // If the query contains no filter (it may be just a tracking parameter), this is the normal daily review.
       if (!review.filter) filterQuery = '';
       // Missed questions come first, so the review has to wait for them.
       const questions = review.missed.length > 0 ? await loadQuestions('loadMissedQuestions', services, review) : [];
-      const ownCards = await readOwnCardsInReview(services, review, INITIAL_TEXT_COUNT);
-      if (!ownCards.ok) return ownCards;
-      void preloadCardRenderers(ownCards.value.values());
+      const ownCardsResult = await readOwnCardsInReview(services, review, INITIAL_TEXT_COUNT);
+      if (!ownCardsResult.ok) return ownCardsResult;
+      void preloadCardRenderers(ownCardsResult.value.values());
       // A formatted card is blank until its parser has loaded, but the review only has to wait if it's the first card.
-      const firstCard = ownCards.value.get(review.entries[0]?.card ?? '');
+      const firstCard = ownCardsResult.value.get(review.entries[0]?.card ?? '');
       if (firstCard) await preloadCardRenderers([firstCard]);
-      set(startReview(state.value, { review, ownCards: ownCards.value, questions, maxCards }, pageAgeMs()));
+      set(startReview(state.value, { review, ownCards: ownCardsResult.value, questions, maxCards }, pageAgeMs()));
       const { waiting } = state.value.session;
       if (waiting.length > 0) void prepareNewQuestion(review);
-      if (waiting.some(({ card: cardId }) => isOwnCardId(cardId) && !ownCards.value.has(cardId))) void refresh();
-      return result;
+      if (waiting.some(({ card: cardId }) => isOwnCardId(cardId) && !ownCardsResult.value.has(cardId))) void refresh();
+      return reviewResult;
     });
 
   return {
@@ -184,6 +193,7 @@ export function createReviewModel(services: Services) {
       load(promisedCount, (collection) =>
         buildReview(collection, { maxCards: countPromisedCardsLeft(promisedCount, collection, services.navigation) }),
       ),
+    /** Loads only the cards that were missed earlier today and still need a retry. */
     loadRetries: () => load(undefined, (collection) => buildReview(collection, { maxCards: 0, isExtra: true })),
     /** Reviews more of the due cards, even if the day's time limit has been reached. */
     loadMore: () => load(undefined, buildStudyMoreReview),
@@ -198,6 +208,7 @@ export function createReviewModel(services: Services) {
       if (openCard.peek() || (question && question.kind !== 'quiz')) await writeQueue.add(dropGradedElsewhere);
       else if (review.collection.today !== toStudyDay(clock.now())) await load(maxCards);
     },
+    /** Reveals the open card's answer. */
     show: () => set(revealCardAnswer(state.value, pageAgeMs())),
     grade: async (grade: Grade) => void (await applyStep(gradeOpenCard(state.value, grade, pageAgeMs(), clock.now()))),
     answer: async (isRight: boolean) =>
@@ -205,7 +216,8 @@ export function createReviewModel(services: Services) {
     skipQuestion: () => set(skipQuestion(state.value, pageAgeMs())),
     closeQuestion: () => set(closeQuestion(state.value, pageAgeMs())),
     /**
-     * Creating or editing a card can't be undone, so it clears the undo history instead of letting Undo skip over it.
+     * Clears the undo history whenever a card is created or edited. That can't be undone, and Undo mustn't skip over
+     * it. Returns a function that stops watching.
      */
     watchEdits: () =>
       progress.subscribe((kinds) => {
@@ -216,6 +228,7 @@ export function createReviewModel(services: Services) {
     suspend: () => applyStep(suspendOrBuryCard(state.value, pageAgeMs())),
     /** Postpones the open card until tomorrow. */
     bury: () => applyStep(suspendOrBuryCard(state.value, pageAgeMs(), toStudyDay(clock.now()) + 1)),
+    /** Returns the ID of a card's module. */
     moduleOf: (id: string) => (state.value.review?.collection.cards.get(id) ?? state.value.ownCards.get(id))?.module,
     rowOf: (id: string) => getReviewCardRow(state.value, id),
     /** Retries the read or write that failed, then runs everything queued behind it. */

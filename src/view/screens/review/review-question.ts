@@ -4,11 +4,13 @@ import type { GradePreview } from '#device/services/study/grading.ts';
 
 export interface ReviewQuestion {
   /**
-   * A missed question or a drill replaces its card and grades it. A quiz question comes after the review and isn't
-   * scored.
+   * - `missed`: a question that the learner got wrong on an earlier day. It replaces its card and grades it.
+   * - `drill`: a newly generated question, which also replaces its card and grades it.
+   * - `quiz`: an optional question after the last card, which isn't scored.
    */
   readonly kind: 'missed' | 'drill' | 'quiz';
   readonly item: Item;
+  /** The IDs of the question's module and of the card that it belongs to. */
   readonly module: string;
   readonly card: string;
 }

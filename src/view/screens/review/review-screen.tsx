@@ -35,7 +35,8 @@ import styles from './review-screen.module.css';
 export const reviewScreen: Screen<TrackIndex> = {
   isFocused: true,
   load: async (_params, content) => {
-    // The model reads the deck itself, but loading it here too makes the page show an error if it's unavailable.
+    // The deck isn't used here. The model loads it, but loading it now makes the page show an error if it's
+    // unavailable.
     const [track] = await Promise.all([content.track(), content.deck()]);
     return track;
   },
@@ -67,8 +68,11 @@ function ReviewView({ data: { modules } }: { readonly data: TrackIndex }) {
     if (pausedModel) return void model.catchUp();
     // Drop any review that was paused earlier, or it would ask this review's cards again.
     navigation.setEntryState(PAUSED_REVIEW, undefined);
-    // /review/#5 asks just five cards, #more goes past the day's limit, #retry asks only the retries, and a query such
-    // as ?tag=raft asks only the cards that match that filter.
+    // The URL selects the kind of review:
+    // - `#5`: just five cards
+    // - `#more`: continues past the day's limit
+    // - `#retry`: only the retries
+    // - a query such as `?tag=raft`, with no fragment: only the cards that match that filter
     const { query, fragment } = navigation.currentUrl();
     if (query && !fragment) void model.loadFiltered(query);
     else if (fragment === 'more') void model.loadMore();
@@ -84,7 +88,7 @@ function ReviewView({ data: { modules } }: { readonly data: TrackIndex }) {
   const isUnfinished = card !== undefined || isWriting;
   useEffect(() => (isUnfinished ? navigation.holdUpdates() : undefined), [isUnfinished]);
   useReviewKeys(model);
-  // The notice records which step it belongs to, so that it disappears on the next step.
+  // The notice holds its step's undo entry, and is only shown while that's the latest one.
   const [notice, setNotice] = useState<{ readonly message: string; readonly undo: ReviewUndo } | null>(null);
   const showNotice = (message: string) => {
     announce(message);
@@ -186,14 +190,14 @@ function ReviewHeader({ model, isCardOpen, onSearch, onMenu }: ReviewHeaderProps
 const getBackLink = (review: LoadedReview | null): { readonly path: string; readonly name: string } =>
   review?.filter?.origin ?? { path: '/', name: 'Today' };
 
-/** The same keys as in Anki: Space shows the answer and then grades it Good, and U undoes. */
+/** Keyboard shortcuts. As in Anki, Space shows the answer and then grades it Good, and U undoes. Z also undoes. */
 function useReviewKeys(model: ReviewModel) {
-  const { isShown, question, session } = model.state.value;
+  const { isShown: isAnswerShown, question, session } = model.state.value;
   const answer = (isKnown: boolean) => void model.grade(isKnown ? 'good' : 'again');
   useShortcuts({
     ...(!question &&
       model.card.value &&
-      createCardShortcuts({ isShown, isFirst: session.answered === 0, show: model.show, answer })),
+      createCardShortcuts({ isShown: isAnswerShown, isFirst: session.answered === 0, show: model.show, answer })),
     u: () => undoAndAnnounce(model),
     z: () => undoAndAnnounce(model),
   });
@@ -207,7 +211,7 @@ function undoAndAnnounce(model: ReviewModel): void {
   void model.undo();
 }
 
-/** A dot for each card, which lights up once the learner has recalled it. */
+/** A dot for each card, which lights up once the card is graded and needs no retry. */
 function ReviewProgress({
   model,
   modules,
@@ -231,9 +235,10 @@ function ReviewProgress({
 
 function OpenCard({ onLeave, ...props }: CardActionsProps & { readonly onLeave: () => void }) {
   const { card, model } = props;
-  const { isShown, preview, review, session, questions, answers } = model.state.value;
+  const { isShown: isAnswerShown, preview, review, session, questions, answers } = model.state.value;
   const row = model.rowOf(card.id);
   const concept = review?.collection.deck.concepts.find(({ id }) => id === card.concept);
+  // The card has had a major revision since it was last scheduled. (`major` is 0 if it has never been scheduled.)
   const isRestarted = preview?.row && preview.row.major > 0 && preview.row.major < getMajorRevision(card);
   const { at: position, of: total, retry } = getSessionCounts(session);
   const hasUnansweredMiss = questions.some(
@@ -242,23 +247,23 @@ function OpenCard({ onLeave, ...props }: CardActionsProps & { readonly onLeave: 
   return (
     <>
       {/* The concept's name is often the answer, so it's only shown along with the answer. */}
-      <CardSurface kicker={isShown ? (concept?.name ?? formatDeckTag(card) ?? 'Your card') : 'Question'}>
+      <CardSurface kicker={isAnswerShown ? (concept?.name ?? formatDeckTag(card) ?? 'Your card') : 'Question'}>
         <CardFace
           card={getCardWording(card, row)}
-          isShown={isShown}
+          isShown={isAnswerShown}
           takesFocus
           position={retry ? 'Retry' : `Card ${position} of ${total}`}
         />
-        {isShown && isRestarted && 'revReason' in card && (
+        {isAnswerShown && isRestarted && 'revReason' in card && (
           <p class="quiet">This card has changed, so it starts over: {card.revReason}</p>
         )}
-        {isShown && hasUnansweredMiss && (
+        {isAnswerShown && hasUnansweredMiss && (
           <p class="quiet">However you rate this card, the question you missed comes back until you get it right.</p>
         )}
-        {isShown && isLeech(row) && <Deferred load={loadOftenMissedNotice} props={{ ...props, onLeave }} />}
+        {isAnswerShown && isLeech(row) && <Deferred load={loadOftenMissedNotice} props={{ ...props, onLeave }} />}
         <Deferred
           load={loadCardOrigin}
-          props={{ card, row, isShown, sources: review?.collection.deck.sources ?? [], onLeave }}
+          props={{ card, row, isShown: isAnswerShown, sources: review?.collection.deck.sources ?? [], onLeave }}
         />
       </CardSurface>
       <AnswerButtons model={model} />
@@ -267,9 +272,9 @@ function OpenCard({ onLeave, ...props }: CardActionsProps & { readonly onLeave: 
 }
 
 function AnswerButtons({ model }: { readonly model: ReviewModel }) {
-  const { isShown, preview, isWriting, undos } = model.state.value;
+  const { isShown: isAnswerShown, preview, isWriting, undos } = model.state.value;
   const shortcutHint = undos.length > 0 && 'Z: undo';
-  if (!isShown) {
+  if (!isAnswerShown) {
     return (
       <Footer keys={shortcutHint}>
         <div class={styles.show} data-whole>

@@ -1,4 +1,9 @@
-/** A review's state and its transitions. The transitions are pure, so the model does all the reading and writing. */
+/**
+ * A review's state and its transitions. The transitions are pure, so the model does all the reading and writing.
+ *
+ * A step is one action by the learner, such as grading or suspending a card. The open card is the one at the front of
+ * the session's queue. In the transitions, `nowMs` is the time since the page loaded, and `now` is the wall-clock time.
+ */
 import { isOwnCardId } from '#content/own-cards/own-card-id.ts';
 import type { Collection } from '#study/planner/collection.ts';
 import type { EventBody, LogEvent } from '#study/progress/log/event.ts';
@@ -28,16 +33,20 @@ export interface ReviewUndo extends Pick<ReviewState, 'session' | 'question' | '
 }
 
 export interface ReviewState {
+  /** `null` until the review has loaded. */
   readonly review: LoadedReview | null;
   /** The learner's own cards in this review, by ID. The text of their other cards isn't read. */
   readonly ownCards: ReadonlyMap<string, StudyCard>;
-  /** Used to detect cards that were graded elsewhere. The collection's own rows are reloaded when the review ends. */
+  /**
+   * The card rows when the review started, for detecting later grades. `review.collection` can't serve for this,
+   * because it's reloaded when the review ends.
+   */
   readonly rowsAtStart: Collection['rows'];
   /** Set if the learner has asked to review only part of the queue. */
   readonly maxCards?: number | undefined;
-  /** The order of the cards in this review. It's only held in memory. */
+  /** The queue of remaining cards, and the history of grades. It's only held in memory. */
   readonly session: Session;
-  /** The due days for the open card's grade buttons, or `null` until they've been read. */
+  /** The open card's latest row, and the due day that each grade would give it. `null` until they've been read. */
   readonly preview: GradePreview | null;
   /** The question on screen. It stays after it's answered, when the session may already have moved on. */
   readonly question: ReviewQuestion | undefined;
@@ -49,8 +58,8 @@ export interface ReviewState {
    */
   readonly counts: ReturnType<typeof getSessionCounts>;
   /**
-   * Whether the screen is waiting for the log, either to save an answer or, after the last card, to read the next due
-   * day. Further answers are ignored in the meantime.
+   * Whether the screen is waiting for the log, either to save a step or, after the last card, to reload the rows.
+   * Further steps are ignored in the meantime.
    */
   readonly isWriting: boolean;
   readonly error: StorageError | null;
@@ -107,8 +116,8 @@ export function getOpenCard({ session, review, ownCards }: ReviewState): StudyCa
 /**
  * Prefers the preview's row, which is newer than the collection's rows because those were read when the review started.
  */
-export const getReviewCardRow = ({ preview, review }: ReviewState, card: string): CardRow | undefined =>
-  preview?.card === card ? preview.row : review?.collection.rows.get(card);
+export const getReviewCardRow = ({ preview, review }: ReviewState, cardId: string): CardRow | undefined =>
+  preview?.card === cardId ? preview.row : review?.collection.rows.get(cardId);
 
 export function startReview(
   state: ReviewState,
@@ -129,18 +138,23 @@ export const askCard = (state: ReviewState, nowMs: number): ReviewState => ({
   cardShownAtMs: nowMs,
 });
 
-/** A retry always shows the card itself. */
+/**
+ * Returns the next unanswered question that replaces the open card. There's none if the learner has skipped the card's
+ * questions, or if the card has already been graded, because a retry always shows the card itself.
+ */
 function findNextQuestion({ session, questions, answers, skippedCards }: ReviewState): ReviewQuestion | undefined {
-  const card = getCurrentCard(session)?.card ?? '';
+  const cardId = getCurrentCard(session)?.card ?? '';
   const nextQuestion = questions.find(
-    (question) => question.card === card && question.kind !== 'quiz' && !answers.has(question),
+    (question) => question.card === cardId && question.kind !== 'quiz' && !answers.has(question),
   );
-  return nextQuestion && !skippedCards.includes(card) && !getFirstGrades(session).has(card) ? nextQuestion : undefined;
+  return nextQuestion && !skippedCards.includes(cardId) && !getFirstGrades(session).has(cardId)
+    ? nextQuestion
+    : undefined;
 }
 
 /**
- * Returns the session as the screen shows it, which is one step behind while a question that has graded its card is
- * open.
+ * Returns the session as the screen shows it. Once a question has graded its card, the real session has moved on, so
+ * this returns the previous one until the explanation is closed.
  */
 export const getDisplayedSession = ({ question, answers, session }: ReviewState): Session =>
   question && answers.get(question)?.grading && session.past ? session.past.session : session;
@@ -148,7 +162,10 @@ export const getDisplayedSession = ({ question, answers, session }: ReviewState)
 export const revealCardAnswer = (state: ReviewState, nowMs: number): ReviewState =>
   getOpenCard(state) && !state.question ? { ...state, isShown: true, answerShownAtMs: nowMs } : state;
 
-/** Returns `null` if the card cannot be graded yet, or if this is the second half of a double tap. */
+/**
+ * Grades the open card and asks the next one. Returns `null` if the card can't be graded yet, or if this is the second
+ * half of a double tap on "Show answer".
+ */
 export function gradeOpenCard(state: ReviewState, grade: Grade, nowMs: number, now: Instant): PendingReviewStep | null {
   const { preview, isShown, isWriting, answerShownAtMs } = state;
   if (!preview || !isShown || isDoubleTap(answerShownAtMs, nowMs) || isWriting || !getOpenCard(state)) return null;
@@ -156,7 +173,10 @@ export function gradeOpenCard(state: ReviewState, grade: Grade, nowMs: number, n
   return { ...step, state: askCard(step.state, nowMs) };
 }
 
-/** Grades the open card, without asking the next one. Undoing the grade shows the card itself. */
+/**
+ * Grades the open card, without asking the next one. Undoing the grade shows the card itself, even if a question had
+ * replaced it.
+ */
 export function recordGrade(
   state: ReviewState,
   preview: GradePreview,
@@ -176,20 +196,22 @@ export function recordGrade(
 }
 
 /**
- * Removes the card on screen, or the open question's card, from the review. It's buried until the study day `until`, or
- * suspended if that's omitted.
+ * Removes the card on screen, or the open question's card, from the review. It's buried (postponed) until the study day
+ * `until`, or suspended if that's omitted. Returns `null` if there's no card, or while `isWriting` is set.
  */
 export function suspendOrBuryCard(state: ReviewState, nowMs: number, until?: number): PendingReviewStep | null {
-  const card = state.question?.card ?? getOpenCard(state)?.id;
-  if (card === undefined || state.isWriting) return null;
-  const buriedUntil = getReviewCardRow(state, card)?.buriedUntil ?? null;
+  const cardId = state.question?.card ?? getOpenCard(state)?.id;
+  if (cardId === undefined || state.isWriting) return null;
+  const buriedUntil = getReviewCardRow(state, cardId)?.buriedUntil ?? null;
   // `cardResumed` also cancels any earlier burial of the card, so the undo has to restore that.
-  const undoEvents: EventBody[] = [{ kind: 'cardResumed', card }];
-  if (buriedUntil !== null) undoEvents.push({ kind: 'cardBuried', card, until: buriedUntil });
-  const nextState = advanceSession(state, removeCard(state.session, card));
+  const undoEvents: EventBody[] = [{ kind: 'cardResumed', card: cardId }];
+  if (buriedUntil !== null) undoEvents.push({ kind: 'cardBuried', card: cardId, until: buriedUntil });
+  const nextState = advanceSession(state, removeCard(state.session, cardId));
   return {
     state: askCard({ ...nextState, undos: [...state.undos, buildUndo(state, undoEvents)] }, nowMs),
-    events: [until === undefined ? { kind: 'cardSuspended', card } : { kind: 'cardBuried', card, until }],
+    events: [
+      until === undefined ? { kind: 'cardSuspended', card: cardId } : { kind: 'cardBuried', card: cardId, until },
+    ],
   };
 }
 
@@ -214,7 +236,10 @@ export function undoLastStep(state: ReviewState, nowMs: number): PendingReviewSt
   return { state: nextState, events };
 }
 
-/** After the last card, `isWriting` stays true, because the summary needs to read the next due day from the log. */
+/**
+ * Updates the counter once a step's events are in the log, and fills in a grade's undo events. After the last card,
+ * `isWriting` stays true until the model has reloaded the rows for the summary.
+ */
 export function markStepSaved(
   state: ReviewState,
   step: PendingReviewStep,
@@ -242,9 +267,11 @@ export function applyLoadedOwnCards(state: ReviewState, ownCards: ReviewState['o
 export function dropCardsGradedElsewhere(state: ReviewState, rows: readonly CardRow[], nowMs: number): ReviewState {
   const gradedHere = getFirstGrades(state.session);
   const waitingIds = new Set(state.session.waiting.map(({ card }) => card));
+  // `reps` counts a card's grades, so this means that it was graded today (or later), after the review started.
   const hasNewGrade = ({ card, lastDay, reps }: CardRow): boolean =>
     (lastDay ?? 0) >= (state.review?.collection.today ?? 0) && reps !== (state.rowsAtStart.get(card)?.reps ?? 0);
-  // A card that was graded here is only waiting for its retry, and its own Again mustn't count as a new grade.
+  // A card that was graded here has a new grade anyway (this review's Again), so it's only done if it no longer needs a
+  // retry.
   const isDone = (row: CardRow): boolean => (gradedHere.has(row.card) ? !row.isToRetry : hasNewGrade(row));
   const removedIds = rows.filter((row) => waitingIds.has(row.card) && isDone(row)).map(({ card }) => card);
   const nextState = withoutCards(state, removedIds);
@@ -253,15 +280,17 @@ export function dropCardsGradedElsewhere(state: ReviewState, rows: readonly Card
 
 function withoutCards(state: ReviewState, removedIds: readonly string[]): ReviewState {
   if (removedIds.length === 0) return state;
+  // Keep the old `past`, so that these removals aren't recorded as steps.
   const session = { ...removedIds.reduce(removeCard, state.session), past: state.session.past };
   const isOpenCardRemoved = removedIds.includes(getCurrentCard(state.session)?.card ?? '');
-  // Undoing a step would bring a removed card back.
+  // Clear the undo history, because undoing a step would bring a removed card back.
   const nextState = { ...state, session, counts: getSessionCounts(session), undos: [] };
   return isOpenCardRemoved
     ? { ...nextState, question: findNextQuestion(nextState), isShown: false, preview: null }
     : nextState;
 }
 
+/** Switches to `session`, resets the per-card state, and blocks further steps until this one is saved. */
 function advanceSession(state: ReviewState, session: Session): ReviewState {
   return { ...state, session, isShown: false, preview: null, isWriting: true };
 }

@@ -28,6 +28,7 @@ export function createSearchModel({ content }: Pick<Services, 'content'>) {
   let debounceTimer: ReturnType<typeof setTimeout> | undefined;
   return {
     state,
+    /** The text in the search field. */
     typed: typedText,
     load: async () => {
       set({ isUnavailable: false });
@@ -43,6 +44,7 @@ export function createSearchModel({ content }: Pick<Services, 'content'>) {
       typedText.value = query;
       set({ query });
     },
+    /** Updates the field at once, and searches after a pause in typing. */
     type: (text: string) => {
       typedText.value = text;
       clearTimeout(debounceTimer);
@@ -52,7 +54,8 @@ export function createSearchModel({ content }: Pick<Services, 'content'>) {
 }
 
 /**
- * If a page's content file is unavailable, its passages aren't indexed, but it can still be found by its search entry.
+ * Loads the course's text and builds the index. Only the list of search entries is required. If any other content file
+ * is unavailable, its passages aren't indexed, but its pages can still be found by their entries.
  */
 async function loadSearchIndex(content: ContentService): Promise<CourseSearchIndex> {
   const track = await content.track().catch(nullIfUnavailable);
@@ -68,6 +71,7 @@ async function loadSearchIndex(content: ContentService): Promise<CourseSearchInd
     buildSearchDocuments(entries, { sections, concepts: glossary?.concepts ?? [], cards: deck?.cards ?? [] }),
     synonyms,
   );
+  // The builder is a generator, so run it in time slices until it returns the index.
   for (let sliceEndMs = performance.now() + TIME_SLICE_MS; ;) {
     const { done, value } = indexBuilder.next();
     if (done) return value;

@@ -82,13 +82,14 @@ function SearchResultItem({
 }
 
 /**
- * Matches the first 330 characters, plus the rest of the last word. That's more than a result's three lines hold in the
- * widest window, so any further text would be laid out but never seen.
+ * Matches the first 330 characters of a longer text, plus the rest of the last word. That's more than a result's three
+ * lines hold in the widest window, so any further text would be laid out but never seen.
  */
 const SNIPPET_PATTERN = /^[^]{330}\S*(?=\s)/;
 
 /**
- * The text between two highlights stays a single node, because a node for each word would slow down every keystroke.
+ * Truncates the text, and wraps each word that matches a term in `<mark>`. The text between two highlights stays a
+ * single node, because a node for each word would slow down every keystroke.
  */
 function highlightTerms(fullText: string, terms: readonly WeightedTerm[]): ComponentChildren {
   const snippet = SNIPPET_PATTERN.exec(fullText)?.[0];

@@ -25,7 +25,7 @@ import { createSearchModel, type SearchModel } from './search-model.ts';
 import { SearchResultList } from './search-results.tsx';
 import styles from './search-screen.module.css';
 
-/** Loads the index only after the screen has opened, so that the field can be used at once. */
+/** `load` is empty on purpose: the view loads the index after it has opened, so that the field can be used at once. */
 export const searchScreen: Screen<null> = {
   load: () => Promise.resolve(null),
   title: () => 'Search',
@@ -56,7 +56,8 @@ function SearchView() {
     [index, query, userTextIndex],
   );
   const resultCount = results?.found.length ?? null;
-  // Don't report a word as missing until the learner's notes and cards have loaded, because it may be in them.
+  // Don't report a word as missing until the learner's notes and cards have loaded, because it may be in them. `cards`
+  // is `undefined` while loading, and `null` if loading failed.
   const missingWordsNote = results && notes && cards !== undefined ? describeMissingWords(query, results) : '';
   useEffect(() => {
     if (resultCount !== null) announce(`${missingWordsNote} ${formatCount(resultCount, 'result')}`.trim());
@@ -156,9 +157,10 @@ function IndexUnavailableNotice({ model }: { readonly model: SearchModel }) {
  * Says which of the query's words weren't found anywhere, and what was searched for instead. Empty if all were found.
  */
 function describeMissingWords(query: string, { found: matches, words }: SearchResults): string {
-  const spellings: readonly string[] = query.match(/[\p{L}\p{M}\p{N}]+/gu) ?? [];
+  // `words` are normalised, so look up how the learner typed each one in order to quote it.
+  const typedWords: readonly string[] = query.match(/[\p{L}\p{M}\p{N}]+/gu) ?? [];
   const getTypedSpelling = (word: string): string =>
-    spellings.find((spelling) => normaliseForSearch(spelling) === word) ?? word;
+    typedWords.find((typedWord) => normaliseForSearch(typedWord) === word) ?? word;
   const missingWords = words.filter(({ isMissing }) => isMissing).map(({ word }) => `“${getTypedSpelling(word)}”`);
   if (missingWords.length === 0) return '';
   const notFoundText = `${formatList(missingWords)} ${missingWords.length === 1 ? 'was' : 'were'} not found anywhere.`;
@@ -166,6 +168,6 @@ function describeMissingWords(query: string, { found: matches, words }: SearchRe
     isMissing ? (replacement ?? []) : getTypedSpelling(word),
   );
   if (matches.length === 0 || searchedWords.length === 0) return notFoundText;
-  const isNarrower = searchedWords.length < words.length;
-  return `${notFoundText} The results are ${isNarrower ? 'only ' : ''}for “${searchedWords.join(' ')}”.`;
+  const hasDroppedWords = searchedWords.length < words.length;
+  return `${notFoundText} The results are ${hasDroppedWords ? 'only ' : ''}for “${searchedWords.join(' ')}”.`;
 }

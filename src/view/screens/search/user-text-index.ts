@@ -16,8 +16,9 @@ import type { OwnTextSearch, WeightedTerm } from '#study/text-search/rank.ts';
 import { formatPromptLine } from '#view/features/cards/card-line.tsx';
 import type { LearnerNote } from '#view/features/notes/note.ts';
 
-/** The learner can see any other matches in the card list. */
+/** The learner can see any further matching cards in the card list. */
 const MAX_CARD_RESULTS = 5;
+/** A term's forms are the stems that count as a match for it. Only this many are tried, highest weight first. */
 const MAX_FORMS_PER_TERM = 3;
 
 /** Returns `undefined` while the cards are loading, and `null` if they can't be read. */
@@ -32,30 +33,37 @@ export function useCardList(): CardList | null | undefined {
   return list;
 }
 
+/**
+ * Builds the search over the learner's own text. `findCandidates` only preselects among the cards, and returns every
+ * note, deck and retired card for the caller to rank.
+ */
 export function buildUserTextIndex(notes: readonly LearnerNote[], list: CardList | null | undefined): OwnTextSearch {
   const noteDocuments = notes.map(noteToDocument);
   const deckDocuments = list?.importedDecks.map(deckToDocument) ?? [];
-  const cards = list?.cards.filter((listedCard) => isWrittenByLearner(listedCard, list)) ?? [];
+  const learnerCards = list?.cards.filter((listedCard) => isWrittenByLearner(listedCard, list)) ?? [];
+  // The learner's own wordings of course cards that an update has since removed.
   const retiredWordings = list ? findRetiredWordings(list.collection) : [];
   const retiredDocuments = retiredWordings.map(retiredCardToDocument);
-  const texts = [
+  const normalisedTexts = [
     ...notes.map(({ title, text, quote }) => normaliseForSearch([title, text, quote].join(' '))),
     ...deckDocuments.map(({ title }) => normaliseForSearch(title)),
-    ...cards.map(({ searchText }) => searchText),
+    ...learnerCards.map(({ searchText }) => searchText),
     ...retiredWordings.map(({ prompt, answer }) => normaliseForSearch(`${prompt} ${answer}`)),
   ];
   return {
-    hasWord: (word) => texts.some((text) => hasWord(text, word)),
+    hasWord: (word) => normalisedTexts.some((text) => hasWord(text, word)),
     findCandidates: (terms) => [
       ...noteDocuments,
       ...deckDocuments,
       ...retiredDocuments,
-      ...(list ? findBestMatchingCards({ ...list, cards }, terms) : []),
+      ...(list ? findBestMatchingCards({ ...list, cards: learnerCards }, terms) : []),
     ],
   };
 }
 
-/** Whether the learner has written or edited the card. */
+/**
+ * Whether the learner has written the card (only their own cards have `text`) or reworded it, and hasn't deleted it.
+ */
 const isWrittenByLearner = ({ card, isDeleted }: ListedCard, { collection }: CardList): boolean =>
   !isDeleted && ('text' in card || Boolean(collection.rows.get(card.id)?.reworded));
 
@@ -87,8 +95,8 @@ const retiredCardToDocument = ({ path, prompt, answer }: RetiredWording): Search
 });
 
 /**
- * Ranks cards by the total rarity of the terms they contain. It only matches substrings, which is fast enough for
- * 20,000 cards.
+ * Returns the few cards with the highest total rarity of matching terms. It only matches substrings, which is fast
+ * enough for 20,000 cards.
  */
 function findBestMatchingCards(list: CardList, terms: readonly WeightedTerm[]): readonly SearchDocument[] {
   const { cards, collection } = list;
@@ -111,6 +119,7 @@ function findBestMatchingCards(list: CardList, terms: readonly WeightedTerm[]): 
     .map(({ card }) => {
       const row = collection.rows.get(card.id);
       const wording = getCardWording(card, row);
+      // The result's passage is the card's back. An own card with no answer is a cloze card, so fill in its blanks.
       const backTexts =
         'text' in wording
           ? [

@@ -36,12 +36,14 @@ export function AttentionNotices({ conflictCount }: { readonly conflictCount: nu
 }
 
 function SyncProblemNotice() {
+  // Until the sync service has loaded, use the status that it last stored.
   const status = useSync()?.state.value ?? parseSyncStatus(readWebStorage('localStorage', 'syncStatus'));
   const needsToken = needsNewToken(status.failed);
   const cause = needsToken
     ? 'Sync has stopped: your storage provider rejected the token.'
     : 'Sync needs your attention.';
   const message = syncNeedsAttention(status) ? cause : null;
+  // Only announce a message that appears or changes after the first render.
   const initialMessageRef = useRef(message);
   useEffect(() => {
     if (message !== null && message !== initialMessageRef.current) announce(message);

@@ -33,6 +33,7 @@ export function CoursePath({ day }: { readonly day: DayOverview }) {
 function ModuleSteps({ module, day: { plan, rows } }: { readonly module: ModuleSummary; readonly day: DayOverview }) {
   const { known, passed } = rows;
   const nextStepId = plan.step?.kind === 'section' ? plan.step.section.id : 'check';
+  // Only optional "Go deeper" sections have no number. If one is next, list those instead of the core sections.
   const isDeeper = plan.step?.kind === 'section' && plan.step.number === null;
   const sectionSteps = (isDeeper ? module.deeper : module.sections).map(({ id, title }) => {
     return { id, title, path: `/learn/${module.id}/${id}/`, isDone: known.has(id) };

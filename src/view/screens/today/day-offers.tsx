@@ -61,7 +61,9 @@ function buildOfferTile(offer: DayOffer, day: DayOverview): OfferTile {
     case 'step': {
       const { step } = offer;
       const { title, note, path } = describeCourseStep(step, day.rows);
+      // `open` is a check's unfinished attempt, and `at` is the position in an unfinished section.
       const isStarted = step.kind === 'check' ? step.open !== undefined : step.at !== null;
+      // A section with no number is an optional one.
       const stepLabel = step.kind === 'section' && step.number !== null ? 'Next section' : note;
       const tile = { module: step.module.id, illustration: getStepIllustration(step, day.rows), title, path };
       const duration = `${estimateStepMinutes(step)} min`;
@@ -69,13 +71,13 @@ function buildOfferTile(offer: DayOffer, day: DayOverview): OfferTile {
       return { ...tile, kicker: `${isStarted ? 'Continue' : stepLabel} · ${duration}` };
     }
     case 'newCards': {
-      const cards = day.collection ? buildReview(day.collection).entries : [];
-      const retryCount = cards.length - offer.cards;
+      const queuedCards = day.collection ? buildReview(day.collection).entries : [];
+      const retryCount = queuedCards.length - offer.cards;
       const title =
         formatCount(offer.cards, 'new card') +
         (retryCount > 0 ? ` and ${formatCount(retryCount, 'retry', 'retries')}` : '');
-      const kicker = `Study more · ${estimateReviewMinutes(cards.length)} min`;
-      return { illustration: buildCardsRing(day, cards), kicker, title, path: '/review/' };
+      const kicker = `Study more · ${estimateReviewMinutes(queuedCards.length)} min`;
+      return { illustration: buildCardsRing(day, queuedCards), kicker, title, path: '/review/' };
     }
     case 'puzzle': {
       const { id, module, title } = offer.puzzle;

@@ -10,6 +10,7 @@ import { describeUpcomingPlan, describeMoreDueCards } from '#view/features/day/o
 import { FIVE_CARDS_LINK, STUDY_MORE_LINK, type ActionLink } from '#view/features/day/task-labels.ts';
 import { estimateReviewMinutes } from '#study/scheduling/review-time.ts';
 
+/** A review that's longer than this also offers a five-card version. */
 const LONG_REVIEW_MINUTES = 10;
 
 export function formatDayHeadline({ plan: { tasks, open, laterMinutes }, collection, isDone }: DayOverview): string {
@@ -27,11 +28,13 @@ export function formatDayHeadline({ plan: { tasks, open, laterMinutes }, collect
 }
 
 /**
- * Describes the cards that are still due once the review is over, and what's coming up once all of today's tasks are
- * done.
+ * Returns the text below the headline, which may be empty. Before the review, that's only a welcome after a break.
+ * After it, the text covers any cards that are still due, and the upcoming plan once no task is open (or at once, with
+ * weekly reviews).
  */
 export function describeDayOutlook({ plan, collection, left, rows, today }: DayOverview): string {
   const [firstTask] = plan.open;
+  // "Them" refers to the headline, "Cards not downloaded yet".
   if (!collection) return firstTask ? '' : 'Go online to download them.';
   if (firstTask?.kind === 'review') {
     if (!firstTask.isWelcome) return '';
@@ -50,6 +53,10 @@ export function describeDayOutlook({ plan, collection, left, rows, today }: DayO
 export const getSecondaryLinks = (day: DayOverview): readonly ActionLink[] =>
   [getReviewLink(day), getCourseLink(day)].filter((link) => link !== null);
 
+/**
+ * Offers an alternative to the planned review: the full one if the plan has only part of it, or five cards if it's
+ * long. If the review isn't the next task, it offers to study more cards, if there are any.
+ */
 function getReviewLink({ plan, collection, left, today }: DayOverview): ActionLink | null {
   const [firstTask] = plan.open;
   if (!collection) return null;
@@ -67,7 +74,8 @@ function getReviewLink({ plan, collection, left, today }: DayOverview): ActionLi
       : null;
   }
   if (left.due > 0) return STUDY_MORE_LINK;
-  // Only a learner who reviews weekly gets here. Offer to review cards ahead of their next review day.
+  // With weekly reviews, offer to review cards ahead of the next review day. The cutoff is today with daily reviews,
+  // and on the weekly review day itself.
   if (getDueCutoffDay(collection) === today) return null;
   const earlyCardCount = buildStudyMoreReview(collection).entries.length;
   return earlyCardCount > 0
@@ -75,6 +83,10 @@ function getReviewLink({ plan, collection, left, today }: DayOverview): ActionLi
     : null;
 }
 
+/**
+ * Links to the course record on the day that the learner finishes the course. Otherwise, if the next task is to start a
+ * module's first section, offers to take its check first, unless that's been attempted already.
+ */
 function getCourseLink({ plan: { tasks, open }, rows }: DayOverview): ActionLink | null {
   const attempts = rows.checks.filter(isAttemptListed);
   const finishingPass = findCourseFinishingPass(rows);
@@ -86,6 +98,7 @@ function getCourseLink({ plan: { tasks, open }, rows }: DayOverview): ActionLink
     return { label: 'See where you stand', path: '/you/finished/' };
   }
   const step = open[0]?.kind === 'course' ? open[0].step : null;
+  // `number` is the section's 1-based position in its module, and `at` is `null` unless it's in progress.
   if (step?.kind !== 'section' || step.number !== 1 || step.at !== null) return null;
   const { id, items } = step.module;
   const canTakeCheckFirst = items > 0 && attempts.every(({ module }) => module !== id);

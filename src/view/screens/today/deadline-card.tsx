@@ -12,7 +12,10 @@ import { href } from '#device/services/device/navigation-service.ts';
 import { Icon } from '#view/ui/styles/icon.tsx';
 import styles from './returning.module.css';
 
-/** Uses dates and weekday names instead of "today", because a study day lasts past midnight. */
+/**
+ * Shows the deadline and what's left to do. It uses dates and weekday names instead of "today", because a study day
+ * lasts past midnight.
+ */
 export function DeadlineCard({ deadline, day }: { readonly deadline: Deadline; readonly day: DayOverview }): VNode {
   const { module, steps } = deadline;
   const newCardCount = day.collection && countNewDeadlineCards(day.collection);
@@ -46,6 +49,7 @@ function findStudyDaysPrompt({
   rows,
   today,
 }: DayOverview): { readonly reason: string; readonly action: string } | undefined {
+  // `readyByWeekdays` is a bitmask of the chosen weekdays, and is 0 until the learner chooses.
   if (rows.settings.readyByWeekdays === 0) return { reason: 'Which days will you study?', action: 'Choose your days' };
   if (hasMissedChosenDays(rows, today)) return { reason: 'Do your study days still fit?', action: 'Check your days' };
   return undefined;
@@ -53,6 +57,7 @@ function findStudyDaysPrompt({
 
 function formatStudyDays({ nextDay, stepsAhead }: Deadline, { rows: { settings }, today }: DayOverview): string {
   if (nextDay === null) return 'You have no study days left after this one.';
+  // `stepsAhead` is negative until the day's share of steps is done.
   if (stepsAhead < 0 && !isChosenDay(settings, today)) {
     return `${formatWeekday(today)} is a day off, so this can wait until ${formatWeekday(nextDay)}.`;
   }

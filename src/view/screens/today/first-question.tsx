@@ -27,7 +27,7 @@ interface FirstQuestionProps {
 
 /**
  * The question on a learner's first visit. Like a lesson step, it stays open after a wrong answer, even across a
- * reload. Once the correct answer is chosen or revealed, the run plays.
+ * reload. Once the correct answer is chosen or revealed, an animation (`hook.run`) shows what happened.
  */
 export function FirstQuestion({ hook, firstLessonUrl, loggedAnswer, onAnswer }: FirstQuestionProps) {
   const services = useServices();
@@ -39,7 +39,7 @@ export function FirstQuestion({ hook, firstLessonUrl, loggedAnswer, onAnswer }: 
   const isClosed = isRevealed || lastTriedOption?.isRight === true;
   const wrongOption = isClosed ? undefined : lastTriedOption;
   const drawing = wrongOption?.drawing ?? hook.drawing;
-  // An answer from this visit soon appears in the log too, but doesn't count, as the question may still be open.
+  // `loggedAnswer` is also set soon after a try in this visit, so it only counts if there are no tries.
   const wasAnsweredEarlier = triedOptionIds.length === 0 && !isRevealed && loggedAnswer !== null;
 
   // The prerendered page has no tries, so the saved ones are restored after the first render.
@@ -47,6 +47,7 @@ export function FirstQuestion({ hook, firstLessonUrl, loggedAnswer, onAnswer }: 
     const savedIds = readWebStorage('localStorage', 'firstTries')?.split(' ');
     if (savedIds) setTriedOptionIds(savedIds.filter((id) => hook.options.some((option) => option.id === id)));
   }, []);
+  // Save the tries while the question is open, and delete them once it's closed.
   useLayoutEffect(() => {
     if (lastTriedOption) writeWebStorage('localStorage', 'firstTries', isClosed ? null : triedOptionIds.join(' '));
   }, [triedOptionIds, isClosed]);
@@ -66,7 +67,8 @@ export function FirstQuestion({ hook, firstLessonUrl, loggedAnswer, onAnswer }: 
   const options = hook.options.map((option) => ({
     id: option.id,
     text: <Prose text={option.text} />,
-    // Mark the correct option once the question is closed, and a wrong option once it's been tried.
+    // Mark the correct option once the question is closed, and a wrong option once it's been tried. `undefined` leaves
+    // an option unmarked.
     isRight: (option === correctOption ? isClosed : triedOptionIds.includes(option.id))
       ? option === correctOption
       : undefined,

@@ -1,4 +1,7 @@
-/** Renders the Today screen as it will look on each of the coming days, assuming that the log doesn't change. */
+/**
+ * Renders the Today screen as it will look on each of the coming days, assuming that the log doesn't change. The HTML
+ * is cached, so that `public/boot.js` can show it before the app has started.
+ */
 import { render, type VNode } from 'preact';
 import { DAY_MS, type Instant, type StudyDay } from '#study/scheduling/study-day.ts';
 import { nullIfUnavailable } from '#device/services/content/null-if-unavailable.ts';
@@ -11,7 +14,10 @@ import { StudyWeek } from './study-week.tsx';
 /** Today and the week after it. */
 const DAYS_TO_RENDER = 8;
 
-/** Yields nothing if the log or the course can't be read, or if the learner hasn't started studying. */
+/**
+ * Yields each day's HTML, starting with today. Yields nothing if the log or the course can't be read, if the learner
+ * hasn't started studying, or if they have edit conflicts to resolve.
+ */
 export async function* renderUpcomingDays(
   services: Services,
   now: Instant,
@@ -22,7 +28,7 @@ export async function* renderUpcomingDays(
   if (!result?.ok) return;
   for (let daysAhead = 0; daysAhead < DAYS_TO_RENDER; daysAhead++) {
     const day = result.value.getDayOverview({ ...now, at: now.at + daysAhead * DAY_MS });
-    // The notice about edit conflicts has a button, which wouldn't work until the app has started.
+    // `openChoices` counts edit conflicts. Their notice has a button, which wouldn't work until the app has started.
     if (!day || day.openChoices > 0) return;
     yield [
       day.today,

@@ -15,6 +15,7 @@ interface TaskIllustrationViewProps {
   readonly illustration: TaskIllustration;
   /** `null` until they've loaded, because Today doesn't wait for them. A placeholder reserves the space until then. */
   readonly drawings: Drawings | null;
+  /** Leaves the unit out of a ring's centre. */
   readonly isSmall?: boolean;
 }
 
@@ -28,7 +29,10 @@ export function TaskIllustrationView({ illustration, drawings, isSmall }: TaskIl
   );
 }
 
-/** Builds a ring with a node for each of the day's cards, in its module's hue. Finished cards are lit. */
+/**
+ * Builds a ring with a node for each card, in its module's hue: lit for those finished today, and unlit for `cards`,
+ * which are still to do. The centre counts `cards`, or shows a seal once the day is done.
+ */
 export function buildCardsRing(
   { collection, modules, today, isDone }: DayOverview,
   cards: readonly QueuedCard[],
@@ -49,8 +53,8 @@ export function buildCardsRing(
 }
 
 /**
- * A section uses its drawing. A check uses a ring with a node for each question and, as elsewhere, its score in the
- * centre.
+ * A section uses its drawing. A check uses a ring with a node for each question. If an attempt is open, its answered
+ * questions are lit. Otherwise, the ring shows the last result's score, if there is one.
  */
 export function getStepIllustration(step: CourseStep, standing: Standing): TaskIllustration {
   if (step.kind === 'section') return `section:${step.section.id}`;

@@ -12,7 +12,7 @@ interface TaskRow extends Readonly<Record<'title' | 'note', string>> {
   readonly path?: string;
   readonly minutes: number;
   readonly isDone: boolean;
-  /** Set for a check that was finished but not passed. */
+  /** The number of correct answers, for a check that was finished but not passed. */
   readonly failedScore?: number;
 }
 
@@ -41,16 +41,18 @@ export function buildTaskRow(task: Task, day: DayOverview): TaskRow {
 }
 
 /**
- * The row is named after the first step that was finished today. With a deadline there can be several steps, and a
- * failed check is then named instead, so that it isn't hidden among them.
+ * Describes the course steps that were finished today. The row is named after the first one, preferring a step that's
+ * new today to a reopened section. Under a deadline there can be several steps, so a failed check takes priority, or it
+ * would be hidden among them.
  */
 function describeFinishedSteps(
-  { sections, checks }: Extract<Task, { kind: 'courseDone' }>,
+  { sections: sectionCount, checks: checkCount }: Extract<Task, { kind: 'courseDone' }>,
   day: DayOverview,
 ): Omit<TaskRow, 'minutes' | 'isDone'> {
   const { rows, today, plan, collection } = day;
+  // A finished section that was only reopened today is listed too, so ignore sections if the task counts none.
   const steps = listStepsFinishedOn({ at: dayStartMs(today, rows.offset), offset: rows.offset }, rows).filter(
-    ({ kind }) => kind === 'check' || sections > 0,
+    ({ kind }) => kind === 'check' || sectionCount > 0,
   );
   // A section whose cards were started before today was probably only reopened to look something up.
   const isNew = (finishedStep: FinishedStep): boolean =>
@@ -65,18 +67,18 @@ function describeFinishedSteps(
   const step = failedCheck ?? steps.find(isNew) ?? steps[0];
   if (!step) return { title: 'The course', note: 'Finished for today', path: '/learn/' };
   // The keys of this object are displayed, as in "plus 1 more section and 1 check".
-  const otherStepCounts = Object.entries({ section: sections, check: checks }).flatMap(([kind, count]) => {
+  const otherStepCounts = Object.entries({ section: sectionCount, check: checkCount }).flatMap(([kind, count]) => {
     const otherCount =
       Math.min(count, steps.filter((finishedStep) => finishedStep.kind === kind).length) - Number(step.kind === kind);
     return otherCount > 0 ? [formatCount(otherCount, kind === step.kind ? `more ${kind}` : kind)] : [];
   });
   const moreText = otherStepCounts.length > 0 ? ` · plus ${otherStepCounts.join(' and ')}` : '';
-  const { id } = step.module;
+  const { id: moduleId } = step.module;
   if (step.kind === 'section') {
-    return { title: step.section.title, note: `Finished${moreText}`, path: `/learn/${id}/${step.section.id}/` };
+    return { title: step.section.title, note: `Finished${moreText}`, path: `/learn/${moduleId}/${step.section.id}/` };
   }
   const { passed, right, of } = step.result;
-  const retakeText = rows.passed.has(id) ? '' : `. ${describeRetake(step.module, day)}`;
+  const retakeText = rows.passed.has(moduleId) ? '' : `. ${describeRetake(step.module, day)}`;
   const note = `${passed ? 'Passed' : 'Not passed'} · ${right} of ${of}${moreText}${retakeText}`;
-  return { title: `Check ${id}`, note, path: `/check/${id}/`, ...(!passed && { failedScore: right }) };
+  return { title: `Check ${moduleId}`, note, path: `/check/${moduleId}/`, ...(!passed && { failedScore: right }) };
 }

@@ -14,7 +14,7 @@ import styles from './today-screen.module.css';
 
 export const todayScreen: Screen<TrackIndex> = {
   load: async (_params, content) => {
-    // If this code cannot be loaded now, the view tries again.
+    // If preloading the returning learner's view fails, `TodayView` loads it again.
     const [track] = await Promise.all([
       content.track(),
       isLikelyReturning() && preloadComponent(loadReturning).catch(() => {}),
@@ -30,20 +30,20 @@ const loadInstallBanner = async () => (await import('#view/features/saving/insta
 const isLikelyReturning = (): boolean => readFirstPaint().isReturning === true;
 
 /**
- * The prerendered page contains both the first-visit view and the returning learner's view. The document's
- * `data-returning` attribute, which is set before the first paint, picks one until the log has been read, and then the
- * log decides. The returning learner's view is lazy-loaded together with the code that reads the log.
+ * The prerendered page has a slot for both the first-visit view and the returning learner's view. Until the log has
+ * been read, CSS picks one using the document's `data-returning` attribute, which is set before the first paint. After
+ * that, `visitor` decides. The returning learner's view is lazy-loaded together with the code that reads the log.
  */
 function TodayView({ data: track }: { readonly data: TrackIndex }) {
   const [visitor, setVisitor] = useState<VisitorKind>('unknown');
   const [loggedAnswer, setLoggedAnswer] = useState<string | null>(null);
   const [week, setWeek] = useState<ComponentChildren>(null);
-  const onVisitor = (nextVisitor: VisitorKind, choice: string | null, studyWeek: ComponentChildren) => {
+  const onVisitor = (nextVisitor: VisitorKind, nextLoggedAnswer: string | null, studyWeek: ComponentChildren) => {
     // A visitor who's answering the first question keeps seeing it, even if the log turns out to be unreadable.
     setVisitor((previousVisitor) =>
       previousVisitor === 'first' && nextVisitor !== 'returning' ? previousVisitor : nextVisitor,
     );
-    setLoggedAnswer(choice);
+    setLoggedAnswer(nextLoggedAnswer);
     setWeek(studyWeek);
   };
   return (

@@ -54,14 +54,15 @@ function NotesPanel({ notes, retiredCount }: UpdateNotesPanelProps & { readonly 
 }
 
 /**
- * Sets `--overhang` to the height of the part of the panel that doesn't fit below the buttons while the page is
- * scrolled to the top. Returns a cleanup function.
+ * Keeps the sticky panel from covering the buttons above it. It sets `--overhang` to how far the panel would stick out
+ * of the viewport if placed below them, with the page scrolled to the top (negative if it fits). Returns a cleanup
+ * function.
  */
 function keepBelowButtons(panel: HTMLElement | null): (() => void) | undefined {
   const page = panel?.closest('main');
   if (!panel || !page) return undefined;
   const measure = (): void => {
-    // `Button` gives its links this attribute, which ordinary links don't have.
+    // `data-print=no` picks out the links that `Button` renders, because ordinary links don't have it.
     const bottomsPx = [...page.querySelectorAll('button, a[data-print=no]')]
       .filter((button) => panel.previousElementSibling?.contains(button))
       .map((button) => button.getBoundingClientRect())
