@@ -9,8 +9,10 @@ import 'core-js/modules/es.array.with.js';
 import { Deflate, Gunzip, Gzip, Inflate, Unzlib, Zlib } from 'fflate';
 import { runWorkerScript, routeWorkersThroughScript } from './workers.ts';
 
+/** The interface of the streaming compressors and decompressors below. Input goes to `push`, and output to `onData`. */
 type Codec = new (onData: (chunk: Uint8Array) => void) => { push: (chunk: Uint8Array, isLast?: boolean) => void };
 
+/** Builds a `CompressionStream` or `DecompressionStream` class from one codec per format. */
 const createStreamClass = (codecs: Readonly<Record<CompressionFormat, Codec>>) =>
   class extends TransformStream<Uint8Array, Uint8Array> {
     constructor(format: CompressionFormat) {

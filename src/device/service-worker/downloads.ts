@@ -11,7 +11,10 @@ const HANDOVER_DOWNLOAD_TIMEOUT_MS = 2_000;
 const activeDownloads = new Set<AbortController>();
 let isStopping = false;
 
-/** Returns a copy of the request that's aborted when the learner accepts an update, or after `timeoutMs`. */
+/**
+ * Returns a copy of the request that's aborted when the learner accepts an update, or after `timeoutMs`. Once
+ * `stopDownloads` has been called, a much shorter timeout applies.
+ */
 export function makeAbortable(request: Request, timeoutMs = DOWNLOAD_TIMEOUT_MS): Request {
   const controller = new AbortController();
   activeDownloads.add(controller);
@@ -23,7 +26,7 @@ export function makeAbortable(request: Request, timeoutMs = DOWNLOAD_TIMEOUT_MS)
   return new Request(request, { signal: controller.signal });
 }
 
-/** Aborts all downloads. The next service worker fetches any files that are still missing. */
+/** Aborts the running downloads. The next service worker fetches any files that are still missing. */
 export function stopDownloads(): void {
   isStopping = true;
   for (const controller of activeDownloads) controller.abort();

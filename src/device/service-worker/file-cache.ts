@@ -15,6 +15,7 @@ import { requireThisVersion, makeBootScriptBlocking } from './page-version.ts';
 import { clearRefusedFile, recordRefusedFile } from './refused-file.ts';
 
 declare const self: ServiceWorkerGlobalScope & {
+  /** Every file of this version, which the build fills in. */
   readonly __WB_MANIFEST: PrecacheEntry[];
   /** The build replaces this with an expression that's true if the browser needs the polyfills. */
   readonly __NEEDS_FALLBACKS: boolean;
@@ -22,8 +23,10 @@ declare const self: ServiceWorkerGlobalScope & {
 
 const needsFallbacks = self.__NEEDS_FALLBACKS;
 
+/** The latest download in `precache` to fail. If the install fails, this is the file that we investigate. */
 let lastFailedRequest: Request | undefined;
 
+/** The files that are downloaded during the install. */
 const precache = new PrecacheController({
   plugins: [
     {
@@ -91,8 +94,8 @@ const listCachedOnDemandUrls = async (): Promise<readonly string[]> =>
   (await (await caches.open(onDemandCache.strategy.cacheName)).keys()).map(({ url }) => url);
 
 /**
- * Keeps another version's file until its replacement is cached, because the old file is what tells us that this learner
- * needs it.
+ * Deletes other versions' on-demand files. An old file stays until its replacement is cached, because it's our only
+ * record that this learner uses that file.
  */
 async function deleteOutdatedOnDemandFiles(): Promise<void> {
   const [cache, cachedUrls] = await Promise.all([
@@ -139,6 +142,7 @@ export async function hasAllFiles(): Promise<boolean> {
 
 const isNeededByBrowser = (url: string): boolean => !isFallbackScript(url) || needsFallbacks;
 
+/** Returns this version's files that belong in the controller's cache, but aren't there yet. */
 async function findMissingFiles(
   controller: PrecacheController,
   shouldInclude = (_url: string) => true,
@@ -191,6 +195,7 @@ async function getFromCacheOrNetwork(url: string, event: FetchEvent): Promise<Re
   if (cachedResponse) return cachedResponse;
   const fetchFromNetwork = (): Promise<Response> => fetch(makeAbortable(request, PAGE_REQUEST_TIMEOUT_MS));
   if (onDemandCache.getCacheKeyForURL(url) === undefined) return fetchFromNetwork();
+  // An on-demand file is cached the first time it's requested.
   const params = { cacheKey: key, integrity: onDemandCache.getIntegrityForCacheKey(key) };
   return onDemandCache.strategy.handle({ event, request: new Request(url), params }).catch(fetchFromNetwork);
 }

@@ -12,7 +12,8 @@ export const isOptionalFile = (url: string): boolean =>
 
 /**
  * The formula typesetter, its font and the Anki package parser are downloaded when a learner first needs them, and stay
- * cached from then on. For one of these files, returns its name without the hash, which is the same in every version.
+ * cached from then on. For one of these files, returns its name without the hash, which is the same in every version:
+ * `assets/formulas-AbCd1234.js` becomes `formulas.js`. Returns `undefined` for any other file.
  */
 export const getOnDemandFileName = (url: string): string | undefined =>
   /assets\/((?:formulas|stix-two-math|package-worker|sqlite3)[\w-]*?)-[\w-]{8}\.(js|wasm|woff2)$/

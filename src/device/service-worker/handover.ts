@@ -12,9 +12,9 @@ export function countRequest(): void {
 }
 
 /**
- * Prepares the old worker to be replaced, and resolves once its pages have stopped sending requests. Chromium only asks
- * the old worker to stop once. If a request restarts it at that moment, the update is delayed until the worker has been
- * idle for 30 seconds.
+ * Prepares the old worker to be replaced: stops its downloads, then waits up to three seconds for its pages to stop
+ * sending requests. Chromium only asks the old worker to stop once. If a request restarts the worker at that moment,
+ * the update is delayed until it has been idle for 30 seconds.
  */
 export async function prepareHandover(): Promise<void> {
   if (self.registration.waiting === null) return;
@@ -27,10 +27,11 @@ export async function prepareHandover(): Promise<void> {
 }
 
 /**
- * Activates the new worker. Pages from version 1.0.0c or earlier don't prepare a handover, and they reload whenever the
- * new worker takes over, even if that's minutes later in the middle of a check. So a request from such a page is
- * ignored unless the switch can happen immediately. The page keeps showing its update button, and the learner can tap
- * it again.
+ * Activates the new worker. `isPrepared` is whether the page has asked the old worker to run `prepareHandover`.
+ *
+ * Pages from version 1.0.0c or earlier never do, and they reload whenever the new worker takes over, even if that's
+ * minutes later in the middle of a check. So an unprepared request is ignored if the old worker stays busy. The page
+ * keeps showing its update button, and the learner can tap it again.
  */
 export async function takeOver(isPrepared: boolean): Promise<void> {
   if (isPrepared || (await isLegacyWorkerIdle())) await self.skipWaiting();

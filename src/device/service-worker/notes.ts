@@ -1,4 +1,7 @@
-/** A service worker can't use `localStorage`, so it stores its own data as "notes" in this cache. */
+/**
+ * A service worker can't use `localStorage`, so it keeps small pieces of its own data in a cache. These "notes" have
+ * nothing to do with the learner's notes.
+ */
 declare const self: ServiceWorkerGlobalScope;
 
 export const openNotesCache = (): Promise<Cache> => caches.open(`quorum-notes ${self.registration.scope}`);

@@ -26,6 +26,7 @@ export async function makeBootScriptBlocking(request: Request, response: Respons
     tag.replace(/\sasync(="\w*")?/, ''),
   );
   const headers = new Headers(response.headers);
+  // These headers describe the original body, so they no longer apply.
   for (const name of ['content-length', 'content-encoding']) headers.delete(name);
   return new Response(html, { headers });
 }

@@ -23,12 +23,13 @@ async function storeReceivedFile(request: Request): Promise<Response> {
     const headers = { 'file-name': encodeURIComponent(file.name) };
     await (await openNotesCache()).put(receivedFileUrl, new Response(file, { headers }));
   }
+  // The settings screen sees `received=1` and takes the file.
   return Response.redirect(`${self.registration.scope}you/settings/?received=1#backup`, 303);
 }
 
 async function takeReceivedFile(): Promise<Response> {
-  const notes = await openNotesCache();
-  const response = await notes.match(receivedFileUrl);
-  await notes.delete(receivedFileUrl);
+  const notesCache = await openNotesCache();
+  const response = await notesCache.match(receivedFileUrl);
+  await notesCache.delete(receivedFileUrl);
   return response ?? new Response(null, { status: 404 });
 }

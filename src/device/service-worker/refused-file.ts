@@ -15,17 +15,18 @@ interface RefusedFile {
 }
 
 /**
- * Records the file if it can be downloaded but fails its integrity or version check. Anything else was just a network
- * failure.
+ * Records the file if it can be downloaded but fails its integrity or version check. Any other failure is blamed on the
+ * network, and isn't recorded.
  */
 export async function recordRefusedFile(request: Request): Promise<void> {
   const { url } = request;
+  // Fetch the file without any checks first, and then with them. `request` carries the integrity hash.
   if (!(await isOk(fetch(makeAbortable(new Request(url, { cache: 'reload' })))))) return;
   if (await isOk(fetch(makeAbortable(request)).then((response) => requireThisVersion(request, response)))) return;
-  const notes = await openNotesCache();
-  const previousNote = (await (await notes.match(noteUrl))?.json()) as RefusedFile | undefined;
+  const notesCache = await openNotesCache();
+  const previousNote = (await (await notesCache.match(noteUrl))?.json()) as RefusedFile | undefined;
   const note: RefusedFile = { url, failures: (previousNote?.failures ?? 0) + 1 };
-  await notes.put(noteUrl, new Response(JSON.stringify(note)));
+  await notesCache.put(noteUrl, new Response(JSON.stringify(note)));
 }
 
 const isOk = (response: Promise<Response>): Promise<boolean> =>

@@ -40,6 +40,7 @@ self.addEventListener('message', (event: ExtendableMessageEvent) => {
   if (type === 'SKIP_WAITING') void takeOver(isPrepared === true);
   if (type === 'HAS_ALL_FILES') event.waitUntil(hasAllFiles().then(reply, () => reply(false)));
   if (type === 'COMPLETE_FILES') event.waitUntil(downloadRemainingFiles(event).then(() => reply(true)));
+  // A page reports that it's running. The reply says whether its version is the same as this worker's.
   if (type === 'PAGE_RUNS') {
     const isThisVersion = referencesThisVersion(String(startScript));
     reply(isThisVersion);
@@ -72,7 +73,8 @@ function handleGetRequest(event: FetchEvent): Promise<Response> | undefined {
   const fileUrl = isNavigation ? resolvePageUrl(url) : url.href;
   if (fileUrl === undefined) return undefined;
   if (isQuorumUrl(url)) return serveCachedFile(fileUrl, event);
-  // Only the host knows whether this is another project or a mistyped URL, so pass the request on unchanged.
+  // The URL is outside Quorum. Only the host knows whether a navigation leads to another project or is mistyped, so try
+  // the network first, and use the app shell if that fails.
   return isNavigation ? fetch(request).catch(() => serveCachedFile(fileUrl, event)) : undefined;
 }
 
@@ -87,12 +89,12 @@ function isQuorumUrl({ href, pathname }: URL): boolean {
 }
 
 /**
- * Returns the URL of the cached page for a navigation, with or without a trailing slash. Any other path gets the app
- * shell, which can render every page.
+ * Returns the URL of the cached page for a navigation, with or without a trailing slash. A page that isn't cached gets
+ * the app shell, which can render every page. Returns `undefined` for a file that isn't HTML.
  */
 function resolvePageUrl({ origin, pathname }: URL): string | undefined {
-  // The learner has opened a file, such as an icon or the licence, rather than a page. A module's name can contain a
-  // dot too, but only before a digit.
+  // Matches the extension of a file such as an icon or the licence. A module's name can contain a dot too, but only
+  // before a digit.
   if (/\.(?!html$)[a-z]\w*$/i.test(pathname)) return undefined;
   const pageUrl = `${origin}${pathname.replace(/\/?(index\.html)?$/, '/')}index.html`;
   return isPrecached(pageUrl) ? pageUrl : `${self.registration.scope}shell.html`;

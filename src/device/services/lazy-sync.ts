@@ -4,7 +4,7 @@ import type { StorageError } from '#device/storage/progress-store.ts';
 
 /** The part of sync that the rest of the app uses. The sync screens use the full `SyncService`. */
 export interface SyncControls {
-  /** `worked` is replaced with a new object after each successful sync. */
+  /** `worked` is the last successful sync's report. It's replaced with a new object after each successful sync. */
   readonly state: ReadonlySignal<{ readonly worked?: object }>;
   /**
    * Forgets the token and the key, and resolves once no tab is syncing. The log and the remote storage are left intact.

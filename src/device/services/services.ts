@@ -15,7 +15,9 @@ import type { LazySync } from './lazy-sync.ts';
 
 /** Everything that a screen can use from the outside world. Tests pass in fakes. */
 export interface Services {
+  /** The course's compiled content. */
   readonly content: ContentService;
+  /** The learner's event log, and the rows that are derived from it. */
   readonly progress: ProgressStore;
   /** The images on the learner's own cards. */
   readonly images: ImageStore;
@@ -31,6 +33,7 @@ export interface Services {
   readonly sync: LazySync;
   readonly device: DeviceService;
   readonly navigation: NavigationService;
+  /** The simulator's searches, for the lab and the puzzles. */
   readonly searches: SearchService;
   /** Returns a new random seed at each call. */
   readonly newSeed: () => number;

@@ -30,6 +30,7 @@ export interface MissingBackupImages {
 
 const BACKUP_NAME_PATTERN = /\.jsonl$/i;
 
+/** Builds the backup file. The result's `text` is the backup text on its own, even if the file is a ZIP. */
 export async function createBackupFile({
   backup,
   images,
@@ -41,9 +42,14 @@ export async function createBackupFile({
   return file.ok ? ok({ ...file.value, text }) : file;
 }
 
+/** Resolves with `ok(undefined)` if the backup isn't a ZIP file. A string is the text of an automatic snapshot. */
 const openBackupArchive = async (file: Blob | string): ReturnType<typeof openArchiveIfZip> =>
   typeof file === 'string' ? ok(undefined) : openArchiveIfZip(file, BACKUP_NAME_PATTERN);
 
+/**
+ * Summarises a backup without restoring it. `images` counts the images in the file, and `absent` describes those that
+ * would still be missing after a restore.
+ */
 export async function inspectBackupFile(
   { backup, images }: Dependencies,
   file: Blob | string,
@@ -60,6 +66,7 @@ export async function inspectBackupFile(
   });
 }
 
+/** Restores a backup's images and events. `absent` describes the images that are still missing afterwards. */
 export async function restoreBackupFile(
   services: Dependencies,
   file: Blob | string,
@@ -95,6 +102,7 @@ async function restoreImagesAndEvents(
     onProgress(imageShare + (1 - imageShare) * fraction),
   );
   if (restoreResult.ok) return ok({ ...restoreResult.value, images: storeResult.value });
+  // The events weren't restored, so roll back the images.
   if (archive) await images.remove(storeResult.value.added);
   return restoreResult;
 }

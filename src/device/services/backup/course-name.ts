@@ -3,7 +3,7 @@ import type { TrackIndex } from '#content/compiled.ts';
 
 type Course = Pick<TrackIndex, 'id' | 'title'>;
 
-/** Returns the course's ID. Courses that don't set one all get `course`, so they use a slug of their title instead. */
+/** Returns the course's ID. If that's the default, `course`, returns a slug of the title instead. */
 export function getCourseKey({ id, title }: Course): string {
   const words = title.toLowerCase().match(/[\p{L}\p{N}]+/gu);
   return id === 'course' && words ? words.join('-').slice(0, 40) : id;
@@ -11,6 +11,7 @@ export function getCourseKey({ id, title }: Course): string {
 
 export const formatCourseName = (course: Course): string => `${getCourseKey(course)}: ${course.title}`;
 
+/** Strips the key, so `moon: The Moon` becomes `The Moon`. */
 export const parseCourseTitle = (name: string): string => name.replace(/^\S+: /, '');
 
 /** Matches on either the key or the title, because an author may change one of them and it's still the same course. */

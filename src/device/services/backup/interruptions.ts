@@ -39,13 +39,17 @@ export function withInterruptionTracking<Value, ExpectedError>(
       await saveUnfinishedWork(storageName('workDatabase'), work).catch(ignoreError);
       interruption.value = null;
       const result = await run();
+      // Keep the record only if the work failed because the page was frozen.
       if (result.ok || !isInterrupted()) await clearInterruption();
       return result;
     }),
   );
 }
 
-/** Waits for any work that's still running in another tab first, so that it isn't mistaken for interrupted work. */
+/**
+ * Sets `interruption` if an import or restore has left its record behind. Waits for any work that's still running in
+ * another tab first, so that it isn't mistaken for interrupted work.
+ */
 export function detectInterruption(images: ImageStore): Promise<void> {
   return withLock('exclusive', async () => {
     const work = await readUnfinishedWork(storageName('workDatabase')).catch(ignoreError);
@@ -61,7 +65,10 @@ export async function clearInterruption(): Promise<void> {
   await clearUnfinishedWork(storageName('workDatabase')).catch(ignoreError);
 }
 
-/** Runs without the lock if locks are unavailable, as they are over plain HTTP or when the browser blocks storage. */
+/**
+ * Running work holds this lock in shared mode, and `detectInterruption` takes it exclusively. If locks are unavailable,
+ * as they are over plain HTTP or when the browser blocks storage, `run` goes ahead without it.
+ */
 async function withLock<Value>(mode: LockMode, run: () => Promise<Value>): Promise<Value> {
   const locks = globalThis.navigator?.locks;
   const canUseLocks = await locks?.query().catch(ignoreError);

@@ -30,10 +30,15 @@ export function createBackupService({ progress, clock, content, restoreInWorker 
       const [log, summary] = await Promise.all([progress.events(), progress.summary()]);
       if (!log.ok) return log;
       if (!summary.ok) return summary;
-      const { at, offset } = clock.now();
-      const localDate = new Date(at + offset * 60_000).toISOString().slice(0, 10);
+      const { at: nowMs, offset: utcOffsetMinutes } = clock.now();
+      const localDate = new Date(nowMs + utcOffsetMinutes * 60_000).toISOString().slice(0, 10);
       const course = await content?.track().catch(nullIfUnavailable);
-      const text = serialiseBackup(log.value, summary.value.device, at, course ? formatCourseName(course) : undefined);
+      const text = serialiseBackup(
+        log.value,
+        summary.value.device,
+        nowMs,
+        course ? formatCourseName(course) : undefined,
+      );
       const baseName = course ? `quorum-${getCourseKey(course)}` : 'quorum';
       return ok({ name: `${baseName}-${localDate}.jsonl`, text, events: log.value.length });
     },
@@ -44,7 +49,7 @@ export function createBackupService({ progress, clock, content, restoreInWorker 
     restore: async (file, onProgress = () => {}) => {
       const workerResult = await restoreInWorker?.(file, onProgress);
       if (workerResult) return workerResult;
-      // Skip the parsing, which takes seconds for a large backup, because the merge would be rejected anyway.
+      // If the page froze during the restore, storage rejects every write, so don't spend seconds parsing the backup.
       if (isInterrupted()) return failed({ kind: 'interrupted' });
       const { restoreBackup } = await import('#device/storage/restore-backup.ts');
       return restoreBackup(progress, file, onProgress);

@@ -39,6 +39,7 @@ export function buildReviewLogCsv(events: readonly LogEvent[]): string {
   return [columns, ...rows].map((row) => `${row.map(escapeCsvField).join(',')}\r\n`).join('');
 }
 
+/** Returns the details of the grade that an event gave a card, or `null` if it didn't grade one. */
 function getGradeDetails(event: ProgressEvent) {
   if (event.kind === 'cardGraded') return event;
   if ((event.kind !== 'checkAnswered' && event.kind !== 'puzzlePredicted') || event.outcome === null) return null;

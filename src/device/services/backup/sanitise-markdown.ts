@@ -14,6 +14,7 @@ export function sanitiseMarkdown(text: string): string {
   // Inside a list, a four-space indent doesn't start a code block. Inside a table, a pipe ends a code span.
   const hasList = lines.some((line) => /^[\s>]*(?:[-+*]|\d+[.)]|\[\^.*\]:)(?:\s|$)/.test(line));
   const hasTable = lines.some((line) => /^[\s>|:-]+$/.test(line) && line.includes('-') && /[|:]/.test(line));
+  // The output has one line per input line, so its length is the next index, even after a whole fenced block.
   const outputLines: string[] = [];
   let canStartIndentedCode = false;
   for (let index = 0; index < lines.length; index = outputLines.length) {
@@ -48,16 +49,20 @@ function fenceLeadingCode(text: string): string {
 }
 
 /**
- * Demotes a heading by two levels, because the export uses levels 1 and 2. A line of `-` or `=` is escaped, because it
- * would turn the text above it into a heading at one of those levels.
+ * Demotes a heading by two levels, because the export uses levels 1 and 2. A line of `-` or `=` directly below text is
+ * escaped, because it would turn that text into a heading at one of those levels.
  */
 function demoteHeading(line: string, isBelowText: boolean): string {
   if (isBelowText && /^[\s>]*(?:=+|-+)\s*$/.test(line)) return line.replace(/[=-]/, '\\$&');
+  // A heading can follow quote and list markers, as in `> - # Title`.
   const headingPattern = /^((?:[\s>]|[-+*]\s|\d+[.)]\s)*)(#{1,6})(?=\s|$)/;
   return line.replace(headingPattern, (_, prefix: string, hashes: string) => prefix + `##${hashes}`.slice(0, 6));
 }
 
-/** Returns the lines of the fenced code block at `start`, or `null` if there isn't one or its indentation is uneven. */
+/**
+ * Returns the lines of the fenced code block that opens at `start`. Returns `null` if there's none, if it's never
+ * closed, or if its indentation is uneven.
+ */
 function findFencedBlock(lines: readonly string[], start: number): readonly string[] | null {
   const [, indent = '', fence] = /^( {0,3})(`{3,}(?=[^`]*$)|~{3,})/.exec(lines[start] ?? '') ?? [];
   if (fence === undefined) return null;
@@ -82,6 +87,7 @@ const INLINE_TOKEN =
   /\\[\\`~]|\]\([^)]*|(?:https?:|www\.)[^\s]*|(`+)(?!`)(.*?[^`])\1(?!`)|`+|~{3,}|<(?=[a-z/!?])|!\[/gi;
 const INLINE_TOKEN_OR_UNSAFE_LINK = new RegExp(`${INLINE_TOKEN.source}|${UNSAFE_LINK_START.source}`, 'gi');
 
+/** Escapes HTML tags, images, unsafe links and stray code markers. Code spans and escaped characters are left alone. */
 function sanitiseLine(line: string, hasTable: boolean): string {
   return line.replaceAll(INLINE_TOKEN_OR_UNSAFE_LINK, (token, _backticks, code: string | undefined) => {
     const isCode = code !== undefined && !(hasTable && code.includes('|'));

@@ -22,6 +22,7 @@ export interface FileText {
   readonly legacyEncoding: string;
 }
 
+/** Decodes the file as UTF-16 or UTF-8, or else in `legacyEncoding`. */
 export async function readFileText(
   file: File,
   legacyEncoding = 'windows-1252',
@@ -42,7 +43,7 @@ export async function readFileText(
   }
 }
 
-/** If zero bytes are rarer than this, we treat them as corruption rather than a sign of UTF-16. */
+/** UTF-16 needs at least one zero in this many bytes. Rarer zeros are treated as corruption. */
 const MAX_BYTES_PER_ZERO = 50;
 /**
  * Zeros at odd offsets must outnumber those at even offsets by more than this factor, or vice versa. We can't require
@@ -66,8 +67,8 @@ function detectUtf16(bytes: Uint8Array): string | null {
 }
 
 /**
- * Takes text that was decoded as UTF-8. A few corrupt bytes among many valid non-ASCII characters don't mean that the
- * file uses another encoding.
+ * Whether text that was decoded as UTF-8 really is UTF-8. A few corrupt bytes are tolerated: around the first error,
+ * fewer than a quarter of the non-ASCII characters may be decoding errors.
  */
 function isUtf8(text: string): boolean {
   const firstErrorIndex = text.indexOf('\uFFFD');
@@ -79,9 +80,11 @@ function isUtf8(text: string): boolean {
 }
 
 /**
- * Works out from a file's name and the start of its text why it can't be imported as text, or returns `null` if it can.
+ * Returns the reason why a file can't be imported as text, judging by its name and the start of its text, or `null` if
+ * it can.
  */
 function detectFileError(fileName: string, textStart: string): CardFileError | null {
+  // Three or more of the lowest control characters mark the file as binary.
   // oxlint-disable-next-line no-control-regex -- these characters tell a binary file from text
   const isBinary = textStart.split(/[\0-\x06]/).length > 3;
   const hasPackageName = /\.(?:apkg|colpkg)$/i.test(fileName);
@@ -100,7 +103,11 @@ function detectFileError(fileName: string, textStart: string): CardFileError | n
 
 /** The start of a PDF, RTF, XML or HTML document. */
 const FORMAT_SIGNATURE = /^(?:%PDF|\{\\rtf|<\?xml|<!doctype html>\s*<|<html)/i;
+/** A short first cell, followed by a tab and a second cell that doesn't start with a tag. */
 const CELL_BEFORE_TAB = /^[^\t\r\n]{1,80}\t *[^\s<]/;
+/**
+ * A tag and then a separator on the same line, as in `<html>, The root element`, unless that line closes the document.
+ */
 const TAG_BEFORE_SEPARATOR = /^<[^<>]*>[^<\r\n]*(?:[,;|]|::| - )(?!.*<\/html>)/i;
 
 /**

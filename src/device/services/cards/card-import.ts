@@ -1,4 +1,9 @@
-/** Applies a planned import to the log, or undoes one. Both operations are atomic. */
+/**
+ * Applies a planned import to the log, or undoes one. Both operations are atomic.
+ *
+ * A "text" is one question and answer, which can generate several cards. All of an import's edits share one `version`,
+ * which is how an undo recognises them.
+ */
 import { ok, type Result } from '#base/result.ts';
 import { plainTextToMarkdown } from '#content/own-cards/markdown-escapes.ts';
 import { buildDeckNamedEvent } from '#study/progress/decks/deck-naming.ts';
@@ -43,7 +48,7 @@ export async function applyImport(
   const pairs = texts.flatMap(({ key, pair }) => (pair ? { row: pair.row, key } : []));
   // A deleted card ignores its row in the file, so we don't record the row. If the learner restores the card later, the
   // row's changes still count as new.
-  const rows = texts.flatMap(({ row, outcome }) => (row && outcome.kind !== 'deleted' ? row : []));
+  const fileRows = texts.flatMap(({ row, outcome }) => (row && outcome.kind !== 'deleted' ? row : []));
   const events: readonly EventBody[] = [
     ...(await buildEventsInSlices(texts, (slice) =>
       buildTextsWrittenEvents(
@@ -52,7 +57,7 @@ export async function applyImport(
         version,
       ),
     )),
-    ...(await buildEventsInSlices(rows, (slice) =>
+    ...(await buildEventsInSlices(fileRows, (slice) =>
       splitIntoEventBatches(slice).map((batch) => ({ kind: 'rowsImported', version, rows: batch })),
     )),
     ...(await buildEventsInSlices(listSchedulesToWrite(plan), (slice) =>
@@ -61,7 +66,9 @@ export async function applyImport(
     ...splitIntoEventBatches(pairs).map((batch) => ({ kind: 'cardsPaired' as const, version, pairs: batch })),
     ...cardsToSuspend.map((card) => ({ kind: 'cardSuspended' as const, card })),
   ];
+  // Write nothing if the import changes nothing.
   if (events.length === 0 && !changesImportMembership(plan) && !renamesDeck(plan)) return ok(null);
+  // `holds` are the texts that join this import, and `releases` those that leave it.
   const holdEvents = buildImportChangedEvents(plan.import, version, 'holds', plan.holds);
   const releaseEvents = releases.length > 0 ? buildImportChangedEvents(plan.import, version, 'releases', releases) : [];
   // Don't store a name that the deck would have anyway, because it could hide one that the learner typed on another
@@ -77,8 +84,8 @@ export async function applyImport(
 }
 
 /**
- * Deletes the cards that an import added or restored, and reverts the other cards to their previous text. Anything the
- * learner has typed since the import is kept.
+ * Deletes the cards that an import added or restored, reverts the other cards to their previous text, and undoes the
+ * import's schedules and suspensions. Anything the learner has typed since the import is kept.
  */
 export async function undoImport(
   { progress, clock }: ImportServices,
@@ -86,10 +93,11 @@ export async function undoImport(
   onProgress?: ProgressCallback,
 ): AppendResult {
   const { texts, version, cardsToSuspend = [] } = plan;
-  const rows = await progress.rows('ownCard');
-  if (!rows.ok) return rows;
-  const rowsByKey = new Map(rows.value.map((row) => [row.key, row]));
-  const toUndoEdit = (text: PlannedText): WritingEdit | null => buildUndoEdit(text, rowsByKey.get(text.key), version);
+  const writingsResult = await progress.rows('ownCard');
+  if (!writingsResult.ok) return writingsResult;
+  const writingsByKey = new Map(writingsResult.value.map((writing) => [writing.key, writing]));
+  const toUndoEdit = (text: PlannedText): WritingEdit | null =>
+    buildUndoEdit(text, writingsByKey.get(text.key), version);
   const events = [
     ...(await buildEventsInSlices(texts, (slice) =>
       buildTextsWrittenEvents('ownCard', slice.map(toUndoEdit), toUndoVersion(version)),
@@ -115,40 +123,44 @@ const buildSchedulesImportedEvents = (schedules: readonly ImportedSchedule[]): r
 /** Returns the edit that reverts one imported text, if any. Fields that the learner has changed since are kept. */
 function buildUndoEdit(
   { outcome, mine: fieldsBeforeImport = {} }: PlannedText,
-  row: WritingRow | undefined,
+  writing: WritingRow | undefined,
   version: string,
 ): WritingEdit | null {
-  if (outcome.edit === null || !hasWritingContent(row)) return null;
-  if (outcome.kind === 'added') return row.versions.at(-1)?.version === version ? buildDeleteEdit(row) : null;
+  if (outcome.edit === null || !hasWritingContent(writing)) return null;
+  // Delete an added text, unless it's been edited since.
+  if (outcome.kind === 'added') return writing.versions.at(-1)?.version === version ? buildDeleteEdit(writing) : null;
   const importedFields = outcome.edit.texts ?? {};
   const isUnchangedSinceImport = (field: string): boolean =>
-    getFieldText(row, field) === (importedFields[field] ?? fieldsBeforeImport[field]);
+    getFieldText(writing, field) === (importedFields[field] ?? fieldsBeforeImport[field]);
   const revertedEntries = Object.entries(fieldsBeforeImport).filter(
     ([field]) => field in importedFields && isUnchangedSinceImport(field),
   );
   const edit = buildWritingEdit(
-    row.key,
-    row,
-    reconcileMarkup(Object.fromEntries(revertedEntries), row, fieldsBeforeImport),
+    writing.key,
+    writing,
+    reconcileMarkup(Object.fromEntries(revertedEntries), writing, fieldsBeforeImport),
   );
   if (outcome.kind !== 'restored' || !Object.keys(fieldsBeforeImport).every(isUnchangedSinceImport)) return edit;
-  return { ...edit, key: row.key, deletes: [...(buildDeleteEdit(row).deletes ?? []), toUndoVersion(version)] };
+  // The import restored this text and it hasn't changed since, so delete it again. A deletion has to list every
+  // version, including the one that this undo writes.
+  return { ...edit, key: writing.key, deletes: [...(buildDeleteEdit(writing).deletes ?? []), toUndoVersion(version)] };
 }
 
 /**
- * If the import changed the card's markup and the learner has edited a side since, the two sides could end up in
- * different formats. In that case, the card becomes Markdown and any plain-text side is converted.
+ * Returns the fields to write in an undo. If the card's markup has changed since before the import and the learner has
+ * edited a side, reverting could leave the two sides in different formats. In that case, the card becomes Markdown and
+ * any plain-text side is converted.
  */
-function reconcileMarkup(revertedFields: FieldTexts, row: WritingRow, fieldsBeforeImport: FieldTexts): FieldTexts {
+function reconcileMarkup(revertedFields: FieldTexts, writing: WritingRow, fieldsBeforeImport: FieldTexts): FieldTexts {
   const sides = ['prompt', 'answer'];
   const isEditedByLearner = (side: string): boolean =>
-    !(side in revertedFields) && getFieldText(row, side) !== fieldsBeforeImport[side];
-  if (getFieldText(row, MARKUP_FIELD) === fieldsBeforeImport[MARKUP_FIELD] || !sides.some(isEditedByLearner)) {
+    !(side in revertedFields) && getFieldText(writing, side) !== fieldsBeforeImport[side];
+  if (getFieldText(writing, MARKUP_FIELD) === fieldsBeforeImport[MARKUP_FIELD] || !sides.some(isEditedByLearner)) {
     return revertedFields;
   }
   const getSideAsMarkdown = (side: string): string => {
     const [text = '', markup] = isEditedByLearner(side)
-      ? [getFieldText(row, side), getFieldText(row, MARKUP_FIELD)]
+      ? [getFieldText(writing, side), getFieldText(writing, MARKUP_FIELD)]
       : [fieldsBeforeImport[side], fieldsBeforeImport[MARKUP_FIELD]];
     return markup ? text : plainTextToMarkdown(text);
   };

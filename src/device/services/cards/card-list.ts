@@ -42,6 +42,7 @@ export interface CardList {
   readonly cards: readonly ListedCard[];
   /** Just the learner's own cards. */
   readonly own: readonly ListedCard[];
+  /** Every import, including those with no cards left. */
   readonly imports: readonly DeckImport[];
   /** The imports that still have cards. */
   readonly importedDecks: readonly ImportedDeck[];
@@ -49,7 +50,8 @@ export interface CardList {
 }
 
 /**
- * If the own cards haven't changed since an earlier list was read, pass that list's `own` to avoid reading them again.
+ * Reads the full card list. If the own cards haven't changed since an earlier list was read, pass that list's `own` to
+ * avoid reading them again.
  */
 export async function readCardList(
   services: Pick<Services, 'content' | 'progress' | 'clock'>,
@@ -90,15 +92,15 @@ export const getOwnCardWritings = (listedCards: readonly ListedCard[]): readonly
 ];
 
 /**
- * Sorts newest first. Cards that were created together keep their order from the file, which is also the order they're
- * introduced in.
+ * Lists the cards that these writings generate, newest first, including deleted cards. Cards that were created together
+ * keep their order from the file, which is also the order they're introduced in.
  */
 export async function listOwnCards(
   writings: readonly WritingRow[],
-  { deck, ownCards }: Collection,
+  { deck, ownCards: ownCardIds }: Collection,
   conceptNames: ReadonlyMap<string, string>,
 ): Promise<readonly ListedCard[]> {
-  const indexById = new Map(ownCards.map((id, index) => [id, index]));
+  const indexById = new Map(ownCardIds.map((id, index) => [id, index]));
   const toSortableEntries = (writing: WritingRow) => {
     const cards = writingToOwnCards(writing, deck);
     const firstCard = cards[0];

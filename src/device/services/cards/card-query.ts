@@ -1,6 +1,6 @@
 /**
  * Parses the card list's search query, which follows Anki's syntax: words, "whole phrases", `tag:` and `deck:`. A
- * leading `-` negates a filter or a phrase.
+ * leading `-` negates any of these except a plain word.
  */
 import { type ImportedDeck, type ListedCard, normaliseCardSearchText } from './card-list.ts';
 import { isCardInImport } from './decks.ts';
@@ -10,6 +10,7 @@ type CardPredicate = (listedCard: ListedCard) => boolean;
 /** Matches one search term. Curly quotes count too, because phones type them. An unclosed phrase runs to the end. */
 const TERM_PATTERN = /(?:["“”„][^"“”„]*["“”„]?|[^\s"“”„])+/g;
 
+/** Returns a predicate for the cards that match every term. A word or phrase can also match an imported deck's name. */
 export function createQueryMatcher(query: string, decks: readonly ImportedDeck[]): CardPredicate {
   const predicates = (normaliseCardSearchText(query).match(TERM_PATTERN) ?? []).map((term) =>
     createTermPredicate(term, decks),
@@ -17,7 +18,9 @@ export function createQueryMatcher(query: string, decks: readonly ImportedDeck[]
   return (listedCard) => predicates.every((predicate) => predicate(listedCard));
 }
 
-/** Searches a text that isn't a listed card, and so has no tags and no deck. */
+/**
+ * Whether plain text contains every word and phrase in the query. `tag:`, `deck:` and `-` have no special meaning here.
+ */
 export function hasAllTerms(text: string, query: string): boolean {
   return (normaliseCardSearchText(query).match(TERM_PATTERN) ?? []).every((term) =>
     createTextMatcher(unquote(term))(normaliseCardSearchText(text)),
@@ -35,6 +38,7 @@ function createTermPredicate(term: string, decks: readonly ImportedDeck[]): Card
     return (listedCard) => !predicate(listedCard);
   }
   const unquotedTerm = unquote(term);
+  // The lookahead keeps code such as `tag::name` from being read as a filter.
   const [, field, value = ''] = /^(tag|deck):(?!:)(.*)/.exec(unquotedTerm) ?? [];
   const tag = toTagName(value);
   if (field === 'tag') return createTagPredicate(tag);
@@ -84,6 +88,7 @@ const toTagName = (name: string): string => name.replaceAll(/\s+/g, '-');
  * Whether the tag, or one of its parents, matches the pattern. `*` is a wildcard, and an empty pattern matches any tag.
  */
 const matchesTagPattern = (tag: string, tagPattern: string): boolean =>
+  // Appending `::` to both makes the pattern match whole levels, so `k8s` matches `k8s::net` but not `k8s2`.
   matchesSegments(`${tag}::`, `${tagPattern || '*'}::`.split('*'));
 
 /** Whether `text` starts with the first segment and contains the remaining segments in order. */

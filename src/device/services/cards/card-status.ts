@@ -14,7 +14,8 @@ export type CardStatus =
   | { readonly kind: 'learning'; readonly dueDay: StudyDay; readonly recall: number };
 
 /**
- * Once a weak card has been missed on this many days, the review suggests editing it, because repetition hasn't helped.
+ * A leech is a weak card that's been missed on at least this many days. The review suggests editing it, because
+ * repetition hasn't helped.
  */
 const MIN_LEECH_MISSED_DAYS = 5;
 
@@ -30,7 +31,7 @@ export function getCardStatus(card: Pick<StudyCard, 'rev'>, row: CardRow | undef
   return { kind: 'learning', dueDay, recall: recallProbability(row.memory, Math.max(0, today - row.lastDay)) };
 }
 
-/** Whether the card has been graded since its last major revision, even if it's suspended now. */
+/** Whether the card has a memory state for its current major revision, even if it's suspended now. */
 export const isStarted = (card: Pick<StudyCard, 'rev'>, row: CardRow | undefined): boolean =>
   row !== undefined && row.memory !== null && row.major >= getMajorRevision(card);
 

@@ -28,7 +28,7 @@ export function courseCardToAnkiNote(card: DeckCard, row: CardRow | undefined): 
   };
 }
 
-/** Drops citations, along with the whitespace before them. */
+/** Converts course markup to HTML for Anki. Drops citations, along with the whitespace before them. */
 function markupToHtml(markup: string, shouldHideBlanks = false): string {
   return parseMarkup(markup.replaceAll(/\s*\[@[a-z0-9-]+\]/g, ''))
     .map((node) => nodeToHtml(node, shouldHideBlanks))

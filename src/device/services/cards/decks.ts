@@ -9,6 +9,7 @@ import type { CardList } from './card-list.ts';
 import { isStarted } from './card-status.ts';
 import type { StudyCard } from './study-card.ts';
 
+/** The deck of the course's optional cards. */
 export const DEEPER_DECK_ID = 'deeper';
 export const WRITTEN_DECK_ID = 'written';
 export const conceptDeckId = (concept: string): string => `concept:${concept}`;
@@ -35,7 +36,9 @@ export const listCardDeckNames = (card: StudyCard, { importedDecks }: CardList):
 export interface DeckCounts {
   /** How many of the deck's cards are in today's review. */
   readonly today: number;
+  /** How many have been started, including suspended ones. */
   readonly started: number;
+  /** The total number of cards. */
   readonly cards: number;
 }
 

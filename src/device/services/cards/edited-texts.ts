@@ -4,7 +4,7 @@ import { isKnownEvent } from '#study/progress/projections/subjects.ts';
 import { IMPORT_FIELD } from '#study/progress/writing/writing.ts';
 import type { ProgressStore, StorageError } from '#device/services/study/progress-service.ts';
 
-/** Returns the keys of the imported texts that the learner has edited by hand. This reads the whole log. */
+/** Returns the keys of the own-card texts that the learner has written or edited by hand. This reads the whole log. */
 export async function readEditedKeys(progress: ProgressStore): Promise<Result<ReadonlySet<string>, StorageError>> {
   const eventsResult = await progress.events();
   if (!eventsResult.ok) return eventsResult;
@@ -17,6 +17,7 @@ export async function readEditedKeys(progress: ProgressStore): Promise<Result<Re
     // The editor only changes one text at a time, so an event with several edits didn't come from it.
     if (event.kind !== 'textsWritten' || event.of !== 'ownCard' || event.edits.length > 1) continue;
     for (const { key, texts } of event.edits) {
+      // Skip deletions, cards that an import created, and the edits of a re-import or its undo.
       if (texts && !texts[IMPORT_FIELD] && !importVersions.has(event.version)) editedKeys.add(key);
     }
   }

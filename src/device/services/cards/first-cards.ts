@@ -28,14 +28,15 @@ export async function readFirstCardPage(
   const { groups = [], deleted = [] } = (ownDeck.ok && ownDeck.value) || {};
   const count = listOwnCardIds({ groups, deleted }).length;
   if (count < MIN_LONG_LIST_CARDS) return null;
-  // The newest cards are either the last handwritten ones (the first group), or the first ones in the latest imports.
-  const handwrittenIds = listOwnCardIds({ groups: groups.slice(0, 1), deleted }).slice(-FIRST_PAGE_SIZE);
-  const ids = [...handwrittenIds, ...listOwnCardIds({ groups: groups.slice(1), deleted }).slice(0, FIRST_PAGE_SIZE)];
+  // The newest cards are either the last ones added by hand (the first group), or the first ones in the latest imports.
+  const manuallyAddedIds = listOwnCardIds({ groups: groups.slice(0, 1), deleted }).slice(-FIRST_PAGE_SIZE);
+  const ids = [...manuallyAddedIds, ...listOwnCardIds({ groups: groups.slice(1), deleted }).slice(0, FIRST_PAGE_SIZE)];
   const [settings, writingResults, rowResults] = await Promise.all([
     readSettings(progress),
     Promise.all(Array.from(new Set(ids.map(getOwnCardKey)), (key) => progress.row('ownCard', key))),
     Promise.all(ids.map((id) => progress.row('card', id))),
   ]);
+  // Build a minimal collection, with only these cards and the settings.
   const emptyRows = { ...emptyStanding, concepts: [], puzzles: [], days: [], practice: undefined, offset: 0 };
   const collection = buildCollection(
     deck,

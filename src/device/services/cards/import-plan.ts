@@ -1,4 +1,7 @@
-/** Queries an import plan, and applies the learner's choices to it. */
+/**
+ * Queries an import plan, and applies the learner's choices to it. A "text" is one question and answer, which can
+ * generate several cards. See `PlannedText` for what the plan records about each.
+ */
 import type { PlannedSchedule } from '#device/workers/import/import-schedules.ts';
 import type { ImportPlan } from '#device/workers/import/plan-import.ts';
 import type { TextOutcome, PlannedText } from '#device/workers/import/plan-text.ts';
@@ -12,7 +15,7 @@ export const withoutSchedules = (plan: ImportPlan): ImportPlan => ({
   texts: plan.texts.map((text) => (text.schedules.length > 0 ? { ...text, schedules: [] } : text)),
 });
 
-/** Skips cards that stay deleted, because they don't get a schedule. */
+/** Returns the imported schedules, except those of cards that stay deleted. */
 export const listPlannedSchedules = ({ texts }: ImportPlan): readonly PlannedSchedule[] =>
   texts.flatMap(({ outcome, schedules }) => (outcome.kind === 'deleted' ? [] : schedules));
 
@@ -70,7 +73,7 @@ export function unpairTexts(plan: ImportPlan, keys: ReadonlySet<string>): Import
   };
 }
 
-/** Adds the cards that are no longer in the file to `cardsToSuspend`. */
+/** Returns a plan that suspends the cards that are no longer in the file. */
 export const suspendUnmatchedCards = (plan: ImportPlan): ImportPlan => ({
   ...plan,
   cardsToSuspend: plan.unmatched.flatMap(({ cards }) => cards),
@@ -78,17 +81,19 @@ export const suspendUnmatchedCards = (plan: ImportPlan): ImportPlan => ({
 
 /**
  * Whether the import gains or releases any texts. If it gains a text that the learner already has, that text survives
- * when its other import is removed.
+ * when its other import is removed. False while the learner still has to say whether the file updates an earlier import
+ * (`doubt`).
  */
 export const changesImportMembership = ({ holds, releases = [], doubt }: ImportPlan): boolean =>
   holds.length + releases.length > 0 && doubt === undefined;
 
+/** Whether the plan gives an existing deck a different name. */
 export const renamesDeck = ({ continuedName, deckName }: ImportPlan): boolean =>
   continuedName !== undefined && continuedName !== deckName;
 
 export function countCardsByOutcome(texts: readonly PlannedText[]): Readonly<Record<TextOutcome['kind'], number>> {
   const counts = { added: 0, restored: 0, updated: 0, unchanged: 0, kept: 0, deleted: 0 };
-  for (const { outcome, cards } of texts) counts[outcome.kind] += cards;
+  for (const { outcome, cards: cardCount } of texts) counts[outcome.kind] += cardCount;
   return counts;
 }
 

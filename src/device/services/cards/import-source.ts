@@ -24,6 +24,10 @@ export type ImportSource =
       readonly readMediaFile: ReadMediaFile;
     };
 
+/**
+ * `severalFiles` means that several card files were chosen and they aren't all Markdown, or that a ZIP file's card file
+ * is itself an archive. `severalDecks` means that a ZIP file contains more than one Quorum card export.
+ */
 export type ImportSourceError =
   | Exclude<CardFileError, 'archive'>
   | 'severalFiles'
@@ -34,6 +38,10 @@ export type ImportSourceError =
 
 const isImageFile = ({ name }: File): boolean => /\.(?:png|jpe?g|gif|webp|avif|bmp|svg)$/i.test(name);
 
+/**
+ * Works out what kind of source the input is, and reads its text. An Anki package isn't parsed yet. `encoding` is used
+ * for any file that isn't Unicode.
+ */
 export async function openImportSource(
   input: ImportInput,
   encoding?: string,
@@ -74,6 +82,7 @@ async function openArchiveSource(file: File): Promise<Result<ImportSource, Impor
   if (!archive) return ok({ kind: 'package', name: file.name, file });
   const textResult = await readFileText(archive.text);
   if (!textResult.ok) return failed(textResult.error === 'archive' ? 'severalFiles' : textResult.error);
+  // The archive looks up an image by its ID, which is the file name without the extension.
   const readMediaFile: ReadMediaFile = async (name) => (await archive.image(name.replace(/\.\w+$/, '')))?.bytes;
   return ok({
     kind: 'table',
@@ -111,6 +120,7 @@ function createTextSource(
   // Quorum's own exports refer to an image by its ID, without the file extension.
   for (const file of imageFiles) if (/^[0-9a-f]{32}\./.test(file.name)) imagesByName.set(file.name.slice(0, 32), file);
   // Browsers don't reveal which folder a selected file is in, so we match on the file name alone.
+  // Resolves with `undefined` if there's no such file, and with `null` if it's too large.
   const readMediaFile: ReadMediaFile = async (path, maxBytes) => {
     const file = imagesByName.get(path.slice(path.lastIndexOf('/') + 1).normalize());
     return file && (file.size <= maxBytes ? new Uint8Array(await file.arrayBuffer()) : null);

@@ -19,6 +19,7 @@ import { getCardDeckId } from './decks.ts';
 import { formatDeckTag } from './study-card.ts';
 
 interface ReviewFilter extends Pick<FilteredReview, 'isAtLimit' | 'isShareOfToday'> {
+  /** The filter as a URL query string. */
   readonly query: string;
   /** The page to go back to after the review. */
   readonly origin: { readonly path: string; readonly name: string };
@@ -28,6 +29,7 @@ interface ReviewFilter extends Pick<FilteredReview, 'isAtLimit' | 'isShareOfToda
 
 export interface LoadedReview extends Review {
   readonly collection: Collection;
+  /** Absent for the normal daily review. */
   readonly filter?: ReviewFilter;
 }
 
@@ -47,6 +49,10 @@ export async function readFilteredReview(
   return list.ok ? ok(planReviewForFilter(list.value, filter)) : list;
 }
 
+/**
+ * Builds a review of the matching cards. With a deck filter, a card that several imports share is only included for the
+ * deck that it counts towards.
+ */
 export function planReviewForFilter(
   list: CardList,
   filter: CardFilter,
@@ -76,9 +82,9 @@ function listIntroducedToday(list: CardList): readonly ListedCard[] {
 }
 
 /**
- * Counts how many of today's new cards count against this review's limit. The limit applies per tag, import or part of
- * the course, so narrowing the filter by a search or a state doesn't reset the count. Every matching card's whole deck
- * counts too.
+ * Returns how much of this review's new-card limit has been used today. A card that was introduced today counts if it's
+ * in the same deck as a matching card, or if it matches the filter apart from the search and state. That way, narrowing
+ * the filter by those two doesn't reset the count.
  */
 function countIntroduced(list: CardList, filter: CardFilter, matchingIds: ReadonlySet<string>): number {
   const introducedCards = listIntroducedToday(list);
@@ -86,6 +92,7 @@ function countIntroduced(list: CardList, filter: CardFilter, matchingIds: Readon
   const cardsOutOfScope = introducedCards.filter((listedCard) => !cardsInScope.has(listedCard));
   // This runs on every keystroke in the search box, and looking up the decks of thousands of cards is slow.
   if (cardsOutOfScope.length === 0) return cardsInScope.size;
+  // Here, own cards are grouped by deck and deck tag, and the whole course counts as one deck.
   const getDeckKey = ({ card }: ListedCard): string =>
     isOwnCardId(card.id) ? `${getCardDeckId(card, list.imports)} ${formatDeckTag(card)}` : '';
   const matchingDeckKeys = new Set(list.cards.filter(({ card }) => matchingIds.has(card.id)).map(getDeckKey));

@@ -8,6 +8,7 @@ export type RetiredCard = Tombstone & Pick<CardRow, 'reworded'>;
 
 /** The learner's own version of a retired card, without markup. */
 export interface RetiredWording {
+  /** The link to the card's entry on the Progress screen. */
   readonly path: string;
   readonly prompt: string;
   readonly answer: string;
@@ -27,6 +28,7 @@ export function findRetiredCards({ deck, rows }: Collection): readonly RetiredCa
   });
 }
 
+/** Returns the learner's own wording for each retired card that has one. */
 export function findRetiredWordings(collection: Collection): readonly RetiredWording[] {
   return findRetiredCards(collection).flatMap(({ id, reworded }) =>
     reworded

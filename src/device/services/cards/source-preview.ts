@@ -42,12 +42,12 @@ export async function previewSource(
   choices: SourceChoices,
   options: SourcePreviewOptions,
 ): Promise<SourcePreviewResult> {
-  // A worker can't upgrade the database or rebuild its rows, so read from it on the main thread first.
+  // A worker can't upgrade the database or rebuild its rows. Reading on the main thread first does both, if needed.
   const settingsResult = await services.progress.row('settings', 'all');
   if (!settingsResult.ok) return settingsResult;
-  const courseCards = (await services.content.deck()).cards.map(({ id }) => id);
+  const courseCardIds = (await services.content.deck()).cards.map(({ id }) => id);
   const now = services.clock.now();
-  const planning = { name: source.name, now, version: createVersionId(services), choices, courseCards };
+  const planning = { name: source.name, now, version: createVersionId(services), choices, courseCards: courseCardIds };
   const { knownImages } = options;
   if (source.kind !== 'package') {
     const request = { reading: { kind: source.kind, files: source.files, choices, knownImages, now }, planning };
@@ -66,7 +66,7 @@ export async function previewSource(
 const startImportWorker = (): TypedWorker<ImportRequest, ImportReply> =>
   new Worker(new URL('../../workers/import-worker.ts', import.meta.url), { type: 'module' });
 
-/** Resolves with `null` if the worker fails. */
+/** Resolves with `null` if the worker is unavailable or fails. */
 const previewInWorker = (
   request: TextPreviewRequest,
   readMediaFile: ReadMediaFile,
@@ -84,6 +84,7 @@ const previewInWorker = (
       else if (data.kind === 'part') chunks.push(data);
       else if (data.kind === 'done') resolve(mergePreviewChunks(data.answer, chunks));
       else {
+        // The worker is asking for a media file.
         sendQueue = sendQueue
           .then(() => readMediaFile(data.name, data.mostBytes))
           .then((bytes) => worker.postMessage({ kind: 'medium', bytes }), giveUp);

@@ -41,6 +41,9 @@ export function writingToOwnCards(writing: WritingRow, { concepts }: Pick<Deck, 
   }));
 }
 
-/** Formats an own card's last tag, as in "Ops › Caching". Imports store the card's deck in that tag. */
+/**
+ * Formats an own card's last tag, as in "Ops › Caching", because imports store the card's deck there. Keeps only the
+ * tag's last 80 characters. Returns `undefined` for a course card or a card without tags.
+ */
 export const formatDeckTag = (card: CardWording): string | undefined =>
   'text' in card ? card.text.tags.at(-1)?.slice(-80).replaceAll('::', ' › ').replaceAll(/[-_]+/g, ' ') : undefined;

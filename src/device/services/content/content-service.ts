@@ -41,6 +41,7 @@ export function createContentService(fileNames: ReadonlySet<string>, read: (name
   const readRequired = async <Value>(name: string) => (await read(name)) as Value;
   const readOptional = async <Value>(name: string) => (fileNames.has(name) ? readRequired<Value>(name) : undefined);
   return {
+    /** The course's title and outline. "Track" is the content's word for the course. */
     track: () => readRequired<TrackIndex>('track'),
     /** The content of the track page. */
     front: () => readRequired<TrackFrontPage>('front'),
@@ -50,10 +51,12 @@ export function createContentService(fileNames: ReadonlySet<string>, read: (name
     module: (id: string) => readOptional<ModuleContent>(`module-${id}`),
     /** `undefined` if the module has no deeper sections. */
     deeper: (module: string) => readOptional<DeeperContent>(`optional/deeper-${module}`),
+    /** All of the course's cards. */
     deck: () => readRequired<Deck>('cards'),
     cardFigures: () => readRequired<CardFigures>('card-figures'),
     /** `undefined` if the module has no check. */
     check: (module: string) => readOptional<CheckBank>(`check-${module}`),
+    /** The "Questions to ask", which learners apply to their own systems. They aren't check questions. */
     concepts: () => readRequired<ConceptPages>('concepts'),
     questions: () => readRequired<QuestionPages>('questions'),
     puzzles: async () => (await readOptional<PuzzleIndex>('puzzles')) ?? { puzzles: [] },

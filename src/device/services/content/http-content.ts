@@ -8,21 +8,25 @@ export interface ContentOrigin {
   readonly fetch: (url: string) => Promise<Response>;
 }
 
-/** Returns a compiled file's path, relative to the base path. */
+/** Returns a compiled file's path, relative to the base path. An unknown file has no hash, so its path won't exist. */
 export const contentPath = (name: string, hash: string | undefined): string => `content/${name}-${hash}.json`;
 
 /** Fetches each file only once. If a file fails to load, the next call retries it. */
-export function createHttpContentService({ files, base, fetch }: ContentOrigin): ContentService {
+export function createHttpContentService({
+  files: hashesByName,
+  base: basePath,
+  fetch,
+}: ContentOrigin): ContentService {
   const requestsByName = new Map<string, Promise<unknown>>();
   const read = (name: string): Promise<unknown> => {
     const cachedRequest = requestsByName.get(name);
     if (cachedRequest !== undefined) return cachedRequest;
-    const request = fetchJson(base + contentPath(name, files[name]), fetch);
+    const request = fetchJson(basePath + contentPath(name, hashesByName[name]), fetch);
     requestsByName.set(name, request);
     request.catch(() => requestsByName.delete(name));
     return request;
   };
-  return createContentService(new Set(Object.keys(files)), read);
+  return createContentService(new Set(Object.keys(hashesByName)), read);
 }
 
 async function fetchJson(url: string, fetch: ContentOrigin['fetch']): Promise<unknown> {

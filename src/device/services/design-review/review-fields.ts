@@ -1,4 +1,13 @@
-/** A design review's fields are the system's name, one answer per question ID, and the prefixed fields defined here. */
+/**
+ * In a design review, the learner answers the course's questions about their own system. The review is stored as a
+ * writing, with these fields:
+ *
+ * - `system`: the system's name.
+ * - A question's ID: the answer to that question.
+ * - `trap:<id>`: whether a trap (an answer that sounds good but isn't) applies to them.
+ * - `set-up:<checksum>`: a configuration from the design tool, as JSON (see `saved-config.ts`).
+ * - `accepted:<checksum>`: whether they accept a risk that was found in a configuration.
+ */
 import { computeChecksum } from '#base/checksum.ts';
 import { markupToPlainText } from '#content/text/markup.ts';
 import type { Question, QuestionTrap } from '#content/track.ts';
@@ -16,15 +25,18 @@ export const RISK_ACCEPTED = 'Accepted';
 
 export const trapField = ({ id }: QuestionTrap): string => `trap:${id}`;
 
-/** `path` is the URL path of a finding's run. */
+/** Returns the name of the field that says whether a risk is accepted. `path` is the URL path of its finding's run. */
 export const acceptedField = (path: string): string => `accepted:${computeChecksum(path)}`;
 
-/** The name depends only on the path, so adding the same configuration again replaces it. */
+/**
+ * Returns the name of a configuration's field. It depends only on the configuration's URL path, so adding the same
+ * configuration again replaces it.
+ */
 export const configField = (path: string): string => CONFIG_FIELD_PREFIX + computeChecksum(path);
 
 /**
- * Describes one version of a field, because a configuration's JSON or an unticked box's empty string would mean nothing
- * to a learner.
+ * Returns one version of a field as text for the learner, to whom a configuration's JSON or an unticked box's empty
+ * string would mean nothing.
  */
 export function describeFieldVersion(field: string, text: string): string {
   if (field.startsWith('accepted:')) return text || 'Not accepted';
@@ -61,6 +73,7 @@ export const buildReviewFieldLabels = (
       [id, `The answer to “${text}”`],
       ...traps.map((trap) => [
         trapField(trap),
+        // Keep only the trap's opening quotation, without the explanation that follows.
         `Your choice for the trap ${markupToPlainText(trap.text).replace(/”.*/, '”')}`,
       ]),
     ]),

@@ -1,4 +1,7 @@
-/** Exports a design review as Markdown for a design document. Everything from the log is sanitised as user input. */
+/**
+ * Exports a design review as Markdown for a design document. Everything from the log is sanitised as user input.
+ * `review-summary.ts` explains the terms risk, finding, trap and option.
+ */
 import { formatCount } from '#base/plural.ts';
 import { formatList } from '#base/format-list.ts';
 import { listConflictingVersions, type WritingRow } from '#study/progress/writing/writing.ts';
@@ -63,7 +66,10 @@ export function designReviewMarkdown(
   return `${blocks.filter(Boolean).join('\n\n')}\n`;
 }
 
-/** Returns a warning if the review is unfinished, so that a reader doesn't mistake it for a complete one. */
+/**
+ * Returns a warning with a leading space if the review is unfinished, so that a reader doesn't mistake it for a
+ * complete one. Otherwise, returns an empty string.
+ */
 function describeUnfinishedWork({ questions }: DesignReviewSummary): string {
   const unansweredCount = questions.filter(({ isAnswered }) => !isAnswered).length;
   const uncheckedCount = questions.flatMap(({ traps }) => traps.unchecked).length;
@@ -87,7 +93,7 @@ function renderRiskTable(risks: readonly ReviewRisk[], toUrl: UrlResolver): Bloc
   return [[header, header.map(() => '---'), ...rows].map((cells) => `| ${cells.join(' | ')} |`).join('\n')];
 }
 
-/** `delimiters` are the characters that could end the cell, or a link inside it. */
+/** Sanitises a table cell, and escapes `delimiters`: the characters that could end the cell, or a link inside it. */
 const escapeCell = (text: string, delimiters = /\|/g): string =>
   sanitiseInlineMarkdown(text.replaceAll(delimiters, (character) => `&#${character.codePointAt(0)};`));
 
@@ -155,6 +161,7 @@ function renderAppendix(config: ReviewConfig, risks: readonly ReviewRisk[], toUr
     `A model of [this configuration](<${toUrl(config.path)}>) was searched on ${formatLocalDate(config.at)}.`,
     ...renderBullets(config.settings),
     ...renderSection('### How each risk happens', renderBullets(riskExplanations)),
+    // The first limit has already been printed with the search notes.
     ...renderSection('### Limits of the model', renderBullets(config.limits.slice(1))),
   ];
 }

@@ -1,4 +1,7 @@
-/** Turns the alternatives that were saved with a review's configurations into lettered options. */
+/**
+ * Turns the alternatives that were saved with a review's configurations into lettered options. An alternative is a
+ * changed configuration that the design tool compared with the learner's own.
+ */
 import type { SavedAlternative, SavedFinding, LoadedDesignConfig } from './saved-config.ts';
 
 export interface ReviewConfig extends LoadedDesignConfig {
@@ -9,7 +12,7 @@ export interface ReviewConfig extends LoadedDesignConfig {
 
 export interface ReviewOption extends SavedAlternative {
   readonly letter: string;
-  /** The downside that the search found, as in "but it gets easier to stop writes". Can be empty. */
+  /** The downside that the search found, as in "but it gets easier to stop writes". Empty if there's none. */
   readonly setback: string;
 }
 
@@ -22,10 +25,14 @@ export interface OptionSection {
 export const CHANGE_LABEL = 'What differs';
 export const PITFALL_LABEL = 'Before you change this';
 
-/** Sources are stored as "name (URL)". Their links show the host, so that stored text can't disguise where they lead. */
+/**
+ * Matches the URL of a source, which is stored as "name (URL)". Links show the URL's host, so that stored text can't
+ * disguise where they lead.
+ */
 export const SOURCE_URL_PATTERN = /(https:\/\/[\w.-]+\/[^\s()]*)(?=\)[;.])/g;
 export const getUrlHost = (url: string): string => url.split('/')[2] ?? '';
 
+/** Gives each configuration its name and options. The letters continue from one configuration to the next. */
 export function addReviewOptions(configs: readonly LoadedDesignConfig[]): readonly ReviewConfig[] {
   const alternatives = configs.flatMap(({ advice = [] }) => advice);
   return configs.map((config) => ({
@@ -40,8 +47,8 @@ export function addReviewOptions(configs: readonly LoadedDesignConfig[]): readon
 }
 
 /**
- * The only stored link from a finding to an option is the option's quoted title. The older sentence "What helps" doesn't
- * count, because it could list changes that only help together.
+ * Whether a finding's detail says that this option does better. The quoted title is the only stored link between the
+ * two. The older sentence "What helps" doesn't count, because it could list changes that only help together.
  */
 export const mentionsOption = (detail: string, { title }: SavedAlternative): boolean =>
   detail.includes('verdict is better with') && detail.includes(`“${title}”`);
@@ -49,7 +56,7 @@ export const mentionsOption = (detail: string, { title }: SavedAlternative): boo
 export const findOptionsForFinding = ({ details }: SavedFinding, { options }: ReviewConfig): readonly ReviewOption[] =>
   options.filter((option) => details.some((detail) => mentionsOption(detail, option)));
 
-/** Groups the paragraphs by their labels, with the pitfalls directly under the change. */
+/** Groups an option's details by their labels, such as "Cost:". The change comes first, and the pitfalls second. */
 export function groupOptionDetails(details: readonly string[]): readonly OptionSection[] {
   const byLabel = new Map<string, readonly string[]>([
     [CHANGE_LABEL, []],
@@ -73,6 +80,7 @@ function getConfigName(config: LoadedDesignConfig, configs: readonly LoadedDesig
 const toOptionLetter = (index: number): string =>
   (index < 26 ? '' : toOptionLetter(Math.floor(index / 26) - 1)) + String.fromCodePoint(65 + (index % 26));
 
+/** Extracts the "but …" from the first detail that mentions the alternative, as in `“Title” (but …)`. */
 function findSetback(alternative: SavedAlternative, { findings }: LoadedDesignConfig): string {
   const mention = findings.flatMap(({ details }) => details).find((detail) => mentionsOption(detail, alternative));
   return mention?.split(`“${alternative.title}”`)[1]?.match(/^ \((but [^)]*)\)/)?.[1] ?? '';

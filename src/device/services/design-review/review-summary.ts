@@ -1,4 +1,12 @@
-/** Turns a stored design review into one numbered list of risks, which both the screen and the export use. */
+/**
+ * Turns a stored design review into one numbered list of risks, which both the screen and the export use. A risk is one
+ * of two things:
+ *
+ * - A finding: a harm, such as a lost write, that the design tool's search found in one of the review's configurations.
+ * - A trap (an answer that sounds good but isn't) that the learner says applies to their system.
+ *
+ * An option is an alternative configuration, which may do better on some findings.
+ */
 import { markupToPlainText } from '#content/text/markup.ts';
 import type { Question } from '#content/track.ts';
 import { getFieldText, type WritingRow } from '#study/progress/writing/writing.ts';
@@ -30,15 +38,18 @@ export interface QuestionSummary {
 }
 
 export interface ReviewRisk {
+  /** The risk's position in the list, starting at 1. */
   readonly number: number;
   readonly kind: RiskKind;
   readonly text: string;
+  /** The qualification or explanation that follows `text`. Can be empty. */
   readonly caveat: string;
   readonly isAccepted: boolean;
+  /** The options that do better on this risk. */
   readonly options: readonly ReviewOption[];
-  /** The ID of the question that the risk relates to. */
+  /** The ID of the question that the risk relates to, if any. */
   readonly question: string | undefined;
-  /** Absent for a trap. */
+  /** The finding, with its configuration as `setUp`. Absent for a trap. */
   readonly finding?: SavedFinding & { readonly setUp: ReviewConfig };
 }
 
@@ -85,6 +96,9 @@ function summariseQuestion(question: DesignReviewQuestion, readField: FieldReade
   };
 }
 
+/**
+ * Returns a risk for each finding that has a run. A finding with an empty `path` is a harm that the search didn't find.
+ */
 function listFindingRisks(
   config: ReviewConfig,
   courseQuestions: readonly DesignReviewQuestion[],
@@ -96,7 +110,9 @@ function listFindingRisks(
       const options = findOptionsForFinding(finding, config);
       const details = finding.details.filter((detail) => !options.some((option) => mentionsOption(detail, option)));
       return {
+        // The headline's first sentence is the risk, and the rest is its caveat.
         ...splitCaveat(finding.headline, /^(.*?\.) (.*)/s),
+        // A finding with a missing or unknown rank counts as a loss.
         kind: config.isOutOfDate ? 'outOfDate' : (riskKinds.find((kind) => kind === finding.rank) ?? 'loss'),
         isAccepted: readField(acceptedField(finding.path)) !== '',
         options,
@@ -108,7 +124,10 @@ function listFindingRisks(
     });
 }
 
-/** A trap usually quotes a belief, and then says what's wrong with it. */
+/**
+ * A trap usually quotes a belief and then says what's wrong with it. The quotation becomes the risk's text, and the
+ * rest its caveat.
+ */
 const listTrapRisks = ({ question, traps }: QuestionSummary): readonly UnnumberedRisk[] =>
   traps.applying.map((trap) => ({
     ...splitCaveat(trap, /^(“.*?[.?!]”) (.*)/s),
@@ -118,10 +137,12 @@ const listTrapRisks = ({ question, traps }: QuestionSummary): readonly Unnumbere
     question: question.id,
   }));
 
+/** `pattern` captures the text and then the caveat. If it doesn't match, there's no caveat. */
 function splitCaveat(fullText: string, pattern: RegExp): Pick<ReviewRisk, 'text' | 'caveat'> {
   const [, text = fullText, caveat = ''] = pattern.exec(fullText) ?? [];
   return { text, caveat };
 }
 
+/** Sorts by kind, and then puts the risks that need the fewest faults first. */
 const compareWorstFirst = (a: UnnumberedRisk, b: UnnumberedRisk): number =>
   riskKinds.indexOf(a.kind) - riskKinds.indexOf(b.kind) || (a.finding?.faults ?? 0) - (b.finding?.faults ?? 0);

@@ -1,4 +1,4 @@
-/** The wording that a design review's screen and its export share. */
+/** The wording that a design review's screen and its export share. `review-summary.ts` explains the terms. */
 import { formatCount } from '#base/plural.ts';
 import { formatList } from '#base/format-list.ts';
 import { UNSEEN_LOSSES_HEADING } from '#simulation/design/unseen-losses.ts';
@@ -96,6 +96,7 @@ export const listConfigWarnings = ({ isOutOfDate, hasWithdrawnAdvice }: ReviewCo
  */
 const listHarmsNotFound = ({ findings, isOutOfDate }: ReviewConfig, isKnownOutsideModel: boolean): readonly string[] =>
   findings
+    // An empty `path` means that no run was found. `faults` is then only set if the harm is known outside the model.
     .filter(({ path, faults }) => path === '' && (faults !== undefined) === isKnownOutsideModel)
     .map(({ headline }) => (isOutOfDate ? `(Out of date) ${headline}` : headline));
 

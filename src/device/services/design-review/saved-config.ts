@@ -20,6 +20,7 @@ export interface SavedDesignConfig {
   readonly title: string;
   /** The URL path of the configuration in the design tool. */
   readonly path: string;
+  /** The configuration's settings, described in words. */
   readonly settings: readonly string[];
   /**
    * The first entry says what the model is based on. The rest list the excluded faults and what the model leaves out.
@@ -42,6 +43,7 @@ export interface SavedAlternative {
   readonly steps: readonly unknown[];
 }
 
+/** The search's result for one harm, such as a lost write, whether or not it found a run that causes the harm. */
 export interface SavedFinding {
   /** In every release, the first sentence gives the fault count and the rest is its caveat. */
   readonly headline: string;
@@ -89,6 +91,7 @@ export const parseSavedConfigs = (review: WritingRow): readonly LoadedDesignConf
   listFieldNames(review)
     .filter((field) => field.startsWith(CONFIG_FIELD_PREFIX))
     .flatMap((field) => {
+      // If two devices disagree, a saved configuration wins over its removal (an empty text).
       const latestVersion = listConflictingVersions(review, field).find(({ text }) => text !== '');
       const config = parseJsonOrNull(latestVersion?.text ?? '');
       if (!latestVersion || !isSavedConfig(config)) return [];
@@ -102,6 +105,7 @@ export const parseSavedConfigs = (review: WritingRow): readonly LoadedDesignConf
       };
     });
 
+/** A configuration's path has the form `/design/<model>/#<settings>`. */
 const getModelId = (path: string): string => path.split('/')[2] ?? '';
 
 const isOutOfDate = ({ path, revision = 1 }: SavedDesignConfig): boolean =>
@@ -113,8 +117,8 @@ const getUnseenLosses = ({ path }: SavedDesignConfig): readonly string[] =>
     : listUnseenLosses(getModelId(path), Object.fromEntries(new URLSearchParams(path.split('#')[1])));
 
 /**
- * Returns the fields that add a configuration to a review, or replace it. A risk was accepted with the wording it had
- * at the time, so it's reopened if its headline has changed.
+ * Returns the fields that add a configuration to a review, or replace it. The learner accepted each risk as it was
+ * worded at the time, so the acceptance is cleared if the headline has changed.
  */
 export function buildAddConfigFields(config: SavedDesignConfig, review: WritingRow | undefined): FieldTexts {
   const previousFindings =

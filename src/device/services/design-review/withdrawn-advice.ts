@@ -38,9 +38,15 @@ const WITHDRAWN_TITLES = [
   'Switch off the old primary before every promotion',
 ];
 
+/** Matches a finding's detail that gives advice. */
 const ADVICE_PATTERN = /^(What helps: |The smallest change that helps)/;
+/** Matches a finding's detail that judges the risk for the reader. These are always hidden, without a warning. */
 const JUDGEMENT_PATTERN = /too remote to be worth the price of a change\.$|^We do not recommend |another choice for “/;
 
+/**
+ * Returns the configuration's limits, findings and advice without the withdrawn text, and whether any advice was
+ * removed.
+ */
 export function removeWithdrawnAdvice<Finding extends FindingText, Advice extends { readonly title: string }>(
   config: SavedConfigText<Finding, Advice>,
 ): SavedConfigText<Finding, Advice> & { readonly hasWithdrawnAdvice: boolean } {

@@ -22,6 +22,7 @@ export async function searchDesign(request: DesignRequest, { onReply, signal }: 
     signal.addEventListener('abort', () => resolve(true), { once: true });
     worker.addEventListener('message', ({ data }) => {
       if (!signal.aborted) onReply(data);
+      // This is the last reply.
       if (data.kind === 'combinations') resolve(true);
     });
     worker.postMessage(request);

@@ -19,7 +19,7 @@ export function createBrowserDevice(): BrowserDevice {
   const install = signal<InstallState>(getInitialInstallState());
   const promptInstall = trackInstallState(install);
   const wasEmptied = signal(false);
-  // Read this first, because the app soon sets `isReturning` itself.
+  // Read this now, because the app soon sets `isReturning` itself.
   const hadStudied = readFirstPaint().isReturning === true;
   let detectorPromise: Promise<LogLossDetector> | undefined;
   const loadLossDetector = () =>

@@ -3,6 +3,7 @@ import type { FirstPaint } from './first-paint.ts';
 import type { StoreSummary } from '#device/services/study/progress-service.ts';
 
 export interface StorageState {
+  /** Whether the browser has agreed never to evict the app's storage. */
   readonly isPersisted: boolean;
   /** `null` if the browser doesn't report it. */
   readonly usedBytes: number | null;

@@ -74,7 +74,8 @@ export function removeAllDrafts(): void {
 }
 
 /**
- * Returns the card draft that an earlier release saved for this tab, if its name matches, and removes it from storage.
+ * Takes the card draft that an earlier release saved for this tab: returns its fields and removes it from storage.
+ * Returns `undefined` if there's no draft whose `card` is `name`.
  */
 export function takeLegacyDraft(name: string): object | undefined {
   const { card, ...fields } = (parseJsonOrNull(readWebStorage('sessionStorage', 'typedWords')) ?? {}) as {
@@ -104,6 +105,7 @@ function readStoredDrafts(): readonly (readonly [key: string, draft: StoredDraft
   }
 }
 
+/** Returns false if `localStorage` is full or blocked, and keeps the draft in memory instead. */
 function storeDraft(key: string, draft: StoredDraft): boolean {
   try {
     localStorage.setItem(key, JSON.stringify(draft));

@@ -4,11 +4,15 @@ import { writeWebStorage, readWebStorage } from './web-storage.ts';
 
 /**
  * A copy of the settings that's available before the log has been read. Each setting is also a `data-` attribute on the
- * root element, so that styles can depend on it. `isReturning` is whether anyone has studied on this device before.
+ * root element, so that styles can depend on it (`textSize` becomes `data-text`). `isReturning` is whether anyone has
+ * studied on this device before.
  */
 export type FirstPaint = Partial<Settings> & { readonly isReturning?: boolean };
 
-/** The page's background colour in each theme, for the `theme-color` meta tags. */
+/**
+ * The page's background colour in each theme, for the `theme-color` meta tags. Keep these in sync with `--paper` in
+ * `tokens.css`, and with `public/boot.js`, `index.html` and `build/web-manifest.ts`.
+ */
 const themeColours = { light: '#faf8f3', dark: '#15161a' } as const;
 
 export function readFirstPaint(): FirstPaint {
@@ -29,6 +33,7 @@ export function saveFirstPaint(change: FirstPaint): void {
   writeWebStorage('localStorage', 'firstPaint', JSON.stringify(firstPaint));
 }
 
+/** `public/boot.js` sets the same attributes before the app loads, so keep the two in sync. */
 function applyFirstPaint({ isReturning = false, textSize = 'normal', ...otherSettings }: FirstPaint): void {
   const root = document.documentElement;
   Object.assign(root.dataset, otherSettings, { text: textSize });

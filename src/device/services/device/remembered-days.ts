@@ -19,7 +19,7 @@ interface RememberedDays {
   readonly days: Readonly<Record<StudyDay, RememberedDay>>;
 }
 
-/** If storage is blocked or full, the next start only shows Today once the log has been read. */
+/** If storage is blocked or full, nothing is cached, so the next start has to read the log before it can show Today. */
 export function saveRememberedDays(days: RememberedDays): void {
   if (!writeWebStorage('localStorage', 'rememberedDays', JSON.stringify(days))) clearRememberedDays();
 }

@@ -13,7 +13,8 @@ export function onReturnOrDayChange(listener: () => void): () => void {
   let day = toStudyDay(systemClock.now());
   let timer: ReturnType<typeof setTimeout> | undefined;
 
-  const check = (hasReturned: boolean) => {
+  /** Notifies the listener if needed, and sets a timer for the next check. */
+  const checkAndReschedule = (hasReturned: boolean) => {
     const now = systemClock.now();
     const previousDay = day;
     day = toStudyDay(now);
@@ -21,8 +22,8 @@ export function onReturnOrDayChange(listener: () => void): () => void {
     timer = setTimeout(checkForDayChange, Math.min(dayStartMs(day + 1, now.offset) - now.at, MAX_POLL_INTERVAL_MS));
     if (hasReturned || day !== previousDay) listener();
   };
-  const checkForDayChange = () => check(false);
-  const handleVisibilityChange = () => check(document.visibilityState === 'visible');
+  const checkForDayChange = () => checkAndReschedule(false);
+  const handleVisibilityChange = () => checkAndReschedule(document.visibilityState === 'visible');
 
   checkForDayChange();
   document.addEventListener('visibilitychange', handleVisibilityChange);

@@ -12,9 +12,11 @@ const plainNames = {
   workDatabase: 'quorum-unfinished-work',
   syncCode: 'quorum.sync-code',
   syncStatus: 'quorum.sync-status',
+  /** The `BroadcastChannel` on which tabs announce changes to the log. */
   channel: 'quorum',
   firstPaint: 'quorum.first',
   rememberedDays: 'quorum.days',
+  /** Set once a tab has reloaded because a code chunk failed to load, to prevent a reload loop. */
   chunkReload: 'quorum.reloaded',
   /** The log's device ID, which is used to detect a wiped database. */
   knownLog: 'quorum.log',
@@ -31,6 +33,7 @@ const plainNames = {
   /** Written answers that earlier releases saved outside the log. */
   ownWords: 'quorum.own-words',
   cramRounds: 'quorum.cram-rounds',
+  /** The run that's open in the lab, saved per tab. */
   labRun: 'quorum.lab-run',
   installDismissed: 'quorum.install-dismissed',
   reminderDismissed: 'quorum.reminder-dismissed',
@@ -63,8 +66,8 @@ export async function chooseStorageNames(base: string): Promise<void> {
 }
 
 /**
- * Whether another deployment uses the plain names. It may not have a `quorum.names` item, because the browser lost it
- * or an older version never wrote one. In that case, we look for its data and its service worker.
+ * Whether another deployment uses the plain names. That deployment may not have a `quorum.names` item, because the
+ * browser lost it or an older version never wrote one, so we also look for its data and its service worker.
  */
 async function arePlainNamesTaken(base: string): Promise<boolean> {
   if (Object.keys(localStorage).some((key) => key.startsWith(SUFFIX_KEY_PREFIX) && localStorage.getItem(key) === '')) {

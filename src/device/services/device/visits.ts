@@ -9,7 +9,7 @@ import type { HistoryStateKey, NavigationService } from './navigation-service.ts
 import { storageName } from './storage-names.ts';
 
 export interface VisitRecord<Visit> {
-  /** Returns `undefined` if no visit was saved, or if the content has changed since. */
+  /** Returns `undefined` if no visit was saved, if the record is corrupt, or if the content has changed since. */
   readonly read: () => Visit | undefined;
   readonly save: (visit: Visit) => void;
   /** Whether the visit has already been saved from this history entry, as it has after Back or a reload. */
@@ -26,6 +26,7 @@ const inMemoryRecords = new Map<string, string>();
 
 /**
  * `subject` identifies what's being visited, such as `section <id>`. `content` is everything that the visit refers to.
+ * If it changes, the saved visit is ignored.
  */
 export function openVisitRecord<Visit>(
   navigation: NavigationService,
@@ -41,6 +42,7 @@ export function openVisitRecord<Visit>(
   return {
     isReturn,
     read: () => {
+      // A record is a checksum, a space and the visit's JSON.
       const [, checksum, json = ''] = /^(\w+) (.*)$/s.exec(readRecord(key) ?? '') ?? [];
       return checksum && checksum === computeRecordChecksum(json) ? (JSON.parse(json) as Visit) : undefined;
     },

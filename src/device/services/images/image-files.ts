@@ -16,7 +16,10 @@ export interface FileWithImages {
   readonly missing: number;
 }
 
-/** `buildText` receives a map from each image's ID to its file name. */
+/**
+ * Builds a ZIP file with the text and those of `imageIds` that are on this device, or a plain text file if there are
+ * none. `buildText` receives a map from each image's ID to its file name.
+ */
 export async function buildFileWithImages(
   store: ImageStore,
   imageIds: Iterable<string>,
@@ -33,6 +36,7 @@ export async function buildFileWithImages(
   async function* readImages(): AsyncGenerator<CardImage> {
     for (const id of storedIds) {
       const image = await store.get(id);
+      // End the archive early. The error is returned below.
       if (!image.ok) return void (error = image.error);
       if (image.value === undefined) continue;
       imageCount++;

@@ -6,9 +6,12 @@ import { createImageSrc } from './image-url.ts';
 
 /** Larger than any phone photo, but small enough to fit in a phone's memory. */
 export const MAX_PICKED_IMAGE_BYTES = 50_000_000;
-/** A re-encoded image is scaled down to this size, which is enough to read a photo of a whiteboard. */
+/** A re-encoded image's long side is scaled down to this, which is enough to read a photo of a whiteboard. */
 const TARGET_LONG_SIDE_PX = 2400;
-/** A long screenshot keeps this width so that its text stays legible, as long as it still fits in a phone's canvas. */
+/**
+ * The short side isn't scaled below this, so that a long screenshot stays legible, unless the long side would then be
+ * too large for a phone's canvas.
+ */
 const MIN_SHORT_SIDE_PX = 1080;
 const MAX_CANVAS_SIDE_PX = 15_000;
 
@@ -24,6 +27,7 @@ export async function preparePickedImage(file: Blob): Promise<Result<CardImage, 
   element.src = createImageSrc(image.ok ? image.value : { type: '', bytes });
   try {
     await element.decode();
+    // We treat a JPEG as a photo if it's over a fifth of the size limit, or has EXIF metadata.
     const isPhoto =
       image.ok && image.value.type === 'image/jpeg' && (bytes.length > MAX_IMAGE_BYTES / 5 || hasExif(bytes));
     return image.ok && !isPhoto ? image : await parseImageFile(await reencodeAsJpeg(element));
@@ -36,6 +40,7 @@ export async function preparePickedImage(file: Blob): Promise<Result<CardImage, 
 
 const hasExif = (bytes: Uint8Array): boolean => String.fromCharCode(...bytes.subarray(0, 4096)).includes('Exif\0');
 
+/** Resolves with no bytes if the browser can't encode the image. */
 async function reencodeAsJpeg(image: HTMLImageElement): Promise<Uint8Array> {
   const longSide = Math.max(image.naturalWidth, image.naturalHeight);
   const shortSide = Math.min(image.naturalWidth, image.naturalHeight);

@@ -15,7 +15,7 @@ export async function removeUnusedImages(
 ): Promise<Result<number, StorageError | ImageError>> {
   if (ids.length === 0) return ok(0);
   return runInterruptibleAction(async () => {
-    // Read the drafts first, because a draft that's saved in the meantime becomes a card.
+    // Read the drafts before the cards, so that a draft that becomes a card in between isn't missed by both reads.
     const draftImageIds = new Set(findImageIds(serialiseAllDrafts()));
     const rows = await progress.rows('ownCard');
     if (!rows.ok) return rows;

@@ -8,8 +8,8 @@ import { isUnscheduled } from './pending-event.ts';
 type Dependencies = Pick<Services, 'journal' | 'progress' | 'content'>;
 
 /**
- * Writes one entry to the log, then removes it from the journal. Returns no events if it answers a check item that has
- * already been answered, or a check that has been finished.
+ * Writes one entry to the log, then removes it from the journal. Returns the events that were written. There are none
+ * if the entry answers a check item that has already been answered, or whose check has been finished.
  */
 export async function moveEntryToLog(
   services: Dependencies,
@@ -27,8 +27,7 @@ export async function moveEntryToLog(
 
 /**
  * Moves entries left by earlier pages and other tabs from the journal to the log, in order. Returns the error that
- * stopped it, or `null`. If an error only affects one entry, that entry stays in the journal and the others are still
- * written.
+ * stopped it, or `null`. After an `unknown` error, that entry stays in the journal and the others are still written.
  */
 export async function moveJournalToLog(services: Dependencies): Promise<StorageError | null> {
   const { journal, progress } = services;

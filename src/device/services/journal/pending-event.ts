@@ -12,6 +12,7 @@ export type UnscheduledAnswer =
   | {
       readonly kind: 'recallAnswered';
       readonly card: string;
+      /** The card's major revision. */
       readonly major: number;
       readonly grade: Grade;
       readonly elapsedMs: number;

@@ -12,7 +12,7 @@ import type {
 
 export type SearchWorker = TypedWorker<SearchWorkerRequest, SearchReply>;
 
-/** Even a slow phone expands this many worlds well within 50 ms, so the page still responds at once. */
+/** Even a slow phone explores this many simulated states well within 50 ms, so the page stays responsive. */
 const WORLDS_PER_SLICE = 50;
 const SLICES_PER_PROGRESS_REPORT = 40;
 

@@ -46,6 +46,7 @@ export function createSnapshotService({ progress, backup, clock, openCache }: De
       const [latestSnapshot] = await list();
       if (latestSnapshot !== undefined && clock.now().at - latestSnapshot.at < WEEK_MS) return;
       const { device, events } = summary.value;
+      // The log has changed if it has a different device ID or event count.
       if (latestSnapshot?.device !== device || latestSnapshot.events !== events) await take('week');
     },
     read: (snapshot) => withFallback(null, async () => (await readSnapshot(await openCache(), snapshot)) ?? null),
@@ -55,6 +56,7 @@ export function createSnapshotService({ progress, backup, clock, openCache }: De
   };
 }
 
+/** Resolves with whether `run` succeeded. */
 const tryToRun = (run: () => Promise<void>): Promise<boolean> => withFallback(false, () => run().then(() => true));
 
 async function withFallback<Value>(fallback: Value, run: () => Promise<Value>): Promise<Value> {

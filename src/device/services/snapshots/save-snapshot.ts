@@ -11,17 +11,21 @@ export interface SnapshotContent {
 /** Saves a snapshot, then deletes the ones that are no longer needed. Rejects if the device is full. */
 export async function saveSnapshot(
   cache: SnapshotCache,
-  { text, device, events }: SnapshotContent,
+  { text, device: deviceId, events: eventCount }: SnapshotContent,
   reason: SnapshotReason,
   timeMs: number,
 ): Promise<void> {
-  await writeSnapshot(cache, { at: timeMs, reason, device, events, digest: await computeEventsDigest(text) }, text);
+  await writeSnapshot(
+    cache,
+    { at: timeMs, reason, device: deviceId, events: eventCount, digest: await computeEventsDigest(text) },
+    text,
+  );
   await deleteSnapshots(cache, selectSnapshotsToDelete(await listSnapshots(cache)));
 }
 
 /**
- * Skips the header line, because it contains the snapshot's time, and two snapshots of the same log must have the same
- * digest.
+ * Returns the first 8 bytes of the events' SHA-256, in hex. Skips the header line, whose timestamp differs between
+ * snapshots of the same log.
  */
 async function computeEventsDigest(text: string): Promise<string> {
   const eventBytes = new TextEncoder().encode(text.slice(text.indexOf('\n')));

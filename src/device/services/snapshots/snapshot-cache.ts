@@ -14,6 +14,7 @@ const GZIP_CONTENT_TYPE = 'application/gzip';
 /** Rejects if the browser has no Cache Storage, as in some private windows. */
 export const openSnapshotCache = async (): Promise<SnapshotCache> => caches.open(storageName('snapshots'));
 
+/** Returns the snapshots' metadata, latest first. */
 export async function listSnapshots(cache: SnapshotCache): Promise<readonly Snapshot[]> {
   const requests = await cache.keys();
   return requests.map(({ url }) => parseSnapshotParams(new URL(url).searchParams)).sort((a, b) => b.at - a.at);

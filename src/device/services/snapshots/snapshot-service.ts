@@ -4,7 +4,10 @@ import type { Snapshot, SnapshotReason } from './snapshot.ts';
 export interface SnapshotService {
   /** Returns the snapshots, latest first. Empty if the browser can't store any. */
   readonly list: () => Promise<readonly Snapshot[]>;
-  /** Takes a snapshot of the current log. Resolves with false if that fails, for example because the device is full. */
+  /**
+   * Takes a snapshot of the current log, unless the log is empty. Resolves with false only on a failure, for example
+   * because the device is full.
+   */
   readonly take: (reason: SnapshotReason) => Promise<boolean>;
   /** Takes a snapshot, unless the latest one is less than a week old or the log hasn't changed since. */
   readonly takeWeekly: () => Promise<void>;

@@ -17,8 +17,9 @@ export interface Snapshot {
 const MAX_SNAPSHOTS = 5;
 
 /**
- * Returns the snapshots to delete so that at most five remain. Each log's latest snapshot and the latest one from
- * before a restore are deleted last, because nothing else can take a learner back to those points.
+ * Returns the snapshots to delete: older duplicates, and then the oldest of the rest until at most five remain. Each
+ * log's latest snapshot and the latest one from before a restore are deleted last, because nothing else can take a
+ * learner back to those points.
  */
 export function selectSnapshotsToDelete(snapshots: readonly Snapshot[]): readonly Snapshot[] {
   const latestFirst = snapshots.toSorted((a, b) => b.at - a.at);

@@ -7,6 +7,7 @@ import { toStudyDay } from '#study/scheduling/study-day.ts';
 import type { Services } from '#device/services/services.ts';
 
 interface CacheEntry {
+  /** Unsubscribes from the log's changes. */
   readonly stop: () => void;
   isOutdated: boolean;
   collection?: Collection;
@@ -22,7 +23,10 @@ export function startCollectionCache(progress: Services['progress']): (collectio
   return (collection) => void (entry.collection = collection);
 }
 
-/** Call this when Today closes. If a review opens next, it takes the collection before the timer discards it. */
+/**
+ * Call this when Today closes. The cache is cleared in a later task, so a review that opens next can still take the
+ * collection.
+ */
 export function stopCollectionCache(progress: Services['progress']): void {
   const entry = entriesByStore.get(progress);
   setTimeout(() => {

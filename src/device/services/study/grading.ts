@@ -25,7 +25,9 @@ export interface GradePreview {
   readonly major: number;
   readonly row: CardRow | undefined;
   readonly today: StudyDay;
+  /** The recall probability to schedule for, after adjusting for the learner's forgetting ratio. */
   readonly retention: number;
+  /** The settings that decide whether reviews are daily or weekly. */
   readonly rhythm: ReviewRhythm;
   readonly dueDays: Readonly<Record<Grade, StudyDay>>;
 }
@@ -45,9 +47,9 @@ export function getMemoryBeforeGrade(card: string, major: number, row: CardRow |
 }
 
 /**
- * Computes the day that a card would be due after each grade, which the grade's event then stores. A review passes the
- * learner's `forgettingRatio`. A single answer elsewhere uses the default, because computing the ratio means reading
- * every card.
+ * Computes the day that a card would be due after each grade, which the grade's event then stores. `forgettingRatio`
+ * adjusts the retention for how much this learner forgets (see `adjustRetention`). Only a review passes it, because
+ * computing it means reading every card.
  */
 export async function previewGrades(
   { progress, clock }: Pick<Services, 'progress' | 'clock'>,

@@ -12,6 +12,7 @@ import { readSettings } from './read-settings.ts';
  */
 type CardRowScope = 'touched' | 'all';
 
+/** Reads the course's cards and the learner's rows, and combines them for planning today's review. */
 export async function readCollection(
   services: Pick<Services, 'progress' | 'content' | 'clock'>,
   cardScope?: CardRowScope,
@@ -20,6 +21,7 @@ export async function readCollection(
   return rows.ok ? ok(buildCollection(deck, rows.value, toStudyDay(services.clock.now()))) : rows;
 }
 
+/** Reads all the rows that the planner needs. By default, it only reads the `touched` card rows. */
 export async function readStudyRows(
   services: Pick<Services, 'progress' | 'content' | 'clock'>,
   cardScope: CardRowScope = 'touched',

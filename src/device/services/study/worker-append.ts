@@ -13,7 +13,10 @@ const EVENTS_PER_MESSAGE = 4;
 const startLogWorker = (): TypedWorker<AppendRequest, AppendReply> =>
   new Worker(new URL('../../workers/log-worker.ts', import.meta.url), { type: 'module' });
 
-/** Resolves with `null` if the worker fails. The caller can then retry with the same token. */
+/**
+ * Appends events to the log in a worker. Resolves with `null` if the worker is unavailable or fails, and the caller can
+ * then retry with the same token.
+ */
 export function appendInWorker(
   names: LogNames,
   ...[bodies, time, token, onProgress]: Required<Parameters<Append>>
@@ -25,6 +28,8 @@ export function appendInWorker(
       // Once all the events have been sent, a final message tells the worker to append them.
       worker.postMessage(batch.length > 0 ? { bodies: batch } : { ...names, time, token });
     };
+    // The worker only sends back the events' heads, so the last branch merges them with the bodies that we already
+    // have.
     worker.addEventListener('message', ({ data }) => {
       if (data.kind === 'received') sendNext();
       else if (data.kind === 'progress') onProgress(data.fraction);

@@ -6,7 +6,10 @@ import type { UpgradeReply, UpgradeRequest } from '#device/storage/database.ts';
 import { askStorageWorker } from '../ask-storage-worker.ts';
 import type { TypedWorker } from '../ask-worker.ts';
 
-/** A worker also fails to load once a navigation has started. Waiting lets the page freeze before it tries the upgrade. */
+/**
+ * A worker also fails to load once the page has started to navigate away. This delay lets such a page freeze before it
+ * can fall back to running the upgrade itself.
+ */
 const FALLBACK_DELAY_MS = 1000;
 
 const startUpgradeWorker = (): TypedWorker<UpgradeRequest, UpgradeReply> =>

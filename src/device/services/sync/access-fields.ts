@@ -1,4 +1,7 @@
-/** Converts between the form fields that a learner types or pastes and a `RemoteAccess`. */
+/**
+ * Converts between the sync form's fields and a `RemoteAccess`: the location of a Git repository or S3 bucket, with its
+ * credentials.
+ */
 import { failed, ok, type Result } from '#base/result.ts';
 import { getRemoteUrl, isHttpsOrLoopback, type RemoteAccess } from '#device/sync/pairing.ts';
 import { parseBucketUrl } from './bucket-url.ts';
@@ -14,8 +17,8 @@ export interface AccessFieldError {
 }
 
 /**
- * If the learner edits `previousAccess` and leaves the secret empty, the old secret is reused, but only for the same
- * server.
+ * Parses and validates the form. If the learner edits `previousAccess` and leaves the secret empty, the old secret is
+ * reused, but only for the same server and access key ID.
  */
 export function parseAccessFields(
   kind: RemoteAccess['kind'],
@@ -87,6 +90,7 @@ export function getRemoteWebUrl(access: RemoteAccess): string {
   return `${site}/${access.repository}`;
 }
 
+/** Returns the validation errors, without contacting the server. */
 export function checkRemoteAccess(access: RemoteAccess): readonly AccessFieldError[] {
   const isBucket = access.kind === 's3';
   const baseUrl = isBucket ? getRemoteUrl(access) : access.api;
@@ -100,6 +104,7 @@ export function checkRemoteAccess(access: RemoteAccess): readonly AccessFieldErr
       ? []
       : [{ field: field as AccessFieldError['field'], kind: text ? 'malformed' : 'missing' }],
   );
+  // A repository's name has the form `owner/name`.
   const hasValidName = isBucket || /^[\w-][\w.-]*\/\.?[\w-][\w.-]*$/.test(access.repository);
   if (!parsedUrl.ok || toBaseUrl(parsedUrl.value) !== baseUrl || !hasValidName) {
     return [{ field: 'address', kind: 'malformed' }, ...errors];

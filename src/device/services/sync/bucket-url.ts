@@ -1,5 +1,6 @@
 /**
- * Parses a bucket URL in the various forms that people paste. Only the server can tell which part of it is a folder.
+ * Parses a bucket URL in the forms that people paste: a web URL, an `s3://` URL, an ARN or a link to the AWS console. A
+ * web URL isn't split into bucket and folder, because only the server can tell which part is which.
  */
 import { failed, ok, type Result } from '#base/result.ts';
 import { type RemoteUrlError, toBaseUrl, parseWebUrl } from './web-url.ts';
@@ -41,6 +42,7 @@ export function parseBucketUrl(
   return ok({ address: toBaseUrl(url.value), region: inputRegion || (hostRegion ?? DEFAULT_REGION) });
 }
 
+/** `path` is the bucket's name, optionally followed by folders, as in `my-bucket/quorum`. */
 function resolveAmazonBucket(path: string, region: string): ReturnType<typeof parseBucketUrl> {
   const [bucket = '', ...folders] = path.split('/');
   if (!/^[a-z\d][a-z\d.-]+$/.test(bucket) || !/^[a-z\d-]*$/.test(region)) return failed('malformed');

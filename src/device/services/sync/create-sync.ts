@@ -12,6 +12,7 @@ import type { SyncFailure, SyncProblem, SyncService, SyncState, SyncStatus } fro
 import { computeRetryDelayMs, isRepeatedFailure, getRemainingCooldownMs } from './sync-backoff.ts';
 import { isUnconfirmedFailure, parseSyncStatus } from './sync-status.ts';
 
+/** Runs one sync, or one connection test if the request's `task` is `'test'`. */
 export type SyncTaskRunner = (
   request: Omit<SyncRequest, 'names'>,
   onProgress: (progress: SyncProgress) => void,
@@ -29,6 +30,7 @@ export interface SyncServiceDependencies extends Pick<Services, 'progress' | 'cl
   readonly runTask: SyncTaskRunner;
   /** Runs `work` while holding a lock, so that no other tab syncs at the same time. */
   readonly withSyncLock: <Value>(work: () => Promise<Value>) => Promise<Value>;
+  /** The cache of which events are already on the remote. */
   readonly knownFiles: Pick<StoredKnownFiles, 'hasAnyEvent' | 'countStored' | 'clear'>;
   /** Flushes the learner's pending actions to the log. */
   readonly finishWriting: () => Promise<unknown>;
@@ -55,7 +57,9 @@ export function createSync(dependencies: SyncServiceDependencies): SyncScheduler
     dependencies;
   const state = signal<SyncState>({ ...readSavedState(sharedStorage), isRunning: false, progress: null });
   const updateState = (change: Partial<SyncState>): void => void (state.value = { ...state.value, ...change });
+  /** Aborts the running sync. */
   let syncController = new AbortController();
+  /** The promise of `runQueuedSyncs`, while it's running. */
   let runningLoop: Promise<void> | null = null;
   /** The sync that has been requested but hasn't started. `isThorough` is true if the learner asked for it. */
   let queuedSync: { readonly isThorough: boolean } | null = null;
@@ -68,6 +72,7 @@ export function createSync(dependencies: SyncServiceDependencies): SyncScheduler
   let cancelRetry = (): void => {};
   let cancelDebounce = (): void => {};
 
+  /** Reloads the shared state, and aborts the running sync if the pairing (the remote and the key) has changed. */
   const reread = (): void => {
     const { isRunning, progress: syncProgress, pairing } = state.value;
     state.value = { ...readSavedState(sharedStorage), isRunning, progress: syncProgress };
@@ -79,6 +84,7 @@ export function createSync(dependencies: SyncServiceDependencies): SyncScheduler
     else updateState(status);
   };
 
+  /** Runs one sync, saves its outcome and schedules any retry. During a cooldown, it only schedules the retry. */
   async function syncOnce(isManual: boolean): Promise<void> {
     reread();
     const { pairing, worked: lastSuccess, failed: lastFailure } = state.value;
@@ -88,8 +94,10 @@ export function createSync(dependencies: SyncServiceDependencies): SyncScheduler
     const { signal: abortSignal } = (syncController = new AbortController());
     // Open the database on the main thread first, because the worker doesn't take a snapshot before an upgrade.
     await Promise.all([progress.summary(), finishWriting()]);
+    // A manual sync and a build's first sync are thorough: they check the cached files against the whole log.
     const task = { isThorough: isManual || lastSuccess?.build !== build, nowMs: clock.now().at };
     const result = await runPreemptibleSync({ pairing, task }, abortSignal);
+    // Another tab may have changed the pairing in the meantime, in which case `reread` aborts and we drop the result.
     reread();
     if (abortSignal.aborted) return;
     const { at } = clock.now();
@@ -104,8 +112,9 @@ export function createSync(dependencies: SyncServiceDependencies): SyncScheduler
       };
       saveStatus({ ...(lastSuccess && { worked: lastSuccess }), failed: failure, isCodeKept });
       retryAfterFailure(failure);
-      // Only a sync report has `stored`. A connection test's result doesn't.
     } else if ('stored' in result.value) {
+      // The `stored` check above only narrows the type: a sync report has that field, and a connection test's result
+      // doesn't.
       consecutiveFailures = 0;
       saveStatus({ worked: { ...addPreviousTotals(result.value, lastSuccess), at, build }, isCodeKept });
       if (result.value.images?.hasMore) queuedSync ??= { isThorough: false };
@@ -149,7 +158,7 @@ export function createSync(dependencies: SyncServiceDependencies): SyncScheduler
   }
 
   function retryAfterFailure(failure: SyncFailure): void {
-    // A sync that's already queued would run too soon to tell whether the failure is permanent.
+    // Drop a queued automatic sync, because it would run too soon to tell whether the failure is permanent.
     if (isUnconfirmedFailure(failure) && queuedSync?.isThorough === false) queuedSync = null;
     scheduleRetry(computeRetryDelayMs(failure, consecutiveFailures++));
   }
@@ -159,15 +168,16 @@ export function createSync(dependencies: SyncServiceDependencies): SyncScheduler
     cancelRetry = setTimer(() => void requestSync(false), delayMs);
   }
 
+  /** A merge can change the log's device ID, which mustn't be mistaken for a wiped database. */
   async function acceptMergedLog(): Promise<void> {
     const log = await progress.summary();
     device.acceptLog(log.ok ? log.value : undefined);
   }
 
   /** Queues a sync. All requests that arrive while a sync is running are coalesced into a single extra sync. */
-  function requestSync(isThorough: boolean): Promise<void> {
+  function requestSync(isManual: boolean): Promise<void> {
     if (state.value.pairing === null) return Promise.resolve();
-    queuedSync = { isThorough: isThorough || queuedSync?.isThorough === true };
+    queuedSync = { isThorough: isManual || queuedSync?.isThorough === true };
     onSyncQueued();
     return (runningLoop ??= runQueuedSyncs());
   }
@@ -199,6 +209,7 @@ export function createSync(dependencies: SyncServiceDependencies): SyncScheduler
     if (state.value.pairing === null) return;
     await Promise.all([logSynced, finishWriting()]);
     const log = await progress.summary();
+    // `stored` is the number of the log's events that are known to be on the remote.
     const report = state.value.progress?.soFar ?? state.value.worked;
     if (log.ok && log.value.events !== report?.stored) await syncAutomatically();
   }
@@ -220,6 +231,7 @@ export function createSync(dependencies: SyncServiceDependencies): SyncScheduler
         runTask({ pairing, task: 'test' }, () => {}, new AbortController().signal),
       );
       if (!testResult.ok) return testResult;
+      // The test may have corrected the access details, using the server's response.
       const { located: access = pairing.access } = 'located' in testResult.value ? testResult.value : {};
       if (!sharedStorage.write('syncCode', encodeSyncCode({ ...pairing, access }))) {
         return failed({ kind: 'device', fault: { kind: 'denied' } });
