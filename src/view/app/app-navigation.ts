@@ -4,9 +4,10 @@ import type { UpdateService } from '#device/services/updates/update-service.ts';
 import { createRouter, type Router } from './router.ts';
 
 /**
- * The result of accepting an update. It's `postponed` if the learner started an activity before the new version was
- * activated, in which case the update is offered again afterwards. It's `wouldLose` if a reload would lose unsaved
- * answers.
+ * The result of accepting an update:
+ * - `postponed`: the learner was in an activity, or started one, before the page could reload. The update is offered
+ * again afterwards.
+ * - `wouldLose`: a reload would lose unsaved answers.
  */
 type UpdateOutcome = 'reloading' | 'postponed' | 'wouldLose';
 
@@ -27,15 +28,16 @@ export interface AppNavigation extends NavigationService, Router {
 }
 
 /**
- * `prepareReload` writes as many pending answers as it can to the log, and resolves to whether any remaining ones would
- * survive a reload.
+ * Combines the router with the update controls. `prepareReload` writes as many pending answers as it can to the log,
+ * and resolves to whether any remaining ones would survive a reload.
  */
 export function createNavigation(
   update: Pick<UpdateService, 'updateReady' | 'activate' | 'reload'>,
   prepareReload: () => Promise<boolean>,
 ): AppNavigation {
+  /** The number of activities that have called `holdUpdates` and haven't finished yet. */
   const holdCount = signal(0);
-  /** True if the learner accepted the update and hasn't started an activity since. */
+  /** True if the learner accepted the update outside an activity, and hasn't started one since. */
   let isUpdateAccepted = false;
   const applyUpdateIfSafe = async (isSafeToReload: () => Promise<boolean>): Promise<UpdateOutcome> => {
     isUpdateAccepted = holdCount.value === 0;

@@ -29,13 +29,15 @@ export function App(props: AppProps) {
 /** Shows the page for the current URL. The old page stays on screen until the new one has loaded. */
 function CurrentPage({ services, navigation, firstPage }: AppProps) {
   const lastMove = navigation.lastMove.value;
-  const path = lastMove?.path ?? firstPage.path;
+  const targetPath = lastMove?.path ?? firstPage.path;
   const [page, setPage] = useState(firstPage);
-  const displayedPath = useRef('');
+  /** The path of the last screen whose scroll position and focus were set. It's empty until the first one. */
+  const lastSettledPath = useRef('');
   /** The element that had the focus when the navigation started. */
   const focusOnLeaving = useRef<Element>(null);
   const [cameFrom, setCameFrom] = useState<string>();
   const [renderError, resetRenderError] = useErrorBoundary((error) => console.error(error));
+  // Once the learner leaves a screen, its services can no longer change the history entry.
   const screenServices = useMemo(
     (): Services => ({ ...services, navigation: { ...navigation, ...navigation.createEntryWriters(page.path) } }),
     [page.path],
@@ -44,11 +46,12 @@ function CurrentPage({ services, navigation, firstPage }: AppProps) {
   navigation.setShownPath(page.path);
   useLayoutEffect(navigation.listen, []);
 
+  // Load the page for the new URL, and discard the result if the learner navigates again in the meantime.
   useLayoutEffect(() => {
-    if (path === page.path) return;
+    if (targetPath === page.path) return;
     let isCurrent = true;
     focusOnLeaving.current = document.activeElement;
-    void Promise.all([openPage(path, services.content), loadPageStyles(path)]).then(([nextPage]) => {
+    void Promise.all([openPage(targetPath, services.content), loadPageStyles(targetPath)]).then(([nextPage]) => {
       if (!isCurrent) return;
       resetRenderError();
       if (lastMove?.isNewEntry) window.scrollTo(0, 0);
@@ -57,7 +60,7 @@ function CurrentPage({ services, navigation, firstPage }: AppProps) {
     return () => {
       isCurrent = false;
     };
-  }, [path]);
+  }, [targetPath]);
 
   // This runs before a screen's own effects, so a screen with several views can set a more specific title.
   useLayoutEffect(() => void (document.title = formatDocumentTitle(page.title)), [page]);
@@ -65,27 +68,29 @@ function CurrentPage({ services, navigation, firstPage }: AppProps) {
   // Set the scroll position and the focus after each navigation.
   useEffect(() => {
     // The new page is still loading, so the old one is on screen.
-    if (page.path !== path) return;
+    if (page.path !== targetPath) return;
     const { fragment } = navigation.currentUrl();
-    const isNewScreen = path !== displayedPath.current;
+    const isNewScreen = targetPath !== lastSettledPath.current;
     if (isNewScreen) {
-      // If the learner left a review, a check or practice questions to look up a paragraph, record that in the history
-      // entry, so that the layout can show a button to go back.
-      const previousScreen = /^.practise.(mixed|drills)/.test(displayedPath.current)
+      // If the learner left a review, a check or practice questions to look up a paragraph (a link with a fragment),
+      // record that in the history entry, so that the layout can show a button to go back. Each `.` in these patterns
+      // matches a slash, as in `/practise/mixed/`.
+      const previousScreen = /^.practise.(mixed|drills)/.test(lastSettledPath.current)
         ? 'questions'
-        : /^.(review|check)/.exec(displayedPath.current)?.[1];
+        : /^.(review|check)/.exec(lastSettledPath.current)?.[1];
       if (lastMove?.isNewEntry && previousScreen && fragment) navigation.setEntryState(CAME_FROM, previousScreen);
-      displayedPath.current = path;
+      lastSettledPath.current = targetPath;
       setCameFrom(navigation.entryState(CAME_FROM));
     }
     // This runs after the first paint, so a screen whose data loaded quickly may already have moved the focus.
     if (isNewScreen && isFocusTaken(focusOnLeaving.current)) return;
     // The browser restores the scroll position itself when going back or forward within one screen, such as between its
-    // footnotes.
+    // footnotes. We only step in if the target is hidden in a closed `<details>` element.
     if (!isNewScreen && !lastMove?.isNewEntry && !lastMove?.isOtherQuery) {
       return isInClosedDetails(fragment) ? scrollToFragment(fragment) : undefined;
     }
     if (lastMove?.pagePosition) return restorePagePosition(lastMove.pagePosition);
+    // With no `lastMove`, this is the first page, which is left alone unless its URL has a fragment.
     if (lastMove || fragment) scrollToFragment(fragment);
   }, [page, lastMove]);
 

@@ -51,7 +51,10 @@ export function createServices(): RunningServices {
           findPath: runPathSearch,
         })),
   );
-  /** Flushes the journal to the log, because that's where backups and new versions of the app look for progress. */
+  /**
+   * Flushes the journal (answers that are waiting in localStorage) to the log, because that's where backups and new
+   * versions of the app look for progress.
+   */
   const finishWriting = () => moveJournalToLog({ journal, progress, content });
   const loadBackupServices = () =>
     import('./open-backup.ts').then((file) => file.openBackupServices(progress, content, finishWriting));

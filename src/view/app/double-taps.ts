@@ -6,6 +6,7 @@ import { isDoubleTap } from '#view/features/cards/double-tap.ts';
 
 interface Tap {
   readonly control: Element;
+  /** The control's text before it handled the tap. */
   readonly label: string | null;
   /** The control's bounds before it handled the tap. */
   readonly box: DOMRect;
@@ -14,7 +15,7 @@ interface Tap {
 
 const CONTROL_SELECTOR = 'a[href], button, label, summary, [role=button]';
 
-/** A second tap still counts if it lands this far outside the first tap's control. */
+/** A second tap can land this far outside the first tap's control and still be part of a double tap. */
 const TOLERANCE_PX = 8;
 
 export function ignoreDoubleTaps(): void {
@@ -23,6 +24,7 @@ export function ignoreDoubleTaps(): void {
   let pointerDown: PointerEvent | undefined;
 
   const isAccidentalTap = (event: MouseEvent): boolean => {
+    // `detail` is the click count, which is 0 for a click from the keyboard or a script.
     if (!lastTap || !pointerDown || event.detail === 0) return false;
     // For a mouse, use the operating system's click count, which respects the user's double-click speed.
     const isSecondTap =
@@ -50,7 +52,7 @@ export function ignoreDoubleTaps(): void {
   };
 
   document.addEventListener('pointerdown', (event) => (pointerDown = event), true);
-  // Stop the accidental tap from moving the focus too, because a screen reader may be reading the focused verdict.
+  // Stop the accidental tap from moving the focus too, because a screen reader may be reading the focused feedback.
   document.addEventListener('mousedown', (event) => void (isAccidentalTap(event) && event.preventDefault()), true);
   document.addEventListener('click', handleClick, true);
 }

@@ -5,6 +5,9 @@
  */
 import { options } from 'preact';
 
+/**
+ * A form field, `<details>` element or button. The index signature lets us read `value`, `checked` or `open` by name.
+ */
 type Control = HTMLElement & Record<string, unknown>;
 
 /** Calls `mount`, which must render the app into `root`, and then replays the learner's earlier input. */
@@ -21,7 +24,8 @@ export async function mountAndReplayInput(root: HTMLElement, mount: () => void):
   if (changes.length === 0 && !tappedButton) return mount();
 
   renderWithSyncEffects(mount);
-  // If the browser translated the page, mounting replaces its elements, so match old and new controls by position.
+  // If the browser translated the page, mounting replaces its elements, so match old and new controls by position. That
+  // only works if their number hasn't changed.
   const controlsAfter = listControls();
   const findLiveControl = (control: Control) =>
     control.isConnected || controlsAfter.length !== controlsBefore.length
@@ -40,7 +44,10 @@ export async function mountAndReplayInput(root: HTMLElement, mount: () => void):
   if (tappedButton) findLiveControl(tappedButton).click();
 }
 
-/** Returns the name of the property that differs from the control's initial HTML, or `false` if it's unchanged. */
+/**
+ * Returns the name of the property that holds the learner's change, or `false` if there's none to replay. A `<details>`
+ * element counts whenever it's open, and a radio button only if it has become checked.
+ */
 function findChangedProperty(control: Control): string | false {
   if (control instanceof HTMLDetailsElement) return control.open && 'open';
   if (control instanceof HTMLSelectElement) {

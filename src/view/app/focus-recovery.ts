@@ -7,7 +7,7 @@ import { moveFocus } from '#view/ui/layout/focus.ts';
 /** Elements that may receive the recovered focus. Text fields are excluded, because they'd open a phone's keyboard. */
 const TARGET_SELECTOR = 'h1, h2, h3, p, legend, summary, button, a[href]';
 
-/** How long a lazily loaded replacement has to take the focus itself before we fall back to a nearby element. */
+/** How long to wait before focusing a nearby element, so that a lazily loaded replacement can take the focus first. */
 const FALLBACK_DELAY_MS = 300;
 let fallbackTimer: ReturnType<typeof setTimeout> | undefined;
 
@@ -15,8 +15,8 @@ let fallbackTimer: ReturnType<typeof setTimeout> | undefined;
 export function startFocusRecovery(): void {
   let lastFocused: Element | null = document.activeElement;
   const trackFocus = () => {
-    // If the focus was lost because its element was removed, keep that element for the observer below. If the learner
-    // moved the focus, forget it.
+    // If the focus fell to the body because `lastFocused` was removed, keep that element for the observer below.
+    // Otherwise, follow the focus.
     if (lastFocused?.isConnected !== false || document.activeElement !== document.body) {
       lastFocused = document.activeElement;
     }
@@ -36,8 +36,9 @@ export function startFocusRecovery(): void {
 }
 
 /**
- * Focuses the content that replaced the lost element. Failing that, after a delay, it tries the removed node's
- * siblings, then its parent, and finally the screen's title.
+ * Focuses the content that replaced the lost element: the screen's title if that's new, or else a new link that matches
+ * the lost one, or else any added content. If nothing has the focus after a delay, it tries the removed node's
+ * siblings, then its parent, and finally the title.
  */
 function recoverFocus(lostElement: Element, removal: MutationRecord, mutations: readonly MutationRecord[]): void {
   const { target, nextSibling, previousSibling } = removal;

@@ -6,13 +6,13 @@ import type { Services } from '#device/services/services.ts';
 import { loadAllStyles } from '#view/ui/styles/stylesheets.ts';
 import { preserveScrollOnResize } from './preserve-scroll.ts';
 
-/** `isHeld` returns whether the learner is in the middle of an activity. */
+/** `isHeld` returns whether the learner is in the middle of an activity, such as a review or a check. */
 export function startIdleTasks(services: Services, isHeld: () => boolean): void {
   preserveScrollOnResize();
   whenIdle(loadAllStyles);
   services.device.install.subscribe((installState) => {
     isInstallBannerDue.value = installState !== 'installed';
-    // Record this now, because a browser tab has no way to detect later that the app is installed.
+    // Dismiss the install banner now, because a browser tab has no way to detect later that the app is installed.
     if (installState === 'installed') dismiss('installDismissed');
   });
   whenIdle(async () => (await import('#device/services/updates/update-notes.ts')).loadUpdateNotes(services.content));

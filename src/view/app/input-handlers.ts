@@ -28,6 +28,7 @@ function focusDetailsOnOpen(): void {
   });
 }
 
+/** Focuses the first text after the summary. The loop stops once the focus has moved or `details` has closed. */
 function focusFirstText(details: HTMLDetailsElement, summary: HTMLElement): void {
   for (const textElement of details.querySelectorAll<HTMLElement>(TEXT_SELECTOR)) {
     if (!details.open || document.activeElement !== summary) return;
@@ -38,8 +39,8 @@ function focusFirstText(details: HTMLDetailsElement, summary: HTMLElement): void
 }
 
 /**
- * If a heading or list item has the focus, the Orca screen reader continues reading from the top of the page. For those
- * elements, this returns the enclosing `<div>` to focus instead.
+ * Returns the element to focus for this text. If a heading or list item has the focus, the Orca screen reader continues
+ * reading from the top of the page. So for anything but a paragraph or a control, this prefers the enclosing `<div>`.
  */
 function getFocusTarget(textElement: HTMLElement, details: HTMLElement): HTMLElement {
   if (textElement.matches(`p, ${CONTROL_SELECTOR}`)) return textElement;

@@ -36,6 +36,7 @@ const loadReturnButton = () => import('./return-button.tsx').then((file) => file
 const loadUpdatePrompt = () => import('./update-prompt.tsx').then((file) => file.UpdatePrompt);
 
 interface LayoutProps {
+  /** The tab to highlight, or `null` on a page that isn't part of any tab. */
   readonly tab: Tab | null;
   /** True for a screen that hides the tabs, so that the learner can concentrate. */
   readonly isFocused: boolean | undefined;
@@ -46,7 +47,7 @@ interface LayoutProps {
 }
 
 /** The frame around every screen. Its tabs are a bottom bar on a phone, and a left sidebar from a width of 900 px. */
-export function Layout({ tab: currentTab, isFocused, updates, cameFrom, children }: LayoutProps) {
+export function Layout({ tab: currentTab, isFocused: isDistractionFree, updates, cameFrom, children }: LayoutProps) {
   useAppKeys();
   const hasUnfinishedWork = useHasUnfinishedWork();
   useEffect(() => {
@@ -62,7 +63,7 @@ export function Layout({ tab: currentTab, isFocused, updates, cameFrom, children
     return stopListening;
   }, []);
   return (
-    <div class={styles.frame} data-focused={isFocused}>
+    <div class={styles.frame} data-focused={isDistractionFree}>
       <a class={styles.skip} href="#main">
         Skip to content
       </a>
@@ -87,8 +88,8 @@ export function Layout({ tab: currentTab, isFocused, updates, cameFrom, children
       <main id="main" class={styles.main}>
         {rebuildFraction.value < 1 && <Deferred load={loadRebuildNotice} props={{}} />}
         <LazyStorageClearedNotice />
-        {hasUnfinishedWork && !isFocused && <Deferred load={loadInterruptedNotice} props={{}} />}
-        {offlineError.value && !isFocused && (
+        {hasUnfinishedWork && !isDistractionFree && <Deferred load={loadInterruptedNotice} props={{}} />}
+        {offlineError.value && !isDistractionFree && (
           <Deferred load={loadOfflineNotice} props={{ error: offlineError.value }} />
         )}
         {cameFrom && <Deferred load={loadReturnButton} props={{ cameFrom }} />}
@@ -118,8 +119,9 @@ function LazyStorageClearedNotice() {
 }
 
 /**
- * Whether an import or a restore left a record that it didn't finish (see
- * `src/device/services/backup/interruptions.ts`). The check runs when the browser is idle, so it never delays startup.
+ * Whether an import or a restore may have been interrupted. Each keeps a record of its work in a separate database (see
+ * `src/device/services/backup/interruptions.ts`), and this only checks whether that database exists. The check runs
+ * when the browser is idle, so it never delays startup.
  */
 function useHasUnfinishedWork(): boolean {
   const [hasUnfinishedWork, setHasUnfinishedWork] = useState(false);

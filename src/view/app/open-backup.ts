@@ -15,8 +15,8 @@ interface BackupServices {
 }
 
 /**
- * Creates the services that make backups and snapshots of this device's log. `finishWriting` flushes the journal to the
- * log.
+ * Creates the services that make backups and snapshots of this device's log. An export first calls `finishWriting` to
+ * flush the journal to the log, and a restore first takes a snapshot.
  */
 export function openBackupServices(
   progress: ProgressStore,

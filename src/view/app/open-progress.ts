@@ -33,6 +33,7 @@ export function openProgressStore(onOpened: (summary: StoreSummary) => void): Pr
       rebuildFraction.value = fraction;
     },
   });
+  // Today's cached HTML (see `remember-days.ts`) is out of date as soon as the log changes.
   store.subscribe(clearRememberedDays);
   return store;
 }

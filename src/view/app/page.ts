@@ -33,6 +33,7 @@ const createFallbackPage = (path: string, title: string, view: () => VNode): Pag
   view,
 });
 
+/** Returns `undefined` if no route matches, or if its screen has no data for this URL. Throws if loading fails. */
 async function openRoute(path: string, content: ContentService): Promise<Page | undefined> {
   const match = matchRoute(path);
   if (match === undefined) return undefined;
@@ -45,8 +46,8 @@ async function openRoute(path: string, content: ContentService): Promise<Page | 
 }
 
 /**
- * Loads a page's code and content. If either is unavailable, returns an error page instead, whose own code is cached on
- * the first visit.
+ * Loads a page's code and content. Returns "Page not found" for an unknown URL, and "Not on this device" if loading
+ * fails. The code for that error page is cached on the first visit.
  */
 export async function openPage(rawPath: string, content: ContentService): Promise<Page> {
   const path = toCanonicalPath(rawPath);

@@ -14,15 +14,16 @@ const MAX_SILENT_DECISION_MS = 1000;
 const PROMPT_COOLDOWN_MS = 30 * DAY_MS;
 
 /**
- * A browser that decides without prompting may agree once the app is installed or has been used more, so we ask again
- * at every startup, after an install, and once a day. The request is deferred while `isHeld` reports that the learner
- * is in the middle of an activity.
+ * Asks the browser not to evict the app's storage. A browser that decides without prompting may agree once the app is
+ * installed or has been used more, so we ask again at every startup, after an install, and once a day. The request is
+ * deferred while `isHeld` reports that the learner is in the middle of an activity.
  */
 export function schedulePersistenceRequests(services: Dependencies, isHeld: () => boolean): void {
   const { progress, clock } = services;
   const isDue = signal(true);
   let lastRequestAt = Number.NEGATIVE_INFINITY;
   const markDueIfDayHasPassed = (): void => {
+    // `Math.abs` allows for a clock that has been set back.
     if (Math.abs(clock.now().at - lastRequestAt) >= DAY_MS) isDue.value = true;
   };
 
@@ -39,6 +40,7 @@ export function schedulePersistenceRequests(services: Dependencies, isHeld: () =
     if (isDue.value && !isHeld()) whenIdle(() => void requestIfDue().catch(console.warn));
   };
 
+  // The effect runs again whenever `isDue` changes or, while a request is due, an activity starts or ends.
   effect(scheduleRequest);
   progress.subscribe(markDueIfDayHasPassed);
   document.addEventListener('visibilitychange', () => {

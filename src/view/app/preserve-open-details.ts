@@ -16,6 +16,7 @@ export function preserveOpenDetails(): () => void {
   if (openDetails.path !== location.pathname) openDetails = { path: location.pathname, titles: new Set() };
   const { titles } = openDetails;
   const existingDetails = new Set(document.querySelectorAll('details'));
+  // Forget the titles on this layout and add the open ones back. Titles that only another layout has are kept.
   for (const details of existingDetails) titles.delete(getSummaryText(details));
   for (const details of existingDetails) if (details.open) titles.add(getSummaryText(details));
   const observer = new MutationObserver(() => {

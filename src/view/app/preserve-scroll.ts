@@ -12,14 +12,14 @@ import { findScrollAnchor, scrollToAnchor, type ScrollAnchor } from './scroll-an
 const RECORD_DELAY_MS = 100;
 /** Diagrams measure themselves and re-render, so the layout takes a few frames to settle. */
 const SETTLE_TIME_MS = 500;
-/** A run's diagram scrolls itself to the current step, so its position isn't recorded. */
+/** Scrollers in diagrams, timelines and figures aren't recorded, because some scroll themselves to the current step. */
 const SELF_SCROLLING_SELECTOR = '[data-diagram] *, [data-timeline] *, figure *, :has(> svg)';
 
 /** The recorded position of each scrolling element, with the most recently scrolled one last. */
 const positions = new Map<Element, { readonly anchor: ScrollAnchor; readonly scrollTop: number }>();
-const pendingScrollers = new Set<Element>();
+const scrollersAwaitingRecording = new Set<Element>();
 /** The focused element, if it was out of view when a position was last recorded. A resize doesn't scroll back to it. */
-let focusOutOfView: Element | null = null;
+let offscreenFocusedElement: Element | null = null;
 
 export function preserveScrollOnResize(): void {
   document.addEventListener('scroll', ({ target }) => scheduleRecording(target), true);
@@ -31,7 +31,10 @@ export function preserveScrollOnResize(): void {
   });
 }
 
-/** Calls `onChange` only if both widths change, because pinch zoom changes just one, and a scrollbar just the other. */
+/**
+ * Calls `onChange` when both `innerWidth` and `clientWidth` have changed. That ignores pinch zoom, which only changes
+ * the first, and a scrollbar appearing, which only changes the second.
+ */
 function onWidthChange(onChange: () => void): void {
   const measureWidths = (): readonly number[] => [innerWidth, document.documentElement.clientWidth];
   let widths: readonly number[] = [];
@@ -45,38 +48,41 @@ function onWidthChange(onChange: () => void): void {
 
 function scheduleRecording(target: EventTarget | null): void {
   const scroller = target instanceof Element ? target : document.documentElement;
-  if (pendingScrollers.has(scroller)) return;
-  pendingScrollers.add(scroller);
+  if (scrollersAwaitingRecording.has(scroller)) return;
+  scrollersAwaitingRecording.add(scroller);
   setTimeout(() => afterLayout(() => recordPosition(scroller)), RECORD_DELAY_MS);
 }
 
 function recordPosition(scroller: Element): void {
-  pendingScrollers.delete(scroller);
+  scrollersAwaitingRecording.delete(scroller);
   for (const element of positions.keys()) if (!element.isConnected) positions.delete(element);
   const { scrollTop } = scroller;
   const recorded = positions.get(scroller);
-  // If this scroll came from `restorePositions`, keep the anchor, so that rotating back returns to the same line.
+  // If this scroll came from `restorePositions`, keep the anchor, so that rotating the device back returns to the same
+  // line. `anchor[0]` is that line, and the other entries are its ancestors.
   if (recorded?.scrollTop === scrollTop && recorded.anchor[0]?.node.isConnected) return;
   if (scroller.matches(SELF_SCROLLING_SELECTOR)) return;
   positions.delete(scroller);
   if (scrollTop > 0) positions.set(scroller, { anchor: findScrollAnchor(scroller), scrollTop });
   const activeElement = document.activeElement;
-  focusOutOfView = activeElement && !isTopInView(activeElement) ? activeElement : null;
+  offscreenFocusedElement = activeElement && !isTopInView(activeElement) ? activeElement : null;
 }
 
 /** Keeps restoring the positions until the layout settles or the learner interacts. Returns a stop function. */
 function restoreUntilSettled(): () => void {
   const stopPreservingDetails = preserveOpenDetails();
   const stopObserving = observeSize(document.body, restorePositions);
-  const timer = setTimeout(() => stop(), SETTLE_TIME_MS);
-  const stop = onNextInput(() => {
+  const timer = setTimeout(() => finish(), SETTLE_TIME_MS);
+  // Calling `finish` runs this cleanup straight away, without waiting for input.
+  const finish = onNextInput(() => {
     clearTimeout(timer);
     stopObserving();
     stopPreservingDetails();
   });
-  return stop;
+  return finish;
 }
 
+/** Scrolls back to every anchor, and records the resulting positions. An anchor's scroller may have changed. */
 function restorePositions(): void {
   const anchors = [...positions.values()].map(({ anchor }) => anchor);
   const scrollers = anchors.map(scrollToAnchor);
@@ -89,13 +95,14 @@ function restorePositions(): void {
 }
 
 /**
- * Scrolls the focused element into view, because a field that's being filled in, or a verdict that has just appeared,
- * matters more than the text above it.
+ * Scrolls the focused element into view, because a field that's being filled in, or answer feedback that has just
+ * appeared, matters more than the text above it.
  */
 function revealFocus(): void {
   const activeElement = document.activeElement;
+  // Text that the app has focused, such as feedback, has `tabindex="-1"`.
   if (
-    activeElement === focusOutOfView ||
+    activeElement === offscreenFocusedElement ||
     !activeElement?.matches('input, select, textarea, [tabindex="-1"]:not(main, h1)')
   ) {
     return;

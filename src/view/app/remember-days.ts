@@ -26,7 +26,8 @@ export function startRememberingDays(services: Services, isHeld: () => boolean):
 
   const cacheDays = async (): Promise<void> => {
     const generation = ++latestGeneration;
-    // Check the log as well as the flag, because `trackReturningLearner` may not have set it yet.
+    // Skip new visitors. Check the log as well as `isReturning`, because `trackReturningLearner` may not have set that
+    // yet.
     if (!readFirstPaint().isReturning && !(await hasAnyProgress(services.progress))) return;
     const now = services.clock.now();
     const days: Record<number, RememberedDay> = {};
@@ -41,6 +42,7 @@ export function startRememberingDays(services: Services, isHeld: () => boolean):
     if (Object.keys(days).length === 0) clearRememberedDays();
     else saveRememberedDays({ app: getStartScriptUrl(), offset: now.offset, days });
   };
+  /** While the learner is busy, this keeps checking again after `DEBOUNCE_MS`. */
   const cacheUnlessBusy = (): void => (isHeld() && !document.hidden ? scheduleCaching() : void cacheDays());
   const scheduleCaching = (): void => {
     clearTimeout(timer);
@@ -51,8 +53,9 @@ export function startRememberingDays(services: Services, isHeld: () => boolean):
     latestGeneration++;
     scheduleCaching();
   });
-  // A page is also hidden when the learner navigates away, and mustn't start a transaction then. The timeout guards
-  // against that, because it only fires if the page is still running.
+  // If there's no cache when the learner leaves the app, build it now. A page is also hidden when it's about to be
+  // unloaded, and mustn't start a transaction then. The timeout guards against that, because it only fires if the page
+  // is still running.
   document.addEventListener('visibilitychange', () => {
     if (document.hidden && !hasRememberedDays()) setTimeout(() => void cacheDays());
   });

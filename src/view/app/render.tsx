@@ -41,7 +41,8 @@ export async function pagePaths(content: ContentService): Promise<string[]> {
       content.designs(),
     ]);
   return [
-    // Routes with no required parameters. An optional one is left out, and `/questions/` needs a course with questions.
+    // Routes with no required parameters. An optional parameter, such as `:record?`, is dropped from the path. The
+    // `/questions/` pages only exist if the course has questions.
     ...routes
       .map(({ path }) => path.replace(/:\w+\?\/$/, ''))
       .filter((path) => !path.includes(':') && (questions > 0 || !path.startsWith('/questions/'))),
@@ -65,6 +66,7 @@ export async function pagePaths(content: ContentService): Promise<string[]> {
   ];
 }
 
+/** Renders the page at `path`, and lists the code and content that it needs. Throws if there's no such page. */
 export async function render(path: string, content: ContentService): Promise<RenderedPage> {
   const { services, navigation } = createPrerenderServices(content);
   const page = await openPage(path, content);
@@ -105,5 +107,6 @@ const screenFiles = import.meta.glob<object>('/src/view/screens/*/*-screen.tsx',
 function findScreenSourceFile(screen: Screen<unknown>): string {
   const entry = Object.entries(screenFiles).find(([, fileExports]) => Object.values(fileExports).includes(screen));
   if (entry === undefined) throw new Error('every screen must be exported by a file src/view/screens/*/*-screen.tsx');
+  // Drop the leading slash.
   return entry[0].slice(1);
 }

@@ -5,9 +5,9 @@ import type { Services } from '#device/services/services.ts';
 const MAX_SETTING_EVENTS = 100;
 
 /**
- * Marks the learner as returning once their log contains anything other than settings, so that their next first paint
- * shows Today instead of the welcome. Only deleting everything clears the flag, because a log that's empty for any
- * other reason has been lost.
+ * Sets `isReturning` once the log contains anything other than settings, so that the learner's next first paint shows
+ * Today instead of the welcome. An empty log doesn't clear the flag, because the log may have been lost. Only deleting
+ * everything does.
  */
 export function trackReturningLearner({ progress, device }: Services): void {
   const updateFlag = async (): Promise<void> => {
@@ -17,6 +17,7 @@ export function trackReturningLearner({ progress, device }: Services): void {
   progress.subscribe(() => void updateFlag());
 }
 
+/** Whether the log contains anything other than settings. It's false if the log can't be read. */
 export async function hasAnyProgress(progress: Services['progress']): Promise<boolean> {
   const summary = await progress.summary();
   if (!summary.ok || summary.value.events === 0) return false;

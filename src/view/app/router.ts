@@ -9,6 +9,7 @@ import { capturePagePosition, type PagePosition } from './scroll-and-focus.ts';
 
 /** A navigation from one history entry to another. */
 export interface HistoryMove {
+  /** The destination, without the base path. */
   readonly path: string;
   /** False if the learner went back or forward to an existing entry. */
   readonly isNewEntry: boolean;
@@ -65,10 +66,13 @@ export function createRouter(): Router {
   let currentEntry: HistoryEntry = { path: '', query: '', state: {} };
   /** The values that `setNextEntryState` has queued for the next entry. */
   let nextEntryState: EntryState = {};
+  /** The path of the page on screen, as last passed to `setShownPath`. */
   let displayedPath: string | undefined;
 
+  /** Whether `path` is the page on screen. Before any page has been shown, every path counts. */
   const isDisplayed = (path = currentPath()): boolean => (displayedPath ?? path) === path;
 
+  /** Makes `state` the current entry's state, and gives it an ID if it has none. */
   const enterEntry = (state: EntryState): void => {
     currentEntry = {
       path: currentPath(),
@@ -78,6 +82,10 @@ export function createRouter(): Router {
     if (currentEntry.state !== history.state) history.replaceState(currentEntry.state, '');
   };
 
+  /**
+   * Remembers the current entry and its page position, unless its page never appeared. `control` is the link or button
+   * that the learner is leaving from.
+   */
   const leaveEntry = (control: Element | null): void => {
     if (!isDisplayed(currentEntry.path)) return;
     // Delete first, so that the entry moves to the end of the map.
@@ -86,8 +94,8 @@ export function createRouter(): Router {
   };
 
   /**
-   * Finds the last visit to the current URL. A link to another screen with no query or fragment matches any query, so
-   * it leads back to the one that the learner last used there.
+   * Finds the last visit to the current URL. If the link led to another screen and has no query or fragment, a visit
+   * with any query matches, so that the learner gets back the query that they last used there.
    */
   const findLastVisit = (): VisitedEntry | undefined => {
     const path = currentPath();
@@ -104,8 +112,9 @@ export function createRouter(): Router {
     // A link with `data-returns` reopens its target as the learner left it, like the Back button.
     const lastVisit = link?.closest('[data-returns]') ? findLastVisit() : undefined;
     if (lastVisit && lastVisit.query !== location.search) history.replaceState(null, '', url + lastVisit.query);
-    // Clear `CAME_FROM`: the button back to a search or a review goes one step back in the history, which would be
-    // wrong from this new entry.
+    // Later keys win: the last visit's state, then the queued state, and `id` is cleared so that the entry gets a new
+    // one. The last visit's `CAME_FROM` is dropped, because its button goes one step back in the history, which would
+    // be wrong from this new entry.
     enterEntry({ ...lastVisit?.state, [CAME_FROM.name]: undefined, ...nextEntryState, id: undefined });
     nextEntryState = {};
     lastMove.value = { path, isNewEntry: true, pagePosition: lastVisit?.pagePosition };
@@ -116,6 +125,7 @@ export function createRouter(): Router {
     const link = findInternalLink(event);
     if (link) event.preventDefault();
     if (link && link.href !== location.href) navigate(link.href, 'pushState', link);
+    // Queued state only applies to this click, even if it didn't navigate.
     nextEntryState = {};
   };
 
@@ -143,6 +153,7 @@ export function createRouter(): Router {
     history.back();
   };
 
+  /** Creates entry writers that do nothing while `canWrite` returns false. */
   const createGuardedWriters = (canWrite: () => boolean): EntryWriters => ({
     replace: (path) => {
       if (canWrite()) navigate(href(path), 'replaceState');

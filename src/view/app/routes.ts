@@ -50,6 +50,9 @@ const getLabRoutes = (): readonly Route[] => [
   route('/lab/', 'practise', () => import('#view/screens/lab/lab-screen.tsx').then((file) => file.labScreen)),
 ];
 
+/**
+ * The first match wins, so a fixed path such as `/design/incidents/` must come before a pattern that also matches it.
+ */
 export const routes: readonly Route[] = [
   // Browser tests read the routes in Node, where there is no `env`.
   ...(import.meta.env?.WITHOUT_LAB ? [] : getLabRoutes()),

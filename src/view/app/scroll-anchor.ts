@@ -13,17 +13,22 @@ interface AnchorPoint {
 /** The first visible text or image, followed by its ancestors as fallbacks in case the new layout replaces it. */
 export type ScrollAnchor = readonly AnchorPoint[];
 
+/** Returns an anchor for the first content that's visible in `scroller`. It's empty if there's none. */
 export function findScrollAnchor(scroller: Element): ScrollAnchor {
   const content = scroller === document.documentElement ? document.querySelector('main') : scroller;
   return (content && findFirstVisible(content, scroller)) ?? [];
 }
 
-/** Scrolls back to the anchor. Returns the element that was scrolled, which can differ after crossing a breakpoint. */
+/**
+ * Scrolls back to the anchor. Returns the element that was scrolled, which can differ after crossing a breakpoint, or
+ * `undefined` if the anchor is no longer visible or is now pinned in place.
+ */
 export function scrollToAnchor(anchor: ScrollAnchor): Element | undefined {
   const point = anchor.find(({ node }) => isVisible(node));
   const scroller = point && findScroller(point.node);
   if (!point || !scroller) return undefined;
   const { top, height } = getBounds(point.node);
+  // Keep the node's gap below the reading edge, up to a quarter of the scroller's height.
   const targetTopPx = getReadingEdge(point.node, scroller) + Math.min(point.gapPx, scroller.clientHeight / 4);
   scroller.scrollBy({ top: top + point.fraction * height - targetTopPx, behavior: 'instant' });
   return scroller;
@@ -35,8 +40,10 @@ function findFirstVisible(parent: Element, scroller: Element): ScrollAnchor | un
   const edge = children[0] ? getReadingEdge(children[0], scroller) : 0;
   for (const child of children) {
     const { top, bottom, height } = getBounds(child);
-    // An element with `display: contents` has no box, but its children do.
+    // Skip nodes that are off screen or pinned. A node with no height is still searched, because it may have `display:
+    // contents`, which gives it no box even though its children have one.
     if ((height > 0 && (bottom <= edge || top >= innerHeight)) || isPinned(child)) continue;
+    // Text, SVG and nested scrollers aren't searched further: they give `[]` if they're visible, and `false` if not.
     const descendantPoints =
       child instanceof HTMLElement && !isScrollable(child) ? findFirstVisible(child, scroller) : isVisible(child) && [];
     const fraction = height > 0 ? Math.max(0, edge - top) / height : 0;
@@ -58,6 +65,10 @@ function getReadingEdge({ parentElement }: AnchorNode, scroller: Element): numbe
   return Math.max(...coveredHeights.map((length) => Number.parseFloat(length) || 0));
 }
 
+/**
+ * Returns the nearest ancestor that scrolls, or else the page. Returns `undefined` inside a pinned element that doesn't
+ * scroll.
+ */
 function findScroller({ parentElement: parent }: AnchorNode): Element | undefined {
   if (!parent) return document.documentElement;
   if (isScrollable(parent) && parent.scrollHeight > parent.clientHeight) return parent;

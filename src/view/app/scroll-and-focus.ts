@@ -3,7 +3,10 @@ import { moveFocus } from '#view/ui/layout/focus.ts';
 import { announce } from '#view/ui/layout/live-region.tsx';
 import { onNextInput } from '#view/ui/layout/on-next-input.ts';
 
-/** Identifies an element across re-renders, by its name and its index among the elements with that name. */
+/**
+ * Identifies an element across re-renders, by its name and its index among the elements with that name. The name is a
+ * link's `href`, a button's text or a `<details>` element's title.
+ */
 interface Locator {
   readonly name: string;
   readonly index: number;
@@ -34,6 +37,7 @@ const getDetailsTitle = ({ firstElementChild: summary }: Element): string =>
 const findDetailsByTitle = (name: string): readonly HTMLDetailsElement[] =>
   listDetails().filter((details) => getDetailsTitle(details) === name);
 
+/** Records the scroll position, the open `<details>` elements and `control`, which the learner is leaving from. */
 export function capturePagePosition(control: Element | null): PagePosition {
   const name = control ? getControlName(control) : '';
   const index = control ? findControlsByName(name).indexOf(control) : -1;
@@ -47,8 +51,9 @@ export function capturePagePosition(control: Element | null): PagePosition {
 }
 
 /**
- * Whether the new screen, or the learner, has already moved the focus to something other than the title. A dialog
- * doesn't count, because it keeps the focus anyway, and the page behind it still needs its scroll position set.
+ * Whether the new screen, or the learner, has already moved the focus to something in `<main>` other than the title.
+ * `focusOnLeaving` had the focus before the navigation, so it doesn't count. Nor does a dialog, because it keeps the
+ * focus anyway, and the page behind it still needs its scroll position set.
  */
 export const isFocusTaken = (focusOnLeaving: Element | null = null): boolean =>
   document.activeElement !== focusOnLeaving &&
@@ -63,6 +68,7 @@ export const isInClosedDetails = (fragment: string): boolean =>
 /** Scrolls to and focuses the fragment's target. If there isn't one, scrolls to the top and focuses the page title. */
 export function scrollToFragment(fragment: string): void {
   const target = fragment ? document.getElementById(fragment) : null;
+  // Open every `<details>` element around the target.
   for (const details of listDetails()) details.open ||= details !== target && details.contains(target);
   moveFocus(target ?? findPageTitle());
   if (target) target.scrollIntoView({ block: 'start' });
@@ -86,15 +92,17 @@ export function restorePagePosition({ scrollTop, openDetails, control }: PagePos
     window.scrollTo(0, scrollTop);
     return document.activeElement === element;
   };
-  let wasFocused = restore();
+  let isControlFocused = restore();
   // The title wasn't focused, so announce it, or a screen reader user wouldn't know which page this is.
-  if (wasFocused) announce(document.title);
+  if (isControlFocused) announce(document.title);
   else moveFocus(findPageTitle());
   const observer = new MutationObserver(() => {
     const element = findControl();
-    if (wasFocused && !element) return;
-    if (wasFocused ? document.activeElement !== element : isFocusTaken()) return stop();
-    wasFocused = restore();
+    // The control was focused, but has been removed for now, so wait for it to come back.
+    if (isControlFocused && !element) return;
+    // Stop once something else has moved the focus.
+    if (isControlFocused ? document.activeElement !== element : isFocusTaken()) return stop();
+    isControlFocused = restore();
   });
   const timer = setTimeout(() => stop(), MAX_RESTORE_WAIT_MS);
   const stop = onNextInput(() => {

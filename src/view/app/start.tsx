@@ -24,16 +24,20 @@ export async function startApp(): Promise<void> {
   const { services, navigation, update } = createServices();
   // `applySettings` opens the database, which is slow. On a first visit it's deferred, because downloading the database
   // code would compete with the page's own.
+  //
+  // `skipUpdateNotes` can't wait for the idle tasks, because by then a restore or a sync may have made a new visitor
+  // look like a returning learner.
   const isReturning = readFirstPaint().isReturning === true;
   if (isReturning) applySettings(services);
-  // This can't wait for the idle tasks, because by then a restore or a sync may have made the learner a returning one.
   else skipUpdateNotes();
   const pagePromise = openPage(currentPath(), services.content);
   // A new visitor can answer the front page's question without the full stylesheet, but what follows the answer needs
-  // it. So we still wait if a button was already tapped (`aria-busy`) or the page was translated (`font`).
-  const isFirstQuestion = !isReturning && root.matches('[data-path="/"]') && !root.querySelector('[aria-busy], font');
+  // it. So we still wait if a button was already tapped (`aria-busy`) or the page was translated (which adds `<font>`
+  // elements).
+  const canStartWithoutStyles =
+    !isReturning && root.matches('[data-path="/"]') && !root.querySelector('[aria-busy], font');
   const stylesPromise = loadPageStyles(currentPath());
-  let [firstPage] = await Promise.all([pagePromise, !isFirstQuestion && stylesPromise]);
+  let [firstPage] = await Promise.all([pagePromise, !canStartWithoutStyles && stylesPromise]);
   // Tapping a link in Today's cached HTML changes the URL (see `public/boot.js`). If so, open that page instead.
   if (firstPage.path !== currentPath()) {
     [firstPage] = await Promise.all([openPage(currentPath(), services.content), loadPageStyles(currentPath())]);

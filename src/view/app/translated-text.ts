@@ -7,6 +7,7 @@ import { options } from 'preact';
 
 /** A Preact virtual node. `__k` (its children) and `__e` (its DOM node) are internals with no public names. */
 interface InternalVNode {
+  /** A tag name or a component. It's `null` for a text node. */
   readonly type: unknown;
   /** For a text node, this is the text. */
   readonly props: unknown;
@@ -14,7 +15,7 @@ interface InternalVNode {
   readonly __e: Element & Text;
 }
 
-/** Does almost no work until something other than Preact changes the nodes under `root`. */
+/** Starts watching `root`. This does almost no work until something other than Preact changes the nodes under it. */
 export function supportPageTranslation(root: Element): void {
   /** Each element's children as of the last render: the text for a text node, and otherwise the DOM element. */
   const lastContent = new WeakMap<Element, readonly unknown[]>();
@@ -48,6 +49,7 @@ export function supportPageTranslation(root: Element): void {
   });
   observer.observe(root, { childList: true, subtree: true });
 
+  // Preact calls this hook for each node that it renders. The microtask runs once, after the whole render.
   const { diffed } = options;
   options.diffed = (vnode) => {
     diffed?.(vnode);

@@ -19,7 +19,7 @@ const SLOW_UPDATE_MS = 8_000;
 
 /**
  * Tells the learner that a new version is ready, and lets them decide when to reload. It can be closed, because it may
- * cover what they're reading. It then reappears after their next review or check.
+ * cover what they're reading. It then reappears after their next activity, such as a review or a check.
  */
 export function UpdatePrompt({ updates }: { readonly updates: Pick<AppUpdates, 'apply' | 'applyAnyway'> }) {
   const [step, setStep] = useState<keyof typeof messages>('offered');

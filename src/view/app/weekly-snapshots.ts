@@ -2,8 +2,8 @@ import type { SnapshotService } from '#device/services/snapshots/snapshot-servic
 import { whenIdle } from '#device/services/device/when-idle.ts';
 
 /**
- * Takes a snapshot of the log once a week. The app can stay open for weeks without restarting, so this also checks
- * whenever the learner returns to it.
+ * Takes a weekly snapshot of the log if one is due. This checks at startup and whenever the app becomes visible,
+ * because the app can stay open for weeks without restarting.
  */
 export function scheduleWeeklySnapshots(snapshots: SnapshotService): void {
   void snapshots.takeWeekly();

@@ -16,7 +16,10 @@ export const formatEventCount = (count: number): string =>
 export const formatLogLimit = (): string =>
   `Quorum can hold up to ${MAX_LOG_EVENTS.toLocaleString('en')} answers and changes`;
 
-/** Lists what a backup contains besides progress, as in ", with all your own cards and 3 images". */
+/**
+ * Lists what a backup contains besides progress, as in ", with all your own cards and 3 images". It's empty if there's
+ * nothing else.
+ */
 export function formatBackupExtras(hasOwnCards: boolean, imageCount: number): string {
   const extras = [hasOwnCards && 'all your own cards', imageCount > 0 && formatCount(imageCount, 'image')].filter(
     Boolean,
@@ -24,6 +27,7 @@ export function formatBackupExtras(hasOwnCards: boolean, imageCount: number): st
   return extras.length > 0 ? `, with ${extras.join(' and ')}` : '';
 }
 
+/** For example, "Saved your progress on 3 sections and 40 cards as <fileName>." */
 export function describeSavedBackup(fileName: string, summary: Partial<BackupSummary> = {}, imageCount = 0): string {
   const { sections = 0, cards = 0, hasOwnCards = false } = summary;
   const studiedText =
@@ -34,17 +38,22 @@ export function describeSavedBackup(fileName: string, summary: Partial<BackupSum
 
 /** Describes the result of restoring a file or a snapshot. Skipped lines are listed separately. */
 export function describeRestoreReport(report: RestoreReport, hasAddedImages = false): string {
+  // The caller appends a sentence about the images, so don't say that nothing was added.
   if (hasAddedImages && report.added === 0 && report.alreadyInLog > 0) return 'Your progress was already here.';
   const truncationNote = ` The file was truncated, so its last ${formatEventCount(report.missing)} ${report.missing === 1 ? 'is' : 'are'} missing.`;
   return `${describeAddedEvents(report)}${report.missing > 0 ? truncationNote : ''}`;
 }
 
-function describeAddedEvents({ added, alreadyInLog, ofUnknownKind }: RestoreReport): string {
-  if (added + alreadyInLog === 0) return 'Nothing was added, because the file has no usable progress.';
-  if (added === 0) return 'Nothing was added, because everything in it was already here.';
-  const duplicatesNote = alreadyInLog > 0 ? ' The rest was already here.' : '';
-  const newerVersionNote = ` Quorum will use ${ofUnknownKind} of the new ones once it’s updated, because a newer version wrote them.`;
-  return `Progress restored (${formatEventCount(added)}).${duplicatesNote}${ofUnknownKind > 0 ? newerVersionNote : ''}`;
+function describeAddedEvents({
+  added: addedCount,
+  alreadyInLog: duplicateCount,
+  ofUnknownKind: unknownKindCount,
+}: RestoreReport): string {
+  if (addedCount + duplicateCount === 0) return 'Nothing was added, because the file has no usable progress.';
+  if (addedCount === 0) return 'Nothing was added, because everything in it was already here.';
+  const duplicatesNote = duplicateCount > 0 ? ' The rest was already here.' : '';
+  const newerVersionNote = ` Quorum will use ${unknownKindCount} of the new ones once it’s updated, because a newer version wrote them.`;
+  return `Progress restored (${formatEventCount(addedCount)}).${duplicatesNote}${unknownKindCount > 0 ? newerVersionNote : ''}`;
 }
 
 /** Labels for the reasons why the app takes a snapshot automatically. */
@@ -57,8 +66,10 @@ export const snapshotReasonLabels: Readonly<Record<SnapshotReason, string>> = {
 
 /** Formats a timestamp in the current time zone, as in "yesterday at 21:04". */
 export function formatDateTime(timeMs: number, now: Instant): string {
+  // `offset` is in minutes. After this shift, the UTC date and time are the local ones.
   const toLocalMs = (ms: number) => ms + now.offset * 60_000;
   const toLocalDay = (ms: number) => Math.floor(toLocalMs(ms) / 86_400_000);
+  // Characters 11 to 15 of an ISO date are "HH:MM".
   return `${formatRelativeDate(toLocalDay(timeMs), toLocalDay(now.at))} at ${new Date(toLocalMs(timeMs)).toISOString().slice(11, 16)}`;
 }
 

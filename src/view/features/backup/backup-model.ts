@@ -35,15 +35,18 @@ interface ChosenFile extends BackupSummary {
 }
 
 interface BackupState {
+  /** The backup that's waiting for confirmation. */
   readonly chosen: ChosenFile | null;
   /** The snapshots that the app took automatically, newest first. */
   readonly snapshots: readonly Snapshot[];
   readonly isBusy: boolean;
   /** How much of the restore is done, from 0 to 1, or `null` if no restore is running. */
   readonly progress: number | null;
+  /** The result of the last command, or `null` if there's nothing to show. */
   readonly outcome: CommandOutcome | null;
   /** The IDs of the events that the last restore added, which are needed to undo it. */
   readonly addedIds: RestoreReport['addedIds'];
+  /** The IDs of the images that the last restore added. */
   readonly addedImages: readonly string[];
   /** The lines of the last restored file that were skipped as invalid. */
   readonly leftOut: RestoreReport['leftOut'];
@@ -81,10 +84,14 @@ export function createBackupModel({
   const loadSnapshots = async () => set({ snapshots: await snapshots.list() });
 
   /**
-   * The tail of the command queue. Commands run one at a time, because the learner may choose a file while another is
+   * The last command in the queue. Commands run one at a time, because the learner may choose a file while another is
    * still being restored.
    */
   let lastCommand: Promise<unknown> = Promise.resolve();
+  /**
+   * Queues a command. When its turn comes, the last outcome is cleared, and the result of `run` is merged into the
+   * state.
+   */
   const enqueue = (run: () => Promise<Partial<BackupState>>): Promise<void> => {
     const command = lastCommand.then(async () => {
       set({ isBusy: true, ...noOutcome });
@@ -103,19 +110,27 @@ export function createBackupModel({
     const result = await restoreBackupFile({ backup, images }, file, (fraction) => set({ progress: fraction }));
     await loadSnapshots();
     if (!result.ok) return toFailure(describeRestoreError(result.error));
-    const { added, alreadyInLog, addedIds, leftOut, images: restoredImages, absent } = result.value;
-    if (added + alreadyInLog > 0) {
+    const {
+      added: addedCount,
+      alreadyInLog: duplicateCount,
+      addedIds,
+      leftOut,
+      images: restoredImages,
+      absent: missingImages,
+    } = result.value;
+    // The restore may have replaced a log that the browser had cleared, so stop treating the log as lost.
+    if (addedCount + duplicateCount > 0) {
       const summary = await progress.summary();
       device.acceptLog(summary.ok ? summary.value : undefined);
     }
     const message =
       describeRestoreReport(result.value, restoredImages.added.length > 0) +
       describeRestoredImages(restoredImages) +
-      describeUnrestoredImages(absent);
+      describeUnrestoredImages(missingImages);
     return {
       outcome: {
-        isSuccess: added + alreadyInLog > 0,
-        isPartial: absent.count + restoredImages.damaged > 0,
+        isSuccess: addedCount + duplicateCount > 0,
+        isPartial: missingImages.count + restoredImages.damaged > 0,
         message,
       },
       addedIds,
@@ -147,6 +162,7 @@ export function createBackupModel({
     loadSnapshots,
     /** Clears the last outcome, so that the dialog for deleting everything doesn't show a stale one. */
     forgetOutcome: () => set(noOutcome),
+    /** Saves a backup file on this device. There's no outcome if the learner cancels. */
     save: () =>
       enqueue(async () => {
         const backupFile = await createBackupFile({ backup, images });
@@ -158,6 +174,7 @@ export function createBackupModel({
           describeSavedBackup(name, summary.ok ? summary.value : undefined, backupFile.value.images),
         );
       }),
+    /** Opens the share sheet with a backup file, or downloads the file if it can't be shared. */
     send: () =>
       enqueue(async () => {
         const backupFile = await createBackupFile({ backup, images });
@@ -168,6 +185,7 @@ export function createBackupModel({
         if (sendResult === 'cancelled') return {};
         return reportBackupSuccess(describeSentBackup(sendResult, name));
       }),
+    /** Reads a file and, if it's a backup, sets `chosen` so that the learner can confirm the restore. */
     choose,
     /** If another app has shared a file with this one, treats the file as if the learner had chosen it here. */
     chooseReceived: async () => {
@@ -199,6 +217,7 @@ export function createBackupModel({
           return removal;
         });
         if (!undoResult.ok) {
+          // After a storage error, the IDs are kept so that the learner can try again.
           return undoResult.error.kind === 'uploaded'
             ? toFailure(ALREADY_SYNCED_MESSAGE)
             : { ...toFailure(describeBackupError(undoResult.error)), addedIds, addedImages };

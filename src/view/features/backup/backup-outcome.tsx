@@ -14,7 +14,10 @@ interface BackupOutcomeProps {
   readonly onDismiss?: () => void;
 }
 
-/** Shows the progress of a restore, and then its outcome, with a button to undo it. */
+/**
+ * Shows the progress of a running restore, or else the last command's outcome. A restore that added events can be
+ * undone here.
+ */
 export function BackupOutcome({ model, onDismiss }: BackupOutcomeProps) {
   const { outcome, progress, addedIds, leftOut, isBusy } = model.state.value;
   if (progress !== null) {

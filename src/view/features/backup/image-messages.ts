@@ -1,22 +1,29 @@
+/**
+ * Sentence fragments about images in backups and exports. Each function returns either '' or text with a leading space,
+ * ready to append to a message.
+ */
 import { formatCount } from '#base/plural.ts';
 import type { MissingBackupImages } from '#device/services/backup/backup-with-images.ts';
 import type { FileWithImages, StoreImagesResult } from '#device/services/images/image-files.ts';
 
-/** Returns a suffix for a description of a file's contents, as in "12 cards and 3 images". */
+/** Returns, for example, " and 3 images". */
 export const formatImageCountSuffix = (count: number): string =>
   count > 0 ? ` and ${formatCount(count, 'image')}` : '';
 
-export const describeUnexportedImages = ({ missing }: Pick<FileWithImages, 'missing'>): string =>
-  missing > 0 ? ` It’s missing ${formatCount(missing, 'image')} that this device doesn’t have.` : '';
+export const describeUnexportedImages = ({ missing: missingCount }: Pick<FileWithImages, 'missing'>): string =>
+  missingCount > 0 ? ` It’s missing ${formatCount(missingCount, 'image')} that this device doesn’t have.` : '';
 
 /** Anki can't import a ZIP file of text and images, and only looks for images in its own media folder. */
 export const ANKI_UNZIP_HINT =
   'For Anki, unzip it and copy the files in “pictures” into your Anki profile’s “collection.media” folder.';
 
-export const describeRestoredImages = ({ added, damaged }: StoreImagesResult): string =>
-  (added.length > 0 ? ` Added ${formatCount(added.length, 'image')}.` : '') +
-  (damaged > 0 ? ` Skipped ${formatCount(damaged, 'damaged image')}, which another backup may still have.` : '');
+export const describeRestoredImages = ({ added: addedImages, damaged: damagedCount }: StoreImagesResult): string =>
+  (addedImages.length > 0 ? ` Added ${formatCount(addedImages.length, 'image')}.` : '') +
+  (damagedCount > 0
+    ? ` Skipped ${formatCount(damagedCount, 'damaged image')}, which another backup may still have.`
+    : '');
 
+/** Keyed by the kind of backup: a `text` file, a ZIP `archive` or an automatic snapshot (`copy`). */
 const missingImageReasons: Readonly<Record<MissingBackupImages['source'], string>> = {
   text: 'because this file contains only text. Choose the backup’s ZIP file instead. If you’ve unzipped it, compress its folder again, with “pictures” in it.',
   archive:
@@ -24,6 +31,5 @@ const missingImageReasons: Readonly<Record<MissingBackupImages['source'], string
   copy: 'because the copies on this device contain only text. To get images back, restore a ZIP backup.',
 };
 
-/** Returns an empty string if no images are missing, and otherwise a sentence with a leading space. */
 export const describeUnrestoredImages = ({ count, source }: MissingBackupImages): string =>
   count > 0 ? ` ${formatCount(count, 'image is', 'images are')} missing, ${missingImageReasons[source]}` : '';

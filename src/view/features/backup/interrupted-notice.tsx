@@ -13,6 +13,7 @@ import { announce } from '#view/ui/layout/live-region.tsx';
 import { Notice } from '#view/ui/layout/notice.tsx';
 import styles from './backup.module.css';
 
+/** The wording and link for each kind of interrupted work. `content` names what may be missing. */
 const recoveryByKind = {
   import: { content: 'cards', path: '/cards/import/', label: 'Import again', advice: 'Import it again' },
   restore: { content: 'progress', path: '/you/settings/#backup', label: 'Restore again', advice: 'Restore it again' },

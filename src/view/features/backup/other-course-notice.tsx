@@ -6,7 +6,10 @@ import { readStanding } from '#device/services/study/read-standing.ts';
 import { announce } from '#view/ui/layout/live-region.tsx';
 import { Notice } from '#view/ui/layout/notice.tsx';
 
-/** The warning to show, depending on how many of the log's sections and questions aren't in this course. */
+/**
+ * The warning to show, depending on whether `some` or `all` of the log's sections and questions are unknown to this
+ * course.
+ */
 type Warnings = Partial<Record<ForeignIdShare, string>>;
 
 const todayWarnings: Warnings = {
@@ -20,7 +23,7 @@ const deletionWarnings: Warnings = {
 
 /**
  * Warns if the log seems to contain another course's progress. All courses served from one URL share the same log,
- * because storage isn't separated by course.
+ * because storage isn't separated by course. `isDeleting` selects the warnings for the dialog that deletes everything.
  */
 export function OtherCourseNotice({ isDeleting }: { readonly isDeleting: boolean }): VNode | null {
   const services = useServices();

@@ -7,18 +7,18 @@ import { nullIfUnavailable } from '#device/services/content/null-if-unavailable.
 const MAX_TITLE_CHARACTERS = 100;
 
 /**
- * Returns a warning if the backup is from another course, or `null`. Older backups don't name their course, and a
- * copied course may have kept its ID, so this also checks whether the backup's sections and questions belong to this
- * course.
+ * Returns a warning if the backup is from another course. Returns `null` if it isn't, or if this course can't be
+ * loaded. Older backups don't name their course, and a copied course may have kept its ID, so a backup also counts as
+ * foreign if this course has none of its sections and questions.
  */
 export async function getOtherCourseWarning(
-  { course: backupCourseName, studied }: BackupSummary,
+  { course: backupCourseName, studied: studiedIds }: BackupSummary,
   content: ContentService,
 ): Promise<string | null> {
   const course = await content.track().catch(nullIfUnavailable);
   if (!course) return null;
   const hasOtherName = backupCourseName !== null && !matchesCourseName(course, backupCourseName);
-  if (!hasOtherName && (await checkForeignIds(studied, content)) !== 'all') return null;
+  if (!hasOtherName && (await checkForeignIds(studiedIds, content)) !== 'all') return null;
   const title =
     backupCourseName === null ? course.title : parseCourseTitle(backupCourseName).slice(0, MAX_TITLE_CHARACTERS);
   const otherCourse = title === course.title ? 'another course' : `the course “${title}”`;

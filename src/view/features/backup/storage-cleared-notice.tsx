@@ -23,6 +23,7 @@ export function StorageClearedNotice({ onClose }: { readonly onClose: () => void
     void model.loadSnapshots();
   }, []);
   const { snapshots, outcome, isBusy } = model.state.value;
+  // Offer the snapshot with the most events, which isn't always the newest.
   const largestSnapshot = snapshots.toSorted((a, b) => b.events - a.events)[0];
   const close = () => {
     services.device.acceptLog();

@@ -1,4 +1,7 @@
-/** The dialogs for creating, editing and reporting a card. They share a chunk, which loads when the first opens. */
+/**
+ * The dialogs for creating, editing and reporting a card. They're in one chunk, which loads when any of them is first
+ * opened.
+ */
 import { useEffect, useState } from 'preact/hooks';
 import type { Deck } from '#content/compiled.ts';
 import type { Item } from '#content/questions/item.ts';
@@ -14,6 +17,10 @@ import { OwnCardEditor } from './own-card-editor.tsx';
 import { ReportForm } from './report-form.tsx';
 import { RewordDialog } from './reword-dialog.tsx';
 
+/**
+ * Says which dialog to open. `edit` opens the editor for an own card (one that the learner wrote or imported), and the
+ * rewording dialog for a course card.
+ */
 export type CardDialogRequest =
   | { readonly kind: 'new'; readonly start: Partial<CardText> }
   | { readonly kind: 'fromQuestion'; readonly item: Item }
@@ -23,8 +30,8 @@ export type CardDialogRequest =
       /** The path of the page that the text was selected on. */
       readonly place: string;
       /**
-       * The paragraph's key, `section#block`. The new card gets the concept of a course card from this paragraph or
-       * section.
+       * The paragraph's key, `section#block`. The new card takes its concept from a course card for this paragraph or,
+       * failing that, for its section.
        */
       readonly paragraph: string;
     }
@@ -40,7 +47,7 @@ export interface CardDialogProps {
 type CourseCards = Pick<Deck, 'cards' | 'concepts'>;
 
 export function CardDialog({ request, onClose }: CardDialogProps) {
-  const course = useCourseCards();
+  const courseCards = useCourseCards();
   if (request.kind === 'report') {
     return (
       <Dialog title={`Report this ${request.what}`} isOpen onClose={() => onClose(null)}>
@@ -53,37 +60,45 @@ export function CardDialog({ request, onClose }: CardDialogProps) {
   }
   if (request.kind !== 'edit') {
     return (
-      course && <OwnCardEditor start={getInitialText(request, course)} concepts={course.concepts} onClose={onClose} />
+      courseCards && (
+        <OwnCardEditor start={getInitialText(request, courseCards)} concepts={courseCards.concepts} onClose={onClose} />
+      )
     );
   }
   const { card, row } = request;
+  // Only own cards have `text`.
   if (!('text' in card)) return <RewordDialog card={card} row={row} onClose={onClose} />;
   return (
-    course && <OwnCardEditor start={card.text} writing={card.writing} concepts={course.concepts} onClose={onClose} />
+    courseCards && (
+      <OwnCardEditor start={card.text} writing={card.writing} concepts={courseCards.concepts} onClose={onClose} />
+    )
   );
 }
 
-function getInitialText(task: Exclude<CardDialogRequest, { kind: 'edit' | 'report' }>, course: CourseCards): CardText {
-  if (task.kind === 'new') return { ...emptyCardText, ...task.start };
-  if (task.kind === 'fromQuestion') return createCardFromItem(task.item, course);
+function getInitialText(
+  request: Exclude<CardDialogRequest, { kind: 'edit' | 'report' }>,
+  courseCards: CourseCards,
+): CardText {
+  if (request.kind === 'new') return { ...emptyCardText, ...request.start };
+  if (request.kind === 'fromQuestion') return createCardFromItem(request.item, courseCards);
   const nearbyCard =
-    course.cards.find(({ paragraph }) => paragraph === task.paragraph) ??
-    course.cards.find(({ section }) => task.paragraph.startsWith(`${section}#`));
-  return { ...createCardFromSelection(...task.texts), place: task.place, concept: nearbyCard?.concept ?? '' };
+    courseCards.cards.find(({ paragraph }) => paragraph === request.paragraph) ??
+    courseCards.cards.find(({ section }) => request.paragraph.startsWith(`${section}#`));
+  return { ...createCardFromSelection(...request.texts), place: request.place, concept: nearbyCard?.concept ?? '' };
 }
 
 /**
- * Returns `null` while loading. Falls back to an empty deck, so that a card can be written before the deck is
- * downloaded.
+ * Returns the course's cards and concepts, or `null` while loading. If they're unavailable, both lists are empty, so
+ * that the learner can still write a card.
  */
 function useCourseCards(): CourseCards | null {
   const { content } = useServices();
-  const [course, setCourse] = useState<CourseCards | null>(null);
+  const [courseCards, setCourseCards] = useState<CourseCards | null>(null);
   useEffect(() => {
     void content
       .deck()
       .catch(nullIfUnavailable)
-      .then((deck) => setCourse(deck ?? { cards: [], concepts: [] }));
+      .then((deck) => setCourseCards(deck ?? { cards: [], concepts: [] }));
   }, []);
-  return course;
+  return courseCards;
 }

@@ -28,7 +28,7 @@ export function checkWordingLength({ prompt, answer }: Sides): string | null {
 
 /**
  * Returns an error message if an own card is too long, or `null`. Older imports stored cards that are over the limit,
- * and those can be saved as long as they don't grow.
+ * and those can be saved as long as they're no longer than `storedText`.
  */
 export function checkCardLength(text: Sides, storedText: Sides | undefined): string | null {
   const length = measureCardLength(text);
@@ -38,11 +38,12 @@ export function checkCardLength(text: Sides, storedText: Sides | undefined): str
   return `A card is limited to ${formattedLimit} characters, and this one has ${formattedLength}. Split it into several cards.`;
 }
 
+/** Matches `![alt text](image:<id>)`. The capture group makes `split` return the images too, at the odd indices. */
 const IMAGE_PATTERN = /(!\[[^[\]\n]*\]\(image:[0-9a-f]{32}\))/;
 
 /**
- * Only Markdown can show images, so a plain draft with an image is converted, escaping its text so that it looks the
- * same.
+ * Converts a plain-text draft to Markdown if it has an image, because only Markdown can show one. The text around the
+ * images is escaped, so that it looks the same.
  */
 export function toMarkdownIfHasImages(text: CardText): CardText {
   if (text.markup === 'markdown' || !IMAGE_PATTERN.test(`${text.prompt}\n${text.answer}`)) return text;
@@ -59,7 +60,10 @@ export function toMarkdownIfHasImages(text: CardText): CardText {
   };
 }
 
-/** Returns the text to show in the editor. A card that's only in Markdown because of its images opens as plain text. */
+/**
+ * Returns the text to show in the editor. A card opens as plain text if it has no formatting, or if
+ * `toMarkdownIfHasImages` would recreate it exactly from the plain text.
+ */
 export function toEditableText(text: CardText): CardText {
   if (!hasFormatting(text)) return { ...text, markup: '' };
   // Undo backslash escapes, and the entities for a tab (9) and a space (32).
@@ -99,7 +103,8 @@ export function checkTagsLength(tags: readonly string[]): string | null {
 /** Wraps the text from `start` to `end` in a cloze with a new number. Leading and trailing spaces stay outside it. */
 export function insertCloze(text: string, start: number, end: number): string {
   const clozeNumber = (findClozeNumbers(text).at(-1) ?? 0) + 1;
-  // `::` would start the cloze's hint and `}}` would close the cloze, so those stay outside it too.
+  // `::` would start the cloze's hint and `}}` would close the cloze, so the selection is split around `::` and `}`.
+  // Each remaining segment gets the same cloze number, from its first non-space character to its last.
   const segments = text
     .slice(start, end)
     .split(/(::|\}+)/)
@@ -110,8 +115,13 @@ export function insertCloze(text: string, start: number, end: number): string {
 /** If the learner selects more words than this, they become the card's answer instead of a cloze in their sentence. */
 const MAX_CLOZE_WORDS = 8;
 
-/** Creates a card from text that was selected in a paragraph, given the text before and after the selection. */
+/**
+ * Creates a card from text that was selected in a paragraph, given the text before and after the selection. The
+ * selection becomes a cloze in its sentence. If it's too long for that, or the sentence has no other words, it becomes
+ * the answer, and the question is left empty.
+ */
 export function createCardFromSelection(before: string, selected: string, after: string): CardText {
+  // The rest of the selection's sentence: everything after the previous `.`, `?` or `!`, and up to the next one.
   const sentenceStart = before.replace(/^[^]*[.?!]\s+/, '');
   const sentenceEnd = /[.?!]\s*$/.test(selected) ? '' : (/^[^]*?[.?!](?=\s|$)/.exec(after)?.[0] ?? after);
   if (selected.trim().split(/\s+/).length > MAX_CLOZE_WORDS || !/\p{L}/u.test(sentenceStart + sentenceEnd)) {
@@ -126,8 +136,8 @@ export function createCardFromSelection(before: string, selected: string, after:
 }
 
 /**
- * Creates a card from a question. If the question doesn't work without its diagram or its choices, the course's card
- * for the same fact is used instead.
+ * Creates a card from a question. If the question has a diagram, or its answer can't be written as text, this copies
+ * the course's card for the same fact instead. Without such a card, both sides are empty.
  */
 export function createCardFromItem(item: Item, deck: Pick<Deck, 'cards' | 'concepts'>): CardText {
   const card = deck.cards.find(({ id }) => id === item.card);
@@ -142,6 +152,7 @@ export function createCardFromItem(item: Item, deck: Pick<Deck, 'cards' | 'conce
   };
 }
 
+/** Returns the correct answer and its explanation, or `undefined` unless the item has options or is numeric. */
 function getItemAnswerText(item: Item): string | undefined {
   if ('options' in item) {
     return item.options.flatMap(({ isRight, text, why }) => (isRight ? `${text}\n${why}` : [])).join('\n\n');
@@ -150,7 +161,10 @@ function getItemAnswerText(item: Item): string | undefined {
   return undefined;
 }
 
-/** Converts course markup to own-card text, keeping code and clozes. */
+/**
+ * Converts course markup to own-card text. It keeps code and clozes, and drops formatting and citations such as
+ * `[@id]`.
+ */
 function markupToOwnCardText(markup: string): string {
   const nodeToText = (node: MarkupNode): string => {
     if ('children' in node) return node.children.map(nodeToText).join('');

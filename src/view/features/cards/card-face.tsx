@@ -9,6 +9,7 @@ import { CardFigure } from './card-figure.tsx';
 import { OwnCardSide } from './own-card-side.tsx';
 
 interface CardFaceProps {
+  /** A course card's wording, or an own card. Only an own card has `text`. */
   readonly card: CardWording;
   /** Whether the answer has been revealed. */
   readonly isShown: boolean;
@@ -24,21 +25,22 @@ export function CardFace({ card, isShown, takesFocus = false, position }: CardFa
   useLayoutEffect(() => {
     if (!takesFocus) return;
     moveFocus(focusTarget.current);
-    // A long question can push its answer below the viewport, and leave the page scrolled for the next card. Don't
-    // scroll to an answer that starts in the top half, however long it is, so that its question stays in view.
+    // If the last card left the page scrolled down, return to the top. If a long question has pushed the focused text
+    // into the lower half of the viewport or beyond, scroll to it. Leave an answer that starts in the top half, however
+    // long it is, so that its question stays in view.
     const top = focusTarget.current?.getBoundingClientRect().top ?? 0;
     if (top < 0 && !isShown) scrollTo(0, 0);
     else if (top < 0 || top > innerHeight / 2) focusTarget.current?.scrollIntoView({ block: 'nearest' });
   }, [isShown]);
-  const answer = isShown && renderAnswer(card);
+  const answerContent = isShown && renderAnswer(card);
   const note = isShown && 'note' in card && card.note;
   // In a cloze card, the focus stays on the prompt, because that's where the answer appears.
-  const isAnswerFocused = answer && !('text' in card && buildCardSides(card, true).hasCloze);
+  const isAnswerFocused = answerContent && !('text' in card && buildCardSides(card, true).hasCloze);
   const hasFigure = 'figureId' in card && card.figureId !== undefined;
   const screenReaderHint = isShown ? hasFigure && 'A diagram follows.' : position;
   const id = useId();
   const describedByIds = [
-    answer && !isAnswerFocused && `${id}-answer`,
+    answerContent && !isAnswerFocused && `${id}-answer`,
     note && `${id}-note`,
     screenReaderHint && `${id}-hint`,
   ];
@@ -53,10 +55,10 @@ export function CardFace({ card, isShown, takesFocus = false, position }: CardFa
       <p key={isShown} class={styles.prompt} {...(!isAnswerFocused && focusProps)}>
         <CardPrompt card={card} isShown={isShown} />
       </p>
-      {(answer || note) && <hr />}
-      {answer && (
+      {(answerContent || note) && <hr />}
+      {answerContent && (
         <p class={styles.answer} id={`${id}-answer`} {...(isAnswerFocused && focusProps)}>
-          {answer}
+          {answerContent}
         </p>
       )}
       <CardFigure card={card} isShown={isShown} scrolls={takesFocus} />
@@ -80,6 +82,7 @@ export function CardPrompt({ card, isShown }: Pick<CardFaceProps, 'card' | 'isSh
   return isShown ? <Prose text={card.prompt} /> : <Prose text={card.prompt} blank={renderHiddenBlank} />;
 }
 
+/** Returns `null` if the card has no separate answer, which is optional for a cloze card. */
 function renderAnswer(card: CardWording) {
   if (!('text' in card)) return card.answer ? <Prose text={card.answer} /> : null;
   const { answer } = buildCardSides(card, true);

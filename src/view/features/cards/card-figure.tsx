@@ -6,6 +6,7 @@ import { loadAllStyles } from '#view/ui/styles/stylesheets.ts';
 
 interface CardFigureProps {
   readonly card: CardWording;
+  /** Whether the answer has been revealed. */
   readonly isShown: boolean;
   /** Whether to scroll the whole figure into view when it appears. */
   readonly scrolls: boolean;

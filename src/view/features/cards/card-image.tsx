@@ -6,7 +6,9 @@ import styles from './card-image.module.css';
 import { isSvgWithoutWidth, type ImageAppearance, computeImageAppearance } from './image-appearance.ts';
 
 interface CardImageViewProps {
+  /** The image's ID in the image store. */
   readonly id: string;
+  /** The alt text. It may be empty. */
   readonly description: string;
 }
 
@@ -29,6 +31,10 @@ function ZoomableImage({ id, description }: CardImageViewProps) {
   const { sync } = useServices();
   const image = useImage(id);
   const [appearance, setAppearance] = useState<ImageAppearance>();
+  /**
+   * `small` is the image in the card, `large` and `zoomed` are in the dialog, and `broken` means that it failed to
+   * load.
+   */
   const [view, setView] = useState<'small' | 'large' | 'zoomed' | 'broken'>('small');
   const altText = description || 'Image';
   if (image === undefined) return <span class={styles.waiting} />;
@@ -91,7 +97,10 @@ interface LoadedImage {
   readonly isFluid: boolean;
 }
 
-/** Returns `undefined` while the image is loading, and `null` for as long as it isn't on this device. */
+/**
+ * Returns `undefined` while the image is loading, and `null` while it's missing or can't be read. It keeps polling in
+ * that case.
+ */
 function useImage(id: string): LoadedImage | null | undefined {
   const { images } = useServices();
   const [image, setImage] = useState<LoadedImage | null>();

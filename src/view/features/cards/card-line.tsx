@@ -7,12 +7,16 @@ import { detectTextDirection } from '#view/ui/text/direction.ts';
 
 const MAX_LINE_CHARACTERS = 200;
 
+/** A card's question as one line of plain text. */
 export function CardLine({ card, row }: { readonly card: StudyCard; readonly row: CardRow | undefined }) {
   const line = formatPromptLine(card, row);
   return <bdi dir={detectTextDirection(line)}>{line}</bdi>;
 }
 
-/** Formats a card's question as plain text for a list. A cloze shows its hint or "…", and links are removed. */
+/**
+ * Formats a card's question as plain text for a list, truncated to `MAX_LINE_CHARACTERS`. A cloze shows its hint or
+ * "…", and links and citations (`[@id]`) are removed.
+ */
 export function formatPromptLine(card: StudyCard, row: CardRow | undefined): string {
   const wording = getCardWording(card, row);
   const fragments =

@@ -21,8 +21,8 @@ interface CardOriginProps {
 }
 
 /**
- * Shows where a card comes from, with a link to the paragraph that teaches it. Sources are only cited for the course's
- * original wording.
+ * Shows where a card comes from, with a link to the paragraph that teaches it. Renders nothing if there's no such link.
+ * Sources are only cited for a course card in its original wording.
  */
 export function CardOrigin({ card, row, sources, isShown, onLeave }: CardOriginProps) {
   const path = 'text' in card ? card.text.place : getParagraphPath(card.paragraph, card.module);

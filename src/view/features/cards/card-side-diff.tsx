@@ -16,6 +16,7 @@ export function CardSideDiffView({ side, other }: { readonly side: SideVersion; 
   const kind = hasMarkdownSyntax(renderedRuns.map(({ text }) => text).join('')) ? 'markdown' : 'text';
   // The diff uses `isCloze` to flag the runs that differ.
   const highlights = renderedRuns.filter(({ isCloze }) => isCloze).map(({ text }) => text);
+  // A single run means that the whole side differs, so listing it would only repeat it.
   const shouldListHighlights =
     highlights.length > 0 && highlights.length <= MAX_SPOKEN_HIGHLIGHTS && renderedRuns.length > 1;
   return (

@@ -2,8 +2,8 @@
 export const MIN_READING_MS = 400;
 
 /**
- * Whether a grade came so soon after the answer was revealed that it must be the second tap of a double tap on "Show
- * answer". That's a risk because a grade button appears in the same place.
+ * Whether a tap came so soon after the previous one that it must be the second half of a double tap. For example, a
+ * double tap on "Show answer" would otherwise grade the card, because a grade button appears in the same place.
  */
-export const isDoubleTap = (answerShownAtMs: number, nowMs: number): boolean =>
-  nowMs - answerShownAtMs < MIN_READING_MS;
+export const isDoubleTap = (previousTapAtMs: number, nowMs: number): boolean =>
+  nowMs - previousTapAtMs < MIN_READING_MS;

@@ -27,11 +27,12 @@ export interface ExportDialogProps {
   readonly onClose: (outcome: CommandOutcome | null) => void;
 }
 
-/** Explains what an export leaves out, and saves the file. Course cards are only included on request. */
+/** Explains what an export leaves out, and saves the file. A checkbox controls whether course cards are included. */
 export function ExportDialog({ cards, rows, startsWithCourse, onClose }: ExportDialogProps) {
   const services = useServices();
   const [includesCourseCards, setIncludesCourseCards] = useState(startsWithCourse);
   const [isSaving, setSaving] = useState(false);
+  // Only own cards have `text`.
   const ownCards = cards.filter((card) => 'text' in card);
   const cardsToExport = includesCourseCards ? cards : ownCards;
   const save = async (): Promise<void> => {
@@ -87,6 +88,7 @@ async function saveCards(
   const exporter = await import('#device/services/cards/card-export.ts').catch(() => null);
   if (!exporter) return { isSuccess: false, message: await describeDownloadFailure(device, LOAD_FAILED_MESSAGE) };
   const cardExport = exporter.exportCards(cards, rows);
+  // The callback below captures the file's text, so that it can be checked against the import limits.
   let text = '';
   const file = await buildFileWithImages(
     images,

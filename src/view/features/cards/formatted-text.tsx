@@ -15,13 +15,16 @@ import { Formula, loadFormulas } from './formula.tsx';
 
 interface FormattedTextProps {
   readonly runs: readonly TextRun[];
+  /** Whether the clozes are revealed. */
   readonly isShown: boolean;
   /** The CSS class that sets the font size. */
   readonly size: string | undefined;
+  /** Renders one run of text, which may be a cloze. */
   readonly renderRun: (run: TextRun) => ComponentChildren;
 }
 
 export function FormattedText({ runs, isShown, renderRun, size }: FormattedTextProps) {
+  // The runs may be a new array on each render, so compare them by value.
   const contentKey = JSON.stringify([isShown, runs]);
   const containerRef = useRef<HTMLDivElement>(null);
   const content = useMemo(() => {
@@ -75,7 +78,10 @@ function getProseText(node: CardNode): string {
     : '';
 }
 
-/** Returns a paragraph's text with its line breaks, replacing code, links, formulas and images with "…". */
+/**
+ * Returns a paragraph's text with its line breaks, replacing code, links, formulas and images with "…". It's used to
+ * decide whether the paragraph looks like code.
+ */
 function getTextWithoutCodeOrLinks(node: CardNode): string {
   if (node.kind === 'words') return node.text;
   if (node.kind !== 'element' || ['code', 'a'].includes(node.tag)) return '…';
@@ -123,6 +129,7 @@ function renderElement(node: CardElement, children: ComponentChildren): Componen
     case 'li':
       return <li style={marker && { listStyleType: `"${marker} "` }}>{children}</li>;
     case 'ol':
+      // `--digits` is the length of the last item's number, which the CSS leaves room for.
       return (
         <ol dir={getDirection()} start={start} style={{ '--digits': String(start + node.children.length - 1).length }}>
           {children}
@@ -142,8 +149,8 @@ function renderElement(node: CardElement, children: ComponentChildren): Componen
 }
 
 /**
- * Adds a tab stop to each element that's wider than the card, so that the arrow keys can scroll it. Also sets
- * `data-scrolls` to "more" while there's more to scroll to. Returns a cleanup function.
+ * Adds a tab stop to each `data-scrolls` element that overflows, so that the arrow keys can scroll it. Also sets that
+ * attribute to "more" while there's more to scroll to. Returns a cleanup function.
  */
 function trackOverflow(container: HTMLElement | null): () => void {
   const updateAttributes = (element: Element): void => {

@@ -1,11 +1,16 @@
 /** Keeps a formula's colours legible in both the light and dark themes, since its author only chose them for one. */
 
+/** Red, green and blue, each from 0 to 255. */
 type Rgb = readonly number[];
 
 /** These luminance limits give a contrast ratio of 4.5 against a card's surfaces in the light and dark themes. */
 const MAX_LUMINANCE_ON_LIGHT = 0.14;
 const MIN_LUMINANCE_ON_DARK = 0.28;
 
+/**
+ * Changes a rendered formula's text colours in place. Black and white become the theme's text colour, and any other
+ * colour gets a legible version for each theme (`--on-light` and `--on-dark`).
+ */
 export function adaptFormulaColours(math: Element): void {
   // Temml renders `\rule` as an `mspace` with a black background.
   for (const rule of math.querySelectorAll('mspace[mathbackground]')) {
@@ -18,6 +23,7 @@ export function adaptFormulaColours(math: Element): void {
       // At a luminance of about 0.18, black and white text have the same contrast.
       element.style.color = getLuminance(parseColour(background)) > 0.18 ? 'black' : 'white';
     }
+    // Text on the author's own background keeps its colour, because the theme doesn't affect its contrast.
     if (background || !colour || colour === 'transparent') continue;
     const rgb = parseColour(colour);
     const isBlackOrWhite = rgb.every((value) => value === 0) || rgb.every((value) => value === 255);

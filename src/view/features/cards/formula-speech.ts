@@ -51,9 +51,11 @@ const TOKEN_PATTERN = /\\text\w*\s*\{[^{}]*\}|\\[a-zA-Z]+|\\[^]|\d+(?:\.\d+)?|\p
 /** Groups that are nested deeper than this are read as plain tokens, ignoring their structure. */
 const MAX_NESTING_DEPTH = 20;
 
+/** For example, `\frac{n}{2} + 1` becomes "n over 2 plus 1". */
 export function texToSpeech(tex: string): string {
-  // The tokens are reversed, so that `pop` takes the next one.
+  // A TeX line break (`\\`) becomes a comma. The tokens are reversed, so that `pop` takes the next one.
   const tokens = (tex.replaceAll('\\\\', ',').replaceAll(LAYOUT_PATTERN, ' ').match(TOKEN_PATTERN) ?? []).toReversed();
+  /** Consumes the next token, along with its group or arguments, and returns the spoken text. */
   const readNext = (depth: number): string => {
     const token = tokens.pop() ?? '';
     if (depth > MAX_NESTING_DEPTH) return tokenToSpeech(token);
@@ -69,6 +71,7 @@ export function texToSpeech(tex: string): string {
     const words = readNext(depth + 1).trim();
     return words.includes(' ') ? `open bracket ${words} close bracket` : words;
   };
+  /** Consumes tokens up to and including the closing brace. At depth 0, that's the whole formula. */
   const readGroup = (depth: number): string => {
     const words: string[] = [];
     const closingToken = depth === 0 ? undefined : '}';
@@ -79,6 +82,10 @@ export function texToSpeech(tex: string): string {
   return readGroup(0).replaceAll(/\s+/g, ' ').trim();
 }
 
+/**
+ * Comments and braces are silent. Any other token without a spoken name is read as written, minus `\text{…}` and
+ * backslashes.
+ */
 function tokenToSpeech(token: string): string {
   if (/^[%{}]/.test(token)) return '';
   return spokenNames.get(token) ?? token.replace(/^\\text\w*\s*\{(.*)\}$/s, '$1').replaceAll('\\', '');

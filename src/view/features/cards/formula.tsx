@@ -7,8 +7,10 @@ import { texToSpeech } from './formula-speech.ts';
 import type { CLOZE_MARKER_COLOUR, renderTex } from './formulas.ts';
 
 interface FormulaProps {
+  /** The formula's TeX, split at its clozes. The text of a hidden cloze is its hint. */
   readonly runs: readonly TextRun[];
   readonly isBlock: boolean;
+  /** Whether the clozes are revealed. */
   readonly isShown: boolean;
 }
 
@@ -24,6 +26,7 @@ export const loadFormulas = (): Promise<unknown> =>
     () => null,
   );
 
+/** Renders a formula, along with a spoken version for screen readers. */
 export function Formula({ runs, isBlock, isShown }: FormulaProps) {
   const containerRef = useRef<HTMLSpanElement>(null);
   const renderer = texRenderer.value;
@@ -31,6 +34,7 @@ export function Formula({ runs, isBlock, isShown }: FormulaProps) {
   const isInsideCloze = isShown && runs.every(({ isCloze }) => isCloze);
   const buildTex = (formatCloze: (text: string) => string): string =>
     runs.map(({ text, isCloze }) => (isCloze && !isInsideCloze ? formatCloze(text) : text)).join('');
+  /** Replaces TeX's special characters with spaces. An empty hint becomes "?". */
   const sanitiseHint = (text: string): string => text.trim().replaceAll(/[\\{}$%&#^_~]/g, ' ') || '?';
   useLayoutEffect(() => {
     if (!renderer) void loadFormulas();
@@ -40,10 +44,12 @@ export function Formula({ runs, isBlock, isShown }: FormulaProps) {
         : `{\\boxed{\\text{ ${sanitiseHint(text)} }}}`,
     );
     const plainTex = buildTex((text) => (isShown ? text : `[${sanitiseHint(text)}]`));
-    // A cloze may start inside a pair of braces and end outside it, and then it can't be highlighted.
+    // Fall back to `plainTex` if the highlight breaks the TeX, as when a cloze starts inside a pair of braces and ends
+    // outside it.
     const math = renderer?.renderTex(highlightedTex, isBlock) ?? renderer?.renderTex(plainTex, isBlock);
     const element = math ?? Object.assign(document.createElement('code'), { textContent: plainTex });
-    // A block formula may be long, so it stays accessible, and a screen reader can step through its parts.
+    // Screen readers use `spokenText` instead. A rendered block formula may be long, so it stays accessible too, and a
+    // screen reader can step through its parts.
     if (!math || !isBlock) element.setAttribute('aria-hidden', 'true');
     containerRef.current?.replaceChildren(element);
   }, [renderer, runs]);

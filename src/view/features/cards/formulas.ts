@@ -16,7 +16,11 @@ if ('FontFace' in globalThis) loadFont().catch(console.warn);
 
 const TEMML_OPTIONS: Options = { throwOnError: true, trust: false, maxSize: [20, 300] };
 
-/** Detects risky macros. One that repeats its argument or itself can double the formula's size at every expansion. */
+/**
+ * Detects risky macros. One that repeats its argument or itself can double the formula's size at every expansion. This
+ * flags `\edef` and `\xdef`, and any other definition in a formula that uses `#` arguments or is over 500 characters
+ * long.
+ */
 const canExpandExponentially = (tex: string): boolean =>
   /\\[ex]def/.test(tex) ||
   (/\\(?:g?def|\w*command|DeclareMathOperator)/.test(tex) && (tex.includes('#') || tex.length > 500));
@@ -33,7 +37,7 @@ function markClozes(math: Element): void {
   }
 }
 
-/** Returns `null` if the TeX can't be rendered. That includes commands that link, load or style anything. */
+/** Returns `null` if the TeX is invalid, too long or unsafe. Commands that link, load or style anything are unsafe. */
 export function renderTex(tex: string, isBlock: boolean): Element | null {
   if (tex.length > MAX_FORMULA_CHARACTERS || canExpandExponentially(tex)) return null;
   try {

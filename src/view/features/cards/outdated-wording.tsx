@@ -4,8 +4,8 @@ import type { CardRow } from '#study/progress/projections/rows.ts';
 import type { StudyCard } from '#device/services/cards/study-card.ts';
 
 /**
- * Shows the learner's rewording of a card if the course has since changed its question. The card itself shows the new
- * question.
+ * Shows the learner's rewording of a course card if the course has since changed that card. The card itself then shows
+ * the course's new wording.
  */
 export function OutdatedWording({ card, row }: { readonly card: StudyCard; readonly row: CardRow | undefined }) {
   if (!row?.reworded || !isWordingOutdated(row, getMajorRevision(card))) return null;

@@ -47,12 +47,15 @@ interface OwnCardEditorProps {
   readonly onClose: (savedMessage: string | null) => void;
 }
 
-/** The dialog for creating or editing an own card. Its text is kept as a draft until it's saved or discarded. */
+/**
+ * The dialog for creating or editing an own card (one that the learner wrote or imported). Its text is kept as a draft
+ * until it's saved or discarded.
+ */
 export function OwnCardEditor({ start, writing, concepts, onClose }: OwnCardEditorProps) {
   const services = useServices();
   const { save, isSaving, notice } = useSaveEvents();
   const form = useOwnCardDraft(start, writing);
-  const { fields: draft, shown: originalRow } = form.value;
+  const { fields, shown: originalRow } = form.value;
   const [statusMessage, setStatusMessage] = useState('');
   const fieldRefs = { prompt: useRef<HTMLTextAreaElement>(null), answer: useRef<HTMLTextAreaElement>(null) };
   const questionRef = fieldRefs.prompt;
@@ -60,7 +63,7 @@ export function OwnCardEditor({ start, writing, concepts, onClose }: OwnCardEdit
   const draftImages = useDraftImages();
   useLayoutEffect(() => questionRef.current?.focus(), []);
   useEffect(() => services.navigation.holdUpdates(), []);
-  const edit = (change: Partial<typeof draft>) => {
+  const edit = (change: Partial<typeof fields>) => {
     form.change({ ...form.latest(), fields: { ...form.latest().fields, ...change } });
     setStatusMessage('');
   };
@@ -69,23 +72,26 @@ export function OwnCardEditor({ start, writing, concepts, onClose }: OwnCardEdit
     setStatusMessage('');
     questionRef.current?.focus();
   };
-  const hasCloze = findClozeNumbers(draft.prompt).length > 0;
+  const hasCloze = findClozeNumbers(fields.prompt).length > 0;
+  /** The card as it would be saved. */
   const text = toMarkdownIfHasImages({
-    ...draft,
-    prompt: draft.prompt.trim(),
-    answer: draft.answer.trim(),
-    isReversed: draft.isReversed && !hasCloze,
-    tags: parseTags(draft.tags),
+    ...fields,
+    prompt: fields.prompt.trim(),
+    answer: fields.answer.trim(),
+    isReversed: fields.isReversed && !hasCloze,
+    tags: parseTags(fields.tags),
   });
+  /** The cards that this text generates: one for each cloze number, or else the front and optionally its reverse. */
   const variants = listCardVariants(text);
 
+  /** Turns the words that are selected in the question into a cloze. */
   const hideSelection = () => {
     const { selectionStart: from = 0, selectionEnd: to = 0 } = questionRef.current ?? {};
-    if (draft.prompt.slice(from, to).trim() === '') {
+    if (fields.prompt.slice(from, to).trim() === '') {
       return setStatusMessage('First select the words you want to hide in the question.');
     }
-    edit({ prompt: insertCloze(draft.prompt, from, to) });
-    setStatusMessage(`“${draft.prompt.slice(from, to).trim()}” is hidden.`);
+    edit({ prompt: insertCloze(fields.prompt, from, to) });
+    setStatusMessage(`“${fields.prompt.slice(from, to).trim()}” is hidden.`);
   };
   /** Inserts the images at the cursor, in the field that last had the focus. */
   const addImages = async (files: readonly File[]) => {
@@ -98,7 +104,7 @@ export function OwnCardEditor({ start, writing, concepts, onClose }: OwnCardEdit
     setStatusMessage(message);
   };
   const getSideProps = (side: keyof typeof fieldRefs) => ({
-    value: draft[side],
+    value: fields[side],
     elementRef: fieldRefs[side],
     onInput: (value: string) => edit({ [side]: value }),
     onFocus: () => (lastFocusedSide.current = side),
@@ -111,6 +117,7 @@ export function OwnCardEditor({ start, writing, concepts, onClose }: OwnCardEdit
     const version = createVersionId(services);
     // If the text contains no Markdown syntax, the markup makes no difference, so keep the card's original one.
     const markup = hasFormatting({ ...text, markup: 'markdown' }) ? text.markup : start.markup;
+    // A new card uses its first version's ID as its key.
     const writingEdit = buildWritingEdit(writing?.key ?? version, originalRow, cardTextToFields({ ...text, markup }));
     save(buildTextsWrittenEvents('ownCard', [writingEdit], version), () => {
       form.remove();
@@ -137,8 +144,8 @@ export function OwnCardEditor({ start, writing, concepts, onClose }: OwnCardEdit
       <label class={styles.tick}>
         <input
           type="checkbox"
-          checked={draft.markup === 'markdown'}
-          onChange={() => edit({ markup: draft.markup === '' ? 'markdown' : '' })}
+          checked={fields.markup === 'markdown'}
+          onChange={() => edit({ markup: fields.markup === '' ? 'markdown' : '' })}
         />
         Use Markdown
       </label>
@@ -149,14 +156,14 @@ export function OwnCardEditor({ start, writing, concepts, onClose }: OwnCardEdit
           <input
             type="text"
             autocapitalize="none"
-            value={draft.tags}
+            value={fields.tags}
             {...enterKeyProps('done', () => isSaving || draftImages.isAdding || submit())}
             onInput={(event) => edit({ tags: event.currentTarget.value })}
           />
         </label>
         <SelectField
           label="Concept"
-          value={draft.concept}
+          value={fields.concept}
           options={[['', 'None'], ...toConceptOptions(concepts)]}
           onChange={(concept) => edit({ concept })}
         />
@@ -164,8 +171,8 @@ export function OwnCardEditor({ start, writing, concepts, onClose }: OwnCardEdit
           <label class={styles.tick}>
             <input
               type="checkbox"
-              checked={draft.isReversed}
-              onChange={() => edit({ isReversed: !draft.isReversed })}
+              checked={fields.isReversed}
+              onChange={() => edit({ isReversed: !fields.isReversed })}
             />
             Add a reversed card
           </label>
@@ -194,7 +201,10 @@ const createPreviewCard = (text: CardText, variant: CardVariant) => ({
   module: '',
 });
 
-/** Previews cloze cards and formatted cards. A plain card needs no preview, because it looks the same as it's typed. */
+/**
+ * Previews cloze cards and formatted cards. It shows up to three questions, or just one if it's long and formatted. A
+ * plain card needs no preview, because it looks the same as it's typed.
+ */
 function DraftPreview({ text }: { readonly text: CardText }) {
   const variants = listPromptVariants(text.prompt);
   const hasCloze = variants[0] !== 'front';

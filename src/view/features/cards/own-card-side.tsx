@@ -13,7 +13,7 @@ interface OwnCardSideProps {
   readonly segments: readonly SideSegment[];
   /** Whether the clozes are revealed. Until then, they show at most a hint. */
   readonly isShown: boolean;
-  /** If true, the cloze runs mark the words that differ between two versions, and are highlighted instead of hidden. */
+  /** If true, `isCloze` marks the words that differ between two versions, which are highlighted instead of hidden. */
   readonly isDiff?: boolean;
 }
 
@@ -37,6 +37,7 @@ export function OwnCardSide({ segments, isShown, isDiff }: OwnCardSideProps) {
   const renderRun = ({ text, isCloze }: TextRun) => {
     if (!isCloze) return addBreakPoints(text);
     if (isDiff) return <mark data-differs>{addBreakPoints(text)}</mark>;
+    // A hidden cloze's text is its hint, or a single space if it has none.
     return isShown || text !== ' ' ? (
       <b class={styles.gap}>{isShown ? addBreakPoints(text) : `[${text}]`}</b>
     ) : (
@@ -46,6 +47,7 @@ export function OwnCardSide({ segments, isShown, isDiff }: OwnCardSideProps) {
   const length = segments.flatMap(({ runs }) => runs).reduce((sum, { text }) => sum + text.length, 0);
   const size = length > MAX_SHORT_SIDE_CHARACTERS ? styles.long : undefined;
   const [firstSegment] = segments;
+  // A Markdown side is always a single segment. If the renderer is unavailable, it's shown as plain text below.
   if (firstSegment?.kind === 'markdown') {
     const renderer = markdownRenderer.value;
     if (typeof renderer === 'object') {
@@ -77,7 +79,7 @@ export function OwnCardSide({ segments, isShown, isDiff }: OwnCardSideProps) {
 
 /**
  * Lets a long path or identifier (over 20 ASCII characters without a space) wrap after `/`, `.`, `_` or `(`, so that it
- * doesn't have to break mid-word.
+ * doesn't have to break mid-word. `split` puts those long strings at the odd indices.
  */
 const addBreakPoints = (text: string): ComponentChildren =>
   text

@@ -18,8 +18,8 @@ interface ReportFormProps {
 }
 
 /**
- * The form for reporting a mistake. The report goes to the course's `reportTo` address. If there isn't one, the learner
- * copies, shares or saves it.
+ * The form for reporting a mistake. The learner can copy the report or save it as a file. They can also send it to the
+ * course's `reportTo` address or, if there isn't one, share it.
  */
 export function ReportForm({ place, subject, onSubmitted }: ReportFormProps) {
   const { device, content } = useServices();
@@ -56,6 +56,7 @@ export function ReportForm({ place, subject, onSubmitted }: ReportFormProps) {
       () => finishWithMessage('Shared.'),
       (error: unknown) => (error instanceof DOMException && error.name === 'AbortError') || void save(),
     );
+  /** Opens the course's report URL. If the report can't be prefilled there, it's copied first. */
   const send = async (destination: string) => {
     const { url, isFilled } = buildReportUrl(destination, buildReport());
     if (isFilled) {

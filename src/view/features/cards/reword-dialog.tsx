@@ -27,12 +27,12 @@ export function RewordDialog({ card, row, onClose }: RewordDialogProps) {
   const services = useServices();
   const { save, isSaving, notice } = useSaveEvents();
   const form = useWordingDraft(card, row);
-  const { words: sides, wording } = form.value;
+  const { words: sides, wording: storedWording } = form.value;
   const [statusMessage, setStatusMessage] = useState('');
   const questionRef = useRef<HTMLTextAreaElement>(null);
   useLayoutEffect(() => questionRef.current?.focus(), []);
   const edit = (change: Partial<typeof sides>) => {
-    form.change({ wording, words: { ...sides, ...change } });
+    form.change({ wording: storedWording, words: { ...sides, ...change } });
     setStatusMessage('');
   };
   const close = (savedMessage: string | null) => {
@@ -40,8 +40,13 @@ export function RewordDialog({ card, row, onClose }: RewordDialogProps) {
     onClose(savedMessage);
   };
   const restore = () =>
-    save(buildTextsWrittenEvents('wording', wording ? [buildDeleteEdit(wording)] : [], createVersionId(services)), () =>
-      close('Original restored.'),
+    save(
+      buildTextsWrittenEvents(
+        'wording',
+        storedWording ? [buildDeleteEdit(storedWording)] : [],
+        createVersionId(services),
+      ),
+      () => close('Original restored.'),
     );
   const submit = () => {
     const prompt = sides.prompt.trim();
@@ -49,8 +54,9 @@ export function RewordDialog({ card, row, onClose }: RewordDialogProps) {
     const error =
       checkRequiredSides({ prompt, answer }, prompt.includes('{{')) ?? checkWordingLength({ prompt, answer });
     if (error !== null) return setStatusMessage(error);
+    // Saving the course's own text removes the rewording, if there is one.
     if (prompt === card.prompt && answer === (card.answer ?? '')) return row?.reworded ? restore() : close(null);
-    const writingEdit = buildWritingEdit(card.id, wording, {
+    const writingEdit = buildWritingEdit(card.id, storedWording, {
       prompt,
       answer,
       revision: String(getMajorRevision(card)),

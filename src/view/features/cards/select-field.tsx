@@ -25,5 +25,6 @@ export function SelectField({ label, value, options, onChange }: SelectFieldProp
   );
 }
 
+/** Returns `[id, name]` options, sorted by name. */
 export const toConceptOptions = (concepts: Deck['concepts']) =>
   concepts.map(({ id, name }) => [id, name] as const).sort((a, b) => a[1].localeCompare(b[1]));

@@ -10,15 +10,20 @@ import { findOpenReviewTask } from '#study/planner/day-plan.ts';
 import { planReviewForFilter } from '#device/services/cards/read-filtered-review.ts';
 
 export interface StudyAction {
-  /** Only `review` is part of today's plan. */
+  /**
+   * - `review`: cards in today's review. Only this kind is part of today's plan.
+   * - `more`: extra cards, whose grades also affect their schedules.
+   * - `section`: a section to read.
+   * - `cram`: practice that doesn't affect any schedule.
+   */
   readonly kind: 'review' | 'more' | 'section' | 'cram';
   readonly label: string;
   readonly path: string;
 }
 
 /**
- * Returns an action that reviews the matching cards in today's review or, if there are none, studies more of them. Both
- * count towards the schedule.
+ * Returns an action that reviews the matching cards in today's review or, if there are none, offers them as extra
+ * study. Returns `undefined` if there's nothing to study. Pass `matches` if the cards have already been filtered.
  */
 export function getReviewAction(
   list: CardList,
@@ -30,6 +35,7 @@ export function getReviewAction(
     const plan = planReviewForFilter(list, filter, matches);
     return createReviewAction(plan.filter.isShareOfToday ? 'review' : 'more', plan.entries.length, `/review/${query}`);
   }
+  // An empty filter matches every card, so offer the day's own review or "Study more".
   const review = findOpenReviewTask(list.collection);
   if (review) {
     const { path } = describeTask(review, list.collection.studyRows);
@@ -43,7 +49,7 @@ function createReviewAction(kind: 'review' | 'more', count: number, path: string
   return count > 0 ? { kind, label, path } : undefined;
 }
 
-/** Returns `undefined` if all the matching cards are suspended. */
+/** Returns an action that crams the matching cards, or `undefined` if none match or all of them are suspended. */
 export function getCramAction(
   list: CardList,
   filter: CardFilter,
@@ -54,7 +60,10 @@ export function getCramAction(
   return activeCount > 0 ? { kind: 'cram', label: `Cram ${formatCount(activeCount, 'card')}`, path } : undefined;
 }
 
-/** Returns the main action for a key concept. `filter` selects the concept's cards. */
+/**
+ * Returns the main action for a key concept: review its cards, or else read a section that teaches them, or else cram
+ * them. `filter` selects the concept's cards.
+ */
 export function getConceptAction(
   concept: Pick<Concept, 'module'>,
   list: CardList,
@@ -68,21 +77,23 @@ export function getConceptAction(
   );
 }
 
-/** Returns an action to read the next unread section that teaches the concept. */
+/**
+ * Returns an action to read an unread section that teaches some of the concept's cards (`matches`), if there is one.
+ */
 function getSectionAction(
   concept: Pick<Concept, 'module'>,
-  { collection: { studyRows, cards } }: CardList,
+  { collection: { studyRows, cards: courseCards } }: CardList,
   matches: readonly ListedCard[],
 ): StudyAction | undefined {
-  const { modules, known } = studyRows;
+  const { modules, known: knownSectionIds } = studyRows;
   // Search the concept's own module first, because another module may lay the groundwork without ever naming it.
   const isConceptModule = ({ id }: ModuleSummary): boolean => id === concept.module;
   const orderedModules = [...modules.filter(isConceptModule), ...modules.filter((module) => !isConceptModule(module))];
   const unreadSections = orderedModules.flatMap(({ id: module, sections }) =>
-    sections.filter(({ id }) => !known.has(id)).map((section) => ({ ...section, module })),
+    sections.filter(({ id }) => !knownSectionIds.has(id)).map((section) => ({ ...section, module })),
   );
   const countCardsIn = (sectionId: string): number =>
-    matches.filter(({ card }) => cards.get(card.id)?.section === sectionId).length;
+    matches.filter(({ card }) => courseCards.get(card.id)?.section === sectionId).length;
   // A section that teaches only one of the concept's cards is mostly about something else, so it's the last resort.
   const nextSection =
     unreadSections.find(({ id }) => countCardsIn(id) > 1) ?? unreadSections.find(({ id }) => countCardsIn(id) > 0);

@@ -21,7 +21,8 @@ const estimateRows = (text: string): number =>
 export function TextField({ label, value, onInput, onFiles, onFocus, elementRef = null }: TextFieldProps) {
   const handleFiles = (event: Event & { readonly currentTarget: HTMLElement }, data: DataTransfer | null) => {
     if (!onFiles || !data?.files.length) return;
-    // Office apps copy an image of the selected text along with the text itself, so paste that as text.
+    // Office apps copy an image of the selected text along with the text itself. So if there's HTML with more than one
+    // word, let the browser paste the text.
     if (data.types.includes('text/html') && data.getData('text/plain').trim().includes(' ')) return;
     event.preventDefault();
     event.currentTarget.focus();

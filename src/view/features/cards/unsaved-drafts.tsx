@@ -42,6 +42,9 @@ export function UnsavedDrafts({ drafts, onChoose }: UnsavedDraftsProps) {
   );
 }
 
+/**
+ * Quotes the start of a draft's question, or else its answer, and lists its tags. Image Markdown becomes "(picture)".
+ */
 function describeDraft({ prompt = '', answer = '', tags = '' }: Partial<OwnCardDraft['fields']> = {}): string {
   const text = (prompt.trim() || answer.trim()).replaceAll(/!\[[^[\]\n]*\]\(image:\w+\)/g, '(picture)');
   const description = text === '' ? 'a card without text' : `“${truncate(text)}”`;

@@ -7,7 +7,7 @@ const loadCardDialog = async () => (await import('./card-dialog.tsx')).CardDialo
 
 /**
  * Lets a screen create, edit or report a card. The screen renders `dialog` and calls `open`, which loads the dialog's
- * code on demand.
+ * code on demand. `onSaved` gets a message that says what was saved.
  */
 export function useCardDialog(onSaved: (message: string) => void = announce) {
   const [request, setRequest] = useState<CardDialogRequest | null>(null);

@@ -37,7 +37,10 @@ export function useDraftImages() {
   };
   return {
     isAdding,
-    /** Resolves to the images' Markdown, which is empty if they were rejected, and a status message (`words`). */
+    /**
+     * Resolves to the images' Markdown and a status message (`words`). If any file is rejected or storing fails, no
+     * images are added, and the Markdown is empty.
+     */
     add: (files: readonly File[]): ReturnType<typeof storeImages> => {
       setAdding(true);
       return storeImages(files).finally(() => setAdding(false));

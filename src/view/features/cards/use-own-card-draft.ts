@@ -6,10 +6,11 @@ import { useFormDraft, type FormDraft } from '#view/features/writing/use-form-dr
 import { toEditableText } from './card-draft.ts';
 
 export interface OwnCardDraft {
+  /** The form's values. The tags are one space-separated string. */
   readonly fields: Omit<CardText, 'tags'> & { readonly tags: string };
   /**
-   * The stored card when the draft was started. Saving won't replace a later version, because the learner hasn't seen
-   * it.
+   * The stored card when the draft was started, or `undefined` for a new card. Saving won't replace a later version,
+   * because the learner hasn't seen that one.
    */
   readonly shown: WritingRow | undefined;
 }
@@ -24,8 +25,8 @@ export function useOwnCardDraft(start: CardText, writing: WritingRow | undefined
     const legacyFields = takeLegacyDraft(draftKey);
     return legacyFields && { fields: { ...fields, ...legacyFields }, shown: writing };
   };
-  // A new card's draft is keyed by its initial text, which the learner is unlikely to select again, so a blank card
-  // offers the drafts of all new cards.
+  // A new card's draft is keyed by its initial text, such as a selection in a lesson, which the learner is unlikely to
+  // start from again. So a blank form offers the drafts of all new cards.
   const offerSubjectPrefix = isBlank ? 'ownCard new ' : undefined;
   return useFormDraft<OwnCardDraft>(
     `ownCard ${draftKey}`,

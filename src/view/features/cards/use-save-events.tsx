@@ -14,6 +14,7 @@ export function useSaveEvents() {
   return {
     isSaving,
     notice: <StorageNotice error={error} onRetry={() => void queue.flush()} />,
+    /** Calls `onSaved` once the events have been written, which may be after a retry. */
     save: (events: readonly EventBody[], onSaved: () => void): void => {
       if (events.length === 0) return onSaved();
       setSaving(true);

@@ -1,6 +1,6 @@
 /**
- * The buttons that lead on from an end screen, such as after a review or a section. The main button follows the day's
- * plan, and end screens within the course also offer the course's next step.
+ * The buttons on an end screen, such as after a review or a section. The main button follows the day's plan, and end
+ * screens within the course also offer the course's next step (a section or a check).
  */
 import type { VNode } from 'preact';
 import type { DayOverview } from '#study/planner/day-overview.ts';
@@ -13,17 +13,18 @@ import { describeCourseStep, describeTask, type ActionLink } from './task-labels
 import styles from './next-action.module.css';
 
 export interface NextAction extends ActionLink {
+  /** The estimated time that the action takes. */
   readonly minutes?: number;
   /** Set if the action leads to a course step. */
   readonly step?: CourseStep;
-  /** The next course step, if today's plan doesn't include it. It's offered beside the main button. */
+  /** A course step to offer beside the main button, for a learner who wants to keep going. */
   readonly ahead?: NextAction;
 }
 
 const DONE: NextAction = { label: 'Done', path: '/' };
 const DONE_FOR_TODAY: ActionLink = { label: 'Done for today', path: '/' };
 
-/** Returns the day's first open task, which is also where Today's main button leads. */
+/** Returns the day's first open task, which is also where Today's main button leads, or "Done" if there isn't one. */
 export function getNextDayAction(day: DayOverview | null): NextAction {
   const task = day?.plan.open[0];
   if (!day || !task) return DONE;
@@ -33,21 +34,23 @@ export function getNextDayAction(day: DayOverview | null): NextAction {
 }
 
 /**
- * Returns the next course step while today's plan includes it. The course is self-paced, so after that the step is
- * still offered, as `ahead`.
+ * Returns the next course step as the main action. If the day is done, or only the review is left, that comes first
+ * instead, and the step is offered as `ahead`, because the course is self-paced. With no step left, this falls back to
+ * `getNextDayAction`.
  */
 export function getNextCourseAction(day: DayOverview | null): NextAction {
   if (!day?.plan.step) return getNextDayAction(day);
   const stepAction = createStepAction(day.plan.step, day);
   if (day.isDone) return { ...DONE_FOR_TODAY, ahead: stepAction };
-  const { open } = day.plan;
-  const isOnlyReviewLeft = open.length === 1 && open[0]?.kind === 'review';
+  const { open: openTasks } = day.plan;
+  const isOnlyReviewLeft = openTasks.length === 1 && openTasks[0]?.kind === 'review';
   return isOnlyReviewLeft ? { ...getNextDayAction(day), ahead: stepAction } : stepAction;
 }
 
 /**
- * Returns the action for the end of a section. A learner who's rereading it, or who has already passed its module,
- * continues in course order. If the day's tasks are done, that next step is only offered, as `ahead`.
+ * Returns the action for the end of a section. A learner who's rereading it (`wasRead`), or who has already passed its
+ * module, continues with whatever follows it in course order. If the day's tasks are done, that step is only offered,
+ * as `ahead`. For any other learner, or if nothing follows, this falls back to `getNextCourseAction`.
  */
 export function getActionAfterSection(day: DayOverview, sectionId: string, wasRead: boolean): NextAction {
   const { modules, rows } = day;
@@ -76,12 +79,15 @@ export function StopStudyingButton({
   return <FooterAction href={href('/')}>{day?.isDone ? DONE_FOR_TODAY.label : 'Stop here'}</FooterAction>;
 }
 
-/** Returns a generic label for a section, because its title is too long for a button that shares a row. */
+/**
+ * Returns the action's label, but a generic one for a section, whose title is too long for a button that shares a row.
+ */
 export function getShortActionLabel({ label, step }: NextAction): string {
   if (step?.kind !== 'section') return label;
   return step.section.isClosing ? 'Final section' : 'Next section';
 }
 
+/** The button for `action.ahead`, if there is one. */
 export const StudyAheadButton = ({ action: { ahead } }: { readonly action: NextAction }): VNode | null =>
   ahead ? <Button href={href(ahead.path)}>{getShortActionLabel(ahead)}</Button> : null;
 

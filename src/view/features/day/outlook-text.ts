@@ -17,9 +17,11 @@ export const describeMoreDueCards = (count: number): string =>
  * course step is still open, tomorrow's step isn't known, and tomorrow's review may still gain cards.
  */
 export function describeUpcomingPlan(collection: Collection): string {
-  const { open, laterMinutes, deadline } = getDayPlan(collection);
+  const { open: openTasks, laterMinutes, deadline } = getDayPlan(collection);
+  // Under a deadline, reading today's sections adds their cards to today's review.
   if (laterMinutes > 0) return 'New cards will join today’s review as you read.';
-  const isCourseDoneForToday = open.every(({ kind }) => kind !== 'course');
+  const isCourseDoneForToday = openTasks.every(({ kind }) => kind !== 'course');
+  // The deadline plan skips tomorrow, because it's not one of the learner's chosen weekdays.
   if (deadline?.nextDay && deadline.nextDay > collection.today + 1 && deadline.steps.length > 0) {
     return `Your plan continues on ${formatWeekdayAndDate(deadline.nextDay)}.`;
   }
@@ -27,15 +29,16 @@ export function describeUpcomingPlan(collection: Collection): string {
   const nextReview = findNextReview(collection);
   const tomorrow =
     nextReview?.today === collection.today + 1 ? nextReview : { ...collection, today: collection.today + 1 };
-  const steps = getDayPlan(tomorrow).open.flatMap((task) =>
+  // Only list tomorrow's course steps once today's are done.
+  const tomorrowsSteps = getDayPlan(tomorrow).open.flatMap((task) =>
     task.kind === 'course' && isCourseDoneForToday ? [task.step, ...task.moreSteps] : [],
   );
   const tomorrowsReview = nextReview === tomorrow && findOpenReviewTask(nextReview);
   if (tomorrowsReview) {
-    const workload = [formatReviewSize(tomorrowsReview), ...formatStepCounts(steps)];
+    const workload = [formatReviewSize(tomorrowsReview), ...formatStepCounts(tomorrowsSteps)];
     return `Tomorrow: ${formatList(workload)}${isCourseDoneForToday ? '' : ' so far'}.`;
   }
-  const courseSentence = steps.length > 0 ? `Tomorrow: ${formatList(formatStepCounts(steps))}.` : '';
+  const courseSentence = tomorrowsSteps.length > 0 ? `Tomorrow: ${formatList(formatStepCounts(tomorrowsSteps))}.` : '';
   if (!nextReview) return courseSentence;
   if (isWeekly(collection.settings, nextReview.today)) {
     return `${courseSentence} Your next review is on ${formatWeekdayAndDate(nextReview.today)}.`.trim();

@@ -7,8 +7,8 @@ export interface RedoOffer extends ActionLink {
 }
 
 /**
- * Builds the offer to redo a section. Its path has no step, because a link to a step shows the answer instead of asking
- * the question.
+ * Builds the offer to redo a section. The link leads to the section's start, because a link to a step would show that
+ * step's answer instead of asking its question.
  */
 export const describeRedo = ({ module, section, conceptName, missedCards }: RedoSuggestion): RedoOffer => ({
   title: section.title,

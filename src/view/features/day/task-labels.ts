@@ -11,6 +11,7 @@ export interface ActionLink {
   readonly path: string;
 }
 
+/** A number in the fragment limits the review to that many cards. */
 export const FIVE_CARDS_LINK: ActionLink = { label: 'Just five cards', path: `/review/#${SHORT_DAY_CARDS}` };
 
 /** Continues reviewing beyond what today's plan asks for. */
@@ -24,56 +25,68 @@ export const formatStepCounts = (steps: readonly Pick<CourseStep, 'kind'>[]): re
     return count === 1 ? `a ${kind}` : formatCount(count, kind);
   });
 
+/** A step or task's `title`, a `note` to show below it, and the `label` and `path` of its button. */
 interface StepDescription extends ActionLink {
   readonly title: string;
   readonly note: string;
 }
 
+/** Describes a section to start or continue, or a check to finish, restart, retake or take for the first time. */
 export function describeCourseStep(step: CourseStep, standing: Standing): StepDescription {
-  const { id, sections } = step.module;
+  const { id: moduleId, sections } = step.module;
   const path = getCourseStepPath(step);
   if (step.kind === 'section') {
     const { section, number, at: stepIndex } = step;
-    const { title, steps, isClosing } = section;
+    const { title, steps: stepCount, isClosing } = section;
+    // `stepIndex` is the 0-based lesson step where the learner left off, or `null` if the section isn't in progress.
     if (stepIndex !== null) {
-      // An article's parts are its headings, which follow the opening question.
-      const position = section.isText ? `Part ${stepIndex || 1} of ${steps - 1}` : `Step ${stepIndex + 1} of ${steps}`;
-      return { title, note: stepIndex < steps ? position : 'Wrap-up', label: 'Continue', path };
+      // An article (`isText`) has a part for each heading. Index 0 is its opening question, which also shows as part 1.
+      const position = section.isText
+        ? `Part ${stepIndex || 1} of ${stepCount - 1}`
+        : `Step ${stepIndex + 1} of ${stepCount}`;
+      return { title, note: stepIndex < stepCount ? position : 'Wrap-up', label: 'Continue', path };
     }
-    const note = number === null ? 'Go deeper' : `${id} · Section ${number} of ${sections.length}`;
+    // Optional sections have no number.
+    const note = number === null ? 'Go deeper' : `${moduleId} · Section ${number} of ${sections.length}`;
     return { title, note: isClosing ? 'Final section' : note, label: 'Start section', path };
   }
   if (step.open) {
     const note = `${step.open.answers.length} of ${step.open.items.length} answered`;
-    return { title: `Finish check ${id}`, note, label: 'Continue', path: `${path}#continue` };
+    return { title: `Finish check ${moduleId}`, note, label: 'Continue', path: `${path}#continue` };
   }
   if (hasLostAttempt(step, standing)) {
     return {
-      title: `Restart check ${id}`,
+      title: `Restart check ${moduleId}`,
       note: 'Your open attempt can no longer be passed',
       label: 'New attempt',
       path,
     };
   }
-  const lastResult = findLastCheckResult(id, standing);
+  const lastResult = findLastCheckResult(moduleId, standing);
   const label = 'Start check';
   if (lastResult) {
-    return { title: `Try check ${id} again`, note: `Last time ${lastResult.right} of ${lastResult.of}`, label, path };
+    return {
+      title: `Try check ${moduleId} again`,
+      note: `Last time ${lastResult.right} of ${lastResult.of}`,
+      label,
+      path,
+    };
   }
-  return { title: `Take check ${id}`, note: `${ITEMS_PER_CHECK} questions`, label, path };
+  return { title: `Take check ${moduleId}`, note: `${ITEMS_PER_CHECK} questions`, label, path };
 }
 
 /**
- * Whether the module's open attempt has too many wrong answers to pass. That's the only reason for a check step to omit
- * an open attempt.
+ * Whether the module's unfinished check attempt has too many wrong answers to pass. In that case, and no other, the
+ * attempt is in the standing but not in `step.open`.
  */
-export const hasLostAttempt = (step: CourseStep, { open }: Standing): boolean =>
-  step.kind === 'check' && !step.open && open.has(step.module.id);
+export const hasLostAttempt = (step: CourseStep, { open: unfinishedAttempts }: Standing): boolean =>
+  step.kind === 'check' && !step.open && unfinishedAttempts.has(step.module.id);
 
 /** "12 cards", or "up to 45 cards" if the time limit may stop the review before the last one. */
 export const formatReviewSize = ({ cards, retries, canRunOut }: ReviewTask): string =>
   (canRunOut ? 'up to ' : '') + formatCount(cards + retries, 'card');
 
+/** Describes a task in Today's list, which is either a course step or the review. */
 export function describeTask(task: OpenTask, standing: Standing): StepDescription {
   if (task.kind === 'course') {
     const description = describeCourseStep(task.step, standing);
@@ -83,6 +96,7 @@ export function describeTask(task: OpenTask, standing: Standing): StepDescriptio
       : description;
   }
   const reviewSize = formatReviewSize(task);
+  // After a break, the task covers only some of the waiting cards (`isPart`), and the fragment says how many.
   const reviewLink = { label: `Review ${reviewSize}`, path: task.isPart ? `/review/#${task.cards}` : '/review/' };
   return {
     title: 'Today’s review',

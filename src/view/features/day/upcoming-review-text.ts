@@ -9,6 +9,7 @@ import { formatReviewSize } from './task-labels.ts';
  * collection on the day of that review, as returned by `findUpcomingReview`.
  */
 export function describeUpcomingReview(collection: Collection, upcoming: Collection | undefined): string {
+  // Under a deadline, today's review can be empty until a section adds its cards (`laterMinutes`).
   if (!findOpenReviewTask(collection) && getDayPlan(collection).laterMinutes > 0) {
     return 'Your next review is today, after the next section.';
   }

@@ -10,16 +10,16 @@ import type { Services } from '#device/services/services.ts';
 import { readToday } from '#device/services/study/read-day.ts';
 
 /**
- * Returns the day's overview, as Today would show it now. It's `undefined` while loading, and `null` if the log is
- * empty or can't be read.
+ * Returns the overview that the Today screen shows, kept up to date. It's `undefined` while loading, and `null` if the
+ * learner hasn't started studying, or if the log or the course outline can't be loaded.
  */
 export const useDay = (): DayOverview | null | undefined => useScreenModel(createDayModel).state.value.day;
 
 function createDayModel(services: Services) {
   const { state, set } = createModelState<{ readonly day?: DayOverview | null }>({});
   const load = createLatestLoader(async (isLatest) => {
-    const track = await services.content.track().catch(nullIfUnavailable);
-    const result = track && (await readToday(services, track.modules));
+    const courseOutline = await services.content.track().catch(nullIfUnavailable);
+    const result = courseOutline && (await readToday(services, courseOutline.modules));
     if (isLatest()) set({ day: result?.ok ? result.value.getDayOverview(services.clock.now()) : null });
   });
   return { state, watch: () => loadAndWatch(services.progress, load) };

@@ -3,8 +3,8 @@ import type { DeviceService } from '#device/services/device/device-service.ts';
 import { isInstalledOnIos, shareFile } from '#device/services/device/share-sheet.ts';
 
 /**
- * Downloads a file or, in the installed app on iOS, opens the share sheet. Resolves to false if the learner cancels.
- * `type` only applies to a string, because a blob has its own MIME type.
+ * Downloads a file or, in the installed app on iOS, opens the share sheet. Resolves to false if the file wasn't shared
+ * there, even if the learner then tried a download. `type` is the MIME type for a string, because a blob has its own.
  */
 export async function saveFile(
   device: DeviceService,
@@ -24,7 +24,10 @@ export async function saveFile(
   return showSharePrompt({ file, needsTap: result === 'notAllowed', download });
 }
 
-/** Opens the share sheet on any device. If the system rejects the file, it's downloaded to be sent by hand. */
+/**
+ * Opens the share sheet. If that fails, the file is downloaded to be sent by hand (`saved`), except in the installed
+ * app on iOS, where this works like `saveFile`.
+ */
 export async function sendFile(
   device: DeviceService,
   name: string,

@@ -14,8 +14,8 @@ interface UnsavedFile {
 }
 
 /**
- * Shows a dialog until the learner shares the file or gives up, and resolves to whether it was shared. The dialog has
- * its own root, so that it can open above any screen or dialog.
+ * Shows a dialog until the learner shares the file, downloads it or gives up, and resolves to whether it was shared.
+ * The dialog has its own root, so that it can open above any screen or dialog.
  */
 export function showSharePrompt(unsavedFile: UnsavedFile): Promise<boolean> {
   const root = document.body.appendChild(document.createElement('div'));
@@ -35,9 +35,10 @@ interface SharePromptProps extends UnsavedFile {
 
 function SharePrompt({ file, needsTap, download, onClose }: SharePromptProps): VNode {
   const [failureCount, setFailureCount] = useState(0);
+  // Focus the message after each failure, so that a screen reader reads it.
   const messageRef = useFocus<HTMLParagraphElement>(failureCount > 0 && failureCount);
   const hasFailed = !needsTap || failureCount > 0;
-  // Closing the share sheet leaves this dialog open, because the file may have taken a while to prepare.
+  // If the learner cancels the share sheet, this dialog stays open, because the file may have taken a while to prepare.
   const share = async (): Promise<void> => {
     const result = await shareFile(file);
     if (result === 'shared') onClose(true);

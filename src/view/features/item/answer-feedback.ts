@@ -10,7 +10,10 @@ export function formatAnswerVerdict({ isRight, score }: MarkResult): string {
   return score > 0 ? `Partly correct, ${Math.round(score * 100)}%. Only a fully correct answer counts.` : 'Not quite.';
 }
 
-/** Explains a wrong answer to screen reader users, since the Tab key skips the options. `correctParts` are markup. */
+/**
+ * Explains a wrong answer to screen reader users, since the Tab key skips the options. `correctParts` are the parts of
+ * the correct answer, as markup.
+ */
 export function describeCorrection(
   correctParts: readonly string[],
   { mistakes, corrections }: WrongAnswerReasons,
@@ -23,7 +26,7 @@ export function describeCorrection(
   return sentences.map((sentence) => `${toBareText(sentence)}. `).join('');
 }
 
-/** A twin's fact is an excerpt from the question, so it may end with that sentence's full stop or comma. */
+/** Removes a final full stop or comma, as an excerpt from a sentence may have. */
 export const stripFinalPunctuation = (text: string): string => text.replace(/[.,]$/, '');
 
 const toBareText = (markup: string): string => stripFinalPunctuation(markupToPlainText(markup));
@@ -36,19 +39,19 @@ export function describeQuestionContext(item: Item): string {
 }
 
 /**
- * Returns the sentence that follows the verdict. `comesBack` says when a missed item's card is next due, for example
- * "tomorrow".
+ * Returns the advice that follows "Correct." or "Not quite.", or an empty string if there's none. `returnTimeText` says
+ * when a missed item's card is next due, for example "tomorrow".
  */
 export function describeAnswerAdvice(
   { isRight, confidence, countsAs }: Pick<SubmittedAnswer, 'isRight' | 'confidence' | 'countsAs'>,
-  comesBack: string | null,
+  returnTimeText: string | null,
 ): string {
   if (countsAs) {
     return `This question was corrected after you answered it, so your score still counts it as ${countsAs}.`;
   }
   if (isRight) return confidence === 'guess' ? 'That was a guess, so read why it’s correct.' : '';
   if (confidence === 'sure') {
-    return `You were sure, so this one is worth a closer look.${comesBack ? ` It comes back ${comesBack}.` : ''}`;
+    return `You were sure, so this one is worth a closer look.${returnTimeText ? ` It comes back ${returnTimeText}.` : ''}`;
   }
-  return comesBack ? `It comes back ${comesBack}.` : '';
+  return returnTimeText ? `It comes back ${returnTimeText}.` : '';
 }

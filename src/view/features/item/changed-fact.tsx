@@ -8,7 +8,10 @@ import { AnswerDisclosure } from '#view/ui/answers/other-options.tsx';
 import { stripFinalPunctuation } from './answer-feedback.ts';
 import styles from './item.module.css';
 
-/** Shown after a wrong answer: the fact that the answer depends on, and the answer if that fact were different. */
+/**
+ * Shown after a wrong answer: the fact that the answer depends on, and the answer if that fact were different. Both
+ * come from the item's twin, which is the same question with one fact changed.
+ */
 export function ChangedFact({ twin }: { readonly twin: Twin }): VNode {
   const { picture, difference, answer } = twin;
   // The diagram is only rendered when open, because it measures itself, which would force a layout of the closed panel.
@@ -34,6 +37,7 @@ export function ChangedFact({ twin }: { readonly twin: Twin }): VNode {
   );
 }
 
+/** Highlights a part of the diagram that the twin changes. It can't be tapped. */
 const toChangedTarget = (id: string): TargetView => ({
   id,
   name: '',

@@ -26,13 +26,16 @@ import { useRevealFooter } from './use-reveal-footer.ts';
 
 interface ItemQuestionProps {
   readonly open: OpenItem;
-  /** A line above the question. */
+  /** A small heading above the question. */
   readonly kicker?: string | undefined;
   /** The question's position, such as "Question 3 of 10", for screen readers. It's only used if there's no kicker. */
   readonly position?: string | undefined;
   /** The ID of an element elsewhere that a screen reader reads after the question, and again after the verdict. */
   readonly hintId?: string | undefined;
-  /** True if the question was answered earlier, so the learner needs to read it again before the verdict. */
+  /**
+   * True if the question was answered earlier. The focus then goes to the question rather than the verdict, so that the
+   * learner reads it again first.
+   */
   readonly isPast?: boolean;
   /** When the question comes back if it's missed, for example "tomorrow". If omitted, the feedback doesn't say. */
   readonly comesBack?: string | null | undefined;
@@ -40,9 +43,12 @@ interface ItemQuestionProps {
   readonly onSubmit?: AnswerProps<Item>['onSubmit'];
 }
 
-/** Shows a question and its answer controls. Once it's answered, it also shows the verdict and the explanations. */
+/**
+ * Shows a question and its answer controls. Once it's answered, it also shows the verdict ("Correct." or "Not quite.")
+ * and the explanations.
+ */
 export function ItemQuestion({
-  open: { item, shown, draft, given },
+  open: { item, shown: arrangedChoices, draft, given: submittedAnswer },
   comesBack = null,
   kicker,
   position,
@@ -54,8 +60,8 @@ export function ItemQuestion({
   const id = useId();
   const questionRef = useRef<HTMLHeadingElement>(null);
   const verdictRef = useRef<HTMLDivElement>(null);
-  const isAnswered = given !== null;
-  const isMissed = given?.isRight === false;
+  const isAnswered = submittedAnswer !== null;
+  const isMissed = submittedAnswer?.isRight === false;
   // Move the focus before the next paint, because a screen reader stays silent once the focus has fallen to the body.
   useLayoutEffect(() => {
     if (isAnswered && !isPast) {
@@ -66,22 +72,25 @@ export function ItemQuestion({
     window.scrollTo(0, 0);
     moveFocus(questionRef.current);
   }, [isAnswered]);
+  // Reveal the submit buttons once the learner has entered a complete answer.
   useRevealFooter(!isAnswered && draft !== emptyAnswerDraft && draftToResponse(item, draft) ? draft : null);
 
-  const { Answer, below } = getItemRenderer(item);
+  const { Answer, below: separatePrompt } = getItemRenderer(item);
   const answerProps: AnswerProps<Item> = {
     item,
-    shown,
+    shown: arrangedChoices,
     draft,
     onChange,
     onSubmit,
     isAnswered,
     labelledBy: `${id}-answer`,
   };
+  // If the options are just the diagram's rows, the learner taps those, and the option list is hidden until they've
+  // answered.
   const shouldTapRows = !isAnswered && orderOptionsByPictureRows(item) !== undefined;
   const describedByIds = [
-    below && `${id}-sentence`,
-    given && isPast ? `${id}-verdict` : `${id}-evidence`,
+    separatePrompt && `${id}-sentence`,
+    submittedAnswer && isPast ? `${id}-verdict` : `${id}-evidence`,
     `${id}-position`,
     hintId,
   ];
@@ -101,9 +110,9 @@ export function ItemQuestion({
         >
           <QuestionHeadingText item={item} />
         </h1>
-        {below && (
+        {separatePrompt && (
           <p class={`read ${styles.sentence}`} id={`${id}-sentence`}>
-            <below.Prompt {...answerProps} />
+            <separatePrompt.Prompt {...answerProps} />
           </p>
         )}
         <div
@@ -125,9 +134,13 @@ export function ItemQuestion({
       <span hidden id={`${id}-answer`}>
         Your answer
       </span>
-      {given && (
+      {submittedAnswer && (
         <div class={styles.feedback}>
-          <Verdict {...{ item, draft, given, comesBack, hintId }} id={`${id}-verdict`} elementRef={verdictRef} />
+          <Verdict
+            {...{ item, draft, given: submittedAnswer, comesBack, hintId }}
+            id={`${id}-verdict`}
+            elementRef={verdictRef}
+          />
           <QuestionMenu item={item} isMissed={isMissed} />
         </div>
       )}
@@ -153,27 +166,28 @@ interface VerdictProps extends Pick<OpenItem, 'item' | 'draft'> {
   readonly elementRef: Ref<HTMLDivElement>;
 }
 
-function Verdict({ item, draft, given, comesBack, id, hintId, elementRef }: VerdictProps) {
+function Verdict({ item, draft, given: submittedAnswer, comesBack, id, hintId, elementRef }: VerdictProps) {
   return (
     <div
       class={styles.verdict}
-      data-right={given.isRight}
+      data-right={submittedAnswer.isRight}
       id={id}
       tabIndex={-1}
       ref={elementRef}
       aria-describedby={hintId}
     >
-      <Icon name={given.isRight ? 'check' : 'cross'} />
+      <Icon name={submittedAnswer.isRight ? 'check' : 'cross'} />
       <p>
-        <strong>{formatAnswerVerdict(given)}</strong>{' '}
-        {!given.isRight && <span class="hidden-text">{describeWrongAnswer(item, draft)}</span>}
-        {describeAnswerAdvice(given, comesBack)}
+        <strong>{formatAnswerVerdict(submittedAnswer)}</strong>{' '}
+        {!submittedAnswer.isRight && <span class="hidden-text">{describeWrongAnswer(item, draft)}</span>}
+        {describeAnswerAdvice(submittedAnswer, comesBack)}
       </p>
       {item.solution?.text && <Prose as="p" class={styles.solution} text={item.solution.text} />}
     </div>
   );
 }
 
+/** Returns the explanation of a wrong answer that only screen readers get. */
 function describeWrongAnswer(item: Item, draft: OpenItem['draft']): string {
   const { getCorrectAnswer, reasons } = getItemRenderer(item);
   const { mistakes = [], corrections = [] } = reasons?.(item, draft) ?? {};

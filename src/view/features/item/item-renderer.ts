@@ -36,7 +36,10 @@ export interface ItemRenderer<KindOfItem extends Item, Answer extends AnswerForm
   readonly getCorrectAnswer?: (item: KindOfItem) => readonly string[];
   /** Explains a wrong answer. A screen reader reads this with the verdict too. */
   readonly reasons?: (item: KindOfItem, draft: AnswerDraft) => WrongAnswerReasons;
-  /** Updates the draft when the learner taps a row in the diagram. Only kinds whose options can be rows need this. */
+  /**
+   * Returns the change to the draft when the learner taps a row in the diagram. `part` is the ID of that row's option.
+   * Only kinds whose options can be rows need this.
+   */
   readonly press?: (draft: AnswerDraft, part: string) => Partial<AnswerDraft>;
   /** Rendered between the question and the answer controls. */
   readonly Diagram?: (props: AnswerProps<KindOfItem>) => VNode;

@@ -9,7 +9,8 @@ export interface SubmittedAnswer extends MarkResult {
   readonly response: ItemResponse;
   readonly confidence: Confidence | null;
   /**
-   * How a stored answer was marked at the time, if the question has since been corrected and now marks it differently.
+   * How a stored answer was marked at the time. It's only set if the question has since been corrected, and the same
+   * answer now gets a different mark.
    */
   readonly countsAs?: 'right' | 'wrong';
 }

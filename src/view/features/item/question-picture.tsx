@@ -9,8 +9,8 @@ import type { AnswerProps } from './item-renderer.ts';
 import { getItemRenderer } from './renderers.ts';
 
 /**
- * Returns the value for `data-diagram`. It ignores the solution's picture, so that the layout doesn't shift when the
- * question is answered.
+ * Returns the value for `data-diagram`, which the CSS uses to lay out a question that has a picture or a diagram. It
+ * ignores the solution's picture, so that the layout doesn't shift when the question is answered.
  */
 export const getDiagramAttribute = (item: Item): 'picture' | undefined =>
   (item.picture ?? getItemRenderer(item).Diagram) && 'picture';
@@ -30,7 +30,7 @@ export function QuestionPicture(props: AnswerProps<Item>): VNode {
   );
 }
 
-/** If the options are just the labels of the picture's rows, the learner answers by tapping those rows. */
+/** Returns a tap target for each row if the options are just the labels of the picture's rows, and otherwise none. */
 function getRowTargets({ item, draft, onChange }: AnswerProps<Item>): readonly TargetView[] {
   const { picture } = item;
   const options = orderOptionsByPictureRows(item);

@@ -19,8 +19,9 @@ export interface UnscoredQuestionProps {
   readonly item: Item;
   /** The ID of the module that teaches the item. */
   readonly module: string;
+  /** A small heading above the question. */
   readonly kicker: string;
-  /** When the question comes back if it's missed. If omitted, the feedback doesn't say. */
+  /** When the question comes back if it's missed, for example "tomorrow". If omitted, the feedback doesn't say. */
   readonly comesBack?: string | null;
   /** True while the screen can't accept an answer yet. */
   readonly isSubmitDisabled?: boolean;
@@ -52,7 +53,7 @@ export function UnscoredQuestion(props: UnscoredQuestionProps) {
   const [progress, setProgress] = useState<QuestionProgress>(
     () => restored ?? { seed: newSeed(), draft: emptyAnswerDraft, given: null },
   );
-  const { seed, draft, given } = progress;
+  const { seed, draft, given: submittedAnswer } = progress;
   const [arrangedChoices] = useState(() => arrangeItemChoices(item, hashText(`${item.id} ${seed}`)));
   const response = isSubmitDisabled ? undefined : draftToResponse(item, draft);
   const updateProgress = (change: Partial<QuestionProgress>) => {
@@ -67,17 +68,17 @@ export function UnscoredQuestion(props: UnscoredQuestionProps) {
     if (mark.isRight) onCorrect?.();
     else onMissed?.(Math.round(pageAgeMs() - askedAtMs));
   };
-  const submitOrContinue = given ? onNext : submitAnswer;
+  const submitOrContinue = submittedAnswer ? onNext : submitAnswer;
   useShortcuts({ ' ': submitOrContinue });
 
   return (
     <>
       <ItemQuestion
-        open={{ item, shown: arrangedChoices, draft, given }}
+        open={{ item, shown: arrangedChoices, draft, given: submittedAnswer }}
         comesBack={comesBack}
         kicker={kicker}
         hintId={hint && hintId}
-        onChange={(change) => !given && updateProgress({ draft: { ...draft, ...change } })}
+        onChange={(change) => !submittedAnswer && updateProgress({ draft: { ...draft, ...change } })}
         onSubmit={submitAnswer}
       />
       {children}
@@ -86,7 +87,7 @@ export function UnscoredQuestion(props: UnscoredQuestionProps) {
         onBack={props.onBack}
         hint={hint && <span id={hintId}>{hint}</span>}
         secondary={
-          given ? (
+          submittedAnswer ? (
             <FooterAction href={href(getParagraphPath(item.teaches, props.module))} onClick={props.onLookUp}>
               See the lesson
             </FooterAction>
@@ -95,8 +96,8 @@ export function UnscoredQuestion(props: UnscoredQuestionProps) {
           )
         }
       >
-        <Button variant="go" isDisabled={!given && response === undefined} onClick={submitOrContinue}>
-          {given ? 'Next' : 'Submit'}
+        <Button variant="go" isDisabled={!submittedAnswer && response === undefined} onClick={submitOrContinue}>
+          {submittedAnswer ? 'Next' : 'Submit'}
         </Button>
       </StudyFooter>
     </>

@@ -5,8 +5,9 @@ import type { AnswerDraft } from './answer-draft.ts';
 const SCROLL_DELAY_MS = 500;
 
 /**
- * After a long question, the submit buttons may be cut off by the bottom of the viewport. Once there's an answer to
- * submit, this scrolls them into view, but only if the learner has already reached the end of the question.
+ * After a long question, the submit buttons may be cut off by the bottom of the viewport. This scrolls them into view
+ * after each change to `answer`, but only if the footer's top edge is already visible. Pass `null` while there's
+ * nothing to submit.
  */
 export function useRevealFooter(answer: AnswerDraft | null): void {
   useEffect(() => {

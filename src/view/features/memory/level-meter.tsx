@@ -4,8 +4,8 @@ import styles from './level-meter.module.css';
 import { formatConceptLevel } from './memory-labels.ts';
 
 /**
- * Shows a concept's level as a label and up to four bars. For a fading concept, all the bars are grey, and the label is
- * the warning.
+ * Shows a concept's level as a label and four bars, one for each strength. For a fading concept, no bars are filled,
+ * and the label says "Fading".
  */
 export function LevelMeter({ level }: { readonly level: ConceptLevel | undefined }): VNode {
   const filledBars = level && !level.isFading ? strengths.indexOf(level.strength) + 1 : 0;

@@ -17,8 +17,8 @@ export function formatConceptLevel(level: ConceptLevel | undefined): string {
 }
 
 /**
- * For example, "9 of last 10 recalled". It's empty for a fading concept, whose answers are too old to show what the
- * learner recalls now.
+ * For example, "9 of last 10 recalled". It's empty if none of the concept's cards have been answered, or if the concept
+ * is fading, because its answers are then too old to show what the learner recalls now.
  */
 export function formatRecentRecall(level: ConceptLevel | undefined): string {
   if (!level?.hasCardAnswers || level.isFading) return '';

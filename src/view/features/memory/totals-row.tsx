@@ -2,7 +2,10 @@ import { pluralise } from '#base/plural.ts';
 import type { ProgressTotals } from '#study/progress/course/totals.ts';
 import styles from './totals-row.module.css';
 
-/** Shows the learner's non-zero totals. It needs at least two, because a single total would look out of place. */
+/**
+ * Shows the learner's non-zero totals. It renders nothing unless there are at least two, because a single total would
+ * look out of place.
+ */
 export function TotalsRow({ totals: { sections, puzzles, outages } }: { readonly totals: ProgressTotals }) {
   // These keys are displayed as the nouns.
   const counts = Object.entries({ section: sections, puzzle: puzzles, outage: outages });

@@ -10,8 +10,9 @@ import {
 import { readCollection } from '#device/services/study/read-collection.ts';
 
 /**
- * Returns today's collection, kept up to date, for screens that say when something comes back. It's `null` until the
- * log and the deck have been read, and the screen then shouldn't promise a date.
+ * Returns the learner's cards and schedules as of today, kept up to date, for screens that say when something comes
+ * back. It's `null` while loading, or if the log or the deck can't be read, and the screen then shouldn't promise a
+ * date.
  */
 export const useCollection = (): Collection | null => useScreenModel(createCollectionModel).state.value.collection;
 

@@ -4,21 +4,24 @@ import type { ContentService } from '#device/services/content/content-service.ts
 import { nullIfUnavailable } from '#device/services/content/null-if-unavailable.ts';
 import type { Standing } from '#study/progress/course/standing.ts';
 
-/** Maps each finished or known section that has unplayed extra steps to their count and the URL fragment to link to. */
+/**
+ * Keyed by section ID. For each section that's done but has optional extra steps left, this gives their count and the
+ * URL fragment to link to.
+ */
 export type ExtraStepOffers = ReadonlyMap<string, { readonly count: number; readonly fragment: string }>;
 
 /** The extra steps are listed in the deck, which is large, so it's only loaded once a section is done. */
 export async function loadExtraStepOffers(
   content: ContentService,
-  { sections, known, played }: Standing,
+  { sections: sectionRows, known: knownSectionIds, played: playedSteps }: Standing,
 ): Promise<ExtraStepOffers> {
-  const deck = known.size > 0 ? await content.deck().catch(nullIfUnavailable) : null;
+  const deck = knownSectionIds.size > 0 ? await content.deck().catch(nullIfUnavailable) : null;
   return new Map(
     (deck?.extraSteps ?? []).flatMap(({ section, steps }) => {
-      const count = steps.filter((step) => !played.has(step)).length;
-      if (count === 0 || !known.has(section)) return [];
+      const count = steps.filter((step) => !playedSteps.has(step)).length;
+      if (count === 0 || !knownSectionIds.has(section)) return [];
       // A section that's only known through a passed check was never finished, so link straight to its extra steps.
-      const isFinished = sections.some((row) => row.section === section && row.isRead);
+      const isFinished = sectionRows.some((row) => row.section === section && row.isRead);
       return [[section, { count, fragment: isFinished ? SUMMARY_ID : EXTRA_STEPS_FRAGMENT }]];
     }),
   );

@@ -36,6 +36,7 @@ export function ModuleCover({ module, state, children }: ModuleCoverProps) {
   );
 }
 
+/** Returns the line below the title: the time to read the module or what's left of it, and then the check's status. */
 function formatModuleStatus(module: ModuleSummary, state: ModuleState | undefined): string {
   if (module.status === 'outline') return 'concepts and cards only';
   if (state?.isPassed) return formatCheckStatus(state);

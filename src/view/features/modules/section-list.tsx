@@ -19,11 +19,12 @@ interface SectionListProps {
   readonly drawings: Drawings;
 }
 
+/** Core sections are the required ones, as opposed to the optional "deeper" ones. */
 interface CoreSectionsProps extends SectionListProps {
   readonly state: ModuleState | undefined;
   /**
-   * In an overview, a phone shows only the next entry and the one after it. Larger screens show one line for each
-   * entry.
+   * If true, a phone shows only two entries, starting with the next one where possible. Larger screens show one line
+   * for each entry.
    */
   readonly isOverview?: boolean;
   /** False if the course continues in another module, in which case no entry is highlighted. */
@@ -48,6 +49,7 @@ export function CoreSections({ state, isOverview = false, isCurrent = true, ...l
     ...module.sections.map((section) => createSectionEntry(section, listProps)),
     ...(module.items > 0 ? [checkEntry] : []),
   ];
+  // Until the log has been read, assume that the first entry is next. The index is -1 if nothing is left to do.
   const nextIndex = state ? entries.findIndex(({ path }) => state.next && path === getCourseStepPath(state.next)) : 0;
   const firstVisibleIndex = Math.max(0, Math.min(nextIndex, entries.length - PHONE_OVERVIEW_ENTRIES));
   return (
@@ -67,6 +69,7 @@ export function CoreSections({ state, isOverview = false, isCurrent = true, ...l
   );
 }
 
+/** Lists a module's optional sections. */
 export const DeeperSections = (listProps: SectionListProps) => (
   <ul class={`${styles.steps} ${styles.tiles}`}>
     {listProps.module.deeper.map((section) => (
@@ -77,6 +80,7 @@ export const DeeperSections = (listProps: SectionListProps) => (
   </ul>
 );
 
+/** One line in the list: a section or the module's check. */
 interface Entry {
   readonly path: string;
   readonly title: string;

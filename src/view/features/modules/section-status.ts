@@ -1,6 +1,10 @@
 import type { ModuleSummary, SectionSummary } from '#content/compiled.ts';
 import type { Standing } from '#study/progress/course/standing.ts';
 
+/**
+ * `open` means started but not finished. `known` means done without being read: the learner skipped the section, or
+ * passed its module's check.
+ */
 export type SectionStatus = 'new' | 'open' | 'read' | 'known';
 
 /** Keyed by section ID. A section with no entry is new. */
@@ -8,13 +12,13 @@ export type SectionStatuses = ReadonlyMap<string, SectionStatus>;
 
 export function getSectionStatuses(
   modules: readonly ModuleSummary[],
-  { sections: rows, known, begun }: Standing,
+  { sections: rows, known: knownSectionIds, begun: startedSectionIds }: Standing,
 ): SectionStatuses {
   const getStatus = ({ id }: SectionSummary): SectionStatus => {
     const row = rows.find(({ section }) => section === id);
     if (row?.isRead && !row.isSkipped) return 'read';
-    if (known.has(id)) return 'known';
-    return begun.has(id) ? 'open' : 'new';
+    if (knownSectionIds.has(id)) return 'known';
+    return startedSectionIds.has(id) ? 'open' : 'new';
   };
   return new Map(
     modules

@@ -3,8 +3,9 @@ import type { EventBody } from '#study/progress/log/event.ts';
 import { firstHalfPromptKey } from '#study/progress/course/split-sections.ts';
 
 /**
- * Returns the extra events to write when unread sections are finished or skipped. For a section that has been split in
- * two, they record that only the first half is done, so that the second half stays unread.
+ * Returns the extra events to write when unread sections are finished or skipped. When a released section is split in
+ * two, its first half keeps the ID, so finishing it would also mark the second half as read. These events record that
+ * only the first half is done (see `split-sections.ts`).
  */
 export const buildSplitSectionEvents = (
   sections: readonly SectionSummary[],

@@ -8,29 +8,32 @@ import { NoteField, updateNoteFields } from './note-field.tsx';
 import styles from './note.module.css';
 
 interface BookmarkNoteProps {
+  /** The paragraph or question that's bookmarked. */
   readonly place: NoteTarget;
   /** The stored note. If it's `undefined`, the bookmark is created when this component mounts. */
   readonly note: LearnerNote | undefined;
 }
 
 /** A bookmark and its note. Removing it can be undone for as long as the screen stays open. */
-export function BookmarkNote({ place, note }: BookmarkNoteProps) {
-  const writing = useWriting('note', place.key, note?.row);
+export function BookmarkNote({ place: target, note }: BookmarkNoteProps) {
+  const editor = useWriting('note', target.key, note?.row);
   const fieldRef = useRef<HTMLTextAreaElement>(null);
+  /** The note's text while its removal can be undone, or `null` if the bookmark hasn't been removed. */
   const [removedText, setRemovedText] = useState<string | null>(null);
   const saveNote = (text: string) => {
-    updateNoteFields(writing, place, text);
-    void writing.save();
+    updateNoteFields(editor, target, text);
+    void editor.save();
   };
+  // For a new bookmark, save it once the editor has loaded, and move the focus to its note.
   useEffect(() => {
-    if (!writing.isLoaded || note) return;
-    if (!hasWritingContent(writing.row)) saveNote('');
+    if (!editor.isLoaded || note) return;
+    if (!hasWritingContent(editor.row)) saveNote('');
     announce('Bookmarked.');
     fieldRef.current?.focus();
-  }, [writing.isLoaded]);
+  }, [editor.isLoaded]);
   const toggleRemoved = () => {
-    setRemovedText(removedText === null ? writing.text('text') : null);
-    if (removedText === null) void writing.remove();
+    setRemovedText(removedText === null ? editor.text('text') : null);
+    if (removedText === null) void editor.remove();
     else saveNote(removedText);
     announce(removedText === null ? 'Bookmark removed.' : 'Bookmark restored.');
   };
@@ -38,14 +41,14 @@ export function BookmarkNote({ place, note }: BookmarkNoteProps) {
     <div class={styles.note}>
       {removedText === null && (
         <NoteField
-          writing={writing}
+          writing={editor}
           label="Your note"
           fieldRef={fieldRef}
-          onInput={(text) => updateNoteFields(writing, place, text)}
+          onInput={(text) => updateNoteFields(editor, target, text)}
         />
       )}
       <div class={styles.actions}>
-        <span class="quiet">{removedText !== null ? 'Removed' : formatSaveStatus(writing)}</span>
+        <span class="quiet">{removedText !== null ? 'Removed' : formatSaveStatus(editor)}</span>
         <Button variant="quiet" onClick={toggleRemoved}>
           {removedText === null ? 'Remove' : 'Undo'}
         </Button>

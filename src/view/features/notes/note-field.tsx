@@ -15,10 +15,10 @@ const MAX_ROWS = 12;
  * Sets a note's text and the details of its target. A `null` target clears those details, so with empty text, the note
  * disappears from the lists.
  */
-export function updateNoteFields(writing: WritingEditor, target: NoteTarget | null, text: string): void {
+export function updateNoteFields(editor: WritingEditor, target: NoteTarget | null, text: string): void {
   const { module = '', title = '', quote = '' } = target ?? {};
   const fields = { module, title, quote: quote.slice(0, MAX_QUOTE_CHARACTERS), text };
-  for (const [field, value] of Object.entries(fields)) if (writing.text(field) !== value) writing.type(field, value);
+  for (const [field, value] of Object.entries(fields)) if (editor.text(field) !== value) editor.type(field, value);
 }
 
 interface NoteFieldProps {
@@ -30,8 +30,9 @@ interface NoteFieldProps {
 }
 
 /** The text area for a note. It saves automatically, and grows as the learner types. */
-export function NoteField({ writing, label, describedBy, onInput, fieldRef = null }: NoteFieldProps) {
-  const text = writing.text('text');
+export function NoteField({ writing: editor, label, describedBy, onInput, fieldRef = null }: NoteFieldProps) {
+  // A note has several fields (see `updateNoteFields`), and `text` is the one that the learner types in.
+  const text = editor.text('text');
   const lineCount = text
     .split('\n')
     .reduce((sum, line) => sum + Math.max(1, Math.ceil(line.length / CHARACTERS_PER_LINE)), 0);
@@ -44,19 +45,19 @@ export function NoteField({ writing, label, describedBy, onInput, fieldRef = nul
           rows={Math.min(MAX_ROWS, Math.max(2, lineCount))}
           dir="auto"
           aria-describedby={describedBy}
-          readOnly={!writing.isLoaded}
+          readOnly={!editor.isLoaded}
           value={text}
           onInput={({ currentTarget }) => onInput(currentTarget.value)}
-          onBlur={() => void writing.save()}
+          onBlur={() => void editor.save()}
         />
       </label>
       <LengthNotice text={text} />
       <ConflictResolver
         kind="note"
-        row={writing.row}
+        row={editor.row}
         labels={{ text: 'Your note', quote: 'The quoted text', title: 'The title' }}
       />
-      <StorageNotice error={writing.error} onRetry={() => void writing.retry()} />
+      <StorageNotice error={editor.error} onRetry={() => void editor.retry()} />
     </>
   );
 }

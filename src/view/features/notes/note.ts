@@ -12,12 +12,14 @@ export interface NoteTarget {
   readonly module: string;
   /** The title of the section. */
   readonly title: string;
+  /** A copy of the paragraph's or question's text. */
   readonly quote: string;
 }
 
 export interface LearnerNote extends NoteTarget {
   /** Empty for a bookmark without a note. */
   readonly text: string;
+  /** The path of the paragraph that the note is about. */
   readonly path: string;
   readonly row: WritingRow;
 }

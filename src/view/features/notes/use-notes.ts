@@ -4,7 +4,10 @@ import type { StorageError } from '#device/services/study/progress-service.ts';
 import { loadAndWatch, useScreenModel } from '#view/features/page/screen-model.ts';
 import { rowsToNotes, type LearnerNote } from './note.ts';
 
-/** Returns the learner's notes, which are `null` until the log has been read. */
+/**
+ * Returns the learner's `notes`, which are `null` until the log has been read, along with any `error` and a `retry`
+ * function.
+ */
 export function useNotes() {
   const {
     notes: notesSignal,

@@ -24,6 +24,7 @@ export function useFilterText(): readonly [string, (text: string) => void] {
 interface VisibleRows<List> {
   /** The ref to attach to the element whose children are the rows. */
   readonly list: RefObject<List | null>;
+  /** How many rows to render. */
   readonly count: number;
   /** Shows more rows, and moves the focus to the first new one. */
   readonly showMore: (addedCount: number) => void;
@@ -37,6 +38,10 @@ export function useVisibleRows<List extends HTMLElement>(query: string, initialC
   /** `undefined` until the learner has asked for more rows. */
   const [expansion, setExpansion] = useState(() => navigation.entryState(VISIBLE_ROWS_KEY));
   const list = useRef<List>(null);
+  /**
+   * The index of the first row that `showMore` added. It's 0 until then, so that a restored count doesn't move the
+   * focus.
+   */
   const firstAddedIndex = useRef(0);
   if (expansion && expansion.query !== query) setExpansion(undefined);
   useLayoutEffect(() => {

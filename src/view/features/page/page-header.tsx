@@ -8,15 +8,17 @@ interface PageHeaderProps {
   readonly title: string;
   /** A link to the parent page, which opens as the learner left it, like the browser's Back button. */
   readonly back?: { readonly path: string; readonly name: string };
+  /** Shown after the title, before the search link. */
   readonly end?: ComponentChildren;
   /** False if the screen has its own `h1` below the header. */
   readonly isHeading?: boolean;
+  /** Shown before the title. */
   readonly start?: ComponentChildren;
   /** Called before navigating to the search screen. */
   readonly onSearch?: () => void;
 }
 
-/** The header for every screen: its title, a link to the parent page and a link to search. */
+/** A page's standard header: its title, an optional link to the parent page, and a link to search. */
 export function PageHeader({ title, back, end, start, onSearch, isHeading = true }: PageHeaderProps) {
   return (
     <ScreenHeader

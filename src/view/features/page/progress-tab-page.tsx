@@ -13,6 +13,7 @@ const settingsPages = [
 
 interface ProgressTabPageProps {
   readonly title: 'Progress' | (typeof settingsPages)[number]['title'];
+  /** Shown between the header and the sections. */
   readonly notice: ComponentChildren;
   /** Two stacks of sections, which sit side by side on a wide screen. */
   readonly children: ComponentChildren;

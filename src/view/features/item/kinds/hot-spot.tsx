@@ -5,6 +5,7 @@ import styles from '../item.module.css';
 import type { AnswerProps, ItemRenderer } from '../item-renderer.ts';
 import { sortByDisplayOrder, singleChoiceBehaviour, getOptionReasons, getCorrectOptionTexts } from './one-option.tsx';
 
+/** A hot-spot item asks the learner to pick one spot in the diagram of a run, either by tapping it or from a list. */
 export const hotSpotRenderer: ItemRenderer<ItemOf<'hot-spot'>, SingleChoiceAnswer> = {
   ...singleChoiceBehaviour,
   getCorrectAnswer: ({ spots }) => getCorrectOptionTexts(spots),

@@ -4,10 +4,15 @@ import { Prose } from '#view/figures/prose.tsx';
 import { MatchList } from '#view/ui/answers/match-list.tsx';
 import type { AnswerProps, ItemRenderer } from '../item-renderer.ts';
 
+/**
+ * A matching item asks the learner to choose a right-hand side for each left-hand one. Its `spares` are right-hand
+ * sides that match nothing. The draft maps each pair's ID to the ID of the chosen side.
+ */
 export const matchingRenderer: ItemRenderer<ItemOf<'matching'>, ItemAnswer<'matching'>> = {
   Answer: MatchingAnswer,
   getCorrectAnswer: ({ pairs }) => pairs.map(({ left, right }) => `${left}: ${right}`),
   reasons: ({ pairs, spares = [] }, { pairs: matches }) => ({
+    // Only a chosen spare is listed as a mistake. Every wrongly matched pair gets a correction.
     mistakes: pairs.flatMap(({ id, left }) =>
       spares.filter((spare) => spare.id === matches[id]).map(({ right, why }) => ({ text: `${left}: ${right}`, why })),
     ),

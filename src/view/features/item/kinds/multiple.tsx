@@ -5,6 +5,7 @@ import { CheckboxList, toggleOptionId } from '#view/ui/answers/checkbox-list.tsx
 import type { ItemRenderer } from '../item-renderer.ts';
 import { renderOptions, getOptionReasons, getCorrectOptionTexts } from './one-option.tsx';
 
+/** A multi-select item. The answer is complete once as many options are selected as there are correct ones. */
 export const multipleRenderer: ItemRenderer<ItemOf<'multiple'>, ItemAnswer<'multiple'>> = {
   getCorrectAnswer: ({ options }) => getCorrectOptionTexts(options),
   reasons: ({ options }, { chosen }) => getOptionReasons(options, chosen),

@@ -26,8 +26,8 @@ export const numericRenderer: ItemRenderer<ItemOf<'numeric'>, ItemAnswer<'numeri
 };
 
 function formatNumber(number: number): string {
-  // The first use of a locale takes as long as the rest of the tap handler, and most answers are small integers that
-  // don't need one.
+  // The first call to `toLocaleString` takes as long as the rest of the tap handler, and most answers are small
+  // integers that don't need it.
   if (Number.isInteger(number) && Math.abs(number) < 1000) return String(number);
   return number.toLocaleString('en-GB', { maximumSignificantDigits: 12 });
 }
@@ -58,6 +58,7 @@ interface NumericExplanationProps {
   readonly value: number;
 }
 
+/** Shows the correct number and, if the learner's `value` is wrong, that number too, as answered options. */
 function NumericExplanation({ item, value }: NumericExplanationProps) {
   const { answer, tolerance, unit, why } = item;
   const formatWithUnit = (number: number) => appendUnit(formatNumber(number), unit);

@@ -10,11 +10,13 @@ import type { AnswerProps, WrongAnswerReasons } from '../item-renderer.ts';
 export const getCorrectOptionTexts = (options: readonly ItemOption[]): readonly string[] =>
   options.filter(({ isRight }) => isRight).map(({ text }) => text);
 
+/** Returns the wrong options that were chosen, and the explanations of the correct ones that weren't. */
 export const getOptionReasons = (options: readonly ItemOption[], chosen: readonly string[]): WrongAnswerReasons => ({
   mistakes: options.filter(({ id, isRight }) => !isRight && chosen.includes(id)),
   corrections: options.filter(({ id, isRight }) => isRight && !chosen.includes(id)).map(({ why }) => why),
 });
 
+/** The renderer members that all single-choice kinds share. */
 export const singleChoiceBehaviour = {
   draftToAnswer: ({ chosen: [chosen] }: AnswerDraft): SingleChoiceAnswer | undefined =>
     chosen === undefined ? undefined : { chosen },

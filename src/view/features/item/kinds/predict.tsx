@@ -5,6 +5,7 @@ import styles from '../item.module.css';
 import type { ItemRenderer } from '../item-renderer.ts';
 import { singleChoiceBehaviour, SingleChoiceOptions, getOptionReasons, getCorrectOptionTexts } from './one-option.tsx';
 
+/** A predict item shows the first `shownBefore` events of a run, and asks what happens next. */
 export const predictRenderer: ItemRenderer<ItemOf<'predict'>, SingleChoiceAnswer> = {
   ...singleChoiceBehaviour,
   getCorrectAnswer: ({ options }) => getCorrectOptionTexts(options),
