@@ -1,18 +1,22 @@
-/** Groups in-flight messages into chips. A broadcast is a single chip, however many receivers it has. */
+/**
+ * Groups in-flight messages into chips, which are the tappable message labels on the board. A broadcast is a single
+ * chip, however many receivers it has.
+ */
 import type { BoardMessage, BoardState } from '#simulation/simulator/board.ts';
 
 export interface MessageChip {
   /** Stays the same while the chip's messages are delivered one by one. */
   readonly key: string;
+  /** The sender's node index. */
   readonly from: number;
   /** One message per receiver. */
   readonly messages: readonly BoardMessage[];
   readonly label: string;
-  /** Such as "A → B C". */
+  /** Such as "A → B C", or "reached B C" if the messages have arrived. */
   readonly route: string;
 }
 
-/** Builds one chip per send. Idle messages, which can no longer change anything, are left out. */
+/** Builds one chip per message or broadcast. Idle messages, which can no longer change anything, are left out. */
 export function buildMessageChips({ nodes, messages }: BoardState): readonly MessageChip[] {
   const activeMessages = messages.filter(({ isIdle }) => !isIdle);
   const messagesByChipKey = new Map<string, BoardMessage[]>();
@@ -56,8 +60,9 @@ export function selectChipAfterMove(
 }
 
 /**
- * Returns a chip's label. If another message on the same wire would get the same label, this adds what tells them
- * apart, such as "try 2" or "term 1": the first word that differs between their full names, and the word before it.
+ * Returns a chip's label, which is its message's `brief`. If another message on the same wire would get the same label,
+ * this adds what tells them apart, such as "try 2" or "term 1": the first word that differs between their full names
+ * (`noun`), and the word before it.
  */
 export function getDistinctMessageLabel(
   chipMessages: readonly BoardMessage[],
@@ -74,6 +79,7 @@ export function getDistinctMessageLabel(
   );
   const lookalikeWords = lookalike?.noun.split(' ') ?? words;
   const differenceIndex = words.findIndex((word, index) => word !== lookalikeWords[index]);
+  // The index is -1 if there's no difference to show, and 0 if the differing word has no word before it.
   if (differenceIndex < 1) return message.brief;
   const difference = `${words[differenceIndex - 1]} ${words[differenceIndex]}`.replaceAll(/[()]/g, '');
   return `${message.brief}${message.brief.endsWith('?') ? '' : ','} ${difference}`;

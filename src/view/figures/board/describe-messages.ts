@@ -4,7 +4,10 @@ import type { BoardMessage, BoardNode, BoardState } from '#simulation/simulator/
 export const isCutBetween = ({ cuts = [] }: BoardState, from: number, to: number): boolean =>
   cuts.some((cut) => cut.includes(from) && cut.includes(to));
 
-/** `isHeld` is true if the player has no move that delivers the message. */
+/**
+ * Returns a sentence about where a message is, or why it can't arrive. `isHeld` is true if the player has no move that
+ * delivers the message.
+ */
 export function describeMessageStatus(
   { noun, from, to, hasArrived }: BoardMessage,
   state: BoardState,

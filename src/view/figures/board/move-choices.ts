@@ -4,7 +4,9 @@ import type { ForbiddenMove, MoveHandle } from '#simulation/simulator/board.ts';
 
 /** A move, with the label for its button. */
 export interface MoveChoice {
+  /** The move's index among all the currently possible moves. */
   readonly index: number;
+  /** The button's label. */
   readonly verb: string;
   readonly kind: Exclude<MoveHandle, { on: 'board' }>['kind'];
 }
@@ -39,8 +41,8 @@ export const filterForbiddenMoves = (
 export const findDeliveryMove = (moves: readonly BoardMove[], key: string): MoveChoice | undefined =>
   listMoveChoices(moves, key).find(({ kind }) => kind === 'deliver');
 
-/** Removes a node's name from the start of a label. Next to node A, "A’s election timer runs out" doesn't need it. */
-export function stripSubject(verb: string, name: string): string {
-  const subject = [`${name} `, `${name}’s `, `${name}’ `].find((prefix) => verb.startsWith(prefix)) ?? '';
-  return verb.slice(subject.length);
+/** Removes a node's name from the start of a label. For node A, "A’s timer runs out" becomes "timer runs out". */
+export function stripSubject(label: string, name: string): string {
+  const subject = [`${name} `, `${name}’s `, `${name}’ `].find((prefix) => label.startsWith(prefix)) ?? '';
+  return label.slice(subject.length);
 }

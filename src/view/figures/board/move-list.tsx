@@ -73,6 +73,7 @@ export function MoveList({ moves, forbidden, onMove }: MoveListProps) {
  * screen reader would announce the newly focused button before the result of the move.
  */
 function useStableFocus(listRef: { readonly current: HTMLElement | null }, moves: readonly BoardMove[]): number {
+  // The index of the focused button, or -1 if no button in the list has the focus.
   const focusedIndex = useRef(-1);
   const firstItemKey = useRef(0);
   const element = listRef.current;
@@ -81,8 +82,9 @@ function useStableFocus(listRef: { readonly current: HTMLElement | null }, moves
     focusedIndex.current = listButtons(element).indexOf(document.activeElement as HTMLElement);
   }
   const lastIndex = moves.length - 1;
-  // Message moves come first and change constantly, so count keys from the end to let the other moves keep their
-  // elements.
+  // Without the focus, count keys from the end. Message moves come first and change constantly, so this lets the other
+  // moves keep their elements. With the focus, shift the keys only if the focused position no longer exists, so that
+  // the last move takes over the focused element.
   if (focusedIndex.current < 0) firstItemKey.current = -lastIndex;
   else firstItemKey.current += Math.max(0, focusedIndex.current - lastIndex);
   useLayoutEffect(() => {
@@ -92,6 +94,7 @@ function useStableFocus(listRef: { readonly current: HTMLElement | null }, moves
     const focusTarget = buttons[Math.min(focusedIndex.current, lastIndex)] ?? updatedElement.querySelector('li');
     if (focusTarget !== document.activeElement) focusTarget?.focus({ preventScroll: true });
   }, [moves]);
+  // Reset the index after every render. This must come after the effect above, which reads it.
   useLayoutEffect(() => {
     focusedIndex.current = -1;
   });
@@ -99,8 +102,8 @@ function useStableFocus(listRef: { readonly current: HTMLElement | null }, moves
 }
 
 /**
- * Appends the move that Enter would now make to an announcement, because screen readers don't notice when the focused
- * button's text changes.
+ * Returns `announcement`, followed by the text of the focused move if there is one. Screen readers don't notice when
+ * the focused button's text changes, so they wouldn't say which move Enter now makes.
  */
 export function appendFocusedMove(announcement: string): string {
   const moveText = document.activeElement?.closest('[data-moves] button')?.firstChild?.textContent;
@@ -118,8 +121,8 @@ export function useMoveAnnouncer(): (text: string) => void {
 }
 
 /**
- * Focuses a move in the list and scrolls it into view. If the list is hidden, scrolls to the move's button on the board
- * instead.
+ * Focuses a move in the list and scrolls it into view. If the list stays hidden, as it does for touch users, scrolls to
+ * the hinted move's button on the board instead.
  */
 export function focusMove(index: number): void {
   const button = document.querySelector<HTMLElement>(`[data-moves] [data-move="${index}"]`);

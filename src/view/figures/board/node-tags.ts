@@ -1,10 +1,17 @@
-/** Builds the tags shown next to a node, such as its role, clock and facts. */
+/**
+ * Builds the tags (small labels) shown next to a node, such as its role, clock and facts. A fact is a named value, such
+ * as "term 2". A mark is a phrase to highlight at the end of a round (see `marks.ts`).
+ */
 import { formatFactPhrase, matchesAnyMark, formatRowPhrase, type MarkPhrases } from '#view/figures/play/marks.ts';
 import type { BoardNode } from '#simulation/simulator/board.ts';
 import type { SummaryCell, CellRow } from '#simulation/simulator/node-summary.ts';
 import { buildNodeView, type CellRowView } from './node-view.ts';
 
 export interface NodeTag {
+  /**
+   * `trouble` is a problem, such as "crashed". `row` is a row of cells, such as a log. `timing` says when a client's
+   * request started, relative to another client's.
+   */
   readonly kind: 'name' | 'trouble' | 'role' | 'clock' | 'fact' | 'row' | 'timing';
   readonly name: string;
   readonly value?: string;
@@ -35,6 +42,7 @@ export const listFactNames = ({ clock, summary: { facts = [], row } }: BoardNode
   ...(row ? [row.name] : []),
 ];
 
+/** A fact can be listed by its name or by its heading, so `names` holds both. */
 function isHiddenBy(hiddenFacts: HiddenFacts, ...names: readonly string[]): boolean {
   const isListedIn = (list: readonly string[]): boolean => names.some((name) => list.includes(name));
   return 'allBut' in hiddenFacts ? !isListedIn(hiddenFacts.allBut) : isListedIn(hiddenFacts);
@@ -50,13 +58,17 @@ export function formatNodeTag({ name, value, row }: NodeTag): string {
   return text.replaceAll('\u00A0', ' ');
 }
 
-/** Returns the prefix for a cell's text, such as the "A:" in "A:1" or the "term 2: " in "term 2: x". */
-export const formatCellPrefix = (tag: string, tagName: string | undefined): string =>
-  tagName ? `${tagName} ${tag}: ` : `${tag}:`;
+/**
+ * Returns the prefix for a cell's text, such as the "A:" in "A:1" or the "term 2: " in "term 2: x". A cell's tag, such
+ * as its term or version, is unrelated to a `NodeTag`.
+ */
+export const formatCellPrefix = (cellTag: string, tagName: string | undefined): string =>
+  tagName ? `${tagName} ${cellTag}: ` : `${cellTag}:`;
 
 export const formatCellRow = ({ name, cells }: CellRow): string =>
   `${name} ${cells.map(formatRowCell).join(', ') || 'empty'}`;
 
+/** Returns text such as "x (2) committed". */
 export const formatRowCell = ({ tag, text, mark }: SummaryCell): string =>
   [text, tag === undefined ? [] : `(${tag})`, mark ?? []].flat().join(' ');
 
@@ -71,9 +83,12 @@ export function buildNodeTags(
   marks: MarkPhrases,
 ): readonly NodeTag[] {
   const { clock, role, shortRole, troubles, onDisk, inMemory } = buildNodeView(node, previousNode);
+  // A node that's down has lost its in-memory state.
   const facts = [...onDisk.facts, ...(node.status === 'down' ? [] : inMemory.facts)];
   const row = onDisk.row ?? (node.status === 'down' ? null : inMemory.row);
   const tags: NodeTag[] = [];
+  // A mark can match the tag's full label (checked here) or part of its text (checked by the callers, which set
+  // `isMarked`). A marked tag is added even if it's hidden.
   const addTag = (tag: NodeTag, isHidden: boolean): void => {
     if (marks.some((mark) => mark === formatTagWithOwner(node.name, tag))) tags.push({ ...tag, isMarked: true });
     else if (!isHidden || tag.isMarked) tags.push(tag);
@@ -81,7 +96,8 @@ export function buildNodeTags(
   for (const { brief, isNew } of troubles) {
     if (brief !== undefined) addTag({ kind: 'trouble', name: brief, isNew }, false);
   }
-  // If the facts already cover the whole role, show the role only when a mark matches it and no fact.
+  // `shortRole` is `null` if the facts already cover the whole role. In that case, show the full role only if it's
+  // marked and none of the facts is.
   const displayedRole =
     shortRole ??
     (matchesAnyMark(node.role, marks) && !facts.some((fact) => matchesAnyMark(formatFactPhrase(fact), marks))
@@ -94,6 +110,7 @@ export function buildNodeTags(
       isNew: displayedRole.isNew,
       isMarked: matchesAnyMark(node.role, marks),
     };
+    // A client's role can't be hidden.
     addTag(tag, isHiddenBy(hiddenFacts, ROLE_FACT) && !node.isClient);
   }
   if (clock) {

@@ -30,6 +30,7 @@ export interface TextView extends ChangeFlag {
   readonly text: string;
 }
 
+/** A node's row of cells, such as its log. */
 export interface CellRowView extends CellRow {
   readonly cells: readonly (SummaryCell & ChangeFlag)[];
   /** How many cells the last move removed from the row. */
@@ -65,6 +66,7 @@ const listNodeProblems = ({ status, troubles }: BoardNode): readonly NodeProblem
 /** Replaces `{}` with "empty", because not every learner knows that notation for the empty set. */
 const formatRole = (role: string): string => (role === '{}' ? 'empty' : role);
 
+/** Removes the comma-separated parts of the role that repeat a fact. Returns '' if nothing is left. */
 const getShortRole = ({ role, summary: { facts = [] } }: BoardNode): string =>
   formatRole(role ?? '')
     .split(', ')
@@ -79,7 +81,8 @@ function buildCellRowView(row: CellRow, previousCells: readonly SummaryCell[]): 
     const [match] = index < 0 ? [] : unpairedCells.splice(index, 1);
     return { ...cell, isNew: match === undefined || match.mark !== cell.mark };
   });
-  // A cell doesn't count as removed if only its tag has changed, such as a counter that has gone up.
+  // A cell doesn't count as removed if the same text is still in its position, as when only a counter in its tag has
+  // gone up.
   const removedCells = unpairedCells.filter((cell) => row.cells[previousCells.indexOf(cell)]?.text !== cell.text);
   return { ...row, cells, removedCount: removedCells.length };
 }
@@ -101,11 +104,13 @@ export function describeNodeView({ name, clock, isInCharge, role, troubles, onDi
   ].join(' ');
 }
 
+/** Returns a sentence such as "On disk: term 2; log: x, y." in a list, or an empty list if there's nothing to say. */
 function describeStorage(heading: string, { facts, row }: NodeStorageView, role: TextView | null): readonly string[] {
   // Skip the facts that the role already mentions.
   const extraFacts = facts.filter(({ name, value }) => !role?.text.includes(`${name} ${value}`));
   const parts = [
     ...extraFacts.map((fact) => appendChangeNote(`${fact.name} ${fact.value}`, fact)),
+    // Leave out the row's name if it would repeat the heading, as in "On disk: disk: …".
     ...(row ? [heading === `On ${row.name}` ? describeCellRow(row) : `${row.name}: ${describeCellRow(row)}`] : []),
   ];
   return parts.length === 0 ? [] : [`${heading}: ${parts.join('; ')}.`];
@@ -114,7 +119,10 @@ function describeStorage(heading: string, { facts, row }: NodeStorageView, role:
 export const describeCellRow = (row: CellRowView): string =>
   row.cells.length > MAX_SPOKEN_CELLS ? summariseRow(row) : describeCells(row);
 
-/** Removes the named facts from a node's view, because screen readers find them in the fact table instead. */
+/**
+ * Removes the facts and row with these names from a node's view, because screen readers find them in the fact table
+ * instead.
+ */
 export function omitFacts(view: NodeView, names: readonly string[]): NodeView {
   const filterStorage = ({ facts, row }: NodeStorageView): NodeStorageView => ({
     facts: facts.filter(({ name }) => !names.includes(name)),
@@ -123,12 +131,15 @@ export function omitFacts(view: NodeView, names: readonly string[]): NodeView {
   return { ...view, onDisk: filterStorage(view.onDisk), inMemory: filterStorage(view.inMemory) };
 }
 
-/** Lists all the cells of the node's row, or returns `null` if `describeNodeView` already does. */
+/**
+ * Describes every cell of a row that `describeNodeView` only summarises. Returns `null` if the node has no such row.
+ */
 export function describeLongRow({ name, onDisk, inMemory }: NodeView): string | null {
   const row = onDisk.row ?? inMemory.row;
   return row && row.cells.length > MAX_SPOKEN_CELLS ? `The whole ${row.name} of ${name}: ${describeCells(row)}.` : null;
 }
 
+/** Returns text such as "6 entries, 4 committed, the last is x". */
 function summariseRow(row: CellRowView): string {
   const marks = [...new Set(row.cells.flatMap(({ mark }) => mark ?? []))];
   const counts = marks.map((mark) => `${row.cells.filter((cell) => cell.mark === mark).length} ${mark}`);

@@ -35,6 +35,7 @@ export function HashRing({ block }: { readonly block: HashRingBlock }) {
     const ruleExplanation = nextState.rule === state.rule ? '' : `${ruleLabels[nextState.rule].meaning} `;
     setState(nextState);
     announce(
+      // `toggleServer` returns the same state if it refuses to remove the last server.
       nextState === state
         ? 'The last server has to stay.'
         : `${ruleExplanation}${describeRingChange(nextState, nextKeys)} ${describeKeyDistribution(nextState, nextKeys)}`,

@@ -22,6 +22,7 @@ const computeHash = (text: string): number => parseInt(computeChecksum(text), 36
 /** Returns a hash's position around the ring, from 0 (inclusive) to 1 (exclusive). */
 export const hashToRingFraction = (hash: number): number => hash / HASH_SPACE_SIZE;
 
+/** Hashes the keys `<prefix>1`, `<prefix>2` and so on. */
 export const computeKeyHashes = (prefix: string): readonly number[] =>
   Array.from({ length: KEY_COUNT }, (_, index) => computeHash(`${prefix}${index + 1}`));
 
@@ -51,5 +52,6 @@ export function computeKeyOwners(
 ): readonly RingServer[] {
   if (rule === 'remainder') return keyHashes.map((keyHash) => servers[keyHash % servers.length] as RingServer);
   const points = computeServerPoints(prefix, servers, rule);
+  // A key belongs to the next point clockwise, wrapping around to the first point.
   return keyHashes.map((keyHash) => (points.find(({ hash }) => hash >= keyHash) ?? (points[0] as ServerPoint)).server);
 }

@@ -78,6 +78,7 @@ export function HashRingDiagram({ serverPrefix, state, keys, meaning, onToggle }
 /** The segment of the ring that ends at a server's point. If it also starts there, it's the whole ring. */
 function Arc({ from, to }: { readonly from: ServerPoint; readonly to: ServerPoint }) {
   const start = hashToRingFraction(from.hash);
+  // `+ 1` and `% 1` handle an arc that wraps past the top, and `|| 1` turns a length of 0 into the whole ring.
   const length = (hashToRingFraction(to.hash) - start + 1) % 1 || 1;
   // Draw it in two halves, because a single SVG arc can't form a full circle.
   const halfArcEnds = [0.5, 1].map((fraction) => polarToPoint(start + fraction * length, RING_RADIUS).join(' '));
@@ -87,7 +88,7 @@ function Arc({ from, to }: { readonly from: ServerPoint; readonly to: ServerPoin
   );
 }
 
-/** Measures clockwise from the top, and rounds to one decimal place. */
+/** Converts a position around the ring (0 to 1, clockwise from the top) to x and y, rounded to one decimal place. */
 const polarToPoint = (ringFraction: number, radius: number): Point => [
   Math.round(10 * radius * Math.sin(2 * Math.PI * ringFraction)) / 10,
   Math.round(-10 * radius * Math.cos(2 * Math.PI * ringFraction)) / 10,

@@ -26,12 +26,16 @@ export interface PlacedKey {
 
 export const initialRingState: RingState = { rule: 'remainder', servers: ['A', 'B', 'C'] };
 
-/** Adds or removes a server. The last server can't be removed, because the keys need an owner. */
+/**
+ * Adds or removes a server. Returns `state` itself if that would remove the last server, because the keys need an
+ * owner.
+ */
 export function toggleServer(state: RingState, toggledServer: RingServer): RingState {
   const servers = allRingServers.filter((server) => state.servers.includes(server) !== (server === toggledServer));
   return servers.length === 0 ? state : { ...state, servers, changed: toggledServer };
 }
 
+/** Returns each key with its owner under the current rule. */
 export function placeKeys({ keyPrefix, serverPrefix }: HashRingBlock, state: RingState): readonly PlacedKey[] {
   const keyHashes = computeKeyHashes(keyPrefix);
   const computeOwners = ({ servers }: RingState) => computeKeyOwners(keyHashes, serverPrefix, servers, state.rule);

@@ -13,22 +13,24 @@ interface HistoryQuestionProps {
   readonly models: readonly ConsistencyModel[];
   /** The model that the learner checks the history against. */
   readonly model: ConsistencyModel;
-  /** The model that provides the history. It may be the same as `model`. */
+  /** The model whose example history is shown. It may be the same as `model`. */
   readonly owner: ConsistencyModel;
   /** For example, history 2 of 3. */
   readonly position: { readonly number: number; readonly of: number };
+  /** Whether to focus the heading on mount. */
   readonly takesFocus: boolean;
   /** Whether the learner said that the model allows the history, or `undefined` if they haven't answered yet. */
   readonly answer: boolean | undefined;
   readonly onAnswer: (isAllowed: boolean) => void;
+  /** Called when the learner presses "Another history". */
   readonly onAnother: () => void;
 }
 
-/** Draws what the clients saw, asks whether a model allows it, and explains the answer. */
+/** Draws a history (the clients' requests and responses), asks whether a model allows it, and explains the answer. */
 export function HistoryQuestion(props: HistoryQuestionProps) {
-  const { model, owner, position, takesFocus, answer, onAnswer } = props;
+  const { model, owner: historyOwner, position, takesFocus, answer, onAnswer } = props;
   const headingRef = useRef<HTMLHeadingElement>(null);
-  const run = useMemo(() => historyToRun(owner.history.operations), [owner]);
+  const run = useMemo(() => historyToRun(historyOwner.history.operations), [historyOwner]);
   useLayoutEffect(() => {
     if (takesFocus) headingRef.current?.focus();
   }, []);
@@ -38,7 +40,8 @@ export function HistoryQuestion(props: HistoryQuestionProps) {
   const options = [true, false].map((isAllowed) => ({
     id: String(isAllowed),
     text: isAllowed ? 'Allowed' : 'Forbidden',
-    isRight: isAllowed === answer ? isAllowed !== owner.history.forbiddenBy.includes(model.id) : undefined,
+    // Only the chosen option gets a verdict.
+    isRight: isAllowed === answer ? isAllowed !== historyOwner.history.forbiddenBy.includes(model.id) : undefined,
   }));
   return (
     <div class={styles.history}>
@@ -66,13 +69,13 @@ interface OutcomeProps extends HistoryQuestionProps {
   readonly answer: boolean;
 }
 
-function Outcome({ models, model, owner, position, answer, onAnother }: OutcomeProps) {
+function Outcome({ models, model, owner: historyOwner, position, answer, onAnother }: OutcomeProps) {
   const verdictRef = useRef<HTMLParagraphElement>(null);
   // The button that was pressed is now disabled, so move the focus to the verdict.
   useLayoutEffect(() => moveFocus(verdictRef.current, { scrolls: true }), []);
-  const isAllowed = !owner.history.forbiddenBy.includes(model.id);
-  const strongerModels = findStrongerModels(models, owner.id);
-  const forbiddingModels = models.filter(({ id }) => owner.history.forbiddenBy.includes(id));
+  const isAllowed = !historyOwner.history.forbiddenBy.includes(model.id);
+  const strongerModels = findStrongerModels(models, historyOwner.id);
+  const forbiddingModels = models.filter(({ id }) => historyOwner.history.forbiddenBy.includes(id));
   const allowingModels = models.filter((candidate) => !forbiddingModels.includes(candidate));
   return (
     <>
@@ -81,8 +84,8 @@ function Outcome({ models, model, owner, position, answer, onAnother }: OutcomeP
       </p>
       <p class="read">
         {strongerModels.length > 0 &&
-          `${owner.name} allows it, and next above it ${formatModelNames(strongerModels)} ${strongerModels.length > 1 ? 'forbid' : 'forbids'} it. `}
-        <Prose text={owner.history.why} />
+          `${historyOwner.name} allows it, and next above it ${formatModelNames(strongerModels)} ${strongerModels.length > 1 ? 'forbid' : 'forbids'} it. `}
+        <Prose text={historyOwner.history.why} />
       </p>
       <p class={styles.note}>
         Allowed by {formatModelNames(allowingModels)}.{' '}

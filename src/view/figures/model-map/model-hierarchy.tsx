@@ -5,6 +5,7 @@ import { Icon } from '#view/ui/styles/icon.tsx';
 import { formatModelNames } from './model-history.ts';
 import styles from './model-map.module.css';
 
+/** The rows of the map, with the strongest models first. */
 type Layers = readonly (readonly ConsistencyModel[])[];
 
 interface ModelHierarchyProps {
@@ -95,6 +96,7 @@ interface ImplicationLinesProps {
 
 /** The SVG is stretched to the size of the map. It's 100 units wide, and each row is one unit tall. */
 function ImplicationLines({ models, layers, isChosenOrImplied }: ImplicationLinesProps) {
+  /** Returns the centre of a model's button, as "x y". */
   const formatCoordinates = (id: string) => {
     const row = layers.findIndex((layer) => layer.some((model) => model.id === id));
     const layer = layers[row] ?? [];

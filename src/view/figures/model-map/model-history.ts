@@ -7,9 +7,9 @@ import { findStrongerModels } from '#content/reference/model-order.ts';
 import type { HistoryOperation, ConsistencyModel } from '#content/reference/models.ts';
 
 /**
- * Returns the models whose histories the learner checks against `model`: the model itself, plus any of its children or
- * siblings whose history it forbids. The list is rotated by an amount that depends on the model, so that the first
- * answer isn't always "allowed".
+ * Returns the models whose example histories the learner checks against `model`: the model itself, plus any child (a
+ * model that it directly implies) or sibling (a model with the same parent) whose history it forbids. The list is
+ * rotated by an amount that depends on the model, so that the first answer isn't always "allowed".
  */
 export function selectModelsToJudge(
   models: readonly ConsistencyModel[],

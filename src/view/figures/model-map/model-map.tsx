@@ -22,11 +22,13 @@ export function ModelMap({ block: { title, models } }: ModelMapProps) {
   const [chosenId, setChosenId] = useState<string | null>(null);
   // How many times the learner has pressed "Another history" for the chosen model.
   const [advanceCount, setAdvanceCount] = useState(0);
+  // Whether the learner answered "allowed", by `questionKey`.
   const [answers, setAnswers] = useState<Readonly<Record<string, boolean>>>({});
   const chosenModel = models.find(({ id }) => id === chosenId);
+  // Each model has one example history, so a history is identified by the model that owns it.
   const historyOwners = chosenModel ? selectModelsToJudge(models, chosenModel) : [];
-  const owner = historyOwners[advanceCount % historyOwners.length];
-  const questionKey = `${chosenId} ${owner?.id}`;
+  const historyOwner = historyOwners[advanceCount % historyOwners.length];
+  const questionKey = `${chosenId} ${historyOwner?.id}`;
   const answer = answers[questionKey];
 
   const chooseModel = (model: ConsistencyModel) => {
@@ -42,17 +44,17 @@ export function ModelMap({ block: { title, models } }: ModelMapProps) {
       <ModelHierarchy
         models={models}
         chosen={chosenModel}
-        judgedHistory={answer === undefined ? undefined : owner?.history}
+        judgedHistory={answer === undefined ? undefined : historyOwner?.history}
         onChoose={chooseModel}
       />
-      {chosenModel && owner ? (
+      {chosenModel && historyOwner ? (
         <>
           <ModelDetails models={models} model={chosenModel} />
           <HistoryQuestion
             key={questionKey}
             models={models}
             model={chosenModel}
-            owner={owner}
+            owner={historyOwner}
             position={{ number: (advanceCount % historyOwners.length) + 1, of: historyOwners.length }}
             takesFocus={advanceCount > 0}
             answer={answer}

@@ -1,4 +1,7 @@
-/** Lays out a few labelled values as horizontal bars. Charts reuse the scale and tone helpers in this file. */
+/**
+ * Lays out a few labelled values as horizontal bars. Charts reuse the scale and tone helpers in this file. See
+ * `sketch.ts` for states, slots and units.
+ */
 import type { PictureOf, PictureTone } from '#content/figures/picture.ts';
 import type { SceneBar } from '#content/figures/scene.ts';
 import {
@@ -27,17 +30,22 @@ const BAR_HEIGHT = 16;
 
 export function layOutBars(picture: Bars, { states, width, targets }: PictureLayoutContext<Bars>): SizedSketch {
   const allBars = states.flatMap(({ bars }) => bars);
+  // From left to right, a row has its label (wrapped to about a third of the width), its bar and its value.
   const wrapBarLabel = (bar: Bar | undefined) => wrapLabel(bar?.label, width * 0.34);
-  const formatBarValue = ({ shown, value }: Bar): string => shown ?? formatValueWithUnit(value, picture.unit);
-  const left = CANVAS_MARGIN + maxOrZero(allBars.map((bar) => estimateLabelWidth(...wrapBarLabel(bar)))) + 8;
+  const formatBarValue = ({ shown: customText, value }: Bar): string =>
+    customText ?? formatValueWithUnit(value, picture.unit);
+  const barsLeft = CANVAS_MARGIN + maxOrZero(allBars.map((bar) => estimateLabelWidth(...wrapBarLabel(bar)))) + 8;
   const maxBarLength =
-    width - left - maxOrZero(allBars.map((bar) => estimateLabelWidth(formatBarValue(bar)))) - 6 - CANVAS_MARGIN;
+    width - barsLeft - maxOrZero(allBars.map((bar) => estimateLabelWidth(formatBarValue(bar)))) - 6 - CANVAS_MARGIN;
   const scaleMax = computeScaleMax(
     states,
     allBars.map(({ value }) => value),
   );
   const valueToLength = (value: number): number => (Math.min(value, scaleMax) / scaleMax) * maxBarLength;
-  /** A value's label goes after its bar, or after a limit line that would otherwise cross the label. */
+  /**
+   * Returns the distance from the start of a bar to its value's label. The label goes after the bar, or after a limit
+   * line that would otherwise cross the label.
+   */
   const getValueLabelOffset = (bar: Bar): number => {
     const start = valueToLength(bar.value) + 6;
     const limitOffsets = (picture.limits ?? []).map(({ value }) => valueToLength(value));
@@ -55,6 +63,7 @@ export function layOutBars(picture: Bars, { states, width, targets }: PictureLay
       getBarSlots(state).map((bar) => Math.max(minRowHeight, wrapBarLabel(bar).length * LINE_HEIGHT + 6)),
     ),
   );
+  // Leave one line of text above the bars for each limit's label.
   const top = CANVAS_MARGIN + maxOrZero(states.map(({ limits = [] }) => limits.length)) * LINE_HEIGHT;
   const bottom = top + sum(rowHeights);
 
@@ -72,7 +81,7 @@ export function layOutBars(picture: Bars, { states, width, targets }: PictureLay
     );
     if (bar.value > 0) {
       sketch.bars.push({
-        at: [left, y - BAR_HEIGHT / 2],
+        at: [barsLeft, y - BAR_HEIGHT / 2],
         size: [Math.max(2, valueToLength(bar.value)), BAR_HEIGHT],
         tone,
       });
@@ -80,7 +89,7 @@ export function layOutBars(picture: Bars, { states, width, targets }: PictureLay
     drawTextLines(
       sketch,
       [formatBarValue(bar)],
-      [left + getValueLabelOffset(bar), y - LINE_HEIGHT / 2],
+      [barsLeft + getValueLabelOffset(bar), y - LINE_HEIGHT / 2],
       bar.tone ?? 'strong',
       'start',
     );
@@ -88,7 +97,7 @@ export function layOutBars(picture: Bars, { states, width, targets }: PictureLay
   }
   for (const [index, { id, label, value }] of (picture.limits ?? []).entries()) {
     const limitLabel = `${label}: ${formatValueWithUnit(value, picture.unit)}`;
-    const x = left + valueToLength(value);
+    const x = barsLeft + valueToLength(value);
     drawTextLines(
       sketch,
       [limitLabel],
@@ -100,13 +109,19 @@ export function layOutBars(picture: Bars, { states, width, targets }: PictureLay
   return { ...sketch, height: bottom + CANVAS_MARGIN };
 }
 
-/** Returns the top of the scale. All states share one scale, so a bar only grows when its value does. */
+/**
+ * Returns the top of the scale: the picture's `most` if it's set, or else the largest value or limit. All states share
+ * one scale, so a bar only grows when its value does.
+ */
 export function computeScaleMax(states: readonly (Bars | Chart)[], values: readonly number[]): number {
   const limitValues = states.flatMap(({ limits: stateLimits = [] }) => stateLimits.map(({ value }) => value));
   return states[0]?.most ?? (maxOrZero([...values, ...limitValues]) || 1);
 }
 
-/** A bar without an explicit tone is marked as bad if it exceeds the first limit. */
+/**
+ * Returns a bar's tone, or `undefined` for the default colour. A bar without an explicit tone is marked as bad if it
+ * exceeds the first limit.
+ */
 export function getBarTone(value: number, tone: PictureTone, { limits }: Bars | Chart): SceneBar['tone'] {
   if (tone) return tone === 'strong' ? undefined : tone;
   return value > (limits?.[0]?.value ?? Infinity) ? 'bad' : undefined;

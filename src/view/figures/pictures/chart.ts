@@ -1,4 +1,4 @@
-/** Lays out data series as a chart of vertical bars and lines. */
+/** Lays out data series as a chart of vertical bars and lines. See `sketch.ts` for states, parts and units. */
 import type { PictureOf } from '#content/figures/picture.ts';
 import { computeScaleMax, getBarTone } from './bars.ts';
 import {
@@ -35,10 +35,12 @@ interface Plot {
 export function layOutChart(picture: Chart, { states, width }: PictureLayoutContext<Chart>): SizedSketch {
   const seriesValues = states.flatMap(({ series }) => series.map(({ values }) => values));
   const scaleMax = computeScaleMax(states, seriesValues.flat());
+  // The y axis labels go to the left of the plot.
   const left = CANVAS_MARGIN + estimateLabelWidth(formatValueWithUnit(scaleMax, picture.unit)) + 5;
   const right = width - CANVAS_MARGIN;
   const valueSpacing = (right - left) / maxOrZero(seriesValues.map(({ length }) => length));
   const hasLines = states.some(({ series }) => series.some(({ isLine }) => isLine));
+  // Above the plot are the legend and, if any series is a line, room for a line's label.
   const top =
     CANVAS_MARGIN +
     maxOrZero(states.map((state) => listLegendEntries(state).length)) * LINE_HEIGHT +
@@ -84,6 +86,7 @@ function drawXAxis(
 ): void {
   sketch.wires.push({ from: [left, baselineY], to: [right, baselineY], state: 'faint' });
   for (const [index, axisLabel] of across.entries()) {
+    // Spread the labels evenly, with the first and last flush with the plot's edges. A single label is centred.
     const fraction = across.length === 1 ? 0.5 : index / (across.length - 1);
     const freeWidth = right - left - estimateLabelWidth(axisLabel);
     if (axisLabel) {
@@ -95,6 +98,7 @@ function drawXAxis(
     }
   }
   for (const { id, label, from, to } of spans) {
+    // `from` and `to` are inclusive, and count the values from 1.
     const x = left + (from - 1) * valueSpacing;
     const spanWidth = (to - from + 1) * valueSpacing;
     sketch.bars.push({ at: [x, top], size: [spanWidth, PLOT_HEIGHT], tone: 'frame' });
@@ -120,6 +124,7 @@ function drawSeries(sketch: Sketch, picture: Chart, { left, baselineY, valueSpac
         const size: [number, number] = [valueSpacing * 0.7, Math.max(1.5, baselineY - y)];
         sketch.bars.push({ at: [x - size[0] / 2, baselineY - size[1]], size, tone: getBarTone(value, tone, picture) });
       }
+      // A target can refer to a single value, as in `latency.2` for the second one.
       sketch.areas.set(`${id}.${index + 1}`, {
         at: [x, baselineY - PLOT_HEIGHT / 2],
         size: [valueSpacing, PLOT_HEIGHT + 6],
@@ -129,8 +134,9 @@ function drawSeries(sketch: Sketch, picture: Chart, { left, baselineY, valueSpac
 }
 
 /**
- * Labels each line above its right end. If a limit or another label is in the way, the label goes above that limit,
- * below the line, or above the other labels.
+ * Labels each line near its right end, in the first free position: above the line, above a limit that's in the way, or
+ * below the line. If none is free, the label goes above the other labels. A bar series gets a target area but no label,
+ * because the legend names it.
  */
 function drawLineLabels(
   sketch: Sketch,

@@ -15,6 +15,7 @@ const TEXT_HEIGHT = 10;
 const OVERLAP_TOLERANCE = 2;
 
 export interface CollisionShape extends PartArea {
+  /** Describes the shape in the content check's messages, such as "the node “A”". */
   readonly name: string;
 }
 
@@ -30,8 +31,10 @@ interface SizedScene {
   readonly height: number;
 }
 
+/** Returns the collisions, or an empty list if the scene fits. Wires, crosses and charts aren't checked. */
 export function findSceneCollisions({ scene, width, height }: SizedScene): readonly Collision[] {
   const { nodes = [], notes = [], bars = [], logs = [] } = scene;
+  // These mustn't overlap each other. Only a bar's label is included, so other parts can be drawn on top of the bar.
   const solidShapes = [
     ...nodes.flatMap(getNodeShapes),
     ...notes.map(getNoteShape),
@@ -59,6 +62,7 @@ export const areasOverlap = (a: PartArea, b: PartArea): boolean =>
     (axis) => (a.size[axis] + b.size[axis]) / 2 - Math.abs(a.at[axis] - b.at[axis]) > OVERLAP_TOLERANCE,
   );
 
+/** Returns the shapes of a node and of the name below it, if it has one. */
 function getNodeShapes(node: DrawingNode): readonly CollisionShape[] {
   const { id, at, label, name, size } = node;
   // A timeline's dots are allowed to overlap its spans and each other.
@@ -82,6 +86,7 @@ const getBarShape = ({ at: [x, y], size, label }: SceneBar): CollisionShape => (
   size,
 });
 
+/** A frame's label is at its top, and any other bar's label is in its centre, as in `BarShape`. */
 function getBarLabelShapes({ at: [x, y], size: [width, height], label, tone }: SceneBar): readonly CollisionShape[] {
   return label ? [getNoteShape({ at: [x + width / 2, y + (tone === 'frame' ? 12 : height / 2)], text: label })] : [];
 }

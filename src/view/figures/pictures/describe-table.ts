@@ -18,6 +18,7 @@ export const isCellCommitted = (row: PictureTableRow, index: number): boolean =>
 export const describeTableServer = ({ label, state, hasCrown }: PictureServer): string =>
   joinNonEmpty(', ', [label, hasCrown && 'in charge', state === 'down' && 'down']);
 
+/** Returns text such as "x committed" or "y discarded". */
 export function describeTableCell(row: PictureTableRow, index: number): string {
   const label = getCellLabel(row.cells[index]);
   const tone = getCellTone(row.cells[index]);
@@ -35,6 +36,7 @@ const prefixWithHeading = (heading: string | undefined, text: string): string =>
 /** Describes a whole log, as in “S1, down: 1 committed, 2, 4 (was leader).” */
 export function describeLogRow(row: PictureTableRow, columns: readonly (PictureTableColumn | undefined)[]): string {
   const cellTexts = row.cells.map((_, index) => describeTableCell(row, index));
+  // Trailing empty cells are left out, and any other empty cell is read as "empty".
   const entries = cellTexts
     .slice(0, cellTexts.findLastIndex(Boolean) + 1)
     .map((cellText, index) => prefixWithHeading(columns[index]?.label, cellText || 'empty'));

@@ -1,6 +1,7 @@
 /**
- * Converts a picture to a scene. The layout depends only on a width and never measures the DOM, so the content check
- * sees the same result as learners.
+ * Converts a picture to a scene, which is a set of positioned shapes. The layout depends only on a width and never
+ * measures the DOM, so the content check sees the same result as learners. See `sketch.ts` for states, parts and
+ * targets.
  */
 import { isStructuredPicture } from '#content/figures/picture-changes.ts';
 import type { PictureOf, StepPicture } from '#content/figures/picture.ts';
@@ -30,6 +31,7 @@ export const NARROW_PICTURE_WIDTH_PX = 280;
  * content check still accepts them.
  */
 const MAX_PICTURE_WIDTH_PX = 360;
+/** The canvas of a pixel-based picture, whose author positions every part. The picture can override the height. */
 const PIXEL_CANVAS = { width: 320, height: 150 };
 
 export type TableOrLogsPicture = PictureOf<'table' | 'logs'>;
@@ -58,7 +60,10 @@ const layoutsByKind = {
   network: layOutNetwork,
 };
 
-/** Lays out one state of a picture. `widthPx` is the width that the picture would have at the default text size. */
+/**
+ * Lays out one state of a picture, leaving room for all of `states`. `widthPx` is the width that the picture would have
+ * at the default text size. A pixel-based picture ignores both, because it's already a scene.
+ */
 export function layOutPicture(
   picture: DrawablePicture,
   states: readonly StepPicture[],
@@ -92,9 +97,11 @@ export function layOutPicture(
 }
 
 /**
- * Larger text is achieved by laying out the picture at a smaller width and scaling it up. Returns the smallest width,
- * starting from `preferredWidthPx`, at which no state has colliding labels or targets, so the text is as large as it
- * can be.
+ * Returns the width to lay out a picture at. The layout is then scaled to fill the available space, so a smaller width
+ * means larger text.
+ *
+ * It tries a few widths from `preferredWidthPx` up to the default width, and returns the first at which no state has
+ * colliding labels or targets. If none fits, it returns `MAX_PICTURE_WIDTH_PX`.
  */
 export function findFittingWidthPx(
   states: readonly DrawablePicture[],
@@ -106,7 +113,8 @@ export function findFittingWidthPx(
       const layout = layOutPicture(state, states, targets, widthPx);
       return findSceneCollisions(layout).length + findCrowdedTargets(layout, targets).length === 0;
     });
-  // The content check has already verified that a picture with several states fits, and trying them all would be slow.
+  // The content check has already verified that a picture with several states fits the default width, and laying them
+  // all out would be slow.
   if (preferredWidthPx >= DEFAULT_PICTURE_WIDTH_PX && states.length > 1) return DEFAULT_PICTURE_WIDTH_PX;
   const narrowWidthsPx = [0, 1, 2, 3, 4, 5]
     .map((step) => preferredWidthPx + 12 * step)
@@ -135,7 +143,10 @@ export function findCrowdedTargets(
   );
 }
 
-/** Finds a target's area in a pixel-based picture, from its explicit position or from the node that it refers to. */
+/**
+ * Finds a target's area in a pixel-based picture, from its explicit position or else from the node that it refers to.
+ * Without an explicit size, the area surrounds the target's label or node, or is a default square.
+ */
 function findPixelTargetArea(target: PointTarget, { nodes = [] }: Scene): PartArea | undefined {
   const { at, size, label } = target;
   if (at) return { at, size: size ?? (label ? [pillWidth(label) + 8, 28] : [34, 34]) };

@@ -5,6 +5,7 @@ type Network = PictureOf<'network'>;
 
 export interface NetworkPosition {
   readonly x: number;
+  /** The row's index, from the top. `layOutNetwork` computes the rows' y coordinates. */
   readonly row: number;
   readonly maxNoteWidth: number;
 }
@@ -34,8 +35,13 @@ export function computeNetworkPositions(
   return positions;
 }
 
+/** Splits a row of a network's `places`, such as "a . b", into IDs and placeholders. */
 export const parseRowIds = (row: string): readonly string[] => row.trim().split(/\s+/);
 
+/**
+ * Returns the rows from top to bottom. `places` is 'row', 'ring' or a string of IDs for each row. A ring of fewer than
+ * three nodes becomes a single row.
+ */
 function arrangeRows(places: NonNullable<Network['places']>, ids: readonly string[]): readonly (readonly RowSlot[])[] {
   if (places === 'ring' && ids.length > 2) return arrangeRing(ids);
   const rows = typeof places === 'string' ? [ids] : places.map(parseRowIds);
@@ -45,6 +51,7 @@ function arrangeRows(places: NonNullable<Network['places']>, ids: readonly strin
 /** Arranges the nodes clockwise from the top. Nodes that mirror each other on the left and right share a row. */
 function arrangeRing(ids: readonly string[]): readonly (readonly RowSlot[])[] {
   const sines = ids.map((_, index) => Math.sin((2 * Math.PI * index) / ids.length));
+  // The outermost nodes are 31% of the width from the centre.
   const slots = ids.map((id, index): RowSlot => [id, 0.5 + (0.31 * (sines[index] ?? 0)) / Math.max(...sines)]);
   return Array.from({ length: Math.floor(ids.length / 2) + 1 }, (_, row) =>
     slots.filter((_slot, index) => index === row || index === ids.length - row),

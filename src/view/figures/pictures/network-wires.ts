@@ -24,6 +24,7 @@ type Wire = NonNullable<Network['wires']>[number] & { readonly id: string };
 /** How far each of two parallel wires is from the centre line. */
 const PARALLEL_WIRE_OFFSET = 6;
 
+/** A wire, with the positions and sizes of the nodes that it joins. */
 export interface NetworkLink {
   readonly wire: Wire;
   readonly from: NetworkPosition;
@@ -37,6 +38,7 @@ export interface NetworkLink {
 const listWiresWithIds = ({ wires = [] }: Network): readonly Wire[] =>
   wires.map((wire) => ({ ...wire, id: wire.id ?? `${wire.from}-${wire.to}` }));
 
+/** Returns a link for each wire in `picture`, which is one of `states`. */
 export function buildNetworkLinks(
   picture: Network,
   states: readonly Network[],
@@ -58,6 +60,7 @@ export function buildNetworkLinks(
       );
     const getWireSlots = (state: Network) =>
       assignPartSlots(listParallelWires(states[0] ?? picture), listParallelWires(state));
+    // If any state has two wires between these nodes, both keep to their sides in every state, so neither moves.
     const isPair = maxOrZero(states.map((state) => getWireSlots(state).length)) > 1;
     const side = getWireSlots(picture)[0]?.id === wire.id ? -1 : 1;
     return {
@@ -71,7 +74,9 @@ export function buildNetworkLinks(
 }
 
 /**
- * A horizontal wire's label goes between its nodes if it fits, and otherwise far enough above or below to clear them.
+ * Returns a horizontal wire's label: its lines of text, its centre `x`, and its vertical `distance` from the nodes'
+ * centres. The label goes between the nodes if it fits in two lines, and otherwise far enough above or below to clear
+ * them.
  */
 function layOutHorizontalLabel({ wire, from, to, nodeHalfSizes, side }: NetworkLink) {
   const { label = '', state } = wire;
@@ -102,6 +107,7 @@ function getTargetRingEdgePoint(from: Point, to: Point, [halfWidth, halfHeight]:
   // The ring is pill-shaped: a straight section between two semicircles.
   const halfStraightLength = halfWidth - halfHeight;
   const radius = halfHeight + TARGET_RING_GAP + 3;
+  // Find the distance from the node's centre to the ring. The wire crosses either the straight section or a semicircle.
   const distance =
     radius * directionX <= halfStraightLength * directionY
       ? radius / directionY
@@ -109,11 +115,12 @@ function getTargetRingEdgePoint(from: Point, to: Point, [halfWidth, halfHeight]:
   return pointAlong(to, from, Math.min(1, distance / length));
 }
 
+/** Draws a wire and its label, and records its target area. `targetIds` are the IDs of the tappable parts. */
 export function drawWire(
   sketch: Sketch,
   link: NetworkLink,
   getCentre: (position: NetworkPosition) => Point,
-  targets: readonly string[],
+  targetIds: readonly string[],
 ): void {
   const { wire, nodeHalfSizes, side } = link;
   const { id, label, state, hasArrow, tone } = wire;
@@ -126,8 +133,9 @@ export function drawWire(
   const offsetScale =
     (side * PARALLEL_WIRE_OFFSET * (isHorizontal ? Math.sign(dx) : -Math.sign(dy))) / Math.hypot(dx, dy);
   const shiftSideways = ([x, y]: Point): [number, number] => [x - dy * offsetScale, y + dx * offsetScale];
+  // `getEdgePoint` leaves a gap for an arrowhead. At an end without one, subtracting 4 closes that gap.
   const from = shiftSideways(getEdgePoint(end, start, [nodeHalfSizes[0][0] - 4, nodeHalfSizes[0][1] - 4]));
-  const getArrowTip = targets.includes(wire.to) ? getTargetRingEdgePoint : getEdgePoint;
+  const getArrowTip = targetIds.includes(wire.to) ? getTargetRingEdgePoint : getEdgePoint;
   const to = shiftSideways(
     hasArrow
       ? getArrowTip(start, end, nodeHalfSizes[1])
@@ -154,10 +162,13 @@ export function drawWire(
     };
     sketch.areas.set(id, { ...midpointArea, withLabel: areaWithLabel });
   } else if (side === 0 && state !== 'cut') {
+    // A single wire between two rows carries its label as a pill, unless the wire is cut and needs the space for its
+    // cross.
     sketch.notes.push({ at: [x, y], text: label, isPill: true, tone: tone === 'faint' ? undefined : tone });
     sketch.areas.set(id, { at: [x, y], size: [pillWidth(label) + 8, 28] });
   } else {
-    // A single wire's label goes on the side that the wire leans towards, which is the outside when wires fan out.
+    // Parallel wires have their labels on the outside. A single cut wire's label goes on the side that the wire leans
+    // towards, which is the outside when wires fan out.
     const labelDirection = side || Math.sign(dx * dy) || 1;
     drawTextLines(
       sketch,

@@ -1,5 +1,6 @@
 /**
- * Lays out nodes in rows, with their wires, notes and zones. A ring is also laid out as rows, of one or two nodes each.
+ * Lays out nodes in rows, with their wires, notes and zones (frames around groups of nodes). A ring is also laid out as
+ * rows, of one or two nodes each. See `sketch.ts` for states, parts and units.
  */
 import type { Point } from '#content/figures/drawing.ts';
 import type { PictureOf, PictureServer } from '#content/figures/picture.ts';
@@ -47,6 +48,7 @@ export function layOutNetwork(
   const wrapNote = ({ id, note }: PictureServer) =>
     wrapLabel(note, (positions.get(id)?.maxNoteWidth ?? 0) - getZonePadding(id));
 
+  // A tappable node needs a larger gap before its note, to clear the ring around it.
   const getNoteGap = ({ id }: PictureServer): number => (targets.includes(id) ? 6 : 2);
 
   const measureRow = (row: number): RowExtent => {
@@ -67,16 +69,18 @@ export function layOutNetwork(
       ]),
     };
   };
+  // Stack the rows from the top, leaving room for the zones that start or end in each. A row's `y` is the centre of its
+  // nodes.
   const rows: (RowExtent & { y: number })[] = [];
-  let y = CANVAS_MARGIN + 2;
+  let cursorY = CANVAS_MARGIN + 2;
   for (let row = 0; row <= maxOrZero([...positions.values()].map((position) => position.row)); row++) {
     const extent = measureRow(row);
     const startsZone = zones.some(({ nodes }) => Math.min(...nodes.map(getRowIndex)) === row);
     const endsZone = zones.some(({ nodes }) => maxOrZero(nodes.map(getRowIndex)) === row);
-    y +=
+    cursorY +=
       (row > 0 ? getGapAboveRow(row, links) : 0) + (startsZone ? ZONE_LABEL_HEIGHT + ZONE_PADDING : 0) + extent.above;
-    rows.push({ ...extent, y });
-    y += extent.below + (endsZone ? ZONE_PADDING : 0);
+    rows.push({ ...extent, y: cursorY });
+    cursorY += extent.below + (endsZone ? ZONE_PADDING : 0);
   }
   const getCentre = ({ x, row }: NetworkPosition): Point => [x, rows[row]?.y ?? 0];
 
@@ -104,9 +108,10 @@ export function layOutNetwork(
       hasNoteAbove(node.id, links) ? topIfAbove : centreY + NODE_RADIUS + getNoteGap(node),
     ]);
   }
-  return { ...sketch, height: y + CANVAS_MARGIN + 2 };
+  return { ...sketch, height: cursorY + CANVAS_MARGIN + 2 };
 }
 
+/** Draws a node's note, and adds it to the node's area. Call this after `drawServer`, which creates that area. */
 function drawNote(sketch: Sketch, { id, tone }: PictureServer, lines: readonly string[], [x, top]: Point): void {
   drawTextLines(sketch, lines, [x, top], tone);
   const area = sketch.areas.get(id);
@@ -128,7 +133,10 @@ function hasNoteAbove(id: string, links: readonly NetworkLink[]): boolean {
   return directions.includes(1) && !directions.includes(-1);
 }
 
-/** Leaves a larger gap if wires cross it, and a larger one still if any of them has a label. */
+/**
+ * Returns the gap between a row and the one above. It's larger if wires cross it, and larger still if any of them has a
+ * label.
+ */
 function getGapAboveRow(row: number, links: readonly NetworkLink[]): number {
   const crossingLinks = links.filter(
     ({ from, to }) => Math.min(from.row, to.row) < row && Math.max(from.row, to.row) >= row,
@@ -137,6 +145,10 @@ function getGapAboveRow(row: number, links: readonly NetworkLink[]): number {
   return crossingLinks.some(({ wire }) => wire.label) ? 38 : 22;
 }
 
+/**
+ * Draws a zone's frame. `edgeXs` are its nodes' left and right edges, including padding. `top` and `bottom` are the
+ * extent of its rows, without padding.
+ */
 function drawZone({ bars, areas }: Sketch, zone: Zone, edgeXs: readonly number[], [top, bottom]: Point): void {
   const centreX = (Math.min(...edgeXs) + Math.max(...edgeXs)) / 2;
   const size: [number, number] = [

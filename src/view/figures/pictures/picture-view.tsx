@@ -37,6 +37,7 @@ export function PictureView({ picture, states: providedStates, targets = NO_TARG
   );
   const states = useMemo(() => providedStates ?? [picture], [providedStates ?? picture]);
   const { label, tone } = getCaption(picture);
+  // Reserve room for the longest caption in any state.
   const captionLineCount = maxOrZero(
     states.map((state) => wrapLabel(getCaption(state).label, space.widthPx / space.scale / UNIT_PX).length),
   );
@@ -77,14 +78,15 @@ export function preparePicture(states: readonly StepPicture[]): void {
   }
 }
 
+/** Returns the width to lay out the picture at. A prepared width is only valid for the same space, without targets. */
 function getLayoutWidthPx(
   states: readonly DrawablePicture[],
   targets: readonly TargetView[],
-  room: PictureSpace,
+  space: PictureSpace,
 ): number {
   const cacheEntry = preparedWidths.get(states);
-  if (cacheEntry?.space === room && targets.length === 0) return cacheEntry.widthPx;
-  return findFittingWidthPx(states, targets, Math.floor(room.widthPx / room.scale));
+  if (cacheEntry?.space === space && targets.length === 0) return cacheEntry.widthPx;
+  return findFittingWidthPx(states, targets, Math.floor(space.widthPx / space.scale));
 }
 
 interface DrawnPictureProps {
@@ -94,6 +96,7 @@ interface DrawnPictureProps {
   readonly space: PictureSpace;
 }
 
+/** Draws a picture as an SVG scene. If a target's part has been removed, the target keeps its initial area. */
 function DrawnPicture({ picture, states, targets, space }: DrawnPictureProps) {
   const widthPx = useMemo(() => getLayoutWidthPx(states, targets.filter(needsTapSpace), space), [states, space]);
   const initialLayout = useMemo(() => layOutPicture(states[0] ?? picture, states, targets, widthPx), [states, widthPx]);

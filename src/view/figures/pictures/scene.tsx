@@ -21,13 +21,14 @@ type PartOf<Kind extends PartKind> = NonNullable<Scene[Kind]>[number];
 
 const keyOf = (part: PartOf<PartKind>): string => part.id ?? JSON.stringify(part);
 
-/** Draws the parts of a scene at their own coordinates, one layer at a time. */
+/** Draws the parts of a scene at their own coordinates, in layers from back to front. */
 export function SceneCanvas({ canvas: { scene, width, height }, before, children }: SceneCanvasProps) {
   const { meaning, nodes = [] } = scene;
   const viewBox = `0 0 ${width} ${height}`;
   const renderLayer = <Kind extends PartKind>(kind: Kind, draw: (part: PartOf<Kind>) => ComponentChildren) => {
     const getParts = (source: Scene): readonly PartOf<Kind>[] => source[kind] ?? [];
     const previousKeys = new Set(getParts(before).map(keyOf));
+    // The map removes parts with duplicate keys. `draw` returns a falsy value for a part that isn't in this layer.
     const elements = [...new Map(getParts(scene).map((part) => [keyOf(part), part]))].map(([key, part]) => {
       const shape = draw(part);
       const tone = 'tone' in part ? part.tone : undefined;

@@ -1,6 +1,7 @@
 /**
- * Lays out a sequence diagram: messages between lanes, with time running downwards. Each event gets its own row unless
- * it has `isBeside` set.
+ * Lays out a sequence diagram: messages between lanes, with time running downwards. An event is a message if it has
+ * `from`, happens on one lane if it has `at`, and is otherwise a heading. Each event gets its own row unless it has
+ * `isBeside` set. See `sketch.ts` for states, slots and units.
  */
 import type { PictureOf } from '#content/figures/picture.ts';
 import { pillWidth } from '#view/ui/drawing/geometry.ts';
@@ -54,14 +55,16 @@ export function layOutSequence(
     wrapLabel(note, getAvailableWidth(lanes.xOf(id), laneXs, width));
   const servers = states.flatMap((state) => state.lanes);
   const headerY = CANVAS_MARGIN + maxOrZero(servers.map(getCrownHeight)) + NODE_RADIUS;
-  const top = headerY + NODE_RADIUS + 3 + maxOrZero(servers.map((lane) => wrapNote(lane).length)) * LINE_HEIGHT;
+  // The first row starts below the servers at the head of the lanes, and their notes.
+  const firstRowTop = headerY + NODE_RADIUS + 3 + maxOrZero(servers.map((lane) => wrapNote(lane).length)) * LINE_HEIGHT;
 
   const getEventSlots = ({ events }: Sequence) => assignPartSlots(states[0]?.events ?? [], events);
   const getSlotHeight = (event: SequenceEvent | undefined): number =>
     event ? Math.max(getEventHeight(event, lanes), targets.includes(event.id ?? '') ? MIN_TAP_TARGET_UNITS : 0) : 0;
-  /** Measures each slot's event in every state, and keeps the largest result. */
+  /** Returns each slot's largest measurement across all states, so that rows don't move. */
   const measureSlots = (measure: (event: SequenceEvent | undefined, state: Sequence) => number): readonly number[] =>
     maxPerSlot(states.map((state) => getEventSlots(state).map((event) => measure(event, state))));
+  // A slot's flag is 1 if it starts a new row. The first slot is always in row 0, so the sum skips its flag.
   const rowStartFlags = measureSlots((event) => (event && !event.isBeside ? 1 : 0));
   const rowBySlot = rowStartFlags.map((_, slot) => sum(rowStartFlags.slice(1, slot + 1)));
   const computeMaxPerRow = (slotValues: readonly number[]): readonly number[] =>
@@ -71,7 +74,8 @@ export function layOutSequence(
   const arrivalHeights = computeMaxPerRow(
     measureSlots((event, state) => (isOvertaking(event, state) ? ARROW_HEIGHT + 2 : 0)),
   );
-  const getRowTop = (row: number): number => top + sum(rowHeights.slice(0, row)) + sum(arrivalHeights.slice(0, row));
+  const getRowTop = (row: number): number =>
+    firstRowTop + sum(rowHeights.slice(0, row)) + sum(arrivalHeights.slice(0, row));
   const height = getRowTop(rowHeights.length) + CANVAS_MARGIN + 2;
 
   const sketch = createSketch();
@@ -82,6 +86,7 @@ export function layOutSequence(
     drawTextLines(sketch, wrapNote(lane), [x, headerY + NODE_RADIUS + 2], lane.tone);
   }
   const slots = getEventSlots(picture);
+  /** Returns the bottom of the row that holds this event, or `undefined` if there's no such event. */
   const findEventBottom = (id: string | undefined): number | undefined => {
     const row = rowBySlot[slots.findIndex((event) => id !== undefined && event?.id === id)];
     return row === undefined ? undefined : getRowTop(row + 1);
@@ -92,6 +97,8 @@ export function layOutSequence(
     const y = getRowTop(row) + ((rowHeights[row] ?? 0) - getEventHeight(event, lanes)) / 2;
     const endY = findEventBottom(event.arrivesAfter ?? event.until);
     if (event.from) {
+      // A cut runs to the bottom of the diagram. A late message arrives just above the bottom of the overtaking event's
+      // row.
       drawMessage(sketch, event, lanes, y, event.state === 'cut' ? height - CANVAS_MARGIN : endY && endY - 5);
     } else if (event.at) {
       drawLaneEvent(sketch, event, lanes, y + getEventCrownHeight(event) + PILL_ROW_HEIGHT / 2, endY);
@@ -113,7 +120,10 @@ function getEventHeight(event: SequenceEvent, lanes: LaneLayout): number {
   return wrapEventLabel(event, lanes).length * LINE_HEIGHT + (event.from ? ARROW_HEIGHT : 5);
 }
 
-/** `endY` is the y coordinate at which a late message arrives or a cut ends. */
+/**
+ * Draws a message, or a cut link, with its label. `endY` is the y coordinate at which a late message arrives or a cut
+ * ends, and is `undefined` for an ordinary message.
+ */
 function drawMessage(
   sketch: Sketch,
   event: SequenceEvent,
@@ -142,6 +152,7 @@ function drawMessage(
     sketch.wires.push({ from: [centreX, y + 3], to: [centreX, endY], state: 'dashed', tone: 'bad' });
     sketch.crosses.push({ at: [centreX, y + 3] });
   } else {
+    // A late message stops short of the receiver's lane, runs down beside it, and then arrives.
     const x = toX - direction * LATE_MESSAGE_OFFSET;
     sketch.wires.push(
       { ...wireStart, to: [x, y], state: 'dashed' },
@@ -151,7 +162,10 @@ function drawMessage(
   }
 }
 
-/** Draws an event that happens on a single lane. `endY` is set if it spans later events, as a pause does. */
+/**
+ * Draws an event that happens on a single lane: a pill, a box down to `endY` if it spans later events (as a pause
+ * does), or a cross if the lane goes down.
+ */
 function drawLaneEvent(
   sketch: Sketch,
   event: SequenceEvent,
@@ -179,6 +193,7 @@ function drawLaneEvent(
     sketch.areas.set(id, { at: [centreX, y], size: [labelWidth + 8, PILL_ROW_HEIGHT + 2] });
     return;
   }
+  // The cross's label goes on the side that faces the middle of the diagram.
   const direction = x > width / 2 ? -1 : 1;
   sketch.crosses.push({ at: [x, y] });
   drawTextLines(

@@ -1,7 +1,11 @@
 /**
- * Helpers shared by all the picture layouts. Each layout converts a picture to a sketch (the parts of a scene), on a
- * canvas with a font size of 11 units. A layout gets every state of its picture and leaves room for all of them, so
- * parts don't move when the state changes.
+ * Helpers shared by all the picture layouts. Each layout converts a picture to a sketch (the shapes of a scene), on a
+ * canvas with a font size of 11 units. Lengths are in these units, unless a name says that they're in pixels.
+ *
+ * A *part* is an element of a picture, such as a node, row or bar, and a *target* is a part that can be tapped. A
+ * *state* is the picture as it first appears, or after a change. A layout gets every state and leaves room for all of
+ * them, so parts don't move when the state changes. A *slot* is the position in a list that a part keeps in every
+ * state.
  */
 import type { Point } from '#content/figures/drawing.ts';
 import type { PictureServer, PictureTone } from '#content/figures/picture.ts';
@@ -46,7 +50,7 @@ export interface PictureLayoutContext<Kind> {
 type SketchParts = { readonly [List in 'nodes' | 'wires' | 'notes' | 'bars' | 'crosses']: NonNullable<Scene[List]> };
 
 export interface Sketch extends SketchParts {
-  /** The area of each part that has an ID. */
+  /** The area that a target on each part would cover, by part ID. */
   readonly areas: Map<string | undefined, PartArea>;
 }
 
@@ -61,6 +65,7 @@ export const createSketch = (): Sketch => ({
   areas: new Map(),
 });
 
+/** Returns the width of the widest line. */
 export const estimateLabelWidth = (...lines: readonly string[]): number =>
   maxOrZero(lines.map((line) => estimateTextWidth(line, FONT)));
 export const maxOrZero = (values: readonly number[]): number => Math.max(0, ...values);
@@ -74,7 +79,7 @@ export const wrapLabel = (text: string | undefined, maxWidth: number): readonly 
 export const clampToCanvas = (x: number, elementWidth: number, canvasWidth: number): number =>
   Math.max(elementWidth / 2 + 1, Math.min(canvasWidth - elementWidth / 2 - 1, x));
 
-/** Draws lines of text downwards from `top`. */
+/** Draws lines of text downwards from `top`. They're centred on `x` unless `align` is set. */
 export function drawTextLines(
   { notes }: Sketch,
   lines: readonly string[],
@@ -133,8 +138,8 @@ export const maxPerSlot = (valuesByState: readonly (readonly number[])[]): reado
 export const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
 
 /**
- * Returns a column's centre as a fraction of the width. Two columns are placed further apart than even spacing would
- * put them.
+ * Returns a column's centre as a fraction of the width. The columns are evenly spaced, except that a pair is placed
+ * further apart.
  */
 export function getColumnFraction(index: number, count: number): number {
   const margin = Math.min(0.5 / count, 0.19);

@@ -8,7 +8,7 @@ import { assignPartSlots, MIN_TAP_TARGET_PX, maxOrZero, sum } from './sketch.ts'
 export type PictureTableRow = TableOrLogsPicture['rows'][number];
 export type PictureTableColumn = NonNullable<TableOrLogsPicture['columns']>[number];
 
-/** The smallest regular font size. All the widths in this file are in pixels at this size. */
+/** All the widths in this file are in pixels at this font size. `TablePicture` scales them to the actual size. */
 export const TABLE_FONT_PX = 13;
 const MIN_SERVER_WIDTH_PX = 34;
 const PADDING_PX = 8;
@@ -17,12 +17,16 @@ export interface TableLayout {
   /** An entry is `undefined` if only other states have a row in that slot. The same goes for `columns`. */
   readonly rows: readonly (PictureTableRow | undefined)[];
   readonly columns: readonly (PictureTableColumn | undefined)[];
+  /** Whether the table needs a row of column headings. */
   readonly hasHead: boolean;
+  /** Whether any row has a note, which goes in an extra column on the right. */
   readonly hasNotes: boolean;
+  /** Whether any column heading has a crown in any state. */
   readonly hasCrowns: boolean;
   readonly hasColumnNotes: boolean;
   /**
-   * The widths of the row headings, each column, and the notes. The last also takes any space that the cells don't use.
+   * The widths of the row headings, of each column of cells, and of the notes column, which also takes any unused
+   * space.
    */
   readonly widthsPx: readonly number[];
   /** Any narrower than this, and words would have to be broken. */
@@ -53,6 +57,7 @@ export function layOutTable(
     ...states.map(({ columns = [] }) => columns.length),
     ...rows.map(({ cells }) => cells.length),
   );
+  // A target that isn't a whole row is a cell or a column heading, so the columns must be wide enough to tap.
   const hasCellTargets = targets.some((target) => !rows.some(({ id }) => id === getTargetPartId(target)));
   const widthRanges = measureColumns(
     picture,
@@ -68,6 +73,8 @@ export function layOutTable(
   const extraFraction = Math.max(0, Math.min(1, (availableWidthPx - sum(minWidths)) / (totalExtraWidth || 1)));
   const widths = widthRanges.map(([min, max]) => min + extraFraction * (max - min));
   const spareWidth = Math.max(0, availableWidthPx - sum(widths));
+  // A table's columns share all the spare width. A log's cells grow by at most 8 px, and the notes column gets the
+  // rest.
   const sparePerColumn = picture.kind === 'table' ? spareWidth / columnCount : Math.min(spareWidth / columnCount, 8);
   const widthsPx = widths.map((width, index) => {
     if (index === 0) return width;
@@ -88,7 +95,10 @@ export function layOutTable(
   };
 }
 
-/** Returns each column's minimum width (for its longest word) and maximum width (for its longest unwrapped text). */
+/**
+ * Returns each column's minimum width (for its longest word) and maximum width (for its longest unwrapped text). The
+ * first entry is for the row headings, and the last is for the notes.
+ */
 function measureColumns(
   picture: TableOrLogsPicture,
   rows: readonly PictureTableRow[],

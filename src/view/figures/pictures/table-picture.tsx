@@ -39,6 +39,7 @@ const WIDE_SCREEN_FONT_PX = 16;
 
 export function TablePicture({ picture, states, targets, space }: TablePictureProps) {
   const tappableTargets = targets.filter(needsTapSpace);
+  // Lay out the table once to find its minimum width, and shrink the font if that width wouldn't fit.
   const { minWidthPx } = layOutTable(picture, states, 0, tappableTargets);
   const isWide = useIsWide() && space.isMeasured;
   const preferredFontPx = (isWide ? WIDE_SCREEN_FONT_PX : DEFAULT_FONT_PX) * space.scale;
@@ -47,6 +48,7 @@ export function TablePicture({ picture, states, targets, space }: TablePicturePr
   const columnIds = layout.columns.map((column) => column?.id);
   const targetAt = (id: string | undefined, index?: number) =>
     targets.find((target) => {
+      // A cell's ID is `row.column`, or `row.2` for the row's second cell.
       const [partId, cellKey] = getTargetPartId(target).split('.');
       return partId === id && (cellKey === undefined ? undefined : findCellIndex(cellKey, columnIds)) === index;
     });
@@ -176,7 +178,10 @@ function CellText({
 interface HeadingProps {
   readonly heading: PictureServer;
   readonly isServer: boolean;
-  /** The text that screen readers read instead of the heading's label. */
+  /**
+   * The text that screen readers read instead of the heading's label. '' hides the heading from them, and `undefined`
+   * uses the default.
+   */
   readonly spokenText: string | undefined;
 }
 

@@ -12,13 +12,17 @@ const BADGE_PATHS = {
   wrong: 'M-2.5-2.5l5 5m0-5l-5 5',
 };
 
+/**
+ * `open` can be selected, and `marked` is selected. `right` and `wrong` are verdicts, and `unchosen` is any other
+ * target once the question is closed. `changed` only outlines a part that has changed.
+ */
 export type TargetAppearance = keyof typeof BADGE_PATHS | 'open' | 'unchosen' | 'changed';
 
 export interface TargetView extends PointTarget {
   readonly look: TargetAppearance;
-  /** `undefined` unless the learner can select several targets. */
+  /** Whether the target is selected in a multiple-select question. It's `undefined` in any other question. */
   readonly isPressed: boolean | undefined;
-  /** `undefined` once the step has been answered. */
+  /** `undefined` if the target can't be tapped, for example because the step has been answered. */
   readonly onTap: (() => void) | undefined;
 }
 
@@ -32,6 +36,7 @@ interface CanvasTargetProps {
   readonly minTapSize: number;
 }
 
+/** A target in an SVG picture: an outline, a badge, and a button that's at least `minTapSize` in each direction. */
 export function CanvasTarget({ target, area, minTapSize }: CanvasTargetProps) {
   if (!area) return null;
   const { label, look, onTap } = target;
@@ -67,6 +72,7 @@ export function CanvasTarget({ target, area, minTapSize }: CanvasTargetProps) {
   );
 }
 
+/** Returns an area's outline as an SVG path, relative to the given origin. */
 const buildRectanglePath = (
   { at: [x, y], size: [width, height] }: PartArea,
   [originX, originY]: PartArea['at'],

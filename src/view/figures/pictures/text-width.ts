@@ -17,19 +17,20 @@ const characterWidthCache = new Map<string, number>();
 function getCharacterWidth(character: string): number {
   const cachedWidth = characterWidthCache.get(character);
   if (cachedWidth !== undefined) return cachedWidth;
+  // The first matching class wins. Any other character is assumed to be as wide as the font size.
   const width = widthsByCharacterClass.find(([pattern]) => pattern.test(character))?.[1] ?? 1;
   characterWidthCache.set(character, width);
   return width;
 }
 
 interface Font {
-  /** In CSS pixels. */
+  /** In CSS pixels or canvas units. */
   readonly size: number;
   /** Bold text is about 7% wider. */
   readonly isBold?: boolean;
 }
 
-/** Returns the width in CSS pixels. */
+/** Returns the width, in the same unit as `font.size`. */
 export function estimateTextWidth(text: string, font: Font): number {
   let width = 0;
   for (const character of text) width += getCharacterWidth(character);
@@ -62,6 +63,7 @@ export function wrapBalanced(text: string, maxWidthPx: number, font: Font): stri
   if (bestLines.length === 1) return bestLines;
   const widestWordPx = measureWidest(splitAtBreakPoints(text), font);
   let widestLinePx = measureWidest(bestLines, font);
+  // Narrow the width in steps of 6, until that would break a word or add a line.
   for (let widthPx = maxWidthPx - 6; widthPx > 0 && widthPx >= widestWordPx; widthPx -= 6) {
     // As long as every line still fits, wrapping again would give the same lines.
     if (widthPx >= widestLinePx) continue;

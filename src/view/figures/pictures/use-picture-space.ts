@@ -7,6 +7,7 @@ export interface PictureSpace {
   readonly widthPx: number;
   /** The learner's text size, where 1 is the default. */
   readonly scale: number;
+  /** False for the default space, which is used until the first measurement and on prerendered pages. */
   readonly isMeasured: boolean;
 }
 
@@ -20,7 +21,10 @@ const lastSpaces = { picture: DEFAULT_PICTURE_SPACE, timeline: DEFAULT_PICTURE_S
 
 export const getLastPictureSpace = (): PictureSpace => lastSpaces.picture;
 
-/** Returns the space that an element has for a picture. It's measured after the browser's layout and before paint. */
+/**
+ * Returns the space that an element has for a picture. It's measured after the browser's layout and before paint. Until
+ * then, this returns the last space measured for this `kind`.
+ */
 export function usePictureSpace(
   elementRef: RefObject<HTMLElement | null>,
   kind: keyof typeof lastSpaces = 'picture',
@@ -32,6 +36,7 @@ export function usePictureSpace(
         if (widthPx === 0) return;
         const scale = Number.parseFloat(getComputedStyle(document.documentElement).fontSize) / 16 || 1;
         const lastSpace = lastSpaces[kind];
+        // Keep the same object if nothing has changed, because memos and caches compare spaces by identity.
         if (widthPx !== lastSpace.widthPx || scale !== lastSpace.scale || !lastSpace.isMeasured) {
           lastSpaces[kind] = { widthPx, scale, isMeasured: true };
         }

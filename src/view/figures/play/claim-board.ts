@@ -13,8 +13,8 @@ export interface ClaimBoard {
 }
 
 /**
- * Builds the board for the question that follows a claim that a round is impossible. It shows the end of the player's
- * run if there is one, or else the end of the example attempt.
+ * Builds the board for the question that's asked after the player claims that a round is impossible. It shows the end
+ * of the player's run if there is one, or else the end of the round's example attempt (its `nearMiss`).
  */
 export function buildClaimBoard(
   game: Game,

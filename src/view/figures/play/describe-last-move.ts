@@ -7,10 +7,11 @@ import { lastState, type Replay } from '#simulation/simulator/replay.ts';
 import type { World } from '#simulation/simulator/world.ts';
 
 /**
- * Describes the decision that the last move caused and the reason for it, or else the move itself, without a final full
- * stop. Returns an empty string before the first move.
+ * Describes the last move, without a final full stop. Returns an empty string before the first move.
  *
- * If the board hasn't changed, the description says so, because otherwise the tap would seem to have been ignored.
+ * If the game can explain the move, such as what a node decided and why, this returns that explanation. Otherwise, it
+ * describes the move itself, and adds "Nothing changes" if the board is the same, so that the tap doesn't seem to have
+ * been ignored.
  */
 export function describeLastMove(game: Game, replay: Replay<unknown, unknown>): string {
   const lastMove = replay.moves.at(-1);
@@ -22,15 +23,16 @@ export function describeLastMove(game: Game, replay: Replay<unknown, unknown>): 
   const board = game.board(after);
   if (JSON.stringify(game.board(before)) !== JSON.stringify(board)) return sentence;
   const [handle] = game.handles(before, lastMove);
-  const actor = handle?.on === 'node' ? handle.node : undefined;
-  return board.messages.some(({ from }) => from === actor)
-    ? `${sentence}. Nothing changes, and what ${names[actor ?? 0]} sent before is still on its way`
+  const actingNodeIndex = handle?.on === 'node' ? handle.node : undefined;
+  return board.messages.some(({ from }) => from === actingNodeIndex)
+    ? `${sentence}. Nothing changes, and what ${names[actingNodeIndex ?? 0]} sent before is still on its way`
     : `${sentence}. Nothing changes`;
 }
 
 interface MoveNarration {
   readonly decision: string | undefined;
   readonly sentence: string;
+  /** The nodes' names, by index. */
   readonly names: readonly string[];
 }
 
@@ -40,6 +42,7 @@ function narrateMove(
   gameMove: unknown,
   after: unknown,
 ): MoveNarration {
+  // A hand-written game (`steps`) describes its own moves. A protocol's moves need the simulator's narrator.
   if (picture.kind === 'steps') {
     return {
       decision: explainMove?.(before, gameMove, after) ?? undefined,

@@ -17,9 +17,9 @@ export interface FinalBoard {
 }
 
 /**
- * Builds the board for the end of a run. For each text fragment in `evidence`, it shows the latest message that
- * contains the fragment, even if that message has already arrived. If no message matches, it shows the in-flight
- * messages, unless there are too many.
+ * Builds the board for the end of a run. `evidence` is a list of text fragments from the puzzle, which pick the
+ * messages to show. Each fragment picks one more message that contains it: the most recently delivered one, or else one
+ * in flight. If no message matches, the board shows the in-flight messages, unless there are too many.
  *
  * A fragment can also match a move that's forbidden in the final position, such as "S3 tries to commit".
  */
@@ -41,7 +41,7 @@ export function buildFinalBoard(
     evidenceMessages.size === 0 && state.messages.length <= MAX_IN_FLIGHT_MESSAGES
       ? state.messages
       : allMessages.filter((message) => evidenceMessages.has(message));
-  const refused = forbidden.flatMap(({ handle, rule }) => {
+  const matchedForbiddenMoves = forbidden.flatMap(({ handle, rule }) => {
     const verb = formatForbiddenMove(state, handle);
     return evidence.some((fragment) => matchesForbiddenMove(verb, fragment))
       ? [{ handle: { ...handle, verb }, rule }]
@@ -51,11 +51,14 @@ export function buildFinalBoard(
     state: { ...state, messages },
     hiddenMessageCount: state.messages.filter((message) => !messages.includes(message)).length,
     senders: [...evidenceMessages].map(({ from }) => from),
-    refused,
+    refused: matchedForbiddenMoves,
   };
 }
 
-/** Lists every phrase that this run's `evidence` can quote, with the latest message last. */
+/**
+ * Lists every phrase that this run's `evidence` can quote: the forbidden moves, the in-flight messages, and then the
+ * delivered messages in order.
+ */
 export function listQuotableEvidence(game: Game, replay: Replay<unknown, unknown>): readonly string[] {
   const { state, forbidden = [] } = buildReplayBoard(game, replay);
   return [
@@ -69,12 +72,19 @@ export const formatMessageEvidence = ({ brief, noun }: BoardMessage): string => 
 export const formatForbiddenMove = ({ nodes }: BoardState, handle: MoveHandle): string =>
   handle.on === 'node' ? formatAttempt(nodes[handle.node]?.name, handle.verb) : handle.verb;
 
+/**
+ * A fragment such as "S3 tries to commit" can be the start of the move's text. Any other fragment must be all of it.
+ */
 const matchesForbiddenMove = (verb: string, fragment: string): boolean =>
   fragment.includes(' tries to ') ? verb.startsWith(fragment) : verb === fragment;
 
 const formatAttempt = (name: string | undefined, verb: string): string =>
   `${name} tries to ${verb.charAt(0).toLowerCase()}${verb.slice(1)}`;
 
+/**
+ * Lists the delivered messages in order. Each key is prefixed with the move's index, so it's unique even if a message
+ * arrives twice.
+ */
 export const listArrivedMessages = (game: Game, { states, moves }: Replay<unknown, unknown>): readonly BoardMessage[] =>
   moves.flatMap((move, index) => {
     const [handle] = game.handles(states[index], move);

@@ -52,7 +52,8 @@ function toRunEvent(event: GameDiagramEvent, at: number, text: string): RunEvent
 }
 
 /**
- * Returns the moves in the script format that authors write and the lab can load. It's empty for hand-written games.
+ * Returns the moves in the script format that authors write and the lab can load, or an empty list for a hand-written
+ * game.
  */
 export const replayToScript = ({ picture }: Game, { states, moves }: Replay<unknown, unknown>): readonly string[] =>
   picture.kind === 'worlds'

@@ -10,14 +10,14 @@ export type MarkPhrases = readonly string[];
 export interface BoardMarking {
   /** The marks that apply to every node. */
   readonly pieces: MarkPhrases;
-  /** Additional marks, which only apply to the nodes that sent the messages on the board. */
+  /** Additional marks, which only apply to `senders`: the nodes that sent the messages shown as evidence. */
   readonly causes?: { readonly pieces: MarkPhrases; readonly senders: readonly number[] };
   /** Whether the marked phrases show what went wrong or what prevented it. */
   readonly meaning: 'broken' | 'safe';
 }
 
-export const getNodeMarks = (nodeIndex: number, { pieces, causes }: BoardMarking): MarkPhrases =>
-  causes?.senders.includes(nodeIndex) ? [...pieces, ...causes.pieces] : pieces;
+export const getNodeMarks = (nodeIndex: number, { pieces: commonMarks, causes }: BoardMarking): MarkPhrases =>
+  causes?.senders.includes(nodeIndex) ? [...commonMarks, ...causes.pieces] : commonMarks;
 
 export const matchesAnyMark = (phrase: string | null | undefined, marks: MarkPhrases): boolean =>
   marks.some((mark) => phrase?.includes(mark));
@@ -27,7 +27,7 @@ export const formatFactPhrase = ({ name, value }: NodeFact): string => `${name} 
 export const formatRowPhrase = ({ name, cells }: CellRow): string =>
   `${name} ${cells.map(({ text, mark }) => (mark ? `${text} ${mark}` : text)).join(', ') || 'empty'}`;
 
-/** Lists every phrase on a node that a mark can match. */
+/** Lists the phrases on a node that a fragment can match: its role, its facts and its row of cells. */
 export const listMarkablePhrases = ({ role, summary: { facts = [], row } }: BoardNode): readonly string[] => [
   ...(role === null ? [] : [role]),
   ...facts.map(formatFactPhrase),

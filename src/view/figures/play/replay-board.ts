@@ -8,6 +8,7 @@ export interface ReplayBoard {
   readonly state: BoardState;
   /** The board one move earlier. */
   readonly before: BoardState | undefined;
+  /** Where on the board the last move was made. */
   readonly lastMove: MoveHandle | undefined;
   readonly forbidden: readonly ForbiddenMove[] | undefined;
 }
@@ -43,6 +44,7 @@ function addMessageAges(
     game.picture.kind === 'worlds' ? (state as World<AnyProtocol>).network : game.board(state).messages,
   );
   return messages.map((message) => {
+    // A message was sent just after the last state in which it wasn't in flight.
     const sentStateIndex =
       inFlightByState.findLastIndex((inFlight) => inFlight.every(({ key }) => key !== message.key)) + 1;
     return { ...message, age: states.length - 1 - sentStateIndex };

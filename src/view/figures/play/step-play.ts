@@ -16,6 +16,7 @@ import { listBoardMoves, type BoardMove } from '#simulation/puzzles/board-moves.
 
 export interface StepPlay {
   readonly game: Game;
+  /** The step's question: its goal, move limit and feedback. */
   readonly ask: StepActionOf<'move'>;
   /** The moves that have already been made when the step opens. */
   readonly start: MovePath;
@@ -55,8 +56,9 @@ export const replayStepMoves = ({ game, start }: StepPlay, learnerMoves: MovePat
 export type StepBoard = ReturnType<typeof buildReplayBoard> & { readonly moves: readonly BoardMove[] };
 
 /**
- * Builds the step's board, with the newest message last. Idle messages and older ones that are stuck are left out,
- * unless the solution uses them.
+ * Builds the step's board, with the newest message last. It leaves out idle messages, and messages that have no move
+ * unless they've just been sent. Messages that the solution uses are always kept. The moves on omitted messages are
+ * left out too.
  */
 export function buildStepBoard(play: StepPlay, learnerMoves: MovePath): StepBoard {
   const { game, isGoal, solutionMessageKeys } = play;
@@ -69,6 +71,7 @@ export function buildStepBoard(play: StepPlay, learnerMoves: MovePath): StepBoar
   const messages = state.messages.filter(isRelevant).toSorted((a, b) => (b.age ?? 0) - (a.age ?? 0));
   return {
     ...board,
+    // Don't highlight the step's opening moves as changes.
     ...(learnerMoves.length === 0 && { before: undefined, lastMove: undefined }),
     state: { ...state, messages },
     moves: moves.filter(({ handles }) =>
@@ -77,7 +80,10 @@ export function buildStepBoard(play: StepPlay, learnerMoves: MovePath): StepBoar
   };
 }
 
-/** `tooLong` means that the goal is still reachable, but not with the moves that the learner has left. */
+/**
+ * `open` means that the goal is reachable with the moves that the learner has left. `tooLong` means that it would take
+ * one move more, and `lost` that it's even further away or unreachable.
+ */
 export type StepGoalStatus = 'won' | 'open' | 'tooLong' | 'lost';
 
 export function computeStepGoalStatus(play: StepPlay, learnerMoves: MovePath): StepGoalStatus {
@@ -96,7 +102,10 @@ export function computeStepGoalStatus(play: StepPlay, learnerMoves: MovePath): S
   return 'lost';
 }
 
-/** Returns the step's feedback on the last move, if that move lost the goal and wasn't merely wasted. */
+/**
+ * Returns the step's explanation of the last move, if it's one of the step's listed mistakes and the goal is now
+ * `lost`. A move that was merely wasted gets none.
+ */
 export function findMistakeFeedback(play: StepPlay, learnerMoves: MovePath): string | undefined {
   const lastMove = replayStepMoves(play, learnerMoves).moves.at(-1);
   const mistake = play.ask.mistakes?.find(({ moves }) => createMoveFilter(moves, play.game.listMoveNames)(lastMove));

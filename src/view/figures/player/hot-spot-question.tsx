@@ -10,6 +10,7 @@ import styles from './hot-spot-question.module.css';
 
 interface HotSpotProps {
   readonly spots: ItemOf<'hot-spot'>['spots'];
+  /** The ID of the chosen spot. */
   readonly chosen: string | null;
   readonly onChoose: (id: string) => void;
   readonly isAnswered: boolean;
@@ -20,6 +21,7 @@ interface HotSpotRunProps extends HotSpotProps {
   readonly title: string;
 }
 
+/** Returns `undefined` until the question is answered, so that nothing gives the answer away. */
 const getCorrectSpotIds = ({ spots, isAnswered }: HotSpotProps): readonly string[] | undefined =>
   isAnswered ? spots.filter((spot) => spot.isRight).map((spot) => spot.id) : undefined;
 
@@ -49,7 +51,10 @@ export function HotSpotRun(props: HotSpotRunProps) {
   );
 }
 
-/** The same spots as a list, for keyboard and screen reader users. */
+/**
+ * The same spots as a list, for keyboard and screen reader users. On a phone, an unanswered list shows only the
+ * numbers, with the chosen spot's text below them.
+ */
 export function HotSpotList(
   props: HotSpotProps & Pick<OptionListProps, 'legend' | 'labelledBy' | 'hasDigitShortcuts'>,
 ) {

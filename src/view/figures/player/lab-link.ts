@@ -11,6 +11,7 @@ export function buildRunLabLink({ events }: Pick<Run, 'events'>, simulation: Sim
     0,
     ...events.slice(0, eventCount).map((event) => ('arrives' in event ? event.arrives : event.at)),
   );
+  // The lab's parameter names are frozen: `copies` is the duplication rate, and `told` is the list of scheduled faults.
   return buildLabUrl([
     ...getClusterParams(simulation),
     ['options', toJson(simulation.options)],
@@ -25,6 +26,8 @@ export function buildRunLabLink({ events }: Pick<Run, 'events'>, simulation: Sim
     ['think', timed?.thinkTime?.join('-')],
     ['clocks', timed?.clockRates?.join('-')],
     ['told', toJson(timed?.faults)],
+    // A scripted run is cut off after a number of moves, and a timed run at a virtual time. `endTime` is in diagram
+    // units.
     ['script', toJson(moves?.slice(0, Math.ceil(endTime / TIME_UNITS_PER_MOVE)))],
     ['time', timed && endTime / computeDiagramScale(timed)],
   ]);
@@ -56,13 +59,13 @@ const healthyNetworkParams: readonly UrlParam[] = [
 
 const getClusterParams = ({
   protocol,
-  broken,
+  broken: brokenRule,
   size,
   requests,
   names,
 }: Pick<Simulation, 'protocol' | 'broken' | 'size' | 'requests' | 'names'>): readonly UrlParam[] => [
   ['protocol', protocol],
-  ['without', broken],
+  ['without', brokenRule],
   ['size', size],
   ['requests', toJson(requests)],
   ['names', toJson(names)],

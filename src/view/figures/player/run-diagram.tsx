@@ -38,23 +38,27 @@ export function RunDiagram(props: RunDiagramProps): VNode {
   const { run, title, until = run.events.length, isOpen = false, selected = null, onSelect, choice, isInText } = props;
   const frameRef = useRef<HTMLDivElement>(null);
   const measuredSpace = usePictureSpace(frameRef, 'run');
+  // In body text, keep the prerendered layout unless the space is too narrow for it.
   const space =
     isInText && measuredSpace.widthPx / measuredSpace.scale >= DEFAULT_PICTURE_SPACE.widthPx
       ? DEFAULT_PICTURE_SPACE
       : measuredSpace;
-  const width = computeTimelineWidth(space, run.nodes.length + (run.timeAxis ? 1 : 0));
+  // The width is in canvas units. A time axis counts as one more lane.
+  const canvasWidth = computeTimelineWidth(space, run.nodes.length + (run.timeAxis ? 1 : 0));
+  // While a prediction is open, leave later events out altogether, so that the layout can't hint at them.
   const revealedEventCount = isOpen ? until : run.events.length;
   const story = useMemo(
     () => runToStory(run, revealedEventCount, choice?.spots),
     [run, revealedEventCount, choice?.spots],
   );
-  const layOutUntil = useMemo(() => createPlaybackLayout(story, width), [story, width]);
+  const layOutUntil = useMemo(() => createPlaybackLayout(story, canvasWidth), [story, canvasWidth]);
   const layout = useMemo(() => layOutUntil(until), [layOutUntil, until]);
   const height = Math.max(layout.height, layOutUntil(revealedEventCount).height) + 4;
   const selectedArea = selected === null ? undefined : findEventArea(layout, selected);
   const isScrollable = useOverflow(frameRef, [space, height]);
-  const unitPx = space.widthPx / width;
-  // During playback, keep the end of the drawing in view. After a tap, keep the tapped event in view.
+  const unitPx = space.widthPx / canvasWidth;
+  // If the latest event is selected (as during playback) or nothing has been played, keep the end of the drawing in
+  // view. Otherwise, keep the selected event in view, if there is one.
   const scrollTargetY =
     selected === until - 1 || until === 0 ? layout.height : selectedArea && selectedArea.y + selectedArea.down;
   useScrollToOffset(frameRef, scrollTargetY && scrollTargetY * unitPx);
@@ -64,7 +68,7 @@ export function RunDiagram(props: RunDiagramProps): VNode {
       class={classNames(sceneStyles.picture, styles.frame, isInText && styles.inText)}
       ref={frameRef}
       data-run
-      data-crowded={areLanesCrowded(story, width)}
+      data-crowded={areLanesCrowded(story, canvasWidth)}
       // A prerendered page can't have `style` attributes.
       style={space.isMeasured ? { '--unit': `${unitPx}px` } : undefined}
       {...(isScrollable && { tabIndex: 0, role: 'group', 'aria-label': 'Diagram' })}
@@ -74,7 +78,7 @@ export function RunDiagram(props: RunDiagramProps): VNode {
         layout={{ ...layout, height, scene: { ...layout.scene, meaning: describeRun(run, until, title) } }}
         background={
           <>
-            {selectedArea && <EventHighlight area={selectedArea} width={width} />}
+            {selectedArea && <EventHighlight area={selectedArea} width={canvasWidth} />}
             <path class={styles.lanes} d={layout.laneXs.map((x) => `M${x} 0V${height - 4}`).join('')} />
           </>
         }

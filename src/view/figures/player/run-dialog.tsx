@@ -19,8 +19,8 @@ interface RunDialogProps {
 }
 
 /**
- * Plays a run with a sentence for each event. From here, the learner can take it over in the lab or search every order
- * of events.
+ * Plays a run with a sentence for each event. If the run came from a simulation, the learner can also take it over in
+ * the lab or search every order of events.
  */
 export function RunDialog({ run, title, from = 0, onClose }: RunDialogProps) {
   const player = useRunPlayer(run.events.length, from);

@@ -20,16 +20,20 @@ interface RunFigureProps {
 /** A run embedded in body text. It's drawn all at once, and Replay steps through it in a dialog. */
 export function RunFigure({ run, title, stopsAt, replaysFrom }: RunFigureProps): VNode {
   const [isReplaying, setReplaying] = useState(false);
-  const isOpen = stopsAt !== undefined;
+  const isAwaitingPrediction = stopsAt !== undefined;
   return (
     <div>
       <figure class={styles.figure} aria-label={title}>
         <figcaption>{title}</figcaption>
-        <DiagramWithText {...{ run, title, isOpen }} until={stopsAt ?? run.events.length} isInText>
+        <DiagramWithText
+          {...{ run, title, isOpen: isAwaitingPrediction }}
+          until={stopsAt ?? run.events.length}
+          isInText
+        >
           {(textToggleProps) => (
             <div class={styles.actions}>
               {stopsAt !== 0 && <Button variant="quiet" {...textToggleProps} />}
-              {!isOpen && (
+              {!isAwaitingPrediction && (
                 <Button variant="quiet" onClick={() => setReplaying(true)}>
                   Replay
                 </Button>

@@ -8,13 +8,16 @@ import styles from './run-diagram.module.css';
 
 export interface SpotChoice {
   readonly spots: readonly Spot[];
+  /** The ID of the chosen spot. */
   readonly chosen: string | null;
   /** The IDs of the correct spots, once the question is answered. */
   readonly right: readonly string[] | undefined;
   readonly onChoose: (id: string) => void;
 }
 
-/** Finds the area of the run's event at `index`. A story numbers its moves from 1. */
+/**
+ * Finds the area of the run's event at `index`. In the story that's built from the run, that event is move `index + 1`.
+ */
 export const findEventArea = ({ areas }: StoryLayout, index: number): EventArea | undefined =>
   [...areas].find(([{ move }]) => move === index + 1)?.[1];
 
@@ -40,10 +43,12 @@ export function EventHighlight({
 
 interface EventTargetsProps {
   readonly layout: StoryLayout;
+  /** How many events have been played. */
   readonly until: number;
   readonly onSelect: (index: number) => void;
 }
 
+/** Draws a tappable rectangle over each event that has been played. The end of an interval doesn't get one. */
 export function EventTargets({ layout, until, onSelect }: EventTargetsProps): VNode {
   return (
     <g class={styles.targets}>
@@ -66,17 +71,18 @@ export function EventTargets({ layout, until, onSelect }: EventTargetsProps): VN
   );
 }
 
+/** Draws the numbered spots of a hot-spot question. They stop responding once the question is answered. */
 export function SpotTargets({
   layout,
   spots,
-  chosen,
-  right,
+  chosen: chosenId,
+  right: correctIds,
   onChoose,
 }: SpotChoice & { readonly layout: StoryLayout }): VNode {
   const getAppearance = (id: string): string | undefined => {
-    if (right?.includes(id)) return 'right';
-    if (id !== chosen) return undefined;
-    return right ? 'wrong' : 'chosen';
+    if (correctIds?.includes(id)) return 'right';
+    if (id !== chosenId) return undefined;
+    return correctIds ? 'wrong' : 'chosen';
   };
   return (
     <g>
@@ -89,7 +95,7 @@ export function SpotTargets({
             data-spot={id}
             data-look={getAppearance(id)}
             transform={`translate(${area.left + SPOT_RADIUS} ${area.y})`}
-            onClick={() => !right && onChoose(id)}
+            onClick={() => !correctIds && onChoose(id)}
           >
             <rect x={-14} y={-20} width={60} height={40} />
             <circle r={SPOT_RADIUS} />

@@ -27,7 +27,7 @@ interface RunViewProps {
 export function RunView({ run, title, player, isPlayable, callerAnnouncesEnd = false }: RunViewProps) {
   const [chosenIndex, setChosenIndex] = useState<number | null>(null);
   const { until } = player;
-  // An event that was tapped stays highlighted until the next step, which highlights the new event.
+  // A tapped event stays highlighted until playback moves to another step.
   useLayoutEffect(() => setChosenIndex(null), [until]);
   const latestIndex = isPlayable && until > 0 ? until - 1 : null;
   const currentIndex = chosenIndex ?? latestIndex;
@@ -84,18 +84,18 @@ interface PlaybackControlsProps {
   readonly length: number;
 }
 
-function PlaybackControls({ player, length }: PlaybackControlsProps) {
+function PlaybackControls({ player, length: eventCount }: PlaybackControlsProps) {
   return (
     <div class={styles.controls}>
       <input
         class={styles.scrub}
         type="range"
         min={0}
-        max={length}
+        max={eventCount}
         step={1}
         value={player.until}
         aria-label="Step"
-        aria-valuetext={`Step ${player.until} of ${length}`}
+        aria-valuetext={`Step ${player.until} of ${eventCount}`}
         onInput={(event) => player.seek(Number(event.currentTarget.value))}
       />
       <div class={styles.buttons}>

@@ -22,6 +22,7 @@ export function StepList(props: StepListProps) {
   const { steps, until = steps.length, current, onChoose, label = 'Steps as text' } = props;
   const listRef = useRef<HTMLOListElement>(null);
   const renderedCount = useIncrementalCount(until, STEPS_PER_FRAME);
+  // If the current step is out of view, scroll the list to put it a third of the way down.
   useEffect(() => {
     const element = listRef.current;
     const stepElement = current === null ? null : element?.children[current];

@@ -15,7 +15,7 @@ export interface RunPlayer {
   /** `step` moves forward by one event, and `back` moves back by one. Both pause playback. */
   readonly step: () => void;
   readonly back: () => void;
-  /** Resumes playback, or restarts it if the run is at the end. */
+  /** Shows the next event at once and keeps playing. At the end of the run, it restarts from the beginning instead. */
   readonly play: () => void;
   readonly pause: () => void;
   /** Jumps to the point where this many events are shown, and pauses. */
@@ -23,10 +23,11 @@ export interface RunPlayer {
 }
 
 /**
- * Plays a run of `eventCount` events. Until the learner uses the controls, it shows `defaultPosition` events. That
- * number can change after the first paint, once the log reveals whether the learner has seen the run before.
+ * Plays a run of `eventCount` events. Until playback starts or the learner uses the controls, it shows
+ * `defaultPosition` events. That number can change between renders, for example when a prediction is answered.
  */
 export function useRunPlayer(eventCount: number, defaultPosition: number): RunPlayer {
+  // How many events are shown, or `null` to follow `defaultPosition`.
   const [position, setPosition] = useState<number | null>(null);
   const [isPlaying, setPlaying] = useState(false);
   const [hasEnded, setEnded] = useState(false);
@@ -47,9 +48,9 @@ export function useRunPlayer(eventCount: number, defaultPosition: number): RunPl
     setEnded(true);
   }, [isAtEnd]);
 
-  const seek = (index: number) => {
+  const seek = (newPosition: number) => {
     setPlaying(false);
-    setPosition(Math.min(eventCount, Math.max(0, index)));
+    setPosition(Math.min(eventCount, Math.max(0, newPosition)));
   };
   return {
     until,

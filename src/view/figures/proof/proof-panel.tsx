@@ -19,9 +19,8 @@ interface ProofPanelProps {
 }
 
 /**
- * Asks a question about every possible order of events, and answers it by trying them all. The panel appears after a
- * figure's outcome, and only loads the search when the learner starts it. If the search is too large for a phone, a
- * precomputed answer is used.
+ * Asks a question about every possible order of events, and answers it by trying them all. The search is only loaded
+ * when the learner starts it. If it's too large for a phone, a precomputed answer is used.
  */
 export function ProofPanel({ question }: ProofPanelProps) {
   const { searches } = useServices();
@@ -80,6 +79,7 @@ export function StopButton({ onClick, next }: StopButtonProps) {
   );
 }
 
+/** Counts the script lines in which a timer fires. A timed run has no script, so its count is 0. */
 const countTimerFirings = ({ moves = [] }: Simulation): number =>
   moves.filter((move) => move.endsWith(' fires')).length;
 

@@ -13,6 +13,6 @@ export type StoredAnswer =
       readonly isNarrower: boolean;
     });
 
-/** Returns the precomputed answer, or `undefined` if the device can run the search itself. */
+/** Returns the precomputed answer, or `undefined` if there's none and the device has to run the search itself. */
 export const findStoredAnswer = (simulation: Simulation): StoredAnswer | undefined =>
   (answers as Readonly<Record<string, StoredAnswer>>)[computeStoredAnswerKey(simulation)];

@@ -43,7 +43,7 @@ export function useProof<Outcome>(
       if (controllerRef.current === controller) setProof({ kind: 'running', states, depth });
     };
     const outcome = await search({ signal: controller.signal, onProgress }).catch(toSolverFailure);
-    // The panel has unmounted, so the result is no longer needed.
+    // The component has unmounted or a newer search has started, so the result is no longer needed.
     if (controllerRef.current !== controller) return;
     setProof({ kind: 'ended', outcome, seen: stateCount });
     announce(describeOutcome(outcome, stateCount));

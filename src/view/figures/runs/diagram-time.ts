@@ -5,6 +5,7 @@ import type { Simulation } from '#content/simulations/simulation.ts';
 export const TIME_UNITS_PER_MOVE = 4;
 /** The longest time that a diagram covers, in diagram units. A timed run is scaled to stay within it. */
 const MAX_DIAGRAM_DURATION = 400;
+/** The largest scale, in diagram units per unit of virtual time. */
 const MAX_UNITS_PER_TICK = 10;
 
 /** Returns the number of diagram units per unit of virtual time, rounded down to one decimal place. */

@@ -22,7 +22,11 @@ type TimedMoves = readonly TimedMove<AnyProtocol>[];
 /** A figure with more moves than this would be too long to follow. */
 const MAX_MOVES = 300;
 
-/** Runs the simulation on the cluster of the protocol in `entry`. */
+/**
+ * Runs the simulation on the cluster of the protocol in `entry`, either from a script of moves or from a seed in
+ * virtual time (`timed`). If the simulation is invalid, the error's `path` says which of its keys the author has to
+ * fix.
+ */
 export function simulate(entry: CatalogEntry, simulation: Simulation): SimulationResult<Run> {
   const exampleResult = buildExample(entry, simulation);
   if (!exampleResult.ok) {
@@ -31,7 +35,7 @@ export function simulate(entry: CatalogEntry, simulation: Simulation): Simulatio
       reason: describeVariationError(exampleResult.error),
     });
   }
-  const { moves: script, timed, breaks } = simulation;
+  const { moves: script, timed, breaks: expectedInvariant } = simulation;
   const example = timed ? exampleResult.value : withUnlimitedFaults(exampleResult.value);
   const startWorld = initialWorld(example.config);
   const movesResult = timed
@@ -41,7 +45,7 @@ export function simulate(entry: CatalogEntry, simulation: Simulation): Simulatio
   const violationError = checkExpectedViolation(
     example,
     [startWorld, ...movesResult.value.map(({ world }) => world)],
-    breaks,
+    expectedInvariant,
   );
   if (violationError !== null) return failed({ path: 'breaks', reason: violationError });
   const run = traceToRun(example.config, startWorld, movesResult.value, {
@@ -55,6 +59,7 @@ export function simulate(entry: CatalogEntry, simulation: Simulation): Simulatio
   return orderedRun.ok ? applyRewordings(orderedRun.value, simulation.says ?? []) : orderedRun;
 }
 
+/** Lets a script use any number of faults, even on the nodes that are normally `sheltered` from crashes and pauses. */
 const withUnlimitedFaults = (example: ProtocolExample<AnyProtocol>): ProtocolExample<AnyProtocol> => ({
   ...example,
   config: { ...example.config, budget: unlimitedFaults, sheltered: [] },
@@ -84,7 +89,7 @@ function runScript(
 }
 
 function runInVirtualTime(
-  { config, timed }: ProtocolExample<AnyProtocol>,
+  { config, timed: defaultOptions }: ProtocolExample<AnyProtocol>,
   startWorld: World<AnyProtocol>,
   { seed, until, faults, ...options }: NonNullable<Simulation['timed']>,
 ): SimulationResult<TimedMoves> {
@@ -97,7 +102,7 @@ function runInVirtualTime(
     });
   }
   const scheduleOptions = {
-    ...timed,
+    ...defaultOptions,
     ...options,
     ...(parsedFaults && { faults: parsedFaults.flatMap(({ at, move }) => (move ? [{ at, move }] : [])) }),
   } as ScheduleOptions<AnyProtocol>;
@@ -113,7 +118,8 @@ function runInVirtualTime(
 }
 
 /**
- * Returns an error message unless the run violates exactly the invariant that its author named (or none, if unnamed).
+ * Returns `null` if the run's first violation is of `expectedInvariant`, or if there's no violation and none is
+ * expected. Otherwise, returns an error message.
  */
 function checkExpectedViolation(
   { invariants }: ProtocolExample<AnyProtocol>,
@@ -147,8 +153,11 @@ function listEventNodeIds(event: RunEvent): readonly string[] {
 function applyRewordings(run: Run, rewordings: NonNullable<Simulation['says']>): SimulationResult<Run> {
   const originalTexts = run.events.map(({ text }) => text);
   const newTexts = [...originalTexts];
-  for (const [rewordingIndex, { of, text, nth }] of rewordings.entries()) {
-    const matchingIndexes = originalTexts.flatMap((originalText, index) => (originalText === of ? [index] : []));
+  for (const [rewordingIndex, { of: textToReplace, text, nth }] of rewordings.entries()) {
+    const matchingIndexes = originalTexts.flatMap((originalText, index) =>
+      originalText === textToReplace ? [index] : [],
+    );
+    // `nth` picks one match, counting from 1. Without it, every match is replaced.
     const targetIndexes = nth === undefined ? matchingIndexes : matchingIndexes.slice(nth - 1, nth);
     if (targetIndexes.length === 0) {
       return failed({

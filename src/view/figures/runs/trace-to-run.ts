@@ -1,6 +1,9 @@
 /**
  * Converts a simulator trace to events that the timeline can draw. Everything in the diagram is derived from the run's
  * worlds, so a figure can't show anything that its protocol doesn't do.
+ *
+ * A *bar* (a `span` event) shows a role or client operation that lasts for a while. A *mark* (a `local` event) shows
+ * something that happens on one node at one moment.
  */
 import { assert } from '#base/assert.ts';
 import type { RunCell, Run, RunEvent } from '#content/figures/figure.ts';
@@ -56,7 +59,7 @@ const isHidden = <P extends AnyProtocol>(
 
 const toRunNodeId = (node: NodeId): string => `n${node}`;
 
-/** Converts the moves made from the world `start` to a run. */
+/** Converts the moves made from the world `start` to a run, with its events sorted by start time. */
 export function traceToRun<P extends AnyProtocol>(
   config: RunConfig<P>,
   start: World<P>,
@@ -86,6 +89,7 @@ export function traceToRun<P extends AnyProtocol>(
     }
     currentWorld = world;
   }
+  // Draw whatever is unfinished up to just after the last move: bars, cut links and in-flight messages.
   for (const key of [...drawing.open.keys()]) closeBar(drawing, key, endTime + 1);
   for (const [key, at] of drawing.cutAt) drawCut(drawing, key, at, endTime + 1);
   if (!isHidden(drawing, 'underWay')) {
@@ -98,6 +102,10 @@ export function traceToRun<P extends AnyProtocol>(
   return { nodes, events: drawing.events.toSorted((a, b) => a.at - b.at) };
 }
 
+/**
+ * Adds the events for one move. Messages, cuts and bars are only drawn when they end, so their start times are recorded
+ * until then.
+ */
 function drawMove<P extends AnyProtocol>(
   drawing: DrawingState<P>,
   at: number,
@@ -152,6 +160,7 @@ function drawMove<P extends AnyProtocol>(
       drawNodeChanges(drawing, at, nodeIndex, previousNode, node);
     }
   });
+  // Any packet without a send time was sent by this move.
   for (const packet of after.network) if (!drawing.sentAt.has(packet.key)) drawing.sentAt.set(packet.key, at);
   drawClientOperations(drawing, at, before, after);
 }
@@ -195,7 +204,9 @@ function drawMessage<P extends AnyProtocol>(
   });
 }
 
-/** Draws a node's row of cells if the move changed it, unless the node is down. */
+/**
+ * If `showsRows` is set, draws a node's row of cells when the move changed it, unless it's empty or the node is down.
+ */
 function drawRowChange<P extends AnyProtocol>(
   { config, options, events }: DrawingState<P>,
   at: number,
@@ -277,6 +288,9 @@ function drawNodeChanges<P extends AnyProtocol>(
   updateRoleBar(drawing, at, nodeIndex, before, after);
 }
 
+/**
+ * If the node's role has changed, ends its current bar and starts the next. `before` is `null` at the start of the run.
+ */
 function updateRoleBar<P extends AnyProtocol>(
   drawing: DrawingState<P>,
   at: number,
@@ -300,7 +314,7 @@ function updateRoleBar<P extends AnyProtocol>(
   });
 }
 
-/** Draws each client operation as a bar from its invocation to its return. */
+/** Draws each client operation as a bar from its invocation to its return, followed by a mark for the response. */
 function drawClientOperations<P extends AnyProtocol>(
   drawing: DrawingState<P>,
   at: number,

@@ -1,4 +1,7 @@
-/** Positions the board's nodes, and the inboxes that deliver messages to them. All lengths are in pixels. */
+/**
+ * Positions the board's nodes along the top and bottom edges of the stage, which is the area where messages are drawn.
+ * Each node has an inbox: the button that delivers a message to it. All lengths are in pixels.
+ */
 import type { Point } from '#content/figures/drawing.ts';
 import type { BoardNode } from '#simulation/simulator/board.ts';
 import {
@@ -25,7 +28,9 @@ export interface NodeSeat {
   readonly inbox: Point;
 }
 
-/** The outer nodes of a long row move in by this much, so that a wire between them clears the other nodes. */
+/**
+ * If a wire skips a node in its row, the row's outer nodes move in by this much, so that the wire can clear that node.
+ */
 const OUTER_NODE_INSET = 28;
 /** A row of two nodes leaves this fraction of the width free between its columns, for the chips. */
 export const TWO_COLUMN_GAP_FRACTION = 0.12;
@@ -75,14 +80,20 @@ export function layOutSeats(
 export const getCrownPosition = ({ place: { at, half }, isInTable }: NodeSeat): Point =>
   isInTable ? [at[0] - half - 22, at[1] - 16] : [at[0] - half - 29, at[1] - 8];
 
-/** Returns a column's centre as a fraction of the width. */
+/**
+ * Returns a column's centre as a fraction of the width. Two columns have a gap between them, and any other number
+ * divides the width evenly.
+ */
 function getColumnCentreFraction(column: number, count: number): number {
   if (count !== 2) return (column + 0.5) / count;
   const fromEdge = (1 - TWO_COLUMN_GAP_FRACTION) / 4;
   return column === 0 ? fromEdge : 1 - fromEdge;
 }
 
-/** Abbreviates a name that would touch its neighbours. For example, "Sentinel 2" becomes "S2". */
+/**
+ * Abbreviates a name that would touch its neighbours. For example, "Sentinel 2" becomes "S2", and "Primary" becomes
+ * "Pr".
+ */
 function abbreviateToFit(name: string, width: number): string {
   if (TAP_TARGET_SIZE + 2 * getPillHalfLength(name) <= width) return name;
   const words = name.split(' ');

@@ -9,7 +9,7 @@ import { formatLogTarget, formatRoleTarget } from './target-labels.ts';
 import { BoardTarget } from './target.tsx';
 
 interface BoardLogsProps extends BoardPositionProps {
-  /** The server whose moves are being offered, or `undefined` if the board is read-only. */
+  /** The index of the server whose moves are being offered, or `undefined` if the board is read-only. */
   readonly actor: number | undefined;
   readonly onSelect: (server: number) => void;
 }

@@ -1,4 +1,4 @@
-/** Draws a position on the stage, with a button over each node. */
+/** Draws a position on the stage: its nodes, wires and messages, with a button over each node that opens its menu. */
 import { getNodeMarks, type BoardMarking } from '#view/figures/play/marks.ts';
 import type { BoardState, MoveHandle } from '#simulation/simulator/board.ts';
 import { Wire } from '#view/ui/drawing/wire.tsx';
@@ -21,8 +21,8 @@ interface BoardStageProps extends MessageLayerProps {
 
 export function BoardStage(props: BoardStageProps) {
   const { state, seats, wires, marks, controls } = props;
-  const { open, toggle } = controls;
-  const subjectNode = findLastMoveNode(props);
+  const { open: openMenuKey, toggle } = controls;
+  const lastMoveNodeIndex = findLastMoveNode(props);
   const isPointing = useIsPointing();
   const getPlacement = (nodeIndex: number) => (seats[nodeIndex] as NodeSeat).place;
   const nodes = state.nodes.map((node, nodeIndex): StageNode => {
@@ -34,7 +34,7 @@ export function BoardStage(props: BoardStageProps) {
       status: node.status,
       isInCharge,
       crown: isInCharge ? getCrownPosition(seats[nodeIndex] as NodeSeat) : null,
-      isSubject: nodeIndex === subjectNode,
+      isSubject: nodeIndex === lastMoveNodeIndex,
       mark: marks && hasMarkedTag(node, getNodeMarks(nodeIndex, marks)) ? marks.meaning : undefined,
     };
   });
@@ -47,9 +47,11 @@ export function BoardStage(props: BoardStageProps) {
     ...moveLinks,
     ...state.messages.map(({ from, to }): StageLink => [from, to]),
   ]);
+  // A trail is an arrow from one node to another that it has told something. It replaces the plain wire between them.
   const trails = [...new Map(state.trails?.map((trail) => [trail.join(), trail])).values()];
   const trailKeys = new Set(dedupeStageLinks(trails).map(String));
-  // The fact table's servers are all in one row, where wires between neighbours would look like a chain.
+  // No wire is drawn between two of the fact table's servers. They're all in one row, where wires between neighbours
+  // would look like a chain.
   const hasWire = (link: StageLink): boolean =>
     isWireUnobstructed(link, seats) &&
     !link.every((nodeIndex) => seats[nodeIndex]?.isInTable) &&
@@ -68,7 +70,7 @@ export function BoardStage(props: BoardStageProps) {
         <MessageRoutes {...props} />
       </Stage>
       <div aria-hidden="true">
-        {open !== null && <div class={styles.outside} onClick={() => toggle(null)} />}
+        {openMenuKey !== null && <div class={styles.outside} onClick={() => toggle(null)} />}
         {state.nodes.map(({ name }, nodeIndex) => (
           <button
             key={nodeIndex}
@@ -78,7 +80,7 @@ export function BoardStage(props: BoardStageProps) {
             tabIndex={-1}
             title={name}
             data-opens={nodeIndex}
-            data-chosen={open === nodeIndex}
+            data-chosen={openMenuKey === nodeIndex}
             onClick={() => toggle(nodeIndex)}
           />
         ))}

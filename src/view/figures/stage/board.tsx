@@ -42,15 +42,18 @@ interface BoardProps extends PlayableBoardProps {
 }
 
 /**
- * Shows a position on the stage, with each node's facts and a chip for each send. The player makes moves by tapping the
- * diagram itself. Keyboard and screen reader users get a list of sentences instead.
+ * Shows a game's position. Most games use the stage: the nodes, their facts, and a chip (a tappable label) for each
+ * message or broadcast. A game about distances gets a site map instead, and a game about logs gets a list of logs.
+ *
+ * The player makes moves by tapping the diagram or the buttons below it. Keyboard and screen reader users get a list of
+ * sentences instead.
  */
 export function Board(props: BoardProps): VNode {
   const { state, scenery, before, marks, caption, isFrozen = false } = props;
   const controls = useBoardControls(props);
   const { isInteractive, moves, forbidden } = controls;
   const { comparesLogs, distances } = state;
-  const actor = comparesLogs && isInteractive ? getActiveServer(controls, props.lastMove) : undefined;
+  const activeServer = comparesLogs && isInteractive ? getActiveServer(controls, props.lastMove) : undefined;
   return (
     <div
       class={styles.board}
@@ -64,14 +67,16 @@ export function Board(props: BoardProps): VNode {
           {distances ? (
             <SiteMap {...{ state, before, marks, distances, controls, isFrozen }} />
           ) : (
-            <BoardLogs {...{ state, before, marks, actor }} onSelect={controls.toggle} />
+            <BoardLogs {...{ state, before, marks, actor: activeServer }} onSelect={controls.toggle} />
           )}
           <BoardNotes state={state} scenery={scenery} />
         </div>
       ) : (
         <StagePanel {...props} controls={controls} />
       )}
-      {isInteractive && <StageActions {...{ state, controls, caption, isFrozen, actor }} grid={scenery.grid} />}
+      {isInteractive && (
+        <StageActions {...{ state, controls, caption, isFrozen, actor: activeServer }} grid={scenery.grid} />
+      )}
       <LongRowDescriptions state={state} before={before} />
       {isInteractive && <MoveList moves={moves} forbidden={forbidden} onMove={controls.makeMove} />}
     </div>
@@ -79,19 +84,26 @@ export function Board(props: BoardProps): VNode {
 }
 
 /**
- * Returns the server that the player selected, or else the one that a hint points to, or else the one that moved last.
+ * Returns the index of the server whose moves a log board offers: the one that the player selected, or else the one
+ * that a hint points to, or else the one that moved last. Defaults to the first server.
  */
-function getActiveServer({ open, moves, shown }: BoardControls, lastMove: MoveHandle | undefined): number {
-  if (typeof open === 'number') return open;
-  const handle = moves.find(({ index }) => index === shown)?.handles[0] ?? lastMove;
+function getActiveServer(
+  { open: openMenuKey, moves, shown: hintedMoveIndex }: BoardControls,
+  lastMove: MoveHandle | undefined,
+): number {
+  if (typeof openMenuKey === 'number') return openMenuKey;
+  const handle = moves.find(({ index }) => index === hintedMoveIndex)?.handles[0] ?? lastMove;
   return handle?.on === 'node' ? handle.node : 0;
 }
 
+/**
+ * Shows, from top to bottom: the upper nodes' tags, the stage, the fact table, the lower nodes' tags, and the notes.
+ */
 function StagePanel(props: BoardProps & { readonly controls: BoardControls }): VNode {
   const { state, scenery, before, lastMove, marks, controls, isFrozen } = props;
   const isPointing = useIsPointing();
   const stageRef = useRef<HTMLDivElement>(null);
-  const { open } = controls;
+  const { open: openMenuKey } = controls;
   const stageSize = useStageSize(stageRef);
   const pageFont = useMemo(readPageFont, [stageSize]);
   const table = useFactTable(props, stageSize.width, pageFont);
@@ -110,12 +122,13 @@ function StagePanel(props: BoardProps & { readonly controls: BoardControls }): V
   const menuSections = buildMenuSections(state, controls, chipBoxes, scenery.showsDisk);
   // A node's menu opens next to the node. A chip's menu opens on the far side, so that the chip stays visible.
   const isMenuAbove =
-    typeof open === 'number'
-      ? upperRow.includes(open)
-      : (chipBoxes.get(open ?? '')?.[0][1] ?? 0) > stageSize.height / 2;
+    typeof openMenuKey === 'number'
+      ? upperRow.includes(openMenuKey)
+      : (chipBoxes.get(openMenuKey ?? '')?.[0][1] ?? 0) > stageSize.height / 2;
   const menuSide = isMenuAbove ? 'above' : 'below';
   const sharedProps = { state, before, seats, marks };
-  const ticks = upperRow.length === 0 ? getNodeTickCounts(state) : undefined;
+  // If the nodes are all in one row and their only facts are timeouts, the stage shows the timeouts as bars.
+  const tickCounts = upperRow.length === 0 ? getNodeTickCounts(state) : undefined;
   const spaceNeeded = isPointing
     ? getMinimalSpace(state, upperRow.length === 0)
     : getReservedSpace(props, upperRow.length === 0);
@@ -127,8 +140,8 @@ function StagePanel(props: BoardProps & { readonly controls: BoardControls }): V
       {upperRow.length > 0 && (
         <NodeRow {...sharedProps} scenery={scenery} maxCells={maxCellsAbove} row={upperRow} side="above" />
       )}
-      <div class={styles.middle} ref={stageRef} data-stage data-room={ticks ? 'chips' : spaceNeeded}>
-        {ticks && <TickBars ticks={ticks} seats={seats} />}
+      <div class={styles.middle} ref={stageRef} data-stage data-room={tickCounts ? 'chips' : spaceNeeded}>
+        {tickCounts && <TickBars ticks={tickCounts} seats={seats} />}
         {showsEmptyNotice && <p class={styles.quiet}>No messages in flight</p>}
         <BoardStage {...sharedProps} lastMove={lastMove} places={chipBoxes} wires={scenery.wires} controls={controls} />
         {menuSections.length > 0 && !isFrozen && (
@@ -161,21 +174,25 @@ function StagePanel(props: BoardProps & { readonly controls: BoardControls }): V
   );
 }
 
-/** Returns what the stage needs space for: one row of nodes, two rows, or one or several chips as well. */
+/**
+ * Returns what the stage needs space for, which the stylesheet turns into a height: one row of nodes, two rows, or one
+ * or several chips as well.
+ */
 function getReservedSpace(
   { state, before, moves, scenery: { wires, largestTags } }: BoardProps,
   isOneRow: boolean,
 ): 'row' | 'rows' | 'chip' | 'chips' {
   // The whole goal has to be visible when a round opens, so a single chip gets less space.
   if (moves && !before && buildMessageChips(state).length === 1) return 'chip';
+  // `largestTags` is empty if the board won't change any more (see `withoutReservedSpace`).
   const expectsChips = wires.length > 0 && largestTags.length > 0;
   if (expectsChips || state.messages.length > 0) return 'chips';
   return isOneRow && !state.trails?.length ? 'row' : 'rows';
 }
 
 /**
- * While the player is pointing at targets, which are taller than tags, the stage only gets the space that this position
- * needs.
+ * Like `getReservedSpace`, but only for the current position. It's used while the player is asked to point at something
+ * on the board, because the tap targets are taller than plain tags.
  */
 function getMinimalSpace({ messages }: BoardState, isOneRow: boolean): ReturnType<typeof getReservedSpace> {
   if (messages.length === 0) return 'rows';
@@ -189,7 +206,10 @@ function getMinimalSpace({ messages }: BoardState, isOneRow: boolean): ReturnTyp
 const stripLogIndex = (note: string): string =>
   note.replace(/^committed entry \d+, of (term \d+),/, 'last committed entry ($1)');
 
-/** Shows the system-wide facts that no single node knows, and a legend for the disk icon. */
+/**
+ * Shows the system-wide facts that no single node knows. If there are fewer than two, it also shows a legend for the
+ * disk icon when one is needed.
+ */
 function BoardNotes({ state: { nodes, notes = [] }, scenery }: Pick<BoardProps, 'state' | 'scenery'>) {
   const hasDisk =
     scenery.showsDisk &&

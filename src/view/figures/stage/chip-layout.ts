@@ -1,4 +1,7 @@
-/** Finds a free position on the stage for each chip. All lengths are in pixels. */
+/**
+ * Finds a free position on the stage for each chip (a message's tappable label). A box is `[centre, size]`, and all
+ * lengths are in pixels.
+ */
 import type { Point } from '#content/figures/drawing.ts';
 import type { NodeSeat } from './board-layout.ts';
 import type { MessageChip } from '#view/figures/board/chips.ts';
@@ -16,6 +19,7 @@ export interface ChipLayoutInput {
   readonly stageSize: StageSize;
   readonly seats: readonly NodeSeat[];
   readonly chips: readonly MessageChip[];
+  /** The key of the selected chip. */
   readonly selected: string | undefined;
   /** The keys of the chips that can't be delivered at the moment. They're the first to be collapsed. */
   readonly stuckKeys: readonly string[];
@@ -55,6 +59,8 @@ const CORNERS: readonly Point[] = [
 export function layOutChips(input: ChipLayoutInput): BoxesByKey {
   const rankedChips = sortByPriority(input);
   const partialLayouts: BoxesByKey[] = [];
+  // Try without the "more messages" button first, unless it's needed anyway. An `undefined` corner means near the
+  // wires.
   for (const hasMoreButton of input.hasCollapsedMessages ? [true] : [false, true]) {
     for (const corner of [undefined, ...CORNERS]) {
       const boxes = placeChips(input, rankedChips, hasMoreButton, corner);
@@ -71,23 +77,30 @@ export function layOutChips(input: ChipLayoutInput): BoxesByKey {
   });
 }
 
-/** Deliverable chips come before stuck ones, and chips that were already visible come before those that weren't. */
+/**
+ * Deliverable chips come before stuck ones, and chips that were already visible come before those that weren't. On a
+ * tie, the chip that's later in the list comes first.
+ */
 function sortByPriority({ chips, stuckKeys, previousBoxes }: ChipLayoutInput): readonly MessageChip[] {
   const getRank = ({ key }: MessageChip): number =>
     2 * Number(stuckKeys.includes(key)) + Number(!previousBoxes.has(key));
   return chips.toReversed().toSorted((a, b) => getRank(a) - getRank(b));
 }
 
+/**
+ * Places the selected chip, then the "more messages" button, then the other chips in order, skipping any that don't
+ * fit. They're packed from `corner` or, without one, placed near their wires.
+ */
 function placeChips(
   input: ChipLayoutInput,
   rankedChips: readonly MessageChip[],
   hasMoreButton: boolean,
   corner: Point | undefined,
 ): BoxesByKey {
-  const { stageSize, seats, chips, selected, obstacles, sizeOf, previousBoxes } = input;
+  const { stageSize, seats, chips, selected: selectedKey, obstacles, sizeOf, previousBoxes } = input;
   const getInboxBoxes = (chip: MessageChip): readonly StageBox[] =>
     chip.messages.map(({ to }) => [(seats[to] as NodeSeat).inbox, [TAP_TARGET_SIZE, TAP_TARGET_SIZE]]);
-  const selectedChip = chips.find(({ key }) => key === selected);
+  const selectedChip = chips.find(({ key }) => key === selectedKey);
   const occupiedBoxes = [
     ...seats.flatMap(getSeatBoxes),
     ...obstacles,
@@ -97,6 +110,7 @@ function placeChips(
   const placedBoxes = new Map<string, StageBox>();
   const isFree = (box: StageBox): boolean =>
     isInsideStage(box, stageSize) && !occupiedBoxes.some((occupiedBox) => boxesOverlap(box, occupiedBox));
+  /** Whether a box is on or near a line from the selected chip to one of its inboxes. */
   const coversRoute = ([centre, size]: StageBox): boolean => {
     const routeStart = selectedChip && placedBoxes.get(selectedChip.key)?.[0];
     return (
@@ -107,7 +121,8 @@ function placeChips(
     );
   };
   const placeBox = (key: string, size: Point, preferredPosition: Point): void => {
-    const previousPosition = corner && key !== selected ? undefined : previousBoxes.get(key)?.[0];
+    // A box keeps its previous position if that's still free. When packing from a corner, only the selected chip does.
+    const previousPosition = corner && key !== selectedKey ? undefined : previousBoxes.get(key)?.[0];
     const computeCost = (box: StageBox): number =>
       Math.hypot(box[0][0] - preferredPosition[0], box[0][1] - preferredPosition[1]) +
       OBSTRUCTION_PENALTY * (Number(allInboxes.some((inbox) => boxesOverlap(box, inbox))) + Number(coversRoute(box)));
@@ -144,6 +159,10 @@ function getSeatBoxes({ place, inset, isAbove }: NodeSeat): readonly StageBox[] 
   ];
 }
 
+/**
+ * Returns where a chip should ideally go, which is normally `ROUTE_FRACTION` of the way from the sender to the average
+ * position of its receivers.
+ */
 function getPreferredPosition({ from, messages }: MessageChip, seats: readonly NodeSeat[]): Point {
   const { place, isInTable } = seats[from] as NodeSeat;
   const [x, y] = place.at;
@@ -183,6 +202,7 @@ function findCheapestBox(
   return bestBox;
 }
 
+/** Scans row by row from a corner, and returns the first free box. */
 function findFirstFreeBox(
   [directionX, directionY]: Point,
   stageSize: StageSize,
@@ -197,7 +217,10 @@ function findFirstFreeBox(
   return undefined;
 }
 
-/** Lists the candidate centres for a box along one axis. They always include both ends and the exact middle. */
+/**
+ * Lists the candidate centres for a box along one axis, including both ends and the exact middle. The list is empty if
+ * the box doesn't fit.
+ */
 function listCandidateCentres(stageLength: number, boxLength: number): readonly number[] {
   const freeLength = stageLength - boxLength;
   const stepCount = 2 * Math.max(1, Math.round(freeLength / GRID_SPACING / 2));

@@ -21,6 +21,7 @@ export function computeHeadingWidth(
   showsDisk: boolean,
   pageFont: PageFont,
 ): number {
+  // The font weight is 400 for headings and 600 for cells.
   const measureWidestWord = (text: string, weight: number): number =>
     Math.max(...text.split(' ').map((word) => measureTextWidth(word, weight, FONT_SIZE, pageFont)));
   const headingWidths = rows.map((row) => {
@@ -34,6 +35,7 @@ export function computeHeadingWidth(
   const remainingWidth = width - columnCount * (CELL_PADDING + Math.max(0, ...cellWordWidths));
   const minWidth = Math.max(0, ...headingWidths.map((heading) => heading.min));
   const maxWidth = Math.max(0, ...headingWidths.map((heading) => heading.max));
+  // Give the headings enough width to avoid wrapping if there's room, and at least enough for their longest word.
   return minWidth > remainingWidth
     ? 0
     : Math.ceil(Math.max(minWidth, Math.min(maxWidth, remainingWidth, width * MAX_HEADING_FRACTION)));

@@ -1,4 +1,7 @@
-/** Decides which servers share the fact table, and which rows the table has. */
+/**
+ * Decides which servers share the fact table, and which rows the table has. The table shows similar servers side by
+ * side, with a column for each server and a row for each fact.
+ */
 import type { BoardNode, BoardState } from '#simulation/simulator/board.ts';
 import { estimateTagsLength, formatCellPrefix, type NodeTag } from '#view/figures/board/node-tags.ts';
 
@@ -17,9 +20,9 @@ const TIMING_HEADING = 'when';
 const MAX_SERVER_COLUMNS = 5;
 
 /**
- * Returns the largest group of servers of the same kind, or an empty list if no two are alike or there are too many.
- * Servers are the same kind if they ever hold a fact with the same name. There's no table if the nodes' positions are
- * meaningful, as on a map.
+ * Returns the indexes of the servers in the table: the largest group of the same kind. Servers are the same kind if
+ * they ever hold a fact with the same name. Returns an empty list if no two are alike, if there are too many, or if the
+ * board is a site map.
  */
 export function findFactTableServers(boards: readonly BoardState[]): readonly number[] {
   const [firstBoard] = boards;
@@ -46,6 +49,7 @@ function listFactAndRowNames(node: BoardNode | undefined): readonly string[] {
   return [...facts, ...(row ? [row] : [])].map(({ name }) => name);
 }
 
+/** Returns the heading of the table row that a tag belongs in. */
 export function getTagHeading({ kind, name, heading = name }: NodeTag): string {
   if (kind === 'trouble' || kind === 'role') return STATE_HEADING;
   return kind === 'timing' ? TIMING_HEADING : heading;
@@ -61,7 +65,8 @@ export function buildFactRows(
 ): readonly FactRow[] {
   const headings = existingRows.map(({ heading }) => heading);
   for (const tags of tagLists) {
-    // A new row goes after the row for the server's previous tag, and never before the state row.
+    // A new row goes after the row for the server's previous tag, except that the state row goes first and the timing
+    // row last.
     let nextIndex = Number(headings[0] === STATE_HEADING);
     for (const heading of tags.map(getTagHeading)) {
       if (!headings.includes(heading)) headings.splice(getInsertionIndex(heading, nextIndex, headings), 0, heading);
@@ -73,6 +78,7 @@ export function buildFactRows(
       ...(existingRows.find((row) => row.heading === heading)?.contents ?? []),
       ...tagLists.map((tags) => tags.filter((tag) => getTagHeading(tag) === heading)).filter((tags) => tags.length > 0),
     ];
+    // Remove duplicates, which are contents with the same text.
     const contentsByText = new Map(contents.map((tags) => [tags.flatMap(getTagCellTexts).join(), tags]));
     return {
       heading,
@@ -87,8 +93,8 @@ function getInsertionIndex(heading: string, defaultIndex: number, headings: read
 }
 
 /**
- * Returns the text for a tag's cell, without the name that the row heading already shows. A list gets one text per
- * entry.
+ * Returns the text for a tag's table cell, without the name that the row heading already shows. A tag with its own row
+ * of cells, such as a log, gets one text per entry.
  */
 export function getTagCellTexts({ name, value = name, brief = value, row }: NodeTag): readonly string[] {
   if (!row) return [brief];

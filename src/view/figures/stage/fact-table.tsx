@@ -20,16 +20,20 @@ interface FactTableProps {
   readonly rows: readonly FactRow[];
   /** In pixels. If it's 0, each heading goes above its row. */
   readonly headingWidth: number;
-  /** A list with more cells than this only shows its last ones. */
+  /** A log or other list with more entries than this only shows its last ones. */
   readonly maxCells: number;
   readonly showsDisk: boolean;
+  /** Whether the marked facts show what went wrong or what prevented it. */
   readonly meaning: BoardMarking['meaning'] | undefined;
 }
 
 /** Characters vary in width, so a row reserves space for several of its longest contents instead of just one. */
 const SPACER_COUNT = 3;
 
-/** `data-cell` identifies a cell throughout a run, as in "promised of B". */
+/**
+ * Renders nothing if there are no rows. Each cell's `data-cell` attribute identifies it throughout a run, as in
+ * "promised of B".
+ */
 export function FactTable({ columns, rows, headingWidth, maxCells, showsDisk, meaning }: FactTableProps) {
   if (rows.length === 0) return null;
   return (

@@ -10,8 +10,8 @@ interface FlyingMessageProps extends MessageLayerProps {
 }
 
 /**
- * Animates the message that the last move took from its chip. It only does so if the chip was on screen, so not after
- * Undo.
+ * Animates the last move's message as it leaves its chip, to arrive or be lost. Renders nothing unless that chip was on
+ * screen in the previous state, so Undo isn't animated.
  */
 export function FlyingMessage(props: FlyingMessageProps) {
   // Tracks the props for the current and previous board states. `count` goes up with each new state, and is used as the
@@ -20,12 +20,12 @@ export function FlyingMessage(props: FlyingMessageProps) {
   const { now, before, count } = propsHistory.current;
   propsHistory.current =
     now.state === props.state ? { now: props, before, count } : { now: props, before: now, count: count + 1 };
-  const { controls, places } = propsHistory.current.before;
+  const { controls: previousControls, places: previousChipBoxes } = propsHistory.current.before;
   const { lastMove, seats } = props;
   if (lastMove?.on !== 'message' || propsHistory.current.count === 0) return null;
-  const chip = controls.chips.find(({ messages }) => messages.some(({ key }) => key === lastMove.key));
+  const chip = previousControls.chips.find(({ messages }) => messages.some(({ key }) => key === lastMove.key));
   const message = chip?.messages.find(({ key }) => key === lastMove.key);
-  const box = chip && places.get(chip.key);
+  const box = chip && previousChipBoxes.get(chip.key);
   if (!message || !box) return null;
   const [x, y] = (seats[message.to] as NodeSeat).place.at;
   return (

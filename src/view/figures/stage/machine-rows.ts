@@ -4,9 +4,9 @@ import type { BoardState } from '#simulation/simulator/board.ts';
 export type MachineRow = readonly number[];
 
 /**
- * Returns the upper and lower rows. Clients go above their servers if that fits on a phone, because most messages then
- * cross the stage. Otherwise, the nodes are split evenly. If there's a fact table, its servers have the lower row to
- * themselves.
+ * Returns the node indexes in the upper and lower rows. If there's a fact table, its servers have the lower row to
+ * themselves. Otherwise, clients go above their servers if that fits on a phone, because most messages then cross the
+ * stage. Failing that, the nodes are split evenly.
  */
 export function splitMachineRows(
   { nodes }: BoardState,
@@ -18,7 +18,8 @@ export function splitMachineRows(
   const servers = nodeIndexes.filter((node) => !clients.includes(node));
   const largerGroupSize = Math.max(clients.length, servers.length);
   const smallerGroupSize = nodeIndexes.length - largerGroupSize;
-  // Three servers with a single client mostly talk to each other, so the first server goes next to the client.
+  // A single node can face up to three others, but a single client only two. Three servers with one client mostly talk
+  // to each other, so they're split evenly, which puts the first server next to the client.
   const maxOppositeSingleNode = clients.length === 1 ? 2 : 3;
   const canSplitByRole =
     smallerGroupSize > 0 && largerGroupSize <= (smallerGroupSize > 1 ? MAX_NODES_PER_ROW : maxOppositeSingleNode);

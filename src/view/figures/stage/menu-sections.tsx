@@ -28,15 +28,16 @@ export function buildMenuSections(
   chipBoxes: ReadonlyMap<string, StageBox>,
   showsDisk: boolean,
 ): readonly MoveMenuSection[] {
-  const { open, chips } = controls;
-  if (typeof open === 'number') return [buildNodeSection(open, state, controls, showsDisk)];
-  if (open === DROP_MENU_KEY) {
+  const { open: openMenuKey, chips } = controls;
+  // A number is a node's index. Any other key is a chip's, or one of the two special menus.
+  if (typeof openMenuKey === 'number') return [buildNodeSection(openMenuKey, state, controls, showsDisk)];
+  if (openMenuKey === DROP_MENU_KEY) {
     return state.messages.flatMap((message) => keepOnlyDropChoices(buildMessageSection(message, state, controls)));
   }
   const messages =
-    open === COLLAPSED_MESSAGES_KEY
+    openMenuKey === COLLAPSED_MESSAGES_KEY
       ? listCollapsedMessages(state, controls, chipBoxes)
-      : chips.find(({ key }) => key === open)?.messages;
+      : chips.find(({ key }) => key === openMenuKey)?.messages;
   return messages?.map((message) => buildMessageSection(message, state, controls)) ?? [];
 }
 

@@ -1,6 +1,7 @@
 /**
- * Draws the board's messages: a chip for each send, the selected chip's routes, and a "more messages" button for the
- * rest.
+ * Draws the board's messages: a chip (a tappable label) for each message or broadcast, and a "more messages" button for
+ * those without a chip. A chip's *routes* are the lines from its sender, through the chip, to its receivers. An *inbox*
+ * is the button beside a receiver that delivers the message.
  */
 import { formatCount } from '#base/plural.ts';
 import type { Point } from '#content/figures/drawing.ts';
@@ -38,15 +39,16 @@ function isBlocked({ from, to }: BoardMessage, state: BoardState): boolean {
 }
 
 /**
- * Must be rendered inside `Stage`. A solid line shows how far a message has travelled, so it ends at the chip until the
- * message arrives.
+ * Draws the routes, and must be rendered inside `Stage`. A solid line shows how far a message has travelled, so it ends
+ * at the chip until the message arrives. A dashed line shows the rest of the way, but a read-only board only draws it
+ * for a blocked message.
  */
-export function MessageRoutes({ state, seats, places, controls }: MessageLayerProps) {
+export function MessageRoutes({ state, seats, places: chipBoxes, controls }: MessageLayerProps) {
   return (
     <>
       {selectChipsWithRoutes(controls).map(({ key, from, messages }) => {
         const sender = (seats[from] as NodeSeat).place;
-        const chipCentre = places.get(key)?.[0] ?? sender.at;
+        const chipCentre = chipBoxes.get(key)?.[0] ?? sender.at;
         const chipPlacement = { at: chipCentre, half: 0 };
         return (
           <g key={key} class={styles.routes} data-routes>
@@ -55,7 +57,7 @@ export function MessageRoutes({ state, seats, places, controls }: MessageLayerPr
             )}
             {messages.map((message) => {
               const { inbox, place } = seats[message.to] as NodeSeat;
-              const hasInbox = findDeliveryMove(controls.moves, message.key) !== undefined;
+              const isDeliverable = findDeliveryMove(controls.moves, message.key) !== undefined;
               if (message.hasArrived) {
                 return (
                   <Wire
@@ -68,9 +70,9 @@ export function MessageRoutes({ state, seats, places, controls }: MessageLayerPr
               }
               if (!controls.isInteractive && !isBlocked(message, state)) return null;
               return (
-                <g key={message.key} data-stuck={!hasInbox}>
+                <g key={message.key} data-stuck={!isDeliverable}>
                   <Wire from={chipCentre} tip={inbox} state="dashed" />
-                  {!hasInbox && <StopSign at={inbox} isBroken={isBlocked(message, state)} />}
+                  {!isDeliverable && <StopSign at={inbox} isBroken={isBlocked(message, state)} />}
                 </g>
               );
             })}
@@ -91,18 +93,18 @@ const StopSign = ({ at, isBroken }: { readonly at: Point; readonly isBroken: boo
 
 /** The buttons that overlay the stage: the chips, the selected chip's inboxes and "more messages". */
 export function MessageButtons(props: MessageLayerProps) {
-  const { state, seats, places, controls } = props;
-  const { chips, selected, moves, shown, makeMove, toggle } = controls;
-  const moreButtonBox = places.get(COLLAPSED_MESSAGES_KEY);
-  const collapsedMessages = listCollapsedMessages(state, controls, places);
+  const { state, seats, places: chipBoxes, controls } = props;
+  const { chips, selected: selectedKey, moves, shown: hintedMoveIndex, makeMove, toggle } = controls;
+  const moreButtonBox = chipBoxes.get(COLLAPSED_MESSAGES_KEY);
+  const collapsedMessages = listCollapsedMessages(state, controls, chipBoxes);
   return (
     <>
       {chips.map((chip) => {
-        const box = places.get(chip.key);
+        const box = chipBoxes.get(chip.key);
         return box && <ChipButton key={chip.key} {...props} chip={chip} box={box} />;
       })}
       {chips
-        .find(({ key }) => key === selected)
+        .find(({ key }) => key === selectedKey)
         ?.messages.map(({ key, to }) => {
           const { inbox, isAbove } = seats[to] as NodeSeat;
           const moveIndex = findDeliveryMove(moves, key)?.index;
@@ -117,7 +119,7 @@ export function MessageButtons(props: MessageLayerProps) {
               title={`Deliver to ${state.nodes[to]?.name}`}
               data-inbox={state.nodes[to]?.name}
               data-makes={moveIndex}
-              data-shown={moveIndex === shown}
+              data-shown={moveIndex === hintedMoveIndex}
               onClick={() => makeMove(moveIndex)}
             >
               <svg viewBox="-22 -22 44 44">
@@ -144,11 +146,14 @@ export function MessageButtons(props: MessageLayerProps) {
   );
 }
 
-/** A target over each chip. The targets are rendered separately, because the chips are hidden from screen readers. */
-export const ChipTargets = ({ state, places, controls }: MessageLayerProps) => (
+/**
+ * Covers each chip with a target for pointing at it. The targets are rendered separately, because the chips are hidden
+ * from screen readers.
+ */
+export const ChipTargets = ({ state, places: chipBoxes, controls }: MessageLayerProps) => (
   <>
     {controls.chips.map((chip) => {
-      const box = places.get(chip.key);
+      const box = chipBoxes.get(chip.key);
       return (
         box && (
           <div key={chip.key} class={styles.overChip} style={boxToStyle(box)}>
@@ -168,8 +173,8 @@ function ChipButton({
   controls,
 }: MessageLayerProps & { readonly chip: MessageChip; readonly box: StageBox }) {
   const { key, from, messages, label, route } = chip;
-  const { selected, isInteractive, select, toggle } = controls;
-  const isSelected = key === selected;
+  const { selected: selectedKey, isInteractive, select, toggle } = controls;
+  const isSelected = key === selectedKey;
   const [x, y] = (seats[from] as NodeSeat).place.at;
   return (
     <button

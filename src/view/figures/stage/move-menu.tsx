@@ -23,13 +23,14 @@ interface MoveMenuProps {
 }
 
 /** The menu of moves for a node or message. It also lists forbidden moves, along with the rules that forbid them. */
-export function MoveMenu({ sections, side, controls: { shown, makeMove, toggle } }: MoveMenuProps) {
+export function MoveMenu({ sections, side, controls: { shown: hintedMoveIndex, makeMove, toggle } }: MoveMenuProps) {
   const menuRef = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     const element = menuRef.current;
     const boardRect = element?.closest('[data-board]')?.getBoundingClientRect();
     if (!element || !boardRect) return;
-    // A menu that's taller than the stage may cover tags, but it mustn't extend beyond the board.
+    // A menu that's taller than the stage may cover tags, but it mustn't extend beyond the board. Clear the last shift,
+    // measure, and shift the menu back inside. If it can't fit, its top stays visible.
     element.style.translate = '';
     const { top, bottom } = element.getBoundingClientRect();
     element.style.translate = `0 ${Math.max(boardRect.top - top, Math.min(0, boardRect.bottom - bottom))}px`;
@@ -51,7 +52,7 @@ export function MoveMenu({ sections, side, controls: { shown, makeMove, toggle }
               class={styles.do}
               tabIndex={-1}
               data-makes={index}
-              data-shown={index === shown}
+              data-shown={index === hintedMoveIndex}
               onClick={() => makeMove(index)}
             >
               {verb}

@@ -29,7 +29,10 @@ export interface NodeRowProps {
 const MAX_COLUMN_WIDTH_PX = 300;
 const CELL_WIDTH_PX = 45;
 
-/** Returns how many cells fit in one node's column. `width` is the row's width in pixels at the default text size. */
+/**
+ * Returns how many cells fit in one node's column, but at least 2. `width` is the row's width in pixels at the default
+ * text size.
+ */
 export function computeMaxCells(width: number, nodeCount: number, isInTable: boolean): number {
   const columnFraction = nodeCount === 2 && !isInTable ? (1 - TWO_COLUMN_GAP_FRACTION) / 2 : 1 / nodeCount;
   return Math.max(2, Math.floor(Math.min(MAX_COLUMN_WIDTH_PX, width * columnFraction - 4) / CELL_WIDTH_PX));
@@ -69,11 +72,11 @@ function NodeColumn({
   const nameTags: readonly NodeTag[] = label === node.name ? [] : [{ kind: 'name', name: node.name }];
   const tagListProps = { showsDisk: scenery.showsDisk, maxCells };
   const tags = buildNodeTags(node, before?.nodes[nodeIndex], scenery.hides, nodeMarks);
-  const inTable = isInTable ? tags.map((tag) => tag.name) : [];
+  const factNamesInTable = isInTable ? tags.map((tag) => tag.name) : [];
   const largestTags = scenery.largestTags[nodeIndex];
   return (
     <NodeItem
-      {...{ nodeIndex, state, before, marks, inTable }}
+      {...{ nodeIndex, state, before, marks, inTable: factNamesInTable }}
       class={styles.beside}
       style={{ '--inset': `${inset}px` }}
     >

@@ -9,7 +9,9 @@ import { listMoveChoices } from '#view/figures/board/move-choices.ts';
 const MAX_VISIBLE_CHIPS = 3;
 
 /**
- * Selects chips only by their age and whether they have any moves, because anything else would give away the solution.
+ * Returns up to `MAX_VISIBLE_CHIPS` chips, plus any more that were just sent, in their original order. Older chips
+ * without any moves are dropped first, and then the oldest. Nothing else is considered, because it would give away the
+ * solution.
  */
 export function selectRecentChips(chips: readonly MessageChip[], moves: readonly BoardMove[]): readonly MessageChip[] {
   const isStuck = (chip: MessageChip): boolean =>

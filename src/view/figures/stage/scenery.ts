@@ -14,27 +14,33 @@ import { estimateTagsLength, buildNodeTags, type HiddenFacts, type NodeTag } fro
 export interface Scenery {
   /** The pairs of nodes that talk to each other. */
   readonly wires: readonly StageLink[];
-  /** The largest set of tags that each node ever has, which the board reserves space for. */
+  /**
+   * The largest set of tags that each node has in the expected positions, by node index. The board reserves space for
+   * them.
+   */
   readonly largestTags: readonly (readonly NodeTag[])[];
   /** The grid of action buttons. */
   readonly grid: StageGrid;
   /** The servers that share the fact table instead of having tags, and the rows that the table reserves space for. */
   readonly table: { readonly servers: readonly number[]; readonly rows: readonly FactRow[] };
+  /** The facts that the board doesn't show. */
   readonly hides: HiddenFacts;
-  /** Whether any node can crash, in which case it matters what's on disk. */
+  /** Whether any node crashes or can crash in the sampled positions, in which case it matters what's on disk. */
   readonly showsDisk: boolean;
   /** Whether to reserve a line below the stage for the board's notes. */
   readonly hasNotes: boolean;
 }
 
+/** A board, and the moves that are available on it. */
 interface Position {
   readonly board: BoardState;
   readonly moves?: readonly BoardMove[];
 }
 
 /**
- * Builds scenery with enough space for all of `positions`. It also includes the wires, disk icons and notes line that
- * `extraPositions` need.
+ * Builds scenery with enough space for the tags in all of `positions`. It also includes the wires, disk icons and notes
+ * line that `extraPositions` need. The grid has a default size and the table is empty; `buildGameScenery` computes
+ * both.
  */
 export function buildScenery(
   positions: readonly Position[],
@@ -77,7 +83,8 @@ const TOTAL_RANDOM_MOVES = 60;
 const MOVES_PER_WALK = 12;
 
 /**
- * `path` is a sequence of moves that a player is likely to make. The first `openingMoveCount` have already been made.
+ * Builds a game's scenery from the positions along `path` and from some random play. `path` is a sequence of moves that
+ * a player is likely to make, of which the first `openingMoveCount` have already been made.
  */
 export function buildGameScenery(
   game: Game,
@@ -109,10 +116,12 @@ export function buildGameScenery(
     [...positions, ...randomPositions].map(({ moves = [] }) => moves),
     servers.length === nodeCount,
   );
+  // A log board only shows one server's buttons at a time. On a site map, moves are made by tapping the sites.
   const gridOverrides = (boards[0]?.comparesLogs && { columns: 2, rows: 3 }) || (boards[0]?.distances && { rows: 0 });
   return { ...scenery, grid: { ...grid, ...gridOverrides }, table: { servers, rows: buildFactRows(tagLists) } };
 }
 
+/** Returns the states from a few short random walks. The seed is fixed, so the scenery is the same every time. */
 function collectRandomStates({ system, isWithin }: Game, initialState: unknown): readonly unknown[] {
   const random = createRandom(1);
   const states: unknown[] = [];

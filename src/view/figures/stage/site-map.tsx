@@ -67,13 +67,19 @@ export function SiteMap({ distances, controls, isFrozen, ...position }: SiteMapP
   );
 }
 
-/** Returns a site's position as percentages of the map's width and height. */
+/**
+ * Returns a site's position as percentages of the map's width and height. The sites go clockwise around an ellipse,
+ * with the second one at the top.
+ */
 function getSitePosition(siteIndex: number, siteCount: number): Point {
   const angle = (2 * Math.PI * (siteIndex - 1)) / siteCount;
   return [50 + 38 * Math.sin(angle), 54 - 43 * Math.cos(angle)];
 }
 
-/** The leader's wires are highlighted, because most waits start at the leader. */
+/**
+ * Draws one wire for each pair of sites, from the distance matrix `rows`. The leader's wires are highlighted, because
+ * most waits start at the leader. `leader` is -1 if there isn't one.
+ */
 function Wires({ rows, leader }: Pick<NodeDistances, 'rows'> & { readonly leader: number }): VNode {
   return (
     <svg aria-hidden="true">

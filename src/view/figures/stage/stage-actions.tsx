@@ -36,13 +36,14 @@ interface RejectedTap {
 
 /** The action buttons and caption below the stage. It uses the same components as the timeline board. */
 export function StageActions({ state, grid, controls, caption, isFrozen, actor }: StageActionsProps): VNode {
-  const { moves, forbidden, shown, open } = controls;
+  const { moves, forbidden, shown: hintedMoveIndex, open: openMenuKey } = controls;
   const [rejectedTap, setRejectedTap] = useState<RejectedTap>();
   const slottedButtons = useRef<readonly SlottedButton<StageButton>[]>([]);
   const availableButtons = [
     ...buildStageButtons({ state, moves, forbidden }),
     ...(grid.canDrop ? [createDropButton(controls)] : []),
   ];
+  // Carry the slots over from the last render, so that buttons don't move.
   slottedButtons.current = assignButtonSlots(availableButtons, slottedButtons.current);
   const buttons =
     actor === undefined
@@ -50,21 +51,21 @@ export function StageActions({ state, grid, controls, caption, isFrozen, actor }
       : slottedButtons.current.filter(({ group }) => group === actor);
   const handlePress = ({ index, isDisabled, refusal }: ActionButton): void => {
     if (isFrozen) return;
-    if (isDisabled) setRejectedTap({ state, hintedMove: shown, message: refusal });
+    if (isDisabled) setRejectedTap({ state, hintedMove: hintedMoveIndex, message: refusal });
     // Only the drop button has no move of its own. It opens a menu of the messages that can be dropped.
     else if (index === undefined) controls.toggle(DROP_MENU_KEY);
     else controls.makeMove(index);
   };
   const captionContent =
-    rejectedTap?.state === state && rejectedTap.hintedMove === shown ? rejectedTap.message : caption;
+    rejectedTap?.state === state && rejectedTap.hintedMove === hintedMoveIndex ? rejectedTap.message : caption;
   return (
     <>
       <ActionGrid
         buttons={buttons}
         columns={grid.columns}
         rows={Math.max(grid.rows + Number(grid.hasSharedRow), countSlotRows(buttons, grid.columns))}
-        selectedFault={open === DROP_MENU_KEY ? 'drop' : undefined}
-        isHinted={({ index }) => shown !== undefined && index === shown}
+        selectedFault={openMenuKey === DROP_MENU_KEY ? 'drop' : undefined}
+        isHinted={({ index }) => hintedMoveIndex !== undefined && index === hintedMoveIndex}
         onPress={handlePress}
       />
       <BoardCaption>{captionContent}</BoardCaption>
