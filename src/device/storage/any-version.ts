@@ -9,8 +9,8 @@ import { withFreezeRetry } from './frozen-page.ts';
 import { unpackBatches } from './log-batches.ts';
 
 /**
- * Runs `read` on the database, whatever its version. Returns `undefined` if that fails, which most likely means that
- * the log is stored in a layout that this version doesn't support.
+ * Runs `read` on the database, whatever its version. Returns `undefined` if `read` fails, which most likely means that
+ * the log is stored in a layout that this version doesn't support. Rejects if the database can't be opened.
  */
 export async function readAnyVersion<Value>(
   name: string,

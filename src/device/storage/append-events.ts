@@ -1,6 +1,6 @@
 /**
  * Appends new events to the log. The events, the log's updated head and the affected rows are all written in one
- * transaction.
+ * transaction. See `schema.ts` for the terms used here.
  */
 import { assert } from '#base/assert.ts';
 import { failed, ok, type Result } from '#base/result.ts';
@@ -20,6 +20,7 @@ import type { StorageError } from './progress-store.ts';
 import { requestEach, inWriteTransaction, type WriteTransaction } from './transaction.ts';
 
 export interface AppendResult {
+  /** The events for the caller's bodies, without any clock corrections that were written before them. */
   readonly events: readonly ProgressEvent[];
   /** The kinds of subjects whose rows have changed. */
   readonly kinds: ReadonlySet<SubjectKind>;
@@ -42,12 +43,14 @@ export async function appendEvents(
   // A transaction auto-commits as soon as it has no pending requests, so load everything it needs before starting it.
   const memoryModel = await loadMemoryModel(bodies.some((body) => 'card' in body));
   return inWriteTransaction(connection, async (transaction) => {
-    const [head, existingEvents] = await Promise.all([
+    const [head, alreadyWrittenEvents] = await Promise.all([
       transaction.objectStore('meta').get('head'),
       findEventsWithToken(transaction, bodies, time, token),
     ]);
     assert(head?.projection === projectionVersion, 'the rows were made by another version of the reducers');
-    if (existingEvents.length > 0) return ok({ events: existingEvents, kinds: new Set<SubjectKind>() });
+    if (alreadyWrittenEvents.length > 0) return ok({ events: alreadyWrittenEvents, kinds: new Set<SubjectKind>() });
+    // If the log is more than a day ahead of the clock, write a clock correction first, so that the new events sort
+    // last.
     const needsCorrection = isAheadOfClock(head, time.at, bodies.length);
     const corrections = needsCorrection
       ? buildClockCorrectionEvents(await readEventsAheadOf(transaction, time.at))
@@ -55,11 +58,12 @@ export async function appendEvents(
     const { events, end: logEnd } = stampEvents(head, corrections, bodies, time, token);
     for (const batch of packBatches(events)) await transaction.objectStore('log').add(batch);
     const eventsBySubject = groupBySubject(events);
-    const isBulk = eventsBySubject.size > ROWS_PER_SLICE && bodies.every(({ kind }) => kind !== 'gradeUndone');
+    // The bulk update can't handle an undo, and needs the subjects in key order.
+    const canUpdateInBulk = eventsBySubject.size > ROWS_PER_SLICE && bodies.every(({ kind }) => kind !== 'gradeUndone');
     const sortedEntries = [...eventsBySubject].sort(([a], [b]) => (a < b ? -1 : 1));
     for (const [index, slice] of splitIntoChunks(sortedEntries, ROWS_PER_SLICE).entries()) {
       onProgress?.((index * ROWS_PER_SLICE) / eventsBySubject.size);
-      if (isBulk) await updateSortedRows(transaction, slice, memoryModel);
+      if (canUpdateInBulk) await updateSortedRows(transaction, slice, memoryModel);
       else {
         await requestEach(slice, ([subject, subjectEvents]) =>
           updateRow(transaction, subject, subjectEvents, memoryModel),
@@ -89,12 +93,13 @@ async function findEventsWithToken(
   token: string,
 ): Promise<readonly ProgressEvent[]> {
   const store = transaction.objectStore('log');
-  // An event's first subject is never a day, so it's always in the index.
+  // One subject per event is enough. Days aren't usually indexed, but an event's first subject is never a day.
   const subjects = new Set(
     bodies.flatMap((body) => getEventSubjects({ ...body, ...time } as ProgressEvent).slice(0, 1)),
   );
   const keys = await Promise.all(Array.from(subjects, (subject) => store.index('subjects').getAllKeys(subject)));
-  // An event's tick is never before its time, so batches that end before that time can be skipped.
+  // An event's tick is never before its time, so skip batches whose last tick (`key[0]`) is earlier. The map removes
+  // duplicate keys.
   const candidateKeys = new Map(keys.flat().flatMap((key) => (key[0] < time.at ? [] : [[key.join(' '), key]])));
   const batches = await Promise.all(Array.from(candidateKeys.values(), (key) => store.get(key)));
   const events = unpackBatches(batches.filter((batch) => batch !== undefined)) as readonly ProgressEvent[];

@@ -47,6 +47,7 @@ function detectEncoding([firstByte, secondByte]: Uint8Array): string {
   return (firstByte === 0xfe && secondByte === 0xff) || (firstByte === 0 && secondByte !== 0) ? 'utf-16be' : 'utf-8';
 }
 
+/** Returns why the file can't be a backup, as part of a sentence for the learner, or `null` if it could be one. */
 function findRejectionReason(firstChunk: string): string | null {
   if (firstChunk.trim() === '') return 'it’s empty';
   // The magic bytes of ZIP and gzip, after decoding as UTF-8.

@@ -30,10 +30,11 @@ interface Header {
    */
   readonly digest?: string;
 }
+/** The fields that a header had before checksums were added. */
 const LEGACY_HEADER_FIELDS: readonly string[] = ['format', 'version', 'exportedAt', 'device', 'events'];
 const HEADER_FIELD_ORDER: readonly string[] = [...LEGACY_HEADER_FIELDS, 'checksums', 'keys'];
 
-/** `exportedAtMs` is in UTC. */
+/** Returns the header line for these event lines. `exportedAtMs` is in UTC. */
 export function serialiseBackupHeader(
   lines: readonly string[],
   device: string,
@@ -65,12 +66,19 @@ export interface BackupHeaderInfo {
    * checksums.
    */
   readonly checksums: ReadonlySet<string> | null;
-  /** True if the checksums depend on a key order that can't be reconstructed once a tool has changed it. */
+  /**
+   * True for an older backup whose lines weren't written with sorted keys. If a tool reorders such a line's keys, we
+   * can't reconstruct the original line to verify its checksum.
+   */
   readonly isOrderUnknown: boolean;
 }
 
 const failAsNotABackup = (reason: string): Result<never, BackupFileError> => failed({ kind: 'not-a-backup', reason });
 
+/**
+ * Returns the header's contents, or the reason why the file can't be restored. A header is trusted if its digest
+ * matches, or if it's too old to have one.
+ */
 export function parseBackupHeader(
   firstLine: string,
   eventLines: readonly string[],
@@ -98,7 +106,7 @@ function tryParseHeader(line: string): Partial<Header> | null {
 const isLegacyHeader = (header: Partial<Header>): boolean =>
   Object.keys(header).every((field) => LEGACY_HEADER_FIELDS.includes(field));
 
-/** Matches checksums by pattern, because a damaged header may no longer be valid JSON. */
+/** Finds everything that looks like a checksum (11 base-36 digits), because a damaged header may not be valid JSON. */
 const findChecksums = (text: string): ReadonlySet<string> => new Set(text.match(/\b[0-9a-z]{11}\b/g));
 
 /** How many lines after the first are searched for a misplaced header. */
@@ -116,6 +124,7 @@ function explainMissingHeader(firstLine: string, eventLines: readonly string[]):
   return `its first line doesn’t say "${FORMAT}"`;
 }
 
+/** Returns a failure if the format version is invalid or too new, or `null` if we can read it. */
 function checkVersion({ version }: Partial<Header>): Result<never, BackupFileError> | null {
   if (!isCount(version) || version < 1) return failAsNotABackup('its first line has no version');
   return version > VERSION ? failed({ kind: 'newer-backup', found: version, known: VERSION }) : null;
@@ -135,6 +144,7 @@ function toHeaderInfo(header: Partial<Header>): Result<BackupHeaderInfo, BackupF
 }
 
 function hasValidDigest({ digest, ...header }: Partial<Header>): boolean {
+  // The `keyOrder` list also filters the keys of nested objects, so the checksum wouldn't cover their contents.
   const isFlat = Object.values(header).every((value) => typeof value !== 'object');
   // A tool may have reordered the keys, so try the original order as well as the current one.
   const keyOrders = [Object.keys(header), [...HEADER_FIELD_ORDER, ...Object.keys(header).sort()]];

@@ -11,8 +11,8 @@ import type { BackupFileError } from './backup-file.ts';
 import { tryParseJson, parseBackupHeader, serialiseBackupHeader, type BackupHeaderInfo } from './backup-header.ts';
 
 /**
- * Twice the maximum event length, which leaves plenty of room for the event's head, times six in case a tool has
- * written every character as a six-character Unicode escape.
+ * Longer lines aren't parsed. An event may be up to twice `MAX_EVENT_CHARACTERS`, which leaves plenty of room for its
+ * head fields. We multiply that by six, in case a tool has written every character as a six-character Unicode escape.
  */
 const MAX_LINE_CHARACTERS = 12 * MAX_EVENT_CHARACTERS;
 
@@ -27,12 +27,14 @@ export interface SkippedBackupLine {
 }
 
 export interface BackupLine {
+  /** The line number, starting from 1. */
   readonly line: number;
   readonly text: string;
   readonly event: LogEvent;
 }
 
 export interface BackupContents {
+  /** The valid lines. */
   readonly lines: readonly BackupLine[];
   readonly leftOut: readonly SkippedBackupLine[];
   /** The number of events that are missing because the file was truncated, based on the count in the header. */
@@ -45,11 +47,11 @@ export interface BackupSummary extends Pick<BackupHeaderInfo, 'events' | 'savedA
   readonly sections: number;
   readonly cards: number;
   readonly hasOwnCards: boolean;
-  /** The IDs of the sections and questions that the events refer to. */
+  /** The IDs of the sections and items (questions) that the events refer to. */
   readonly studied: readonly string[];
 }
 
-/** `exportedAtMs` is in UTC. */
+/** Returns the text of a backup file. `exportedAtMs` is in UTC. */
 export function serialiseBackup(
   log: readonly LogEvent[],
   device: string,
@@ -143,13 +145,17 @@ function splitLines(fileText: string): readonly { readonly line: number; readonl
     .flatMap((text, index) => (text.trim() === '' ? [] : [{ line: index + 1, text }]));
 }
 
+/**
+ * Returns the line's event, or the reason to skip the line. The line must match one of the header's checksums, if there
+ * are any, either as it is or once a tool's reformatting has been reversed.
+ */
 function parseAndVerifyEvent(
-  line: string,
+  lineText: string,
   { checksums, isOrderUnknown }: BackupHeaderInfo,
   validate: EventValidator,
 ): Result<LogEvent, string> {
-  const parseResult = parseEvent(line, validate);
-  if (checksums === null || checksums.has(computeChecksum(line))) return parseResult;
+  const parseResult = parseEvent(lineText, validate);
+  if (checksums === null || checksums.has(computeChecksum(lineText))) return parseResult;
   if (parseResult.ok) {
     // Tools can change whitespace, escapes and key order, and some decompose accented characters, so try to reconstruct
     // the line as it was saved.
@@ -158,18 +164,21 @@ function parseAndVerifyEvent(
       (candidate) => checksums.has(computeChecksum(candidate)),
     );
     if (originalLine !== undefined) return parseEvent(originalLine, validate);
-    // Corruption doesn't reorder keys, so a tool must have. Treat the line as if it had no checksum.
+    // Corruption doesn't reorder keys, so if the head fields have moved, a tool did it. In an older backup we can't
+    // restore the original order, so accept the line without a checksum.
     const keys = Object.keys(parseResult.value);
     if (isOrderUnknown && EVENT_HEAD_FIELDS.some((field, index) => keys[index] !== field)) return parseResult;
   }
   return failed('it was changed after it was saved');
 }
 
-function parseEvent(line: string, validate: EventValidator): Result<LogEvent, string> {
-  const value = line.length > MAX_LINE_CHARACTERS ? null : tryParseJson(line);
+function parseEvent(lineText: string, validate: EventValidator): Result<LogEvent, string> {
+  // `undefined` means invalid JSON. An overlong line becomes `null` without being parsed, and fails `isTooLong` below.
+  const value = lineText.length > MAX_LINE_CHARACTERS ? null : tryParseJson(lineText);
   const parseResult = value === undefined ? failed('it’s truncated or corrupted') : validate(value);
   const maxEventLength = 2 * MAX_EVENT_CHARACTERS;
+  // Escapes can make a valid line longer than its event, so measure the event again without them.
   const isTooLong =
-    line.length > maxEventLength && (!parseResult.ok || JSON.stringify(parseResult.value).length > maxEventLength);
+    lineText.length > maxEventLength && (!parseResult.ok || JSON.stringify(parseResult.value).length > maxEventLength);
   return isTooLong ? failed('it’s longer than anything Quorum saves') : parseResult;
 }

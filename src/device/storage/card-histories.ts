@@ -7,17 +7,17 @@ import type { Connection } from './schema.ts';
 /** Computes each card's history by replaying its events, all in one read transaction. */
 export async function readCardHistories(
   connection: Connection,
-  cards: readonly string[],
+  cardIds: readonly string[],
 ): Promise<ReadonlyMap<string, CardHistory>> {
   const memoryModel = await loadMemoryModel();
   const histories = new Map<string, CardHistory>();
   const transaction = connection.transaction(['log', 'rows', 'meta']);
   const readHistories = async () => {
     const corrections = await readClockCorrections(transaction);
-    for (const card of cards) {
+    for (const cardId of cardIds) {
       histories.set(
-        card,
-        replayCardHistory(card, await readSubjectEvents(transaction, `card:${card}`), corrections, memoryModel),
+        cardId,
+        replayCardHistory(cardId, await readSubjectEvents(transaction, `card:${cardId}`), corrections, memoryModel),
       );
     }
   };

@@ -35,12 +35,13 @@ export function createSharedConnection(
   dependencies: DatabaseDependencies,
   prepare: (connection: Connection) => Promise<void>,
 ): SharedConnection {
-  let currentAttempt: Promise<OpenResult> | null = null;
+  // The connection that's open or being opened. `null` if the next call has to open one.
+  let currentOpenAttempt: Promise<OpenResult> | null = null;
   let isClosed = false;
 
   /** Makes sure that a connection that has closed, or failed to open, isn't reused. */
   const discard = (attempt: Promise<OpenResult>): void => {
-    if (currentAttempt === attempt) currentAttempt = null;
+    if (currentOpenAttempt === attempt) currentOpenAttempt = null;
   };
   const open = (isReconnect = false): Promise<OpenResult> => {
     const attempt = openAndPrepare(name, dependencies, prepare, (wasDropped) => {
@@ -49,7 +50,7 @@ export function createSharedConnection(
       // connection.
       if (wasDropped && !isReconnect) scheduleReconnect(MAX_RECONNECT_ATTEMPTS);
     });
-    currentAttempt = attempt;
+    currentOpenAttempt = attempt;
     attempt.then(
       (openResult) => openResult.ok || discard(attempt),
       () => discard(attempt),
@@ -59,7 +60,7 @@ export function createSharedConnection(
 
   const scheduleReconnect = (attemptsLeft: number): void => {
     dependencies.setTimer(() => {
-      if (isClosed || currentAttempt !== null || attemptsLeft === 0) return;
+      if (isClosed || currentOpenAttempt !== null || attemptsLeft === 0) return;
       open(true).then(
         (openResult) => openResult.ok || scheduleReconnect(attemptsLeft - 1),
         () => {},
@@ -69,9 +70,10 @@ export function createSharedConnection(
 
   return {
     run: async (work) => {
+      // This loop runs at most twice.
       for (let isRetry = false; ; isRetry = true) {
         if (isClosed) return failed({ kind: 'lost' });
-        const attempt = currentAttempt ?? open();
+        const attempt = currentOpenAttempt ?? open();
         const openResult = await attempt;
         if (!openResult.ok) return openResult;
         try {
@@ -86,7 +88,7 @@ export function createSharedConnection(
     },
     close: () => {
       isClosed = true;
-      void currentAttempt?.then((openResult) => openResult.ok && openResult.value.close());
+      void currentOpenAttempt?.then((openResult) => openResult.ok && openResult.value.close());
     },
   };
 }

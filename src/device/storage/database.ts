@@ -34,6 +34,7 @@ export interface DatabaseDependencies {
   readonly upgradeInWorker?: (request: UpgradeRequest) => Promise<UpgradeReply | null>;
 }
 
+/** Returns the head of an empty log, with a new device ID. */
 export const createLogHead = (newToken: () => string): LogHead => ({
   device: newToken(),
   nextSeq: 1,
@@ -57,9 +58,9 @@ const SCHEMA_VERSION = 2;
 const PROJECTIONS_PER_SCHEMA = 1000;
 
 /**
- * The database version includes the projection version, because older reducers would update newer rows incorrectly. So
- * when a newer app opens the database, any tab running older code has to close its connection. If that tab reopens the
- * database, it gets a `newer` error.
+ * The IndexedDB version, such as 2007 for schema 2 and projection version 7. It includes the projection version,
+ * because older reducers would update newer rows incorrectly. So when a newer app opens the database, any tab running
+ * older code has to close its connection. If that tab reopens the database, it gets a `newer` error.
  */
 export const databaseVersion = SCHEMA_VERSION * PROJECTIONS_PER_SCHEMA + projectionVersion;
 
@@ -105,7 +106,8 @@ export async function openDatabase(
 
 /**
  * Opens the database at its existing version or, if `upgradeStores` is given, upgrades it to `databaseVersion`. If
- * `upgradeStores` throws, the database is left unchanged.
+ * `upgradeStores` throws, the database is left unchanged. Fails with `blocked` if neither opening nor the start of the
+ * upgrade happens within `OPEN_TIMEOUT_MS`.
  */
 export async function openOrUpgrade(
   name: string,

@@ -34,7 +34,10 @@ const FIELD_LABELS: readonly (readonly [RegExp, string])[] = [
 const findLabel = (table: typeof FIELD_LABELS, key: unknown): string | undefined =>
   typeof key === 'string' ? table.find(([pattern]) => pattern.test(key))?.[1] : undefined;
 
-/** Returns a reason such as "it contains a card review, but a date is impossible". */
+/**
+ * Returns a reason such as "it contains a card review, but a date is impossible". `field` must match one of the
+ * `FIELD_LABELS`.
+ */
 export function describeInvalidField(event: unknown, field: string, problem: string): string {
   return buildReason(event, [`${findLabel(FIELD_LABELS, field)} ${problem}`]);
 }
@@ -46,6 +49,7 @@ function buildReason(event: unknown, problems: readonly string[]): string {
 
 const MAX_LISTED_PROBLEMS = 2;
 
+/** Turns zod's issues into one reason. Each problem is named after the innermost field in its path that has a label. */
 export function describeEventIssues(event: unknown, issues: readonly core.$ZodIssue[]): string {
   if (['id', 'kind'].every((field) => getAtPath(event, [field]) === undefined)) return NOT_AN_EVENT_MESSAGE;
   const problems = issues.map((issue) => {

@@ -1,8 +1,8 @@
 import type { StorageError } from './progress-store.ts';
 
 /**
- * Converts an IndexedDB exception to a `StorageError`. Any other exception is a bug, so it's rethrown. Safari reports a
- * lost connection as `UnknownError`, and other browsers as `InvalidStateError` or `AbortError`.
+ * Converts an IndexedDB exception to a `StorageError`. Anything that isn't a `DOMException` is a bug, so it's rethrown.
+ * Safari reports a lost connection as `UnknownError`, and other browsers as `InvalidStateError` or `AbortError`.
  */
 export function toStorageError(error: unknown): StorageError {
   if (!(error instanceof DOMException)) throw error;

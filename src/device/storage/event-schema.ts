@@ -39,7 +39,7 @@ const shortTexts = z.array(shortText).check(z.maxLength(1000));
 const seqSchema = z.int().check(z.minimum(1), z.maximum(MAX_SEQ));
 
 /** The fields that every event has. */
-const head = {
+const headFields = {
   id: z.string(),
   device: z.string(),
   seq: seqSchema,
@@ -47,13 +47,13 @@ const head = {
   offset: z.number().check(z.minimum(-MAX_UTC_OFFSET_MINUTES), z.maximum(MAX_UTC_OFFSET_MINUTES)),
   tick: z.int(),
 };
-const anyEvent = z.looseObject({ ...head, kind: shortText });
+const anyEvent = z.looseObject({ ...headFields, kind: shortText });
 
-const card = { card: shortText };
-const section = { section: shortText, module: shortText };
-const attempt = { attempt: shortText, module: shortText };
-const revision = { major: z.int().check(z.minimum(1), z.maximum(1_000_000)) };
-const outcome = {
+const cardFields = { card: shortText };
+const sectionFields = { section: shortText, module: shortText };
+const attemptFields = { attempt: shortText, module: shortText };
+const revisionFields = { major: z.int().check(z.minimum(1), z.maximum(1_000_000)) };
+const outcomeFields = {
   grade: z.enum(['again', 'hard', 'good', 'easy']),
   dueDay: studyDay,
   memoryBefore: shortText,
@@ -61,7 +61,7 @@ const outcome = {
   isCardOnly: z.exactOptional(z.boolean()),
 };
 const confidence = z.enum(['guess', 'think', 'sure']);
-const puzzleAttempt = {
+const puzzleAttemptFields = {
   puzzle: shortText,
   round: shortText,
   rung: z.enum(['watch', 'lastMove', 'lastTwoMoves', 'alone']),
@@ -100,7 +100,7 @@ const importedRow = z.looseObject({
 });
 
 const importedSchedule = z.looseObject({
-  ...card,
+  ...cardFields,
   memory: z.nullable(
     z.looseObject({
       stability: z.number().check(z.minimum(0.01), z.maximum(MAX_INTERVAL_DAYS)),
@@ -112,47 +112,48 @@ const importedSchedule = z.looseObject({
   isSuspended: z.exactOptional(z.boolean()),
 });
 
+/** One schema for each kind of event. The fields are explained in `src/study/progress/log/event.ts`. */
 const schemas = assertAcceptsEveryEvent({
   cardGraded: eventSchema('cardGraded', {
-    ...card,
-    ...revision,
-    ...outcome,
+    ...cardFields,
+    ...revisionFields,
+    ...outcomeFields,
     during: z.enum(['review', 'recall']),
     elapsedMs: z.number(),
   }),
-  gradeUndone: eventSchema('gradeUndone', { ...card, target: shortText, day: studyDay }),
-  cardSuspended: eventSchema('cardSuspended', card),
-  cardResumed: eventSchema('cardResumed', card),
-  cardBuried: eventSchema('cardBuried', { ...card, until: studyDay }),
-  cardReset: eventSchema('cardReset', card),
-  cardReworded: eventSchema('cardReworded', { ...card, prompt: text, answer: text }),
+  gradeUndone: eventSchema('gradeUndone', { ...cardFields, target: shortText, day: studyDay }),
+  cardSuspended: eventSchema('cardSuspended', cardFields),
+  cardResumed: eventSchema('cardResumed', cardFields),
+  cardBuried: eventSchema('cardBuried', { ...cardFields, until: studyDay }),
+  cardReset: eventSchema('cardReset', cardFields),
+  cardReworded: eventSchema('cardReworded', { ...cardFields, prompt: text, answer: text }),
   sectionReached: eventSchema('sectionReached', {
-    ...section,
+    ...sectionFields,
     screen: count,
     step: z.optional(shortText),
     stepIndex: z.optional(count),
   }),
-  sectionRead: eventSchema('sectionRead', section),
-  sectionMarked: eventSchema('sectionMarked', { ...section, isKnown: z.boolean() }),
+  sectionRead: eventSchema('sectionRead', sectionFields),
+  sectionMarked: eventSchema('sectionMarked', { ...sectionFields, isKnown: z.boolean() }),
   promptAnswered: eventSchema('promptAnswered', { prompt: shortText, choice: shortText, isRight: z.boolean() }),
   conceptKept: eventSchema('conceptKept', { concept: shortText }),
   conceptDropped: eventSchema('conceptDropped', { concept: shortText }),
-  checkStarted: eventSchema('checkStarted', { ...attempt, items: shortTexts }),
+  checkStarted: eventSchema('checkStarted', { ...attemptFields, items: shortTexts }),
   checkAnswered: eventSchema('checkAnswered', {
-    ...attempt,
-    ...card,
-    ...revision,
+    ...attemptFields,
+    ...cardFields,
+    ...revisionFields,
     item: shortText,
     objective: shortText,
     response: response as unknown as z.ZodMiniType<ItemResponse>,
     isRight: z.boolean(),
     score: fraction,
     confidence,
-    outcome: z.nullable(z.looseObject(outcome)),
+    outcome: z.nullable(z.looseObject(outcomeFields)),
   }),
-  checkFinished: eventSchema('checkFinished', { ...attempt, right: count, of: count, passed: z.boolean() }),
+  checkFinished: eventSchema('checkFinished', { ...attemptFields, right: count, of: count, passed: z.boolean() }),
   questionAnswered: eventSchema('questionAnswered', {
-    ...card,
+    ...cardFields,
     item: shortText,
     module: shortText,
     isRight: z.boolean(),
@@ -160,21 +161,21 @@ const schemas = assertAcceptsEveryEvent({
   drillAnswered: eventSchema('drillAnswered', { family: shortText, level: count, isRight: z.boolean() }),
   cardsCrammed: eventSchema('cardsCrammed', {}),
   puzzlePredicted: eventSchema('puzzlePredicted', {
-    ...card,
-    ...revision,
+    ...cardFields,
+    ...revisionFields,
     puzzle: shortText,
     round: shortText,
     choice: shortText,
     isRight: z.boolean(),
     confidence,
-    outcome: z.nullable(z.looseObject(outcome)),
+    outcome: z.nullable(z.looseObject(outcomeFields)),
   }),
   puzzleAttempted: eventSchema('puzzleAttempted', {
-    ...puzzleAttempt,
+    ...puzzleAttemptFields,
     path: z.array(count).check(z.maxLength(10_000)),
   }),
   puzzleSolved: eventSchema('puzzleSolved', {
-    ...puzzleAttempt,
+    ...puzzleAttemptFields,
     moves: count,
     by: z.enum(['moves', 'claim']),
     isClean: z.boolean(),
@@ -223,7 +224,7 @@ const schemas = assertAcceptsEveryEvent({
 });
 
 function eventSchema<Kind extends EventKind, Shape extends z.core.$ZodLooseShape>(kind: Kind, shape: Shape) {
-  return z.looseObject({ ...head, kind: z.literal(kind), ...shape });
+  return z.looseObject({ ...headFields, kind: z.literal(kind), ...shape });
 }
 
 type EventSchemas = { readonly [Kind in EventKind]: z.ZodMiniType<EventOf<Kind>> };
@@ -252,7 +253,7 @@ function assertAcceptsEveryEvent<ActualSchemas extends EventSchemas>(
 
 /**
  * Returns the event unchanged, or the reason why the value isn't a valid event. If this version doesn't know the
- * event's kind, only its head is checked.
+ * event's kind, only `kind` and the `headFields` are checked.
  */
 export function validateEvent(value: unknown): Result<LogEvent, string> {
   if (isDeeperThan(value, MAX_NESTING_DEPTH)) return failed(NOT_AN_EVENT_MESSAGE);

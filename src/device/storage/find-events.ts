@@ -6,7 +6,10 @@ import type { Connection } from './schema.ts';
 const MAX_RECENT_EVENTS = 1000;
 const BATCHES_PER_TRANSACTION = 50;
 
-/** Returns the matching events, in any order. Stops early if it finds `targetCount` of them near the end of the log. */
+/**
+ * Returns the matching events, in any order. If at least `targetCount` matches are near the end of the log, it returns
+ * just those. Otherwise it reads the whole log and returns every match.
+ */
 export async function findEvents(
   connection: Connection,
   isMatch: (event: LogEvent) => boolean,
@@ -22,6 +25,7 @@ export async function findEvents(
   return matches;
 }
 
+/** Scans backwards from the end of the log, until it has `targetCount` matches or has read `MAX_RECENT_EVENTS`. */
 async function findRecentEvents(
   connection: Connection,
   isMatch: (event: LogEvent) => boolean,

@@ -11,8 +11,9 @@ const watchedDatabases = new WeakSet<IDBDatabase>();
 /** Only set while the page is frozen. Resolves when it resumes. */
 let resumePromise: Promise<unknown> | undefined;
 
-function onPageHide({ persisted }: PageTransitionEvent): void {
-  if (!persisted) return;
+function onPageHide({ persisted: isEnteringCache }: PageTransitionEvent): void {
+  // Only a page that goes into the back/forward cache is frozen. Any other page is unloaded.
+  if (!isEnteringCache) return;
   const pageShown = new Promise((resolve) => addEventListener('pageshow', resolve, { once: true }));
   resumePromise = pageShown.then(() => (resumePromise = undefined));
   for (const listener of freezeListeners) listener();

@@ -1,5 +1,5 @@
 /**
- * Works in both pages and workers. If the browser has no compression streams, `src/device/fallbacks` supplies a
+ * Gzip helpers for both pages and workers. If the browser has no compression streams, `src/device/fallbacks` supplies a
  * polyfill.
  */
 

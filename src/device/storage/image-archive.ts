@@ -22,7 +22,10 @@ configure({ useWebWorkers: false });
 
 const IMAGE_FOLDER = 'pictures/';
 
-/** `buildText` is called last, with each image's file name by ID, so that the text can refer to those files. */
+/**
+ * Returns a ZIP file with the images and one text file. `buildText` is called last, with each image's file name by ID,
+ * so that the text can refer to those files.
+ */
 export async function writeImageArchive(
   images: AsyncIterable<CardImage>,
   textFileName: string,
@@ -42,8 +45,9 @@ export async function writeImageArchive(
 export interface ImageArchive {
   /** The backup or card file. */
   readonly text: File;
+  /** Each image's size in bytes, by ID, as declared by the archive. */
   readonly sizes: ImageSizes;
-  /** Resolves with `undefined` if the image isn't in the archive or is damaged. */
+  /** Resolves with `undefined` if the image isn't in the archive, is too large or is damaged. */
   readonly image: (id: string) => Promise<CardImage | undefined>;
 }
 
@@ -81,6 +85,7 @@ export async function openImageArchive(
   }
   const textBlob = await readEntry(textEntry, MAX_BACKUP_BYTES);
   if (textBlob === undefined) return failed({ kind: 'archive-damaged' });
+  // An image's file name is its ID plus an extension. It can be in any folder.
   const imageEntriesById = new Map(
     entries.flatMap((entry) => {
       const id = /(?:^|\/)([0-9a-f]{32})\.\w+$/.exec(getEntryPath(entry))?.[1];

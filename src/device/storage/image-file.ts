@@ -4,7 +4,7 @@ import { failed, ok, type Result } from '#base/result.ts';
 import { MAX_IMAGE_BYTES } from '#content/own-cards/card-images.ts';
 
 export interface CardImage {
-  /** The first half of the bytes' SHA-256 hash, in hexadecimal. */
+  /** The first half of the SHA-256 hash of `bytes`, in hexadecimal. */
   readonly id: string;
   /** The media type, such as `image/png`. */
   readonly type: string;
@@ -13,6 +13,7 @@ export interface CardImage {
 
 export type ImageFileError = { readonly kind: 'not-an-image' } | { readonly kind: 'image-too-large' };
 
+/** Each pattern is matched against the start of the file, read as one character per byte. */
 const SIGNATURES: readonly (readonly [type: string, start: RegExp])[] = [
   ['image/png', /^\x89PNG/],
   ['image/jpeg', /^\xff\xd8\xff/],
@@ -42,4 +43,5 @@ export async function parseImageFile(bytes: Uint8Array): Promise<Result<CardImag
   return ok({ id, type, bytes: standaloneBytes });
 }
 
+/** Returns a name such as `<id>.png` or `<id>.svg`. */
 export const imageFileName = ({ id, type }: CardImage): string => `${id}.${type.replaceAll(/^image\/|\+xml$/g, '')}`;

@@ -47,6 +47,7 @@ interface ImageSchema extends DBSchema {
   sizes: { key: string; value: readonly [id: string, bytes: number] };
 }
 
+/** Images are buffered until they add up to this many bytes, and then written in one transaction. */
 const BYTES_PER_TRANSACTION = 8_000_000;
 
 export function openImageStore(name: string): ImageStore {
@@ -99,7 +100,7 @@ export function openImageStore(name: string): ImageStore {
   ): Promise<Result<void, ImageError>> {
     const storedSizes = await readSizes();
     if (!storedSizes.ok) return storedSizes;
-    const knownIds = new Set(storedSizes.value.keys());
+    const storedOrQueuedIds = new Set(storedSizes.value.keys());
     let totalBytes = sumBytes(storedSizes.value);
     let batch: CardImage[] = [];
     let nextFlushAtBytes: number = totalBytes + BYTES_PER_TRANSACTION;
@@ -110,14 +111,15 @@ export function openImageStore(name: string): ImageStore {
       return writeChanges(imagesToWrite, []);
     };
     for await (const image of images) {
-      if (knownIds.has(image.id)) continue;
-      knownIds.add(image.id);
+      if (storedOrQueuedIds.has(image.id)) continue;
+      storedOrQueuedIds.add(image.id);
       totalBytes += image.bytes.length;
       batch.push(image);
-      const result = totalBytes < nextFlushAtBytes ? checkLimits(knownIds.size, totalBytes) : await flush();
+      // A flush skips the limit check, but a later check catches any excess, and `add` then removes the images again.
+      const result = totalBytes < nextFlushAtBytes ? checkLimits(storedOrQueuedIds.size, totalBytes) : await flush();
       if (!result.ok) return result;
     }
-    const limitCheck = checkLimits(knownIds.size, totalBytes);
+    const limitCheck = checkLimits(storedOrQueuedIds.size, totalBytes);
     return limitCheck.ok && batch.length > 0 ? flush() : limitCheck;
   }
 

@@ -37,7 +37,10 @@ export interface IndexedDbOptions extends DatabaseDependencies {
   readonly onOpened?: (log: StoreSummary) => void;
 }
 
-/** An import with this many events has about 1,000 cards. Appending more on the main thread would block the page. */
+/**
+ * An import with this many events has about 1,000 cards. Appending more on the main thread would block the page, so a
+ * worker does it if one is available.
+ */
 const MAX_MAIN_THREAD_EVENTS = 4;
 
 /** The database isn't opened until the store is first used. */
@@ -93,6 +96,7 @@ export function createIndexedDbStore(options: IndexedDbOptions): ProgressStore {
         return ok(storedRows.map(({ row }) => row as RowsByKind['card']));
       }),
     dueCounts: (from, to) => run(async (connection) => ok(await countDueCardsByDay(connection, from, to))),
+    // Writings with a conflict have the key `[2]`.
     countOpenChoices: () => run(async (connection) => ok(await connection.countFromIndex('rows', 'due', [2]))),
     cardHistories: async (cards) => {
       if (cards.length === 0) return ok(new Map());
@@ -154,6 +158,7 @@ async function countDueCardsByDay(
   const { store } = connection.transaction('rows');
   const index = store.index('due');
   const days = Array.from({ length: Math.max(0, to - from + 1) }, (_, dayIndex) => from + dayIndex);
+  /** Returns a count for each of `days`, or `[]` if they're all zero. For the ranks, see `StoredRow.due`. */
   const countByDay = async (rank: 0 | 1): Promise<readonly number[]> => {
     const total = await index.count(IDBKeyRange.bound([rank, from], [rank, to]));
     return total === 0 ? [] : Promise.all(days.map((day) => index.count([rank, day])));

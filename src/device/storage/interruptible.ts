@@ -1,6 +1,7 @@
 /**
- * Reads and journal entries are retried when a frozen page resumes. A deletion or an import mustn't be, because the
- * learner may have changed the log on another page in the meantime.
+ * When the learner navigates away, the browser may freeze the page (see `frozen-page.ts`). Reads and pending saves are
+ * retried when the page resumes. A deletion or an import mustn't be, because the learner may have changed the log on
+ * another page in the meantime.
  */
 import { failed, type Result } from '#base/result.ts';
 import { onFreeze } from './frozen-page.ts';
@@ -10,8 +11,9 @@ import type { StorageError } from './progress-store.ts';
 const interruptedActions = new Set<symbol>();
 
 /**
- * Runs an action that mustn't continue once its page has been frozen. From the freeze until the action ends, storage
- * rejects every write, so the action's steps don't need their own checks. Anything already written isn't rolled back.
+ * Runs an action that mustn't continue once its page has been frozen. From the freeze until the action ends, every
+ * write to the log or the image store is rejected, so the action's steps don't need their own checks. If the action
+ * then fails, the error is `interrupted`. Anything already written isn't rolled back.
  */
 export async function runInterruptibleAction<Value, ExpectedError>(
   action: () => Promise<Result<Value, ExpectedError>>,
@@ -31,9 +33,10 @@ export async function runInterruptibleAction<Value, ExpectedError>(
   return failed({ kind: 'interrupted' });
 }
 
+/** Returns true if the page has been frozen during an interruptible action that's still running. */
 export const isInterrupted = (): boolean => interruptedActions.size > 0;
 
-/** Call this right before a write. */
+/** Call this right before a write. It throws if an interrupted action is still running. */
 export function throwIfInterrupted(): void {
   if (isInterrupted()) throw new DOMException('The page was left.', 'AbortError');
 }

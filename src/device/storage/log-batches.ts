@@ -7,6 +7,7 @@ import type { Subject } from '#study/progress/projections/rows.ts';
  * events can skip older batches.
  */
 export interface LogBatch {
+  /** The highest tick (logical timestamp) among the batch's events. */
   readonly lastTick: number;
   readonly firstId: string;
   readonly events: readonly LogEvent[];

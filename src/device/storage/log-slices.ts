@@ -11,7 +11,10 @@ const TARGET_EVENTS_PER_SLICE = 1000;
 const MIN_BATCHES_PER_SLICE = 10;
 const MAX_BATCHES_PER_SLICE = 200;
 
-/** An event that's appended during the read may or may not be included. */
+/**
+ * Yields the whole log, in batch key order, which isn't log order. An event that's appended during the read may or may
+ * not be included.
+ */
 export async function* readLogInSlices(connection: Connection): AsyncGenerator<readonly LogEvent[]> {
   let range: IDBKeyRange | null = null;
   for (let batchCount = MIN_BATCHES_PER_SLICE; ;) {

@@ -1,7 +1,7 @@
 /**
  * Merges events that were written elsewhere into the log. Afterwards, the log has both the old and the new events, and
  * the rows match a full replay. Saving a grade has to wait for any merge transaction, so the transactions avoid reading
- * the whole log where possible.
+ * the whole log where possible. See `schema.ts` for the terms used here.
  */
 import { assert } from '#base/assert.ts';
 import { failed, ok, type Result } from '#base/result.ts';
@@ -41,10 +41,15 @@ export interface MergeOptions {
 interface MergePlan {
   /** The incoming events that aren't in the log yet. */
   readonly newEvents: readonly LogEvent[];
+  /** The stored and new events together, unsorted. */
   readonly mergedLog: readonly LogEvent[];
+  /** All the rows after the merge. Empty if there are no new events, because nothing is written then. */
   readonly rows: ReplayedRows;
 }
 
+/**
+ * Implements `ProgressStore.merge`. It tries the fast path in `merge-recent.ts` first, and otherwise replays the log.
+ */
 export async function mergeEvents(
   connection: Connection,
   events: readonly LogEvent[],
@@ -65,6 +70,8 @@ export async function mergeEvents(
   return inWriteTransaction(connection, async (transaction) => {
     const head = await transaction.objectStore('meta').get('head');
     assert(head !== undefined, 'the log has no head');
+    // "Late" events are those that this device appended while we were planning. If the log has changed in any other
+    // way, plan again inside the transaction.
     const lateEvents = await readEventsAppendedSince(transaction, previousHead, head, storedEvents);
     const plan =
       lateEvents === null
@@ -103,7 +110,8 @@ function planMerge(
 }
 
 /**
- * Returns the incoming events that aren't in the log yet. Fails if any conflict with it, or it would exceed a limit.
+ * Returns the incoming events that aren't in the log yet. Fails if one has the same ID as a stored event but differs
+ * from it, or if the log would end up with too many events or clock corrections.
  */
 export function selectNewEvents(
   storedEvents: readonly LogEvent[],
@@ -166,7 +174,7 @@ function withLateEvents(plan: MergePlan, lateEvents: readonly LogEvent[], memory
   return { ...plan, mergedLog, rows };
 }
 
-/** Returns the kinds of subjects whose rows have changed. */
+/** Writes the new events, their rows and the log's head. Returns the kinds of subjects whose rows may have changed. */
 async function writePlan(
   transaction: WriteTransaction,
   head: LogHead,

@@ -44,7 +44,8 @@ export async function mergeInSteps(
   const incomingEvents = mergeLogs(events, []);
   if (!incomingEvents.ok) return incomingEvents;
   const memoryModel = await loadMemoryModel();
-  // Start again with the remaining events whenever the log changes in any way other than the learner's own answers.
+  // If a step finds that the log has changed, other than by this device's own appends, start again with the remaining
+  // events.
   for (let addedCount = 0; ;) {
     const { head, storedEvents } = await readLogWithHead(connection);
     const newEvents = selectNewEvents(storedEvents, incomingEvents.value);
@@ -70,7 +71,10 @@ export async function mergeInSteps(
   }
 }
 
-/** Batches keep each card's events together, so only a few steps have to write the same card's row. */
+/**
+ * Groups consecutive batches into steps of about `stepSize`. Batches keep each card's events together, so only a few
+ * steps have to write the same card's row.
+ */
 function* splitIntoSteps(batches: readonly LogBatch[], stepSize: number): Generator<readonly LogBatch[]> {
   let step = [] as LogBatch[];
   let eventCount = 0;
@@ -88,7 +92,8 @@ function* splitIntoSteps(batches: readonly LogBatch[], stepSize: number): Genera
 
 /**
  * Returns a function that writes one step. It keeps a copy of the log in memory, so that a step's rows can be computed
- * before the transaction starts. If that copy is stale, the function writes nothing and resolves with false.
+ * before the transaction starts. If that copy is stale, the function writes nothing and resolves with false, and
+ * mustn't be called again.
  */
 function createStepWriter(
   connection: Connection,
@@ -109,6 +114,7 @@ function createStepWriter(
       if (event.seq > (lastEventByDevice.get(event.device)?.seq ?? 0)) lastEventByDevice.set(event.device, event);
       for (const subject of getEventSubjects(event)) {
         touchedSubjects.add(subject);
+        // Append to the subject's list, or start one if there's none.
         if (eventsBySubject.get(subject)?.push(event) === undefined) eventsBySubject.set(subject, [event]);
       }
     }
@@ -128,6 +134,7 @@ function createStepWriter(
       assert(head !== undefined, 'the log has no head');
       const lateEvents = await readEventsAppendedSince(transaction, previousHead, head, logCopy);
       if (lateEvents === null) return false;
+      // If this device has appended events since the last step, recompute any of this step's rows that they affect.
       for (const subject of indexEvents(lateEvents)) if (rows.has(subject)) rows.set(subject, computeRow(subject));
       const logStore = getNativeStore(transaction, 'log');
       const rowStore = getNativeStore(transaction, 'rows');

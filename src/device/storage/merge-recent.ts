@@ -26,8 +26,8 @@ const MAX_REPLAYED_ROWS = 100;
 const BATCHES_PER_READ = 30;
 
 /**
- * `incomingEvents` must be distinct and in log order. Returns the kinds of subjects that have changed, or `null`
- * without writing anything if the fast path doesn't apply.
+ * Merges the events, which must be distinct and in log order. Returns the kinds of subjects that have changed, or
+ * `null` without writing anything if the fast path doesn't apply.
  */
 export async function mergeRecentEvents(
   connection: Connection,
@@ -64,7 +64,10 @@ export async function mergeRecentEvents(
   });
 }
 
-/** A clock correction can move any event that it has seen, so that event's tick doesn't determine its position. */
+/**
+ * Returns true if a clock correction lists the event as already written. The correction can then move the event, so the
+ * event's tick doesn't determine its position.
+ */
 const isSeenByCorrection = ({ device, seq }: LogEvent, corrections: readonly ClockCorrection[]): boolean =>
   corrections.some(({ seen }) => seq <= (seen.get(device) ?? 0));
 
@@ -88,7 +91,8 @@ async function findSubjectsToReplay(
     if (recentEvents.length > MAX_EVENTS) return null;
     range = IDBKeyRange.lowerBound([lastBatch.lastTick, lastBatch.firstId], true);
   }
-  // A batch is only indexed under a day if it contains an undo.
+  // An undo can arrive before the grade that it undoes. Look for such undos by day: a batch is only indexed under a day
+  // if it contains an undo.
   const days = touchedSubjects.filter((subject) => parseSubject(subject).kind === 'day');
   const batchesWithUndos = await Promise.all(days.map((day) => logStore.index('subjects').getAll(day)));
   const incomingIds = new Set(incomingEvents.map(({ id }) => id));

@@ -26,5 +26,6 @@ const MIGRATION_STEPS: readonly ((upgrade: UpgradeTransaction) => Promise<void>)
 ];
 
 export async function migrate(upgrade: UpgradeTransaction, oldSchema: number): Promise<void> {
+  // Schemas are numbered from 1, so step 0 upgrades schema 1.
   for (const step of MIGRATION_STEPS.slice(oldSchema - 1)) await step(upgrade);
 }

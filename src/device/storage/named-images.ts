@@ -13,8 +13,9 @@ export interface NamedImage {
 }
 
 /**
- * `find` resolves a name to an image ID. `found` lists the images found so far, and `tooLarge` the names of files that
- * were over the size limit. `cachedImages` come from an earlier pass over the same files, and aren't read again.
+ * Returns a finder that reads each name only once. `find` resolves a name to an image ID, or to `undefined` if there's
+ * no usable image. `found` lists the images found so far, and `tooLarge` the names of files that were over the size
+ * limit. `cachedImages` come from an earlier pass over the same files, and aren't read again.
  */
 export function createImageFinder(
   readFile: ReadMediaFile,
@@ -57,7 +58,10 @@ export async function* readNamedImages(
   }
 }
 
-/** `name` is a file name, which may be percent-encoded, or a base64 `data:` URL. */
+/**
+ * Returns `undefined` if the image is missing, too large or not a supported type. `name` is either a base64 `data:` URL
+ * or a file name. A file name is tried as it is, and then percent-decoded.
+ */
 export async function readNamedImage(name: string, readFile: ReadMediaFile): Promise<CardImage | undefined> {
   const bytes = name.startsWith('data:')
     ? decodeDataUrl(name)

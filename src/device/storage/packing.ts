@@ -1,4 +1,7 @@
-/** Packs events into log batches, and uses the batches' index entries to find all the events for a subject. */
+/**
+ * Packs events into log batches, and uses the batches' index entries to find all the events for a subject. See
+ * `schema.ts` for these terms.
+ */
 import type { LogEvent } from '#study/progress/log/event.ts';
 import { MAX_UTC_OFFSET_MINUTES } from '#study/progress/log/log-limits.ts';
 import { compareText, type ClockCorrection, findClockCorrections } from '#study/progress/log/event-order.ts';
@@ -11,13 +14,14 @@ import type { Transaction } from './transaction.ts';
 /** A hundred events take about 30 KB. Chromium stores values over 64 KB in separate files, which is much slower. */
 const EVENTS_PER_BATCH = 100;
 /**
- * The log is packed in consecutive segments of this many events, so that a search by time doesn't read the whole log.
+ * Events are only regrouped by subject within a segment of this many consecutive events. That keeps the batches roughly
+ * in time order, so a search by time doesn't read the whole log.
  */
 const EVENTS_PER_SEGMENT = 20_000;
 
 /**
- * Packs events into as few batches as is practical. The browser keeps an index entry for each subject in a batch, so
- * within each segment of the log, events for the same card are grouped together.
+ * Packs events into batches of up to `EVENTS_PER_BATCH`. A large event gets a batch to itself. The browser keeps an
+ * index entry for each subject in a batch, so within each segment, events for the same card are grouped together.
  */
 export function packBatches(events: readonly LogEvent[]): readonly LogBatch[] {
   const sortedEvents = [...events].sort((a, b) => a.tick - b.tick);
@@ -40,7 +44,7 @@ function isLargeEvent(event: LogEvent): boolean {
   return false;
 }
 
-/** Packs events that are written together into one batch. There must be at least one event. */
+/** Builds one batch, with its key and index entries. There must be at least one event. */
 export function packBatch(events: readonly LogEvent[]): LogBatch {
   return {
     lastTick: events.reduce((maxTick, { tick }) => Math.max(maxTick, tick), 0),
@@ -63,12 +67,14 @@ function getIndexEntries(event: LogEvent): LogBatch['subjects'] {
   return event.kind === 'gradeUndone' ? subjects : subjects.filter((subject) => !subject.startsWith('day:'));
 }
 
+/** Returns every event that touches the subject, unsorted. */
 export async function readSubjectEvents(transaction: Transaction, subject: Subject): Promise<readonly LogEvent[]> {
   const logStore = transaction.objectStore('log');
   const { kind, key } = parseSubject(subject);
   const batches = await logStore.index('subjects').getAll(subject);
   if (kind === 'day') {
-    // An event's tick is never before its time, so batches that end before the day began can be skipped.
+    // Days are only indexed for undos, so search by time too. An event's tick is never before its time, so skip the
+    // batches that end before the day began in the earliest time zone.
     const earliestStartMs = dayStartMs(Number(key), MAX_UTC_OFFSET_MINUTES);
     batches.push(...(await logStore.getAll(IDBKeyRange.lowerBound([earliestStartMs]))));
   }

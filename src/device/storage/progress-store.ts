@@ -1,6 +1,8 @@
 /**
  * The interface between storage and the rest of the app. The app uses `indexeddb-store.ts` and tests use an in-memory
  * store. `tests/device/storage/progress-store.test.ts` checks that both behave the same.
+ *
+ * Progress is a log of events. A row is the state of one subject, such as a card or a day, derived from those events.
  */
 import type { Result } from '#base/result.ts';
 import type { EventBody, LogEvent, ProgressEvent } from '#study/progress/log/event.ts';
@@ -30,9 +32,11 @@ export type StorageError =
 export type MergeError = StorageError | LogConflict | TooManyEventsError;
 
 export interface MergeReport {
+  /** The number of events that were added. */
   readonly added: number;
   /** The IDs of the added events, which `takeBack` needs to undo the merge. */
   readonly addedIds: readonly string[];
+  /** The number of distinct incoming events that the log already had. */
   readonly alreadyInLog: number;
   /** How many of the added events are of a kind that this version doesn't know. */
   readonly ofUnknownKind: number;
@@ -41,6 +45,7 @@ export interface MergeReport {
 export interface StoreSummary {
   /** The number of events in the log. */
   readonly events: number;
+  /** This device's ID. It changes when the log is deleted. */
   readonly device: string;
 }
 
@@ -61,6 +66,7 @@ export interface ProgressStore {
     token?: string,
     onProgress?: (fraction: number) => void,
   ) => Promise<Result<readonly ProgressEvent[], StorageError>>;
+  /** Returns the row for the subject `<kind>:<key>`, or `undefined` if there isn't one. */
   readonly row: <Kind extends SubjectKind>(
     kind: Kind,
     key: string,
@@ -77,7 +83,10 @@ export interface ProgressStore {
    * no due cards are omitted.
    */
   readonly dueCounts: (from: StudyDay, to: StudyDay) => Promise<Result<ReadonlyMap<StudyDay, number>, StorageError>>;
-  /** Counts the writings with conflicting versions for the learner to choose between, without reading them. */
+  /**
+   * Counts the writings (texts that the learner typed) with conflicting versions for the learner to choose between,
+   * without reading them.
+   */
   readonly countOpenChoices: () => Promise<Result<number, StorageError>>;
   /** Returns each card's history. It's computed from the log on every call, so only ask for a few cards. */
   readonly cardHistories: (cards: readonly string[]) => Promise<Result<ReadonlyMap<string, CardHistory>, StorageError>>;
@@ -85,7 +94,7 @@ export interface ProgressStore {
   readonly events: () => Promise<Result<readonly LogEvent[], StorageError>>;
   /**
    * Adds any events that aren't in the log yet, and updates the rows to match a full replay. The events must be valid.
-   * If two events have the same ID but differ, nothing is changed.
+   * If two events have the same ID but differ, it fails with `conflict` and changes nothing.
    */
   readonly merge: (
     events: readonly LogEvent[],

@@ -35,10 +35,13 @@ const EVENTS_PER_SLICE = 5000;
 const PROGRESS_AFTER_READ = 0.4;
 const PROGRESS_AFTER_REPLAY = 0.8;
 
+/** Rebuilds the rows, and starts again if the log changes before they're written. */
 export async function rebuildProjections(connection: Connection, options: RebuildOptions): Promise<void> {
   const onProgress = options.onRebuild ?? ((): void => {});
   for (;;) {
-    const { events, reindexed } = await readLog(connection, (fraction) => onProgress(fraction * PROGRESS_AFTER_READ));
+    const { events, reindexed: reindexedBatches } = await readLog(connection, (fraction) =>
+      onProgress(fraction * PROGRESS_AFTER_READ),
+    );
     const onReplayProgress = (fraction: number): void =>
       onProgress(PROGRESS_AFTER_READ + fraction * (PROGRESS_AFTER_REPLAY - PROGRESS_AFTER_READ));
     // Read the old rows while the worker is replaying.
@@ -46,7 +49,7 @@ export async function rebuildProjections(connection: Connection, options: Rebuil
     const rows =
       (await options.replayInWorker?.(events, onReplayProgress)) ??
       (await replayOnThisThread(events, options, onReplayProgress));
-    if (await replaceRows(connection, await oldRowsPromise, rows, reindexed, events)) break;
+    if (await replaceRows(connection, await oldRowsPromise, rows, reindexedBatches, events)) break;
   }
   onProgress(1);
 }
@@ -61,23 +64,23 @@ async function readLog(
 ): Promise<{ events: readonly LogEvent[]; reindexed: readonly LogBatch[] }> {
   const totalEvents = (await connection.get('meta', 'head'))?.events ?? 0;
   const events: LogEvent[] = [];
-  const reindexed: LogBatch[] = [];
+  const reindexedBatches: LogBatch[] = [];
   for (let lastKey: readonly [number, string] = [0, '']; ;) {
     const slice = await connection.getAll('log', IDBKeyRange.lowerBound(lastKey, true), BATCHES_PER_SLICE);
     for (const batch of slice) {
       events.push(...batch.events);
       const repackedBatch = packBatch(batch.events);
-      if (repackedBatch.subjects.join(' ') !== batch.subjects.join(' ')) reindexed.push(repackedBatch);
+      if (repackedBatch.subjects.join(' ') !== batch.subjects.join(' ')) reindexedBatches.push(repackedBatch);
       lastKey = [batch.lastTick, batch.firstId];
     }
     onProgress(Math.min(1, events.length / Math.max(1, totalEvents)));
-    if (slice.length < BATCHES_PER_SLICE) return { events, reindexed };
+    if (slice.length < BATCHES_PER_SLICE) return { events, reindexed: reindexedBatches };
   }
 }
 
 /**
- * Resolves with `null` if a row is unreadable. It's safe to read the rows before the write transaction, because only a
- * rebuild writes to rows from an older version.
+ * Returns the stored rows by subject, or `null` if they can't be read, in which case they're all replaced. It's safe to
+ * read them before the write transaction, because only a rebuild writes to rows from an older version.
  */
 function readRows(connection: Connection): Promise<ReadonlyMap<Subject, StoredRow> | null> {
   return connection
@@ -100,12 +103,15 @@ async function replayOnThisThread(
   }
 }
 
-/** Resolves with false if the log has changed since it was read, in which case the rebuild has to start again. */
+/**
+ * Writes the rows that have changed and the reindexed batches. Resolves with false, without writing, if the number of
+ * events has changed since the log was read. The rebuild then has to start again.
+ */
 function replaceRows(
   connection: Connection,
   oldRows: ReadonlyMap<Subject, StoredRow> | null,
   rebuiltRows: ReplayedRows,
-  reindexed: readonly LogBatch[],
+  reindexedBatches: readonly LogBatch[],
   eventsRead: readonly LogEvent[],
 ): Promise<boolean> {
   const nextTick = computeNextTick(eventsRead, findClockCorrections(eventsRead));
@@ -125,13 +131,16 @@ function replaceRows(
     if (oldRows === null) await rowStore.clear();
     await requestEach(removedSubjects, (subject) => rowStore.delete(subject));
     await requestEach(changedRows, (storedRow) => rowStore.put(storedRow));
-    await requestEach(reindexed, (batch) => logStore.put(batch));
+    await requestEach(reindexedBatches, (batch) => logStore.put(batch));
     await metaStore.put({ ...head, nextTick, projection: projectionVersion }, 'head');
     return true;
   });
 }
 
-/** Key order matters here, unlike in JSON. Types of object that rows never contain, such as dates, are never equal. */
+/**
+ * Compares plain objects, arrays, maps and sets, including the order of their keys. Other objects, such as dates, never
+ * compare equal, but rows don't contain any.
+ */
 function isDeepEqual(a: unknown, b: unknown): boolean {
   if (typeof a !== 'object' || typeof b !== 'object' || !a || !b) return Object.is(a, b);
   const prototype: unknown = Object.getPrototypeOf(a);

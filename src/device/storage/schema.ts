@@ -1,4 +1,11 @@
-/** The types of the database's object stores. */
+/**
+ * The types of the database's object stores.
+ * - `log` holds the events, in batches. Each event has a `seq`, its sequence number on the device that wrote it, and a
+ * `tick`, the logical timestamp that orders the log (see `event-order.ts`).
+ * - `rows` holds the state derived from the log, with one row per subject. A subject is a `<kind>:<key>` string that
+ * names something that events affect, such as a card or a day. Replaying means recomputing rows from their events.
+ * - `meta` holds the log's head, a single record of metadata about the whole log.
+ */
 import type { DBSchema, IDBPDatabase, IDBPTransaction, StoreNames } from 'idb';
 import type { LogEnd } from '#study/progress/log/log-end.ts';
 import type { RowsByKind, Subject, SubjectKind } from '#study/progress/projections/rows.ts';

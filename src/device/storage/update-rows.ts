@@ -1,4 +1,4 @@
-/** Updates the rows in the same transaction that changes the log. */
+/** Updates the rows in the same transaction that changes the log. See `schema.ts` for the terms used here. */
 import { assert } from '#base/assert.ts';
 import type { LogEvent, ProgressEvent } from '#study/progress/log/event.ts';
 import { applyEventToRow } from '#study/progress/projections/projections.ts';
@@ -22,7 +22,7 @@ export function toStoredRow(subject: Subject, row: RowsByKind[SubjectKind]): Sto
 
 const isWriting = (subject: Subject): boolean => writingKinds.some((kind) => subject.startsWith(`${kind}:`));
 
-/** Groups events by the subjects that they touch, without changing their order. */
+/** Groups events by the subjects that they touch, without changing their order. Events of unknown kinds are omitted. */
 export function groupBySubject(events: readonly LogEvent[]): ReadonlyMap<Subject, readonly ProgressEvent[]> {
   const eventsBySubject = new Map<Subject, ProgressEvent[]>();
   for (const event of events.filter(isKnownEvent)) {
@@ -103,7 +103,7 @@ export async function rebuildAllRows(
   writeMany([...replayLog(log, memoryModel)], ([subject, row]) => rowStore.put(toStoredRow(subject, row)));
 }
 
-/** Deletes the row if it is `undefined`. */
+/** Stores the subject's row, or deletes it if `row` is `undefined`. */
 export function putRow(
   transaction: WriteTransaction,
   subject: Subject,

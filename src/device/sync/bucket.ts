@@ -23,13 +23,20 @@ const FOLDER_IN_URL_ERRORS: ReadonlySet<RemoteError['kind']> = new Set([
 ]);
 
 export function openBucket(initialAccess: BucketAccess, network: SyncNetwork): Remote {
+  // `locate` replaces this while it tries the ways to split the URL into a bucket and a folder.
   let access = initialAccess;
-  /** How far the server's clock is ahead of ours. S3 rejects a signature whose time is off by more than 15 minutes. */
+  /**
+   * How far the server's clock is ahead of ours, or `null` until the server rejects our time. S3 rejects a signature
+   * whose time is off by more than 15 minutes.
+   */
   let clockSkewMs: number | null = null;
   /** The region that the server told us to use instead of the configured one. */
   let correctedRegion: string | undefined;
 
-  /** Sends a signed GET, or a PUT if there's a body. Corrects the clock and the region once each, and retries. */
+  /**
+   * Sends a signed GET, or a PUT if there's a body. An error status becomes a failure. If the server rejects our clock
+   * or region, this adopts the server's value and retries, at most once for each.
+   */
   async function ask(rawUrl: string, body?: Bytes): Promise<RemoteResult<HttpResponse>> {
     // The signer treats `+` as a space but servers don't, so the signature would be rejected.
     const url = rawUrl.replaceAll('+', '%2B');
@@ -41,14 +48,15 @@ export function openBucket(initialAccess: BucketAccess, network: SyncNetwork): R
       region: correctedRegion ?? access.region,
       accessKeyId: access.accessKeyId,
       secretAccessKey: access.secret,
+      // The format is 20260301T090000Z.
       datetime: new Date(network.nowMs() + (clockSkewMs ?? 0)).toISOString().replace(/[:-]|\.\d+/g, ''),
     }).sign();
     const response = await sendRequest(network, url, { method, headers, ...(body && { body }) });
     if (!response.ok || response.value.status < 400) return response;
     const xml = decodeResponseText(response.value);
-    const cause = classifyErrorResponse(response.value, access, network.nowMs());
+    const remoteError = classifyErrorResponse(response.value, access, network.nowMs());
     const serverTimeMs = Date.parse(findXmlElementText(xml, 'ServerTime') ?? response.value.headers.get('date') ?? '');
-    if (cause.kind === 'wrong-clock' && clockSkewMs === null && !Number.isNaN(serverTimeMs)) {
+    if (remoteError.kind === 'wrong-clock' && clockSkewMs === null && !Number.isNaN(serverTimeMs)) {
       clockSkewMs = serverTimeMs - network.nowMs();
       return ask(url, body);
     }
@@ -56,11 +64,11 @@ export function openBucket(initialAccess: BucketAccess, network: SyncNetwork): R
       findXmlElementText(xml, 'Region') ??
       /expecting '([^']+)'/.exec(findXmlElementText(xml, 'Message') ?? '')?.[1] ??
       '';
-    if (cause.kind === 'wrong-region' && correctedRegion === undefined && /^[\w-]{1,64}$/.test(suggestedRegion)) {
+    if (remoteError.kind === 'wrong-region' && correctedRegion === undefined && /^[\w-]{1,64}$/.test(suggestedRegion)) {
       correctedRegion = suggestedRegion;
       return ask(url, body);
     }
-    return failed(cause);
+    return failed(remoteError);
   }
 
   async function list(): Promise<RemoteResult<readonly RemoteFile[]>> {
@@ -84,6 +92,8 @@ export function openBucket(initialAccess: BucketAccess, network: SyncNetwork): R
   }
 
   return {
+    // Try the URL as it was entered. If that fails as though it ended in a folder, use the first split that can be
+    // listed.
     locate: async () => {
       access = initialAccess;
       const listResult = await list();
@@ -116,9 +126,9 @@ export function openBucket(initialAccess: BucketAccess, network: SyncNetwork): R
 const MAX_BUCKET_PATH_SEGMENTS = 4;
 
 /**
- * Lists the ways to split the URL into a bucket and a folder. The bucket's name can be in the host or the path, so the
- * folder could start at any segment. If the URL ends in Quorum's own folder, the learner means that folder, so it's not
- * treated as a parent.
+ * Lists the ways to split the URL into a bucket and a folder, longest bucket URL first. The bucket's name can be in the
+ * host or the path, so the folder could start at any segment. A trailing `REMOTE_FOLDER` is dropped, because it's
+ * appended to every request anyway.
  */
 function listFolderCandidates(access: BucketAccess): readonly BucketAccess[] {
   if (access.folder !== undefined) return [];
@@ -139,6 +149,7 @@ function listFolderCandidates(access: BucketAccess): readonly BucketAccess[] {
   });
 }
 
+/** Removes the quotes and the weak prefix, so `W/"abc"` becomes `abc`. */
 const normaliseEtag = (etag: string): string => etag.replace(/^W\/|"/g, '');
 
 /** Returns the ETag, or `null` if the bucket's CORS rule doesn't expose that header. */

@@ -9,7 +9,10 @@ const LENGTH_PREFIX_BYTES = 4;
 /** An upper bound on the bytes that encryption adds. */
 const ENCRYPTION_OVERHEAD_BYTES = 100;
 
-/** The name mustn't end in `.bin`, because every release reads those files as part of the log. */
+/**
+ * Returns `<key ID>-<16 random hex digits>.img`. The name mustn't end in `.bin`, because every release reads those
+ * files as part of the log.
+ */
 export const newBundleName = ({ id }: SyncKey): string =>
   `${id}-${crypto.randomUUID().replaceAll('-', '').slice(-16)}.img`;
 
@@ -20,6 +23,7 @@ export const isBundleForKey = ({ id }: SyncKey, name: string): boolean =>
 export const estimateBundleBytes = (imageSizes: readonly number[]): number =>
   imageSizes.reduce((sum, bytes) => sum + LENGTH_PREFIX_BYTES + bytes, ENCRYPTION_OVERHEAD_BYTES);
 
+/** Concatenates the images, each preceded by its length as a big-endian 32-bit integer, and encrypts the result. */
 export function sealBundle(key: SyncKey, name: string, images: readonly CardImage[]): Promise<Bytes> {
   const content = new Uint8Array(images.reduce((sum, { bytes }) => sum + LENGTH_PREFIX_BYTES + bytes.length, 0));
   let offset = 0;
@@ -31,7 +35,7 @@ export function sealBundle(key: SyncKey, name: string, images: readonly CardImag
   return encrypt(key, MAGIC, name, content);
 }
 
-/** Skips any image whose type only a newer version supports. */
+/** Decrypts a bundle and returns its images. Skips any that we can't parse, such as a type from a newer version. */
 export async function unsealBundle(
   key: SyncKey,
   name: string,

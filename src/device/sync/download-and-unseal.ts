@@ -9,8 +9,8 @@ interface UnsealedFile<Value> {
 }
 
 /**
- * Downloads and unseals a file. If it can't be unsealed, it's downloaded once more, because a proxy may have truncated
- * or replaced the first response, and later syncs won't download an unreadable version again.
+ * Downloads and unseals (decrypts and decodes) a file. If it can't be unsealed, it's downloaded once more, because a
+ * proxy may have truncated or replaced the first response, and later syncs normally skip a version that was unreadable.
  */
 export async function downloadAndUnseal<Value>(
   remote: Remote,

@@ -27,7 +27,10 @@ interface DownloadedFile {
   readonly characters: number;
 }
 
-/** Resolves with an up-to-date `KnownFile` for each of `remoteFiles`. */
+/**
+ * Downloads the `remoteFiles` that are new or have changed since `cachedFiles`, and merges their events. Resolves with
+ * an up-to-date `KnownFile` for each of `remoteFiles`. `onAdded` gets the number of events added by each merge.
+ */
 export async function downloadEvents(
   dependencies: SyncDependencies,
   device: string,
@@ -46,25 +49,27 @@ export async function downloadEvents(
   const changedFiles = remoteFiles.filter(({ name }) => !upToDateFiles.has(name));
   const idsInLog = new Set(changedFiles.length === 0 ? [] : cachedFiles.flatMap(getKnownFileIds));
   const concurrency = dependencies.remote.isSerial ? 1 : MAX_CONCURRENT_DOWNLOADS;
-  let batch: DownloadedFile[] = [];
+  let unmergedFiles: DownloadedFile[] = [];
   for (let startIndex = 0; startIndex < changedFiles.length; startIndex += concurrency) {
     dependencies.onProgress({ step: 'download', fraction: startIndex / changedFiles.length });
     const files = changedFiles.slice(startIndex, startIndex + concurrency);
     const results = await Promise.all(files.map((file) => downloadFile(dependencies, device, file)));
-    batch.push(...results.flatMap((result) => (result.ok ? [result.value] : [])));
+    unmergedFiles.push(...results.flatMap((result) => (result.ok ? [result.value] : [])));
     const failure = results.find((result) => !result.ok);
-    const isBatchFull = batch.reduce((sum, { characters }) => sum + characters, 0) >= CHARACTERS_PER_MERGE;
-    // Files that arrived before an error are merged too, so that sync still makes progress on a bad connection.
-    if (!failure && !isBatchFull && startIndex + concurrency < changedFiles.length) continue;
-    const mergeResult = await mergeFiles(dependencies, batch, idsInLog, onAdded);
+    const hasEnoughText = unmergedFiles.reduce((sum, { characters }) => sum + characters, 0) >= CHARACTERS_PER_MERGE;
+    // Merge when enough text has built up, after the last download, or after an error. Files that arrived before the
+    // error are merged, so that sync still makes progress on a bad connection.
+    if (!failure && !hasEnoughText && startIndex + concurrency < changedFiles.length) continue;
+    const mergeResult = await mergeFiles(dependencies, unmergedFiles, idsInLog, onAdded);
     if (!mergeResult.ok) return mergeResult;
-    for (const { file } of batch) upToDateFiles.set(file.name, file);
-    batch = [];
+    for (const { file } of unmergedFiles) upToDateFiles.set(file.name, file);
+    unmergedFiles = [];
     if (failure) return failure;
   }
   return ok([...upToDateFiles.values()]);
 }
 
+/** Only a failed request is an error. An unreadable file succeeds, with no events and with `trouble` set. */
 async function downloadFile(
   { remote, key }: SyncDependencies,
   device: string,
@@ -108,16 +113,19 @@ function parseEventLine(line: string): readonly LogEvent[] {
   return event.ok ? [event.value] : [];
 }
 
-/** The files are only recorded as known once their events are in the log, so an interrupted sync loses nothing. */
+/**
+ * Merges the files' events, except for `idsInLog`. The files are only recorded as known once their events are in the
+ * log, so an interrupted sync loses nothing.
+ */
 async function mergeFiles(
   { log, knownFiles, onProgress }: SyncDependencies,
-  batch: readonly DownloadedFile[],
+  downloadedFiles: readonly DownloadedFile[],
   idsInLog: ReadonlySet<string>,
   onAdded: (count: number) => void,
 ): Promise<Result<void, SyncError>> {
   // If two files disagree about an event, the first file wins.
   const eventsById = new Map<string, LogEvent>();
-  for (const { events } of batch) {
+  for (const { events } of downloadedFiles) {
     for (const event of events) {
       if (!idsInLog.has(event.id) && !eventsById.has(event.id)) eventsById.set(event.id, event);
     }
@@ -133,9 +141,9 @@ async function mergeFiles(
     }
     if (mergeResult.error.kind === 'too-many-events') return failed(mergeResult.error);
     if (mergeResult.error.kind !== 'conflict') return failed(toDeviceSyncError(mergeResult.error));
-    // On a conflict, the log keeps its own version of the event.
+    // On a conflict, nothing was merged. Keep the log's own version of those events, and retry with the rest.
     for (const id of mergeResult.error.ids) eventsById.delete(id);
   }
-  const saveResult = await knownFiles.change(batch.map(({ file }) => file));
+  const saveResult = await knownFiles.change(downloadedFiles.map(({ file }) => file));
   return saveResult.ok ? saveResult : failed(toDeviceSyncError(saveResult.error));
 }

@@ -6,7 +6,7 @@ import { findXmlElementText, parseResponseJson, type HttpResponse, decodeRespons
 import type { RemoteAccess } from './pairing.ts';
 import type { RemoteError } from './remote.ts';
 
-/** `response` must have a status of 400 or above. */
+/** Applies the rules for this kind of remote, then falls back on the status code, which must be 400 or above. */
 export function classifyErrorResponse(response: HttpResponse, access: RemoteAccess, nowMs: number): RemoteError {
   const isBucket = access.kind === 's3';
   const message =
@@ -82,7 +82,10 @@ function classifyStatus(response: HttpResponse, message: string, nowMs: number):
 const MIN_RATE_LIMIT_WAIT_MS = 60_000;
 const MAX_RATE_LIMIT_WAIT_MS = 3_600_000;
 
-/** A browser can read these headers only if the server exposes them. */
+/**
+ * Takes the wait from `retry-after` (in seconds), or else from `x-ratelimit-reset` (a Unix time in seconds), and clamps
+ * it. A browser can only read these headers if the server exposes them.
+ */
 function toRateLimitError({ headers }: HttpResponse, nowMs: number): RemoteError {
   const isQuotaExhausted = headers.get('x-ratelimit-remaining') === '0';
   const untilResetMs = isQuotaExhausted ? Number(headers.get('x-ratelimit-reset')) * 1000 - nowMs : 0;

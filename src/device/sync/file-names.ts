@@ -20,8 +20,8 @@ export function parseSyncFileName(name: string): SyncFileName | null {
 }
 
 /**
- * Splits the log files into those for this key (`ours`) and those for other keys (`others`). Fails with `wrong-key` if
- * they're all for other keys.
+ * Splits the log files into those for this key (`ours`) and those for other keys (`others`), and ignores all other
+ * files. Fails with `wrong-key` if there are log files, but none for this key.
  */
 export function partitionFilesByKey(
   remoteFiles: readonly RemoteFile[],

@@ -39,7 +39,10 @@ const MIN_UPLOAD_BYTES_PER_MS = 5;
  */
 const BASE_FETCH_OPTIONS: RequestInit = { cache: 'no-store', credentials: 'omit', referrerPolicy: 'no-referrer' };
 
-/** Resolves with the response whatever its status, except that a redirect fails with `moved`. */
+/**
+ * Sends a request and reads the whole body. A 4xx or 5xx status still counts as success, for the caller to classify. It
+ * fails on an insecure URL, a redirect, an oversized response, a timeout or a network error.
+ */
 export async function sendRequest(
   network: SyncNetwork,
   url: string,
@@ -78,9 +81,9 @@ export async function sendRequest(
 }
 
 /**
- * Browsers report the same error for a missing CORS rule as for a server that's down. A `no-cors` request without a
- * token doesn't need a rule, so it only fails if the server is down. But a proxy's error page also counts as a
- * response, and its status is hidden, so the `no-cors` error can still mean an outage.
+ * Browsers report the same error for a missing CORS rule as for a server that's down. This tells them apart with a
+ * request in `no-cors` mode, which sends no token and needs no rule. A proxy's error page counts as reachable too,
+ * because its status is hidden, so our `no-cors` error can still mean an outage.
  */
 const isReachable = (network: SyncNetwork, url: string, signal: AbortSignal): Promise<boolean> =>
   network.fetch(url, { ...BASE_FETCH_OPTIONS, method: 'HEAD', mode: 'no-cors', signal }).then(
@@ -90,6 +93,7 @@ const isReachable = (network: SyncNetwork, url: string, signal: AbortSignal): Pr
 
 export const decodeResponseText = ({ body }: HttpResponse): string => new TextDecoder().decode(body);
 
+/** Returns `undefined` if the body isn't valid JSON. */
 export function parseResponseJson(response: HttpResponse): unknown {
   try {
     return JSON.parse(decodeResponseText(response));

@@ -1,4 +1,7 @@
-/** The state of one image sync, which both its downloads and its uploads update. */
+/**
+ * The state of one image sync, which both its downloads and its uploads update. Images are transferred in bundles,
+ * which are encrypted files that hold one or more images.
+ */
 import { failed, type Result } from '#base/result.ts';
 import {
   getKnownFileIds,
@@ -11,6 +14,7 @@ import {
 
 export interface ImageSyncState {
   readonly dependencies: SyncDependencies;
+  /** The maximum number of bundles that this sync may transfer, counting both directions. */
   readonly maxBundles: number;
   readonly onTransfer: (fraction: number, reportSoFar: ImageSyncReport) => void;
   /** The size in bytes of each image on this device, by ID. */
@@ -43,6 +47,7 @@ export function tryStartTransfer(state: ImageSyncState): boolean {
   return true;
 }
 
+/** Records a bundle both in this sync's state and in the persistent cache. */
 export async function recordBundle(state: ImageSyncState, bundle: KnownFile): Promise<Result<void, SyncError>> {
   state.bundles.set(bundle.name, bundle);
   const saveResult = await state.dependencies.knownBundles.change([bundle]);

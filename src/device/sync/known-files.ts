@@ -14,7 +14,7 @@ interface KnownFilesSchema extends DBSchema {
 }
 
 export interface StoredKnownFiles extends KnownFiles {
-  /** Resolves with true if any of these events is on the remote, or might be. */
+  /** Resolves with true if any of these events is in a cached file, including one whose upload wasn't confirmed. */
   readonly hasAnyEvent: (ids: readonly string[]) => Promise<Result<boolean, StorageError>>;
   /** Counts the events that are confirmed to be on the remote, by an upload or a download. */
   readonly countStored: () => Promise<Result<number, StorageError>>;
@@ -76,7 +76,7 @@ export function openKnownFiles(databaseName: string): StoredKnownFiles {
 
 function getConfirmedIds(file: KnownFile): readonly string[] {
   const ids = getKnownFileIds(file);
-  // Entries from older releases have no `unconfirmed` field, and only record that an upload had started.
+  // Entries from older releases have no `unconfirmed` field. If their upload wasn't confirmed, none of their IDs count.
   const { unconfirmed = file.version === null ? ids.length : 0 } = file;
   return ids.slice(0, ids.length - unconfirmed);
 }

@@ -65,13 +65,16 @@ export interface Remote {
    * Resolves with the corrected access details to save, which all later calls use.
    */
   readonly locate?: () => Promise<RemoteResult<RemoteAccess>>;
-  /** Checks for problems that listing and writing wouldn't reveal. Called during setup and before uploading. */
+  /**
+   * Checks for problems that listing and writing wouldn't reveal, such as a public repository. Called during setup and
+   * before uploading.
+   */
   readonly check?: () => Promise<RemoteResult<void>>;
   /** True if requests have to be sent one at a time. */
   readonly isSerial?: boolean;
   /**
-   * True if the server's error responses are always readable across origins, so that a lost response can't be a sign of
-   * an upload size limit.
+   * True if the server's error responses always have CORS headers. A `no-cors` error then can't be a hidden rejection
+   * of a large upload (see `writeBundle` in `upload-images.ts`).
    */
   readonly hasReadableRefusals?: boolean;
   /**
@@ -83,8 +86,9 @@ export interface Remote {
   /** The content may be newer than the listing, so it's returned with its own version. */
   readonly read: (file: RemoteFile) => Promise<RemoteResult<{ readonly content: Bytes; readonly version: string }>>;
   /**
-   * Creates a file, or overwrites `replacedVersion` of it. Resolves with the new version, or with `null` if the server
-   * doesn't report one. After an error, the file may or may not have been written.
+   * Creates a file if `replacedVersion` is `null`, and otherwise overwrites that version. Buckets don't check the
+   * version. Resolves with the new version, or with `null` if the server doesn't report one. After an error, the file
+   * may or may not have been written.
    */
   readonly write: (
     name: string,

@@ -72,6 +72,7 @@ export function openRepository(
           files.push({ name, version: sha, bytes: size });
         }
       }
+      // GitHub doesn't paginate trees, so its truncated listing can't be completed.
       if (entryCount > MAX_REMOTE_FILES || (truncated && totalCount === undefined)) {
         return failed({ kind: 'too-large' });
       }
@@ -109,6 +110,7 @@ export function openRepository(
       if (isGitHub && hasWritten) await network.wait(GITHUB_WRITE_DELAY_MS);
       hasWritten = true;
       const body = JSON.stringify({ message: 'Sync', content: toBase64(content), sha: replacedVersion ?? undefined });
+      // Gitea creates a file with POST and updates it with PUT. GitHub uses PUT for both.
       const method = isGitHub || replacedVersion !== null ? 'PUT' : 'POST';
       const writeResult = await ask(`/contents/${REMOTE_FOLDER}${name}`, writeResponseSchema, { method, body });
       if (writeResult.ok) return ok(writeResult.value.content.sha);
@@ -118,6 +120,8 @@ export function openRepository(
   };
 }
 
-/** When asked for an empty repository's tree, GitHub responds with 409, and Gitea with 400 or 404. */
+/**
+ * When asked for an empty repository's tree, GitHub responds with 409, and Gitea with 400 or 404. We accept 422 too.
+ */
 const mayMeanEmptyRepository = (error: RemoteError): boolean =>
   error.kind === 'not-found' || ('status' in error && [400, 409, 422].includes(error.status));

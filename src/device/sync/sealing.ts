@@ -50,7 +50,7 @@ const toChunkedStream = (bytes: Bytes): ReadableStream<Bytes> =>
     },
   });
 
-/** `magic` is four letters that identify the kind of file. */
+/** Returns the encrypted file with its header. `magic` is four letters that identify the kind of file. */
 export async function encrypt({ secret }: SyncKey, magic: string, name: string, content: BufferSource): Promise<Bytes> {
   const nonce = crypto.getRandomValues(new Uint8Array(CIPHERTEXT_OFFSET - NONCE_OFFSET));
   const ciphertext = new Uint8Array(await crypto.subtle.encrypt(buildCipherParams(name, nonce), secret, content));
@@ -60,6 +60,7 @@ export async function encrypt({ secret }: SyncKey, magic: string, name: string, 
   return file;
 }
 
+/** Reverses `encrypt`. A wrong key or file name fails with `damaged`, just like corrupted content. */
 export async function decrypt(
   { secret }: SyncKey,
   magic: string,

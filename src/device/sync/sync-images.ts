@@ -24,6 +24,7 @@ import { uploadImages } from './upload-images.ts';
 import { isUploadLimitActive, UPLOAD_LIMIT_ENTRY_NAME, wasUploadRecentlyRejected } from './upload-limit.ts';
 
 interface ImageSyncOptions {
+  /** See `SyncOptions.isThorough`. */
   readonly isThorough: boolean;
   readonly nowMs: number;
   /** The maximum number of bundles to transfer. The report's `hasMore` says whether any are left. */
@@ -32,31 +33,33 @@ interface ImageSyncOptions {
   readonly onTransfer: ImageSyncState['onTransfer'];
 }
 
-type AsyncSyncResult<Value> = Promise<Result<Value, SyncError>>;
+type SyncResultPromise<Value> = Promise<Result<Value, SyncError>>;
 
 /**
- * The name of a special entry in `knownBundles`. Its `version` is a checksum of the last state in which there was
- * nothing left to download.
+ * The name of a special entry in `knownBundles`. An image sync is "settled" when it has no bundles left to transfer.
+ * The entry's `version` is the result of `computeSettledChecksum` at that point.
  */
 const SETTLED_ENTRY_NAME = 'settled';
 
-/** Resolves with `null` if neither the device nor the remote has any images. */
+/**
+ * Resolves with the report and the known bundles, or with `null` if neither the device nor the remote has any images.
+ */
 export async function syncImages(
   dependencies: SyncDependencies,
   remoteFiles: readonly RemoteFile[],
   { isThorough, ...options }: ImageSyncOptions,
-): AsyncSyncResult<{ readonly report: ImageSyncReport; readonly bundles: readonly KnownFile[] } | null> {
+): SyncResultPromise<{ readonly report: ImageSyncReport; readonly bundles: readonly KnownFile[] } | null> {
   const { log, images, knownBundles, key, address } = dependencies;
   const bundleFiles = remoteFiles.filter(({ name }) => isBundleForKey(key, name));
   const sizes = await images.sizes();
   if (!sizes.ok) return failed(toDeviceSyncError(sizes.error));
   if (bundleFiles.length === 0 && sizes.value.size === 0) return ok(null);
-  const [cachedEntries, deck] = await Promise.all([
+  const [cachedEntries, ownDeckRow] = await Promise.all([
     knownBundles.load(`${address} ${key.id}`),
     log.row('ownDeck', 'all'),
   ]);
   if (!cachedEntries.ok) return failed(toDeviceSyncError(cachedEntries.error));
-  if (!deck.ok) return failed(toDeviceSyncError(deck.error));
+  if (!ownDeckRow.ok) return failed(toDeviceSyncError(ownDeckRow.error));
   const validEntries = selectValidEntries(cachedEntries.value, bundleFiles, isThorough, options.nowMs);
   const staleNames = cachedEntries.value.filter(({ name }) => !validEntries.has(name)).map(({ name }) => name);
   const removeResult = await knownBundles.change([], staleNames);
@@ -75,10 +78,11 @@ export async function syncImages(
     transferCount: 0,
     report: { received: 0, sent: 0, unsent: 0, hasMore: false },
   };
-  // Reading every card's text is slow, so a typical sync uses these checks to see that there's nothing to do.
-  const isSettled = validEntries.get(SETTLED_ENTRY_NAME)?.version === computeSettledChecksum(state, deck.value);
+  // Reading every card's text is slow, so skip the transfer if the settled checksum still matches, every remote bundle
+  // is known, and every local image is on the remote.
+  const isSettled = validEntries.get(SETTLED_ENTRY_NAME)?.version === computeSettledChecksum(state, ownDeckRow.value);
   if (!isSettled || state.bundles.size < bundleFiles.length || hasLocalOnlyImages(state)) {
-    const transferResult = await transferImages(state, bundleFiles, deck.value);
+    const transferResult = await transferImages(state, bundleFiles, ownDeckRow.value);
     if (!transferResult.ok) return transferResult;
   }
   return ok({ report: state.report, bundles: [...state.bundles.values()] });
@@ -104,9 +108,13 @@ function selectValidEntries(
   return new Map(cachedEntries.filter(isValid).map((entry) => [entry.name, entry]));
 }
 
-function computeSettledChecksum(state: ImageSyncState, deck: unknown): string {
+/**
+ * Summarises what could make a download necessary: the list of the learner's own cards, and the remote images that this
+ * device doesn't have.
+ */
+function computeSettledChecksum(state: ImageSyncState, ownDeckRow: unknown): string {
   const remoteOnlyIds = [...getRemoteImageIds(state)].filter((id) => !state.sizes.has(id));
-  return computeChecksum(JSON.stringify([deck, remoteOnlyIds.sort()]));
+  return computeChecksum(JSON.stringify([ownDeckRow, remoteOnlyIds.sort()]));
 }
 
 function hasLocalOnlyImages(state: ImageSyncState): boolean {
@@ -114,17 +122,18 @@ function hasLocalOnlyImages(state: ImageSyncState): boolean {
   return [...state.sizes.keys()].some((id) => !remoteIds.has(id));
 }
 
+/** Downloads missing images, uploads unsent ones, and records whether the sync has settled. */
 async function transferImages(
   state: ImageSyncState,
   bundleFiles: readonly RemoteFile[],
-  deck: unknown,
-): AsyncSyncResult<void> {
+  ownDeckRow: unknown,
+): SyncResultPromise<void> {
   const { log, knownBundles } = state.dependencies;
-  const rows = await log.rows('ownCard');
-  if (!rows.ok) return failed(toDeviceSyncError(rows.error));
-  const liveCardImageIds = collectCardImageIds(rows.value.filter(hasWritingContent));
+  const ownCardRows = await log.rows('ownCard');
+  if (!ownCardRows.ok) return failed(toDeviceSyncError(ownCardRows.error));
+  const liveCardImageIds = collectCardImageIds(ownCardRows.value.filter(hasWritingContent));
   // A deleted card can be restored on any device, so its images are uploaded too.
-  const allCardImageIds = collectCardImageIds(rows.value);
+  const allCardImageIds = collectCardImageIds(ownCardRows.value);
   const listUnsentIds = (): readonly string[] => {
     const remoteIds = getRemoteImageIds(state);
     return [...allCardImageIds].filter((id) => state.sizes.has(id) && !remoteIds.has(id));
@@ -136,24 +145,26 @@ async function transferImages(
   if (!uploadResult.ok) return uploadResult;
   const tooLargeImages = uploadResult.value.filter(({ id }) => liveCardImageIds.has(id));
   if (tooLargeImages.length > 0) {
-    // The first rejection fails the sync like any other error, so that a later sync retries before an image is reported
-    // as too large.
+    // Only report images as too large once a second sync has been rejected. Until then, fail like any other error so
+    // that sync is retried, unless `hasMore` already means that another sync follows.
     if (state.wasRecentlyRejected) state.report.tooLarge = tooLargeImages;
     else if (!state.report.hasMore) return failed({ kind: 'upload-too-large' });
   }
 
   const settledEntries = state.report.hasMore
     ? []
-    : [{ name: SETTLED_ENTRY_NAME, version: computeSettledChecksum(state, deck), ids: '' }];
+    : [{ name: SETTLED_ENTRY_NAME, version: computeSettledChecksum(state, ownDeckRow), ids: '' }];
+  // Removals are applied first, so this either replaces the settled entry or just removes it.
   const saveResult = await knownBundles.change(settledEntries, [SETTLED_ENTRY_NAME]);
   return saveResult.ok ? saveResult : failed(toDeviceSyncError(saveResult.error));
 }
 
+/** Downloads each bundle that's unknown or has a missing image, until the sync reaches its bundle limit. */
 async function downloadImages(
   state: ImageSyncState,
   bundleFiles: readonly RemoteFile[],
   neededIds: ReadonlySet<string>,
-): AsyncSyncResult<void> {
+): SyncResultPromise<void> {
   const isMissing = (id: string): boolean => neededIds.has(id) && !state.sizes.has(id);
   for (const file of bundleFiles) {
     const knownBundle = state.bundles.get(file.name);
@@ -169,7 +180,7 @@ async function downloadBundle(
   state: ImageSyncState,
   file: RemoteFile,
   isMissing: (id: string) => boolean,
-): AsyncSyncResult<void> {
+): SyncResultPromise<void> {
   const { remote, key, images } = state.dependencies;
   const { name } = file;
   if (file.bytes > MAX_SYNC_DOWNLOAD_BYTES) {

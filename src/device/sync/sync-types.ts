@@ -8,12 +8,15 @@ import type { SyncNetwork } from './http.ts';
 import type { Remote, RemoteError } from './remote.ts';
 import type { SyncKey, UnsealError } from './sealing.ts';
 
-/** What this device knows about one version of a file on the remote. */
+/**
+ * What this device knows about one version of a file on the remote. The file is either a log file, which contains
+ * events, or a bundle, which contains images.
+ */
 export interface KnownFile {
   readonly name: string;
-  /** `null` until an upload is confirmed, so that the file is downloaded again before we rely on it. */
+  /** `null` until an upload is confirmed with a version, so that the file is downloaded again before we rely on it. */
   readonly version: string | null;
-  /** The IDs of the file's events, separated by spaces. All of these events are in the log. */
+  /** Space-separated IDs: a log file's events, which are all in the local log, or a bundle's images. */
   readonly ids: string;
   /** How many IDs at the end of `ids` belong to an unconfirmed upload. */
   readonly unconfirmed?: number;
@@ -21,7 +24,10 @@ export interface KnownFile {
   readonly openText?: string;
   /** True if this device wrote this version of a bundle, which allows it to add to the bundle. */
   readonly isWrittenHere?: boolean;
-  /** Only on `UPLOAD_LIMIT_ENTRY_NAME`'s entry: when an upload was rejected, and whether an earlier sync's was too. */
+  /**
+   * Only set on the `UPLOAD_LIMIT_ENTRY_NAME` entry. `at` is the start time of the sync whose upload was rejected as
+   * too large, in UTC ms. `isRepeated` is true if a recent sync had been rejected too.
+   */
   readonly refusal?: { readonly at: number; readonly isRepeated: boolean };
   /** Why the file couldn't be read in full. `partly` means that some lines aren't valid events for this version. */
   readonly trouble?: UnsealError | 'partly';
@@ -31,7 +37,7 @@ export interface KnownFile {
 export interface KnownFiles {
   /** Returns the cached files. If they were cached for a different `scope`, clears them and returns none. */
   readonly load: (scope: string) => Promise<Result<readonly KnownFile[], StorageError>>;
-  /** Saves `filesToPut`, and removes the entries in `namesToRemove`. */
+  /** Removes the entries in `namesToRemove`, then saves `filesToPut`. */
   readonly change: (
     filesToPut: readonly KnownFile[],
     namesToRemove?: readonly string[],
@@ -47,7 +53,7 @@ export interface SyncedLog extends Pick<ProgressStore, 'summary' | 'row' | 'rows
     events: readonly LogEvent[],
     onProgress?: (fraction: number) => void,
   ) => Promise<Result<{ readonly added: number }, MergeError>>;
-  /** Returns the matching events, in any order. It checks the newest first, and may stop once it has `targetCount`. */
+  /** Returns the matching events, in any order. It may stop early once it has at least `targetCount` of them. */
   readonly find: (
     isMatch: (event: LogEvent) => boolean,
     targetCount: number,
@@ -80,6 +86,7 @@ export interface SyncDependencies {
 }
 
 export interface ImageSyncReport {
+  /** `received` and `sent` are numbers of images. */
   readonly received: number;
   readonly sent: number;
   /** The number of this device's images that aren't on the remote yet. */

@@ -36,16 +36,17 @@ export function sync(
   dependencies: SyncDependencies,
   { isThorough, nowMs }: SyncOptions,
 ): Promise<Result<SyncReport, SyncError>> {
-  const counts = { received: 0, sent: 0 };
+  const eventTotals = { received: 0, sent: 0 };
   return withRetries(dependencies.network, (attempt) =>
-    syncOnce(dependencies, { isThorough: isThorough && attempt === 0, nowMs }, counts),
+    syncOnce(dependencies, { isThorough: isThorough && attempt === 0, nowMs }, eventTotals),
   );
 }
 
 async function syncOnce(
   dependencies: SyncDependencies,
   { isThorough, nowMs }: SyncOptions,
-  counts: { received: number; sent: number },
+  /** Running totals of events, shared by all the attempts of one sync. */
+  eventTotals: { received: number; sent: number },
 ): Promise<Result<SyncReport, SyncError>> {
   const { log, knownFiles, remote, address, key } = dependencies;
   const summary = await log.summary();
@@ -61,36 +62,36 @@ async function syncOnce(
   if (!remoteFiles.ok) return remoteFiles;
   const logFiles = partitionFilesByKey(remoteFiles.value, key.id);
   if (!logFiles.ok) return logFiles;
-  const { ours, others } = logFiles.value;
+  const { ours: filesForThisKey, others: filesForOtherKeys } = logFiles.value;
 
   const downloadResult = await downloadEvents(
     dependencies,
     device,
-    ours,
+    filesForThisKey,
     cachedFiles.value,
-    (count) => (counts.received += count),
+    (count) => (eventTotals.received += count),
   );
   if (!downloadResult.ok) return downloadResult;
   const uploadResult = await uploadEvents(
     dependencies,
     device,
     downloadResult.value,
-    (count) => (counts.sent += count),
+    (count) => (eventTotals.sent += count),
   );
   if (!uploadResult.ok) return uploadResult;
   const logReport: SyncReport = {
-    ...counts,
+    ...eventTotals,
     stored: uploadResult.value.stored,
     troubles: [
       ...listUnreadableFiles(uploadResult.value.files),
-      ...others.map(({ name }) => ({ name, trouble: 'other-key' as const })),
+      ...filesForOtherKeys.map(({ name }) => ({ name, trouble: 'other-key' as const })),
     ],
   };
   const imageResult = await syncImages(dependencies, remoteFiles.value, {
     isThorough,
     nowMs,
     // If events were received, leave the images for the next sync, so that the page gets the events without waiting.
-    maxBundles: counts.received > 0 ? 0 : MAX_BUNDLES_PER_SYNC,
+    maxBundles: eventTotals.received > 0 ? 0 : MAX_BUNDLES_PER_SYNC,
     onTransfer: (fraction, soFar) =>
       dependencies.onProgress({ step: 'images', fraction, soFar: { ...logReport, images: soFar } }),
   });

@@ -17,6 +17,7 @@ export function openSyncedLog(options: IndexedDbOptions): SyncedLog & { readonly
   const store = createIndexedDbStore(options);
   const { run, close } = createSharedConnection(options.name, options, async () => {});
   const notifier = createChangeNotifier(options.channel);
+  /** Returns true if there's any card row. `;` is the character after `:`, so the range covers every `card:` key. */
   const hasCards = async (): Promise<boolean> => {
     const firstCardKey = await run(async (connection) =>
       ok(await connection.getKey('rows', IDBKeyRange.bound('card:', 'card;'))),

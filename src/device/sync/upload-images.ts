@@ -17,7 +17,7 @@ import {
 } from './sync-types.ts';
 import { UPLOAD_LIMIT_ENTRY_NAME } from './upload-limit.ts';
 
-type AsyncSyncResult<Value> = Promise<Result<Value, SyncError>>;
+type SyncResultPromise<Value> = Promise<Result<Value, SyncError>>;
 
 /** A bundle that's about to be uploaded. */
 interface BundleDraft {
@@ -29,14 +29,17 @@ interface BundleDraft {
   readonly bytes: number;
 }
 
-/** The rest of the file limit is reserved for the log. */
+/** Bundles may use 70% of the file limit. The rest is reserved for the log. */
 const MAX_REMOTE_BUNDLES = 0.7 * MAX_REMOTE_FILES;
 
-/** Resolves with the images that are too large for the remote even in a bundle of their own. */
+/**
+ * Uploads bundles until every image is sent or too large, or the sync reaches its bundle limit. Resolves with the
+ * images that are too large for the remote even in a bundle of their own.
+ */
 export async function uploadImages(
   state: ImageSyncState,
   unsentIds: readonly string[],
-): AsyncSyncResult<readonly TooLargeImage[]> {
+): SyncResultPromise<readonly TooLargeImage[]> {
   const { remote, network, knownBundles } = state.dependencies;
   // Upload small images first, so that they aren't stuck behind a large one that stalls.
   let pendingImages = unsentIds
@@ -45,9 +48,9 @@ export async function uploadImages(
   const isTooLarge = ({ bytes }: TooLargeImage): boolean =>
     estimateBundleBytes([bytes]) >= state.minRejectedBundleBytes;
   state.report.unsent = pendingImages.length;
-  for (let isFirst = true; !pendingImages.every(isTooLarge) && tryStartTransfer(state); isFirst = false) {
+  for (let isFirstUpload = true; !pendingImages.every(isTooLarge) && tryStartTransfer(state); isFirstUpload = false) {
     // A repository may have been made public since sync was set up.
-    const checkResult = isFirst ? await remote.check?.() : undefined;
+    const checkResult = isFirstUpload ? await remote.check?.() : undefined;
     if (checkResult?.ok === false) return checkResult;
     if (state.report.sent > 0 && remote.bundleLimits) await network.wait(remote.bundleLimits.gapMs);
     const draft = planNextBundle(state, pendingImages);
@@ -59,6 +62,7 @@ export async function uploadImages(
       continue;
     }
     if (uploadResult.error.kind !== 'upload-too-large') return uploadResult;
+    // Remember the rejected size, so that the next bundle is smaller.
     state.minRejectedBundleBytes = draft.bytes;
     const refusal = { at: state.nowMs, isRepeated: state.wasRecentlyRejected };
     const saveResult = await knownBundles.change([
@@ -96,6 +100,7 @@ function planNextBundle(state: ImageSyncState, pendingImages: readonly TooLargeI
   let addedCount = 0;
   let bytes = estimateBytes(ids);
   for (const image of pendingImages) {
+    // Subtracting an empty bundle's size avoids counting the encryption overhead twice.
     const bytesWithImage = bytes + estimateBundleBytes([image.bytes]) - estimateBundleBytes([]);
     if (addedCount > 0 && bytesWithImage > maxBytes) break;
     ids.push(image.id);
@@ -105,7 +110,7 @@ function planNextBundle(state: ImageSyncState, pendingImages: readonly TooLargeI
   return { replacedBundle, ids, addedCount, bytes };
 }
 
-async function uploadBundle(state: ImageSyncState, { ids, replacedBundle }: BundleDraft): AsyncSyncResult<void> {
+async function uploadBundle(state: ImageSyncState, { ids, replacedBundle }: BundleDraft): SyncResultPromise<void> {
   const { images, key, remote } = state.dependencies;
   if (!replacedBundle && state.bundles.size >= MAX_REMOTE_BUNDLES) return failed({ kind: 'storage-full' });
   const bundleImages: CardImage[] = [];
@@ -130,8 +135,9 @@ async function uploadBundle(state: ImageSyncState, { ids, replacedBundle }: Bund
 const ALWAYS_ACCEPTED_BYTES = 100_000;
 
 /**
- * A proxy such as nginx rejects a large upload with an error page that has no CORS headers, so the browser hides its
- * status. We treat that as `upload-too-large` if it happens twice, while listing still works and the file is unchanged.
+ * Writes a bundle, and detects a hidden size limit. A proxy such as nginx rejects a large upload with an error page
+ * that has no CORS headers, so we only see `no-cors`. We treat that as `upload-too-large` if it happens twice, while
+ * listing still works and the file is unchanged.
  */
 async function writeBundle(
   remote: Remote,

@@ -1,6 +1,6 @@
 /**
- * Tracks the remote's upload size limit. A bad connection can look like a limit, and a real limit can be raised, so a
- * limit only applies once two syncs have hit it, and then only for a day.
+ * Remembers the remote's upload size limit between syncs. A bad connection can look like a limit, and a real limit can
+ * be raised, so later syncs only apply a limit once two syncs have hit it, and then only for a day.
  */
 import type { KnownFile } from './sync-types.ts';
 

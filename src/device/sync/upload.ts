@@ -29,7 +29,10 @@ interface FileDraft {
   addedCount: number;
 }
 
-/** `remoteFiles` must be all the remote's log files for this key, freshly listed and downloaded. */
+/**
+ * Resolves with the remote's files after the upload. `remoteFiles` must be all the remote's log files for this key,
+ * freshly listed and downloaded. `onSent` gets the number of new events in each uploaded file.
+ */
 export async function uploadEvents(
   dependencies: SyncDependencies,
   device: string,
@@ -75,8 +78,8 @@ export async function uploadEvents(
 }
 
 /**
- * Fills the device's damaged files first. If there are none, appends to its last file while that's small. The remaining
- * events go into new files.
+ * Distributes the events over this device's files. It overwrites completely unreadable files first. If there are none,
+ * it appends to the device's last file while that's small. The remaining events go into new files.
  */
 function planFiles(
   events: readonly LogEvent[],
@@ -103,7 +106,8 @@ function planFiles(
     addedCount: 0,
   });
 
-  // No other version of the app writes this device's files, so a file that claims a newer format counts as damaged too.
+  // No other version of the app writes this device's files, so even a file that claims a newer format is just damaged.
+  // A partly readable file is kept.
   const drafts = deviceFiles.filter(({ trouble }) => trouble !== undefined && trouble !== 'partly').map(toDraft);
   // Even a device with no events writes a file, so that other devices can tell which key the remote uses.
   if (lastFile === undefined) drafts.push(toDraft(allocateFile()));

@@ -32,14 +32,15 @@ export function openSync(
   });
   let neededAttention = syncNeedsAttention(sync.state.value);
   sync.state.subscribe((state) => {
-    // Both cases make Today's cached HTML stale. A long merge only announces its changes when it ends, and a page
-    // that closes before then never receives them. And Today shows a notice for as long as sync needs attention.
+    // Discard the Today screen's cached HTML if it may be stale. That's the case during a merge, because a long merge
+    // only announces its changes at the end, and the page may close first. It's also the case when Today's notice about
+    // a sync problem has to appear or disappear.
     if (state.progress?.step === 'merge' || syncNeedsAttention(state) !== neededAttention) clearRememberedDays();
     neededAttention = syncNeedsAttention(state);
   });
-  let lastReturnAt = 0;
+  let lastReturnAtMs = 0;
   const onReturn = (): void => {
-    lastReturnAt = performance.now();
+    lastReturnAtMs = performance.now();
     void sync.syncAutomatically();
   };
   // If sync is only set up later, `connect` starts the first sync instead.
@@ -49,7 +50,7 @@ export function openSync(
   addEventListener('pagehide', sync.interrupt);
   document.addEventListener('freeze', sync.interrupt);
   addEventListener('online', onReturn);
-  addEventListener('focus', () => performance.now() - lastReturnAt > FOCUS_THROTTLE_MS && onReturn());
+  addEventListener('focus', () => performance.now() - lastReturnAtMs > FOCUS_THROTTLE_MS && onReturn());
   // A page is also hidden when the learner navigates away. A transaction started at that point could be suspended with
   // the page and block the next one, so wait for a timer, which only fires if the page is still running.
   const onLeave = (): void => void setTimeout(() => void sync.syncChanges());
@@ -68,6 +69,8 @@ const runTask: SyncTaskRunner = async (request, onProgress, abortSignal) => {
     bundleDatabase: storageName('bundleDatabase'),
     channel: storageName('channel'),
   };
+  // Without a factory, no worker starts and the result is `null`, just as if the sync were aborted or the worker
+  // failed.
   const workerFactory = navigator.onLine && !abortSignal.aborted ? startWorker : null;
   const result = await askWorker<SyncRequest, SyncReply, SyncResult | null>(workerFactory, (worker, resolve) => {
     abortSignal.addEventListener('abort', () => resolve(null));

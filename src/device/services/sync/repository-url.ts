@@ -15,7 +15,10 @@ const API_PATHS = { github: '/api/v3', gitea: '/api/v1' } as const;
 const GITEA_PAGE_PATTERN =
   /^(src|raw|media|render|blame|commits?|compare|branches|tags|releases|issues|pulls|labels|milestones?|projects|wiki|activity|actions|packages|settings|graph|forks?|stars|watchers|find|search|archive|rss|_\w+)$/;
 
-/** Accepts `owner/name` (GitHub only), the URL of any page in the repository, its API URL, or a clone command. */
+/**
+ * Returns the server's API URL and the repository as `owner/name`. Accepts `owner/name` (GitHub only), the URL of any
+ * page in the repository, its API URL, or a clone command. `kind` is the service that the learner selected.
+ */
 export function parseRepositoryUrl(
   kind: HostKind,
   input: string,
@@ -34,10 +37,11 @@ export function parseRepositoryUrl(
 
   const apiPrefix = hostname === 'api.github.com' ? /^\/repos\// : /\/api\/v\d\/repos\//;
   const segments = pathname.replace(apiPrefix, '/').split('/').filter(Boolean);
-  const nameEnd = kind === 'github' ? 2 : countSegmentsThroughName(segments, pathname);
-  const [owner, name] = nameEnd < 2 ? [] : segments.slice(nameEnd - 2, nameEnd);
+  // The path is `[subpath…/]owner/name[/page…]`. Only Gitea can have a subpath, which becomes part of the API URL.
+  const nameEndIndex = kind === 'github' ? 2 : countSegmentsThroughName(segments, pathname);
+  const [owner, name] = nameEndIndex < 2 ? [] : segments.slice(nameEndIndex - 2, nameEndIndex);
   if (name === undefined) return failed('no-repository');
-  const api = isGitHubCom ? GITHUB_API : [origin, ...segments.slice(0, nameEnd - 2)].join('/') + API_PATHS[kind];
+  const api = isGitHubCom ? GITHUB_API : [origin, ...segments.slice(0, nameEndIndex - 2)].join('/') + API_PATHS[kind];
   return ok({ api, repository: `${owner}/${name.replace(/\.git$/, '')}` });
 }
 
@@ -54,7 +58,10 @@ function countSegmentsThroughName(segments: readonly string[], pathname: string)
   return nameIndex < 0 ? segments.length : nameIndex + 1;
 }
 
-/** Converts an SSH or Git URL to `host/path`. Any port is dropped, because the web server uses a different one. */
+/**
+ * Converts an SSH or Git URL, such as `ssh://git@host:22/owner/name` or `git@host:owner/name`, to `host/owner/name`.
+ * The port is dropped, because the web server uses a different one. Other URLs are returned unchanged.
+ */
 const toWebUrl = (cloneUrl: string): string =>
   cloneUrl
     .replace(/^(?:ssh|git|git\+ssh):\/\/(?:[^@/]+@)?([^:/]+)(?::\d+)?\//, '$1/')

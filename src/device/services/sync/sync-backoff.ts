@@ -7,8 +7,9 @@ const FIRST_RETRY_MS = 30_000;
 const MAX_RETRY_MS = 30 * 60_000;
 
 /**
- * Returns true if `problem` confirms the previous failure. Two automatic syncs can start within a second, such as when
- * a page opens and the learner goes to Today, and that's too soon to tell whether the failure will persist.
+ * Returns true if `problem` confirms the previous failure by being of the same kind. An automatic sync only counts as
+ * confirmation after `FIRST_RETRY_MS`, because two of them can start within a second, such as when a page opens and the
+ * learner goes to Today. There's no such delay if the previous failure was already confirmed.
  */
 export function isRepeatedFailure(
   lastFailure: SyncFailure | undefined,
@@ -20,7 +21,10 @@ export function isRepeatedFailure(
   return isManual || lastFailure.isRepeated === true || nowMs - lastFailure.at >= FIRST_RETRY_MS;
 }
 
-/** Returns the delay before the retry timer fires. Another trigger may start a sync sooner. */
+/**
+ * Returns the delay before the retry timer fires: exponential backoff if the problem may go away by itself, and
+ * otherwise a day. Another trigger may start a sync sooner.
+ */
 export function computeRetryDelayMs(failure: SyncFailure, previousFailureCount: number): number {
   if (!isTransientProblem(failure.problem) && !isUnconfirmedFailure(failure)) return DAY_MS;
   const backoffMs = Math.min(MAX_RETRY_MS, FIRST_RETRY_MS * 2 ** previousFailureCount);
@@ -28,9 +32,10 @@ export function computeRetryDelayMs(failure: SyncFailure, previousFailureCount: 
 }
 
 /**
- * Returns how long to wait before any sync may start. GitHub locks an account after many requests with a bad token, so
- * a bad token is only retried daily, unless the learner syncs manually. If the clock has been set back since the
- * failure, the elapsed time is unknown, so there's no wait.
+ * Returns how long to wait before a sync may start. Zero or less means no wait.
+ * - A rate limit applies to every sync.
+ * - A confirmed bad token blocks automatic syncs for a day, because GitHub locks an account after many such requests.
+ * - If the clock has been set back to before the failure, the elapsed time is unknown, so there's no wait.
  */
 export function getRemainingCooldownMs(failure: SyncFailure | undefined, nowMs: number, isManual: boolean): number {
   if (failure === undefined || nowMs < failure.at) return 0;

@@ -15,7 +15,10 @@ export type SyncCodeError = 'not-a-code' | 'damaged' | 'newer' | 'insecure';
 
 export const generateSyncKey = (): string => toBase64(crypto.getRandomValues(new Uint8Array(32)));
 
-/** The fields are positional, not named, to keep the QR code simple enough for a phone's camera. */
+/**
+ * Returns `QUORUM<version>.<base64 body>.<checksum>`. The body's fields are separated by spaces and have no names, to
+ * keep the QR code simple enough for a phone's camera.
+ */
 export function encodeSyncCode({ key, access }: Pairing): string {
   const folder = access.kind === 's3' && access.folder !== undefined ? [access.folder] : [];
   const accessFields =
@@ -38,6 +41,7 @@ export function decodeSyncCode(text: string): Result<Pairing, SyncCodeError> {
   const bytes = checksum === computeChecksum(body) ? fromBase64(body) : null;
   const [key = '', ...accessFields] = new TextDecoder().decode(bytes ?? new Uint8Array()).split(' ');
   const access = parseAccessFields(accessFields);
+  // A wrong checksum leaves the body empty, so it fails here too. A key is 32 bytes long.
   if (access === null || fromBase64(key)?.length !== 32) return failed('damaged');
   const errors = checkRemoteAccess(access);
   if (errors.length > 0) return failed(errors.some(({ kind }) => kind === 'insecure') ? 'insecure' : 'damaged');

@@ -8,14 +8,14 @@ import type { SyncError, SyncProgress, SyncReport } from '#device/sync/sync-type
 export type { Pairing, RemoteAccess } from '#device/sync/pairing.ts';
 export type { TooLargeImage } from '#device/sync/sync-types.ts';
 
-/** `no-worker` means that the sync worker failed to load or crashed. */
+/** `no-worker` means that the sync worker failed to load, crashed or was aborted. */
 export type SyncProblem = SyncError | { readonly kind: 'no-worker' };
 
 export interface SyncFailure {
   readonly problem: SyncProblem;
   /** When the sync failed, in UTC ms. */
   readonly at: number;
-  /** When the first of these consecutive failures happened. Being offline doesn't count as a first failure. */
+  /** When this series of consecutive failures began, in UTC ms. Being offline doesn't start a series. */
   readonly since?: number | undefined;
   /** True if this failure confirms one of the same kind in the previous sync. Older releases didn't store this. */
   readonly isRepeated?: boolean;
@@ -32,7 +32,7 @@ export interface SyncStatus {
 }
 
 export interface SyncState extends SyncStatus {
-  /** `null` while sync is off. */
+  /** The remote's location and credentials, and the encryption key. `null` while sync is off. */
   readonly pairing: Pairing | null;
   readonly isRunning: boolean;
   readonly progress: SyncProgress | null;

@@ -1,7 +1,7 @@
 /** Parses and interprets the stored sync status, without having to load the rest of sync. */
 import type { SyncFailure, SyncProblem, SyncStatus } from './sync-service.ts';
 
-/** Transient problems resolve themselves, so sync keeps retrying with a short delay for as long as they last. */
+/** Transient problems resolve themselves, so sync keeps retrying with backoff for as long as they last. */
 export const isTransientProblem = ({ kind }: SyncProblem): boolean =>
   ['unreachable', 'no-cors', 'busy', 'rate-limit', 'daily-cap'].includes(kind);
 
@@ -21,8 +21,8 @@ const LOCALLY_DETECTED_KINDS: readonly SyncProblem['kind'][] = [
 ];
 
 /**
- * Returns true if the remote has only rejected one sync in this way. The remote has worked before, because sync is only
- * turned on after a connection test, and servers occasionally reject a valid request. So the learner isn't asked to fix
+ * Returns true if the server rejected a sync, but no second sync has confirmed that yet. The remote passed a connection
+ * test when sync was turned on, and servers occasionally reject a valid request, so the learner isn't asked to fix
  * anything yet.
  */
 export const isUnconfirmedFailure = ({ problem, isRepeated }: SyncFailure): boolean =>
@@ -36,13 +36,15 @@ const TRANSIENT_GRACE_PERIOD_MS = 3 * 86_400_000;
 
 /** Returns true if some progress can't be synced until the learner does something. */
 export function syncNeedsAttention({ failed, worked }: SyncStatus): boolean {
+  // The last sync succeeded, but it may have skipped files from a newer version or encrypted with another key.
   if (!failed) return worked?.troubles.some(({ trouble }) => ['newer-format', 'other-key'].includes(trouble)) ?? false;
-  const { problem, at, since = at } = failed;
+  const { problem, at: lastFailedAt, since: failingSince = lastFailedAt } = failed;
   if (problem.kind === 'offline') return false;
   const mayBeTransient = isTransientProblem(problem) || isUnconfirmedFailure(failed) || problem.kind === 'no-worker';
-  return mayBeTransient ? at - since >= TRANSIENT_GRACE_PERIOD_MS : true;
+  return mayBeTransient ? lastFailedAt - failingSince >= TRANSIENT_GRACE_PERIOD_MS : true;
 }
 
+/** Returns an empty status if the text is missing or isn't valid JSON. The fields aren't validated. */
 export function parseSyncStatus(text: string | null): SyncStatus {
   try {
     return { ...JSON.parse(text ?? '{}') };

@@ -10,7 +10,7 @@ export type RemoteUrlError =
   | 'is-gitea'
   | 'unsupported-service';
 
-/** Parses an HTTP or HTTPS URL. The `https://` is optional. */
+/** Parses an HTTP or HTTPS URL. The `https://` is optional. Rejects a URL that contains whitespace or a password. */
 export function parseWebUrl(input: string): Result<URL, RemoteUrlError> {
   try {
     const url = new URL(input.includes('://') ? input : `https://${input}`);

@@ -4,8 +4,9 @@ import { href } from '#device/services/device/navigation-service.ts';
 const MIN_CONSECUTIVE_FAILURES = 3;
 
 /**
- * Some hosts modify files in transit, which stops any new version from installing. Returns the name of the file that
- * failed the service worker's check, or `null` if there isn't one.
+ * Some hosts modify files in transit, which stops any new version from installing. Returns the path, relative to the
+ * app's root, of the last file that failed the service worker's check. Returns `null` if there have been fewer than
+ * `minFailures` failures.
  */
 export async function findRefusedFile(minFailures = MIN_CONSECUTIVE_FAILURES): Promise<string | null> {
   try {

@@ -62,7 +62,10 @@ async function getOrCreateRegistration(): Promise<ServiceWorkerRegistration> {
 const isOursAndActive = (registration: ServiceWorkerRegistration | undefined): boolean =>
   Boolean(registration?.active) && registration?.scope === location.origin + href('/');
 
-/** The old worker needs three seconds at most, but the worker from 1.0.0c never replies. */
+/**
+ * How long to wait for the old worker to reply to `PREPARE_HANDOVER`. It needs three seconds at most, but the worker
+ * from 1.0.0c never replies.
+ */
 const HANDOVER_TIMEOUT_MS = 5_000;
 
 /** Resolves once the waiting worker has taken over. If another tab has already switched, no worker is waiting. */
@@ -77,18 +80,22 @@ async function activateWaitingWorker(registration: ServiceWorkerRegistration): P
   if (waiting?.state !== 'installed') return;
   waiting.postMessage({ type: 'SKIP_WAITING', isPrepared: true });
   const state = await new Promise((resolve) => waiting.addEventListener('statechange', () => resolve(waiting.state)));
-  // An even newer version has replaced the waiting worker.
+  // An even newer version has replaced the waiting worker, so activate that one instead.
   if (state === 'redundant') await activateWaitingWorker(registration);
 }
 
+/** Sets `offlineError` after an install has been abandoned, unless the app already has an active worker. */
 async function recordInstallFailure(): Promise<void> {
-  // A worker also becomes redundant when a newer one replaces it.
+  // If a worker is active, the app still works offline, and a newer worker may simply have replaced this one.
   if (isOursAndActive(await navigator.serviceWorker.getRegistration(href('/')))) return;
   const file = await findRefusedFile(1);
   offlineError.value = file === null ? { kind: 'failed' } : { kind: 'changed', file };
 }
 
-/** Sets `offlineError` to the reason why the browser didn't even start installing the worker, then rethrows. */
+/**
+ * Works out why the browser didn't even start installing the worker, and always rethrows. Sets `offlineError` to
+ * `failed` if the host doesn't serve the script, or to `unsupported` if it does and `error` is a `DOMException`.
+ */
 async function recordRegistrationFailure(error: unknown): Promise<never> {
   const scriptResponse = await fetch(href('/sw.js')).catch(() => undefined);
   if (!scriptResponse?.ok || !scriptResponse.headers.get('content-type')?.includes('javascript')) {

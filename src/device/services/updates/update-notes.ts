@@ -9,18 +9,22 @@ import { writeWebStorage, readWebStorage } from '#device/services/device/web-sto
 import { ALL_UPDATE_NOTES } from '#device/services/device/skip-update-notes.ts';
 import { unseenUpdateNotes } from './unseen-update-notes.ts';
 
-/** If no seen IDs are stored, the learner is coming from 1.7.0 or earlier, so every note is new to them. */
+/**
+ * Loads the notes and puts the unseen ones in `unseenUpdateNotes`. If no seen IDs are stored, the learner is coming
+ * from 1.7.0 or earlier, so every note is new to them.
+ */
 export async function loadUpdateNotes(content: ContentService): Promise<void> {
   const file = await content.updateNotes().catch(nullIfUnavailable);
   // The notes are unavailable, so try again at the next startup.
   if (file === null) return;
   const notes = file?.notes ?? [];
+  // A new learner gets this marker from `skipUpdateNotes`, before the IDs are known. Replace it with the real IDs.
   if (readWebStorage('localStorage', 'seenUpdateNotes') === ALL_UPDATE_NOTES) saveSeenIds(notes.map(({ id }) => id));
   const seenIds = readSeenIds();
   unseenUpdateNotes.value = notes.filter(({ id }) => !seenIds.includes(id));
 }
 
-/** If storage is denied or full, the notes reappear at the next startup. */
+/** Marks the notes as seen and hides them. If storage is denied or full, they reappear at the next startup. */
 export function dismissUpdateNotes(notes: readonly UpdateNote[]): void {
   saveSeenIds([...new Set([...readSeenIds(), ...notes.map(({ id }) => id)])]);
   unseenUpdateNotes.value = [];

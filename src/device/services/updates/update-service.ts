@@ -11,7 +11,7 @@ import { whenIdle } from '#device/services/device/when-idle.ts';
 export interface UpdateService {
   /** True when a newer version has been downloaded and is ready to use. */
   readonly updateReady: ReadonlySignal<boolean>;
-  /** Registers the service worker, once the page has loaded and is idle. */
+  /** Registers the service worker, once the page has loaded and is idle. Does nothing in development. */
   readonly register: () => void;
   /** Activates the newer version, so that a reload opens it. How long that takes is up to the browser. */
   readonly activate: () => Promise<void>;
@@ -20,13 +20,15 @@ export interface UpdateService {
 
 export function createUpdateService(clock: Clock): UpdateService {
   const updateReady = signal(false);
-  let activate = (): Promise<void> => Promise.resolve();
+  // Does nothing until a newer version is ready, when it's replaced.
+  let activateWaitingVersion = (): Promise<void> => Promise.resolve();
 
   const loadAndRegister = async () => {
+    // The page has started successfully, so it may reload itself again if a chunk goes missing later.
     clearReloadFlags();
     const { registerServiceWorker } = await import('./service-worker-bridge.ts');
     await registerServiceWorker(clock, (activateNewVersion) => {
-      activate = activateNewVersion;
+      activateWaitingVersion = activateNewVersion;
       updateReady.value = true;
     });
   };
@@ -35,12 +37,13 @@ export function createUpdateService(clock: Clock): UpdateService {
     updateReady,
     register: () => {
       if (import.meta.env.DEV) return;
-      // If this fails, the app still works, and the next page load tries again.
+      // A failed registration is ignored, because the app still works and the next page load tries again. Missing
+      // support is only reported in a secure context. Over plain HTTP, the install instructions already explain that
+      // offline use needs HTTPS.
       if ('serviceWorker' in navigator) whenIdle(() => void loadAndRegister().catch(() => {}));
-      // Over plain HTTP, the app's offer to install already explains everything that's unavailable.
       else if (isSecureContext) offlineError.value = { kind: 'unsupported' };
     },
-    activate: () => activate(),
+    activate: () => activateWaitingVersion(),
     reload: () => location.reload(),
   };
 }
