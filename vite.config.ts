@@ -68,7 +68,8 @@ export default defineConfig(({ command }) => {
       assetsInlineLimit: 0,
       reportCompressedSize: false,
     },
-    // A worker needs nearly all of its code at once, so it gets a single file.
+    // A worker needs nearly all of its code at once, so it gets a single file. The exceptions are the workers in
+    // `shared-workers.ts`, which are built along with the pages.
     worker: {
       format: 'es',
       plugins: () => [stripSqliteWorkersPlugin(), browserCheckPlugin(root), licences.collect],

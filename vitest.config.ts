@@ -13,8 +13,8 @@ const addedModuleTests = ['tests/docs/added-module.release.test.ts'];
 const siteTests = ['tests/site/**/*.test.ts'];
 const pureTests = [`tests/{${pureLayers.join(',')},authoring}/**/*.test.{ts,tsx}`];
 
-// These files try many seeds or search many states, so they belong to the long run. `npm test -- changed` still runs
-// those that a change affects.
+// A sweep is a test file that tries many seeds or searches many states. The files in these two lists therefore belong
+// to the long run, although `npm test -- changed` still runs those that a change affects.
 const pureSweeps = [
   'tests/simulation/{lab,protocols}/**/*.test.ts',
   'tests/authoring/queue/*.test.ts',
@@ -42,7 +42,9 @@ const findFilesMatching = (pattern: RegExp) =>
  * Vitest restarts its worker process whenever the next file has a different environment, so these files run together.
  */
 const domTests = findFilesMatching(/^\/\/ @vitest-environment /m);
-/** These files rerun a sample of their proofs for a submission, and all of them for a release. */
+/**
+ * These files usually rerun only a sample of their proofs. The `release` project runs them again with all the proofs.
+ */
 const sampledProofTests = findFilesMatching(/^import .*\bsampleUntilRelease\b.*'#tests\//m);
 
 /** The path prefixes of the optional features' tests. Most of them mirror the features' paths in `src`. */
@@ -55,6 +57,7 @@ const optionalFeaturePrefixes = [
   'tests/released/design-',
 ];
 const toolingPattern = /^tests\/(architecture|build|docs|support|tools|authoring\/[^/]+)\//;
+/** Tests of the tooling and the optional features are in the `rest` group, and all others are in `core`. */
 const getTestGroup = (file: string) =>
   toolingPattern.test(file) || optionalFeaturePrefixes.some((prefix) => file.startsWith(prefix)) ? 'rest' : 'core';
 
@@ -91,7 +94,7 @@ const disableNodeStorageArgs = 'localStorage' in globalThis ? ['--no-experimenta
 export default defineConfig({
   test: {
     execArgv: disableNodeStorageArgs,
-    // Use every core, which is two on a small machine, because nothing else runs at the same time.
+    // Use every core, because nothing else runs at the same time and a small machine only has two.
     maxWorkers: '100%',
     // The timeouts are generous because the machine may be busy, and these tests don't measure speed. One test in a
     // full sweep can take minutes.

@@ -3,7 +3,10 @@ import { findCourseFolder } from '#authoring/course-folder.ts';
 import { listCourseFiles } from '#authoring/parse/read-content.ts';
 import { hashFiles, sourcePaths } from './commands/file-hash.mjs';
 
-/** Hashes the sources, so the same sources always get the same ID. The `BUILD_ID` environment variable overrides it. */
+/**
+ * Hashes the sources and the course, so the same files always get the same ID. The `BUILD_ID` environment variable
+ * overrides it.
+ */
 export function computeBuildId(root: string): string {
   return process.env['BUILD_ID'] || hashWithCourse(root, sourcePaths).slice(0, 8);
 }

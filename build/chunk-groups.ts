@@ -101,7 +101,8 @@ const BUNDLER_HELPERS = /vite\/preload-helper|@oxc-project.runtime/;
 
 /**
  * A module counts as small if its source, plus any static imports that aren't in an earlier chunk, fits in this many
- * bytes. Modules of the design screens never count as small, because no other page may load them.
+ * bytes, not counting CSS. Modules in a `design` folder never count as small, because only the design screens may load
+ * them.
  */
 const MAX_SMALL_MODULE_BYTES = 7000;
 
@@ -129,12 +130,14 @@ const IMPORT_WORKER_GROUPS = Object.entries({
 export function buildChunkGroups(root: string, rules: typeof chunkRules): Rolldown.CodeSplittingGroup[] {
   const rootPrefix = `${normalizePath(root)}/`;
   const getStaticImports = createStaticImportLookup(root);
+  // The modules that earlier rules have claimed. It grows with each rule below, so the order of the rules matters.
   const assignedModules = new Set<string>();
   const isSmall = (file: string): boolean =>
     !file.includes('/design/') &&
     fitsSmallModuleLimit(root, listReachableModules([file], getStaticImports, assignedModules)) &&
     !listReachableModules([file], getStaticImports, new Set()).some((module) => HEAVY_FOLDERS.test(module));
   const groups = Object.entries(rules).map(([name, rule]) => {
+    // A rule has exactly one property, which is its list of paths.
     const [paths = []]: (readonly string[])[] = Object.values(rule);
     const missingPath = paths.find((path) => !existsSync(join(root, path)));
     if (missingPath !== undefined) {
@@ -149,9 +152,11 @@ export function buildChunkGroups(root: string, rules: typeof chunkRules): Rolldo
         ? listUnassignedWithImports(paths)
         : listModules(root, paths).filter((file) => !assignedModules.has(file) && ('folders' in rule || isSmall(file))),
     );
+    // The chunk's imports end up in it too, so later rules mustn't claim them.
     for (const file of listUnassignedWithImports([...chunkFiles])) assignedModules.add(file);
     return {
       name,
+      // Compare by the path from the root, without any query. The import worker's copies never match these rules.
       test: (id: string) =>
         BUNDLER_HELPERS.test(id)
           ? name === 'base'

@@ -90,6 +90,7 @@ export function takeClientBundle(
     const code = viewModules
       .map((id) => chunks.get(chunkFileByModule.get(id) ?? '')?.modules[id]?.code ?? '')
       .join('\n');
+    // Collect every word in every string literal. Words that aren't class names are harmless.
     return (code.match(/"[^"\n]*"|`[^`]*`/g) ?? []).flatMap((literal) => literal.match(/[\w-]+/g) ?? []);
   };
   return { template, stylesheet, listChunkFiles, listClassNames };

@@ -22,6 +22,7 @@ const COMPILER_ENTRY = 'authoring/build-content.ts';
 const DRILL_SEARCH_ENTRY = 'authoring/prove/drill-runs.ts';
 const CACHE_FOLDER = 'node_modules/.cache/quorum-content';
 
+/** Returns the compiled course and its issues, from the cache if possible. */
 export function loadCompiledContent(root: string): CompiledContent {
   // Some tests use a folder that only has content. Without the compiler's code to hash, we can't detect a stale cache.
   if (!existsSync(join(root, COMPILER_ENTRY))) return buildContent(root);
@@ -56,6 +57,7 @@ function getCacheFiles(root: string): CacheFiles {
   return { compiled: `${basePath}.json`, parsed: `${basePath}.${process.versions.v8}` };
 }
 
+/** Compiles the course and caches the result, unless parsing failed. */
 function buildAndCache(root: string, cacheFiles: CacheFiles): BuiltContent {
   checkDrillRunsOnce(root);
   const builtContent = buildContent(root);

@@ -12,7 +12,7 @@ export interface ContentForBuild extends CompiledContent {
  */
 const PURPOSE_BY_MODE: Readonly<Record<string, BuildPurpose>> = { draft: 'draft', start: 'serve' };
 
-/** Throws an `AuthorError` if the course has issues that stop a build in this Vite mode. */
+/** Throws an `AuthorError` if the course couldn't be compiled, or has issues that stop a build in this Vite mode. */
 export function loadContentForBuild(root: string, mode: string): ContentForBuild {
   const content = loadCompiledContent(root);
   const { mustStop, report } = decideBuildVerdict(content, PURPOSE_BY_MODE[mode] ?? 'publish');

@@ -6,7 +6,7 @@ import { loadCompiledContent } from './compiled-content.ts';
 /** The compiled course, for code that renders pages in Node and so can't fetch it. */
 export interface DiskContent {
   readonly files: readonly CompiledFile[];
-  /** Starts a visit for one page, which records the content files that the page reads. */
+  /** Starts reading the course for one page. The returned visit records which content files that page reads. */
   readonly visit: () => ContentVisit;
 }
 
@@ -17,7 +17,7 @@ export interface ContentVisit {
   readonly urls: () => readonly string[];
 }
 
-/** Loads the compiled content. Throws if its source files can't be parsed. */
+/** Loads the compiled content. Throws if the course couldn't be compiled. */
 export function loadContentFromDisk(root: string): DiskContent {
   const { files, issues } = loadCompiledContent(root);
   if (files.length === 0) throw new Error(formatIssueReport(issues));

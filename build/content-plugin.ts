@@ -7,6 +7,7 @@ import { CONTENT_CHANGED, hotUpdateListenerCode } from './dev/content-changed.ts
 import { startLiveContent, type LiveContentListeners, type LiveContent } from './dev/live-content.ts';
 
 const VIRTUAL_MODULE_ID = 'virtual:content';
+// By Vite's convention, the `\0` prefix stops other plugins from treating the ID as a file.
 const RESOLVED_MODULE_ID = `\0${VIRTUAL_MODULE_ID}`;
 /** The course's custom colours are appended to this stylesheet. */
 const TOKENS_STYLESHEET = /\/src\/view\/ui\/styles\/tokens\.css$/;
@@ -20,6 +21,7 @@ export function contentPlugin(): Plugin {
   let root = process.cwd();
   let base = '/';
   let mode = 'production';
+  // Only set on the dev server. A build uses `cachedContent` instead.
   let liveContent: LiveContent | undefined;
   let cachedContent: ContentForBuild | undefined;
   const getBuildContent = () => (cachedContent ??= loadContentForBuild(root, mode));
@@ -96,6 +98,7 @@ const getFileHashes = ({ files }: CompiledCourse): Record<string, string> =>
 
 const createLiveContentListeners = ({ config: { logger }, environments }: ViteDevServer): LiveContentListeners => ({
   onCompiled(course, previousCourse) {
+    // This is the first compilation, so no page has loaded an older version.
     if (previousCourse === undefined) return;
     const hasNewStyles = course.styles !== previousCourse.styles;
     for (const { moduleGraph } of Object.values(environments)) {
@@ -105,6 +108,7 @@ const createLiveContentListeners = ({ config: { logger }, environments }: ViteDe
         }
       }
     }
+    // A hot update only swaps the content files. New colours, or a page that had no course yet, need a full reload.
     if (hasNewStyles || previousCourse.files.length === 0) environments.client.hot.send({ type: 'full-reload' });
     else environments.client.hot.send(CONTENT_CHANGED, getFileHashes(course));
   },

@@ -35,6 +35,8 @@ function createListExtractor(nodes: readonly ChildNode[]): Extractor {
 function createNodeExtractor(node: ChildNode): Extractor {
   if (node.type === 'rule') return createRuleExtractor(node);
   if (node.type === 'atrule' && isGroupingRule(node)) return createGroupExtractor(node);
+  // Anything else, such as `@font-face`, is always kept. PostCSS omits the semicolon after an at-rule that has no
+  // block, so add it back.
   const isStatement = node.type === 'atrule' && node.nodes === undefined;
   const text = node.toString() + (isStatement ? ';' : '');
   return () => text;

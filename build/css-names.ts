@@ -2,7 +2,8 @@ import { createHash } from 'node:crypto';
 import { basename, relative, sep } from 'node:path';
 
 /**
- * Generates class names for CSS modules. They must be the same in the app, in prerendered pages and on every machine.
+ * Returns a function that generates class names for CSS modules: `button__icon` if `isReadable`, and otherwise a short
+ * hash. The names must be the same in the app, in prerendered pages and on every machine.
  */
 export function createClassNameGenerator(root: string, isReadable: boolean): (name: string, file: string) => string {
   return (name, file) => {

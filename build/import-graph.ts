@@ -22,7 +22,10 @@ export function readFolderImports(root: string, folder: string): readonly Import
     .flatMap((file) => readFileImports(root, `${folder}/${file.replaceAll('\\', '/')}`));
 }
 
-/** Lists a TypeScript file and every project file that it can load at runtime, directly or indirectly. */
+/**
+ * Lists a TypeScript file and every file in `src`, `authoring` or `build` that it can load at runtime, directly or
+ * indirectly.
+ */
 export function listTransitiveImports(root: string, entry: string): readonly string[] {
   const files = new Set([entry]);
   for (const file of files) {
@@ -46,8 +49,10 @@ export function readFileImports(root: string, from: string): readonly ImportEdge
   return imports;
 }
 
+/** Matches a worker's URL, as in `new URL('./sync-worker.ts', import.meta.url)`. */
 const WORKER_URL_PATTERN = /new URL\(\s*'(\.[^']*\.tsx?)',\s*import\.meta\.url/g;
 
+/** Parses the imports and re-exports in `text`, which is the source of the file `from`. Throws on a syntax error. */
 export function parseImports(from: string, text: string): readonly ImportEdge[] {
   const { module, errors } = parseSync(from, text);
   if (errors.length > 0) throw new Error(`${from} cannot be parsed: ${errors[0]?.message}`);

@@ -10,7 +10,10 @@ export interface PageHtmlOptions {
   readonly data: readonly string[];
   /** Extra files to request at the same time if the learner has studied on this device before. */
   readonly returning?: Pick<PageHtmlOptions, 'modules' | 'data'> & { readonly stylesheet?: string };
-  /** The page's path and HTML, or `null` for the shell, which is an empty page that can be served for any URL. */
+  /**
+   * The page's path and HTML, or `null` for the shell, which is an empty page that can be served for any URL.
+   * `addedClasses` are the classes of elements that `boot.js` may insert, which need critical CSS too.
+   */
   readonly body: { readonly path: string; readonly html: string; readonly addedClasses?: readonly string[] } | null;
 }
 
@@ -69,8 +72,11 @@ function deferAppScripts(html: string): string {
 }
 
 /**
- * Builds a `<link>` without `rel`, so the browser ignores it until a script copies `kind` there. `boot.js` does that
- * for `late` links, and for `daily` links if the learner is returning. The app activates `on-demand` links itself.
+ * Builds a `<link>` without `rel`, so the browser ignores it until a script copies `kind` there. `timing` says who does
+ * that: `boot.js` activates `late` links, and `daily` links if the learner is returning. The app activates `on-demand`
+ * links itself.
+ *
+ * The odd quotes in the last `kind` are deliberate: they add the attribute `as="fetch"`.
  */
 const buildDeferredLink = (
   kind: 'modulepreload' | 'stylesheet' | 'preload" as="fetch',
@@ -79,8 +85,8 @@ const buildDeferredLink = (
 ): string => `<link data-${timing}="${kind}" crossorigin href="${url}">`;
 
 /**
- * If a page has a small stylesheet for returning learners, the app loads the full one on demand (see
- * `src/view/ui/styles/stylesheets.ts`).
+ * Links the full stylesheet. If the page also has a small stylesheet for returning learners (`dailyUrl`), the app loads
+ * the full one on demand instead (see `src/view/ui/styles/stylesheets.ts`).
  */
 function buildStylesheetLinks(fullUrl: string, dailyUrl: string | undefined): readonly string[] {
   if (dailyUrl === undefined) return [buildDeferredLink('stylesheet', fullUrl)];

@@ -11,8 +11,8 @@ const MAX_FILE_BYTES = 2 * 1024 * 1024;
 const HASHED_FOLDER = /^(assets|content)\//;
 
 /**
- * Each pattern is a path in `outDir`, or a regular expression for such paths. Throws if a pattern matches nothing or a
- * file is too large.
+ * Returns a precache entry for each file that matches a pattern. A pattern is a path in `outDir`, or a regular
+ * expression for such paths. Throws if a pattern matches nothing or a file is too large.
  */
 export function buildPrecacheList(outDir: string, patterns: readonly (string | RegExp)[]): readonly PrecacheEntry[] {
   const paths = readdirSync(outDir, { recursive: true, encoding: 'utf8' })

@@ -11,9 +11,10 @@ import { describeCourse } from './web-manifest.ts';
 
 export interface PrerenderOptions {
   readonly client: ClientBundle;
-  /** The path of the built renderer. */
+  /** The path of the built renderer, which is `src/view/app/render.tsx` bundled for Node. */
   readonly renderer: string;
   readonly content: DiskContent;
+  /** The base path that the site is served from, such as `/`. */
   readonly base: string;
   readonly outDir: string;
 }
@@ -63,6 +64,8 @@ export async function prerender({
     const visit = content.visit();
     const { html, title, chunks, returning, ...renderedPage } = await render(path, visit.content);
     const modules = chunks.flatMap(client.listChunkFiles);
+    // Take the page's own content URLs first, because `returning.read` adds a returning learner's files to the same
+    // visit.
     const data = visit.urls();
     await returning.read(visit.content);
     const toUrls = (files: Iterable<string>, excludedFiles: readonly string[] = []) =>

@@ -4,8 +4,8 @@ import type { Plugin } from 'vite';
 const CLASS_NAMES_SUFFIX = '.class-names.js';
 
 /**
- * The renderer only needs each CSS module's class names. The client build has just computed them, so this plugin reuses
- * them instead of compiling every stylesheet a second time.
+ * The renderer, which prerenders the pages in Node, only needs each CSS module's class names. The client build has just
+ * computed them, so this plugin reuses them instead of compiling every stylesheet a second time.
  */
 export function rendererStylesPlugin(): Plugin {
   const classNamesByFile = new Map<string, Readonly<Record<string, string>>>();

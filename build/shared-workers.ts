@@ -15,6 +15,10 @@ const IMPORT_WORKER_FILE = 'import-worker.ts';
 const IMPORT_WORKER_SHARED_IMPORTS = /^(#base\/|markdown-it$|htmlparser2$|jsonc-parser$|@noble\/hashes\/)/;
 export const WORKER_COPY_SUFFIX = '?worker-copy';
 
+/**
+ * Matches a worker's URL, as in `new URL('../workers/search-worker.ts', import.meta.url)`. Captures the path and the
+ * file name.
+ */
 const WORKER_URL_PATTERN = /new URL\('(\.\.?\/[\w./-]*workers\/([\w-]+\.ts))', import\.meta\.url\)/g;
 
 export function sharedWorkersPlugin(): Plugin {
@@ -24,6 +28,7 @@ export function sharedWorkersPlugin(): Plugin {
     enforce: 'pre',
     applyToEnvironment: ({ name }) => name === 'client',
 
+    // A copied module's imports are copied too, unless they're shared.
     async resolveId(source, importer, options) {
       if (!importer?.endsWith(WORKER_COPY_SUFFIX)) return null;
       const resolution = await this.resolve(source, importer.slice(0, -WORKER_COPY_SUFFIX.length), options);
@@ -39,6 +44,7 @@ export function sharedWorkersPlugin(): Plugin {
           if (!CHUNK_SHARING_WORKERS.test(file) && file !== IMPORT_WORKER_FILE) return match;
           const workerId = resolve(dirname(id), path) + (file === IMPORT_WORKER_FILE ? WORKER_COPY_SUFFIX : '');
           const name = basename(file, '.ts');
+          // Emit the worker as another entry of this build, and point its URL at that chunk.
           return `import.meta.ROLLUP_FILE_URL_${this.emitFile({ type: 'chunk', id: workerId, name })}`;
         });
       },

@@ -11,7 +11,9 @@ export interface FileSize {
 }
 
 export interface SiteBytes {
+  /** The base path that the site was built for, such as `/`. */
   readonly base: string;
+  /** The path of every file in the site. */
   readonly files: readonly string[];
   readonly pages: readonly string[];
   readonly chunks: readonly FileSize[];
@@ -25,14 +27,16 @@ export interface SiteBytes {
   readonly onDemand: readonly FileSize[];
   /** Lists the JavaScript that a page loads at startup: its scripts, its preloads and all their static imports. */
   readonly listStartupScripts: (page: string) => readonly FileSize[];
-  /** The chunks that a chunk imports. */
+  /** Returns the chunks that a chunk imports directly. */
   readonly importsOf: (chunk: string) => { readonly static: readonly string[]; readonly dynamic: readonly string[] };
+  /** Returns the text of a file in the site. */
   readonly read: (file: string) => string;
 }
 
 export const sumGzipBytes = (sizes: readonly FileSize[]): number =>
   sizes.reduce((sum, { gzipBytes }) => sum + gzipBytes, 0);
 
+/** Measures the site in the folder `dist`. Throws if it hasn't been built. */
 export function measureSiteBytes(dist: string): SiteBytes {
   if (!existsSync(join(dist, 'version.json'))) throw new Error('there is no build: run `npm run build` first');
   const read = memoiseByFile((file) => readFileSync(join(dist, file), 'utf8'));
@@ -61,6 +65,7 @@ export function measureSiteBytes(dist: string): SiteBytes {
   });
 
   const listStartupScripts = (page: string) => {
+    // Matches `<script src="…">`, and the deferred module links that `boot.js` activates for every learner.
     const scriptMatches = read(page).matchAll(
       /<(?:script\b[^>]*\ssrc|link data-late="modulepreload"[^>]*\shref)="([^"]+)"/g,
     );

@@ -21,6 +21,7 @@ export function buildWebManifest(base: string, folder: string, track: CourseName
     start_url: base,
     scope: base,
     display: 'standalone',
+    // This is the light theme's background. Keep it in sync with `tokens.css` and `index.html`.
     background_color: '#faf8f3',
     theme_color: '#faf8f3',
     categories: ['education'],

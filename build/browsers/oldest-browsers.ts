@@ -5,7 +5,10 @@ import type { CompatData, Identifier } from '@mdn/browser-compat-data/types';
 /** Keep these versions in sync with `public/boot.js` and the README. */
 export const oldestBrowsers = { safari: 15.4, safari_ios: 15.4, chrome: 108, firefox: 121 } as const;
 
-/** The bundler transpiles newer syntax, CSS nesting and `light-dark()` for these targets. */
+/**
+ * Bundler targets, such as `safari15.4` and `ios15.4`. The bundler transpiles newer syntax, CSS nesting and
+ * `light-dark()` for them.
+ */
 export const buildTargets = Object.entries(oldestBrowsers).map(
   ([name, version]) => `${name.replace('safari_', '')}${version}`,
 );
@@ -36,8 +39,9 @@ export const findCompatFeature = (...path: readonly string[]): Identifier | unde
   );
 
 /**
- * Returns the first of our oldest browsers that lacks the feature, such as "Safari 15.4", or `undefined` if they all
- * support it. For CSS, prefixed support counts, because the bundler adds vendor prefixes.
+ * Returns the first of our oldest browsers that lacks the feature, such as "Safari 15.4". Returns `undefined` if they
+ * all support it, or if MDN has no data on it. For CSS, support under a prefix or another name counts, because the
+ * bundler adds vendor prefixes.
  */
 export function findUnsupportedBrowser(
   feature: Identifier | undefined,
@@ -47,6 +51,8 @@ export function findUnsupportedBrowser(
   if (!compat) return undefined;
   for (const [browser, oldestVersion] of Object.entries(oldestBrowsers)) {
     const name = browser as keyof typeof oldestBrowsers;
+    // MDN has one or more support ranges per browser. We need one that covers our oldest version without a flag. A
+    // version such as "≤15" means "15 or earlier", and `version_added` is `false` if there's no support.
     const isSupported = [compat.support[name] ?? []]
       .flat()
       .some(

@@ -21,6 +21,7 @@ export const REGEX_ADVICE = 'Write the regular expression without it, for exampl
  */
 const EXCERPT_LENGTH = 30;
 
+/** Checks every `.js` file in the built site, and reports the first use of each unsupported syntax in each file. */
 export function checkRegexCompat(siteFolder: string): CompatIssue[] {
   return readdirSync(siteFolder, { recursive: true, encoding: 'utf8' })
     .filter((file) => file.endsWith('.js'))

@@ -43,22 +43,25 @@ const BUILT_IN_ADVICE =
   'src/device/fallbacks/fallbacks.ts and list it under `polyfilledFeatures` in build/browsers/oldest-browsers.ts.';
 
 /**
- * Pass all the modules in a bundle together, because a name that any of them declares isn't treated as a browser API.
+ * Returns the unsupported features that the scripts use, except those that are polyfilled or feature-detected in the
+ * same file. Pass all the modules in a bundle together, because a name that any of them declares isn't treated as a
+ * browser API.
  */
 export function checkScriptCompat(scripts: readonly BundledScript[]): CompatIssue[] {
   const declaredNames = { variables: new Set<string>(), properties: new Set<string>() };
   const usages = scripts.map((script) => collectUsage(script, declaredNames));
   return usages.flatMap(({ file, globals, methods, regexFlags, detectedFeatures }) => {
+    // Each candidate is a feature's name and the browser that lacks it, or `undefined` if none does.
     const builtIns = [
       ...[...globals]
-        .filter((path) => !declaredNames.variables.has(path.split('.')[0] ?? ''))
-        .map((path) => [path, findBrowserLackingGlobal(path)] as const),
+        .filter((globalName) => !declaredNames.variables.has(globalName.split('.')[0] ?? ''))
+        .map((globalName) => [globalName, findBrowserLackingGlobal(globalName)] as const),
       ...[...methods]
         .filter((name) => !declaredNames.properties.has(name))
         .map((name) => [name, findBrowserLackingMethod(name)] as const),
     ].filter(
-      ([path]) =>
-        !Object.hasOwn(polyfilledFeatures, path) && !path.split('.').some((name) => detectedFeatures.has(name)),
+      ([feature]) =>
+        !Object.hasOwn(polyfilledFeatures, feature) && !feature.split('.').some((name) => detectedFeatures.has(name)),
     );
     const flags = [...regexFlags].map((name) => [name, findBrowserLackingFlag(name)] as const);
     const toIssues = (candidates: typeof builtIns, advice: string) =>
@@ -142,8 +145,9 @@ function getStringValue(node: ESTree.Node | undefined): string | undefined {
 const findBrowserLackingFlag = (name: string): string | undefined =>
   findUnsupportedBrowser(findCompatFeature('javascript', 'builtins', 'RegExp', name), 'script');
 
-function findBrowserLackingGlobal(path: string): string | undefined {
-  const [name = '', property = ''] = path.split('.');
+/** Takes a global or one of its members, such as `Response` or `Response.json`. */
+function findBrowserLackingGlobal(globalName: string): string | undefined {
+  const [name = '', property = ''] = globalName.split('.');
   const owner =
     findCompatFeature('javascript', 'builtins', name) ??
     findCompatFeature('api', name) ??
@@ -155,23 +159,25 @@ function findBrowserLackingGlobal(path: string): string | undefined {
   return findUnsupportedBrowser(owner, 'script') ?? findUnsupportedBrowser(member, 'script');
 }
 
-let lackingBrowserByMethod: Map<string, string | undefined> | undefined;
+let unsupportedBrowserByMethod: Map<string, string | undefined> | undefined;
 
 /**
- * If several APIs have a method with this name, it's only reported if each of them is missing from some old browser.
+ * Returns a browser that lacks the method. If several APIs have a method with this name, and our oldest browsers all
+ * support one of those, it returns `undefined`.
  */
 function findBrowserLackingMethod(name: string): string | undefined {
-  if (!lackingBrowserByMethod) {
-    lackingBrowserByMethod = new Map();
+  if (!unsupportedBrowserByMethod) {
+    unsupportedBrowserByMethod = new Map();
     const { api, javascript } = loadCompatData();
     for (const owner of [...Object.values(javascript.builtins ?? {}), ...Object.values(api)]) {
       for (const [key, feature] of Object.entries(owner)) {
         const member = key.replace(/_static$/, '');
-        if (!lackingBrowserByMethod.has(member) || lackingBrowserByMethod.get(member) !== undefined) {
-          lackingBrowserByMethod.set(member, findUnsupportedBrowser(feature, 'script'));
+        // A stored `undefined` means that some API's method with this name is supported, so never overwrite that.
+        if (!unsupportedBrowserByMethod.has(member) || unsupportedBrowserByMethod.get(member) !== undefined) {
+          unsupportedBrowserByMethod.set(member, findUnsupportedBrowser(feature, 'script'));
         }
       }
     }
   }
-  return lackingBrowserByMethod.get(name);
+  return unsupportedBrowserByMethod.get(name);
 }

@@ -43,6 +43,7 @@ const DEFAULT_ADVICE =
   'Put it inside @supports, after a value that older browsers can show. If the page works without it, list it under ' +
   '`harmless` in build/browsers/style-features.ts instead.';
 
+/** A feature's name for the report, its entry in MDN's data (if there is one), and any special advice. */
 type FeatureUse = readonly [name: string, feature: Identifier | undefined, advice?: string];
 
 const DECORATION_LINE_KEYWORDS = /\b(none|underline|overline|line-through|inherit|initial|unset|revert)\b/g;
@@ -80,6 +81,10 @@ const newerValueSyntaxes = [
   },
 ];
 
+/**
+ * Returns a stylesheet's unsupported features. Skips everything inside `@supports`, and declarations that have a
+ * fallback.
+ */
 export function checkStyleCompat(file: string, css: string): CompatIssue[] {
   const issues: CompatIssue[] = [];
   parse(css).walk((node) => {
@@ -121,6 +126,7 @@ function findDeclarationUses({ prop, value }: Declaration): FeatureUse[] {
   const uses: FeatureUse[] = prop.startsWith('-') ? [] : [[prop, findCompatFeature('css', 'properties', prop)]];
   // Remove strings, custom property names and hex colours, which could be mistaken for keywords.
   const strippedValue = value.replaceAll(/"[^"]*"|'[^']*'|--[\w-]+|#\w+/g, '');
+  // Each match is a function such as `calc(`, a number with a unit such as `1dvh`, or a keyword.
   for (const [, number, word = '', openParenthesis] of strippedValue.matchAll(/([\d.]*)([a-z][a-z-]*)(\(?)/g)) {
     if (openParenthesis) uses.push([`${word}()`, findFunctionFeature(word)]);
     else if (number) uses.push([word, findUnitFeature(word)]);
@@ -149,6 +155,7 @@ function findMediaQueryUses(conditions: string): FeatureUse[] {
     `@media (${name})`,
     findCompatFeature('css', 'at-rules', 'media', name),
   ]);
+  // Matches a strict `<` or `>`, and `not (` or `or (`.
   if (/[<>](?!=)|\b(not|or)\s*\(/.test(conditions)) {
     uses.push([
       '@media with “<”, “>”, “not” or “or”',
@@ -159,10 +166,12 @@ function findMediaQueryUses(conditions: string): FeatureUse[] {
   return uses;
 }
 
+/** MDN lists a CSS function either directly under `css.types`, or in one of these groups. */
 const findFunctionFeature = (name: string) =>
   [[], ['color'], ['image'], ['gradient'], ['basic-shape']]
     .map((group) => findCompatFeature('css', 'types', ...group, name))
     .find(Boolean);
 
+/** MDN has a single entry for all the container query units, such as `cqw`. */
 const findUnitFeature = (name: string) =>
   findCompatFeature('css', 'types', 'length', name.startsWith('cq') ? 'container_query_length_units' : name);

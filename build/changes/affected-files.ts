@@ -12,7 +12,7 @@ export interface ModuleInfo {
   readonly imports: readonly string[];
   /** The path prefixes that the module imports with a glob pattern. */
   readonly globPrefixes: readonly string[];
-  /** The path prefixes that the module reads from disk. */
+  /** The path prefixes that the module may read from disk, as listed in `files-read.ts`. */
   readonly reads: readonly string[];
   /** Whether the module has tests that Vitest only runs for a release. */
   readonly hasReleaseTests: boolean;
@@ -25,6 +25,7 @@ export function readModuleInfo(root: string, file: string): ModuleInfo {
   const imports = readFileImports(root, file)
     .filter(({ isType }) => !isType)
     .map(({ to }) => to);
+  // A module can also read files through `import-graph.ts`, or by comparing against a stored snapshot.
   const usesDisk =
     imports.some((name) => /^node:(fs|child_process)\b/.test(name)) ||
     imports.includes('build/import-graph.ts') ||
@@ -60,6 +61,7 @@ export function findAffectedFiles(
   return affectedFiles;
 }
 
+/** Returns the modules that import the file directly, by name or through a glob. */
 export const findImporters = (modules: readonly ModuleInfo[], importedFile: string): readonly string[] =>
   modules
     .filter(

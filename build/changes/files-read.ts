@@ -62,5 +62,5 @@ const readsByModule: readonly (readonly [module: string, reads: readonly string[
  * Returns the path prefixes that a module may read from disk. An unlisted module is assumed to read everything, so
  * forgetting an entry only makes its tests run more often. The architecture and docs tests are deliberately unlisted.
  */
-export const getPathsReadBy = (module: string): readonly string[] =>
-  readsByModule.find(([prefix]) => module.startsWith(prefix))?.[1] ?? EVERYTHING;
+export const getPathsReadBy = (modulePath: string): readonly string[] =>
+  readsByModule.find(([prefix]) => modulePath.startsWith(prefix))?.[1] ?? EVERYTHING;

@@ -70,15 +70,17 @@ const releaseSteps: readonly ReleaseStep[] = [
 
 export const allReleaseSteps: readonly string[] = releaseSteps.map(({ name }) => name);
 
+/** Returns the names of the release steps that the changed files may affect. */
 export function findAffectedReleaseSteps(
   modules: readonly ModuleInfo[],
   changedFiles: readonly string[],
 ): readonly string[] {
+  // The release steps don't run these Vitest files, so affecting one of them doesn't count.
   const nonReleaseTests = modules.filter(({ file, hasReleaseTests }) => /\.test\.tsx?$/.test(file) && !hasReleaseTests);
   const ignoredFiles = new Set(nonReleaseTests.map(({ file }) => file));
   const affectedFiles = [...findAffectedFiles(modules, changedFiles)].filter((file) => !ignoredFiles.has(file));
-  // A browser test's few imports from the app say nothing about its coverage, so only follow changes to tests and
-  // tools.
+  // For steps with `covers`, only follow imports from changed tests and tools. A browser test's few imports from the
+  // app say nothing about which parts of the app it covers.
   const changedTests = changedFiles.filter((file) => /^(tests|tools)\//.test(file));
   const affectedTests = [...findAffectedFiles(modules.map(withoutReads), changedTests)];
   const isAffected = ({ tests, covers }: ReleaseStep): boolean => {

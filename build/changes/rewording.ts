@@ -8,6 +8,10 @@ const PROSE_KEYS = new Set(
 
 export const canBeReworded = (file: string): boolean => /^content\/.*\.json$|\.md$/.test(file);
 
+/**
+ * Whether only the prose differs. In Markdown, prose is everything except code and link targets. In content JSON, it's
+ * mainly the strings under `PROSE_KEYS`.
+ */
 export function isRewording(file: string, before: string, after: string): boolean {
   if (file.endsWith('.md')) return extractCodeAndLinks(before) === extractCodeAndLinks(after);
   try {
@@ -27,6 +31,7 @@ const stripProse = (json: string): string =>
     if (key === 'rev' || key === 'revReason') return undefined;
     // These keys only hold prose on a card, which has a `paragraph`. Elsewhere, they hold an option's ID or a label.
     if (key === 'answer' || key === 'note') return 'paragraph' in this ? '' : value;
+    // Keep the keys of `whys` and drop its values, which are prose.
     if (key === 'whys') return Object.keys(value as object);
     return PROSE_KEYS.has(key) ? [value].flat().map((item) => (typeof item === 'string' ? '' : item)) : value;
   });

@@ -21,6 +21,7 @@ const configFilePatterns = [
   /(^|\/)tsconfig[\w.]*\.json$/,
   /^(vitest\.config\.ts|knip\.json|\.oxlintrc\.json|\.oxfmtrc\.json|\.gitignore)$/,
 ];
+/** Vitest loads these before the tests, so a change that affects them affects every test. */
 const testSetupFiles = ['tests/support/clean-slate.ts', 'tests/support/every-test.ts'];
 const staticCheckSteps = ['types', 'types of the pure folders', 'types of the service worker', 'unused code'];
 
@@ -39,6 +40,7 @@ export function planOfWorkTree(root: string): TestPlan | undefined {
   );
 }
 
+/** `rewordedFiles` are the changed files in which only the prose differs. They don't trigger any release steps. */
 export function buildTestPlan(
   modules: readonly ModuleInfo[],
   changedFiles: readonly string[],
@@ -53,6 +55,7 @@ export function buildTestPlan(
   const moduleFiles = modules.map(({ file }) => file);
   const unaffected: string[] = [];
   const filesOf: Record<string, readonly string[]> = {};
+  /** Skips the step if it has no files to check, and otherwise limits it to those files if the list is short enough. */
   const limitStepToFiles = (step: string, files: readonly string[]): void => {
     if (files.length === 0) unaffected.push(step);
     else if (files.join(' ').length <= MAX_FILE_LIST_LENGTH) filesOf[step] = files;

@@ -15,10 +15,12 @@ const suppliedLicences: Readonly<Record<string, string>> = {
   temml: 'build/licences/temml.txt',
 };
 
+/** Returns the folder of the package that a module belongs to, or `undefined` for our own code. */
 function findPackageFolder(id: string): string | undefined {
   // Vite and Rolldown inject their own small helpers as virtual modules.
   if (id.startsWith('\0vite/')) return 'node_modules/vite';
   if (id.startsWith('\0rolldown') || id.startsWith('\0@oxc-project')) return 'node_modules/rolldown';
+  // Match up to the last `node_modules/name` or `node_modules/@scope/name`, ignoring hidden folders such as `.cache`.
   return /^.*node_modules\/(?:@[^/]+\/)?[^/.][^/]*/.exec(id.replace('\0', '').replaceAll('\\', '/'))?.[0];
 }
 

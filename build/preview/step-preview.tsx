@@ -28,9 +28,11 @@ const noNavigation: StepNavigation = { onNext: () => {}, onBack: undefined, onSk
 function StepPreview({ services, content, section, step, answer }: StepPreviewProps) {
   const model = useMemo(() => {
     const lessonModel = createLessonModel(services, content, section);
-    // Loading would restore the visit saved by another preview of this step. Only written answers need a loaded model.
+    // Only load the model for a written answer, which needs it. Loading restores the visit saved by any other preview
+    // of this step.
     if (!hasStepVerdict(step)) void lessonModel.load('');
     if (answer && step.ask) {
+      // The last argument says whether the learner gets another try.
       lessonModel.answerStep(step, answer, !getActionRules(step.ask).marking?.hasOneTry?.(step.ask));
     }
     return lessonModel;
@@ -53,6 +55,7 @@ export function renderStepStates(
 ): readonly (readonly [string, ComponentChild])[] {
   const { ask } = props.step;
   const { errors, shortRows, flaws, canBeDrawn } = findPictureProblems(props.section.steps, props.step);
+  // If the diagram can't be drawn but has no errors of its own, the fault is in the diagram that it's based on.
   const inheritedProblems =
     canBeDrawn || errors.length > 0 ? [] : ['the picture that it is based on has to be mended first'];
   const problemItems = [...inheritedProblems, ...errors, ...shortRows, ...flaws].map((problem) => (

@@ -11,7 +11,10 @@ export interface BenchContext {
   /** A temporary folder, which is deleted at the end. */
   readonly folder: string;
   readonly effort: BenchEffort;
-  /** The commits to compare against. If absent, each benchmark uses the commit that its goals refer to. */
+  /**
+   * The commits to compare against, or an empty list for no comparison. If absent, each benchmark uses its default
+   * commit.
+   */
   readonly against?: readonly string[] | undefined;
 }
 

@@ -19,7 +19,10 @@ import { formatBenchResult, type BenchEffort } from './measure.ts';
 import { allBenchmarks } from './benchmarks.ts';
 import { runBenchmarks } from './run-benchmarks.ts';
 
-/** With 13 turns, a build has differed from itself by 7%, so detecting a 10% difference takes about twice as many. */
+/**
+ * Each load is one turn of a comparison (see `turns.ts`). With 13 turns, a build has differed from itself by 7%, so
+ * detecting a 10% difference takes about twice as many.
+ */
 const fullEffort: BenchEffort = { loads: 25, grades: 30, runs: 3, scale: 1 };
 const effortByFlag: Readonly<Record<string, BenchEffort>> = {
   '--quick': { loads: 1, grades: 10, runs: 1, scale: 1 },
@@ -27,6 +30,7 @@ const effortByFlag: Readonly<Record<string, BenchEffort>> = {
 };
 
 export async function main(root: string): Promise<number> {
+  // Skip `node`, `run.mjs` and this file, and split `--against=abc` into two arguments.
   const allArgs = process.argv.slice(3).flatMap((arg) => arg.split(/(?<=^--against)=/));
   const commits = allArgs.flatMap((arg, index) => (arg === '--against' ? [allArgs[index + 1] ?? ''] : []));
   const args = allArgs.filter((_, index) => allArgs[index - 1] !== '--against');
@@ -45,6 +49,7 @@ export async function main(root: string): Promise<number> {
   const selectedBenchmarks = namedBenchmarks.length > 0 ? namedBenchmarks : Object.entries(allBenchmarks);
   const effort = args.map((arg) => effortByFlag[arg]).findLast(Boolean) ?? fullEffort;
 
+  // `--alone` and `--short` skip the default comparisons, so they only compare against commits that are named.
   const against = commits.length > 0 || args.includes('--alone') || effort.scale < 1 ? commits : undefined;
 
   ensureDist();

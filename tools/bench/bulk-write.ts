@@ -15,7 +15,9 @@ import { buildComparisonRows } from './turns.ts';
 const BASELINE_NAME = 'bare writing';
 
 /**
- * `work` must fill the empty `quorum` database, and resolve with the CPU time in ms of the part that's being measured.
+ * Runs `work` and then the baseline in a new browser profile for each run, and returns rows that compare their CPU
+ * times. `work` must fill the empty `quorum` database, and resolve with the CPU time in ms of the part that's being
+ * measured.
  */
 export async function measureBulkWrite(
   { folder, effort }: BenchContext,
@@ -47,6 +49,7 @@ export async function measureBulkWrite(
     { name: what, results: turns.map(({ appMs }) => appMs) },
     { name: BASELINE_NAME, results: turns.map(({ bareMs }) => bareMs) },
   ];
+  // The goal is to take at most 1.5 times as long as the baseline.
   return buildComparisonRows(`${what}, processor time × 4`, series, (ms) => CPU_SLOWDOWN_FACTOR * ms, {
     [BASELINE_NAME]: 1.5,
   });

@@ -34,7 +34,7 @@ function readBank({ name, root }: BenchSite): CheckBank {
   return JSON.parse(readFileSync(join(root, 'content', file), 'utf8')) as CheckBank;
 }
 
-/** Returns the time in ms from each tap that submits an answer until its verdict is painted. */
+/** Takes the check, and returns the time in ms from each tap that submits an answer until its verdict is painted. */
 export async function timeAnswers(browser: Browser, url: string, bank: CheckBank): Promise<readonly number[]> {
   // A service worker would serve the full bank instead of our reduced one.
   const page = await browser.newPage({ ...phonePageOptions, serviceWorkers: 'block' });
@@ -57,6 +57,7 @@ export async function timeAnswers(browser: Browser, url: string, bank: CheckBank
   return times;
 }
 
+/** Runs in the page. "Think so" is the confidence button that submits the answer. */
 async function timeSubmitInPage(): Promise<number> {
   const submitButton = await stopwatch.until(() => stopwatch.findEnabledButton('Think so'));
   return stopwatch.timed(

@@ -1,8 +1,8 @@
 import type { Page } from '@playwright/test';
 
 /**
- * Measures the total CPU time of all Chromium's processes, because DevTools can't throttle a worker or the process that
- * writes to disk. Other programs on the machine barely affect CPU time.
+ * Returns the CPU time in ms that all of Chromium's processes use during `work`. We use CPU time because DevTools can't
+ * throttle a worker or the process that writes to disk, and because other programs on the machine barely affect it.
  */
 export async function measureCpuMs(page: Page, work: () => Promise<unknown>): Promise<number> {
   const devTools = await page.context().browser()?.newBrowserCDPSession();

@@ -20,7 +20,7 @@ export async function timeDailyStart(page: Page, baseUrl: string): Promise<Daily
   return times;
 }
 
-/** Runs in the page, before the app's scripts. */
+/** Runs in the page, before the app's scripts. Exposes a promise of the times as the global `dailyStart`. */
 function watchDailyStart(): void {
   const watch = async (): Promise<DailyStartTimes> => {
     // Init scripts run in no defined order, so wait for the stopwatch.

@@ -14,7 +14,10 @@ import { CPU_SLOWDOWN_FACTOR } from './throttle.ts';
 
 const RANDOM_CONFIGS_PER_RUN = 4;
 
-/** Runs the built app's design worker on each model's default configuration, some random ones, and the largest one. */
+/**
+ * Times the built app's design worker on each model's default configuration, some random ones, and the one with the
+ * most states that we can find.
+ */
 export function benchDesign({ effort: { runs, scale } }: BenchContext): AsyncIterable<BenchResult> {
   const workerFile = measureSiteBytes(distFolder).files.find((path) => /^assets\/design-search-.*\.js$/.test(path));
   return measureInChromium(distFolder, async function* (browser, url) {
@@ -58,6 +61,7 @@ const buildConfig = ({ id }: DesignModel, settings: SettingValues): DesignConfig
 const formatMedianAndMax = (times: readonly number[]): string =>
   `${formatBenchMs(median(times))} · ${formatBenchMs(Math.max(...times))}`;
 
+/** Returns `count` random combinations of settings that the model accepts. They're the same on every run. */
 function generateRandomSettings(model: DesignModel, count: number): readonly SettingValues[] {
   const random = createRandom(1);
   const samples: SettingValues[] = [];
@@ -74,8 +78,8 @@ function generateRandomSettings(model: DesignModel, count: number): readonly Set
 }
 
 /**
- * Hill-climbs towards the settings with the most states, changing one setting at a time. It starts from the largest of
- * the defaults and `candidates`, and may miss the true maximum.
+ * Hill-climbs towards the settings with the most states, changing one setting at a time in two passes. It starts from
+ * the largest of the defaults and `candidates`, and may miss the true maximum.
  */
 function findLargestSettings(model: DesignModel, candidates: readonly SettingValues[]): SettingValues {
   const stateCounts = new Map<string, number>();
@@ -103,8 +107,9 @@ function findLargestSettings(model: DesignModel, candidates: readonly SettingVal
 }
 
 /**
- * The verdict is the worker's first reply, and the alternatives follow while the learner reads it. The time includes
- * starting the worker and loading its code, because that happens whenever a learner changes a setting.
+ * Returns the CPU time until the worker's verdict, scaled to a phone's speed. The verdict is the worker's first reply,
+ * and the alternatives follow while the learner reads it. The time includes starting the worker and loading its code,
+ * because that happens whenever a learner changes a setting.
  */
 async function measureVerdictMs(page: Page, url: string, config: DesignConfig): Promise<number> {
   const ask = ([workerUrl, request]: readonly [string, DesignRequest]) =>

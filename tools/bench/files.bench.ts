@@ -22,15 +22,19 @@ export function benchImport(bench: BenchContext): AsyncIterable<BenchResult> {
   );
 }
 
-/** The cards' due dates are spread over a year, and a tenth of the cards are overdue. */
+/**
+ * Measures importing an Anki package. The cards' due dates are spread over a year, and a tenth of the cards are
+ * overdue.
+ */
 export function benchPackages(bench: BenchContext): AsyncIterable<BenchResult> {
-  const today = Math.floor(Date.now() / DAY_MS) - ANKI_CREATION_DAY;
+  const ankiToday = Math.floor(Date.now() / DAY_MS) - ANKI_CREATION_DAY;
   const notes = Array.from({ length: OWN_CARD_COUNT * bench.effort.scale }, (_, index) => ({
     fields: [
       `What is <b>service ${index}</b> for, and who gets paged when it fails?`,
       'It keeps a part of the state. '.repeat(5),
     ],
-    cards: [{ deck: `Topic ${index % 50}`, type: 2, due: today - 36 + (index % 365), ivl: 365, factor: 2500 }],
+    // In Anki, type 2 is a review card, `ivl` is the interval in days, and `factor` is the ease × 1,000.
+    cards: [{ deck: `Topic ${index % 50}`, type: 2, due: ankiToday - 36 + (index % 365), ivl: 365, factor: 2500 }],
   }));
   const what = `a package of ${formatRoundedNumber(notes.length)} cards with schedules`;
   return measureImport(bench, what, 'team.colpkg', buildAnkiPackage(notes, 3, {}));
@@ -70,7 +74,10 @@ export async function benchRestore(bench: BenchContext): Promise<readonly BenchR
 const chooseFile = (page: Page, name: string, buffer: Buffer): Promise<void> =>
   page.locator('[type=file]').setInputFiles({ name, mimeType: '', buffer });
 
-/** Polls from inside the page, because waiting with a Playwright locator would add a lot of CPU time. */
+/**
+ * Measures the CPU time from calling `act` until the text appears. It polls from inside the page, because waiting with
+ * a Playwright locator would add a lot of CPU time.
+ */
 const measureCpuMsUntilText = (page: Page, expectedText: string, act: () => Promise<void>): Promise<number> =>
   measureCpuMs(page, async () => {
     await act();

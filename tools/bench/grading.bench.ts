@@ -7,7 +7,7 @@ import { throttleCpu } from './throttle.ts';
 import { buildTapComparisonRows, measureInTurns, buildTapRow } from './turns.ts';
 import { prepareBenchSites } from './versions.ts';
 
-/** Each turn restores a backup first, which takes longer than the grading itself. */
+/** A turn measures each version once. It restores a backup first, which takes longer than the grading itself. */
 const MAX_TURNS = 5;
 
 /** Both times are in ms since the learner tapped a grade. */
@@ -62,6 +62,7 @@ async function gradeInPage({ count, readingMs }: Record<'count' | 'readingMs', n
     const start = performance.now();
     const commitPromise = until(() => readCounter() !== previousCounter && { at: performance.now() });
     goodButton.click();
+    // A drill may replace the next card. It offers "Show the card instead", which we tap after taking the time.
     await until(() => findEnabledButton('Show answer') ?? findEnabledButton('Show the card instead'));
     const paintTime = await painted();
     taps.push({ painted: paintTime - start, committed: (await commitPromise).at - start });

@@ -17,7 +17,10 @@ import {
 import type { BenchContext } from './bench-run.ts';
 import type { BenchResult } from './measure.ts';
 
-/** Simulates each learner studying for 90 days with the default settings, once with Quorum and once with SM-2. */
+/**
+ * Simulates each learner studying for 90 days with the default settings, once with Quorum's scheduler and once with the
+ * classic SM-2 algorithm for comparison.
+ */
 export async function* benchLearners({ effort: { scale } }: BenchContext): AsyncIterable<BenchResult> {
   for (const name of simulatedLearnerNames.slice(0, Math.ceil(scale * simulatedLearnerNames.length))) {
     const quorumLearner = createSimulatedLearner(name, 1);
@@ -57,6 +60,7 @@ function studyWithSm2(learner: SimulatedLearner): SimulatedStudy {
   }));
   const answers: SimulatedAnswer[] = [];
   for (let day = FIRST_SIMULATED_DAY; day < FIRST_SIMULATED_DAY + SIMULATED_DAY_COUNT; day++) {
+    // Records the learner's answer and returns its grade. `dueDay` is `null` for a new card.
     const ask = (card: string, dueDay: number | null) => {
       const { grade, elapsedMs } = learner.answer(card, day);
       answers.push({ card, day, dueDay, elapsedMs, isRecalled: grade !== 'again' });
@@ -66,6 +70,7 @@ function studyWithSm2(learner: SimulatedLearner): SimulatedStudy {
       const grade = ask(card.id, card.intervalDays === 0 ? null : day);
       card.ease = Math.max(1.3, card.ease + easeChanges[grade]);
       card.successes = grade === 'again' ? 0 : card.successes + 1;
+      // The interval is 1 day after a miss or the first success, and 6 days after the second.
       card.intervalDays = [1, 1, 6][card.successes] ?? Math.ceil(card.intervalDays * card.ease);
       card.dueDay = day + card.intervalDays;
       if (grade === 'again') ask(card.id, card.dueDay);

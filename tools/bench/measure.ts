@@ -1,7 +1,8 @@
 /** One line of the results. */
 export interface BenchResult {
+  /** The label, which says what was measured. */
   readonly what: string;
-  /** The label of the measurement. */
+  /** The formatted figure, such as "12 ms". */
   readonly measured: string;
   /** The budget, or an empty string if the figure is only for comparison. */
   readonly budget: string;
@@ -9,7 +10,7 @@ export interface BenchResult {
 
 /** How much to measure: a few runs for a first look, and many for figures that will be published. */
 export interface BenchEffort {
-  /** The number of times each page is loaded, which is also the number of turns in most comparisons. */
+  /** The number of times each page is loaded. It's also the number of turns in most comparisons (see `turns.ts`). */
   readonly loads: number;
   /** The number of card grades to time. */
   readonly grades: number;
@@ -19,7 +20,10 @@ export interface BenchEffort {
   readonly scale: number;
 }
 
-/** Returns the quantile at this fraction, from 0 to 1. A fraction of 0.5 gives the median. */
+/**
+ * Returns the value at this fraction (0 to 1) of the sorted values, without interpolating. Returns `NaN` for an empty
+ * list.
+ */
 export function quantile(values: readonly number[], fraction: number): number {
   const sortedValues = [...values].sort((a, b) => a - b);
   return sortedValues[Math.min(sortedValues.length - 1, Math.floor(fraction * sortedValues.length))] ?? Number.NaN;

@@ -13,7 +13,10 @@ import { prepareBenchSites } from './versions.ts';
 interface VisitMetrics {
   /** The time of the largest contentful paint. */
   readonly paintMs: number;
-  /** When the page becomes interactive. On Today, that's when the first question has accepted an answer. */
+  /**
+   * When the page becomes interactive, which is the first paint after the app has rendered. In earlier releases,
+   * Today's first question also has to accept an answer.
+   */
   readonly interactiveMs: number;
   /** The cumulative layout shift. */
   readonly layoutShift: number;
@@ -61,6 +64,7 @@ export async function* benchPages(bench: BenchContext): AsyncIterable<BenchResul
       { [LAST_RELEASE]: 1 },
     );
     for (const [name, path] of scale < 1 ? [] : Object.entries(otherPages)) {
+      // These pages are only measured in this version, which is the first site.
       const pageSeries = await measureInTurns(sites.slice(0, 1), Math.min(loads, 3), ({ url }) =>
         measureVisit(browser, url + path),
       );
@@ -90,7 +94,7 @@ async function measureVisit(browser: Browser, url: string): Promise<VisitMetrics
   }
 }
 
-/** Runs in the page, before the page's own scripts. */
+/** Runs in the page, before the page's own scripts. Exposes a promise of the metrics as the global `visit`. */
 function watchVisit(): void {
   const pause = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
   const readPerformanceEntries = (type: string) => {

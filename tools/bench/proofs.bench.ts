@@ -17,6 +17,7 @@ interface ImpossibleRound {
 }
 
 interface ProofTimes {
+  /** The time until the proof is complete. */
   readonly ms: number;
   /** The longest time that the page was unresponsive, or 0 if no task took 50 ms or more. */
   readonly longestTaskMs: number;
@@ -27,6 +28,7 @@ export async function* benchProofs({ root, effort: { runs, scale } }: BenchConte
   const impossibleRounds = (await listImpossibleRounds(root)).toSorted(
     (a, b) => b.round.truth.states - a.round.truth.states,
   );
+  // `--short` lowers this limit, and so picks a smaller proof. A full run takes the largest ones.
   const maxStates = scale * (impossibleRounds[0]?.round.truth.states ?? 0);
   const largestRounds = impossibleRounds.filter(({ round }) => round.truth.states <= maxStates).slice(0, runs);
   yield* measureInChromium(distFolder, async function* (browser, url) {
@@ -44,9 +46,9 @@ export async function* benchProofs({ root, effort: { runs, scale } }: BenchConte
 async function listImpossibleRounds(root: string): Promise<readonly ImpossibleRound[]> {
   const { content } = loadContentFromDisk(root).visit();
   const { modules } = await content.track();
-  const pages = await Promise.all(modules.map(({ id }) => content.puzzlesOf(id)));
-  return pages.flatMap((page) =>
-    (page?.puzzles ?? []).flatMap((puzzle) =>
+  const puzzlePages = await Promise.all(modules.map(({ id }) => content.puzzlesOf(id)));
+  return puzzlePages.flatMap((puzzlePage) =>
+    (puzzlePage?.puzzles ?? []).flatMap((puzzle) =>
       puzzle.rounds
         .filter(({ isExtra }) => !isExtra)
         .flatMap((round, index) => (round.truth.kind === 'impossible' ? [{ puzzle, round, index }] : [])),

@@ -6,11 +6,13 @@ import { formatRoundedNumber, type BenchResult, median, formatBenchMs } from './
 
 interface QueueRequest extends ReviewCandidates {
   readonly concepts: Parameters<typeof interleaveGroups>[1];
+  /** The number of cards that fit in the review. */
   readonly slots: number;
 }
 
 const CARD_COUNT = 100_000;
 const CONCEPT_COUNT = 200;
+/** An arbitrary study day, in days since 1970. */
 const TODAY = 20_500;
 
 /**

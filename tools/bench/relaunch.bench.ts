@@ -44,6 +44,7 @@ export async function* benchRelaunch(bench: BenchContext): AsyncIterable<BenchRe
   yield* buildRows('showing its answer at once, it can be graded', 'grades');
 }
 
+/** Measures how quickly the app starts for a learner with a year's log: normally, and after an update. */
 export async function* benchLongLog(bench: BenchContext): AsyncIterable<BenchResult> {
   const turns = Math.min(bench.effort.loads, 5);
   const devices = await installAll(
@@ -112,6 +113,7 @@ async function installApp(page: Page, siteFolder: string, baseUrl: string, backu
     // Otherwise, Today in some older releases would assume that this learner moves backup files between devices.
     localStorage.removeItem('quorum.carries-files');
   });
+  // Only some releases cache Today's first paint for the coming days (the "remembered days").
   if (readFileSync(join(siteFolder, 'boot.js'), 'utf8').includes('quorum.days')) await waitForRememberedDays(page);
   await timeDailyStart(page, baseUrl);
   if (!isFirstRelease) await waitForSnapshot(page);
@@ -142,8 +144,8 @@ const timeRelaunch = ({ profile, url }: Device): Promise<DailyStartTimes> =>
   withProfilePage(profile, (page) => timeOfflineStart(page, url));
 
 /**
- * Times a start without the remembered days, as after an update. It then marks the rows as computed by an older
- * version, so that the next start has to rebuild them.
+ * Times a start without Today's cached first paint (`quorum.days`), as after an update. It then marks the rows as
+ * computed by an older version, so that the next start has to rebuild them.
  */
 const timeStartAfterUpdate = ({ profile, url }: Device): Promise<DailyStartTimes> =>
   withProfilePage(profile, async (page) => {

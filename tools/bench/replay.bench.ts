@@ -23,6 +23,7 @@ function buildReviewLog(reviewCount: number, cardCount: number): readonly LogEve
   const rows = new Map<string, CardRow>();
   return Array.from({ length: reviewCount }, (_, index) => {
     const card = `card-${index % cardCount}`;
+    // The log cycles through the cards, five seconds apart, and starts a new cycle every nine days.
     const timeMs = START_MS + Math.floor(index / cardCount) * 9 * DAY_MS + (index % cardCount) * 5000;
     const previousRow = rows.get(card) ?? { card, memory: null, lastDay: null, latestDay: null, reps: 0 };
     const grade: Grade = random() < 0.12 ? 'again' : random() < 0.2 ? 'hard' : 'good';

@@ -32,6 +32,7 @@ async function runBenchmark(benchmark: Benchmark, bench: BenchContext, print: (t
   const results = (async function* () {
     yield* await benchmark(bench);
   })();
+  // Pull the results one at a time, so that the timeout applies to each result instead of the whole benchmark.
   for (let count = 0; ; count++) {
     const next = await withTimeout(results.next());
     if (next.done && count === 0) throw new Error('It measured nothing.');

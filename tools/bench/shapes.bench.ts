@@ -19,8 +19,8 @@ const FILE_CHARACTERS = 1_000_000;
 const noop = async (): Promise<undefined> => undefined;
 const repeatToLength = (pattern: string, length: number): string => pattern.repeat(length / pattern.length);
 /**
- * Builds a text of about `length` characters in which each 40-character chunk has a cloze deletion and inline code. It
- * uses `clozeCount` different cloze numbers.
+ * Builds a text of about `length` characters in which each 40-character chunk has a cloze deletion and inline code. The
+ * cloze numbers cycle from 1 to `clozeCount`.
  */
 const buildClozeText = (clozeCount: number, length: number): string =>
   Array.from({ length: length / 40 }, (_, index) => `{{c${(index % clozeCount) + 1}::x}} \`a\` `.padEnd(40, 'b')).join(
@@ -46,6 +46,10 @@ const exportCardText = (text: CardText): string =>
     new Map(),
   ).buildText(new Map());
 
+/**
+ * Each entry is a label, the input's full length in characters, and a function that processes an input of a given
+ * length.
+ */
 const shapes: readonly (readonly [what: string, characters: number, work: (length: number) => unknown])[] = [
   ['reading HTML with List<T>', FILE_CHARACTERS, createHtmlWorkload('List<T> ')],
   ['reading entities', FILE_CHARACTERS, createHtmlWorkload('&amp;')],
@@ -87,6 +91,10 @@ const shapes: readonly (readonly [what: string, characters: number, work: (lengt
   ],
 ];
 
+/**
+ * Times each input at a tenth of its length and at its full length. Linear code takes about 10 times as long for the
+ * second.
+ */
 export async function* benchShapes({ effort: { scale } }: BenchContext): AsyncIterable<BenchResult> {
   for (const [what, characters, work] of shapes) {
     const fullLength = Math.round(characters * scale);

@@ -32,6 +32,7 @@ const filesByExport = {
 
 export async function* compareSimulators(bench: BenchContext): AsyncIterable<BenchResult> {
   const { loads, scale } = bench.effort;
+  // The default baseline, 6194620, is the first release.
   const versions = await Promise.all(
     prepareBenchVersions(bench, '6194620').map(async (version, index) => ({
       name: version.name,
@@ -52,16 +53,17 @@ export async function* compareSimulators(bench: BenchContext): AsyncIterable<Ben
   const limit = 50_000 * scale;
   yield* await compare(`search of Raft, ${formatRoundedNumber(limit)} states`, ({ search, systemOf, raftConfig }) => {
     const system = systemOf(raftConfig({ servers: 3 }, { fires: 2 }, ['x']), ({ network }) => network.length <= 5);
+    // The goal never matches, so the search only stops at the limit or when it runs out of states.
     return search(system, () => false, { limit });
   });
   // Each row has the number of histories, the operations in each, the fraction of wrong responses, and the fraction of
   // operations that fail or have an unknown outcome.
-  for (const [count, operations, lies, unknown] of [
+  for (const [historyCount, operations, lies, unknown] of [
     [100, 85, 0.02, 0.05],
     [10, 2_000, 0, 0],
     [10, 500, 0.01, 0.01],
   ] as const) {
-    const histories = generateHistories(Math.ceil(count * scale), { operations, processes: 5, lies, unknown });
+    const histories = generateHistories(Math.ceil(historyCount * scale), { operations, processes: 5, lies, unknown });
     const what = `linearizability, ${histories.length} logs of ${formatRoundedNumber(operations)} operations${lies > 0 ? ' with lies' : ''}`;
     yield* await compare(what, ({ linearizable, register }) =>
       histories.map((history) => linearizable(register, history)),

@@ -60,7 +60,10 @@ function measureMs(run: () => void): number {
   return performance.now() - start;
 }
 
-/** If a run ends before it has produced enough events, it's followed by another run with the next seed. */
+/**
+ * Returns the number of simulated events per second. If a run ends before it has produced enough events, it's followed
+ * by another run with the next seed.
+ */
 function measureEventsPerSecond<P extends AnyProtocol>(
   config: RunConfig<P>,
   options: ScheduleOptions<P>,
@@ -76,6 +79,10 @@ function measureEventsPerSecond<P extends AnyProtocol>(
   return Math.round(eventCount / (measureMedian(effort, () => measureMs(run)) / 1_000));
 }
 
+/**
+ * Returns the number of moves (edges) that the search explores per second. The goal never matches, so the search can't
+ * end early.
+ */
 function measureEdgesPerSecond<State, Step>(system: System<State, Step>, limit: number, effort: BenchEffort): number {
   return Math.round(
     measureMedian(effort, () => {

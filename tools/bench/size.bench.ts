@@ -14,6 +14,10 @@ import { createYearLearnerBackup } from './year-learner.ts';
 
 const BEGINNER_NAME = 'a small log';
 const pageLabels = { today: 'Today', card: 'the first card', cards: 'Cards', concept: 'a concept’s page' };
+/**
+ * For each page, the time in ms from the start of its navigation until it's painted. `heapBytes` is the heap's size
+ * with Cards open.
+ */
 type PageMetrics = Record<keyof typeof pageLabels | 'heapBytes', number>;
 
 export async function* benchSize(bench: BenchContext): AsyncIterable<BenchResult> {

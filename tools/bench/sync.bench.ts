@@ -44,6 +44,7 @@ export async function* benchSync(bench: BenchContext): AsyncIterable<BenchResult
       const page = await browser.newPage();
       await page.goto(url);
       const grades = history.filter(({ kind }) => kind === 'cardGraded').map(toEventBody);
+      // Six days cover the most expensive day (see `measureDays`).
       yield* measureDays(page, github, pairing, grades, bench.effort.scale === 1 ? 6 : 1);
     });
   } finally {
@@ -60,7 +61,10 @@ const createPageCaller =
       args as unknown[],
     ] as const) as ReturnType<PageBenches[Name]>;
 
-/** A device's current sync file fills up once in any six days, so measuring six days covers the most expensive day. */
+/**
+ * Measures the traffic of daily syncs between a phone and a laptop, and how much a sync delays saving a grade. A
+ * device's current sync file fills up once in any six days, so measuring six days covers the most expensive day.
+ */
 async function* measureDays(
   page: Page,
   github: FakeGitHub,
@@ -75,6 +79,7 @@ async function* measureDays(
     return { requests: [...github.requests], bytes: github.requests.reduce((sum, { bytes }) => sum + bytes, 0) };
   };
 
+  // The phone's first sync downloads the whole log, so its second one finds nothing new.
   await measureSyncTraffic('phone');
   const { requests } = await measureSyncTraffic('phone');
   yield {
@@ -134,7 +139,8 @@ async function createRepositoryWithHistory(github: FakeGitHub, history: readonly
   const pairing = { access: (await github.newStorage()).access, key: generateSyncKey() };
   const key = await importSyncKey(pairing.key);
   const device = newToken();
-  const files = [...github.repositories.values()].at(-1);
+  // `newStorage` has just created this repository, so it's the last one.
+  const repositoryFiles = [...github.repositories.values()].at(-1);
   const fileTexts = [''];
   for (const event of history) {
     if ((fileTexts.at(-1)?.length ?? 0) >= MAX_APPENDABLE_FILE_CHARACTERS) fileTexts.push('');
@@ -142,7 +148,7 @@ async function createRepositoryWithHistory(github: FakeGitHub, history: readonly
   }
   for (const [index, text] of fileTexts.entries()) {
     const name = formatSyncFileName({ keyId: key.id, device, number: index + 1 });
-    files?.set(`quorum/${name}`, Buffer.from(await seal(key, name, text)));
+    repositoryFiles?.set(`quorum/${name}`, Buffer.from(await seal(key, name, text)));
   }
   return pairing;
 }

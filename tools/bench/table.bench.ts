@@ -11,14 +11,17 @@ import { prepareBenchSites } from './versions.ts';
 /** Seven Raft servers and their client, which is the most crowded board that the lab can show. */
 const fullBoardPath = 'lab/#protocol=raft&size=7&seed=1&rounds=50&time=900';
 
-/** For each kind of tap, the time in ms from each tap until its effect is on screen. */
+/**
+ * For each kind of tap, the time in ms from each tap until its effect is on screen. The kinds are opening a server's
+ * dialog, delivering a message, and stepping to the next event.
+ */
 interface TapTimes {
   readonly server: readonly number[];
   readonly deliver: readonly number[];
   readonly event: readonly number[];
 }
 
-/** The number of taps of each kind in one turn. */
+/** The number of puzzle moves or lab deliveries to time in one turn. The lab's other taps may be timed more often. */
 const TAPS_PER_TURN = 3;
 /** A turn in the lab takes much longer than just starting the app, so there are fewer of them. */
 const MAX_LAB_TURNS = 9;
@@ -55,8 +58,8 @@ const timePuzzleMoves = (browser: Browser, root: string): Promise<readonly numbe
   measureOnNewPage(browser, root, { path: 'puzzles/new-then-old/', button: 'Story' }, timeMovesInPage);
 
 /**
- * Each turn gets a new page, so that all versions tap through the same moments of the run. The page is ready once it
- * shows the button named `button`.
+ * Opens `path` in the site in the folder `root`, and runs `measure` in the page once it shows the button named
+ * `button`. Each turn gets a new page, so that all versions tap through the same moments of the run.
  */
 function measureOnNewPage<Times>(
   browser: Browser,
@@ -80,6 +83,7 @@ function measureOnNewPage<Times>(
   });
 }
 
+/** Runs in the page. Makes `count` moves in the puzzle, and returns the time from each tap to the next paint. */
 async function timeMovesInPage(count: number): Promise<readonly number[]> {
   const countTimelineEntries = () => document.querySelectorAll('[data-timeline] li').length;
   const times: number[] = [];
@@ -104,8 +108,8 @@ async function timeLabTapsInPage(count: number): Promise<TapTimes> {
     queryAll('button').find((button) => (button.ariaLabel ?? button.textContent?.trim()) === name);
   const findOpenDialog = () => document.querySelector('dialog[open]');
   /**
-   * `hasWorked` is checked after the first frame, because the measured time would be too short for an effect that came
-   * later.
+   * Clicks the button, and returns the time until the next paint. Throws if `hasWorked` is still false then, because
+   * the time would be too short for an effect that came later.
    */
   const tap = async (button: HTMLElement | undefined, hasWorked: () => boolean): Promise<number> => {
     // Let any work left over from the previous tap finish, so that it isn't counted here.
@@ -120,6 +124,7 @@ async function timeLabTapsInPage(count: number): Promise<TapTimes> {
   /** This text includes the number of the latest move, so every move changes it. */
   const readMomentText = () => document.querySelector('[data-moment]')?.textContent;
   const times = { server: [] as number[], deliver: [] as number[], event: [] as number[] };
+  // Each pass opens and closes a server's dialog, steps to the next event, and delivers a message if there is one.
   while (times.deliver.length < count) {
     const servers = queryAll('[data-node]');
     times.server.push(await tap(servers[times.server.length % servers.length], () => findOpenDialog() !== null));

@@ -87,8 +87,8 @@ async function timeSteps(browser: Browser, url: string): Promise<readonly number
 }
 
 /**
- * Advances with the keyboard shortcut for Next. Like the button, it saves the learner's position, but it doesn't need
- * the questions to be answered.
+ * Runs in the page, and times `count` moves to the next step. It uses the keyboard shortcut for Next, which saves the
+ * learner's position like the button does, but doesn't need the questions to be answered.
  */
 async function timeStepsInPage(count: number): Promise<readonly number[]> {
   // Give the learner time to read the first step.
@@ -99,6 +99,7 @@ async function timeStepsInPage(count: number): Promise<readonly number[]> {
   for (let presses = 0; presses < 2 * count && times.length < count; presses++) {
     const step = document.querySelector('[data-step]');
     const time = await stopwatch.timed(press, () => true);
+    // Only count the presses that replaced the step.
     if (step?.isConnected === false) times.push(time);
   }
   if (times.length < count) throw new Error('The key did not lead to the next step.');

@@ -1,6 +1,6 @@
 /**
- * Compares contenders, such as two versions of the app, by measuring them in turns. A change in the machine's speed
- * then affects them all equally.
+ * Compares contenders, such as two versions of the app, by measuring them in turns. Each turn measures every contender
+ * once, so a change in the machine's speed affects them all equally.
  */
 import { LAST_RELEASE } from '#tests/support/other-commits.ts';
 import { type BenchResult, median, formatBenchMs, quantile } from './measure.ts';
@@ -12,8 +12,8 @@ export interface BenchSeries<Result> {
 }
 
 /**
- * Measures every contender once per turn. Each turn starts with a different one, because going first may be an
- * advantage.
+ * Returns each contender's results, in the order of `contenders`. Each turn starts with the next contender, because
+ * going first may be an advantage.
  */
 export async function measureInTurns<Contender extends { readonly name: string }, Result>(
   contenders: readonly Contender[],
@@ -38,8 +38,8 @@ export function formatTimeRatio(times: readonly number[], baselineTimes: readonl
 }
 
 /**
- * Builds a row with the first series' median time, followed by a row for each other series with the first one's ratio
- * to it. `goals` maps a series' name to the highest acceptable ratio.
+ * Builds a row with the first series' median time. Each other series is a baseline, and gets a row with the first
+ * series' time divided by the baseline's. `goals` maps a baseline's name to the highest acceptable ratio.
  */
 export function buildComparisonRows<Result>(
   what: string,

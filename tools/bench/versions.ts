@@ -30,8 +30,8 @@ export interface BenchSite {
 }
 
 /**
- * Returns the builds to compare. This version is included twice, because its ratio to its own copy shows how much of
- * any other ratio is noise. The copy is left out if there's only one turn, which couldn't show that.
+ * Returns the builds to compare, starting with this version. It's included twice, because its ratio to its own copy
+ * shows how much of any other ratio is noise. The copy is left out if there's only one turn, which couldn't show that.
  */
 export function prepareBenchSites(bench: BenchContext, defaultCommit: string = LAST_RELEASE): readonly BenchSite[] {
   const root = join(bench.root, 'dist');

@@ -24,7 +24,7 @@ export const OWN_CARD_COUNT = 1000;
 const STARTED_FRACTION = 0.05;
 const REVIEWS_PER_DAY = 22;
 
-/** Resolves with the learner's backup. */
+/** Resolves with the learner's backup: the returning learner's log, plus a year of reviews and the imported cards. */
 export async function createYearLearnerBackup({ root, effort: { scale } }: BenchContext): Promise<string> {
   const { cards } = await loadContentFromDisk(root).visit().content.deck();
   return withOwnCards(
@@ -48,7 +48,10 @@ function withReviews(backup: string, dayCount: number, cards: readonly DeckCard[
   );
 }
 
-/** Adds an import of `count` cards to a backup. Each card has about 200 characters. */
+/**
+ * Adds an import of `count` cards to a backup, and grades `STARTED_FRACTION` of them. Each card has about 200
+ * characters.
+ */
 function withOwnCards(backup: string, count: number): string {
   const random = createRandom(count);
   const generateWords = (length: number) =>
@@ -101,6 +104,7 @@ function withDeviceEvents(backup: string, device: string, bodiesByDay: readonly 
 }
 
 export function parseBackupEvents(backup: string): readonly LogEvent[] {
+  // The first line is the backup's header.
   const [, ...lines] = backup.trimEnd().split('\n');
   return lines.map((line) => JSON.parse(line) as LogEvent);
 }

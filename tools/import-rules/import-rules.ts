@@ -33,7 +33,10 @@ export const pureLayers = ['base', 'content', 'simulation', 'study'] as const;
 
 export const pureFolders: readonly string[] = pureLayers.flatMap((layer) => layers[layer]);
 
-/** Returns a folder's path, such as `src/view/ui` for `ui`. */
+/**
+ * Returns a folder's path, such as `src/view/ui` for `ui`. A folder outside the layers, such as `authoring`, is
+ * returned unchanged.
+ */
 export function getFolderPath(folder: string): string {
   const [layer] = Object.entries<readonly string[]>(layers).find(([, folders]) => folders.includes(folder)) ?? [];
   if (layer === undefined) return folder;
@@ -41,7 +44,7 @@ export function getFolderPath(folder: string): string {
 }
 
 /**
- * The rules for the folders of `src`, and for `authoring`. No other folder may import `authoring`, `build`, `tests` or
+ * The rules for the folders of `src`, and for `authoring`. Nothing in `src` may import `authoring`, `build`, `tests` or
  * `tools`.
  */
 export const folderRules: Readonly<Record<string, FolderRule>> = {

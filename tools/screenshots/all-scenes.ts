@@ -52,7 +52,7 @@ const legacyNames: ReadonlyMap<string, string> = new Map([
 
 /**
  * Returns the scenes whose names start with one of the prefixes, or all scenes if there are no prefixes. A legacy name
- * selects its successor. Fails with the prefixes that match nothing.
+ * selects its successor, which is returned under the legacy name. Fails with the prefixes that match nothing.
  */
 export function selectScenes(prefixes: readonly string[]): Result<readonly ScreenshotScene[], readonly string[]> {
   const unmatchedPrefixes = prefixes.filter((prefix) => findScenesByPrefix(prefix).length === 0);

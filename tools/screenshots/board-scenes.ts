@@ -48,7 +48,7 @@ const testFixWith =
 
 /** Scenes of a puzzle, and of everything that can be opened from it. */
 export const boardScenes: readonly ScreenshotScene[] = [
-  // The only practice is one sentence on the board, but this scene's name has been released, so it stays.
+  // Despite its name, this scene only shows the board's opening prompt. The name has been released, so it stays.
   { name: 'puzzle-practice', path: puzzlePath, act: startRound, readyText: 'Tap an action to start.' },
   { name: 'puzzle-on-stage', path: 'puzzles/committed-and-gone/', act: startRound, readyText: 'Impossible' },
   {

@@ -54,6 +54,7 @@ async function importAndChangeCards(learner: ScriptedLearner): Promise<void> {
     { key: leaseKey, texts: { prompt: leasePrompt, answer: '20 seconds.', tags: 'billing', import: 'team.csv' } },
     { key: gatewayKey, texts: { prompt: gatewayPrompt, tags: 'gateway', import: 'team.csv' } },
   ];
+  // 'first', 'second' and 'third' are the version IDs of the three writes below.
   const replaces = [{ field: 'answer', version: 'first' }];
   const answerEdit = { key: leaseKey, texts: { answer: '20 seconds, and it is renewed every 5.' }, replaces };
   await learner.append(

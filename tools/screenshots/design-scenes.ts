@@ -6,7 +6,9 @@ const runPath = 'design/retry/run/?question=doneTwice#work=own&retries=3&key=non
 
 const showAnswers = (page: Page): Promise<void> => clickButton(page, 'Show the answers');
 
-/** Steps through a finding until its last step offers the alternatives. */
+/**
+ * Steps through a finding (a simulated run in which something goes wrong) until its last step offers the alternatives.
+ */
 export async function stepThroughFinding(page: Page): Promise<void> {
   const mainButton = page.getByRole('button', { name: /^(Next|Compare)$/ });
   while ((await mainButton.textContent()) === 'Next') await mainButton.click();

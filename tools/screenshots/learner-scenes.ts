@@ -7,7 +7,10 @@ import { passAllChecks } from './tab-scenes.ts';
 
 const lessonPath = 'learn/5.2/agreeing-on-one-value/';
 
-/** Returns a `study` function that takes the check with three wrong answers, and opens this subpage of the attempt. */
+/**
+ * Returns a `study` function that takes the check with three wrong answers. The scene then opens this subpage of the
+ * attempt.
+ */
 const failCheck =
   (subpage: string): NonNullable<ScreenshotScene['study']> =>
   async (learner, { bank }) => {
@@ -37,6 +40,7 @@ export const learnerScenes: readonly ScreenshotScene[] = [
       const laterCards = (await course.content.deck()).cards.filter(
         ({ module, isDeeper }) => module !== '5.1' && !isDeeper,
       );
+      // Start every 14th card, so that a few cards from the later modules are in review.
       for (const card of laterCards.filter((_, index) => index % 14 === 0)) {
         await learner.grade(card.id, getMajorRevision(card), 'review', 'hard');
       }

@@ -1,8 +1,10 @@
 /**
- * `npm run screens` takes a screenshot of every screen in every important state, in four display variants, and saves it
- * in `screens/`. The clock and the learner are always the same, so two runs only differ if the app has changed.
+ * `npm run screens` takes a screenshot of every screen in every important state, in four display variants. The results
+ * replace the contents of `screens/`. The clock and the learner are always the same, so two runs only differ if the app
+ * has changed.
+ *
  * Arguments select scenes by a prefix of their names. `--publish` updates the screenshots for the manifest and the
- * README.
+ * README instead.
  */
 import { cpSync, mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
@@ -79,6 +81,7 @@ async function captureVariants(page: Page, name: string, folder: string): Promis
     if (pageSize.height <= height) continue;
     // Make the viewport as tall as the page, so that the fixed bars are at the bottom and don't hide anything.
     await page.setViewportSize({ width, height: pageSize.height });
+    // This call only waits for the new layout.
     await page.evaluate(measurePageSize);
     await capture(`${name}-${variant.name}-whole.png`);
   }

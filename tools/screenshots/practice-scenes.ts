@@ -10,7 +10,8 @@ import { noExtraStudy, checkRadio, clickButton, type SceneCourse, type Screensho
 const checkPath = 'check/5.1/';
 
 /**
- * Finds an item of this kind. Some kinds only appear in deeper sections, so the check may borrow a question from there.
+ * Finds a question of this kind in the check. Some kinds only appear in deeper (optional) sections, so it falls back to
+ * those of module 5.3.
  */
 async function findItemOfKind(kind: Item['kind'], { bank, content }: SceneCourse): Promise<Item> {
   const deeperItems = (await content.deeper('5.3'))?.bank?.items ?? [];
@@ -19,6 +20,7 @@ async function findItemOfKind(kind: Item['kind'], { bank, content }: SceneCourse
   return item;
 }
 
+/** Makes the page load a check bank that includes a question of this kind. */
 async function serveBankWith(kind: Item['kind'], page: Page, course: SceneCourse): Promise<void> {
   const items = [...new Set([...course.bank.items, await findItemOfKind(kind, course)])];
   await page.route('**/content/check-5.1*.json', (route) => route.fulfill({ json: { ...course.bank, items } }));
@@ -30,6 +32,7 @@ async function drawItemsStartingWith(kind: Item['kind'], course: SceneCourse): P
   return [...new Set([await findItemOfKind(kind, course), ...drawnItems])].slice(0, drawnItems.length);
 }
 
+/** Two scenes for each kind of question: one unanswered, and one answered incorrectly. */
 const itemScenes = allItemKinds.flatMap((kind): readonly ScreenshotScene[] => [
   {
     name: `check-${kind}`,
@@ -55,7 +58,10 @@ const itemScenes = allItemKinds.flatMap((kind): readonly ScreenshotScene[] => [
   },
 ]);
 
-/** Returns a `study` function that finishes the check, answering the items at these indexes incorrectly. */
+/**
+ * Returns a `study` function that finishes the check, answering the items at these indexes incorrectly. The scene then
+ * opens that attempt's result.
+ */
 const finishCheck =
   (missed: readonly number[]): NonNullable<ScreenshotScene['study']> =>
   async (learner, { bank }) => {
@@ -110,7 +116,10 @@ const missQuestionYesterday: NonNullable<ScreenshotScene['study']> = async (lear
   });
 };
 
-/** The learner has passed the check. The only due card is one that has a question, and that they've recalled twice. */
+/**
+ * The learner has passed the check, and has suspended all cards but one. That card is due, has been recalled twice and
+ * has a question of its own, so the review offers the question.
+ */
 const studyUntilQuizIsOffered: NonNullable<ScreenshotScene['study']> = async (learner, { bank, content }) => {
   const { cards } = await content.deck();
   const quizCard = cards.find(({ id, paragraph }) =>

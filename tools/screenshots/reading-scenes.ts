@@ -11,7 +11,10 @@ import { noExtraStudy, stepRunToEnd, clickButton, type ScreenshotScene } from '.
 
 const sectionId = 'when-the-network-splits';
 const sectionPath = `learn/5.1/${sectionId}/`;
-/** Returns a `study` function that reads the section up to this saved screen number. The recall prompts are at 5. */
+/**
+ * Returns a `study` function that saves the learner's position in the section as this screen number. Screen 5 has the
+ * recall prompts.
+ */
 const readUpTo =
   (screen: number): NonNullable<ScreenshotScene['study']> =>
   async (learner, { module }) =>
@@ -25,12 +28,13 @@ const committedPath = 'learn/5.2/what-counts-as-committed/';
 const electionPath = 'learn/5.2/raft-elects-a-leader/';
 
 /**
- * Returns an action that goes to the open section's first step with this kind of action, and answers it if `isRight` is
- * given.
+ * Returns an `act` function that goes to the open section's first step with this kind of action. If `isRight` is given,
+ * it also answers the step correctly or incorrectly.
  */
 const openStepOfKind =
   (kind: StepAction['kind'], isRight?: boolean) =>
   async (page: Page): Promise<void> => {
+    // The section's ID is the last segment of the URL, before the trailing slash.
     const lesson = readCoreSection(new URL(page.url()).pathname.split('/').at(-2) ?? '');
     const index = lesson.steps.findIndex(({ ask }) => ask?.kind === kind);
     const step = lesson.steps[index];
@@ -44,6 +48,7 @@ const openStepOfKind =
 const revealPrediction = (page: Page): Promise<void> =>
   page.getByRole('button', { name: 'Show answer' }).last().click();
 
+/** Answers each recall prompt with "Got it", until the section's ending appears. */
 async function answerRecallPrompts(page: Page): Promise<void> {
   const endOfLesson = page.locator('[data-summary] summary', { hasText: 'Go deeper' });
   const showAnswerButton = page.getByRole('button', { name: 'Show answer' });
@@ -54,6 +59,7 @@ async function answerRecallPrompts(page: Page): Promise<void> {
     await page.waitForTimeout(MIN_READING_MS);
     const prompt = await page.getByText(/^From memory/).textContent();
     await clickButton(page, 'Got it');
+    // Wait for a different prompt, so that the next pass doesn't answer this one again.
     await endOfLesson
       .or(page.getByText(/^From memory/).filter({ hasNotText: prompt ?? '' }))
       .first()

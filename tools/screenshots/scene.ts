@@ -3,6 +3,7 @@ import type { CheckBank, ModuleContent } from '#content/compiled.ts';
 import type { ContentService } from '#device/services/content/content-service.ts';
 import type { ScriptedLearner } from '#tests/support/scripted-learner.ts';
 
+/** The course, along with the lessons and the check bank of its first module (5.1), which most scenes use. */
 export interface SceneCourse {
   readonly content: ContentService;
   readonly module: ModuleContent;
@@ -13,11 +14,11 @@ export interface SceneCourse {
 export interface ScreenshotScene {
   /** The scene's name, which is also used for its screenshot files. */
   readonly name: string;
-  /** Relative to the base path. */
+  /** The URL to open, relative to the base path. */
   readonly path: string;
   /**
    * Simulates what the learner did after the standard three weeks of study (see `studied-weeks.ts`). It may return the
-   * URL hash to open. Without this, the scene is a first visit.
+   * URL hash to open. A scene without `study` is a first visit, with no progress at all.
    */
   readonly study?: (learner: ScriptedLearner, course: SceneCourse) => Promise<string | void>;
   /** Runs before the screen is opened. */
@@ -31,7 +32,7 @@ export interface ScreenshotScene {
 }
 
 export interface SceneHost {
-  /** Releases a newer version of the app. */
+  /** Changes the served `sw.js`, so that the app finds an update the next time it checks. */
   readonly publishNewVersion: () => void;
 }
 
@@ -45,7 +46,7 @@ export async function checkRadio(page: Page, index: number): Promise<void> {
   await page.getByRole('radio').nth(index).check();
 }
 
-/** Steps through a run to its end. */
+/** Steps through the simulated run on the page to its end. */
 export async function stepRunToEnd(page: Page): Promise<void> {
   const nextStepButton = page.getByRole('button', { name: 'Next step', exact: true });
   await nextStepButton.waitFor();

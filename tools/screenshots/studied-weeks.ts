@@ -41,6 +41,7 @@ async function studyThreeWeeks(learner: ScriptedLearner, { module, bank }: Scene
     11: 'doing-it-twice-safely',
   };
   for (const daysAgo of [20, 19, 18, 16, 15, 13, 12, 11, 9, 8, 7, 5, 4, 2]) {
+    // `goTo` sets the clock to that many days before `sceneTime`.
     learner.goTo(daysAgo);
     await learner.review();
     const section = sectionsByDaysAgo[daysAgo];

@@ -15,7 +15,7 @@ export interface ScreenshotStudio {
   readonly course: SceneCourse;
 }
 
-/** Sets up a scene in a new browser context, and keeps it open until `callback` settles. */
+/** Sets up a scene in a new browser context, calls `callback` once the scene is ready, and then closes the context. */
 export async function withOpenScene(
   studio: ScreenshotStudio,
   scene: ScreenshotScene,

@@ -11,7 +11,10 @@ import { sceneTime } from './studied-weeks.ts';
 
 type StudyFunction = NonNullable<ScreenshotScene['study']>;
 
-/** Returns a `study` function that passes the checks of the first `moduleCount` modules. */
+/**
+ * Returns a `study` function that passes the checks of the first `moduleCount` modules. With just one module, the score
+ * is 9 of 10. Otherwise, every answer is correct.
+ */
 const passChecks =
   (moduleCount: number): StudyFunction =>
   async (learner, { content }) => {
@@ -24,7 +27,7 @@ const passChecks =
 
 export const passAllChecks = passChecks(Infinity);
 
-/** The learner has also read the closing section, so the week's outage is next. */
+/** The learner has passed every check and read the closing section, so the week's outage is next. */
 export const finishCourse: StudyFunction = async (learner, course) => {
   await passAllChecks(learner, course);
   for (const { id: module, deeper } of (await course.content.track()).modules) {
@@ -72,11 +75,13 @@ const inspectCoreDns = (page: Page): Promise<void> => clickButton(page, 'Look at
 
 const openShareOptions = (page: Page): Promise<void> => clickButton(page, 'Send this to a colleague');
 
+/** Inspects CoreDNS and picks a wrong diagnosis. */
 async function diagnose(page: Page): Promise<void> {
   await inspectCoreDns(page);
   await page.getByRole('button', { name: /connections/ }).click();
 }
 
+/** Plays the outage through to its flashcard, and reveals the answer. */
 async function playToCard(page: Page): Promise<void> {
   await diagnose(page);
   await clickButton(page, 'Next');

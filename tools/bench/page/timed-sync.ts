@@ -8,7 +8,9 @@ import type { SyncReply, SyncRequest } from '#device/workers/sync-worker.ts';
 
 const openStore = (name: string) => createIndexedDbStore({ ...browserDependencies, name });
 
-/** Runs one sync, and resolves with the number of events received. */
+/**
+ * Runs one sync, and resolves with the number of events received. `device` is also the name of that device's database.
+ */
 export async function runSync(device: string, pairing: Pairing): Promise<number> {
   const worker = new Worker(new URL('../../../src/device/workers/sync-worker.ts', import.meta.url), { type: 'module' });
   const names = {
@@ -28,7 +30,7 @@ export async function runSync(device: string, pairing: Pairing): Promise<number>
   return doneReply.result.value.received;
 }
 
-/** Appends each grade in a separate write, with timestamps five seconds apart. */
+/** Simulates a day's study: appends each grade in a separate write, with timestamps five seconds apart. */
 export async function study(device: string, grades: readonly EventBody[], startMs: number): Promise<void> {
   const store = openStore(device);
   for (const [index, grade] of grades.entries()) {
@@ -45,6 +47,7 @@ export async function gradeDuringSync(
   timeMs: number,
 ): Promise<readonly number[]> {
   const store = openStore(device);
+  // This first write opens the database, so it isn't timed.
   await store.append([grade], { at: timeMs, offset: 60 });
   const times: number[] = [];
   const state = { isSyncing: true };
