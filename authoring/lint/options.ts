@@ -123,7 +123,10 @@ export function checkOneCorrectOption(
  */
 function checkItemAnswers(located: Located<Item>): readonly ContentIssue[] {
   const { value: item } = located;
-  const { hasMultipleCorrect, errors: findKindErrors } = itemAuthoring[item.kind] as ItemAuthoring<Item, AnswerForm>;
+  const { hasMultipleCorrect, findErrors: findKindErrors } = itemAuthoring[item.kind] as ItemAuthoring<
+    Item,
+    AnswerForm
+  >;
   const lists = findItemPartLists(item);
   return [
     ...lists

@@ -111,9 +111,9 @@ function isNearMissPlayedInFull(play: RoundInPlay): boolean {
   const { game, round } = play;
   const { replay } = replayAll(game.system, resolveNearMissPath(game, round));
   const match = findExampleMistake(play);
-  // `made` is the number of moves up to and including the mistake.
-  if (!match || match.made === replay.moves.length) return true;
-  const { steps } = runGuideScript(play, replay.states[match.made], match.definition.playsOut ?? [], match.values);
+  // `moveCount` is the number of moves up to and including the mistake.
+  if (!match || match.moveCount === replay.moves.length) return true;
+  const { steps } = runGuideScript(play, replay.states[match.moveCount], match.definition.playsOut ?? [], match.values);
   const finalStateKey = game.system.key(lastState(replay));
   return steps.some(({ after }) => game.system.key(after) === finalStateKey);
 }

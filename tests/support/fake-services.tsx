@@ -53,7 +53,7 @@ export function fakeServices(content: ContentService = fixtureContent()): FakeSe
   const storage = fakeStorage();
   const visitedPaths: string[] = [];
   const savedFiles: { name: string; text: string }[] = [];
-  const wasEmptied = signal(false);
+  const wasStorageWiped = signal(false);
   const progress = withInjectedErrors(
     createMemoryStore(() => `token${++tokenCount}`),
     () => storageError,
@@ -83,10 +83,10 @@ export function fakeServices(content: ContentService = fixtureContent()): FakeSe
       downloadFile: (name, _type, fileContent) => void savedFiles.push({ name, text: describeContent(fileContent) }),
       saveFirstPaint: () => {},
       takeReceivedFile: async () => null,
-      wasEmptied,
+      wasStorageWiped,
       forgetLog: () => {},
       acceptLog: () => {
-        wasEmptied.value = false;
+        wasStorageWiped.value = false;
       },
     },
     snapshots: fakeSnapshots(),
@@ -97,7 +97,7 @@ export function fakeServices(content: ContentService = fixtureContent()): FakeSe
       ...(typeof history === 'undefined' && { entryState: () => undefined, setEntryState: () => {} }),
       go: (path) => void visitedPaths.push(path),
       replace: (path) => void visitedPaths.push(path),
-      holdUpdates: () => {
+      suppressUpdatePrompt: () => {
         updateHoldCount++;
         return () => void updateHoldCount--;
       },
@@ -131,7 +131,7 @@ function withInjectedErrors(store: ProgressStore, getError: () => StorageError |
     rows: failIfBroken(store.rows) as ProgressStore['rows'],
     touchedCards: failIfBroken(store.touchedCards),
     dueCounts: failIfBroken(store.dueCounts),
-    countOpenChoices: failIfBroken(store.countOpenChoices),
+    countWritingConflicts: failIfBroken(store.countWritingConflicts),
     cardHistories: failIfBroken(store.cardHistories),
     events: failIfBroken(store.events),
     merge: failIfBroken(store.merge),

@@ -30,7 +30,7 @@ export function fakeSnapshots(): FakeSnapshots {
       takeReasons.push(reason);
       return !isFull;
     },
-    takeWeekly: async () => {},
+    takeIfDue: async () => {},
     read: async ({ digest }) => entries.find(([snapshot]) => snapshot.digest === digest)?.[1] ?? null,
     removeAll: async () => {
       entries = [];

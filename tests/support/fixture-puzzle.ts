@@ -130,7 +130,7 @@ export function contentWithPuzzle(puzzle: ProvenPuzzle = fixturePuzzle): Content
   return {
     ...fixtureContent(),
     puzzles: async () => ({ puzzles: [puzzle] }),
-    puzzlesOf: async (module) => (module === puzzle.module ? pages : undefined),
+    modulePuzzles: async (module) => (module === puzzle.module ? pages : undefined),
   };
 }
 

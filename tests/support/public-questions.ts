@@ -22,7 +22,7 @@ export function readPublicQuestions(set: 'tuning' | 'held-out'): readonly Public
 const getDocumentLabel = ({ kind, path }: SearchDocument): string => `${kind}:${/([\w-]+)\/?$/.exec(path)?.[1]}`;
 
 const findTopThreeLabels = (index: CourseSearchIndex, { text }: PublicQuestion): readonly string[] =>
-  searchCourse(index, text).found.slice(0, 3).map(getDocumentLabel);
+  searchCourse(index, text).matches.slice(0, 3).map(getDocumentLabel);
 
 export const isAnsweredInTopThree = (index: CourseSearchIndex, question: PublicQuestion): boolean =>
   findTopThreeLabels(index, question).some((label) => question.answers.includes(label));

@@ -46,7 +46,7 @@ export async function* benchProofs({ root, effort: { runs, scale } }: BenchConte
 async function listImpossibleRounds(root: string): Promise<readonly ImpossibleRound[]> {
   const { content } = loadContentFromDisk(root).visit();
   const { modules } = await content.track();
-  const puzzlePages = await Promise.all(modules.map(({ id }) => content.puzzlesOf(id)));
+  const puzzlePages = await Promise.all(modules.map(({ id }) => content.modulePuzzles(id)));
   return puzzlePages.flatMap((puzzlePage) =>
     (puzzlePage?.puzzles ?? []).flatMap((puzzle) =>
       puzzle.rounds

@@ -28,7 +28,7 @@ export function* benchQueue({ effort: { runs, scale } }: BenchContext): Iterable
     budget: '',
   });
   yield buildRow('', normalRequest);
-  yield buildRow(', after a pause', { ...normalRequest, isGentle: true });
+  yield buildRow(', after a pause', { ...normalRequest, startsWithEasyCards: true });
   yield buildRow(', all of them asked', { ...normalRequest, slots: cardCount });
 }
 

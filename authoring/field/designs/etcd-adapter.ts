@@ -12,11 +12,11 @@ const adapter: DesignAdapter<Move> = {
   start: async (recorder, settings) => {
     const config = toEtcdConfig(settings);
     // `zones` has one entry per member, so any members beyond the voters are learners.
-    if (config.zones.length > config.voters || !config.hasFsync) {
+    if (config.zones.length > config.voterCount || !config.hasFsync) {
       throw new Error('Learners and --unsafe-no-fsync are not played on etcd.');
     }
     // Pre-Vote is the default since etcd 3.5.
-    const etcd = await startEtcd(recorder, { size: config.voters, flags: ['--pre-vote'] });
+    const etcd = await startEtcd(recorder, { size: config.voterCount, flags: ['--pre-vote'] });
     await recorder.type('client', 'etcdctl put x 1', { at: etcd.A });
     for (const member of etcd.members) await etcd.waitUntilReady(member);
     const backup = await recorder.run('etcdctl snapshot save backup.db', { at: etcd.A });

@@ -22,7 +22,7 @@ export async function startPatroniServers(
   postgres: PostgresCluster,
   config: Config,
 ): Promise<ReplicatedServers> {
-  if ((config.isManaged && config.isQuorum) || config.dcs === 'servers' || config.isFenced) {
+  if ((config.patroniChoosesVoters && config.isQuorum) || config.dcs === 'servers' || config.isFenced) {
     throw new Error('Quorum mode, an etcd on the database servers and a watchdog cannot be played.');
   }
   const servers = createPostgresServers(recorder, config);
@@ -39,7 +39,7 @@ export async function startPatroniServers(
       WAIT_OPTIONS,
     );
     // If Patroni manages synchronous replication, also wait until it has listed this standby as synchronous.
-    if (!config.isManaged || !config.voters.includes(index)) continue;
+    if (!config.patroniChoosesVoters || !config.voters.includes(index)) continue;
     const readSyncStateCommand = `ETCDCTL_API=3 etcdctl get --print-value-only /service/shop/sync`;
     await waitFor(
       'a synchronous standby',
@@ -117,14 +117,17 @@ function buildPatroniConfig(config: Config, { name, port, folder }: PostgresServ
         ttl: 20,
         loop_wait: 2,
         retry_timeout: 8,
-        synchronous_mode: config.isManaged,
+        synchronous_mode: config.patroniChoosesVoters,
         synchronous_mode_strict: config.isStrict,
-        synchronous_node_count: Math.max(config.needed, 1),
+        synchronous_node_count: Math.max(config.initialRepliesNeeded, 1),
         ...(!config.limitsLag && { maximum_lag_on_failover: 2 ** 40 }),
         postgresql: {
           parameters: {
             synchronous_commit: config.commit,
-            ...(!config.isManaged && config.needed > 0 && { synchronous_standby_names: `ANY ${config.needed} (*)` }),
+            ...(!config.patroniChoosesVoters &&
+              config.initialRepliesNeeded > 0 && {
+                synchronous_standby_names: `ANY ${config.initialRepliesNeeded} (*)`,
+              }),
           },
         },
       },

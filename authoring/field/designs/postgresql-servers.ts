@@ -122,7 +122,7 @@ export async function startServersWithoutPatroni(
     },
     async failOver(oldPrimary, standbys, preferredStandby) {
       if (config.failover === 'nobody') return oldPrimary;
-      const who = config.isByHand ? 'operator' : 'failover tool';
+      const who = config.isManualFailover ? 'operator' : 'failover tool';
       const newPrimary =
         config.failover === 'hand' ? (preferredStandby ?? oldPrimary) : await findMostAdvancedStandby(standbys);
       if (newPrimary === oldPrimary) return oldPrimary;

@@ -48,7 +48,7 @@ export async function startRedisServers(
   timers: RedisTimers,
 ): Promise<RedisServers> {
   const servers = config.machines
-    .slice(0, config.servers)
+    .slice(0, config.serverCount)
     .map(({ name }, node) =>
       createRedisProcess(recorder, name, `127.0.0.${11 + node}`, [
         ...buildServerConfig(config, timers),
@@ -62,7 +62,7 @@ export async function startRedisServers(
 
   const sentinels = new Map<number, RedisProcess>();
   config.machines.forEach(({ name, hasSentinel }, node) => {
-    const sentinelName = node < config.servers ? `Sentinel on ${name}` : name;
+    const sentinelName = node < config.serverCount ? `Sentinel on ${name}` : name;
     if (hasSentinel) {
       sentinels.set(
         node,

@@ -70,7 +70,7 @@ export interface BackupHeaderInfo {
    * True for an older backup whose lines weren't written with sorted keys. If a tool reorders such a line's keys, we
    * can't reconstruct the original line to verify its checksum.
    */
-  readonly isOrderUnknown: boolean;
+  readonly isKeyOrderUnknown: boolean;
 }
 
 const failAsNotABackup = (reason: string): Result<never, BackupFileError> => failed({ kind: 'not-a-backup', reason });
@@ -92,7 +92,7 @@ export function parseBackupHeader(
   // to this file.
   const checksums = findChecksums(firstLine);
   if (eventLines.some((eventLine) => checksums.has(computeChecksum(eventLine)))) {
-    return ok({ checksums, events: eventLines.length, savedAt: null, course: null, isOrderUnknown: false });
+    return ok({ checksums, events: eventLines.length, savedAt: null, course: null, isKeyOrderUnknown: false });
   }
   if (header === null) return failAsNotABackup(explainMissingHeader(firstLine, eventLines));
   return checkVersion(header) ?? failAsNotABackup('its first line is damaged');
@@ -139,7 +139,7 @@ function toHeaderInfo(header: Partial<Header>): Result<BackupHeaderInfo, BackupF
     events: header.events,
     savedAt: Number.isNaN(savedAt) ? null : savedAt,
     course: typeof header.course === 'string' ? header.course : null,
-    isOrderUnknown: header.keys === undefined,
+    isKeyOrderUnknown: header.keys === undefined,
   });
 }
 

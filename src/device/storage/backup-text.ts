@@ -151,7 +151,7 @@ function splitLines(fileText: string): readonly { readonly line: number; readonl
  */
 function parseAndVerifyEvent(
   lineText: string,
-  { checksums, isOrderUnknown }: BackupHeaderInfo,
+  { checksums, isKeyOrderUnknown }: BackupHeaderInfo,
   validate: EventValidator,
 ): Result<LogEvent, string> {
   const parseResult = parseEvent(lineText, validate);
@@ -167,7 +167,7 @@ function parseAndVerifyEvent(
     // Corruption doesn't reorder keys, so if the head fields have moved, a tool did it. In an older backup we can't
     // restore the original order, so accept the line without a checksum.
     const keys = Object.keys(parseResult.value);
-    if (isOrderUnknown && EVENT_HEAD_FIELDS.some((field, index) => keys[index] !== field)) return parseResult;
+    if (isKeyOrderUnknown && EVENT_HEAD_FIELDS.some((field, index) => keys[index] !== field)) return parseResult;
   }
   return failed('it was changed after it was saved');
 }

@@ -97,7 +97,7 @@ export function createIndexedDbStore(options: IndexedDbOptions): ProgressStore {
       }),
     dueCounts: (from, to) => run(async (connection) => ok(await countDueCardsByDay(connection, from, to))),
     // Writings with a conflict have the key `[2]`.
-    countOpenChoices: () => run(async (connection) => ok(await connection.countFromIndex('rows', 'due', [2]))),
+    countWritingConflicts: () => run(async (connection) => ok(await connection.countFromIndex('rows', 'due', [2]))),
     cardHistories: async (cards) => {
       if (cards.length === 0) return ok(new Map());
       const { readCardHistories } = await import('./card-histories.ts');

@@ -87,7 +87,7 @@ export interface ProgressStore {
    * Counts the writings (texts that the learner typed) with conflicting versions for the learner to choose between,
    * without reading them.
    */
-  readonly countOpenChoices: () => Promise<Result<number, StorageError>>;
+  readonly countWritingConflicts: () => Promise<Result<number, StorageError>>;
   /** Returns each card's history. It's computed from the log on every call, so only ask for a few cards. */
   readonly cardHistories: (cards: readonly string[]) => Promise<Result<ReadonlyMap<string, CardHistory>, StorageError>>;
   /** Returns the whole log, sorted. Like `summary`, this works even if a newer version has upgraded the database. */

@@ -43,7 +43,7 @@ export async function downloadEvents(
     cachedFiles.flatMap((file) => (remoteVersions.get(file.name) === file.version ? [[file.name, file]] : [])),
   );
   const deletedNames = cachedFiles.map(({ name }) => name).filter((name) => !remoteVersions.has(name));
-  const removeResult = await dependencies.knownFiles.change([], deletedNames);
+  const removeResult = await dependencies.knownFiles.update([], deletedNames);
   if (!removeResult.ok) return failed(toDeviceSyncError(removeResult.error));
 
   const changedFiles = remoteFiles.filter(({ name }) => !upToDateFiles.has(name));
@@ -144,6 +144,6 @@ async function mergeFiles(
     // On a conflict, nothing was merged. Keep the log's own version of those events, and retry with the rest.
     for (const id of mergeResult.error.ids) eventsById.delete(id);
   }
-  const saveResult = await knownFiles.change(downloadedFiles.map(({ file }) => file));
+  const saveResult = await knownFiles.update(downloadedFiles.map(({ file }) => file));
   return saveResult.ok ? saveResult : failed(toDeviceSyncError(saveResult.error));
 }

@@ -50,6 +50,6 @@ export function tryStartTransfer(state: ImageSyncState): boolean {
 /** Records a bundle both in this sync's state and in the persistent cache. */
 export async function recordBundle(state: ImageSyncState, bundle: KnownFile): Promise<Result<void, SyncError>> {
   state.bundles.set(bundle.name, bundle);
-  const saveResult = await state.dependencies.knownBundles.change([bundle]);
+  const saveResult = await state.dependencies.knownBundles.update([bundle]);
   return saveResult.ok ? saveResult : failed(toDeviceSyncError(saveResult.error));
 }

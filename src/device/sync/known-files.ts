@@ -17,7 +17,7 @@ export interface StoredKnownFiles extends KnownFiles {
   /** Resolves with true if any of these events is in a cached file, including one whose upload wasn't confirmed. */
   readonly hasAnyEvent: (ids: readonly string[]) => Promise<Result<boolean, StorageError>>;
   /** Counts the events that are confirmed to be on the remote, by an upload or a download. */
-  readonly countStored: () => Promise<Result<number, StorageError>>;
+  readonly countConfirmedEvents: () => Promise<Result<number, StorageError>>;
   readonly clear: () => Promise<Result<unknown, StorageError>>;
 }
 
@@ -51,7 +51,7 @@ export function openKnownFiles(databaseName: string): StoredKnownFiles {
 
   return {
     load,
-    change: async (filesToPut, namesToRemove = []) => {
+    update: async (filesToPut, namesToRemove = []) => {
       if (filesToPut.length + namesToRemove.length === 0) return ok(undefined);
       return withDatabase(async (database) => {
         const { store, done } = database.transaction('files', 'readwrite');
@@ -67,7 +67,7 @@ export function openKnownFiles(databaseName: string): StoredKnownFiles {
         const remoteIds = new Set((await database.getAll('files')).flatMap(getKnownFileIds));
         return ids.some((id) => remoteIds.has(id));
       }),
-    countStored: () =>
+    countConfirmedEvents: () =>
       withDatabase(async (database) => new Set((await database.getAll('files')).flatMap(getConfirmedIds)).size),
     // Loading a different scope clears the cache.
     clear: () => load(''),

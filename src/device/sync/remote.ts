@@ -76,7 +76,7 @@ export interface Remote {
    * True if the server's error responses always have CORS headers. A `no-cors` error then can't be a hidden rejection
    * of a large upload (see `writeBundle` in `upload-images.ts`).
    */
-  readonly hasReadableRefusals?: boolean;
+  readonly errorsHaveCorsHeaders?: boolean;
   /**
    * The maximum size of an image bundle and the delay between uploads, if the server recommends less than it accepts.
    */

@@ -83,7 +83,7 @@ export function openRepository(
   return {
     isSerial: isGitHub,
     // A self-hosted GitHub may be behind a proxy.
-    hasReadableRefusals: new URL(getRemoteUrl(access)).host === 'api.github.com',
+    errorsHaveCorsHeaders: new URL(getRemoteUrl(access)).host === 'api.github.com',
     ...(isGitHub && { bundleLimits: GITHUB_BUNDLE_LIMITS }),
     check: async () => {
       const repository = await ask('', repositorySchema);

@@ -62,7 +62,7 @@ export async function syncImages(
   if (!ownDeckRow.ok) return failed(toDeviceSyncError(ownDeckRow.error));
   const validEntries = selectValidEntries(cachedEntries.value, bundleFiles, isThorough, options.nowMs);
   const staleNames = cachedEntries.value.filter(({ name }) => !validEntries.has(name)).map(({ name }) => name);
-  const removeResult = await knownBundles.change([], staleNames);
+  const removeResult = await knownBundles.update([], staleNames);
   if (!removeResult.ok) return failed(toDeviceSyncError(removeResult.error));
 
   const state: ImageSyncState = {
@@ -155,7 +155,7 @@ async function transferImages(
     ? []
     : [{ name: SETTLED_ENTRY_NAME, version: computeSettledChecksum(state, ownDeckRow), ids: '' }];
   // Removals are applied first, so this either replaces the settled entry or just removes it.
-  const saveResult = await knownBundles.change(settledEntries, [SETTLED_ENTRY_NAME]);
+  const saveResult = await knownBundles.update(settledEntries, [SETTLED_ENTRY_NAME]);
   return saveResult.ok ? saveResult : failed(toDeviceSyncError(saveResult.error));
 }
 

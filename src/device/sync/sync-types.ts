@@ -38,7 +38,7 @@ export interface KnownFiles {
   /** Returns the cached files. If they were cached for a different `scope`, clears them and returns none. */
   readonly load: (scope: string) => Promise<Result<readonly KnownFile[], StorageError>>;
   /** Removes the entries in `namesToRemove`, then saves `filesToPut`. */
-  readonly change: (
+  readonly update: (
     filesToPut: readonly KnownFile[],
     namesToRemove?: readonly string[],
   ) => Promise<Result<void, StorageError>>;
@@ -68,7 +68,7 @@ export interface SyncProgress {
    * Only set in the `images` step, once the log is synced. It's the report to save if the rest of the sync is
    * abandoned.
    */
-  readonly soFar?: SyncReport;
+  readonly partialReport?: SyncReport;
 }
 
 export interface SyncDependencies {

@@ -93,7 +93,7 @@ async function syncOnce(
     // If events were received, leave the images for the next sync, so that the page gets the events without waiting.
     maxBundles: eventTotals.received > 0 ? 0 : MAX_BUNDLES_PER_SYNC,
     onTransfer: (fraction, soFar) =>
-      dependencies.onProgress({ step: 'images', fraction, soFar: { ...logReport, images: soFar } }),
+      dependencies.onProgress({ step: 'images', fraction, partialReport: { ...logReport, images: soFar } }),
   });
   if (!imageResult.ok) return imageResult;
   if (imageResult.value === null) return ok(logReport);
@@ -119,6 +119,6 @@ async function pruneKnownFiles(
   const isValid = (file: KnownFile): boolean =>
     file.trouble === undefined && getKnownFileIds(file).every((id) => idsInLog.has(id));
   const invalidNames = new Set(files.filter((file) => !isValid(file)).map(({ name }) => name));
-  const removeResult = await knownFiles.change([], [...invalidNames]);
+  const removeResult = await knownFiles.update([], [...invalidNames]);
   return removeResult.ok ? ok(files.filter(({ name }) => !invalidNames.has(name))) : removeResult;
 }

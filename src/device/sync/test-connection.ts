@@ -7,7 +7,7 @@ import { toDeviceSyncError, type SyncError, type SyncDependencies } from './sync
 
 export interface ConnectionTestResult {
   /** The access details with the server's corrections, if the remote supports `locate`. */
-  readonly located: RemoteAccess | undefined;
+  readonly correctedAccess: RemoteAccess | undefined;
 }
 
 /** Before sync is turned on, checks that this device can list the remote, has the right key, and can write to it. */
@@ -23,7 +23,7 @@ const shouldRetryOnce = ({ kind }: SyncError): boolean => !['offline', 'unreacha
 async function testOnce({ log, remote, key }: SyncDependencies): Promise<Result<ConnectionTestResult, SyncError>> {
   const locateResult = await remote.locate?.();
   if (locateResult?.ok === false) return locateResult;
-  const success = ok({ located: locateResult?.value });
+  const success = ok({ correctedAccess: locateResult?.value });
   const checkResult = await remote.check?.();
   if (checkResult?.ok === false) return checkResult;
   const remoteFiles = await remote.list();

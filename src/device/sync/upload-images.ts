@@ -65,7 +65,7 @@ export async function uploadImages(
     // Remember the rejected size, so that the next bundle is smaller.
     state.minRejectedBundleBytes = draft.bytes;
     const refusal = { at: state.nowMs, isRepeated: state.wasRecentlyRejected };
-    const saveResult = await knownBundles.change([
+    const saveResult = await knownBundles.update([
       { name: UPLOAD_LIMIT_ENTRY_NAME, version: `${draft.bytes}`, ids: '', refusal },
     ]);
     if (!saveResult.ok) return failed(toDeviceSyncError(saveResult.error));
@@ -145,7 +145,7 @@ async function writeBundle(
   content: Bytes,
   replacedVersion: string | null,
 ): Promise<RemoteResult<string | null>> {
-  const mayHideRejection = !remote.hasReadableRefusals && content.length > ALWAYS_ACCEPTED_BYTES;
+  const mayHideRejection = !remote.errorsHaveCorsHeaders && content.length > ALWAYS_ACCEPTED_BYTES;
   for (let attempt = 0; attempt < 2; attempt++) {
     const writeResult = await remote.write(name, content, replacedVersion);
     if (writeResult.ok || writeResult.error.kind !== 'no-cors' || !mayHideRejection) return writeResult;

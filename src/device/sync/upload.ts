@@ -64,14 +64,14 @@ export async function uploadEvents(
     };
     // Record the file before uploading it. From here on, its events may be on the remote even if we never get a
     // response, so a restore that added them can't be undone.
-    const savePendingResult = await knownFiles.change([pendingFile]);
+    const savePendingResult = await knownFiles.update([pendingFile]);
     if (!savePendingResult.ok) return failed(toDeviceSyncError(savePendingResult.error));
     const writeResult = await remote.write(name, await seal(key, name, text), replacedVersion);
     if (!writeResult.ok) return writeResult;
     onSent(addedCount);
     const confirmedFile = { ...pendingFile, version: writeResult.value, unconfirmed: 0 };
     filesByName.set(name, confirmedFile);
-    const saveConfirmedResult = await knownFiles.change([confirmedFile]);
+    const saveConfirmedResult = await knownFiles.update([confirmedFile]);
     if (!saveConfirmedResult.ok) return failed(toDeviceSyncError(saveConfirmedResult.error));
   }
   return ok({ files: [...filesByName.values()], stored: remoteIds.size + missingEvents.value.length });

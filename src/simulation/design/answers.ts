@@ -71,7 +71,7 @@ export function computeDesignAnswers(model: DesignModel, config: DesignConfig): 
   const answers = model.questions
     .filter(({ id }) => Object.hasOwn(finder.searches, id))
     .map((question) => computeAnswer(finder, question, MAX_SEARCH_FAULTS));
-  return { answers, states: finder.states() };
+  return { answers, states: finder.countStates() };
 }
 
 /**
@@ -83,7 +83,7 @@ export function computeAnswer(finder: HarmFinder, question: DesignQuestion, maxF
   // A lost zone is only reported if it's enough on its own or needs fewer faults than `servers`. 0 skips that search.
   const maxFaultsWithZone = finder.faults.includes('lostZone') && faultCount > 0 ? Math.max(1, faultCount - 1) : 0;
   const others = faultCount === 1 ? findOtherSingleFaultRuns(finder, question.id, servers?.faults[0]) : [];
-  const pairs = servers && faultCount === 2 && question.severity === 'loss' ? finder.pairs(question.id) : [];
+  const pairs = servers && faultCount === 2 && question.severity === 'loss' ? finder.findFaultPairs(question.id) : [];
   return {
     question,
     servers,

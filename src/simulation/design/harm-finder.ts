@@ -38,9 +38,9 @@ export interface HarmFinder {
     onlyKind?: FaultKind,
   ) => readonly unknown[] | null;
   /** Returns every pair of fault kinds, excluding a lost zone, that causes the harm. The mildest come first. */
-  readonly pairs: (question: string) => readonly FaultPair[];
+  readonly findFaultPairs: (question: string) => readonly FaultPair[];
   /** Returns the number of distinct states that all searches have visited so far. */
-  readonly states: () => number;
+  readonly countStates: () => number;
 }
 
 type Graph = StateGraph<unknown, unknown>;
@@ -51,7 +51,7 @@ type Edge = GraphEdge<unknown, unknown>;
 interface Position {
   readonly node: Node;
   /** The number of faults so far, including a lost zone. */
-  readonly faults: number;
+  readonly faultCount: number;
   readonly isZoneLost: boolean;
 }
 
@@ -118,8 +118,8 @@ export function createHarmFinder(model: DesignModel, { settings, ruledOut }: Des
     searches,
     faults: allowedFaults,
     find,
-    pairs: findFaultPairs,
-    states: () => [...graphs.values()].reduce((sum, graph) => sum + graph.size(), 0),
+    findFaultPairs,
+    countStates: () => [...graphs.values()].reduce((sum, graph) => sum + graph.size(), 0),
   };
 }
 
@@ -130,7 +130,7 @@ function withFaultBudget(
   maxFaults: number,
   isAllowed: (fault: FaultKind) => boolean,
 ): System<Position, Edge> {
-  const canInject = ({ faults: faultCount, isZoneLost }: Position, fault: FaultKind): boolean => {
+  const canInject = ({ faultCount, isZoneLost }: Position, fault: FaultKind): boolean => {
     if (!isAllowed(fault)) return false;
     // In the `zone` scope, one fault is reserved for the lost zone until that has happened.
     const isZoneLossPending = scope === 'zone' && !isZoneLost;
@@ -139,16 +139,16 @@ function withFaultBudget(
       : faultCount + Number(isZoneLossPending) < maxFaults;
   };
   return {
-    init: () => ({ node: graph.start, faults: 0, isZoneLost: false }),
+    init: () => ({ node: graph.start, faultCount: 0, isZoneLost: false }),
     moves: (position) =>
       graph.edgesOf(position.node).filter(({ fault }) => fault === null || canInject(position, fault)),
-    apply: ({ node, faults: faultCount, isZoneLost }, edge) => ({
+    apply: ({ node, faultCount, isZoneLost }, edge) => ({
       node: graph.follow(node, edge),
-      faults: faultCount + Number(edge.fault !== null),
+      faultCount: faultCount + Number(edge.fault !== null),
       isZoneLost: isZoneLost || edge.fault === 'lostZone',
     }),
     // Packs the position into one number, which is unique as long as there are fewer than 8 faults.
-    key: ({ node, faults: faultCount, isZoneLost }) => `${(node.index * 8 + faultCount) * 2 + Number(isZoneLost)}`,
+    key: ({ node, faultCount, isZoneLost }) => `${(node.index * 8 + faultCount) * 2 + Number(isZoneLost)}`,
   };
 }
 

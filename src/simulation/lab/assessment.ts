@@ -10,7 +10,7 @@ export const resolveClusterSize = (entry: CatalogEntry, settings: LabSettings): 
 /** Returns all of the protocol's options, with the learner's values overriding the defaults. */
 export const resolveProtocolOptions = (entry: CatalogEntry, settings: LabSettings): ExampleOptions => ({
   ...entry.options,
-  ...entry.optionsFor?.(resolveClusterSize(entry, settings)),
+  ...entry.getOptionsForSize?.(resolveClusterSize(entry, settings)),
   ...settings.options,
 });
 

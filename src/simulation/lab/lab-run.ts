@@ -148,7 +148,7 @@ export function createLabRun(
     if (move === undefined) return;
     interventions = [...interventions, { after: steps, index }];
     isIdle = false;
-    recordMove(timedRun.make(move), true);
+    recordMove(timedRun.injectMove(move), true);
   };
 
   const repairNetwork = (fault: NetworkFault): void => {

@@ -48,7 +48,7 @@ export interface Countdown {
   /** How much virtual time is left. */
   readonly left: number;
   /** The time left as a fraction of the maximum duration, so a timer with a shorter random timeout starts below 1. */
-  readonly share: number;
+  readonly fractionLeft: number;
 }
 
 /**
@@ -62,7 +62,7 @@ export function getNodeCountdown({ setUp, run, world, at }: LabMoment, self: Nod
   const deadline = guide.deadline?.(node, resolveProtocolOptions(entry, settings));
   if (deadline) {
     const left = Math.max(0, deadline.left) / (timed.clockRates?.[self] ?? 1);
-    return { name: deadline.name, left, share: clampToUnit(deadline.left / deadline.of) };
+    return { name: deadline.name, left, fractionLeft: clampToUnit(deadline.left / deadline.of) };
   }
   // `most` is a timer's maximum duration on the node's own clock. A tie goes to the timer that fires first.
   const [longestTimer] = node.timers
@@ -71,7 +71,11 @@ export function getNodeCountdown({ setUp, run, world, at }: LabMoment, self: Nod
   if (longestTimer === undefined || longestTimer.armed.most === 0) return null;
   const left = Math.max(0, longestTimer.span[1] - at);
   const maxDuration = longestTimer.armed.most / (timed.clockRates?.[self] ?? 1);
-  return { name: config.protocol.labels.timer(longestTimer.armed.timer), left, share: clampToUnit(left / maxDuration) };
+  return {
+    name: config.protocol.labels.timer(longestTimer.armed.timer),
+    left,
+    fractionLeft: clampToUnit(left / maxDuration),
+  };
 }
 
 const clampToUnit = (value: number): number => Math.max(0, Math.min(1, value));

@@ -35,26 +35,24 @@ export interface NodeMove<P extends AnyProtocol = AnyProtocol> {
   /** The node that sent the message. For a timer or a request, this is `self`. */
   readonly from: NodeId;
   /** The name of the node `from`. */
-  readonly sender: string;
+  readonly senderName: string;
   /** Every node's name, indexed by node ID. */
   readonly names: readonly string[];
   /** The message as a noun phrase, such as "A’s request for a vote in term 1". Empty for a timer or a request. */
   readonly messageNoun: string;
   /** The sentence that describes the move itself, such as "A proposes x". */
   readonly sentence: string;
-  /** The node's state before the move. */
-  readonly was: RunningNode<P>;
+  readonly stateBefore: RunningNode<P>;
   /**
-   * The node's state after the move. Many narrations use `is.durable === was.durable` (or `volatile`) to detect that
-   * nothing changed, so they rely on the protocol returning the same object.
+   * The node's state after the move. Many narrations use `stateAfter.durable === stateBefore.durable` (or `volatile`)
+   * to detect that nothing changed, so they rely on the protocol returning the same object.
    */
-  readonly is: RunningNode<P>;
+  readonly stateAfter: RunningNode<P>;
   /** The messages that the node sent during the move. */
-  readonly sent: readonly MessageOf<P>[];
+  readonly sentMessages: readonly MessageOf<P>[];
   /** The response that the node gave its client during the move, if any. */
-  readonly response: ResponseOf<P> | undefined;
-  /** The whole world after the move. */
-  readonly after: World<P>;
+  readonly clientResponse: ResponseOf<P> | undefined;
+  readonly worldAfter: World<P>;
   /** The name of the disabled rule, if there is one. */
   readonly broken: string | undefined;
   /** The options that override the protocol's defaults. */

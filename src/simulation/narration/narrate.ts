@@ -27,12 +27,12 @@ export interface Narrator {
   /** The nodes' names in their mid-sentence form, such as "the shop". */
   readonly names: readonly string[];
   /** Describes the move itself, such as "The customer pays 20". */
-  readonly sentence: (before: AnyWorld, move: AnyMove) => string;
+  readonly describeMove: (before: AnyWorld, move: AnyMove) => string;
   /**
    * Explains what the node that handles the move decides and why, or what a crash, restart, pause or resume means for
-   * the node. Returns `null` if there's nothing to add to `sentence`.
+   * the node. Returns `null` if there's nothing to add to `describeMove`.
    */
-  readonly decision: (before: AnyWorld, move: AnyMove) => NarrationSentence | null;
+  readonly explainDecision: (before: AnyWorld, move: AnyMove) => NarrationSentence | null;
 }
 
 export function createMoveNarrator(config: AnyConfig, variant: ProtocolVariant): Narrator {
@@ -48,8 +48,8 @@ export function createMoveNarrator(config: AnyConfig, variant: ProtocolVariant):
   const protocolNarration = protocolNarrations[variant.protocol];
   return {
     names,
-    sentence: (before, move) => capitaliseLeadingThe(moveSentence(configWithNouns, before, move)),
-    decision: (before, move) => {
+    describeMove: (before, move) => capitaliseLeadingThe(moveSentence(configWithNouns, before, move)),
+    explainDecision: (before, move) => {
       if (move.kind === 'crash' || move.kind === 'restart' || move.kind === 'pause' || move.kind === 'resume') {
         const { verbs, consequences } = nodeFaultPhrases[move.kind];
         return { text: capitaliseLeadingThe(`${getNodeName(move.node)} ${verbs[0]}${consequences[0]}`) };
@@ -100,15 +100,15 @@ function buildNodeMove(
     self,
     name: names[self] ?? '',
     from,
-    sender: names[from] ?? '',
+    senderName: names[from] ?? '',
     names,
     messageNoun: 'packet' in move ? describePacket(config, move.packet) : '',
     sentence: moveSentence(config, before, move),
-    was: before.nodes[self] as NodeState<AnyProtocol>,
-    is: after.nodes[self] as NodeState<AnyProtocol>,
-    sent: effects.flatMap((effect) => (effect.kind === 'send' ? [effect.message] : [])),
-    response: effects.find((effect) => effect.kind === 'respond')?.response,
-    after,
+    stateBefore: before.nodes[self] as NodeState<AnyProtocol>,
+    stateAfter: after.nodes[self] as NodeState<AnyProtocol>,
+    sentMessages: effects.flatMap((effect) => (effect.kind === 'send' ? [effect.message] : [])),
+    clientResponse: effects.find((effect) => effect.kind === 'respond')?.response,
+    worldAfter: after,
     broken,
     options,
   };

@@ -1,6 +1,10 @@
 import { failed, ok } from '#base/result.ts';
 import type { PuzzleSystem } from '#content/puzzles/puzzle-system.ts';
-import { findVariationError, variationErrorPath, describeVariationError } from '#simulation/protocols/kit/variation.ts';
+import {
+  findVariationError,
+  getVariationErrorField,
+  describeVariationError,
+} from '#simulation/protocols/kit/variation.ts';
 import type { GameEntry } from './games/game-entry.ts';
 import { gameCatalog } from './games/game-catalog.ts';
 import type { CatalogEntry } from '#simulation/protocols/kit/catalog-entry.ts';
@@ -47,7 +51,7 @@ function createHandWrittenGame(entry: GameEntry, puzzleSystem: PuzzleSystem): Ga
     return failed({ path: unsupportedKey, reason: `${entry.id} is no cluster and has no ${unsupportedKey}` });
   }
   const error = findVariationError(entry, puzzleSystem);
-  if (error) return failed({ path: variationErrorPath(error), reason: describeVariationError(error) });
+  if (error) return failed({ path: getVariationErrorField(error), reason: describeVariationError(error) });
   const { system, nodes, bounds, draw, ...rules } = entry.game(
     puzzleSystem.broken,
     puzzleSystem.size,

@@ -25,22 +25,22 @@ export function findRemainingDeliveries(
   return path.length > 1 ? path : [];
 }
 
-/** Lists the deliveries of non-idle messages. `hasOthers` is true if the player has any other move that matters. */
+/** Lists the deliveries of non-idle messages. `hasOtherMoves` is true if the player has any other move that matters. */
 function listDeliveries(game: Game, state: unknown, isGoal: (state: unknown) => boolean) {
   const idleKeys = new Set(game.board(state).messages.flatMap(({ key, isIdle }) => (isIdle ? [key] : [])));
   const deliveries: Delivery[] = [];
-  let hasOthers = false;
+  let hasOtherMoves = false;
   for (const [index, move] of game.system.moves(state).entries()) {
     const [handle] = game.handles(state, move);
     if (handle?.on === 'message' && idleKeys.has(handle.key)) continue;
     if (handle?.on !== 'message' || handle.kind !== 'deliver') {
-      hasOthers = true;
+      hasOtherMoves = true;
       continue;
     }
     const after = game.system.apply(state, move);
     if (game.isWithin(after) || isGoal(after)) deliveries.push({ index, after });
   }
-  return { deliveries, hasOthers };
+  return { deliveries, hasOtherMoves };
 }
 
 /**
@@ -76,9 +76,9 @@ function findForcedPath(game: Game, start: unknown, isGoal: (state: unknown) => 
   const path: number[] = [];
   let state = start;
   while (!isGoal(state) && path.length < MAX_POSITIONS) {
-    const { deliveries, hasOthers } = listDeliveries(game, state, isGoal);
+    const { deliveries, hasOtherMoves } = listDeliveries(game, state, isGoal);
     const [firstDelivery, secondDelivery] = deliveries;
-    if (hasOthers || !firstDelivery || secondDelivery) break;
+    if (hasOtherMoves || !firstDelivery || secondDelivery) break;
     path.push(firstDelivery.index);
     state = firstDelivery.after;
   }

@@ -3,7 +3,7 @@ import { failed, ok } from '#base/result.ts';
 import type { PuzzleSystem } from '#content/puzzles/puzzle-system.ts';
 import { describeSearchBounds } from '#simulation/protocols/kit/bounds.ts';
 import type { CatalogEntry, ProtocolExample, Observations } from '#simulation/protocols/kit/catalog-entry.ts';
-import { buildExample, variationErrorPath, describeVariationError } from '#simulation/protocols/kit/variation.ts';
+import { buildExample, getVariationErrorField, describeVariationError } from '#simulation/protocols/kit/variation.ts';
 import { initialWorld } from '#simulation/simulator/apply.ts';
 import type { Move } from '#simulation/simulator/move.ts';
 import type { AnyProtocol } from '#simulation/simulator/protocol.ts';
@@ -31,7 +31,7 @@ export function createWorldGame(entry: CatalogEntry, puzzleSystem: PuzzleSystem)
   });
   if (!exampleResult.ok) {
     return failed({
-      path: variationErrorPath(exampleResult.error),
+      path: getVariationErrorField(exampleResult.error),
       reason: describeVariationError(exampleResult.error),
     });
   }

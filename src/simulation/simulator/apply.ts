@@ -105,20 +105,20 @@ function applyMoveToDraft<P extends AnyProtocol>(
       return sendRequest(config, world, move.node);
     case 'tick':
       world.spend('ticks');
-      world.changeNode(move.node).clock++;
+      world.editNode(move.node).clock++;
       return null;
     case 'crash':
       world.spend('crashes');
-      Object.assign(world.changeNode(move.node), { status: 'down', volatile: null, timers: [] });
+      Object.assign(world.editNode(move.node), { status: 'down', volatile: null, timers: [] });
       return null;
     case 'restart':
       return bootNode(config, world, move.node);
     case 'pause':
       world.spend('pauses');
-      world.changeNode(move.node).status = 'paused';
+      world.editNode(move.node).status = 'paused';
       return null;
     case 'resume':
-      world.changeNode(move.node).status = 'up';
+      world.editNode(move.node).status = 'up';
       return null;
     case 'cut':
       world.spend('cuts');
@@ -138,7 +138,7 @@ function bootNode<P extends AnyProtocol>(
   world: WorldDraft<P>,
   self: NodeId,
 ): readonly EffectOf<P>[] {
-  const node = world.changeNode(self);
+  const node = world.editNode(self);
   const { volatile, effects } = config.protocol.boot(node.durable, { self, size: config.size, clock: node.clock });
   node.status = 'up';
   node.volatile = volatile;
@@ -154,7 +154,7 @@ function stepNode<P extends AnyProtocol>(
   self: NodeId,
   event: EventOf<P>,
 ): readonly EffectOf<P>[] {
-  const node = world.changeNode(self);
+  const node = world.editNode(self);
   if (event.kind === 'timer') node.timers = withoutTimer(node.timers, event.timer);
   const { durable, volatile, effects } = config.protocol.step(node.durable, node.volatile, event, {
     self,

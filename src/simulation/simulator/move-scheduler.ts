@@ -20,7 +20,7 @@ export interface PlannedMove<P extends AnyProtocol> {
    * For a `fire` move, the timer object that the move was planned for. If the timer has been set again since then, the
    * move is obsolete.
    */
-  readonly armed: ArmedTimer<TimerOf<P>> | null;
+  readonly armedTimer: ArmedTimer<TimerOf<P>> | null;
 }
 
 export interface MoveScheduler<P extends AnyProtocol> {
@@ -54,16 +54,16 @@ export function createMoveScheduler<P extends AnyProtocol>(
   let nextOrder = 0;
   let now = 0;
 
-  const enqueue = (time: number, move: Move<P>, armed: PlannedMove<P>['armed'] = null): void => {
-    queue.push({ at: time, order: nextOrder++, move, armed });
-    options.onPlanned?.('packet' in move ? move.packet : armed, now, time);
+  const enqueue = (time: number, move: Move<P>, armedTimer: PlannedMove<P>['armedTimer'] = null): void => {
+    queue.push({ at: time, order: nextOrder++, move, armedTimer });
+    options.onPlanned?.('packet' in move ? move.packet : armedTimer, now, time);
   };
   /**
-   * Returns the source of random numbers for planning `move`: `options.chance` if it's set, or else the seeded
-   * generator.
+   * Returns the source of random numbers for planning `move`: `options.createRandomDraw` if it's set, or else the
+   * seeded generator.
    */
   const getRandomDraw = (move: Move<P>, minDelay: number): RandomDraw =>
-    options.chance?.({ move, at: now, least: minDelay }, random) ?? random;
+    options.createRandomDraw?.({ move, at: now, minDelay }, random) ?? random;
   const getClockRate = (node: NodeId): number => options.clockRates?.[node] ?? 1;
 
   const repairedFaults = new Set<NetworkFault>();
@@ -110,14 +110,14 @@ export function createMoveScheduler<P extends AnyProtocol>(
   };
 
   /** Whether the move no longer applies, for example because its packet has gone or its timer was cleared or reset. */
-  const isObsolete = ({ move, armed }: PlannedMove<P>, world: World<P>): boolean => {
+  const isObsolete = ({ move, armedTimer }: PlannedMove<P>, world: World<P>): boolean => {
     switch (move.kind) {
       case 'deliver':
       case 'drop':
       case 'duplicate':
         return !world.network.includes(move.packet);
       case 'fire':
-        return armed !== null && world.nodes[move.node]?.timers.includes(armed) !== true;
+        return armedTimer !== null && world.nodes[move.node]?.timers.includes(armedTimer) !== true;
       case 'request':
         return (
           world.waiting[move.node] !== null ||
@@ -203,7 +203,7 @@ export function createMoveScheduler<P extends AnyProtocol>(
       planPackets(before.network, after.network);
       // Requeue the postponed moves. This is needed after a crash too, because some of them are now lost.
       if (move.kind === 'resume' || move.kind === 'restart' || move.kind === 'crash') {
-        for (const plannedMove of postponedMoves.splice(0)) enqueue(now, plannedMove.move, plannedMove.armed);
+        for (const plannedMove of postponedMoves.splice(0)) enqueue(now, plannedMove.move, plannedMove.armedTimer);
       }
     },
   };

@@ -25,11 +25,11 @@ export type RandomPurpose = 'delay' | 'mishap' | NetworkFault;
 /** Returns a random number from 0 to 1. */
 export type RandomDraw = (purpose: RandomPurpose) => number;
 
-/** A delivery, timer or request that's being planned. `at` is the current time, and `least` is the minimum delay. */
+/** A delivery, timer or request that's being planned. `at` is the current time, and `minDelay` is the minimum delay. */
 export interface MovePlanningContext<P extends AnyProtocol> {
   readonly move: Move<P>;
   readonly at: number;
-  readonly least: number;
+  readonly minDelay: number;
 }
 
 /** Settings for the timed driver (`schedule.ts`). All times are virtual. */
@@ -51,7 +51,7 @@ export interface ScheduleOptions<P extends AnyProtocol> {
    */
   readonly clockRates?: readonly number[];
   /** Supplies the random numbers for a planned move. By default, they come straight from the seeded generator. */
-  readonly chance?: (context: MovePlanningContext<P>, seededRandom: Random) => RandomDraw;
+  readonly createRandomDraw?: (context: MovePlanningContext<P>, seededRandom: Random) => RandomDraw;
   /**
    * Called whenever a move is planned, so that the UI can draw a packet's or timer's progress. `from` is the current
    * time, and `until` is the time of the move. `packetOrTimer` is `null` if the move involves neither.

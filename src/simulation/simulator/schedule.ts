@@ -25,7 +25,7 @@ export interface TimedRun<P extends AnyProtocol> {
    * Makes an unplanned move. It happens at the same time as the previous move, unless `at` is later. Injecting the same
    * moves at the same points reproduces the same run.
    */
-  readonly make: (move: Move<P>, at?: number) => TimedMove<P>;
+  readonly injectMove: (move: Move<P>, at?: number) => TimedMove<P>;
   /** Stops loss or duplication for every packet sent from now on. */
   readonly repairNetwork: (fault: NetworkFault) => void;
   /** Whether a move is due by `until`. If `kind` is given, only moves of that kind count. */
@@ -52,7 +52,7 @@ export function startTimedRun<P extends AnyProtocol>(
     return { at: now, move, world };
   };
   return {
-    make: makeMove,
+    injectMove: makeMove,
     repairNetwork: scheduler.repairNetwork,
     next: (until) => {
       const plannedMove = scheduler.next(world, until);

@@ -36,7 +36,7 @@ export class WorldDraft<P extends AnyProtocol> implements World<P> {
   }
 
   /** Replaces a node with a shallow copy, and returns the copy for the caller to mutate. */
-  changeNode(id: NodeId): Writable<NodeState<P>> {
+  editNode(id: NodeId): Writable<NodeState<P>> {
     const { status, durable, volatile, timers, clock } = this.nodes[id] as NodeState<P>;
     const node = { status, durable, volatile, timers, clock };
     const nodes = this.nodes.slice();

@@ -4,7 +4,7 @@ import type { ItemAuthoring, ItemKind, ItemRules } from './item-rules.ts';
 import { clozeItemAuthoring, clozeRules } from './kinds/cloze.ts';
 import { hotSpotItemAuthoring, hotSpotRules } from './kinds/hot-spot.ts';
 import { matchingItemAuthoring, matchingRules } from './kinds/matching.ts';
-import { multipleItemAuthoring, multipleRules } from './kinds/multiple.ts';
+import { multiSelectItemAuthoring, multiSelectRules } from './kinds/multiple.ts';
 import { numericItemAuthoring, numericRules } from './kinds/numeric.ts';
 import { orderingItemAuthoring, orderingRules } from './kinds/ordering.ts';
 import { predictItemAuthoring, predictItemRules } from './kinds/predict.ts';
@@ -12,7 +12,7 @@ import { singleItemAuthoring, singleRules } from './kinds/single.ts';
 
 const itemRules = {
   single: singleRules,
-  multiple: multipleRules,
+  multiple: multiSelectRules,
   ordering: orderingRules,
   matching: matchingRules,
   numeric: numericRules,
@@ -24,7 +24,7 @@ const itemRules = {
 /** For authoring tools and tests only. Pages must not use this table, or they'd download a sample of every kind. */
 export const itemAuthoring: { readonly [Kind in ItemKind]: ItemAuthoring<ItemOf<Kind>, ItemAnswer<Kind>> } = {
   single: singleItemAuthoring,
-  multiple: multipleItemAuthoring,
+  multiple: multiSelectItemAuthoring,
   ordering: orderingItemAuthoring,
   matching: matchingItemAuthoring,
   numeric: numericItemAuthoring,

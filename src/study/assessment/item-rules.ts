@@ -38,7 +38,7 @@ export interface ItemAuthoring<KindItem extends Item, Answer extends AnswerForm>
   /**
    * Finds authoring errors that are specific to this kind. `authoring/lint/options.ts` finds those common to all kinds.
    */
-  readonly errors?: (item: KindItem) => readonly ItemError[];
+  readonly findErrors?: (item: KindItem) => readonly ItemError[];
 }
 
 export interface ItemError {

@@ -105,8 +105,10 @@ export async function readTable(
   const parsed = await readNonEmptyRows(lines, separator, headers, pause);
   if (parsed === null) return failed('tooManyRows');
   const allRows =
-    !isSeparatorCertain && separator === separators[0] ? splitAtSimilarSeparators(parsed.all, separator) : parsed.all;
-  return ok(buildCardTable({ ...parsed, all: allRows, headers, separator, separators, isMarkdown }, choices));
+    !isSeparatorCertain && separator === separators[0]
+      ? splitAtSimilarSeparators(parsed.allRows, separator)
+      : parsed.allRows;
+  return ok(buildCardTable({ ...parsed, allRows, headers, separator, separators, isMarkdown }, choices));
 }
 
 /** Returns the separator that releases up to 1.4.0 would have used for this text. */
@@ -117,16 +119,16 @@ export function detectStandardSeparator(text: string): string {
 
 interface ParsedRows extends Pick<CardTable, 'headers' | 'separator' | 'separators' | 'isMarkdown' | 'remarks'> {
   /** Every row, including any title and header row. */
-  readonly all: readonly SourceRow[];
+  readonly allRows: readonly SourceRow[];
   /** The column names, if the rows are JSON objects. */
   readonly keys?: readonly string[];
 }
 
 /** Separates any title and header row from the cards' rows, and guesses whether the cells are HTML. */
 export function buildCardTable(file: ParsedRows, choices: TableChoices): CardTable {
-  const { all: allRows, keys, headers, separator, separators, isMarkdown } = file;
+  const { allRows, keys, headers, separator, separators, isMarkdown } = file;
   const declaredNames = keys ?? headers.values.get('columns')?.split(separator);
-  const { first: firstRowIndex, hasNames, sideColumns } = analyseHeaderRow(file, choices.hasNames);
+  const { firstRowIndex, hasNames, sideColumns } = analyseHeaderRow(file, choices.hasNames);
   const headerRow = hasNames && !keys ? allRows[firstRowIndex] : undefined;
   const warnings = [
     ...file.remarks,
@@ -174,15 +176,15 @@ export const hasSheetHeader = ({ hasNames, sideColumns }: Pick<CardTable, 'hasNa
   hasNames && !sideColumns;
 
 /** Like `findTableStart`, but also handles JSON, and the header rows that only `findSideColumns` recognises. */
-function analyseHeaderRow({ all: allRows, keys, headers }: ParsedRows, hasNamesChoice: boolean | undefined) {
-  if (keys) return { first: 0, hasNames: true, sideColumns: undefined };
+function analyseHeaderRow({ allRows, keys, headers }: ParsedRows, hasNamesChoice: boolean | undefined) {
+  if (keys) return { firstRowIndex: 0, hasNames: true, sideColumns: undefined };
   const sideColumns = hasNamesChoice === false ? undefined : findHeaderSideColumns(allRows, headers);
   return { ...findTableStart(allRows, headers, sideColumns ? true : hasNamesChoice), sideColumns };
 }
 
 /** Returns the question and answer columns of a header row that `findTableStart` alone would take for a card. */
 function findHeaderSideColumns(rows: readonly SourceRow[], headers: FileHeaders): SideColumns | undefined {
-  const { first: firstRowIndex, hasNames } = findTableStart(rows, headers, undefined);
+  const { firstRowIndex, hasNames } = findTableStart(rows, headers, undefined);
   // Anki's own exports declare these columns, and never have a header row.
   const isAnkiExport = (['guid', 'notetype', 'deck', 'tags'] as const).some(
     (role) => getDeclaredColumn(headers, role) >= 0,
@@ -209,7 +211,7 @@ async function readNonEmptyRows(
   separator: string,
   headers: FileHeaders,
   pause: YieldWithProgress,
-): Promise<{ readonly all: readonly SourceRow[]; readonly remarks: ImportWarning[] } | null> {
+): Promise<{ readonly allRows: readonly SourceRow[]; readonly remarks: ImportWarning[] } | null> {
   const allRows: SourceRow[] = [];
   const warnings: ImportWarning[] = [];
   const rows = isMarkdownTable(lines, separator, headers)
@@ -229,7 +231,7 @@ async function readNonEmptyRows(
     else if (nonEmptyCells.length > 1) warnings.push({ row, kind: 'comment' });
     if (allRows.length > MAX_IMPORT_ROWS) return null;
   }
-  return { all: allRows, remarks: warnings };
+  return { allRows, remarks: warnings };
 }
 
 /** Looks for the row of dashes below a Markdown table's header row, such as `|---|:-:|`, in the first 50 lines. */
@@ -276,20 +278,22 @@ function chooseStandardSeparator(lines: readonly string[], headers: FileHeaders)
   return isUsed ? declaredSeparator : guessSeparator(lines, headers.lines);
 }
 
-/** Finds the index of the first row below any title (`first`), and whether it's a header row (`hasNames`). */
+/** Finds the index of the first row below any title (`firstRowIndex`), and whether it's a header row (`hasNames`). */
 function findTableStart(rows: readonly SourceRow[], headers: FileHeaders, hasNamesChoice: boolean | undefined) {
   const topRows = rows.slice(0, MAX_HEADER_SEARCH_ROWS).map(({ cells }) => cells.slice(0, MAX_IMPORT_COLUMNS));
   const hasQuorumGuid = topRows[0]?.[getDeclaredColumn(headers, 'guid')]?.startsWith('quorum-') === true;
   // Ignore these columns, so that a note of type "Cloze" in the deck "Definitions" isn't mistaken for a header row.
   const metadataColumns = (['notetype', 'deck', 'tags'] as const).map((role) => getDeclaredColumn(headers, role));
   const fields = topRows[0]?.filter((_, column) => !metadataColumns.includes(column)) ?? [];
-  if (headers.isAnki) return { first: 0, hasNames: hasNamesChoice ?? (!hasQuorumGuid && hasBothSideNames(fields)) };
+  if (headers.isAnki) {
+    return { firstRowIndex: 0, hasNames: hasNamesChoice ?? (!hasQuorumGuid && hasBothSideNames(fields)) };
+  }
   // A row that names both sides, or a quiz's columns, is the header row, unless there's a card above it.
   const headerIndex = topRows.findIndex((cells) => hasBothSideNames(cells) || hasQuizNames(cells));
   const looksLikeCard = (cells: readonly string[]) =>
     dropBlankCells(cells).length > 1 && cells.some((cell) => /[?？]/.test(cell));
   if (headerIndex >= 0 && hasNamesChoice !== false && !topRows.slice(0, headerIndex).some(looksLikeCard)) {
-    return { first: headerIndex, hasNames: true };
+    return { firstRowIndex: headerIndex, hasNames: true };
   }
   // Otherwise the table starts at the first row with several cells or a cloze. Anything above that is a title.
   const firstRowIndex = Math.max(
@@ -299,7 +303,7 @@ function findTableStart(rows: readonly SourceRow[], headers: FileHeaders, hasNam
   const cells = topRows[firstRowIndex] ?? [];
   const rowsBelow = rows.slice(firstRowIndex + 1, firstRowIndex + 1 + COMPARISON_ROW_COUNT).map((row) => row.cells);
   return {
-    first: firstRowIndex,
+    firstRowIndex,
     hasNames: hasNamesChoice ?? (!cells.some(containsCloze) && isHeaderRow(cells, rowsBelow)),
   };
 }

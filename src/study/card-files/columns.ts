@@ -49,7 +49,7 @@ export function sampleRowsByNoteType(table: CardTable): ReadonlyMap<string, read
 /** The evidence that the guesses are based on. */
 interface ColumnEvidence {
   /** The columns that could hold a side, from `listFieldColumns`. */
-  readonly fields: readonly number[];
+  readonly fieldColumns: readonly number[];
   /** The `named…` fields are the columns that have that role according to their name, if any. */
   readonly namedQuestion: number | undefined;
   readonly namedAnswer: number | undefined;
@@ -83,7 +83,7 @@ export function guessPlainColumns(table: CardTable, sample: readonly SourceRow[]
   const findNamedColumn = (...roles: ColumnRole[]) =>
     roles.flatMap((role) => rankedFields.filter((column) => findColumnRole(table.names[column] ?? '') === role))[0];
   const evidence: ColumnEvidence = {
-    fields: fieldColumns,
+    fieldColumns,
     namedQuestion: table.sideColumns?.question ?? findNamedColumn('question', 'term'),
     namedAnswer: table.sideColumns?.answer ?? findNamedColumn('answer', 'meaning'),
     namedTags: findNamedColumn('tags', 'topic'),
@@ -106,7 +106,7 @@ export function guessPlainColumns(table: CardTable, sample: readonly SourceRow[]
 
 /** Chooses the question column and then the answer column. Each is -1 if there's no candidate. */
 function guessSides(evidence: ColumnEvidence): Pick<ColumnMapping, 'question' | 'answer'> {
-  const { fields: fieldColumns, namedQuestion, namedAnswer, namedTags, getCells, isMostlyFilled } = evidence;
+  const { fieldColumns, namedQuestion, namedAnswer, namedTags, getCells, isMostlyFilled } = evidence;
   const isUnassigned = (column: number) => column !== namedAnswer && column !== namedTags;
   const textColumns = fieldColumns.filter((column) => column !== namedTags && getCells(column).some(hasWords));
   const availableColumns = (textColumns.length < 2 ? fieldColumns : textColumns).filter(isUnassigned);
@@ -137,7 +137,7 @@ function guessSides(evidence: ColumnEvidence): Pick<ColumnMapping, 'question' | 
 /** Returns the declared or named tags column, or else the last column if it looks like tags, or else -1. */
 function guessTags(
   table: CardTable,
-  { fields: fieldColumns, namedTags, getCells }: ColumnEvidence,
+  { fieldColumns, namedTags, getCells }: ColumnEvidence,
   lastSideColumn: number,
 ): number {
   const declaredColumn = getDeclaredColumn(table.headers, 'tags');

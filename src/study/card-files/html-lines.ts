@@ -44,7 +44,7 @@ export function layOutHtmlLines(
 ): readonly HtmlLine[] {
   const collector = new LineCollector(context.preservesNewlines);
   for (const node of nodes) layOutNode(node, parentStyle, context, collector);
-  collector.endLine();
+  collector.endLineIfNotEmpty();
   return collector.lines;
 }
 
@@ -61,7 +61,7 @@ class LineCollector {
   private runs: LineRun[] = [];
   private margin = 0;
   /** Whether the next collapsible space is dropped, as it is at the start of a line or after another such space. */
-  private dropsSpace = true;
+  private shouldSkipNextSpace = true;
   private readonly preservesNewlines: boolean;
 
   constructor(preservesNewlines: boolean) {
@@ -72,14 +72,14 @@ class LineCollector {
     if (run.text === '') return;
     this.runs.push(run);
     this.margin = margin;
-    this.dropsSpace = false;
+    this.shouldSkipNextSpace = false;
   }
 
   addText(text: string, textStyle: TextStyle): void {
     const { kind, marks, preservedWhitespace } = textStyle;
     const textLines = preservedWhitespace !== 'nothing' || this.preservesNewlines ? text.split(/\r\n?|\n/) : [text];
     for (const [index, textLine] of textLines.entries()) {
-      if (index > 0) this.breakLine();
+      if (index > 0) this.forceLineBreak();
       if (preservedWhitespace === 'spaces') this.addRun({ kind, marks, text: textLine }, textStyle);
       else this.addCollapsed(textLine.replaceAll(/[ \t\r\n]+/g, ' '), textStyle);
     }
@@ -87,26 +87,25 @@ class LineCollector {
 
   private addCollapsed(text: string, textStyle: TextStyle): void {
     this.addRun(
-      { kind: textStyle.kind, marks: textStyle.marks, text: this.dropsSpace ? text.replace(/^ /, '') : text },
+      { kind: textStyle.kind, marks: textStyle.marks, text: this.shouldSkipNextSpace ? text.replace(/^ /, '') : text },
       textStyle,
     );
-    if (text.endsWith(' ')) this.dropsSpace = true;
+    if (text.endsWith(' ')) this.shouldSkipNextSpace = true;
   }
 
   /** Ends the current line even if it's empty, as `<br>` does. */
-  breakLine(): void {
+  forceLineBreak(): void {
     this.lines.push({ kind: 'words', runs: this.runs, margin: this.margin });
     this.runs = [];
-    this.dropsSpace = true;
+    this.shouldSkipNextSpace = true;
   }
 
-  /** Ends the current line, unless it's empty. */
-  endLine(): void {
-    if (this.runs.length > 0) this.breakLine();
+  endLineIfNotEmpty(): void {
+    if (this.runs.length > 0) this.forceLineBreak();
   }
 
   addLine(line: HtmlLine): void {
-    this.endLine();
+    this.endLineIfNotEmpty();
     this.lines.push(line);
   }
 }
@@ -118,10 +117,10 @@ function layOutNode(node: HtmlNode, parentStyle: TextStyle, context: FieldContex
   const textStyle = computeTextStyle(node, parentStyle);
   const atomicRun = buildAtomicRun(node, textStyle, context);
   if (atomicRun) return collector.addRun(atomicRun, textStyle);
-  if (name === 'br') return collector.breakLine();
+  if (name === 'br') return collector.forceLineBreak();
   if (name === 'hr' && attributes['id'] === 'answer') {
     // The back of a card exported from Anki repeats its front above this rule, so discard everything so far.
-    collector.endLine();
+    collector.endLineIfNotEmpty();
     collector.lines.length = 0;
     return;
   }
@@ -138,7 +137,7 @@ function layOutNode(node: HtmlNode, parentStyle: TextStyle, context: FieldContex
   }
   const addBoundary = (): void => {
     if (name === 'p') collector.addLine({ kind: 'space' });
-    else if (isBlockTag(name)) collector.endLine();
+    else if (isBlockTag(name)) collector.endLineIfNotEmpty();
   };
   addBoundary();
   // Put ruby annotations, such as furigana, in parentheses.

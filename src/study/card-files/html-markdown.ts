@@ -40,7 +40,7 @@ interface Chunk {
    * For a list, the same text with alternative markers. It replaces `text` directly after another list, because
    * Markdown would otherwise merge the two.
    */
-  readonly afterList?: string;
+  readonly alternativeListText?: string;
 }
 
 const PARAGRAPH_BREAK: Chunk = { text: '', isBlock: false, margin: 0 };
@@ -53,7 +53,7 @@ function joinChunks(chunks: readonly Chunk[], isInListItem = false): string {
   const output: string[] = [];
   let followsLine = false;
   let followsDefaultMarkerList = false;
-  for (const { text, isBlock, margin, afterList } of chunks) {
+  for (const { text, isBlock, margin, alternativeListText } of chunks) {
     if (text === '') {
       followsLine = false;
       continue;
@@ -62,10 +62,10 @@ function joinChunks(chunks: readonly Chunk[], isInListItem = false): string {
     const isTight = followsLine && (!isBlock || (isInListItem && /^(?:-|1\.) /.test(text)));
     if (output.length > 0) output.push(isTight ? '\n' : '\n\n');
     const line = isBlock ? text : NO_BREAK_SPACE.repeat(margin) + text;
-    if (followsDefaultMarkerList && afterList !== undefined) output.push(afterList);
+    if (followsDefaultMarkerList && alternativeListText !== undefined) output.push(alternativeListText);
     else output.push(isTight ? line : escapeLeadingSpace(line));
     // Alternate between the two sets of markers, so that a third list differs from the second.
-    followsDefaultMarkerList = !followsDefaultMarkerList && afterList !== undefined;
+    followsDefaultMarkerList = !followsDefaultMarkerList && alternativeListText !== undefined;
     followsLine = !isBlock;
   }
   return output.join('');
@@ -184,7 +184,10 @@ function buildListChunks(block: BlockLine, context: FieldContext): readonly Chun
  * followed by a no-break space. `markdown-nodes.ts` shows that word instead of the bullet, and older releases show
  * both.
  */
-function listToMarkdown(items: readonly HtmlListItem[], context: FieldContext): Pick<Chunk, 'text' | 'afterList'> {
+function listToMarkdown(
+  items: readonly HtmlListItem[],
+  context: FieldContext,
+): Pick<Chunk, 'text' | 'alternativeListText'> {
   const start = Number(/^\d{1,6}(?=\.$)/.exec(items[0]?.marker ?? '')?.[0]);
   const isNumbered = items.every(({ marker }, index) => marker === `${start + index}.`);
   const itemTexts = items
@@ -196,7 +199,7 @@ function listToMarkdown(items: readonly HtmlListItem[], context: FieldContext): 
     itemTexts
       .map((text, index) => prefixItem(isNumbered ? `${start + index}${numberSuffix} ` : `${bullet} `, text))
       .join('\n');
-  return { text: formatItems('-', '.'), afterList: formatItems('*', ')') };
+  return { text: formatItems('-', '.'), alternativeListText: formatItems('*', ')') };
 }
 
 /** Puts `marker` in front of the first line, and indents the other lines to match. */

@@ -74,7 +74,7 @@ interface ParentContext {
   /** Whether this element is nested in a `<pre>` or `<code>`. Being one itself doesn't count. */
   readonly isInCode: boolean;
   /** The number of list items or table cells seen in this element so far. */
-  items: number;
+  itemCount: number;
 }
 
 /**
@@ -111,7 +111,7 @@ function renderPlainText(html: string, nodes: readonly HtmlNode[], media: string
     }
     if (isBlockTag(name)) ensureTrailingNewline();
   };
-  const rootContext = { name: '', isHidden: false, keepsSpaces: false, isInCode: false, items: 0 };
+  const rootContext = { name: '', isHidden: false, keepsSpaces: false, isInCode: false, itemCount: 0 };
   for (const node of nodes) visit(node, rootContext);
   const text = chunks.join('');
   if (html.startsWith(VERBATIM_PREFIX)) return text;
@@ -127,9 +127,9 @@ function renderPlainText(html: string, nodes: readonly HtmlNode[], media: string
  */
 function getElementPrefix(name: string, parent: ParentContext): string {
   if (name === 'br') return parent.isHidden ? '' : '\n';
-  if (name === 'li') return parent.name === 'ol' ? `${++parent.items}. ` : '• ';
+  if (name === 'li') return parent.name === 'ol' ? `${++parent.itemCount}. ` : '• ';
   const isCell = (name === 'td' || name === 'th') && parent.name !== '';
-  return isCell && parent.items++ > 0 ? ' | ' : '';
+  return isCell && parent.itemCount++ > 0 ? ' | ' : '';
 }
 
 const createChildContext = (element: HtmlElement, parent: ParentContext): ParentContext => ({
@@ -138,7 +138,7 @@ const createChildContext = (element: HtmlElement, parent: ParentContext): Parent
   keepsSpaces:
     parent.keepsSpaces || element.name === 'pre' || /white-space:\s*pre/.test(element.attributes['style'] ?? ''),
   isInCode: parent.isInCode || parent.name === 'pre' || parent.name === 'code',
-  items: 0,
+  itemCount: 0,
 });
 
 const REWRITTEN_TAG_PATTERN = /^(?:pre|code|sup|sub|rt|anki-mathjax|a)$/;

@@ -51,7 +51,7 @@ export function addEmbeddedStylesheet(nodes: readonly HtmlNode[], styling: Style
 interface WalkState {
   readonly sheets: readonly ParsedStylesheet[];
   /** The selectors that match each element (see `getSelectorKeys`), from the outermost one down to the current one. */
-  readonly path: ReadonlySet<string>[];
+  readonly selectorPath: ReadonlySet<string>[];
   readonly hidden: string[];
   readonly undrawn: string[];
   /** As in `VisibleHtml`, but uncoloured text is included, under ''. */
@@ -81,7 +81,7 @@ export function extractVisibleHtml(allNodes: readonly HtmlNode[], styling: Style
   const { sheets, outer } = addEmbeddedStylesheet(allNodes, styling);
   const state: WalkState = {
     sheets,
-    path: [...outer],
+    selectorPath: [...outer],
     hidden: [],
     undrawn: [],
     colours: new Map(),
@@ -117,13 +117,13 @@ function visitNode(node: HtmlNode, inherited: InheritedState, state: WalkState):
     state.hadLineNumbers = true;
     return [];
   }
-  state.path.push(getSelectorKeys(node));
+  state.selectorPath.push(getSelectorKeys(node));
   const style =
     TEMPLATE_ATTRIBUTE in node.attributes
       ? computeTemplateStyle(node, state)
-      : computeElementStyle(node, state.path, state.sheets);
+      : computeElementStyle(node, state.selectorPath, state.sheets);
   const visibleElement = visitElement({ ...node, style }, inherited, state);
-  state.path.pop();
+  state.selectorPath.pop();
   return visibleElement ? [visibleElement] : [];
 }
 
@@ -144,12 +144,15 @@ function visitText(text: string, { hue, visibilityStyle, overlines }: InheritedS
 }
 
 /** A deck's stylesheet decides how a field breaks into lines, but we don't let it make the whole field bold or code. */
-function computeTemplateStyle(element: HtmlElement, { path, sheets }: WalkState): CssStyle {
+function computeTemplateStyle(element: HtmlElement, { selectorPath, sheets }: WalkState): CssStyle {
   const pickProperties = (namePattern: RegExp, style: CssStyle): CssStyle =>
     Object.fromEntries(Object.entries(style).filter(([name, value]) => namePattern.test(name) && value !== 'none'));
   return {
-    ...pickProperties(/^(?:font|text|vertical)-/, computeElementStyle(element, path, [])),
-    ...pickProperties(/^(?:display|white-space|list-style-type|counter)$/, computeElementStyle(element, path, sheets)),
+    ...pickProperties(/^(?:font|text|vertical)-/, computeElementStyle(element, selectorPath, [])),
+    ...pickProperties(
+      /^(?:display|white-space|list-style-type|counter)$/,
+      computeElementStyle(element, selectorPath, sheets),
+    ),
   };
 }
 
@@ -202,11 +205,11 @@ function getRenderedChildren(element: HtmlElement): readonly HtmlNode[] {
   return name === 'q' ? ['“', ...children, '”'] : children;
 }
 
-function findUnsupportedEffect(element: HtmlElement, { path, undrawn }: WalkState): string | undefined {
+function findUnsupportedEffect(element: HtmlElement, { selectorPath, undrawn }: WalkState): string | undefined {
   if (TEMPLATE_ATTRIBUTE in element.attributes || undrawn.length >= MAX_UNSUPPORTED_EFFECTS) return undefined;
   return describeUnsupportedEffect(
     element,
-    path.some((keys) => keys.has('pre')),
+    selectorPath.some((keys) => keys.has('pre')),
   );
 }
 
@@ -214,9 +217,13 @@ const MAX_UNSUPPORTED_EFFECTS = 10;
 
 const MEDIA_TAG_PATTERN = /^(?:img|audio|video|svg|iframe|object|embed|math|anki-mathjax)$/;
 
-function shouldDropElement({ name, style = {} }: HtmlElement, visibilityStyle: CssStyle, { path }: WalkState): boolean {
+function shouldDropElement(
+  { name, style = {} }: HtmlElement,
+  visibilityStyle: CssStyle,
+  { selectorPath }: WalkState,
+): boolean {
   // KaTeX renders each formula a second time, for browsers without MathML.
-  const isKatexCopy = path.at(-1)?.has('.katex-html') === true;
+  const isKatexCopy = selectorPath.at(-1)?.has('.katex-html') === true;
   if (style['display'] === 'none' || isKatexCopy || name === 'button' || name === 'template') return true;
   // `color` has no effect on an image, so a transparent one doesn't hide it.
   return (

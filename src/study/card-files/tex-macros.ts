@@ -5,8 +5,7 @@
 import { MAX_FORMULA_CHARACTERS } from '#content/own-cards/card-limit.ts';
 
 interface Macro {
-  /** The number of parameters. */
-  readonly parameters: number;
+  readonly parameterCount: number;
   readonly body: string;
 }
 
@@ -62,7 +61,7 @@ function extractDefinitions(tex: string, macros: Map<string, Macro>): string {
     // Remove the empty clozes that were inserted as escapes (see `cloze-escapes.ts`).
     const rawBody = bodyArgument.text.replaceAll('{{c0::}}', '');
     const body = operator ? `\\${operator.replace('Operator', 'operatorname')}{${rawBody}}` : rawBody;
-    macros.set(name, { parameters: Number(parameterCount ?? parameterMarkers.length / 2), body });
+    macros.set(name, { parameterCount: Number(parameterCount ?? parameterMarkers.length / 2), body });
     remainingTex += tex.slice(copiedUpTo, index);
     copiedUpTo = bodyArgument.end;
   }
@@ -82,7 +81,7 @@ function expandMacros(formula: string, macros: ReadonlyMap<string, Macro>): stri
     if (++expansions > MAX_EXPANSIONS || tex.length > MAX_FORMULA_CHARACTERS) return null;
     const args: string[] = [];
     let end = commandPattern.lastIndex;
-    while (args.length < macro.parameters) {
+    while (args.length < macro.parameterCount) {
       const argument = readArgument(tex, end);
       if (argument === null) return null;
       args.push(argument.text);

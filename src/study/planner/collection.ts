@@ -35,7 +35,7 @@ export interface Collection {
    */
   readonly rows: ReadonlyMap<string, CardRow>;
   /** The IDs of the learner's own cards. Their text isn't loaded. */
-  readonly ownCards: readonly string[];
+  readonly ownCardIds: readonly string[];
   readonly settings: RowsByKind['settings'];
   readonly studyRows: StudyRows;
   /** No other field depends on this one, so `{ ...collection, today }` plans a different day. */
@@ -50,7 +50,7 @@ export function buildCollection(deck: Deck, studyRows: StudyRows, today: StudyDa
     deck,
     cards: courseCardsById,
     rows: rowsByCardId,
-    ownCards: ownCardIds,
+    ownCardIds,
     settings: studyRows.settings,
     studyRows,
     today,

@@ -30,10 +30,10 @@ export interface DayOverview {
    * Counts of the remaining cards. `due` and `fresh` (new cards) are what no task requires, so both are 0 while the
    * review task is open.
    */
-  readonly left: { readonly due: number; readonly fresh: number; readonly toRetry: number };
+  readonly remainingCounts: { readonly due: number; readonly fresh: number; readonly toRetry: number };
   readonly offers: readonly DayOffer[];
   /** The number of writings with conflicting edits for the learner to resolve. The caller fills this in. */
-  readonly openChoices: number;
+  readonly writingConflictCount: number;
 }
 
 /** Whether the learner has started using the app: by studying, adding their own cards or having a current deadline. */
@@ -48,11 +48,11 @@ export function hasStartedStudying(
 interface DayOverviewInput extends Pick<DayOverview, 'modules'> {
   readonly deck: Deck | null;
   readonly rows: StudyRows;
-  readonly index: PuzzleIndex | null;
+  readonly puzzleIndex: PuzzleIndex | null;
   readonly now: Instant;
 }
 
-export function buildDayOverview({ modules, rows, deck, index: puzzleIndex, now }: DayOverviewInput): DayOverview {
+export function buildDayOverview({ modules, rows, deck, puzzleIndex, now }: DayOverviewInput): DayOverview {
   const { days, settings, prompts } = rows;
   const today = toStudyDay(now);
   const collection = deck && buildCollection(deck, rows, today);
@@ -76,11 +76,25 @@ export function buildDayOverview({ modules, rows, deck, index: puzzleIndex, now 
     redo,
   });
   const isDone = collection !== null && plan.open.length === 0 && (plan.tasks.length > 0 || remaining.due > 0);
-  return { today, modules, puzzles, rows, plan, collection, isDone, left: remaining, offers, openChoices: 0 };
+  return {
+    today,
+    modules,
+    puzzles,
+    rows,
+    plan,
+    collection,
+    isDone,
+    remainingCounts: remaining,
+    offers,
+    writingConflictCount: 0,
+  };
 }
 
-/** Computes `DayOverview.left`. New cards are queued behind due cards, so they're only counted once nothing is due. */
-function countRemainingCards(collection: Collection | null, { open: openTasks }: DayPlan): DayOverview['left'] {
+/** New cards are queued behind due cards, so they're only counted once nothing is due. */
+function countRemainingCards(
+  collection: Collection | null,
+  { open: openTasks }: DayPlan,
+): DayOverview['remainingCounts'] {
   const toRetry = collection ? listCardsToRetry(collection).length : 0;
   if (!collection || openTasks.some(({ kind }) => kind === 'review')) return { due: 0, fresh: 0, toRetry };
   const { entries, due } = getReviewQueue(collection);

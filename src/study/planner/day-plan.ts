@@ -16,10 +16,16 @@ import { type DayPlan, type ReviewFacts, type ReviewTask, buildDayPlan } from '.
 import { findWaitingSince } from './waiting-since.ts';
 
 export const getDayPlan = memoisePerCollection((collection): DayPlan => {
-  const { studyRows, today, ownCards } = collection;
+  const { studyRows, today, ownCardIds } = collection;
   const now = { at: dayStartMs(today, studyRows.offset), offset: studyRows.offset };
   const reviewFacts = computeReviewFacts(collection, now);
-  return buildDayPlan({ ...studyRows, standing: studyRows, cards: reviewFacts, hasOwnCards: ownCards.length > 0, now });
+  return buildDayPlan({
+    ...studyRows,
+    standing: studyRows,
+    cards: reviewFacts,
+    hasOwnCards: ownCardIds.length > 0,
+    now,
+  });
 });
 
 export const findOpenReviewTask = (collection: Collection): ReviewTask | undefined =>
@@ -48,7 +54,7 @@ function computeReviewFacts(collection: Collection, now: Instant): ReviewFacts {
     reviewed: studyRows.cardRows.filter(({ reviewDay }) => reviewDay === today).length,
     // A card that has been graded today still counts as postponed if the grade came from a lesson or a check.
     postponed: studyRows.cardRows.filter((row) => isBuried(row.buriedUntil, today) && row.reviewDay !== today).length,
-    stillToTeach: Math.min(untaughtCount, time.slots - entries.length),
+    untaughtDeadlineCardCount: Math.min(untaughtCount, time.slots - entries.length),
     slots: time.slots,
     waitingSince: findWaitingSince(collection),
   };

@@ -18,7 +18,7 @@ export interface DueCards {
    * The keys of the own-card texts that already have a card due, graded or postponed today. A text's other cards
    * (siblings) have to wait.
    */
-  readonly busyTexts: ReadonlySet<string>;
+  readonly usedTextKeys: ReadonlySet<string>;
   /** The missed questions to ask again. Their cards are in `course`. */
   readonly missed: readonly MissedQuestion[];
 }
@@ -37,7 +37,7 @@ export function gatherDueCards(
   missed = getDueMisses(collection, dueBy),
 ): DueCards {
   const { today } = collection;
-  const { due: dueOwnCards, busyTexts } = selectDueOwnCards(
+  const { due: dueOwnCards, usedTextKeys } = selectDueOwnCards(
     getOwnCardRows(collection),
     iterateImportedDueDays(collection),
     today,
@@ -48,7 +48,7 @@ export function gatherDueCards(
     course: listDueCourseCards(collection, missed).filter(isDueByCutoff),
     own: dueOwnCards.filter(isDueByCutoff),
     ownCount: dueOwnCards.length,
-    busyTexts,
+    usedTextKeys,
     missed,
   };
 }

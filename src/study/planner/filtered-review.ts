@@ -19,9 +19,9 @@ import { type Review, buildReview } from './review.ts';
 
 export interface FilteredReview extends Review {
   /** Whether the entries use up the rest of the day's new-card limit. */
-  readonly isAtLimit: boolean;
+  readonly reachesNewCardLimit: boolean;
   /** True if the entries are part of today's planned review, and false if they're extra study. */
-  readonly isShareOfToday: boolean;
+  readonly isPartOfTodaysReview: boolean;
 }
 
 /**
@@ -36,10 +36,10 @@ export function buildFilteredReview(
   const { newCardsPerDay, reviewMinutesPerDay } = collection.settings;
   const { fullReview, retries } = getCandidates(collection);
   const plannedEntries = getPlannedReviewCards(collection).filter(({ card }) => cardIds.has(card));
-  const isShareOfToday = plannedEntries.length > 0;
-  const leftMs = isShareOfToday ? fullReview.leftMs : reviewMinutesPerDay * 60_000;
+  const isPartOfTodaysReview = plannedEntries.length > 0;
+  const leftMs = isPartOfTodaysReview ? fullReview.leftMs : reviewMinutesPerDay * 60_000;
   const maxNewCards = Math.max(0, newCardsPerDay - introducedCount);
-  const entries = isShareOfToday
+  const entries = isPartOfTodaysReview
     ? plannedEntries
     : selectExtraCards(collection, cardIds, countCardSlots(leftMs), maxNewCards);
   return {
@@ -51,8 +51,8 @@ export function buildFilteredReview(
     missed: fullReview.missed.filter(({ card }) => cardIds.has(card)),
     leftMs,
     forgetting: fullReview.forgetting,
-    isAtLimit: entries.filter(({ isNew }) => isNew).length >= maxNewCards,
-    isShareOfToday,
+    reachesNewCardLimit: entries.filter(({ isNew }) => isNew).length >= maxNewCards,
+    isPartOfTodaysReview,
   };
 }
 
@@ -65,7 +65,7 @@ export function isNewToday(collection: Collection, cardId: string): boolean {
 }
 
 /**
- * Returns a copy of the collection with `rows`, `ownCards` and the missed questions restricted to `cardIds`, for
+ * Returns a copy of the collection with `rows`, `ownCardIds` and the missed questions restricted to `cardIds`, for
  * counting the due cards in a subset. `studyRows.cardRows` stays complete.
  */
 export function narrowCollection(collection: Collection, cardIds: ReadonlySet<string>): Collection {
@@ -79,7 +79,7 @@ export function narrowCollection(collection: Collection, cardIds: ReadonlySet<st
   return {
     ...collection,
     rows: new Map([...collection.rows].filter(([id]) => cardIds.has(id))),
-    ownCards: collection.ownCards.filter((id) => cardIds.has(id)),
+    ownCardIds: collection.ownCardIds.filter((id) => cardIds.has(id)),
     studyRows: { ...studyRows, practice },
   };
 }
@@ -121,7 +121,7 @@ function selectExtraCards(
     collection,
     settings.newCardsPerDay,
     (id) => cardIds.has(id) && unstartedOwnIds.has(id),
-    ownSelection.busyTexts,
+    ownSelection.usedTextKeys,
   );
   const newCards = [...newCourseCards, ...newOwnCards].slice(0, maxNewCards);
   return interleaveGroups(fillSlots({ due: dueCards, newCards }, slots, today), collection);

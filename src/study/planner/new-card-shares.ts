@@ -12,7 +12,7 @@ export interface NewCardSource<Card = string> {
 
 export interface NewCardSources<Card = string> {
   /** The cards covered by the "Ready by" deadline. `perDay` is how many of them it requires today. */
-  readonly planned: NewCardSource<Card> & { readonly perDay: number };
+  readonly deadline: NewCardSource<Card> & { readonly perDay: number };
   /** The course cards that the deadline doesn't cover. */
   readonly course: NewCardSource<Card>;
   readonly own: NewCardSource<Card>;
@@ -27,7 +27,7 @@ export interface NewCardSources<Card = string> {
  * limit of 10, a deadline that needs 8 cards still leaves room for 5 own cards.
  */
 export function allocateNewCards<Card>(
-  { planned: deadline, course, own }: NewCardSources<Card>,
+  { deadline, course, own }: NewCardSources<Card>,
   dailyLimit: number,
 ): readonly Card[] {
   const chosenCards = deadline.cards.slice(0, Math.max(0, deadline.perDay - deadline.introducedToday));

@@ -15,24 +15,25 @@ import { buildReview } from './review.ts';
 export function buildOutlookInput(collection: Collection): OutlookInput {
   const { rows, settings, today } = collection;
   const { leftMs, forgetting } = buildReview(collection);
-  const startedCards = [...collection.deck.cards, ...collection.ownCards.map((id) => ({ id, rev: undefined }))].flatMap(
-    (card) => {
-      const row = rows.get(card.id);
-      if (!row?.memory || row.isSuspended || row.major < getMajorRevision(card)) return [];
-      return {
-        memory: row.memory,
-        lastDay: row.lastDay ?? today,
-        dueDay: getNextShowDay(row, today) ?? today,
-        isOwn: isOwnCardId(card.id),
-      };
-    },
-  );
+  const startedCards = [
+    ...collection.deck.cards,
+    ...collection.ownCardIds.map((id) => ({ id, rev: undefined })),
+  ].flatMap((card) => {
+    const row = rows.get(card.id);
+    if (!row?.memory || row.isSuspended || row.major < getMajorRevision(card)) return [];
+    return {
+      memory: row.memory,
+      lastDay: row.lastDay ?? today,
+      dueDay: getNextShowDay(row, today) ?? today,
+      isOwn: isOwnCardId(card.id),
+    };
+  });
   const deadlineCardCount = countNewDeadlineCards(collection);
   const otherCourseCardCount = listUnstartedCourseCards(collection).length - deadlineCardCount;
   const newCardCounts = {
-    toLearn: deadlineCardCount,
-    unplanned: otherCourseCardCount,
-    ownToLearn: listUnstartedOwnCards(collection).length,
+    newDeadlineCardCount: deadlineCardCount,
+    newOtherCourseCardCount: otherCourseCardCount,
+    newOwnCardCount: listUnstartedOwnCards(collection).length,
   };
   const { readyBy, readyByWeekdays, retention, reviewOn, newCardsPerDay, reviewMinutesPerDay } = settings;
   const paceSettings = { readyBy, readyByWeekdays, retention, reviewOn, newCardsPerDay, reviewMinutesPerDay };

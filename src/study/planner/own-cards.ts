@@ -20,7 +20,7 @@ const importedCardDefaults = {
 
 /**
  * Returns the due cards, with at most one per card text: those in `rows` first, then imported ones, each in order of
- * due day. `busyTexts` holds the keys of the texts that have a card in the result, or had one graded or postponed
+ * due day. `usedTextKeys` holds the keys of the texts that have a card in the result, or had one graded or postponed
  * today.
  *
  * `importedDueDays` must be sorted earliest first, and only fills the list up to `backlogFillLimit`. Otherwise,
@@ -32,7 +32,7 @@ export function selectDueOwnCards(
   importedDueDays: Iterable<readonly [string, StudyDay]>,
   today: StudyDay,
   backlogFillLimit: number,
-): { readonly due: readonly ReviewCard[]; readonly busyTexts: ReadonlySet<string> } {
+): { readonly due: readonly ReviewCard[]; readonly usedTextKeys: ReadonlySet<string> } {
   const rowsHandledToday = rows.filter(({ lastDay, buriedUntil }) => lastDay === today || isBuried(buriedUntil, today));
   const usedTextKeys = new Set(rowsHandledToday.map(({ card }) => getOwnCardKey(card)));
   const due: ReviewCard[] = [];
@@ -48,19 +48,19 @@ export function selectDueOwnCards(
     if (dueDay > today || due.length >= backlogFillLimit) break;
     addUnlessSiblingUsed({ ...importedCardDefaults, card, dueDay });
   }
-  return { due, busyTexts: usedTextKeys };
+  return { due, usedTextKeys };
 }
 
 /** Yields `[cardId, dueDay]` for each card that's still on its imported schedule, earliest first. */
 export function* iterateImportedDueDays({
   studyRows: { ownDeck },
   rows,
-  ownCards,
+  ownCardIds,
 }: Collection): Generator<readonly [string, StudyDay]> {
   if (!ownDeck?.imported) return;
   const { dueDays, suspended } = ownDeck.imported;
   // `dueDays` may list cards that have been deleted, or whose cloze has been removed, so check that each still exists.
-  const existingIds = new Set(ownCards);
+  const existingIds = new Set(ownCardIds);
   for (const [card, day] of dueDays) {
     // The imported schedule applies if the card has no loaded row, or if only imports have changed its row.
     if (existingIds.has(card) && !suspended.has(card) && (rows.get(card)?.isOnlyImported ?? !rows.has(card))) {

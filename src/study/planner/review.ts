@@ -102,8 +102,8 @@ function limitToTimeBudget(collection: Collection, { time, due, newCards }: Gath
   const candidates = {
     due: [...due.course, ...dueOwnCards],
     newCards: newCards.filter((id) => !excessOwnCards.includes(id)),
-    early: newCourseCards.slice(0, getEarlyCardLimit(collection)),
-    isGentle: isAfterBreak(daysWithGrades, today),
+    earlyNewCards: newCourseCards.slice(0, getEarlyCardLimit(collection)),
+    startsWithEasyCards: isAfterBreak(daysWithGrades, today),
   };
   return fillSlots(candidates, time.slots, today);
 }

@@ -60,9 +60,8 @@ export interface ReviewCandidates {
   /** The IDs of the new cards. */
   readonly newCards: readonly string[];
   /** The new cards that go ahead of the ordinary due cards on a crowded day, instead of waiting behind them. */
-  readonly early?: readonly string[];
-  /** Whether to start the review with a few easy cards. */
-  readonly isGentle?: boolean;
+  readonly earlyNewCards?: readonly string[];
+  readonly startsWithEasyCards?: boolean;
 }
 
 /** Groups of cards, in the order that the review shows them. */
@@ -73,7 +72,7 @@ export type CardGroups = readonly (readonly QueuedCard[])[];
  * early new cards, and the rest. The most overdue cards go first, and the other new cards get any slots that are left.
  */
 export function fillSlots(
-  { due, newCards, early = [], isGentle }: ReviewCandidates,
+  { due, newCards, earlyNewCards = [], startsWithEasyCards }: ReviewCandidates,
   slots: number,
   today: StudyDay,
 ): CardGroups {
@@ -92,10 +91,10 @@ export function fillSlots(
   const getClampedDueDay = ({ dueDay }: ReviewCard): number => Math.min(Math.max(0, dueDay ?? 0), today);
   const sortedDue = due.toSorted((a, b) => getClampedDueDay(a) - getClampedDueDay(b));
   const ordinaryDue = sortedDue.filter((row) => !row.isSureAndWrong);
-  const easyCards = isGentle ? pickEasiestCards(ordinaryDue, today) : [];
+  const easyCards = startsWithEasyCards ? pickEasiestCards(ordinaryDue, today) : [];
   const priorityGroups = [takeDue(sortedDue.filter((row) => row.isSureAndWrong)), takeDue(easyCards)];
   // Retries can use up the time even if the queue fits, so a day that's over half full already counts as crowded.
-  const earlyNew = 2 * ordinaryDue.length > slotsLeft ? early : [];
+  const earlyNew = 2 * ordinaryDue.length > slotsLeft ? earlyNewCards : [];
   const laterDue = ordinaryDue.filter((row) => !easyCards.includes(row));
   const laterNew = newCards.filter((id) => !earlyNew.includes(id));
   return [...priorityGroups, take(earlyNew, true), [...takeDue(laterDue), ...take(laterNew, true)]];

@@ -5,7 +5,7 @@
  */
 import { unreachable } from '#base/assert.ts';
 import { hashText } from '#base/random.ts';
-import { type DayRange, pickFuzzedDay, computeFuzzRange, MAX_INTERVAL_DAYS } from './fuzz.ts';
+import { type DayRange, pickFuzzedInterval, computeFuzzRange, MAX_INTERVAL_DAYS } from './fuzz.ts';
 import { isInGap, type ReviewGap } from './last-gap.ts';
 import type { Grade, MemoryModel, MemoryState } from './memory.ts';
 import { isImpossibleDay } from './next-day.ts';
@@ -69,7 +69,7 @@ export function computeDueDay(
     const idealDays = computeIdealInterval(model, computeNextMemory(model, before, day, passingGrade), retention);
     const range = clampRange(computeFuzzRange(idealDays, countDaysSinceGrade(before, day)), bounds);
     return dueCounts === undefined
-      ? pickFuzzedDay(range, before.card, before.reps)
+      ? pickFuzzedInterval(range, before.card, before.reps)
       : findLeastBusyInterval(range, idealDays, (days) => dueCounts.get(day + days) ?? 0);
   };
   const pickGoodInterval = (): number => pickInterval('good', { minDays: minGoodDays, maxDays: MAX_INTERVAL_DAYS });

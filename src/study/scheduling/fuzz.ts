@@ -39,7 +39,7 @@ export function computeFuzzRange(intervalDays: number, elapsedDays: number): Day
  * Picks an interval from the range, seeded by the card's ID and number of grades so that every device picks the same
  * one.
  */
-export function pickFuzzedDay({ minDays, maxDays }: DayRange, cardId: string, reps: number): number {
+export function pickFuzzedInterval({ minDays, maxDays }: DayRange, cardId: string, reps: number): number {
   const fraction = createRandom(hashText(`${cardId} ${reps}`))();
   return minDays + Math.floor(fraction * (maxDays - minDays + 1));
 }

@@ -6,7 +6,7 @@ import { queryStopWords, stemText, tokeniseWords } from './tokenise.ts';
 
 export interface SearchResults {
   /** The matching documents, best first. */
-  readonly found: readonly SearchDocument[];
+  readonly matches: readonly SearchDocument[];
   /** The weighted term for each entry in `words`, in the same order. */
   readonly terms: readonly WeightedTerm[];
   readonly words: readonly QueryWord[];
@@ -106,7 +106,7 @@ export function searchCourse(
       recordScore(field, termIndex, 2 * term.rarity * getTermWeight(field.stems, term.forms)),
     );
   }
-  return { found: rankMatches(matches, query, terms), terms, words };
+  return { matches: rankMatches(matches, query, terms), terms, words };
 }
 
 /**

@@ -35,7 +35,7 @@ export function createNavigation(
   update: Pick<UpdateService, 'updateReady' | 'activate' | 'reload'>,
   prepareReload: () => Promise<boolean>,
 ): AppNavigation {
-  /** The number of activities that have called `holdUpdates` and haven't finished yet. */
+  /** The number of activities that have called `suppressUpdatePrompt` and haven't finished yet. */
   const holdCount = signal(0);
   /** True if the learner accepted the update outside an activity, and hasn't started one since. */
   let isUpdateAccepted = false;
@@ -51,7 +51,7 @@ export function createNavigation(
   };
   return {
     ...createRouter(),
-    holdUpdates: () => {
+    suppressUpdatePrompt: () => {
       holdCount.value++;
       isUpdateAccepted = false;
       let isHoldActive = true;

@@ -55,18 +55,18 @@ export function createServices(): RunningServices {
    * Flushes the journal (answers that are waiting in localStorage) to the log, because that's where backups and new
    * versions of the app look for progress.
    */
-  const finishWriting = () => moveJournalToLog({ journal, progress, content });
+  const flushPendingWrites = () => moveJournalToLog({ journal, progress, content });
   const loadBackupServices = () =>
-    import('./open-backup.ts').then((file) => file.openBackupServices(progress, content, finishWriting));
+    import('./open-backup.ts').then((file) => file.openBackupServices(progress, content, flushPendingWrites));
   const backup = createLazyService(async () => (await loadBackupServices()).backup);
   const snapshots = createLazyService(async () => (await loadBackupServices()).snapshots);
   let syncControls: SyncControls | undefined;
   const openSync = async (): Promise<SyncControls> => {
     const createSyncControls = await (await import('#view/features/sync/sync-entry.ts')).loadSync();
-    return (syncControls ??= createSyncControls({ progress, clock, device, finishWriting }));
+    return (syncControls ??= createSyncControls({ progress, clock, device, flushPendingWrites }));
   };
   const navigation = createNavigation(update, async () => {
-    await finishWriting();
+    await flushPendingWrites();
     return journal.survivesReload();
   });
   reloadOnMissingChunk(navigation.updates.isHeld);

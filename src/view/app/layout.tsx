@@ -112,9 +112,9 @@ function getAriaCurrent(tab: Tab, currentTab: Tab | null): 'page' | 'true' | und
  * also shows whether their progress could be restored.
  */
 function LazyStorageClearedNotice() {
-  const { wasEmptied } = useServices().device;
+  const { wasStorageWiped } = useServices().device;
   const [isOpen, setOpen] = useState(false);
-  if (wasEmptied.value && !isOpen) setOpen(true);
+  if (wasStorageWiped.value && !isOpen) setOpen(true);
   return isOpen ? <Deferred load={loadStorageClearedNotice} props={{ onClose: () => setOpen(false) }} /> : null;
 }
 

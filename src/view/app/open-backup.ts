@@ -15,13 +15,13 @@ interface BackupServices {
 }
 
 /**
- * Creates the services that make backups and snapshots of this device's log. An export first calls `finishWriting` to
- * flush the journal to the log, and a restore first takes a snapshot.
+ * Creates the services that make backups and snapshots of this device's log. An export first calls `flushPendingWrites`
+ * to flush the journal to the log, and a restore first takes a snapshot.
  */
 export function openBackupServices(
   progress: ProgressStore,
   content: ContentService,
-  finishWriting: () => Promise<unknown>,
+  flushPendingWrites: () => Promise<unknown>,
 ): BackupServices {
   const baseService = createBackupService({
     progress,
@@ -34,7 +34,7 @@ export function openBackupServices(
     },
   });
   const exportBackup: BackupService['exportBackup'] = async () => {
-    await finishWriting();
+    await flushPendingWrites();
     await migrateLegacyTexts({ progress, clock: systemClock });
     return baseService.exportBackup();
   };

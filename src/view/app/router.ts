@@ -19,7 +19,7 @@ export interface HistoryMove {
   readonly pagePosition: PagePosition | undefined;
 }
 
-export interface Router extends Omit<NavigationService, 'holdUpdates'> {
+export interface Router extends Omit<NavigationService, 'suppressUpdatePrompt'> {
   /** `null` until the learner leaves the entry that the app was opened at. */
   readonly lastMove: ReadonlySignal<HistoryMove | null>;
   /** Starts handling link clicks and the Back and Forward buttons. Returns a function that stops handling them. */

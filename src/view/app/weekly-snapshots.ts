@@ -6,8 +6,8 @@ import { whenIdle } from '#device/services/device/when-idle.ts';
  * because the app can stay open for weeks without restarting.
  */
 export function scheduleWeeklySnapshots(snapshots: SnapshotService): void {
-  void snapshots.takeWeekly();
+  void snapshots.takeIfDue();
   document.addEventListener('visibilitychange', () => {
-    if (document.visibilityState === 'visible') whenIdle(() => void snapshots.takeWeekly());
+    if (document.visibilityState === 'visible') whenIdle(() => void snapshots.takeIfDue());
   });
 }

@@ -52,7 +52,7 @@ test.each([
   ['reading the log', 'getAll', () => openTestStore().events(), ok([])],
   ['writing to the log', 'add', () => writeEvent(), ok([expect.objectContaining({ seq: 1 })])],
   ['reading the images', 'getAll', () => openImageStore('images').sizes(), ok(new Map())],
-  ['reading the files of sync', 'getAll', () => openKnownFiles('sync').countStored(), ok(0)],
+  ['reading the files of sync', 'getAll', () => openKnownFiles('sync').countConfirmedEvents(), ok(0)],
   ['reading unfinished work', 'get', () => readUnfinishedWork('work'), undefined],
 ] as const)(
   '%s is aborted when the page is frozen, and succeeds after Back',

@@ -287,7 +287,7 @@ describe.each(implementations)('a store %s', (_name, createStore) => {
       blindDeletion: { deletes: ['first'] },
     })) {
       await write(version, edit);
-      counts.push(await unwrapValue(store.countOpenChoices()));
+      counts.push(await unwrapValue(store.countWritingConflicts()));
     }
     expect(counts).toEqual([0, 1, 0, 1]);
     expect(await unwrapValue(store.dueCounts(0, 300))).toEqual(new Map());

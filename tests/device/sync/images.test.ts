@@ -191,7 +191,7 @@ test.each([
 
 test('an upload limit saved by an earlier release does not hold back any image', async () => {
   const { laptop } = await setUpTwoDevices();
-  await laptop.dependencies.knownBundles.change([{ name: 'refused', version: '160000', ids: '' }]);
+  await laptop.dependencies.knownBundles.update([{ name: 'refused', version: '160000', ids: '' }]);
   await laptop.writeCard('second', await createImages(1, 500));
   expect((await unwrapValue(laptop.sync())).images).toMatchObject({ sent: 1, unsent: 0 });
 });
@@ -200,7 +200,7 @@ test('no upload limit is guessed for a server whose error responses are readable
   const remote = createMemoryRemote();
   const laptop = await createSyncingDevice({
     ...remote,
-    hasReadableRefusals: true,
+    errorsHaveCorsHeaders: true,
     write: async (name, ...rest) => (name.endsWith('.img') ? failed({ kind: 'no-cors' }) : remote.write(name, ...rest)),
   });
   await laptop.writeCard('first', await createImages(1, 500));

@@ -43,7 +43,7 @@ export function withCachedSearches(createFinder: CreateFinder): CreateFinder {
       ...finder,
       find: (question, scope, maxFaults, onlyKind) =>
         searchOnce(question, [scope, maxFaults, onlyKind], () => finder.find(question, scope, maxFaults, onlyKind)),
-      pairs: (question) => searchOnce(question, ['pairs'], () => finder.pairs(question)),
+      findFaultPairs: (question) => searchOnce(question, ['pairs'], () => finder.findFaultPairs(question)),
     };
   };
 }

@@ -85,7 +85,7 @@ test.each([0, 1, 2, 3, 4, 5, 6])(
     if (assessment?.kind !== 'unsafe') return;
     // The unsafe run must stay within the message delays that the assessment mentions.
     let world = initialWorld(config);
-    for (const move of assessment.breakingRun(config)) {
+    for (const move of assessment.buildCounterexample(config)) {
       world = applyMove(config, world, move);
       expect(example.within?.(world)).toBe(true);
     }

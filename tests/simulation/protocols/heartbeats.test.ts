@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { boundedDelays, heartbeatsEntry, findWrongSuspicions } from '#simulation/protocols/heartbeats/entry.ts';
+import { createDelayBound, heartbeatsEntry, findWrongSuspicions } from '#simulation/protocols/heartbeats/entry.ts';
 import { heartbeats, type Heartbeats } from '#simulation/protocols/heartbeats/protocol.ts';
 import type { Move } from '#simulation/simulator/move.ts';
 import { schedule } from '#simulation/simulator/schedule.ts';
@@ -30,9 +30,13 @@ const buildWatcherConfig = (options: Parameters<typeof heartbeats>[0], pauses = 
 });
 const hasWrongSuspicion = (world: World<Heartbeats>) => findWrongSuspicions(world).length > 0;
 const searchForWrongSuspicion = (timeout: number, delay: number, pauses = 0) =>
-  search(systemOf(buildWatcherConfig({ timeout }, pauses), boundedDelays({ delay, horizon: 10 })), hasWrongSuspicion, {
-    limit: 200_000,
-  });
+  search(
+    systemOf(buildWatcherConfig({ timeout }, pauses), createDelayBound({ delay, horizon: 10 })),
+    hasWrongSuspicion,
+    {
+      limit: 200_000,
+    },
+  );
 
 describe('heartbeats', () => {
   it(`never suspect a live node in all ${proof.states} states with delays of at most 2 ticks and a timeout of 5`, () => {

@@ -26,7 +26,7 @@ const cut = (a: number, b: number): Move<Raft> => ({ kind: 'cut', between: [a, b
 const explain = (world: World<Raft>) => explainRaftAvailability(world, 5);
 
 test('there is nothing to explain while all servers are up and connected to each other', () => {
-  expect(raftEntry.cause?.(electedWorld, 5)).toBeNull();
+  expect(raftEntry.explainStatus?.(electedWorld, 5)).toBeNull();
   expect(explain(applyMoves(electedWorld, cut(0, 5)))).toBeNull();
 });
 

@@ -39,7 +39,7 @@ function startCluster(options: Options, seed: number, values: readonly string[] 
   const [leader] = findRaftLeaders(advanceTo(1500));
   const [otherFollower, cutFollower] = [0, 1, 2].filter((node) => node !== leader!.node) as [number, number];
   const changeLinks = (kind: 'cut' | 'heal', node: number, ...peers: number[]) => {
-    for (const peer of peers) run.make({ kind, between: [Math.min(node, peer), Math.max(node, peer)] });
+    for (const peer of peers) run.injectMove({ kind, between: [Math.min(node, peer), Math.max(node, peer)] });
   };
   const stillLeads = (time: number) =>
     findRaftLeaders(advanceTo(time)).some(({ node, term }) => node === leader!.node && term === leader!.term);

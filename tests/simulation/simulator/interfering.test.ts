@@ -40,7 +40,7 @@ function runWithManualMoves(seed: number, turns: readonly (readonly [wait: numbe
     const move = possibleMoves[choice % possibleMoves.length];
     if (move === undefined) continue;
     manualMoves.push({ after: timedMoves.length - manualMoves.length, move });
-    timedMoves.push(run.make(move));
+    timedMoves.push(run.injectMove(move));
   }
   return { timedMoves, manualMoves };
 }
@@ -55,7 +55,7 @@ function replayManualMoves(
   const timedMoves: TimedMove<ToyProtocol>[] = [];
   for (let scheduledCount = 0; timedMoves.length < length;) {
     const manualMove = manualMoves[timedMoves.length - scheduledCount];
-    const timedMove = manualMove?.after === scheduledCount ? run.make(manualMove.move) : run.next(Infinity);
+    const timedMove = manualMove?.after === scheduledCount ? run.injectMove(manualMove.move) : run.next(Infinity);
     if (timedMove === undefined) break;
     if (manualMove?.after !== scheduledCount) scheduledCount++;
     timedMoves.push(timedMove);
@@ -101,7 +101,7 @@ test('a manual tick does not start a second clock', () => {
   const listTickTimes = (timedMoves: readonly TimedMove<ToyProtocol>[]) =>
     timedMoves.flatMap(({ at, move }) => (move.kind === 'tick' && move.node === 1 ? [at] : []));
   expect(listTickTimes(advanceTo(run, 2))).toEqual([1, 2]);
-  expect(run.make(tick)).toMatchObject({ at: 2, move: tick });
+  expect(run.injectMove(tick)).toMatchObject({ at: 2, move: tick });
   expect(listTickTimes(advanceTo(run, 6))).toEqual([3, 4, 5, 6]);
 });
 
@@ -110,7 +110,7 @@ test('a manually delivered message does not arrive again, and gets a response', 
   const lastMove = advanceTo(run, 0).at(-1);
   const packet = lastMove?.world.network[0];
   if (!packet) throw new Error('a client has asked');
-  const delivery = run.make({ kind: 'deliver', packet });
+  const delivery = run.injectMove({ kind: 'deliver', packet });
   expect(delivery.at).toBe(0);
   expect(delivery.world.network).not.toContain(packet);
   const laterMoves = advanceTo(run, 100);

@@ -51,10 +51,10 @@ describe('the review', () => {
       [],
     ]);
     await changeSetting('reviewMinutesPerDay', 1);
-    expect([await readReviewCards(), (await learner.day()).left.toRetry]).toEqual([[], 1]);
+    expect([await readReviewCards(), (await learner.day()).remainingCounts.toRetry]).toEqual([[], 1]);
     await learner.grade(missedCard, 'review');
     await learner.check('5.1', 2);
-    expect((await learner.day()).left.toRetry).toBe(0);
+    expect((await learner.day()).remainingCounts.toRetry).toBe(0);
   });
 
   test.each([
@@ -79,26 +79,26 @@ describe('the review', () => {
     await studyFor(6);
     await changeSetting('reviewMinutesPerDay', 1);
     await learner.finishDay();
-    const { isDone, left } = await learner.day();
-    expect([isDone, left.due > 0]).toEqual([true, true]);
+    const { isDone, remainingCounts } = await learner.day();
+    expect([isDone, remainingCounts.due > 0]).toEqual([true, true]);
   });
 
   test('is cut to five cards after four days without study, and is back to full size the next day', async () => {
     await studyFor(6);
     learner.wait(3);
-    expect((await readPlan()).open[0]).toMatchObject({ isPart: false, isWelcome: false });
+    expect((await readPlan()).open[0]).toMatchObject({ omitsWaitingCards: false, showsWelcomeBack: false });
     learner.wait(1);
-    expect((await readPlan()).open[0]).toMatchObject({ cards: 5, isPart: true, isWelcome: true });
+    expect((await readPlan()).open[0]).toMatchObject({ cards: 5, omitsWaitingCards: true, showsWelcomeBack: true });
     await learner.review(2);
     const [postponedCard = ''] = await readReviewCards();
     await postponeCard(postponedCard);
-    expect((await readPlan()).open[0]).toMatchObject({ cards: 2, isWelcome: false });
+    expect((await readPlan()).open[0]).toMatchObject({ cards: 2, showsWelcomeBack: false });
     await learner.review(2);
     expect(await readTaskKinds()).toEqual(['reviewDone', 'course']);
     await learner.grade(postponedCard, 'recall');
     expect(await readTaskKinds()).toEqual(['reviewDone', 'course']);
     learner.wait(1);
-    expect((await readPlan()).open[0]).toMatchObject({ kind: 'review', isPart: false });
+    expect((await readPlan()).open[0]).toMatchObject({ kind: 'review', omitsWaitingCards: false });
   });
 
   test('is never cut to five cards twice in a row, or when there’s a deadline', async () => {
@@ -106,12 +106,12 @@ describe('the review', () => {
     learner.wait(7);
     await learner.finishDay();
     learner.wait(7);
-    expect((await readPlan()).open[0]).toMatchObject({ kind: 'review', isPart: false });
+    expect((await readPlan()).open[0]).toMatchObject({ kind: 'review', omitsWaitingCards: false });
     await studyFor(2);
     learner.wait(7);
-    expect((await readPlan()).open[0]).toMatchObject({ isPart: true });
+    expect((await readPlan()).open[0]).toMatchObject({ omitsWaitingCards: true });
     await changeSetting('readyBy', learner.today() + 60);
-    expect((await readPlan()).open[0]).toMatchObject({ kind: 'review', isPart: false });
+    expect((await readPlan()).open[0]).toMatchObject({ kind: 'review', omitsWaitingCards: false });
   });
 
   test('welcomes the learner back after a long break, even if their previous visit was a short day', async () => {
@@ -119,7 +119,11 @@ describe('the review', () => {
     learner.wait(7);
     await learner.finishDay();
     learner.wait(20);
-    expect((await readPlan()).open[0]).toMatchObject({ kind: 'review', isPart: false, isWelcome: true });
+    expect((await readPlan()).open[0]).toMatchObject({
+      kind: 'review',
+      omitsWaitingCards: false,
+      showsWelcomeBack: true,
+    });
   });
 
   test('stays open after one answer, even after an import or after a section is reopened to look something up', async () => {
@@ -178,7 +182,7 @@ describe('the review', () => {
       for (const card of otherCards) await learner.grade(card, 'review');
       await addCards();
       await learner.grade(missedCard, 'review');
-      expect((await learner.day()).left.fresh).toBeGreaterThan(0);
+      expect((await learner.day()).remainingCounts.fresh).toBeGreaterThan(0);
       await learner.review(1);
       expect(await readTaskKinds()).toContain('reviewDone');
     });
@@ -251,9 +255,9 @@ describe('the review', () => {
     await studyFor(1);
     expect(await readTaskKinds()).toEqual(['course']);
     learner.wait(6);
-    expect((await readPlan()).open[0]).toMatchObject({ kind: 'review', isWelcome: false });
+    expect((await readPlan()).open[0]).toMatchObject({ kind: 'review', showsWelcomeBack: false });
     learner.wait(7);
-    expect((await readPlan()).open[0]).toMatchObject({ isWelcome: true });
+    expect((await readPlan()).open[0]).toMatchObject({ showsWelcomeBack: true });
   });
 });
 

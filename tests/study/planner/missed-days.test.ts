@@ -33,7 +33,7 @@ test.each([
   learner.wait(1);
   const { rows, today } = await learner.day();
   expect(listActiveDays(rows.days, today)).toHaveLength(3 + addedDays);
-  expect((await readPlan()).open[0]).toMatchObject({ cards: 5, isWelcome: true });
+  expect((await readPlan()).open[0]).toMatchObject({ cards: 5, showsWelcomeBack: true });
 });
 
 describe('days with nothing due', () => {
@@ -44,7 +44,7 @@ describe('days with nothing due', () => {
   async function returnLate(lateDays: number) {
     for (let index = 0; index < 6; index++) await learner.addCard(`own${index}`);
     for (const gapDays of [3, 10, 1, 0]) {
-      for (const card of (await learner.day()).collection!.ownCards) await learner.grade(card, 'review', 'easy');
+      for (const card of (await learner.day()).collection!.ownCardIds) await learner.grade(card, 'review', 'easy');
       learner.wait(gapDays);
     }
     const dueDays = (await learner.day()).rows.cardRows.map(({ dueDay }) => dueDay!);
@@ -54,12 +54,16 @@ describe('days with nothing due', () => {
   }
 
   test.each([0, 3])('aren’t a break for a learner who is %d days late', async (lateDays) => {
-    expect(await returnLate(lateDays)).toMatchObject({ kind: 'review', isWelcome: false, isPart: false });
+    expect(await returnLate(lateDays)).toMatchObject({
+      kind: 'review',
+      showsWelcomeBack: false,
+      omitsWaitingCards: false,
+    });
   });
 
   test('don’t hide a real break, and the short review after it stays finished', async () => {
-    expect(await returnLate(30)).toMatchObject({ kind: 'review', isWelcome: true, cards: 5 });
+    expect(await returnLate(30)).toMatchObject({ kind: 'review', showsWelcomeBack: true, cards: 5 });
     expect(await learner.finishDay()).toHaveLength(1);
-    expect((await learner.day()).left.due).toBe(1);
+    expect((await learner.day()).remainingCounts.due).toBe(1);
   });
 });

@@ -48,7 +48,7 @@ test('a learner is ready on the chosen date, with roughly the estimated amount o
   const initialState = {
     today: FIRST_SIMULATED_DAY,
     cards: [],
-    toLearn: SIMULATED_CARD_COUNT,
+    newDeadlineCardCount: SIMULATED_CARD_COUNT,
     introducedToday: 0,
     leftMs: 900_000,
     forgetting: 1,

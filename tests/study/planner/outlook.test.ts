@@ -16,7 +16,7 @@ const buildDueCards = (length: number) =>
  */
 const buildOutlookInput = (cardsPerDay: number) => ({
   ...defaultSettings,
-  ...{ today, cards: [], toLearn: 0, introducedToday: 0, forgetting: 0 },
+  ...{ today, cards: [], newDeadlineCardCount: 0, introducedToday: 0, forgetting: 0 },
   ...{ reviewMinutesPerDay: (cardsPerDay + 2) / 3, leftMs: (cardsPerDay + 2) * 20_000 },
 });
 

@@ -47,9 +47,12 @@ type QueueRequest = typeof defaultRequest;
 function buildQueue({ cards, newCards, slots, lastStudyDay }: QueueRequest) {
   const cardRows = cards.map((row) => ({ ...row, major: 1 }));
   const collection = buildCollection(deck as never, { cardRows } as never, TODAY);
-  const isGentle = isAfterBreak(lastStudyDay === null ? [] : [dayProjection.initial(String(lastStudyDay))], TODAY);
+  const startsWithEasyCards = isAfterBreak(
+    lastStudyDay === null ? [] : [dayProjection.initial(String(lastStudyDay))],
+    TODAY,
+  );
   return interleaveGroups(
-    fillSlots({ due: listDueCourseCards(collection, []), newCards, isGentle }, slots, TODAY),
+    fillSlots({ due: listDueCourseCards(collection, []), newCards, startsWithEasyCards }, slots, TODAY),
     collection,
   );
 }

@@ -19,9 +19,9 @@ const searchIndex = buildIndexAtOnce(documents, [['harbour', 'safe haven']]);
 /** Searches the index, and returns the number of results and each missing word with its suggested replacement. */
 function runSearch(query: string, ownText = '') {
   const ownTexts = { hasWord: (word: string) => hasWord(ownText, word), findCandidates: () => [] };
-  const { found, words } = searchCourse(searchIndex, query, ownTexts);
+  const { matches, words } = searchCourse(searchIndex, query, ownTexts);
   const missing = words.filter(({ isMissing }) => isMissing).map(({ word, replacement }) => [word, replacement]);
-  return { results: found.length, missing };
+  return { results: matches.length, missing };
 }
 
 test.each('stampede planet blink spark helm graft deadlock stateless authorization observability haven'.split(' '))(

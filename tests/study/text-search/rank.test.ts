@@ -6,7 +6,7 @@ import { searchCourse } from '#study/text-search/rank.ts';
 import { buildIndexAtOnce } from '#tests/support/course-index.ts';
 
 const search = (documents: readonly SearchDocument[], query: string, synonyms: string[][] = []) =>
-  searchCourse(buildIndexAtOnce(documents, synonyms), query).found;
+  searchCourse(buildIndexAtOnce(documents, synonyms), query).matches;
 
 const buildDocument = (
   title: string,
@@ -91,12 +91,12 @@ test('results of every kind, including the learner’s own writing, are ranked t
     buildDocument('Mine', { kind: 'note', text: 'Which anchor for a storm? Ask on the ferry.' }),
     buildDocument('Other', { kind: 'note', text: 'Buy milk.' }),
   ];
-  const { found } = searchCourse(buildIndexAtOnce(documents, []), 'where do I anchor a ferry in a storm', {
+  const { matches } = searchCourse(buildIndexAtOnce(documents, []), 'where do I anchor a ferry in a storm', {
     hasWord: () => false,
     findCandidates: () => ownDocuments,
   });
-  expect(getTitles(found.slice(0, 3))).toEqual(['Mine', 'Tides', 'Harbour']);
-  expect(getTitles(found)).not.toContain('Other');
+  expect(getTitles(matches.slice(0, 3))).toEqual(['Mine', 'Tides', 'Harbour']);
+  expect(getTitles(matches)).not.toContain('Other');
 });
 
 test('a result quotes the sentence that answers the query, not the one that asks it', () => {
@@ -135,9 +135,9 @@ test('every document that contains a word is found by it, exactly once', () => {
 test('no query makes the search fail', () => {
   const searchIndex = buildIndexAtOnce(sampleDocuments, [['lease', 'time to live']]);
   fc.assert(
-    fc.property(fc.string({ unit: 'grapheme' }), (query) => Array.isArray(searchCourse(searchIndex, query).found)),
+    fc.property(fc.string({ unit: 'grapheme' }), (query) => Array.isArray(searchCourse(searchIndex, query).matches)),
   );
-  expect(searchCourse(searchIndex, 'constructor __proto__').found).toEqual([]);
+  expect(searchCourse(searchIndex, 'constructor __proto__').matches).toEqual([]);
 });
 
 test('a full-sentence query leaves out documents that match far worse than the best one', () => {

@@ -47,7 +47,7 @@ export function fakeSync(
         return true;
       },
     },
-    finishWriting: async () => {},
+    flushPendingWrites: async () => {},
     withSyncLock: (work) => (lockQueue = lockQueue.then(work)) as ReturnType<typeof work>,
     setTimer: (callback, ms) => {
       timers.set(callback, ms);

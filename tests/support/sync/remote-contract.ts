@@ -97,7 +97,7 @@ export function testRemoteContract(startServer: () => Promise<StorageServer>): v
     await storage.put({ 'apps/other.txt': 'x' });
     const locate = async (path: string) => {
       const enteredAccess = { ...access, address: access.address + path, region: 'us-east-1' };
-      return (await unwrapValue(testConnection((await createDevice(enteredAccess)).dependencies))).located;
+      return (await unwrapValue(testConnection((await createDevice(enteredAccess)).dependencies))).correctedAccess;
     };
     expect(await locate('/apps')).toEqual({ ...access, folder: 'apps' });
     const folderAccess = { ...access, folder: 'my%20apps/c%2B%2B' };

@@ -4,13 +4,13 @@ import { createNavigation } from '#view/app/app-navigation.ts';
 
 test('a new version is offered once it is ready and no screen is holding updates back', () => {
   const updateReady = signal(false);
-  const { updates, holdUpdates } = createNavigation(
+  const { updates, suppressUpdatePrompt } = createNavigation(
     { updateReady, activate: async () => {}, reload: () => {} },
     async () => true,
   );
   expect(updates.isOffered.value).toBe(false);
-  const releaseFirstHold = holdUpdates();
-  const releaseSecondHold = holdUpdates();
+  const releaseFirstHold = suppressUpdatePrompt();
+  const releaseSecondHold = suppressUpdatePrompt();
   updateReady.value = true;
   expect(updates.isOffered.value).toBe(false);
   releaseFirstHold();
@@ -60,9 +60,9 @@ test.each([
 ] as const)(
   'after %s, a late activation doesn’t reload the page if a card or a check %s',
   async (applyMethod, holdState) => {
-    const { updates, holdUpdates, steps, switchNow } = setUpSlowUpdate();
+    const { updates, suppressUpdatePrompt, steps, switchNow } = setUpSlowUpdate();
     const outcome = updates[applyMethod]();
-    const release = holdUpdates();
+    const release = suppressUpdatePrompt();
     if (holdState === 'has just ended') release();
     switchNow();
     expect([await outcome, steps]).toEqual(['postponed', ['activate']]);

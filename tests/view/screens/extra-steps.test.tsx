@@ -72,10 +72,12 @@ test.each(Object.entries({ read: sectionReadEvents, skipped: sectionSkippedEvent
     await appendEvents(...events);
     expect(await readQueuedCards()).toContain('ferry-needs-two');
     expect(await readQueuedCards()).not.toContain('reply-is-lost');
-    const { toLearn } = buildOutlookInput(await unwrapValue(readCollection(services)));
+    const { newDeadlineCardCount } = buildOutlookInput(await unwrapValue(readCollection(services)));
     await appendEvents(firstExtraStepEvent);
     expect(await readQueuedCards()).toContain('reply-is-lost');
-    expect(buildOutlookInput(await unwrapValue(readCollection(services))).toLearn).toBe(toLearn + 2);
+    expect(buildOutlookInput(await unwrapValue(readCollection(services))).newDeadlineCardCount).toBe(
+      newDeadlineCardCount + 2,
+    );
   },
 );
 

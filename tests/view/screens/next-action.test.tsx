@@ -146,10 +146,10 @@ async function expectReviewToAgree(model: ReviewModel): Promise<string> {
   const day = await readDayOverview();
   const [task] = day.plan.open;
   expect(getPageText().includes('Done for today')).toBe(day.isDone);
-  if (getReviewQueue(day.collection!).entries.length + day.left.due + day.left.toRetry > 0) {
+  if (getReviewQueue(day.collection!).entries.length + day.remainingCounts.due + day.remainingCounts.toRetry > 0) {
     expect(getPageText()).not.toMatch(/cards are done|Nothing is due/);
   }
-  if (day.left.due > 0) expect(getPageText()).toContain(`${day.left.due} more card`);
+  if (day.remainingCounts.due > 0) expect(getPageText()).toContain(`${day.remainingCounts.due} more card`);
   if (task?.kind === 'review') expect(queryMainButton()?.textContent).toContain(describeTask(task, day.rows).label);
   else expect(getMainPath()).toBe(task ? describeTask(task, day.rows).path : '/');
   return task?.kind ?? 'done';

@@ -47,13 +47,13 @@ const openBackupArchive = async (file: Blob | string): ReturnType<typeof openArc
   typeof file === 'string' ? ok(undefined) : openArchiveIfZip(file, BACKUP_NAME_PATTERN);
 
 /**
- * Summarises a backup without restoring it. `images` counts the images in the file, and `absent` describes those that
- * would still be missing after a restore.
+ * Summarises a backup without restoring it. `images` counts the images in the file, and `missingImages` describes those
+ * that would still be missing after a restore.
  */
 export async function inspectBackupFile(
   { backup, images }: Dependencies,
   file: Blob | string,
-): BackupResult<BackupSummary & { readonly images: number; readonly absent: MissingBackupImages }> {
+): BackupResult<BackupSummary & { readonly images: number; readonly missingImages: MissingBackupImages }> {
   const archiveResult = await openBackupArchive(file);
   if (!archiveResult.ok) return archiveResult;
   const archive = archiveResult.value;
@@ -62,16 +62,16 @@ export async function inspectBackupFile(
   return ok({
     ...summary.value,
     images: archive?.sizes.size ?? 0,
-    absent: await findMissingImages(images, file, archive),
+    missingImages: await findMissingImages(images, file, archive),
   });
 }
 
-/** Restores a backup's images and events. `absent` describes the images that are still missing afterwards. */
+/** Restores a backup's images and events. `missingImages` describes the images that are still missing afterwards. */
 export async function restoreBackupFile(
   services: Dependencies,
   file: Blob | string,
   onProgress: (fraction: number) => void,
-): BackupResult<RestoreReport & { readonly images: StoreImagesResult; readonly absent: MissingBackupImages }> {
+): BackupResult<RestoreReport & { readonly images: StoreImagesResult; readonly missingImages: MissingBackupImages }> {
   const archiveResult = await openBackupArchive(file);
   if (!archiveResult.ok) return archiveResult;
   const archive = archiveResult.value;
@@ -81,7 +81,7 @@ export async function restoreBackupFile(
     restoreImagesAndEvents(services, file, archive, onProgress),
   );
   return restoreResult.ok
-    ? ok({ ...restoreResult.value, absent: await findMissingImages(services.images, file, archive) })
+    ? ok({ ...restoreResult.value, missingImages: await findMissingImages(services.images, file, archive) })
     : restoreResult;
 }
 

@@ -9,7 +9,7 @@ import { writeWebStorage, readWebStorage } from '#device/services/device/web-sto
  * the app notices the loss even after new answers have been written. `hadStudied` is whether anyone had studied on this
  * device before the page was opened.
  */
-export function createLogLossDetector(wasEmptied: Signal<boolean>, hadStudied: boolean): LogLossDetector {
+export function createLogLossDetector(wasStorageWiped: Signal<boolean>, hadStudied: boolean): LogLossDetector {
   let lastComparedLog: StoreSummary | undefined;
 
   return {
@@ -20,17 +20,17 @@ export function createLogLossDetector(wasEmptied: Signal<boolean>, hadStudied: b
       const hasStudied = lastComparedLog === undefined ? hadStudied : readFirstPaint().isReturning === true;
       // We don't save the device ID of an empty log. So without a saved ID, an empty log only counts as a loss if
       // someone has studied on this device before.
-      wasEmptied.value = savedDeviceId === null ? log.events === 0 && hasStudied : savedDeviceId !== log.device;
-      if (!wasEmptied.value && log.events > 0) saveDeviceId(log.device);
+      wasStorageWiped.value = savedDeviceId === null ? log.events === 0 && hasStudied : savedDeviceId !== log.device;
+      if (!wasStorageWiped.value && log.events > 0) saveDeviceId(log.device);
       lastComparedLog = log;
     },
     acceptLog: (log = lastComparedLog) => {
       if (log) saveDeviceId(log.device);
-      wasEmptied.value = false;
+      wasStorageWiped.value = false;
     },
     forgetLog: () => {
       saveDeviceId(null);
-      wasEmptied.value = false;
+      wasStorageWiped.value = false;
     },
   };
 }

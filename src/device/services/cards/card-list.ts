@@ -97,7 +97,7 @@ export const getOwnCardWritings = (listedCards: readonly ListedCard[]): readonly
  */
 export async function listOwnCards(
   writings: readonly WritingRow[],
-  { deck, ownCards: ownCardIds }: Collection,
+  { deck, ownCardIds }: Collection,
   conceptNames: ReadonlyMap<string, string>,
 ): Promise<readonly ListedCard[]> {
   const indexById = new Map(ownCardIds.map((id, index) => [id, index]));

@@ -18,7 +18,7 @@ import { type CardList, type ListedCard, readCardList } from './card-list.ts';
 import { getCardDeckId } from './decks.ts';
 import { formatDeckTag } from './study-card.ts';
 
-interface ReviewFilter extends Pick<FilteredReview, 'isAtLimit' | 'isShareOfToday'> {
+interface ReviewFilter extends Pick<FilteredReview, 'reachesNewCardLimit' | 'isPartOfTodaysReview'> {
   /** The filter as a URL query string. */
   readonly query: string;
   /** The page to go back to after the review. */
@@ -63,13 +63,13 @@ export function planReviewForFilter(
   for (const { card, isDeleted } of matchingCards) {
     if (!isDeleted && (filter.deck === '' || getCardDeckId(card, imports) === filter.deck)) ids.add(card.id);
   }
-  const { isAtLimit, isShareOfToday, ...review } = buildFilteredReview(
+  const { reachesNewCardLimit, isPartOfTodaysReview, ...review } = buildFilteredReview(
     collection,
     ids,
     countIntroduced(list, filter, ids),
   );
   const links = { query: serialiseCardFilter(filter), origin: getFilterReturnPage(filter) };
-  return { ...review, collection, filter: { ...links, ids, isAtLimit, isShareOfToday } };
+  return { ...review, collection, filter: { ...links, ids, reachesNewCardLimit, isPartOfTodaysReview } };
 }
 
 const introducedTodayCache = new WeakMap<CardList, readonly ListedCard[]>();

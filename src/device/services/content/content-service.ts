@@ -61,7 +61,7 @@ export function createContentService(fileNames: ReadonlySet<string>, read: (name
     questions: () => readRequired<QuestionPages>('questions'),
     puzzles: async () => (await readOptional<PuzzleIndex>('puzzles')) ?? { puzzles: [] },
     /** A module's puzzles, or `undefined` if it has none. */
-    puzzlesOf: (module: string) => readOptional<PuzzlePages>(`puzzles-${module}`),
+    modulePuzzles: (module: string) => readOptional<PuzzlePages>(`puzzles-${module}`),
     /** The questions that the lab asks. */
     whatIfs: () => readRequired<WhatIfs>('what-ifs'),
     /** The runs that were recorded on real servers. They're among the last files that a device caches. */

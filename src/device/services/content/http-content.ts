@@ -1,6 +1,6 @@
 import { ContentUnavailable, createContentService, type ContentService } from './content-service.ts';
 
-export interface ContentOrigin {
+export interface HttpContentOptions {
   /** Maps each file's name to the hash in its path. The build provides this as `virtual:content`. */
   readonly files: Readonly<Record<string, string>>;
   /** The path the app is served from, ending in a slash. */
@@ -16,7 +16,7 @@ export function createHttpContentService({
   files: hashesByName,
   base: basePath,
   fetch,
-}: ContentOrigin): ContentService {
+}: HttpContentOptions): ContentService {
   const requestsByName = new Map<string, Promise<unknown>>();
   const read = (name: string): Promise<unknown> => {
     const cachedRequest = requestsByName.get(name);
@@ -29,7 +29,7 @@ export function createHttpContentService({
   return createContentService(new Set(Object.keys(hashesByName)), read);
 }
 
-async function fetchJson(url: string, fetch: ContentOrigin['fetch']): Promise<unknown> {
+async function fetchJson(url: string, fetch: HttpContentOptions['fetch']): Promise<unknown> {
   try {
     const response = await fetch(url);
     if (response.ok) return await response.json();

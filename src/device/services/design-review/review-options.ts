@@ -13,7 +13,7 @@ export interface ReviewConfig extends LoadedDesignConfig {
 export interface ReviewOption extends SavedAlternative {
   readonly letter: string;
   /** The downside that the search found, as in "but it gets easier to stop writes". Empty if there's none. */
-  readonly setback: string;
+  readonly downside: string;
 }
 
 export interface OptionSection {
@@ -41,7 +41,7 @@ export function addReviewOptions(configs: readonly LoadedDesignConfig[]): readon
     options: (config.advice ?? []).map((alternative) => ({
       ...alternative,
       letter: toOptionLetter(alternatives.indexOf(alternative)),
-      setback: findSetback(alternative, config),
+      downside: findSetback(alternative, config),
     })),
   }));
 }

@@ -81,7 +81,7 @@ export function describeOptionScope(
   const riskNumbers = risks.filter(({ options }) => options.includes(option)).map(({ number }) => number);
   if (riskNumbers.length === 0) return name;
   const riskList = `${riskNumbers.length > 1 ? 'risks' : 'risk'} ${formatList(riskNumbers)}`;
-  return `${name}: does better on ${riskList} in the model${option.setback && `, ${option.setback}`}.`;
+  return `${name}: does better on ${riskList} in the model${option.downside && `, ${option.downside}`}.`;
 }
 
 /** Returns warnings that a reader needs before trusting a configuration's findings, or after following its advice. */

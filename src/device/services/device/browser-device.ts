@@ -18,13 +18,13 @@ interface InstallPromptEvent extends Event {
 export function createBrowserDevice(): BrowserDevice {
   const install = signal<InstallState>(getInitialInstallState());
   const promptInstall = trackInstallState(install);
-  const wasEmptied = signal(false);
+  const wasStorageWiped = signal(false);
   // Read this now, because the app soon sets `isReturning` itself.
   const hadStudied = readFirstPaint().isReturning === true;
   let detectorPromise: Promise<LogLossDetector> | undefined;
   const loadLossDetector = () =>
     (detectorPromise ??= import('#device/services/backup/log-loss-detector.ts').then(({ createLogLossDetector }) =>
-      createLogLossDetector(wasEmptied, hadStudied),
+      createLogLossDetector(wasStorageWiped, hadStudied),
     ));
 
   return {
@@ -37,7 +37,7 @@ export function createBrowserDevice(): BrowserDevice {
     takeReceivedFile: async () => (await loadActions()).takeReceivedFile(),
     isVersionReplaced,
     saveFirstPaint,
-    wasEmptied,
+    wasStorageWiped,
     compareLog: async (log) => (await loadLossDetector()).compareLog(log),
     acceptLog: async (log) => (await loadLossDetector()).acceptLog(log),
     forgetLog: async () => (await loadLossDetector()).forgetLog(),

@@ -29,7 +29,7 @@ export interface LogLossDetector {
  */
 export interface DeviceService extends Pick<LogLossDetector, 'acceptLog' | 'forgetLog'> {
   /** True if the browser has wiped its storage, so the log isn't the one that this device had before. */
-  readonly wasEmptied: ReadonlySignal<boolean>;
+  readonly wasStorageWiped: ReadonlySignal<boolean>;
   /**
    * How the app can be installed: through the browser's `prompt`, by following instructions on `ios` or in `safari` on
    * a Mac, or at best from the browser's menu (`unavailable`). `installed` means that it already is, and `needsHttps`

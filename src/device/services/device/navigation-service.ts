@@ -33,7 +33,7 @@ export interface NavigationService {
    * Hides the update prompt while the learner is in the middle of a card, a check or a puzzle. Returns a function that
    * allows the prompt again.
    */
-  readonly holdUpdates: () => () => void;
+  readonly suppressUpdatePrompt: () => () => void;
 }
 
 export interface UrlParts {

@@ -38,7 +38,7 @@ export function createSnapshotService({ progress, backup, clock, openCache }: De
   return {
     list,
     take,
-    takeWeekly: async () => {
+    takeIfDue: async () => {
       // Read the summary before the list. If the database is being upgraded, the summary only arrives after the upgrade
       // has taken its snapshot, so the list will include that snapshot.
       const summary = await progress.summary();

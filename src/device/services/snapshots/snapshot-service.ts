@@ -10,7 +10,7 @@ export interface SnapshotService {
    */
   readonly take: (reason: SnapshotReason) => Promise<boolean>;
   /** Takes a snapshot, unless the latest one is less than a week old or the log hasn't changed since. */
-  readonly takeWeekly: () => Promise<void>;
+  readonly takeIfDue: () => Promise<void>;
   /** Returns the snapshot as backup text, or `null` if it's missing or damaged. */
   readonly read: (snapshot: Snapshot) => Promise<string | null>;
   readonly removeAll: () => Promise<void>;

@@ -38,7 +38,7 @@ export function createLazyProgressStore(load: () => Promise<ProgressStore>): Pro
     rows: (kind) => withStore((store) => store.rows(kind)),
     touchedCards: () => withStore((store) => store.touchedCards()),
     dueCounts: (from, to) => withStore((store) => store.dueCounts(from, to)),
-    countOpenChoices: () => withStore((store) => store.countOpenChoices()),
+    countWritingConflicts: () => withStore((store) => store.countWritingConflicts()),
     cardHistories: (cards) => withStore((store) => store.cardHistories(cards)),
     events: () => withStore((store) => store.events()),
     merge: (...parameters) => withStore((store) => store.merge(...parameters)),

@@ -31,9 +31,9 @@ export interface SyncServiceDependencies extends Pick<Services, 'progress' | 'cl
   /** Runs `work` while holding a lock, so that no other tab syncs at the same time. */
   readonly withSyncLock: <Value>(work: () => Promise<Value>) => Promise<Value>;
   /** The cache of which events are already on the remote. */
-  readonly knownFiles: Pick<StoredKnownFiles, 'hasAnyEvent' | 'countStored' | 'clear'>;
+  readonly knownFiles: Pick<StoredKnownFiles, 'hasAnyEvent' | 'countConfirmedEvents' | 'clear'>;
   /** Flushes the learner's pending actions to the log. */
-  readonly finishWriting: () => Promise<unknown>;
+  readonly flushPendingWrites: () => Promise<unknown>;
   /** Like `setTimeout`, but returns a function that cancels the timer. */
   readonly setTimer: (run: () => void, ms: number) => () => void;
 }
@@ -53,8 +53,18 @@ const DEBOUNCE_MS = 45_000;
 const IMAGE_GRACE_PERIOD_MS = 10_000;
 
 export function createSync(dependencies: SyncServiceDependencies): SyncScheduler {
-  const { progress, clock, device, build, sharedStorage, runTask, withSyncLock, knownFiles, finishWriting, setTimer } =
-    dependencies;
+  const {
+    progress,
+    clock,
+    device,
+    build,
+    sharedStorage,
+    runTask,
+    withSyncLock,
+    knownFiles,
+    flushPendingWrites,
+    setTimer,
+  } = dependencies;
   const state = signal<SyncState>({ ...readSavedState(sharedStorage), isRunning: false, progress: null });
   const updateState = (change: Partial<SyncState>): void => void (state.value = { ...state.value, ...change });
   /** Aborts the running sync. */
@@ -93,7 +103,7 @@ export function createSync(dependencies: SyncServiceDependencies): SyncScheduler
     if (waitMs > 0) return scheduleRetry(waitMs);
     const { signal: abortSignal } = (syncController = new AbortController());
     // Open the database on the main thread first, because the worker doesn't take a snapshot before an upgrade.
-    await Promise.all([progress.summary(), finishWriting()]);
+    await Promise.all([progress.summary(), flushPendingWrites()]);
     // A manual sync and a build's first sync are thorough: they check the cached files against the whole log.
     const task = { isThorough: isManual || lastSuccess?.build !== build, nowMs: clock.now().at };
     const result = await runPreemptibleSync({ pairing, task }, abortSignal);
@@ -147,7 +157,7 @@ export function createSync(dependencies: SyncServiceDependencies): SyncScheduler
     };
     const onProgress = (syncProgress: SyncProgress): void => {
       updateState({ progress: syncProgress });
-      partialReport = syncProgress.soFar;
+      partialReport = syncProgress.partialReport;
       if (partialReport) onLogSynced();
       onSyncQueued();
     };
@@ -207,10 +217,10 @@ export function createSync(dependencies: SyncServiceDependencies): SyncScheduler
 
   async function syncChanges(): Promise<void> {
     if (state.value.pairing === null) return;
-    await Promise.all([logSynced, finishWriting()]);
+    await Promise.all([logSynced, flushPendingWrites()]);
     const log = await progress.summary();
     // `stored` is the number of the log's events that are known to be on the remote.
-    const report = state.value.progress?.soFar ?? state.value.worked;
+    const report = state.value.progress?.partialReport ?? state.value.worked;
     if (log.ok && log.value.events !== report?.stored) await syncAutomatically();
   }
 
@@ -232,7 +242,8 @@ export function createSync(dependencies: SyncServiceDependencies): SyncScheduler
       );
       if (!testResult.ok) return testResult;
       // The test may have corrected the access details, using the server's response.
-      const { located: access = pairing.access } = 'located' in testResult.value ? testResult.value : {};
+      const { correctedAccess: access = pairing.access } =
+        'correctedAccess' in testResult.value ? testResult.value : {};
       if (!sharedStorage.write('syncCode', encodeSyncCode({ ...pairing, access }))) {
         return failed({ kind: 'device', fault: { kind: 'denied' } });
       }
@@ -241,14 +252,14 @@ export function createSync(dependencies: SyncServiceDependencies): SyncScheduler
       return ok(undefined);
     },
     countUnsent: async () => {
-      await finishWriting();
-      const remoteEventCount = await knownFiles.countStored();
+      await flushPendingWrites();
+      const remoteEventCount = await knownFiles.countConfirmedEvents();
       const log = await progress.summary();
       if (!remoteEventCount.ok) return remoteEventCount;
       const unsentImageCount = state.value.worked?.images?.unsent ?? 0;
       return log.ok ? ok(Math.max(0, log.value.events - remoteEventCount.value) + unsentImageCount) : log;
     },
-    confirmCodeKept: () => saveStatus({ ...parseSyncStatus(sharedStorage.read('syncStatus')), isCodeKept: true }),
+    confirmCodeSaved: () => saveStatus({ ...parseSyncStatus(sharedStorage.read('syncStatus')), isCodeKept: true }),
     disconnect: async () => {
       sharedStorage.write('syncCode', null);
       sharedStorage.write('syncStatus', null);

@@ -16,7 +16,7 @@ import { syncNeedsAttention } from './sync-status.ts';
 const FOCUS_THROTTLE_MS = 60_000;
 
 export function openSync(
-  services: Pick<SyncServiceDependencies, 'progress' | 'clock' | 'device' | 'finishWriting'>,
+  services: Pick<SyncServiceDependencies, 'progress' | 'clock' | 'device' | 'flushPendingWrites'>,
 ): SyncService {
   const sync = createSync({
     ...services,

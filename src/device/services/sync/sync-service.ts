@@ -48,5 +48,5 @@ export interface SyncService extends SyncControls {
   readonly syncChanges: () => Promise<void>;
   /** Counts the events and images that aren't known to be on the remote. */
   readonly countUnsent: () => Promise<Result<number, StorageError>>;
-  readonly confirmCodeKept: () => void;
+  readonly confirmCodeSaved: () => void;
 }

@@ -92,9 +92,9 @@ export function computeCollisionKey({ identity, text }: IncomingCard, isTaken: (
 /** The keys of the stored card texts that a row could match, based on its identity. */
 export interface IdentityCandidates {
   /** Keys that were derived from this identity. */
-  readonly own: readonly string[];
+  readonly derivedKeys: readonly string[];
   /** Keys of card texts that an earlier import paired with a row that had this identity. */
-  readonly paired: readonly string[];
+  readonly pairedKeys: readonly string[];
 }
 
 /**
@@ -125,7 +125,7 @@ export function createCandidateFinder(
       keys.push(key);
     }
     const pairedKeys = keys.flatMap((rowKey) => (pairsByRowKey.get(rowKey) ?? []).map(({ key }) => key));
-    return { own: keys.filter(isStored), paired: pairedKeys.filter(isStored) };
+    return { derivedKeys: keys.filter(isStored), pairedKeys: pairedKeys.filter(isStored) };
   };
 }
 

@@ -95,7 +95,7 @@ export async function previewCards<ReadError>(
   const plannedTextsByRow = new Map(plan.value.texts.map((text) => [incoming[text.index]?.row, text]));
   // A warning about missing media doesn't apply if the stored card already has that many images to keep.
   const isMediaAlreadyStored = ({ row, kind, media = [] }: ImportWarning): boolean =>
-    kind === 'media' && (plannedTextsByRow.get(row)?.keptPictures ?? 0) >= media.length;
+    kind === 'media' && (plannedTextsByRow.get(row)?.keptImageCount ?? 0) >= media.length;
   const shouldKeepWarning = (warning: ImportWarning): boolean =>
     !(includesUnanswered && warning.card) &&
     (plannedTextsByRow.has(warning.row) || !skipReasonsByRow.has(warning.row)) &&

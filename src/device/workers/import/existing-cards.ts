@@ -27,7 +27,9 @@ export async function readExistingCards(
     importsRow,
     writings: indexByKey(ownCardRows.value),
     stored: indexByKey(ownCardRows.value.filter(isOwnedOrDeletedByLearner)),
-    removals: new Set(importsRow.changes.filter(({ releases }) => releases.length > 0).map(({ version }) => version)),
+    importRemovalVersions: new Set(
+      importsRow.changes.filter(({ releases }) => releases.length > 0).map(({ version }) => version),
+    ),
     histories: buildTextHistories(new Set(ownCardRows.value.map(({ key }) => key)), events.value),
     rows: new Map(cardRows.value.map((row) => [row.card, row])),
     imported: collectImportedSchedules(events.value),

@@ -26,7 +26,7 @@ export function guessPreviousImport(
   const collidingKeys = new Set(
     groups
       .filter(({ rows }) => rows.some(({ index }) => newCardIndexes.has(index)))
-      .flatMap(({ own, paired }) => [...own, ...paired]),
+      .flatMap(({ derivedKeys, pairedKeys }) => [...derivedKeys, ...pairedKeys]),
   );
   const scoredImports = imports.map((previousImport) => {
     const sharedCardCount = [...previousImport.keys].filter((key) => inFile.has(key)).length;

@@ -25,13 +25,13 @@ export interface TextHistory {
    * The row at the latest re-import, by row key (see `getLastImportedRow`). There can be two, because a card can be
    * imported both from its original file and from the learner's own export.
    */
-  readonly rows: Map<string, ImportedRow>;
-  /** The row that the card was created from. It's the fallback if `rows` has no entry for a row key. */
-  readonly first: ImportedRow;
+  readonly lastRowsByKey: Map<string, ImportedRow>;
+  /** The row that the card was created from. It's the fallback if `lastRowsByKey` has no entry for a row key. */
+  readonly originalRow: ImportedRow;
   /** Every field value that may have been typed by hand since the card was created. */
-  readonly typed: Set<string>;
+  readonly typedValues: Set<string>;
   /** Every question and answer that the card or its rows have had since the card was last created, oldest first. */
-  readonly sides: Readonly<Record<SideName, string[]>>;
+  readonly sideVersions: Readonly<Record<SideName, string[]>>;
   /**
    * True if two devices created the card from rows with different answers before they synced, and it hasn't been
    * imported since.
@@ -48,7 +48,7 @@ export type SideTexts = Readonly<Record<SideName, string>>;
  * key or, for a row from Quorum's own export, its GUID (that key with a prefix).
  */
 export const getLastImportedRow = (history: TextHistory | undefined, rowKey: string): ImportedRow =>
-  history?.rows.get(rowKey) ?? history?.first ?? createImportedRow(rowKey, {});
+  history?.lastRowsByKey.get(rowKey) ?? history?.originalRow ?? createImportedRow(rowKey, {});
 
 /**
  * Returns the sides that the file had at the last import. A row stores checksums, so this looks for the latest version
@@ -57,7 +57,7 @@ export const getLastImportedRow = (history: TextHistory | undefined, rowKey: str
 export function getLastImportedSides(history: TextHistory | undefined, rowKey: string): SideTexts {
   const { checksums } = getLastImportedRow(history, rowKey);
   const findImportedSide = (side: SideName): string => {
-    const versions = history?.sides[side] ?? [];
+    const versions = history?.sideVersions[side] ?? [];
     return versions.findLast((text, index) => index === 0 || computeChecksum(text) === checksums[side]) ?? '';
   };
   return { prompt: findImportedSide('prompt'), answer: findImportedSide('answer') };
@@ -89,16 +89,16 @@ export function buildTextHistories(
       const history = histories.get(key);
       // Only an import that creates the card sets `IMPORT_FIELD`. If that happens again, the history starts afresh.
       if (!history || texts[IMPORT_FIELD]) {
-        const sides = { prompt: [texts['prompt'] ?? ''], answer: [texts['answer'] ?? ''] };
+        const sideVersions = { prompt: [texts['prompt'] ?? ''], answer: [texts['answer'] ?? ''] };
         // Creating an existing card without undeleting it means that two devices imported it before they synced.
         const hasConflictingAnswer =
-          history !== undefined && !undoneDeletions && history.sides.answer[0] !== sides.answer[0];
+          history !== undefined && !undoneDeletions && history.sideVersions.answer[0] !== sideVersions.answer[0];
         const hasConflictingRows = hasConflictingAnswer || (history?.hasConflictingRows === true && !undoneDeletions);
         histories.set(key, {
-          rows: new Map(),
-          first: createImportedRow(key, texts),
-          typed: new Set(),
-          sides,
+          lastRowsByKey: new Map(),
+          originalRow: createImportedRow(key, texts),
+          typedValues: new Set(),
+          sideVersions,
           hasConflictingRows,
         });
         continue;
@@ -114,7 +114,7 @@ export function buildTextHistories(
       // `importedRow.row` is the row key. Without the export prefix, it's the card text's key.
       const history = histories.get(importedRow.row.replace(OWN_CARD_GUID_PREFIX, ''));
       if (!history) continue;
-      history.rows.set(importedRow.row, importedRow);
+      history.lastRowsByKey.set(importedRow.row, importedRow);
       history.hasConflictingRows = false;
       if (importedRow.sides) addSides(history, importedRow.sides);
     }
@@ -122,23 +122,23 @@ export function buildTextHistories(
   return histories;
 }
 
-function addSides({ sides }: TextHistory, fields: FieldTexts): void {
+function addSides({ sideVersions }: TextHistory, fields: FieldTexts): void {
   for (const side of SIDES) {
     const text = fields[side];
-    if (text !== undefined) sides[side].push(text);
+    if (text !== undefined) sideVersions[side].push(text);
   }
 }
 
 /**
  * Updates the history for an edit that has no `rowsImported` event:
- * - An edit to one card text was probably typed by hand, so its values are added to `typed`.
+ * - An edit to one card text was probably typed by hand, so its values are added to `typedValues`.
  * - An edit to several (`isBatch`) can't come from the editor. It's a re-import or an undo by release 1.0.0c, which
- * didn't record rows, so it updates the row. Values in `typed` are skipped, because an undo may restore them.
+ * didn't record rows, so it updates the row. Values in `typedValues` are skipped, because an undo may restore them.
  *
  * When in doubt we treat a value as the learner's, which at worst means asking them an unnecessary question.
  */
 function applyManualOrLegacyEdit(
-  { rows: rowsByKey, first: originalRow, typed: typedValues }: TextHistory,
+  { lastRowsByKey: rowsByKey, originalRow, typedValues }: TextHistory,
   { key, texts = {} }: WritingEdit,
   isBatch: boolean,
 ): void {

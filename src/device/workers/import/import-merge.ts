@@ -10,13 +10,13 @@ import { mergedFields, SIDES } from './import-history.ts';
 
 interface MergeVersions {
   /** The merge base: the row as it was last imported. */
-  readonly last: ImportedRow;
+  readonly lastRow: ImportedRow;
   /** The row as the file has it now. */
   readonly file: FieldTexts;
   /** The learner's current version of the card. */
   readonly mine: FieldTexts;
   /** Values that the learner has typed in the past. A file that contains one is an older export, not a change. */
-  readonly typed: ReadonlySet<string>;
+  readonly typedValues: ReadonlySet<string>;
 }
 
 export interface MergedText {
@@ -59,8 +59,8 @@ export function mergeText(versions: MergeVersions): MergedText {
 }
 
 /** A plain-text card that the learner hasn't edited takes the file's markup, even if it reads the same. */
-const isUneditedPlainCard = ({ last, mine }: MergeVersions): boolean =>
-  !mine[MARKUP_FIELD] && SIDES.every((side) => computeChecksum(mine[side] ?? '') === last.checksums[side]);
+const isUneditedPlainCard = ({ lastRow, mine }: MergeVersions): boolean =>
+  !mine[MARKUP_FIELD] && SIDES.every((side) => computeChecksum(mine[side] ?? '') === lastRow.checksums[side]);
 
 const toMarkdownFields = (texts: FieldTexts): FieldTexts =>
   texts[MARKUP_FIELD]
@@ -73,10 +73,14 @@ const toMarkdownFields = (texts: FieldTexts): FieldTexts =>
 
 /**
  * Merges field by field. `file` and `mine` have the same markup. `originals` holds both versions before any conversion,
- * because those are what the checksums in `last` can be compared with.
+ * because those are what the checksums in `lastRow` can be compared with.
  */
-function mergeFields({ last, typed, ...originals }: MergeVersions, file: FieldTexts, mine: FieldTexts): MergedText {
-  const texts: Record<string, string> = { ...mine, tags: mergeTags(last.tags, file['tags'], mine['tags']) };
+function mergeFields(
+  { lastRow, typedValues, ...originals }: MergeVersions,
+  file: FieldTexts,
+  mine: FieldTexts,
+): MergedText {
+  const texts: Record<string, string> = { ...mine, tags: mergeTags(lastRow.tags, file['tags'], mine['tags']) };
   const conflicts: Record<string, string> = {};
   for (const field of mergedFields) {
     const fileValue = file[field] ?? '';
@@ -84,11 +88,11 @@ function mergeFields({ last, typed, ...originals }: MergeVersions, file: FieldTe
     // Most files have no concepts, so an empty one doesn't clear the concept that the learner has set.
     if (fileValue === myValue || (field === 'concept' && fileValue === '')) continue;
     // The file hasn't changed this field, so the learner's value stays.
-    if (computeChecksum(originals.file[field] ?? '') === last.checksums[field]) continue;
+    if (computeChecksum(originals.file[field] ?? '') === lastRow.checksums[field]) continue;
     // If only the file has changed it, take the file's value. If both have, it's a conflict, unless the file just has a
     // value that the learner once typed.
-    if (computeChecksum(originals.mine[field] ?? '') === last.checksums[field]) texts[field] = fileValue;
-    else if (fileValue === '' || !typed.has(originals.file[field] ?? '')) conflicts[field] = fileValue;
+    if (computeChecksum(originals.mine[field] ?? '') === lastRow.checksums[field]) texts[field] = fileValue;
+    else if (fileValue === '' || !typedValues.has(originals.file[field] ?? '')) conflicts[field] = fileValue;
   }
   // Accept the merge if it's a valid card whichever version wins the conflicts, or if an input was already invalid.
   if ([texts, { ...texts, ...conflicts }].every(isValidCard) || !isValidCard(file) || !isValidCard(mine)) {

@@ -41,7 +41,7 @@ export interface MatchedCard extends KeyedCard {
   /** How the row was matched: by ID, by question and answer (`text`), or by question alone. Absent for a new card. */
   readonly foundBy?: 'id' | 'text' | 'question';
   /** The key that the row would have had as a new card. Only set if it matched a card with a different identity. */
-  readonly ownKey?: string;
+  readonly keyIfNew?: string;
 }
 
 /** The rows that share an identity, or a former identity, and the stored card texts that they could match. */
@@ -100,16 +100,20 @@ export async function matchCards(
     ({ index, card }) => !state.matchesByIndex.has(index) && !parseExportedKey(card.identity),
   );
   const importedKeys = [...existing.stored.values()].filter(findImportLabel).map(({ key }) => key);
-  await matchByContent({ rows: leftoverRows, own: importedKeys, paired: [] }, ANY_IDENTITY_STRATEGIES, state);
+  await matchByContent(
+    { rows: leftoverRows, derivedKeys: importedKeys, pairedKeys: [] },
+    ANY_IDENTITY_STRATEGIES,
+    state,
+  );
 
   const leftoverRowSet = new Set(leftoverRows);
-  // Leftover rows need a key even if they've just been matched, because it becomes their `ownKey`.
+  // Leftover rows need a key even if they've just been matched, because it becomes their `keyIfNew`.
   const needsKey = (row: FileRow): boolean => leftoverRowSet.has(row) || !state.matchesByIndex.has(row.index);
   const newKeys = await assignNewKeys(rowsByIdentity, groups, needsKey, state);
   const cards = file.rows.map((row): MatchedCard => {
     const match = state.matchesByIndex.get(row.index);
     const key = newKeys.get(row.index) ?? '';
-    return { ...row, key, ...match, ...(match && leftoverRowSet.has(row) && { ownKey: key }) };
+    return { ...row, key, ...match, ...(match && leftoverRowSet.has(row) && { keyIfNew: key }) };
   });
   return { cards, groups: [...groups, ...formerGroups], inFile: state.inFile };
 }
@@ -149,9 +153,9 @@ async function buildIdentityGroups(
   const groups: IdentityGroup[] = [];
   for (const [identity, rows] of rowsByIdentity) {
     await state.step();
-    const { own, paired } = findCandidates(identity, rows.length);
-    if (own.length + paired.length === 0) continue;
-    groups.push({ rows, own, paired, isNumbered: () => hasSharedStem(identity) });
+    const { derivedKeys, pairedKeys } = findCandidates(identity, rows.length);
+    if (derivedKeys.length + pairedKeys.length === 0) continue;
+    groups.push({ rows, derivedKeys, pairedKeys, isNumbered: () => hasSharedStem(identity) });
   }
   return groups;
 }
@@ -176,9 +180,9 @@ function selectGroupsWithReliableIds(
 ): readonly IdentityGroup[] {
   const groupsWithIds = groups.filter(({ rows }) => rows.every(({ card }) => card.hasId));
   // More stored card texts than rows with this ID means that another deck has used it too.
-  const isIdReused = ({ rows, own }: IdentityGroup): boolean =>
+  const isIdReused = ({ rows, derivedKeys }: IdentityGroup): boolean =>
     !parseExportedKey(rows[0]?.card.identity ?? '') &&
-    own.filter((key) => !wasRemovedWithImport(key, existing)).length > rows.length;
+    derivedKeys.filter((key) => !wasRemovedWithImport(key, existing)).length > rows.length;
   return groupsWithIds.some(isIdReused) ? [] : groupsWithIds;
 }
 
@@ -189,16 +193,20 @@ async function matchByIdentity(
   state: MatchState,
 ): Promise<void> {
   // First match the IDs that belong to exactly one row and one card text, so that no other row can claim that text.
-  for (const { rows, own, paired } of groupsWithIds) {
+  for (const { rows, derivedKeys, pairedKeys } of groupsWithIds) {
     const [row] = rows;
-    const [key] = own;
-    if (row && key && rows.length === 1 && own.length + paired.length === 1) recordMatch(state, row, key, 'id');
+    const [key] = derivedKeys;
+    if (row && key && rows.length === 1 && derivedKeys.length + pairedKeys.length === 1) {
+      recordMatch(state, row, key, 'id');
+    }
   }
   for (const group of groups) await matchByContent(group, SAME_IDENTITY_STRATEGIES, state);
   const isUnmatched = ({ index }: FileRow): boolean => !state.matchesByIndex.has(index);
   // The rows that are left have changed, but their ID can still identify them.
-  for (const group of groupsWithIds.filter(({ paired }) => paired.length === 0)) {
-    for (const [row, key] of matchChangedRows(group, group.own, isUnmatched, state)) recordMatch(state, row, key, 'id');
+  for (const group of groupsWithIds.filter(({ pairedKeys }) => pairedKeys.length === 0)) {
+    for (const [row, key] of matchChangedRows(group, group.derivedKeys, isUnmatched, state)) {
+      recordMatch(state, row, key, 'id');
+    }
   }
 }
 
@@ -238,13 +246,13 @@ const SAME_IDENTITY_STRATEGIES: readonly MatchStrategy[] = [
 
 /** Matches unmatched rows to candidate card texts with the same question and answer, trying each strategy in turn. */
 async function matchByContent(
-  { rows, own, paired }: Omit<IdentityGroup, 'isNumbered'>,
+  { rows, derivedKeys, pairedKeys }: Omit<IdentityGroup, 'isNumbered'>,
   strategies: readonly MatchStrategy[],
   state: MatchState,
 ): Promise<void> {
   const { existing, matchesByIndex, inFile, step } = state;
   for (const { getRowSignature, getTextSignatures } of strategies) {
-    const unmatchedKeys = [...own, ...paired].filter((key) => !inFile.has(key));
+    const unmatchedKeys = [...derivedKeys, ...pairedKeys].filter((key) => !inFile.has(key));
     if (unmatchedKeys.length === 0) return;
     const rowsBySignature = new Map<string | undefined, FileRow[]>();
     // Reversed, so that `pop` returns the rows in file order.
@@ -255,7 +263,7 @@ async function matchByContent(
       if (signature !== undefined && !rowsBySignature.get(signature)?.push(row)) rowsBySignature.set(signature, [row]);
     }
     if (rowsBySignature.size === 0) continue;
-    for (const key of sortByMatchPreference(unmatchedKeys, new Set(paired), existing)) {
+    for (const key of sortByMatchPreference(unmatchedKeys, new Set(pairedKeys), existing)) {
       await step();
       const signature = getTextSignatures(key, existing).find(
         (textSignature) => rowsBySignature.get(textSignature)?.length,
@@ -273,7 +281,9 @@ async function assignNewKeys(
   needsKey: (row: FileRow) => boolean,
   { existing, step }: MatchState,
 ): Promise<ReadonlyMap<number, string>> {
-  const takenIdentities = new Set(groups.filter(({ own }) => own.length > 0).map(({ rows }) => rows[0]?.card.identity));
+  const takenIdentities = new Set(
+    groups.filter(({ derivedKeys }) => derivedKeys.length > 0).map(({ rows }) => rows[0]?.card.identity),
+  );
   const keysByIndex = new Map<number, string>();
   const assignedKeys = new Set<string>();
   const isTaken = (key: string): boolean => existing.stored.has(key) || assignedKeys.has(key);
@@ -306,7 +316,7 @@ export function matchChangedCards(
   const isUnmatched = ({ index }: FileRow): boolean => !settledIndexes.has(index);
   const keysByRowIndex = new Map<number, string>();
   for (const group of groups) {
-    const keys = [...group.own, ...group.paired].filter((key) => importKeys.has(key));
+    const keys = [...group.derivedKeys, ...group.pairedKeys].filter((key) => importKeys.has(key));
     for (const [{ index }, key] of matchChangedRows(group, keys, isUnmatched, { existing, inFile })) {
       if (!keysByRowIndex.has(index)) keysByRowIndex.set(index, key);
     }
@@ -323,7 +333,7 @@ type RowAndKey = readonly [FileRow, string];
  * differs. A row's position in the file is never used.
  */
 function matchChangedRows(
-  { rows, paired, isNumbered }: IdentityGroup,
+  { rows, pairedKeys, isNumbered }: IdentityGroup,
   keys: readonly string[],
   isUnmatched: (row: FileRow) => boolean,
   { existing, inFile }: { readonly existing: ExistingCards; readonly inFile: ReadonlySet<string> },
@@ -331,7 +341,7 @@ function matchChangedRows(
   const unmatchedRows = rows.filter(isUnmatched);
   if (unmatchedRows.length === 0) return [];
   const getLastText = (key: string): ComparableText => getLastImportedText(key, existing);
-  const rankedKeys = sortByMatchPreference(keys, new Set(paired), existing);
+  const rankedKeys = sortByMatchPreference(keys, new Set(pairedKeys), existing);
   const duplicateSets =
     rankedKeys.length < 2 ? [rankedKeys] : groupBy(rankedKeys, (key) => getComparisonKey(getLastText(key))).values();
   // Keep one key from each set of duplicates, preferably one that's already matched.

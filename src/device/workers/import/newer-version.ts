@@ -36,13 +36,13 @@ export interface ImportVersionDiff {
   /** Rows that look like a rewording of a missing card text, or that would change one shared with another import. */
   readonly pairs: readonly RewordedPair[];
   /** The keys of card texts that belong only to this import and aren't in the file, even as a reworded pair. */
-  readonly gone: readonly string[];
+  readonly missingKeys: readonly string[];
   /** How many of the import's card texts are missing from the file, including those shared with other imports. */
   readonly lacking: number;
   /** How many stored card texts would change because a row has their ID. */
   readonly changedById: number;
   /** How many of the `changedById` card texts would get both a new question and a new answer. */
-  readonly replaced: number;
+  readonly replacedCount: number;
   /** Whether any of the import's cards matches a row by more than just its question or ID. */
   readonly hasMatch: boolean;
 }
@@ -86,11 +86,11 @@ export async function diffAgainstImport(
   return {
     cards,
     pairs: [...sharedPairs, ...rewordedPairs],
-    gone: missingKeys.filter((key) => !pairedKeys.has(key)),
+    missingKeys: missingKeys.filter((key) => !pairedKeys.has(key)),
     lacking: [...previousImport.keys].filter((key) => !isInFile(key) && hasWritingContent(existing.stored.get(key)))
       .length,
     changedById: cardsChangedById.length,
-    replaced: cardsWithNewAnswer.filter((matchedCard) => !isSideUnchanged(normaliseQuestion, matchedCard)).length,
+    replacedCount: cardsWithNewAnswer.filter((matchedCard) => !isSideUnchanged(normaliseQuestion, matchedCard)).length,
     hasMatch:
       [...previousImport.keys].some((key) => matching.inFile.has(key) && !keysMatchedOnlyById.has(key)) ||
       rewordedPairs.some(({ isDoubtful }) => !isDoubtful) ||
@@ -130,10 +130,10 @@ async function findRewordedPairs(
   const newTokenLists = newCards.map(({ text }) => tokeniseCard(text));
   let repeatedQuestions: ReadonlySet<string> | undefined;
   return (await pairCards(oldTokenLists, newTokenLists, pause)).flatMap((pairing) => {
-    const oldCard = oldCards[pairing.old];
-    const newCard = newCards[pairing.next];
-    const oldTokens = oldTokenLists[pairing.old];
-    const newTokens = newTokenLists[pairing.next];
+    const oldCard = oldCards[pairing.oldIndex];
+    const newCard = newCards[pairing.newIndex];
+    const oldTokens = oldTokenLists[pairing.oldIndex];
+    const newTokens = newTokenLists[pairing.newIndex];
     if (!oldCard || !newCard || !oldTokens || !newTokens) return [];
     // With the same answer, a pair is doubtful if the question's meaning may have changed. With a different answer,
     // it's doubtful if the question differs too, or if several cards have that question.

@@ -7,9 +7,9 @@ import { computeSimilarity, type CardTokens } from './rewording.ts';
 
 export interface CardPairing {
   /** An index into the list of old cards. */
-  readonly old: number;
+  readonly oldIndex: number;
   /** An index into the list of new cards. */
-  readonly next: number;
+  readonly newIndex: number;
 }
 
 interface Candidate extends CardPairing {
@@ -45,11 +45,11 @@ export async function pairCards(
     if (newIndex % 100 === 0) await pause(newIndex / newCards.length);
     for (const oldIndex of findClosestOldCards(tokens, oldIndexesByTerm)) {
       const similarity = computeSimilarity(oldCards[oldIndex] ?? tokens, tokens);
-      if (similarity > 0) candidates.push({ old: oldIndex, next: newIndex, similarity });
+      if (similarity > 0) candidates.push({ oldIndex, newIndex, similarity });
     }
   }
-  const bestForOldCards = selectClearWinners(candidates, 'old');
-  const bestForNewCards = selectClearWinners(candidates, 'next');
+  const bestForOldCards = selectClearWinners(candidates, 'oldIndex');
+  const bestForNewCards = selectClearWinners(candidates, 'newIndex');
   return candidates.filter((candidate) => bestForOldCards.has(candidate) && bestForNewCards.has(candidate));
 }
 
@@ -81,7 +81,7 @@ function findClosestOldCards(
 }
 
 /** Returns the best candidate for each old card or each new card, unless the runner-up is nearly as good. */
-function selectClearWinners(candidates: readonly Candidate[], field: 'old' | 'next'): ReadonlySet<Candidate> {
+function selectClearWinners(candidates: readonly Candidate[], field: 'oldIndex' | 'newIndex'): ReadonlySet<Candidate> {
   const bestByIndex = new Map<number, Candidate>();
   const contestedIndexes = new Set<number>();
   for (const candidate of candidates.toSorted((a, b) => b.similarity - a.similarity)) {

@@ -163,7 +163,7 @@ export async function planImport(
     repeated: file.repeated,
     tooLong,
     known: [...file.known, ...backs],
-    unmatched: continuedImport && diff ? diff.gone.flatMap((key) => buildUnmatchedText(key, existing)) : [],
+    unmatched: continuedImport && diff ? diff.missingKeys.flatMap((key) => buildUnmatchedText(key, existing)) : [],
     ...(possibleUpdate && texts.length > 0 && { doubt: possibleUpdate }),
   });
 }
@@ -202,7 +202,7 @@ function decideUpdate(
   importsWithCards: readonly DeckImport[],
 ): UpdateDecision {
   const { id } = previousImport;
-  const { cards, pairs, hasMatch, lacking, changedById, replaced } = diff;
+  const { cards, pairs, hasMatch, lacking, changedById, replacedCount } = diff;
   if (continues === id || (updates === id && hasMatch)) return { continuedImport: previousImport, confirmedDiff: diff };
   const changedCards = [
     ...cards.filter(({ foundBy }) => foundBy === 'question'),
@@ -210,7 +210,7 @@ function decideUpdate(
   ];
   const rewordedCount = pairs.filter(({ isShared }) => !isShared).length;
   // Two different decks could easily use the same IDs, or share a file name and a card.
-  const mayBeAnotherDeck = (changedById > 0 && !hasMatch) || (isLikely && lacking + replaced > 0);
+  const mayBeAnotherDeck = (changedById > 0 && !hasMatch) || (isLikely && lacking + replacedCount > 0);
   const needsAnswer = changedCards.length + rewordedCount > 0 || updates === id || mayBeAnotherDeck;
   const hasIds = cards.some(({ card }) => card.hasId);
   const deckName = resolveDeckName(previousImport, importsWithCards);
@@ -292,11 +292,11 @@ function planMatch(
   { existing, label, keysInOtherImports }: PlanningContext,
   isPaired = false,
 ): PlannedText | null {
-  const { key, card, foundBy, ownKey } = matchedCard;
+  const { key, card, foundBy, keyIfNew } = matchedCard;
   const isShared = foundBy !== 'id' && keysInOtherImports.has(key);
   const text = isShared ? buildSharedText(matchedCard, existing) : card.text;
   const plannedText = planText({ ...matchedCard, card: { ...card, text } }, existing, label, isPaired);
-  return plannedText && ownKey !== undefined ? { ...plannedText, pair: { row: ownKey } } : plannedText;
+  return plannedText && keyIfNew !== undefined ? { ...plannedText, pair: { row: keyIfNew } } : plannedText;
 }
 
 /**
@@ -320,7 +320,7 @@ function planPair(
   { key, isDoubtful, isShared }: RewordedPair,
   context: PlanningContext,
 ): PlannedText | null {
-  const { index, card, ownKey = matchedCard.key } = matchedCard;
+  const { index, card, keyIfNew = matchedCard.key } = matchedCard;
   const pairedPlan = planMatch({ index, card, key }, context, true);
   const unpairedPlan = planMatch(matchedCard, context);
   if (pairedPlan === null || unpairedPlan === null) return null;
@@ -333,5 +333,5 @@ function planPair(
     apart: unpairedPlan,
     unmatched: isShared ? [] : buildUnmatchedText(key, context.existing),
   };
-  return { ...pairedPlan, pair: { row: ownKey, rewording } };
+  return { ...pairedPlan, pair: { row: keyIfNew, rewording } };
 }

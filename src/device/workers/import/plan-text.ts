@@ -58,7 +58,7 @@ export interface PlannedText {
    */
   readonly suspensionChanges: readonly PlannedSchedule[];
   /** How many existing images the card keeps even though the file came without them. */
-  readonly keptPictures?: number;
+  readonly keptImageCount?: number;
   readonly pair?: RowPairing;
 }
 
@@ -104,7 +104,7 @@ export interface ExistingCards extends ExistingSchedules {
   readonly stored: ReadonlyMap<string, WritingRow>;
   readonly histories: ReadonlyMap<string, TextHistory>;
   /** The versions of the deletions that came from removing a whole import. */
-  readonly removals: ReadonlySet<string>;
+  readonly importRemovalVersions: ReadonlySet<string>;
 }
 
 /**
@@ -135,7 +135,7 @@ export function planText(
     suspensionChanges: changesSuspension
       ? planSchedules(key, [{ part: 'front', memory: null, isSuspended: shouldSuspend }], existing)
       : [],
-    ...(keptImageCount > 0 && { keptPictures: keptImageCount }),
+    ...(keptImageCount > 0 && { keptImageCount }),
     ...editPlan,
   };
 }
@@ -148,7 +148,7 @@ function alignWithStoredCard(
 ): RestoreImagesResult {
   const isOwnExport = card.identity === OWN_CARD_GUID_PREFIX + key;
   const lastSides = getLastImportedSides(history, isOwnExport ? card.identity : key);
-  const clozeHistory = { lastPrompt: lastSides.prompt, allPrompts: history?.sides.prompt ?? [], isPaired };
+  const clozeHistory = { lastPrompt: lastSides.prompt, allPrompts: history?.sideVersions.prompt ?? [], isPaired };
   const renumberedCard = isOwnExport ? card : renumberClozes(card, clozeHistory);
   return card.lacksPictures
     ? restoreMissingImages(renumberedCard, lastSides)
@@ -192,7 +192,7 @@ const planNew = (key: string, writing: WritingRow | undefined, { text }: Incomin
 function planMerge(
   writing: WritingRow,
   { identity, text }: IncomingCard,
-  { histories, removals }: ExistingCards,
+  { histories, importRemovalVersions }: ExistingCards,
 ): EditPlan {
   const { key } = writing;
   const history = histories.get(key);
@@ -201,7 +201,7 @@ function planMerge(
   const mine = cardTextToFields(writingToCardText(undeletedWriting));
   const newRow = createImportedRow(identity === OWN_CARD_GUID_PREFIX + key ? identity : key, file);
   const lastRow = getLastImportedRow(history, newRow.row);
-  const { texts, conflicts } = mergeText({ last: lastRow, file, mine, typed: history?.typed ?? new Set() });
+  const { texts, conflicts } = mergeText({ lastRow, file, mine, typedValues: history?.typedValues ?? new Set() });
   const hasRowChanged =
     lastRow.tags !== newRow.tags ||
     Object.entries(newRow.checksums).some(([field, checksum]) => lastRow.checksums[field] !== checksum);
@@ -219,7 +219,7 @@ function planMerge(
     return { ...basePlan, ...buildMergeOutcomes({ file, mine, texts, conflicts }, keepMineEdit, takeFileEdit) };
   }
   // A learner who removes an import and then imports its file again wants the cards back.
-  if (writing.deletions.every(({ version }) => removals.has(version))) {
+  if (writing.deletions.every(({ version }) => importRemovalVersions.has(version))) {
     return { ...basePlan, outcome: { kind: 'restored', edit: { ...keepMineEdit, ...buildUndeleteEdit(writing) } } };
   }
   // The learner deleted this card, so it stays deleted unless they choose to restore it.

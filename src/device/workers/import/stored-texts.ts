@@ -53,12 +53,12 @@ export function getLastImportedChecksums(key: string, { histories }: ExistingCar
 }
 
 /** Whether the card text was deleted only because its whole import was removed. */
-export function wasRemovedWithImport(key: string, { stored, removals }: ExistingCards): boolean {
+export function wasRemovedWithImport(key: string, { stored, importRemovalVersions }: ExistingCards): boolean {
   const writing = stored.get(key);
   return (
     writing !== undefined &&
     isWritingDeleted(writing) &&
-    writing.deletions.every(({ version }) => removals.has(version))
+    writing.deletions.every(({ version }) => importRemovalVersions.has(version))
   );
 }
 
@@ -87,5 +87,5 @@ function isReviewedOrEdited(key: string, existing: ExistingCards): boolean {
   const isReviewed = listCardVariants(writingToCardText(writing)).some(
     (variant) => existing.rows.get(ownCardId(key, variant))?.reps,
   );
-  return isReviewed || (existing.histories.get(key)?.typed.size ?? 0) > 0;
+  return isReviewed || (existing.histories.get(key)?.typedValues.size ?? 0) > 0;
 }

@@ -182,7 +182,7 @@ function* readNotes(database: Database, deckIds: ReadonlySet<number>): Generator
       intervalDays,
       factor,
       lastReviewAt,
-      isOnlyMovedByHand: manuallyScheduledIds.has(id ?? null),
+      isOnlyScheduledManually: manuallyScheduledIds.has(id ?? null),
       isSuspended: queue === -1,
       data: toText(data),
     });

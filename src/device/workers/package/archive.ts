@@ -30,7 +30,7 @@ export class PackageReadError extends Error {
 
 export interface PackageArchive {
   /** Reads the bytes of the SQLite database. Throws a `PackageReadError` if it's too large. */
-  readonly collection: () => Promise<Uint8Array>;
+  readonly readDatabaseBytes: () => Promise<Uint8Array>;
   /** Reads an image or sound. Resolves to `undefined` if the package doesn't have it, or `null` if it's too large. */
   readonly readMediaFile: (name: string, maxBytes: number) => Promise<Uint8Array | null | undefined>;
 }
@@ -62,7 +62,7 @@ export async function openArchive(file: Blob): Promise<PackageArchive> {
     hasZstd,
   );
   return {
-    collection: async () => {
+    readDatabaseBytes: async () => {
       const bytes = await readEntry(databaseEntry, hasZstd, MAX_COLLECTION_BYTES);
       if (bytes === null) throw new PackageReadError('collectionTooLarge');
       return bytes;

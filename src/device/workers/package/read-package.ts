@@ -46,7 +46,7 @@ export async function readPackage(
   let collection: OpenCollection | undefined;
   try {
     const archive = await openArchive(file);
-    collection = await openCollection(await archive.collection(), now);
+    collection = await openCollection(await archive.readDatabaseBytes(), now);
     const allDecks = listDecks(collection);
     const excludedNames = new Set(leftOutDecks);
     const selectedDecks = allDecks.filter(({ name }) => !excludedNames.has(name));

@@ -8,7 +8,7 @@ import { hashText, createRandom } from '#base/random.ts';
 import type { AnyProtocol } from '#simulation/simulator/protocol.ts';
 import type { MovePlanningContext, RandomPurpose, ScheduleOptions } from '#simulation/simulator/schedule-options.ts';
 
-type RandomSource = NonNullable<ScheduleOptions<AnyProtocol>['chance']>;
+type RandomSource = NonNullable<ScheduleOptions<AnyProtocol>['createRandomDraw']>;
 
 /** The random numbers that a run drew for one message, timer or request. */
 export interface RecordedDraw extends DrawSubject {
@@ -89,7 +89,7 @@ function createSubjectResolver(names: readonly string[]): (planning: MovePlannin
  */
 function findLongestRunningTimer(
   timerDraws: readonly RecordedDraw[],
-  { at, least: minDuration }: MovePlanningContext<AnyProtocol>,
+  { at, minDelay: minDuration }: MovePlanningContext<AnyProtocol>,
 ): RecordedDraw | undefined {
   let longestTimer: { readonly draw: RecordedDraw; readonly lasted: number } | undefined;
   for (let index = findLowerBound(timerDraws, at - minDuration / 2); index < timerDraws.length; index++) {

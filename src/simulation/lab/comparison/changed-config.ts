@@ -53,9 +53,9 @@ export function buildChangedLabConfig(
   return {
     ...changedConfig,
     follow: (options, onRepair) => {
-      const chance = createReplayingChance(changedConfig.names, recordedDraws, seed);
+      const createRandomDraw = createReplayingChance(changedConfig.names, recordedDraws, seed);
       return withManualMoves(
-        startTimedRun(changedConfig.config, 0, { ...options, chance }, changedConfig.start),
+        startTimedRun(changedConfig.config, 0, { ...options, createRandomDraw }, changedConfig.start),
         changedConfig,
         manualMoves,
         onRepair,

@@ -32,9 +32,9 @@ export interface RunComparison {
    * The names of the nodes in charge in each run when the first fault happens. `null` if they're the same, or if
    * there's no fault.
    */
-  readonly otherRoles: { readonly own: readonly string[]; readonly changed: readonly string[] } | null;
+  readonly roleMismatch: { readonly own: readonly string[]; readonly changed: readonly string[] } | null;
   /** How many of the learner's moves weren't possible in the changed run. */
-  readonly missedMoves: number;
+  readonly missedMoveCount: number;
 }
 
 /**
@@ -44,10 +44,14 @@ export interface RunComparison {
 export function compareRuns(original: OriginalRun, change: LabChange, joins: readonly NodeId[] = []): RunComparison {
   const { setUp: originalConfig, path, until } = original;
   const recordedDraws: RecordedDraw[] = [];
-  const chance = createRecordingChance(originalConfig.names, recordedDraws);
+  const createRandomDraw = createRecordingChance(originalConfig.names, recordedDraws);
   // Replay the original first, because that fills `recordedDraws` for the changed run.
-  const own = recordLabTimeline({ ...originalConfig, timed: { ...originalConfig.timed, chance } }, path, until);
-  const { setUp, otherRoles } = findConfigWithSameRoles({ original, recordedDraws, joins }, change);
+  const own = recordLabTimeline(
+    { ...originalConfig, timed: { ...originalConfig.timed, createRandomDraw } },
+    path,
+    until,
+  );
+  const { setUp, roleMismatch } = findConfigWithSameRoles({ original, recordedDraws, joins }, change);
   // Keep hold of the run that `recordLabTimeline` starts, to ask it afterwards which manual moves it missed.
   let changedRun: RunWithManualMoves | undefined;
   const changed = recordLabTimeline(
@@ -57,8 +61,8 @@ export function compareRuns(original: OriginalRun, change: LabChange, joins: rea
   );
   const divergence = findRunDivergence(own, changed, until);
   const span = computeVisibleSpan(until, [own, changed], divergence);
-  const missedMoves = changedRun?.missed().length ?? 0;
-  return { original, change, joins, setUp, own, changed, divergence, span, otherRoles, missedMoves };
+  const missedMoveCount = changedRun?.missed().length ?? 0;
+  return { original, change, joins, setUp, own, changed, divergence, span, roleMismatch, missedMoveCount };
 }
 
 const MAX_SAME_ROLES_ATTEMPTS = 30;
@@ -67,16 +71,16 @@ const MAX_SAME_ROLES_ATTEMPTS = 30;
  * Builds the changed run's configuration. A new server might win the first election, and then the fault that crashed
  * the leader would hit a follower. So this tries different random numbers for anything that only the changed run has,
  * until the same nodes are in charge at the first fault. If no attempt succeeds, it returns the first, with
- * `otherRoles` set.
+ * `roleMismatch` set.
  */
 function findConfigWithSameRoles(
   replayContext: ReplayContext,
   change: LabChange,
-): Pick<RunComparison, 'otherRoles'> & { readonly setUp: ChangedLabConfig } {
+): Pick<RunComparison, 'roleMismatch'> & { readonly setUp: ChangedLabConfig } {
   const { original } = replayContext;
   const firstConfig = buildChangedLabConfig(replayContext, change, 0);
   const firstFaultTime = original.faults[0]?.at;
-  if (firstFaultTime === undefined) return { setUp: firstConfig, otherRoles: null };
+  if (firstFaultTime === undefined) return { setUp: firstConfig, roleMismatch: null };
   const emptyChange = { ...change, settingsOverride: {}, setUp: original.setUp, added: [] };
   const originalInCharge = findNamesInChargeAtFault(
     buildChangedLabConfig(replayContext, emptyChange, 0),
@@ -85,12 +89,12 @@ function findConfigWithSameRoles(
   for (let attempt = 0; attempt < MAX_SAME_ROLES_ATTEMPTS; attempt++) {
     const candidateConfig = buildChangedLabConfig(replayContext, change, attempt);
     if (findNamesInChargeAtFault(candidateConfig, firstFaultTime).join() === originalInCharge.join()) {
-      return { setUp: candidateConfig, otherRoles: null };
+      return { setUp: candidateConfig, roleMismatch: null };
     }
   }
   return {
     setUp: firstConfig,
-    otherRoles: { own: originalInCharge, changed: findNamesInChargeAtFault(firstConfig, firstFaultTime) },
+    roleMismatch: { own: originalInCharge, changed: findNamesInChargeAtFault(firstConfig, firstFaultTime) },
   };
 }
 
@@ -126,13 +130,13 @@ function computeVisibleSpan(
     ...(timeline.violation ? [timeline.violation] : []),
   ]);
   const activityTimes = timelines.flatMap(({ lanes, requests }) => [
-    ...lanes.map(({ stretches }) => stretches.at(-1)?.at ?? 0),
+    ...lanes.map(({ segments }) => segments.at(-1)?.at ?? 0),
     ...requests.map(({ at, endedAt }) => endedAt ?? at),
   ]);
   const lastEventTime = Math.max(0, ...activityTimes, ...faultsAndViolations.map(({ at }) => at));
   const endsGoodOrBad = ({ lanes }: LabTimeline): boolean =>
     // The lane with an empty name represents the whole cluster.
-    lanes.some(({ name, stretches }) => name === '' && ['good', 'bad'].includes(stretches.at(-1)?.tone ?? ''));
+    lanes.some(({ name, segments }) => name === '' && ['good', 'bad'].includes(segments.at(-1)?.tone ?? ''));
   const end =
     timelines.some(endsGoodOrBad) || lastEventTime === 0
       ? until

@@ -39,7 +39,7 @@ export interface ComparisonSummary {
 export function summariseComparison(comparison: RunComparison): ComparisonSummary {
   const violationSummary = summariseViolation(comparison);
   const summary = violationSummary ?? summariseDifference(comparison);
-  if (violationSummary || !comparison.otherRoles) return summary;
+  if (violationSummary || !comparison.roleMismatch) return summary;
   return { ...summary, sentence: joinSentences(UNFAIR_COMPARISON_MESSAGE, summary.sentence) };
 }
 
@@ -107,7 +107,7 @@ function selectRelevantMetrics(comparison: RunComparison): readonly ComparisonMe
 /** A key that's equal for two runs if they go through the same states, whatever the timing. */
 const getStateSequenceKey = ({ lanes }: LabTimeline): string =>
   lanes
-    .flatMap(({ stretches }) => stretches.map(({ clause }) => clause))
+    .flatMap(({ segments }) => segments.map(({ clause }) => clause))
     .filter((clause, index, clauses) => clause !== clauses[index - 1])
     .join();
 
@@ -119,9 +119,9 @@ function describeDivergence({ setUp }: RunComparison, { at, endsAt, own, changed
 
 /** Whether every lane that both runs have ends in the same state. */
 const haveSameEnding = ({ own, changed }: RunComparison): boolean =>
-  own.lanes.every(({ name, stretches }) => {
+  own.lanes.every(({ name, segments }) => {
     const changedLane = changed.lanes.find((lane) => lane.name === name);
-    return changedLane === undefined || changedLane.stretches.at(-1)?.clause === stretches.at(-1)?.clause;
+    return changedLane === undefined || changedLane.segments.at(-1)?.clause === segments.at(-1)?.clause;
   });
 
 function describeNoEffect(comparison: RunComparison): string {
@@ -146,9 +146,9 @@ function describeCommonResult(comparison: RunComparison): string {
   }
   // Otherwise, report the final value, provided that all the nodes that end with one agree on it.
   const lanesWithValue = own.lanes.filter(
-    ({ name, stretches }) => setUp.names.includes(name) && stretches.at(-1)?.tone === 'held',
+    ({ name, segments }) => setUp.names.includes(name) && segments.at(-1)?.tone === 'held',
   );
-  const [value, ...otherValues] = new Set(lanesWithValue.map(({ stretches }) => stretches.at(-1)?.label));
+  const [value, ...otherValues] = new Set(lanesWithValue.map(({ segments }) => segments.at(-1)?.label));
   if (value === undefined || otherValues.length > 0) return '';
   const names = formatNodeList(
     original.setUp,
@@ -162,8 +162,8 @@ export function listComparisonCaveats({
   original,
   change,
   joins,
-  otherRoles,
-  missedMoves,
+  roleMismatch,
+  missedMoveCount,
 }: RunComparison): readonly string[] {
   const sides = groupNodesByPartition(original);
   const addedNodeNotes = joins.map(
@@ -175,14 +175,14 @@ export function listComparisonCaveats({
   return [
     ...(sides.length > 1 ? addedNodeNotes : []),
     ...(change.group === 'number' && change.note ? [change.note] : []),
-    ...(otherRoles
+    ...(roleMismatch
       ? [
-          `The first fault hits nodes in different roles, because ${formatSubjectAndVerb(otherRoles.own)} in charge in your run at that time, and ${formatSubjectAndVerb(otherRoles.changed)} in the changed run.`,
+          `The first fault hits nodes in different roles, because ${formatSubjectAndVerb(roleMismatch.own)} in charge in your run at that time, and ${formatSubjectAndVerb(roleMismatch.changed)} in the changed run.`,
         ]
       : []),
-    ...(missedMoves > 0
+    ...(missedMoveCount > 0
       ? [
-          `${missedMoves === 1 ? 'One of your moves wasn’t' : `${missedMoves} of your moves weren’t`} possible in the changed run.`,
+          `${missedMoveCount === 1 ? 'One of your moves wasn’t' : `${missedMoveCount} of your moves weren’t`} possible in the changed run.`,
         ]
       : []),
   ];
@@ -256,8 +256,8 @@ export function listTimelineEntries(
   side: ComparisonSide,
 ): readonly LabTimelineEntry[] {
   const { lanes, takeovers, faults, violation } = timelines[side];
-  const visibleSegments = lanes.flatMap(({ stretches }) =>
-    stretches.filter((_, index) => (stretches[index + 1]?.at ?? Infinity) > startTime),
+  const visibleSegments = lanes.flatMap(({ segments }) =>
+    segments.filter((_, index) => (segments[index + 1]?.at ?? Infinity) > startTime),
   );
   const entries = [
     ...faults.map((mark) => ({ ...mark, text: describeFaultsAt(original, mark.at) })),

@@ -25,8 +25,8 @@ const NEGLIGIBLE_DURATION_RATIO = 3;
  * first fault, because the learner wants to see the fault's effect, not that the first election took slightly longer.
  */
 export function findRunDivergence(own: LabTimeline, changed: LabTimeline, endTime: number): RunDivergence | null {
-  const divergences = own.lanes.flatMap(({ name, stretches }) =>
-    findLaneDivergences(stretches, changed.lanes.find((lane) => lane.name === name)?.stretches ?? []),
+  const divergences = own.lanes.flatMap(({ name, segments }) =>
+    findLaneDivergences(segments, changed.lanes.find((lane) => lane.name === name)?.segments ?? []),
   );
   const firstFaultTime = own.faults[0]?.at ?? 0;
   const divergencesAfterFault = divergences.filter(({ endsAt }) => (endsAt ?? Infinity) > firstFaultTime);

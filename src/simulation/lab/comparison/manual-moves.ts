@@ -85,7 +85,7 @@ export function withManualMoves(
     const delayedDrop = findDelayedDrop();
     if (delayedDrop) {
       missedMoves = missedMoves.filter((move) => move !== delayedDrop);
-      return trackWorld(run.make(findPossibleMove(delayedDrop, isSameMove) ?? delayedDrop));
+      return trackWorld(run.injectMove(findPossibleMove(delayedDrop, isSameMove) ?? delayedDrop));
     }
     // Skipped moves only join `missedMoves` once another move is made, so that the run doesn't depend on how often it's
     // paused.
@@ -107,13 +107,13 @@ export function withManualMoves(
         continue;
       }
       const move = findCounterpart(manualMove.move);
-      if (move) return finishStep(run.make(move, manualMove.at), index + 1);
+      if (move) return finishStep(run.injectMove(move, manualMove.at), index + 1);
       skippedMoves.push(manualMove.move);
     }
   };
   return {
     next,
-    make: (move, at) => trackWorld(run.make(move, at)),
+    injectMove: (move, at) => trackWorld(run.injectMove(move, at)),
     repairNetwork: run.repairNetwork,
     isDue: (until, kind) => run.isDue(until, kind) || isManualMoveDue(until, kind),
     hasEnded: () => run.hasEnded() && !isManualMoveDue(Infinity),

@@ -105,7 +105,7 @@ function listMetricDefinitions({ setUp, span, own, changed }: RunComparison): re
  * first segment only counts from the first fault, because start-up time would hide the faults' effect.
  */
 function computeBadTime({ lanes, faults }: LabTimeline, [from, until]: NumericRange): number {
-  const segments = lanes[0]?.stretches ?? [];
+  const segments = lanes[0]?.segments ?? [];
   return segments.reduce((sum, { at, tone }, index) => {
     const start = index === 0 ? (faults[0]?.at ?? at) : at;
     const duration = Math.min(segments[index + 1]?.at ?? until, until) - Math.max(start, from);

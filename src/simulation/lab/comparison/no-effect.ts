@@ -17,9 +17,11 @@ export function explainNoEffect(comparison: RunComparison): string {
 
 function explainNoEffectOfLoss({ change, own, changed, divergence }: RunComparison): string {
   // Describe whichever run has message loss turned on.
-  const [{ losses }, runName] = change.settingsOverride.loss === 0 ? [own, 'Your run'] : [changed, 'The changed run'];
-  if (losses === 0) return `${runName} doesn’t happen to lose any messages.`;
-  const [lostMessages, pronoun] = losses === 1 ? ['one message', 'it'] : [`${losses} messages`, 'them'];
+  const [{ lostMessageCount }, runName] =
+    change.settingsOverride.loss === 0 ? [own, 'Your run'] : [changed, 'The changed run'];
+  if (lostMessageCount === 0) return `${runName} doesn’t happen to lose any messages.`;
+  const [lostMessages, pronoun] =
+    lostMessageCount === 1 ? ['one message', 'it'] : [`${lostMessageCount} messages`, 'them'];
   if (divergence !== null) return `${runName} loses ${lostMessages}, but the protocol makes up for ${pronoun}.`;
   return `${runName} loses ${lostMessages}, but nothing on the timelines depended on ${pronoun}.`;
 }

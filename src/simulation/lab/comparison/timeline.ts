@@ -32,18 +32,17 @@ export interface ClientRequest {
 
 export interface LabTimeline {
   /**
-   * `stretches` are the lane's segments in chronological order. `name` is `''` for a lane that represents the whole
+   * `segments` are in chronological order. `name` is `''` for a lane that represents the whole
    * cluster.
    */
-  readonly lanes: readonly { readonly name: string; readonly stretches: readonly LaneSegment[] }[];
+  readonly lanes: readonly { readonly name: string; readonly segments: readonly LaneSegment[] }[];
   /** The moments when a node took charge, each with that node's name. */
   readonly takeovers: readonly (TimelineMark & { readonly name: string })[];
   readonly faults: readonly TimelineMark[];
   readonly violation: (TimelineMark & Pick<LabViolation, 'invariant' | 'why'>) | null;
   /** How many times a node stopped being in charge. */
   readonly stepDownCount: number;
-  /** How many messages were lost. */
-  readonly losses: number;
+  readonly lostMessageCount: number;
   /** Indexed by operation ID. */
   readonly requests: readonly ClientRequest[];
   /** The final world. */
@@ -65,7 +64,7 @@ export function recordLabTimeline(labConfig: LabConfig, path: RunPath, until: nu
   const { names, start } = labConfig;
   const lanes = getTimelineTopic(labConfig).lanes.map((lane) => ({
     ...lane,
-    stretches: [{ ...lane.getState(start), at: 0, steps: 0, cause: null }] as LaneSegment[],
+    segments: [{ ...lane.getState(start), at: 0, steps: 0, cause: null }] as LaneSegment[],
   }));
   const takeovers: (TimelineMark & { readonly name: string })[] = [];
   const faults: TimelineMark[] = [];
@@ -73,12 +72,12 @@ export function recordLabTimeline(labConfig: LabConfig, path: RunPath, until: nu
   /** Maps a move count, which excludes clock ticks, to the number of scheduled moves made by then. */
   const stepsByMoveCount = [0];
   let previousWorld = start;
-  let losses = 0;
+  let lostMessageCount = 0;
   const recordMove = ({ at, world, event, move, path: { steps } }: RunHistoryEntry): void => {
     // One fault can take several moves at the same time, such as cutting all of a node's links.
     const isSameFault = isFaultMove(move) && faults.at(-1)?.at === at;
-    for (const { getState, stretches } of lanes) {
-      appendSegment(stretches, { ...getState(world), at, steps, cause: event?.text ?? null }, isSameFault);
+    for (const { getState, segments } of lanes) {
+      appendSegment(segments, { ...getState(world), at, steps, cause: event?.text ?? null }, isSameFault);
     }
     const previouslyInCharge = findNodesInCharge(labConfig, previousWorld);
     for (const node of findNodesInCharge(labConfig, world)) {
@@ -95,14 +94,14 @@ export function recordLabTimeline(labConfig: LabConfig, path: RunPath, until: nu
       };
     }
     if (move.kind !== 'tick') stepsByMoveCount.push(steps);
-    if (move.kind === 'drop') losses++;
+    if (move.kind === 'drop') lostMessageCount++;
     previousWorld = world;
   };
   const run = createLabRun(labConfig, path, recordMove);
   advanceRunTo(run, until);
   const violation = run.violation();
   return {
-    lanes: lanes.map(({ name, stretches }) => ({ name, stretches })),
+    lanes: lanes.map(({ name, segments }) => ({ name, segments })),
     takeovers,
     faults,
     violation: violation && {
@@ -112,7 +111,7 @@ export function recordLabTimeline(labConfig: LabConfig, path: RunPath, until: nu
       why: violation.why,
     },
     stepDownCount: run.countEvents('losesCharge'),
-    losses,
+    lostMessageCount,
     requests,
     end: run.world(),
   };

@@ -10,7 +10,7 @@ export interface ComparisonWarning {
   readonly text: string;
   readonly tone: 'bad' | 'plain';
   /** The configuration that is known to be unsafe, if either is. */
-  readonly unsafe: LabConfig | null;
+  readonly unsafeConfig: LabConfig | null;
 }
 
 /**
@@ -26,7 +26,7 @@ export function getComparisonWarning({ original, setUp, own, changed }: RunCompa
       label: originalReason === null ? 'Unsafe' : 'Still unsafe',
       text: changedReason + luckNote,
       tone: 'bad',
-      unsafe: setUp,
+      unsafeConfig: setUp,
     };
   }
   if (originalReason !== null) {
@@ -35,12 +35,12 @@ export function getComparisonWarning({ original, setUp, own, changed }: RunCompa
       label: 'Unsafe without this change',
       text: originalReason + luckNote,
       tone: 'plain',
-      unsafe: original.setUp,
+      unsafeConfig: original.setUp,
     };
   }
   if (setUp.assessment?.kind !== 'stalls') return null;
   const label = original.setUp.assessment?.kind === 'stalls' ? 'Can still stall' : 'Can stall';
-  return { label, text: setUp.assessment.text, tone: 'bad', unsafe: null };
+  return { label, text: setUp.assessment.text, tone: 'bad', unsafeConfig: null };
 }
 
 /**

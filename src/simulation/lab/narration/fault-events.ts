@@ -20,7 +20,7 @@ export const isFaultMove = (move: Move<AnyProtocol>): move is FaultMove =>
 
 /**
  * Narrates fault moves as one event. They must all be of one kind and happen at the same time. If the protocol has a
- * sentence about the effect (`entry.cause`), that replaces the generic consequence.
+ * sentence about the effect (`entry.explainStatus`), that replaces the generic consequence.
  */
 export function narrateFault(
   labConfig: LabConfig,
@@ -32,7 +32,7 @@ export function narrateFault(
   const { entry, settings, order } = labConfig;
   const kind = moves[0]?.kind ?? 'crash';
   const nodeNames = moves.flatMap((move) => ('node' in move ? [names[move.node] ?? ''] : []));
-  const effectSentence = settings.broken ? null : entry.cause?.(after, resolveClusterSize(entry, settings));
+  const effectSentence = settings.broken ? null : entry.explainStatus?.(after, resolveClusterSize(entry, settings));
   const describeFault = (): string => {
     if (kind === 'cut' || kind === 'heal') return describeLinkFault({ names, order }, moves, before, after);
     const { verbs, consequences } = nodeFaultPhrases[kind];
@@ -85,7 +85,7 @@ export function narrateMessageLoss(
 ): LabEvent | null {
   if (classifyMessage(labConfig, world, packet) === 'routine') return null;
   const { from, to } = packet;
-  const lossSentence = narrator.sentence(world, { kind: 'drop', packet });
+  const lossSentence = narrator.describeMove(world, { kind: 'drop', packet });
   if (world.nodes[to]?.status === 'down') {
     return { kind: 'loss', text: `${lossSentence}, because ${narrator.names[to]} is down.`, topic: `down ${to}` };
   }

@@ -49,7 +49,7 @@ export function createLabNarrator(labConfig: LabConfig): RunNarrator {
     const isRepeated = candidateEvent?.topic !== undefined && recentTopics.includes(candidateEvent.topic);
     let event = isRepeated ? null : candidateEvent;
     // Manual and scripted moves are always narrated, even if they're routine or repeated.
-    if (isManual) event = candidateEvent ?? { kind: 'change', text: `${narrator.sentence(before, move)}.` };
+    if (isManual) event = candidateEvent ?? { kind: 'change', text: `${narrator.describeMove(before, move)}.` };
     if (event) recentTopics = [...recentTopics.slice(1 - TOPIC_COOLDOWN_EVENTS), event.topic];
     return { event, replacesLast: false };
   };
@@ -74,7 +74,7 @@ function narrateMove(
   const summaryAfter = getNodeSummary(labConfig.config, after, self);
   const isLeadershipUnchanged = Boolean(summaryBefore.isInCharge) === Boolean(summaryAfter.isInCharge);
   const narration =
-    narrator.decision(before, move) ?? narrateWithDefaultSentence(labConfig, narrator, move, before, after);
+    narrator.explainDecision(before, move) ?? narrateWithDefaultSentence(labConfig, narrator, move, before, after);
   if (narration.isRoutine && isLeadershipUnchanged && !isManual) return null;
   if (!isLeadershipUnchanged) {
     return { kind: summaryAfter.isInCharge ? 'takesCharge' : 'losesCharge', text: `${narration.text}.` };
@@ -97,7 +97,7 @@ function narrateWithDefaultSentence(
   before: World<AnyProtocol>,
   after: World<AnyProtocol>,
 ): NarrationSentence {
-  const text = narrator.sentence(before, move);
+  const text = narrator.describeMove(before, move);
   if (move.kind !== 'fire') return { text };
   const isSignificant = after.network.some(
     (packet) =>

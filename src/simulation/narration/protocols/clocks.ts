@@ -8,10 +8,10 @@ const getClockKind = ({ broken, options }: NodeMove<Clocks>): ClockKind =>
 
 export const clocksNarration: ProtocolNarration<Clocks> = {
   message: (step, message) => {
-    const { name, sender, is } = step;
+    const { name, senderName, stateAfter } = step;
     const kind = getClockKind(step);
-    const { stamp } = is.volatile;
-    const arrivalClause = `${name} stamps the arrival of ${sender}’s ${message.name} with ${formatClockTimestamp(kind, stamp)}`;
+    const { stamp } = stateAfter.volatile;
+    const arrivalClause = `${name} stamps the arrival of ${senderName}’s ${message.name} with ${formatClockTimestamp(kind, stamp)}`;
     const messageStampText = `the message’s ${formatClockTimestamp(kind, message.stamp)}`;
     if (kind === 'physical') return `${arrivalClause}, because it reads its own clock and ignores ${messageStampText}`;
     return compareTimestamps(kind, stamp, message.stamp) === 'after'
@@ -19,5 +19,5 @@ export const clocksNarration: ProtocolNarration<Clocks> = {
       : `${arrivalClause}, because it doesn’t move its clock past ${messageStampText}`;
   },
   request: (step) =>
-    `${step.sentence}, with timestamp ${formatClockTimestamp(getClockKind(step), step.is.volatile.stamp)}`,
+    `${step.sentence}, with timestamp ${formatClockTimestamp(getClockKind(step), step.stateAfter.volatile.stamp)}`,
 };

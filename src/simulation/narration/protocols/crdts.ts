@@ -20,24 +20,25 @@ import {
   type NarrationSentence,
 } from '#simulation/narration/move-narration.ts';
 
-const describeNoChange = ({ name, sender }: Pick<NodeMove, 'name' | 'sender'>): NarrationSentence =>
-  markRoutine(`${name} keeps its value, because nothing in ${sender}’s state changes it`);
+const describeNoChange = ({ name, senderName }: Pick<NodeMove, 'name' | 'senderName'>): NarrationSentence =>
+  markRoutine(`${name} keeps its value, because nothing in ${senderName}’s state changes it`);
 
 function createCounterNarration<State, Update>({
   value,
 }: StateBasedCrdt<State, Update>): ProtocolNarration<CrdtProtocol<State, Update>> {
   return {
-    message: ({ name, sender, was, is, broken }) => {
-      const count = Number(value(is.durable.state));
+    message: ({ name, senderName, stateBefore, stateAfter, broken }) => {
+      const count = Number(value(stateAfter.durable.state));
       const reason =
         broken === 'mergeAdds'
-          ? `it adds ${sender}’s numbers to its own`
+          ? `it adds ${senderName}’s numbers to its own`
           : 'it keeps the larger number for each replica';
-      return count === value(was.durable.state)
-        ? markRoutine(`${name} stays at ${count} after merging ${sender}’s state, because ${reason}`)
+      return count === value(stateBefore.durable.state)
+        ? markRoutine(`${name} stays at ${count} after merging ${senderName}’s state, because ${reason}`)
         : `${name} now counts ${count}, because ${reason}`;
     },
-    request: ({ name, is }) => `${name} now counts ${Number(value(is.durable.state))}, after a local update`,
+    request: ({ name, stateAfter }) =>
+      `${name} now counts ${Number(value(stateAfter.durable.state))}, after a local update`,
   };
 }
 
@@ -52,27 +53,31 @@ function createSetNarration<State extends { readonly removed: readonly string[] 
   const listElements = (state: State): readonly string[] => value(state) as readonly string[];
   return {
     message: (step) => {
-      const { name, sender, was, is } = step;
-      const elementsBefore = listElements(was.durable.state);
-      const elementsAfter = listElements(is.durable.state);
+      const { name, senderName, stateBefore, stateAfter } = step;
+      const elementsBefore = listElements(stateBefore.durable.state);
+      const elementsAfter = listElements(stateAfter.durable.state);
       const removedText = formatList(elementsBefore.filter((element) => !elementsAfter.includes(element)));
       const addedText = formatList(elementsAfter.filter((element) => !elementsBefore.includes(element)));
       if (removedText) {
-        return `${name} drops ${removedText}${addedText && ` and adds ${addedText}`}, because ${sender}’s state marks ${removedText} as removed`;
+        return `${name} drops ${removedText}${addedText && ` and adds ${addedText}`}, because ${senderName}’s state marks ${removedText} as removed`;
       }
-      if (addedText) return `${name} adds ${addedText}, because ${sender} has an add that ${name} knows no removal for`;
-      if (is.durable.state.removed.length > was.durable.state.removed.length) {
-        return `${name} keeps its value, but adds a tombstone, because ${sender}’s state has a removal`;
+      if (addedText) {
+        return `${name} adds ${addedText}, because ${senderName} has an add that ${name} knows no removal for`;
+      }
+      if (stateAfter.durable.state.removed.length > stateBefore.durable.state.removed.length) {
+        return `${name} keeps its value, but adds a tombstone, because ${senderName}’s state has a removal`;
       }
       // The value and the tombstones are unchanged, so a larger state means that the replica learned of another add.
-      return JSON.stringify(is.durable.state).length > JSON.stringify(was.durable.state).length
+      return JSON.stringify(stateAfter.durable.state).length > JSON.stringify(stateBefore.durable.state).length
         ? markRoutine(
-            `${name} shows the same as before, but now knows of another addition, because ${sender}’s state has it`,
+            `${name} shows the same as before, but now knows of another addition, because ${senderName}’s state has it`,
           )
         : describeNoChange(step);
     },
-    request: ({ name, was, is }, { kind, element }) => {
-      const [hadElement, hasElement] = [was, is].map(({ durable }) => listElements(durable.state).includes(element));
+    request: ({ name, stateBefore, stateAfter }, { kind, element }) => {
+      const [hadElement, hasElement] = [stateBefore, stateAfter].map(({ durable }) =>
+        listElements(durable.state).includes(element),
+      );
       if (kind === 'remove') return hadElement ? `${name} removes ${element}` : `${name} has no ${element} to remove`;
       return hasElement
         ? `${name} adds ${element}`
@@ -92,36 +97,36 @@ export const orSetNarration = createSetNarration<OrSetState>(
   () => 'the add gets a tag that’s already marked as removed',
 );
 
-const quoteCurrentText = ({ broken, is }: NodeMove<CrdtProtocol<TextState, TextUpdate>>): string =>
-  `“${String(textCrdt(broken as SharedTextBrokenRule | undefined).value(is.durable.state))}”`;
+const quoteCurrentText = ({ broken, stateAfter }: NodeMove<CrdtProtocol<TextState, TextUpdate>>): string =>
+  `“${String(textCrdt(broken as SharedTextBrokenRule | undefined).value(stateAfter.durable.state))}”`;
 
 export const sharedTextNarration: ProtocolNarration<CrdtProtocol<TextState, TextUpdate>> = {
   message: (step) =>
     // The state is the list of all known changes, so the same length means that the merge added none.
-    step.is.durable.state.length === step.was.durable.state.length
+    step.stateAfter.durable.state.length === step.stateBefore.durable.state.length
       ? describeNoChange(step)
-      : `${step.name} now shows ${quoteCurrentText(step)}, because it merges ${step.sender}’s changes`,
+      : `${step.name} now shows ${quoteCurrentText(step)}, because it merges ${step.senderName}’s changes`,
   request: (step) => `${step.name} now shows ${quoteCurrentText(step)}, after a local edit`,
 };
 
 export const operationCounterNarration: ProtocolNarration<OperationCounter> = {
   message: (step, { kind, number }) => {
-    const { name, from, sender, messageNoun, was, is, sent } = step;
+    const { name, from, senderName, messageNoun, stateBefore, stateAfter, sentMessages } = step;
     if (kind === 'acknowledge') {
-      return is.durable === was.durable
+      return stateAfter.durable === stateBefore.durable
         ? describeLateReply(step)
-        : markRoutine(`${name} won’t resend increment no. ${number}, because ${sender} acknowledged it`);
+        : markRoutine(`${name} won’t resend increment no. ${number}, because ${senderName} acknowledged it`);
     }
-    if (sent.length === 0) {
+    if (sentMessages.length === 0) {
       return markRoutine(`${name} doesn’t count ${messageNoun} yet, because an earlier one is missing`);
     }
-    if (is.durable.value === was.durable.value) {
+    if (stateAfter.durable.value === stateBefore.durable.value) {
       return markRoutine(`${name} skips ${messageNoun}, because it recognises the number`);
     }
     // `delivered` counts how many of each node's increments this replica has counted.
-    return number > (was.durable.delivered[from] ?? 0)
-      ? `${name} now counts ${is.durable.value}, because ${messageNoun} is new to it`
-      : `${name} now counts ${is.durable.value}, because it doesn’t notice it already counted ${messageNoun}`;
+    return number > (stateBefore.durable.delivered[from] ?? 0)
+      ? `${name} now counts ${stateAfter.durable.value}, because ${messageNoun} is new to it`
+      : `${name} now counts ${stateAfter.durable.value}, because it doesn’t notice it already counted ${messageNoun}`;
   },
-  request: ({ name, is }) => `${name} now counts ${is.durable.value}, after a local increment`,
+  request: ({ name, stateAfter }) => `${name} now counts ${stateAfter.durable.value}, after a local increment`,
 };

@@ -13,49 +13,49 @@ import {
  */
 export const etcdLeaseNarration: ProtocolNarration<EtcdLease> = {
   message: (step, message) => {
-    const { name, names, from, sender, was, is, response, broken } = step;
-    const { lock, results } = was.durable;
+    const { name, names, from, senderName, stateBefore, stateAfter, clientResponse, broken } = step;
+    const { lock, results } = stateBefore.durable;
     switch (message.kind) {
       case 'lock':
         if (!lock) {
-          return `${name} gives the lock to ${sender} at revision ${is.durable.revision}, because nobody holds it`;
+          return `${name} gives the lock to ${senderName} at revision ${stateAfter.durable.revision}, because nobody holds it`;
         }
         return markRoutine(
           lock.owner === from
-            ? `${name} confirms the lock again, because ${sender} already holds it`
-            : `${name} makes ${sender} wait, because ${names[lock.owner]} holds the lock`,
+            ? `${name} confirms the lock again, because ${senderName} already holds it`
+            : `${name} makes ${senderName} wait, because ${names[lock.owner]} holds the lock`,
         );
       case 'keep-alive':
         return lock?.revision === message.revision
-          ? markRoutine(`${name} renews ${sender}’s lease, because the keep-alive arrived in time`)
+          ? markRoutine(`${name} renews ${senderName}’s lease, because the keep-alive arrived in time`)
           : describeIgnoredMessage(step, 'that lock is gone');
       case 'write':
         if (results.includes(message.revision)) {
-          return markRoutine(`${name} just acknowledges ${sender}’s result, because it’s already stored`);
+          return markRoutine(`${name} just acknowledges ${senderName}’s result, because it’s already stored`);
         }
-        if (is.durable.results === results) {
+        if (stateAfter.durable.results === results) {
           return markRecurring(
-            `${name} rejects ${sender}’s result, because the lock is no longer at revision ${message.revision}`,
+            `${name} rejects ${senderName}’s result, because the lock is no longer at revision ${message.revision}`,
           );
         }
         // The only rule that can be disabled is the write's check of the lock's revision.
         if (broken !== undefined) {
-          return `${name} stores ${sender}’s result, because the write doesn’t check who holds the lock`;
+          return `${name} stores ${senderName}’s result, because the write doesn’t check who holds the lock`;
         }
-        return `${name} stores ${sender}’s result and frees the lock, because the lock is still at revision ${message.revision}`;
+        return `${name} stores ${senderName}’s result and frees the lock, because the lock is still at revision ${message.revision}`;
       case 'locked':
-        return is.volatile === was.volatile
+        return stateAfter.volatile === stateBefore.volatile
           ? describeLateReply(step)
-          : `${name} starts work, because ${sender} granted it the lock at revision ${message.revision}`;
+          : `${name} starts work, because ${senderName} granted it the lock at revision ${message.revision}`;
       case 'wrote':
-        if (response === undefined) return describeLateReply(step);
+        if (clientResponse === undefined) return describeLateReply(step);
         return message.succeeded
-          ? `${name} is done, because ${sender} has stored its result`
-          : `${name} learns it has lost the lock, because ${sender} rejected its result`;
+          ? `${name} is done, because ${senderName} has stored its result`
+          : `${name} learns it has lost the lock, because ${senderName} rejected its result`;
     }
   },
-  timer: ({ name, names, was }, timer) => {
-    const { lock } = was.durable;
+  timer: ({ name, names, stateBefore }, timer) => {
+    const { lock } = stateBefore.durable;
     return timer === 'ttl' && lock
       ? `${name} deletes ${names[lock.owner]}’s lock without telling it, because its lease has expired`
       : null;

@@ -9,17 +9,17 @@ import {
 
 export const etcdWatchNarration: ProtocolNarration<EtcdWatch> = {
   message: (step, message) => {
-    const { name, sender, was, is, sent } = step;
+    const { name, senderName, stateBefore, stateAfter, sentMessages } = step;
     // `view` is the value that the watcher sees, and `next` is the revision that it watches from. `message.from` is a
     // revision too, not a node.
-    const { view, next } = is.volatile;
-    const hasStateChanged = is.volatile !== was.volatile;
-    const [reply] = sent;
+    const { view, next } = stateAfter.volatile;
+    const hasStateChanged = stateAfter.volatile !== stateBefore.volatile;
+    const [reply] = sentMessages;
     switch (message.kind) {
       case 'watch':
         if (reply?.kind !== 'events') {
           return markRecurring(
-            `${name} rejects a watch from revision ${message.from}, because it has compacted its history up to revision ${is.durable.compactedTo}`,
+            `${name} rejects a watch from revision ${message.from}, because it has compacted its history up to revision ${stateAfter.durable.compactedTo}`,
           );
         }
         return markRoutine(
@@ -29,13 +29,13 @@ export const etcdWatchNarration: ProtocolNarration<EtcdWatch> = {
         );
       case 'get':
         return markRoutine(
-          `${name} sends the current value with revision ${is.durable.revision}, because a read needs no history`,
+          `${name} sends the current value with revision ${stateAfter.durable.revision}, because a read needs no history`,
         );
       case 'events':
         if (hasStateChanged) {
-          return `${name} now sees ${view}, because ${sender} reports that change, and watches from revision ${next}`;
+          return `${name} now sees ${view}, because ${senderName} reports that change, and watches from revision ${next}`;
         }
-        return markRoutine(`${name} keeps its value, because ${sender}’s response has no change it’s waiting for`);
+        return markRoutine(`${name} keeps its value, because ${senderName}’s response has no change it’s waiting for`);
       case 'compacted':
         if (reply) return markRecurring(`${name} asks for the current value, because the changes it missed are gone`);
         return hasStateChanged
@@ -47,8 +47,8 @@ export const etcdWatchNarration: ProtocolNarration<EtcdWatch> = {
           : describeIgnoredMessage(step, 'it has already seen that revision');
     }
   },
-  request: ({ sentence, is }, { kind }) =>
+  request: ({ sentence, stateAfter }, { kind }) =>
     kind === 'put'
-      ? `${sentence}, creating revision ${is.durable.revision}`
-      : `${sentence}, so nobody can watch from before revision ${is.durable.compactedTo} any more`,
+      ? `${sentence}, creating revision ${stateAfter.durable.revision}`
+      : `${sentence}, so nobody can watch from before revision ${stateAfter.durable.compactedTo} any more`,
 };

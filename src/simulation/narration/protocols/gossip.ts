@@ -7,15 +7,15 @@ import { describeIgnoredMessage, markRoutine, type ProtocolNarration } from '#si
  */
 export const gossipNarration: ProtocolNarration<Gossip> = {
   message: (step, { kind }) => {
-    const { name, sender, was } = step;
+    const { name, senderName, stateBefore } = step;
     if (kind === 'known') {
-      return was.volatile.tells
-        ? `${name} stops spreading the rumour, because ${sender} already knew it`
+      return stateBefore.volatile.tells
+        ? `${name} stops spreading the rumour, because ${senderName} already knew it`
         : describeIgnoredMessage(step, 'it has already stopped spreading the rumour');
     }
-    return was.durable.knows
-      ? markRoutine(`${name} learns nothing from ${sender}, because it already knows the rumour`)
-      : `${name} hears the rumour from ${sender}, so it starts spreading it too`;
+    return stateBefore.durable.knows
+      ? markRoutine(`${name} learns nothing from ${senderName}, because it already knows the rumour`)
+      : `${name} hears the rumour from ${senderName}, so it starts spreading it too`;
   },
   timer: ({ sentence }) => markRoutine(sentence),
 };

@@ -7,23 +7,23 @@ import { describeIgnoredMessage, markRecurring, type ProtocolNarration } from '#
 
 export const lastWriterWinsNarration: ProtocolNarration<LastWriterWins> = {
   message: (step, { register: incoming }) => {
-    const { name, sender, was, is } = step;
-    const local = was.durable.register;
-    if (local === null) return `${name} stores ${sender}’s ${incoming.value}, because it has no value yet`;
+    const { name, senderName, stateBefore, stateAfter } = step;
+    const local = stateBefore.durable.register;
+    if (local === null) return `${name} stores ${senderName}’s ${incoming.value}, because it has no value yet`;
     if (local.stamp.every((component, index) => component === incoming.stamp[index])) {
       return describeIgnoredMessage(step, 'it already has that write');
     }
-    return is.durable.register === local
+    return stateAfter.durable.register === local
       ? markRecurring(
           `${name} keeps ${local.value} and drops ${incoming.value}, because ${explainWinner(local, incoming)}`,
         )
       : `${name} replaces ${local.value} with ${incoming.value}, because ${explainWinner(incoming, local)}`;
   },
-  request: ({ name, sentence, was, is, response }) => {
-    const { register } = is.durable;
-    if (response?.kind === 'read') return `${sentence}, and gets ${response.value ?? 'nothing'}`;
+  request: ({ name, sentence, stateBefore, stateAfter, clientResponse }) => {
+    const { register } = stateAfter.durable;
+    if (clientResponse?.kind === 'read') return `${sentence}, and gets ${clientResponse.value ?? 'nothing'}`;
     if (register === null) return null;
-    return register === was.durable.register
+    return register === stateBefore.durable.register
       ? `${sentence}, but ${name} keeps ${register.value}, because its clock doesn’t stamp the new write later than ${formatWriteTimestamp(register.stamp)}`
       : `${sentence}, and ${name} stores it with timestamp ${formatWriteTimestamp(register.stamp)}`;
   },

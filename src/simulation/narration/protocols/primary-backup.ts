@@ -18,48 +18,52 @@ import {
  */
 export const primaryBackupNarration: ProtocolNarration<PrimaryBackup> = {
   message: (step, message) => {
-    const { name, sender, was, is, sent } = step;
-    const isAcknowledged = sent.some(({ kind }) => kind === 'written');
+    const { name, senderName, stateBefore, stateAfter, sentMessages } = step;
+    const isAcknowledged = sentMessages.some(({ kind }) => kind === 'written');
     switch (message.kind) {
       case 'write':
-        if (!was.durable.isPrimary) return describeIgnoredMessage(step, 'it isn’t the primary');
-        if (is.durable.log === was.durable.log) {
+        if (!stateBefore.durable.isPrimary) return describeIgnoredMessage(step, 'it isn’t the primary');
+        if (stateAfter.durable.log === stateBefore.durable.log) {
           return markRoutine(`${name} doesn’t store ${message.value} again, because it’s already in its log`);
         }
         return isAcknowledged
           ? `${name} stores ${message.value} and acknowledges it, because it doesn’t wait for backups`
           : `${name} stores ${message.value} but doesn’t acknowledge it yet, because no backup has it`;
       case 'written':
-        return step.response
-          ? `${name} counts ${was.volatile.open?.value} as written, because ${sender} acknowledges it`
+        return step.clientResponse
+          ? `${name} counts ${stateBefore.volatile.open?.value} as written, because ${senderName} acknowledges it`
           : describeLateReply(step);
       case 'replicate':
-        return sent.length === 0
+        return sentMessages.length === 0
           ? describeIgnoredMessage(step, `it’s already in epoch ${getEpochBeforeMove(step)}`)
           : describeLogAdoption(step, message.epoch);
       case 'replicated':
-        if (isAcknowledged) return `${name} acknowledges the write, because with ${sender}, enough replicas have it`;
-        if (!was.durable.isPrimary || message.epoch !== was.durable.epoch) {
+        if (isAcknowledged) {
+          return `${name} acknowledges the write, because with ${senderName}, enough replicas have it`;
+        }
+        if (!stateBefore.durable.isPrimary || message.epoch !== stateBefore.durable.epoch) {
           return describeIgnoredMessage(step, `it no longer leads epoch ${message.epoch}`);
         }
         return markRoutine(
-          `${name} notes ${sender}’s ack and ${is.volatile.unanswered.length > 0 ? 'keeps waiting, because it needs more acks' : 'does nothing else, because no reply is due'}`,
+          `${name} notes ${senderName}’s ack and ${stateAfter.volatile.unanswered.length > 0 ? 'keeps waiting, because it needs more acks' : 'does nothing else, because no reply is due'}`,
         );
       case 'propose':
-        return sent.length === 0
+        return sentMessages.length === 0
           ? describeIgnoredMessage(step, `it’s already in epoch ${getEpochBeforeMove(step)}`)
-          : `${name} promises to follow ${sender} and sends its log, because epoch ${message.epoch} is the newest it knows`;
+          : `${name} promises to follow ${senderName} and sends its log, because epoch ${message.epoch} is the newest it knows`;
       case 'promise':
-        if (was.volatile.shown === null || message.epoch !== getEpochBeforeMove(step)) return describeLateReply(step);
-        return is.durable.isPrimary
-          ? `${name} becomes the primary with ${describeLog(is.durable.log)}, because a majority has promised to follow it`
+        if (stateBefore.volatile.shown === null || message.epoch !== getEpochBeforeMove(step)) {
+          return describeLateReply(step);
+        }
+        return stateAfter.durable.isPrimary
+          ? `${name} becomes the primary with ${describeLog(stateAfter.durable.log)}, because a majority has promised to follow it`
           : markRoutine(`${name} keeps waiting, because no majority has promised to follow it yet`);
     }
   },
-  timer: ({ name, is }, timer) => {
+  timer: ({ name, stateAfter }, timer) => {
     if (timer !== 'promote') return null;
-    return is.volatile.shown === null
-      ? `${name} makes itself the primary of epoch ${is.durable.epoch} with ${describeLog(is.durable.log)}, because it needs nobody’s consent`
+    return stateAfter.volatile.shown === null
+      ? `${name} makes itself the primary of epoch ${stateAfter.durable.epoch} with ${describeLog(stateAfter.durable.log)}, because it needs nobody’s consent`
       : markRecurring(`${name} asks the others to follow it, because a new primary needs a majority`);
   },
 };
@@ -67,7 +71,8 @@ export const primaryBackupNarration: ProtocolNarration<PrimaryBackup> = {
 /**
  * Returns the replica's epoch before the move. A promise that isn't persisted is in `volatile`, and takes precedence.
  */
-const getEpochBeforeMove = ({ was }: NodeMove<PrimaryBackup>): number => was.volatile.promised ?? was.durable.epoch;
+const getEpochBeforeMove = ({ stateBefore }: NodeMove<PrimaryBackup>): number =>
+  stateBefore.volatile.promised ?? stateBefore.durable.epoch;
 const formatValues = (log: readonly LoggedWrite[]): string =>
   log.length > 3 ? `${log.length} entries` : formatList(log.map(({ value }) => value));
 const describeLog = (log: readonly LoggedWrite[]): string =>
@@ -77,14 +82,19 @@ const subtractEntries = (log: readonly LoggedWrite[], otherLog: readonly LoggedW
   log.filter(({ operation }) => !otherLog.some((entry) => entry.operation === operation));
 
 /** Describes how a replica changes when it adopts the primary's log. */
-function describeLogAdoption({ name, sender, was, is }: NodeMove<PrimaryBackup>, epoch: number): MoveNarration {
-  const lostEntries = subtractEntries(was.durable.log, is.durable.log);
-  const newEntries = subtractEntries(is.durable.log, was.durable.log);
+function describeLogAdoption(
+  { name, senderName, stateBefore, stateAfter }: NodeMove<PrimaryBackup>,
+  epoch: number,
+): MoveNarration {
+  const lostEntries = subtractEntries(stateBefore.durable.log, stateAfter.durable.log);
+  const newEntries = subtractEntries(stateAfter.durable.log, stateBefore.durable.log);
   const changes = [
-    ...(was.durable.isPrimary ? ['steps down'] : []),
+    ...(stateBefore.durable.isPrimary ? ['steps down'] : []),
     ...(lostEntries.length > 0 ? [`loses ${formatValues(lostEntries)}`] : []),
     ...(newEntries.length > 0 ? [`stores ${formatValues(newEntries)}`] : []),
   ];
-  if (changes.length === 0) return markRoutine(`${name} just acknowledges ${sender}’s log, because none of it is new`);
-  return `${name} ${formatList(changes)}, because it copies the log of ${sender}, the primary of epoch ${epoch}`;
+  if (changes.length === 0) {
+    return markRoutine(`${name} just acknowledges ${senderName}’s log, because none of it is new`);
+  }
+  return `${name} ${formatList(changes)}, because it copies the log of ${senderName}, the primary of epoch ${epoch}`;
 }

@@ -21,12 +21,12 @@ import {
  */
 export const quorumRegisterNarration: ProtocolNarration<QuorumRegister> = {
   message: (step, message) => {
-    const { name, names, sender, was, is } = step;
+    const { name, names, senderName, stateBefore, stateAfter } = step;
     switch (message.kind) {
       case 'read': {
-        const { value } = is.durable.held;
+        const { value } = stateAfter.durable.held;
         const reason = value === null ? 'it hasn’t stored any value yet' : 'that’s the newest value it has';
-        return markRoutine(`${name} returns “${value ?? 'nothing'}” to ${sender}, because ${reason}`);
+        return markRoutine(`${name} returns “${value ?? 'nothing'}” to ${senderName}, because ${reason}`);
       }
       case 'write':
       case 'handOff': {
@@ -34,29 +34,29 @@ export const quorumRegisterNarration: ProtocolNarration<QuorumRegister> = {
         if (message.kind === 'write' && message.home !== null) {
           return `${name} keeps ${value} as a hint and acknowledges the write, because it’s ${names[message.home]}’s fallback node`;
         }
-        if (!hasNewerVersion(message.held, was.durable.held)) {
+        if (!hasNewerVersion(message.held, stateBefore.durable.held)) {
           return markRoutine(`${name} just acknowledges ${step.messageNoun}, because its own value is at least as new`);
         }
         return message.kind === 'write'
-          ? `${name} stores ${value} and sends an ack to ${sender}, because it has nothing newer`
-          : `${name} stores ${value}, because ${sender} hands off the hint it kept for ${name}`;
+          ? `${name} stores ${value} and sends an ack to ${senderName}, because it has nothing newer`
+          : `${name} stores ${value}, because ${senderName} hands off the hint it kept for ${name}`;
       }
       case 'handedOff':
-        return is.durable.hints.length < was.durable.hints.length
-          ? `${name} drops its hint, because ${sender} has now stored the value itself`
+        return stateAfter.durable.hints.length < stateBefore.durable.hints.length
+          ? `${name} drops its hint, because ${senderName} has now stored the value itself`
           : describeIgnoredMessage(step, 'it no longer has that hint');
       default: {
         // `value` or `written`: a reply to a client. If `open` is unchanged, the client wasn't waiting for that reply.
-        const { open } = was.volatile;
-        return open === null || open === is.volatile.open
+        const { open } = stateBefore.volatile;
+        return open === null || open === stateAfter.volatile.open
           ? describeLateReply(step)
           : describeQuorumProgress(step, open);
       }
     }
   },
-  timer: ({ name, is, sent }, timer) => {
-    if (timer !== 'retry' || !is.volatile.open) return null;
-    const usesFallbackNode = sent.some((message) => message.kind === 'write' && message.home !== null);
+  timer: ({ name, stateAfter, sentMessages }, timer) => {
+    if (timer !== 'retry' || !stateAfter.volatile.open) return null;
+    const usesFallbackNode = sentMessages.some((message) => message.kind === 'write' && message.home !== null);
     return usesFallbackNode
       ? `${name} retries and also asks a fallback node, because too few replicas acknowledged`
       : null;
@@ -68,10 +68,10 @@ export const quorumRegisterNarration: ProtocolNarration<QuorumRegister> = {
  * and writes to a quorum in its `store` phase. `heard` lists the replicas that have replied in the current phase.
  */
 function describeQuorumProgress(
-  { name, names, from, is, response }: NodeMove<QuorumRegister>,
+  { name, names, from, stateAfter, clientResponse }: NodeMove<QuorumRegister>,
   pendingBefore: PendingQuorumOperation,
 ): MoveNarration {
-  const pendingAfter = is.volatile.open;
+  const pendingAfter = stateAfter.volatile.open;
   if (pendingAfter?.phase === pendingBefore.phase) {
     const repliesText = formatCount(pendingAfter.heard.length, pendingBefore.phase === 'ask' ? 'response' : 'ack');
     return markRoutine(`${name} keeps waiting, because it has only ${repliesText} and needs more for a quorum`);
@@ -84,16 +84,16 @@ function describeQuorumProgress(
   }
   // The operation has finished. The `+ 1` is this reply, which isn't in `heard` yet.
   const enoughAcksText = `${formatCount(pendingBefore.heard.length + 1, 'ack is', 'acks are')} enough`;
-  if (response?.kind !== 'read') {
+  if (clientResponse?.kind !== 'read') {
     return `${name} reports ${pendingBefore.held.value} as written, because ${enoughAcksText} for a quorum`;
   }
   if (pendingBefore.phase === 'store') {
-    return `${name} reads ${response.value ?? 'nothing'}, because ${enoughAcksText} for its write-back`;
+    return `${name} reads ${clientResponse.value ?? 'nothing'}, because ${enoughAcksText} for its write-back`;
   }
   const quorumNames = formatList(
     [...pendingBefore.heard, from].toSorted((a, b) => a - b).map((node) => names[node] ?? ''),
   );
-  return response.value === null
+  return clientResponse.value === null
     ? `${name} reads nothing, because its quorum, ${quorumNames}, returned no value`
-    : `${name} reads ${response.value}, because that’s the newest value it got from its quorum, ${quorumNames}`;
+    : `${name} reads ${clientResponse.value}, because that’s the newest value it got from its quorum, ${quorumNames}`;
 }

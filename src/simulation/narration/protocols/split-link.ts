@@ -12,35 +12,37 @@ import {
  */
 export const splitLinkNarration: ProtocolNarration<SplitLink> = {
   message: (step, message) => {
-    const { name, names, sender, messageNoun, was, is, sent, response } = step;
+    const { name, names, senderName, messageNoun, stateBefore, stateAfter, sentMessages, clientResponse } = step;
     if (message.kind === 'copy') {
-      return is.durable === was.durable
+      return stateAfter.durable === stateBefore.durable
         ? describeIgnoredMessage(step, 'its own value is at least as new')
-        : `${name} now holds ${is.durable.value}, because ${sender}’s value is newer than its own`;
+        : `${name} now holds ${stateAfter.durable.value}, because ${senderName}’s value is newer than its own`;
     }
     if (message.kind === 'answer') {
-      if (response) return `${name} ${describeOutcome(response, sender)}`;
-      return sent.length === 0
+      if (clientResponse) return `${name} ${describeOutcome(clientResponse, senderName)}`;
+      return sentMessages.length === 0
         ? describeLateReply(step)
         : markRoutine(`${name} forwards ${messageNoun}, because its client is waiting for it`);
     }
     // `ask` or `forward`: a request from a client, or from the other replica.
     const { request } = message;
     const requestText = request.kind === 'read' ? 'the read' : `the write of ${request.value}`;
-    if (sent[0]?.kind === 'forward') return `${name} forwards ${requestText}, because ${names[0]} is the primary`;
+    if (sentMessages[0]?.kind === 'forward') {
+      return `${name} forwards ${requestText}, because ${names[0]} is the primary`;
+    }
     return request.kind === 'read'
-      ? markRoutine(`${name} immediately returns “${is.durable.value ?? 'nothing'}”, because it is the primary`)
+      ? markRoutine(`${name} immediately returns “${stateAfter.durable.value ?? 'nothing'}”, because it is the primary`)
       : `${name} stores and acknowledges ${request.value} right away, because it is the primary`;
   },
-  timer: ({ name, names, was, is }, timer) => {
+  timer: ({ name, names, stateBefore, stateAfter }, timer) => {
     // `open` is the client request that this node is still waiting to answer.
-    const { open } = was.volatile;
+    const { open } = stateBefore.volatile;
     if (timer === 'copy' || open === null) return null;
     const reason = `because it hasn’t heard from ${names[0]}`;
     if (timer === 'refuse') return `${name} rejects its client’s request, ${reason}`;
     // The remaining timer is `answerAlone`.
     return open.request.kind === 'read'
-      ? `${name} returns “${is.durable.value ?? 'nothing'}” from its own copy, ${reason}`
+      ? `${name} returns “${stateAfter.durable.value ?? 'nothing'}” from its own copy, ${reason}`
       : `${name} stores ${open.request.value} locally and acknowledges it, ${reason}`;
   },
 };

@@ -12,27 +12,27 @@ import {
  */
 export const twoVersionsNarration: ProtocolNarration<TwoVersions> = {
   message: (step, message) => {
-    const { name, sender, was, is, sent, response } = step;
+    const { name, senderName, stateBefore, stateAfter, sentMessages, clientResponse } = step;
     if (message.kind === 'read') {
-      return markRoutine(`${name} sends ${sender} the whole order, as of revision ${is.durable.revision}`);
+      return markRoutine(`${name} sends ${senderName} the whole order, as of revision ${stateAfter.durable.revision}`);
     }
     if (message.kind === 'write') {
-      if (is.durable === was.durable) {
+      if (stateAfter.durable === stateBefore.durable) {
         return markRecurring(
-          `${name} rejects ${sender}’s write, because the order has changed since revision ${message.revision}`,
+          `${name} rejects ${senderName}’s write, because the order has changed since revision ${message.revision}`,
         );
       }
-      const storeClause = `${name} stores ${sender}’s order as revision ${is.durable.revision}`;
-      if (was.durable.order.note !== undefined && message.order.note === undefined) {
+      const storeClause = `${name} stores ${senderName}’s order as revision ${stateAfter.durable.revision}`;
+      if (stateBefore.durable.order.note !== undefined && message.order.note === undefined) {
         return `${storeClause} and loses the note, because a write replaces the whole document`;
       }
-      return message.revision === was.durable.revision
+      return message.revision === stateBefore.durable.revision
         ? `${storeClause}, because nobody else has changed it meanwhile`
         : `${storeClause}, although someone else has changed it meanwhile`;
     }
     // The remaining messages are the database's replies to a service.
-    if (response !== undefined) return `${name} reports “saved”, because ${sender} has the change`;
-    const [nextRequest] = sent;
+    if (clientResponse !== undefined) return `${name} reports “saved”, because ${senderName} has the change`;
+    const [nextRequest] = sentMessages;
     if (nextRequest === undefined) return describeLateReply(step);
     if (message.kind !== 'order' || nextRequest.kind !== 'write') {
       return markRoutine(`${name} reads the order again, because its write was rejected`);

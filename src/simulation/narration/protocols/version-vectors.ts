@@ -4,9 +4,9 @@ import { markRoutine, type ProtocolNarration } from '#simulation/narration/move-
 
 /** Narrates version vectors. Siblings are the values of concurrent writes, which a replica keeps side by side. */
 export const versionVectorsNarration: ProtocolNarration<VersionVectors> = {
-  message: ({ name, sender, was, is }) => {
-    const siblingsBefore = was.durable.siblings;
-    const siblingsAfter = is.durable.siblings;
+  message: ({ name, senderName, stateBefore, stateAfter }) => {
+    const siblingsBefore = stateBefore.durable.siblings;
+    const siblingsAfter = stateAfter.durable.siblings;
     const newSiblings = subtractSiblings(siblingsAfter, siblingsBefore);
     const droppedSiblings = subtractSiblings(siblingsBefore, siblingsAfter);
     const survivingSiblings = subtractSiblings(siblingsAfter, subtractSiblings(siblingsAfter, siblingsBefore));
@@ -15,24 +15,24 @@ export const versionVectorsNarration: ProtocolNarration<VersionVectors> = {
         newSiblings.length > 0
           ? `replaces ${formatValues(droppedSiblings)} with ${formatValues(newSiblings)}`
           : `drops ${formatValues(droppedSiblings)}`;
-      return `${name} ${action}, because ${sender}’s vector shows that ${sender} has seen and overwritten ${formatValues(droppedSiblings)}`;
+      return `${name} ${action}, because ${senderName}’s vector shows that ${senderName} has seen and overwritten ${formatValues(droppedSiblings)}`;
     }
     if (newSiblings.length === 0) {
       return markRoutine(
-        `${name} keeps ${formatValues(siblingsAfter)}, because its vector covers every value that ${sender} sends`,
+        `${name} keeps ${formatValues(siblingsAfter)}, because its vector covers every value that ${senderName} sends`,
       );
     }
     return survivingSiblings.length === 0
       ? `${name} stores ${formatValues(newSiblings)}, because its vector doesn’t cover that write yet`
       : `${name} stores ${formatValues(newSiblings)} next to ${formatValues(survivingSiblings)}, because neither write has replaced the other`;
   },
-  request: ({ name, sentence, was, is, response }, request) => {
-    if (request.kind === 'read') return `${sentence} and sees ${formatValues(is.durable.siblings)}`;
+  request: ({ name, sentence, stateBefore, stateAfter, clientResponse }, request) => {
+    if (request.kind === 'read') return `${sentence} and sees ${formatValues(stateAfter.durable.siblings)}`;
     const { client } = request;
-    const droppedSiblings = subtractSiblings(was.durable.siblings, is.durable.siblings);
-    const survivingSiblings = subtractSiblings(was.durable.siblings, droppedSiblings);
-    // `response.values` lists the replaced siblings that the client had read, so any others were dropped unseen.
-    if (droppedSiblings.length > (response?.values.length ?? 0)) {
+    const droppedSiblings = subtractSiblings(stateBefore.durable.siblings, stateAfter.durable.siblings);
+    const survivingSiblings = subtractSiblings(stateBefore.durable.siblings, droppedSiblings);
+    // `clientResponse.values` lists the replaced siblings that the client had read, so any others were dropped unseen.
+    if (droppedSiblings.length > (clientResponse?.values.length ?? 0)) {
       return `${sentence}, and ${name} drops ${formatValues(droppedSiblings)}, because the new vector claims more than ${client} has read`;
     }
     if (droppedSiblings.length > 0) {

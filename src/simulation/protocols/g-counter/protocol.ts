@@ -19,7 +19,7 @@ export function gCounter(broken?: GCounterBrokenRule): StateBasedCrdt<GCounterSt
     value: sumCounts,
     updateText: () => 'increment',
     updateSentence: () => 'Add 1',
-    parts: (state) => ({
+    toCellRow: (state) => ({
       name: 'increments',
       cells: state.map((count, node) => ({ text: `${count}`, tag: nodeLetter(node) })),
     }),

@@ -17,14 +17,14 @@ export function assessHeartbeats({ options, latency, loss }: AssessmentInput): C
     return {
       kind: 'unsafe',
       text: `A heartbeat takes up to ${maxLatencySeconds} s, so A’s clock can count ${maxSilenceSeconds} s between two of them. With a timeout of ${timeout} s, A can suspect B although B is well.`,
-      breakingRun: (config) => buildWrongSuspicionRun(config, timeout, false),
+      buildCounterexample: (config) => buildWrongSuspicionRun(config, timeout, false),
     };
   }
   if (loss > 0) {
     return {
       kind: 'unsafe',
       text: 'If enough heartbeats in a row get lost, A suspects B although B is well. A longer timeout only makes that rarer.',
-      breakingRun: (config) => buildWrongSuspicionRun(config, timeout, true),
+      buildCounterexample: (config) => buildWrongSuspicionRun(config, timeout, true),
     };
   }
   return {

@@ -35,7 +35,7 @@ export const findUndetectedCrashes = ({
  * - No heartbeat is in flight for more than `delay` ticks of its sender's clock.
  * - No running node sends its heartbeat more than one tick late.
  */
-export function boundedDelays({ delay, horizon }: { readonly delay: number; readonly horizon: number }) {
+export function createDelayBound({ delay, horizon }: { readonly delay: number; readonly horizon: number }) {
   return ({ nodes, network }: World<Heartbeats>): boolean => {
     const clocks = nodes.map(({ clock }) => clock);
     const maxClock = Math.max(...clocks);
@@ -125,7 +125,7 @@ export const heartbeatsEntry: CatalogEntry<Heartbeats> = {
     };
     return {
       config,
-      within: boundedDelays({ delay, horizon }),
+      within: createDelayBound({ delay, horizon }),
       bounds: [
         `no heartbeat under way longer than ${delay} ticks`,
         `clocks that tick in turn, up to ${horizon}`,

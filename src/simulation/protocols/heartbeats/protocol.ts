@@ -21,7 +21,7 @@ export interface HeartbeatsOptions {
 }
 export type HeartbeatsBrokenRule = 'heartbeatDoesNotRestartTheWait' | 'suspicionIsForever';
 
-/** `sentAt` is a time on the sender's clock. The protocol never reads it, but `boundedDelays` does. */
+/** `sentAt` is a time on the sender's clock. The protocol never reads it, but `createDelayBound` does. */
 type Heartbeat = { readonly kind: 'heartbeat'; readonly sentAt: number };
 /** Both timers fire once per tick: `heartbeat` sends heartbeats, and `watch` checks for peers that have timed out. */
 type HeartbeatsTimer = 'heartbeat' | 'watch';

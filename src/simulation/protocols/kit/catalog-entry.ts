@@ -71,7 +71,7 @@ export type ConfigAssessment<P extends AnyProtocol = AnyProtocol> =
       readonly kind: 'unsafe';
       readonly text: string;
       /** Returns moves that violate an invariant, given that the clients make the example's requests. */
-      readonly breakingRun: (config: RunConfig<P>) => readonly Move<P>[];
+      readonly buildCounterexample: (config: RunConfig<P>) => readonly Move<P>[];
     };
 
 /** The lab's form field for an option. A numeric option is an integer, from 0 to 20 unless `range` says otherwise. */
@@ -97,12 +97,12 @@ export interface CatalogEntry<P extends AnyProtocol = AnyProtocol> {
    * Scripted counterexamples for the `brokenRules` whose counterexample is too long for the search to find. Each move
    * is a script line, as course authors write them.
    */
-  readonly harmfulRuns?: Readonly<Record<string, readonly string[]>>;
+  readonly scriptedCounterexamples?: Readonly<Record<string, readonly string[]>>;
   /**
    * Explains in one sentence why a cluster of `size` nodes (not counting clients) is or isn't working right now.
    * Returns `null` if the state alone doesn't show why. Only called when no rule is disabled.
    */
-  readonly cause?: (world: World<P>, size: number) => string | null;
+  readonly explainStatus?: (world: World<P>, size: number) => string | null;
   /**
    * The cluster sizes that the example supports, with the default first. An example may add client nodes on top, as
    * Raft's does. Omitted if the size is fixed.
@@ -115,7 +115,7 @@ export interface CatalogEntry<P extends AnyProtocol = AnyProtocol> {
   /** The example's options and their default values, such as `retries: 2`. */
   readonly options?: ExampleOptions;
   /** Returns the option defaults that depend on the cluster size, such as a majority quorum. */
-  readonly optionsFor?: (size: number) => ExampleOptions;
+  readonly getOptionsForSize?: (size: number) => ExampleOptions;
   /** The options that the learner can change in the lab. Each is a number or a boolean. */
   readonly optionFields?: Readonly<Record<string, OptionField>>;
   /**

@@ -121,7 +121,7 @@ const describeChoices = (choices: readonly (string | number)[]): string =>
   choices.length === 0 ? 'there are none' : `there are ${choices.join(', ')}`;
 
 /** Returns the name of the variation's field that caused the error. */
-export const variationErrorPath = (error: VariationError): string =>
+export const getVariationErrorField = (error: VariationError): string =>
   error.kind === 'tooManyNodes'
     ? error.of
     : ({ unknownRule: 'broken', unknownSize: 'size', unknownOption: 'options' } as const)[error.kind];

@@ -52,7 +52,7 @@ export function orSet(broken?: OrSetBrokenRule): StateBasedCrdt<OrSetState, SetU
     value: listOrSetElements,
     updateText: ({ kind, element }) => `${kind} ${element}`,
     updateSentence: describeSetUpdate,
-    parts: ({ added, removed }) => ({
+    toCellRow: ({ added, removed }) => ({
       name: 'elements',
       cells: added.map((tag) => ({
         text: getTagElement(tag),

@@ -31,7 +31,7 @@ export function pnCounter(broken?: PnCounterBrokenRule): StateBasedCrdt<PnCounte
     value: ({ up, down }) => sumCounts(up) - sumCounts(down),
     updateText: (operation) => operation,
     updateSentence: (operation) => (operation === 'increment' ? 'Add 1' : 'Subtract 1'),
-    parts: ({ up, down }) => ({
+    toCellRow: ({ up, down }) => ({
       name: 'ups and downs',
       cells: up.map((count, node) => ({ text: `↑${count} ↓${down[node]}`, tag: nodeLetter(node) })),
     }),

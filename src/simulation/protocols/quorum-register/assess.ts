@@ -90,7 +90,7 @@ const createUnsafeAssessment = (
 ): ConfigAssessment<QuorumRegister> => ({
   kind: 'unsafe',
   text,
-  breakingRun: (config) => buildRun(config, operations),
+  buildCounterexample: (config) => buildRun(config, operations),
 });
 
 /** Guards against an infinite loop. Even with seven replicas, the scripted operations take fewer moves than this. */

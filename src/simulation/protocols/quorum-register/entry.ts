@@ -95,7 +95,7 @@ export const quorumRegisterEntry: CatalogEntry<QuorumRegister> = {
   sizes: [DEFAULT_REPLICA_COUNT, 1, 2, 4, 5, 6, 7],
   sizeLabel: 'N: replicas',
   options: defaultOptions,
-  optionsFor: getMajorityQuorums,
+  getOptionsForSize: getMajorityQuorums,
   optionFields: {
     r: { label: 'R: answers that a read needs' },
     w: { label: 'W: answers that a write needs' },

@@ -181,8 +181,8 @@ export const raftEntry: CatalogEntry<Raft> = {
     longestTimeout: { label: 'Longest election timeout', range: [1, 100_000], isTime: true },
   },
   assess: assessRaft,
-  cause: explainRaftAvailability,
-  harmfulRuns: { commitsOldTerms: figure8Moves },
+  explainStatus: explainRaftAvailability,
+  scriptedCounterexamples: { commitsOldTerms: figure8Moves },
   example: (broken, size = 3, overrides) => {
     const brokenRule = broken as RaftBrokenRule | undefined;
     const { shortestTimeout, longestTimeout, preVote, checkQuorum } = { ...defaultOptions, ...overrides };

@@ -72,7 +72,7 @@ export function textCrdt(broken?: SharedTextBrokenRule): StateBasedCrdt<TextStat
       if (broken === 'plainPlaces') return `${label} at ${change.at}`;
       return `${label} ${change.kind === 'write' ? formatChangeId(change.id) : findWordById(state, change.target)}`;
     },
-    parts: (state) => ({
+    toCellRow: (state) => ({
       name: 'words',
       cells: buildWords(state).map(({ id, text, isDeleted }) => ({
         text,

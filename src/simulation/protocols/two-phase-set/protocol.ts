@@ -42,7 +42,7 @@ export function twoPhaseSet(broken?: TwoPhaseSetBrokenRule): StateBasedCrdt<TwoP
     emptySetLabel: ({ removed: [firstRemoved] }) => firstRemoved && `${firstRemoved} gone`,
     updateText: ({ kind, element }) => `${kind} ${element}`,
     updateSentence: describeSetUpdate,
-    parts: ({ added, removed }) => ({
+    toCellRow: ({ added, removed }) => ({
       name: 'elements',
       cells: added.map((element) => ({ text: element, ...(removed.includes(element) && { mark: 'removed' }) })),
     }),

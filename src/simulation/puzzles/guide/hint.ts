@@ -31,13 +31,15 @@ export function chooseHintTap(roundInPlay: RoundInPlay, replay: Replay<unknown, 
         ? {
             choice,
             inOrder: tap.moves.every((moveIndex, position) => path[position] === moveIndex),
-            left: remainingPlan.length,
+            remainingMoveCount: remainingPlan.length,
           }
         : [];
     },
   );
   // Prefer a tap that follows the path in order, and then the one that leaves the fewest moves.
-  const [bestCandidate] = candidates.toSorted((a, b) => Number(b.inOrder) - Number(a.inOrder) || a.left - b.left);
+  const [bestCandidate] = candidates.toSorted(
+    (a, b) => Number(b.inOrder) - Number(a.inOrder) || a.remainingMoveCount - b.remainingMoveCount,
+  );
   return bestCandidate?.choice ?? { kind: 'singleMoves', moves: [firstMoveIndex] };
 }
 

@@ -54,8 +54,12 @@ function isIdleMessageMove(roundInPlay: RoundInPlay, state: unknown, move: unkno
   );
 }
 
-/** Finds the first mistake in the round's example attempt. `made` is the number of moves up to and including it. */
-export function findExampleMistake(roundInPlay: RoundInPlay): (MistakeMatch & { readonly made: number }) | undefined {
+/**
+ * Finds the first mistake in the round's example attempt. `moveCount` is the number of moves up to and including it.
+ */
+export function findExampleMistake(
+  roundInPlay: RoundInPlay,
+): (MistakeMatch & { readonly moveCount: number }) | undefined {
   const { game, round, start } = roundInPlay;
   const { states, moves } = replayAll(game.system, resolveNearMissPath(game, round)).replay;
   for (let index = start.length; index < moves.length; index++) {
@@ -64,7 +68,7 @@ export function findExampleMistake(roundInPlay: RoundInPlay): (MistakeMatch & { 
       move: moves[index],
       after: states[index + 1],
     });
-    if (match) return { ...match, made: index + 1 };
+    if (match) return { ...match, moveCount: index + 1 };
   }
   return undefined;
 }

@@ -1,7 +1,7 @@
 import { listMarkupNodes } from '#content/text/markup.ts';
 import type { ItemOf } from '#content/questions/item.ts';
 import type { ItemAuthoring, ItemRules } from '../item-rules.ts';
-import { findFirstOptionId, isCorrectOption, computeFractionMatching, shuffleItemOptions } from './options.ts';
+import { findFirstOptionId, isCorrectOption, computeFractionWhere, shuffleItemOptions } from './options.ts';
 import { sampleCorrectOption, sampleWrongOption } from './samples.ts';
 
 interface ClozeAnswer {
@@ -14,7 +14,7 @@ export const clozeRules: ItemRules<ItemOf<'cloze'>, ClozeAnswer> = {
     blanks: Object.fromEntries(blanks.map(({ id, options }) => [id, shuffleItemOptions(options, random)])),
   }),
   score: ({ blanks }, { filled }) =>
-    computeFractionMatching(blanks, ({ id, options }) => isCorrectOption(options, filled[id])),
+    computeFractionWhere(blanks, ({ id, options }) => isCorrectOption(options, filled[id])),
 };
 
 export const clozeItemAuthoring: ItemAuthoring<ItemOf<'cloze'>, ClozeAnswer> = {
@@ -27,7 +27,7 @@ export const clozeItemAuthoring: ItemAuthoring<ItemOf<'cloze'>, ClozeAnswer> = {
   answer: ({ blanks }, isRight) => ({
     filled: Object.fromEntries(blanks.map(({ id, options }) => [id, findFirstOptionId(options, isRight)])),
   }),
-  errors: ({ prompt, blanks }) => {
+  findErrors: ({ prompt, blanks }) => {
     const promptBlankIds = listMarkupNodes(prompt).flatMap((node) => (node.kind === 'blank' ? [node.text] : []));
     const hasMatchingBlanks =
       promptBlankIds.length === blanks.length && blanks.every(({ id }) => promptBlankIds.includes(id));

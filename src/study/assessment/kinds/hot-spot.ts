@@ -20,7 +20,7 @@ export const hotSpotItemAuthoring: ItemAuthoring<ItemOf<'hot-spot'>, SingleChoic
     ],
   },
   answer: ({ spots }, isRight) => ({ chosen: findFirstOptionId(spots, isRight) }),
-  errors: ({ run, spots }) =>
+  findErrors: ({ run, spots }) =>
     spots.flatMap(({ node, at }, index) =>
       run.events.some((event) => isEventAt(event, node, at))
         ? []

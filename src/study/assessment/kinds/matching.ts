@@ -2,7 +2,7 @@ import { shuffle } from '#base/random.ts';
 import type { ItemOf } from '#content/questions/item.ts';
 import { markupToPlainText } from '#content/text/markup.ts';
 import type { ItemAuthoring, ItemRules } from '../item-rules.ts';
-import { computeFractionMatching } from './options.ts';
+import { computeFractionWhere } from './options.ts';
 
 interface MatchingAnswer {
   /** Maps each pair's ID to the ID of the pair or spare whose right-hand side was chosen for it. */
@@ -20,7 +20,7 @@ export const matchingRules: ItemRules<ItemOf<'matching'>, MatchingAnswer> = {
    * The fraction of pairs that were matched correctly. If two pairs have the same right-hand text, either is accepted.
    */
   score: ({ pairs }, { matches }) =>
-    computeFractionMatching(pairs, ({ id, right }) => pairs.find((pair) => pair.id === matches[id])?.right === right),
+    computeFractionWhere(pairs, ({ id, right }) => pairs.find((pair) => pair.id === matches[id])?.right === right),
 };
 
 export const matchingItemAuthoring: ItemAuthoring<ItemOf<'matching'>, MatchingAnswer> = {
@@ -37,7 +37,7 @@ export const matchingItemAuthoring: ItemAuthoring<ItemOf<'matching'>, MatchingAn
   answer: ({ pairs }, isRight) => ({
     matches: Object.fromEntries(pairs.map(({ id }, index) => [id, pairs.at(isRight ? index : index - 1)?.id ?? id])),
   }),
-  errors: ({ pairs, spares = [] }) =>
+  findErrors: ({ pairs, spares = [] }) =>
     spares.flatMap((spare, index) =>
       pairs.some(({ id, right }) => id === spare.id || isSameText(right, spare.right))
         ? [{ path: `spares[${index}]`, reason: 'a spare has an id and a text that no pair has' }]

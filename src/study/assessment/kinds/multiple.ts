@@ -8,7 +8,7 @@ interface MultiSelectAnswer {
   readonly chosen: readonly string[];
 }
 
-export const multipleRules: ItemRules<ItemOf<'multiple'>, MultiSelectAnswer> = {
+export const multiSelectRules: ItemRules<ItemOf<'multiple'>, MultiSelectAnswer> = {
   arrange: ({ options }, random) => ({ parts: shuffleItemOptions(options, random) }),
   /** The fraction of the correct options that were selected. Each wrong selection cancels a correct one, down to 0. */
   score: ({ options }, { chosen }) => {
@@ -18,7 +18,7 @@ export const multipleRules: ItemRules<ItemOf<'multiple'>, MultiSelectAnswer> = {
   },
 };
 
-export const multipleItemAuthoring: ItemAuthoring<ItemOf<'multiple'>, MultiSelectAnswer> = {
+export const multiSelectItemAuthoring: ItemAuthoring<ItemOf<'multiple'>, MultiSelectAnswer> = {
   sample: {
     options: [
       sampleCorrectOption('right-1'),
@@ -38,7 +38,7 @@ export const multipleItemAuthoring: ItemAuthoring<ItemOf<'multiple'>, MultiSelec
     return { chosen: isRight ? correctIds : [...correctIds.slice(1), ...wrongIds.slice(0, 1)] };
   },
   hasMultipleCorrect: true,
-  errors: ({ options }) => {
+  findErrors: ({ options }) => {
     const correctCount = getCorrectOptionIds(options).length;
     const isValid = correctCount >= 2 && correctCount < options.length;
     return isValid ? [] : [{ path: 'options', reason: 'at least two options are right and at least one is wrong' }];

@@ -43,7 +43,7 @@ export const numericItemAuthoring: ItemAuthoring<ItemOf<'numeric'>, NumericAnswe
     traps: [{ value: 3, why: 'A factor of ten.' }],
   },
   answer: ({ answer, traps }, isRight) => ({ value: isRight ? answer : (traps[0]?.value ?? Number.NaN) }),
-  errors: ({ answer, tolerance, traps }) =>
+  findErrors: ({ answer, tolerance, traps }) =>
     traps.flatMap(({ value }, index) =>
       Math.abs(value - answer) <= tolerance
         ? [{ path: `traps[${index}]`, reason: 'this wrong answer would count as right' }]

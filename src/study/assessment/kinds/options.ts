@@ -31,7 +31,7 @@ export const findFirstOptionId = (options: readonly MarkedOption[], isRight: boo
   options.find((option) => (option.isRight === true) === isRight)?.id ?? '';
 
 /** Returns the fraction of `values` that satisfy `predicate`, from 0 to 1. */
-export const computeFractionMatching = <Value>(
+export const computeFractionWhere = <Value>(
   values: readonly Value[],
   predicate: (value: Value, index: number) => boolean,
 ): number => values.filter(predicate).length / values.length;

@@ -1,7 +1,7 @@
 import { type Random, shuffle } from '#base/random.ts';
 import type { ItemOf } from '#content/questions/item.ts';
 import type { ItemAuthoring, ItemRules } from '../item-rules.ts';
-import { computeFractionMatching, toItemChoice } from './options.ts';
+import { computeFractionWhere, toItemChoice } from './options.ts';
 
 interface OrderingAnswer {
   readonly order: readonly string[];
@@ -14,10 +14,7 @@ export const orderingRules: ItemRules<ItemOf<'ordering'>, OrderingAnswer> = {
     const positionById = new Map(order.map((id, index) => [id, index]));
     // A step that's missing from the answer gets `NaN`, which fails every comparison.
     const positions = steps.map(({ id }) => positionById.get(id) ?? Number.NaN);
-    return computeFractionMatching(
-      positions.slice(1),
-      (position, index) => position > (positions[index] ?? Number.NaN),
-    );
+    return computeFractionWhere(positions.slice(1), (position, index) => position > (positions[index] ?? Number.NaN));
   },
 };
 

@@ -13,6 +13,6 @@ export const predictItemAuthoring: ItemAuthoring<ItemOf<'predict'>, SingleChoice
     options: [sampleWrongOption('wrong-1'), sampleCorrectOption('right'), sampleWrongOption('wrong-2')],
   },
   answer: ({ options }, isRight) => ({ chosen: findFirstOptionId(options, isRight) }),
-  errors: ({ shownBefore, run }) =>
+  findErrors: ({ shownBefore, run }) =>
     shownBefore < run.events.length ? [] : [{ path: 'shownBefore', reason: 'nothing is left to predict' }],
 };

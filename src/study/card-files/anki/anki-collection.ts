@@ -59,7 +59,7 @@ export interface AnkiCard {
   /** UTC ms, or 0 if the package's review log has no review of this card. */
   readonly lastReviewAt: number;
   /** True if the card has only been rescheduled manually, and not reviewed, since it was created or last reset. */
-  readonly isOnlyMovedByHand?: boolean;
+  readonly isOnlyScheduledManually?: boolean;
 }
 
 /**

@@ -17,10 +17,10 @@ export function isScheduledWithoutReview({
   type,
   intervalDays,
   lastReviewAt,
-  isOnlyMovedByHand,
+  isOnlyScheduledManually,
   data,
 }: AnkiCard): boolean {
-  const isUnreviewed = isOnlyMovedByHand === true || (intervalDays === 0 && lastReviewAt === 0);
+  const isUnreviewed = isOnlyScheduledManually === true || (intervalDays === 0 && lastReviewAt === 0);
   return type === 2 && isUnreviewed && parseCardData(data)['s'] === undefined;
 }
 

@@ -26,7 +26,7 @@ interface FieldValues {
   /** The names of the fields that aren't empty. */
   readonly filledFields: ReadonlySet<string>;
   /** The cloze number to render. If absent, all clozes are rendered. */
-  readonly gap?: number;
+  readonly clozeNumber?: number;
 }
 
 export function renderCardHtml(
@@ -36,7 +36,7 @@ export function renderCardHtml(
   fieldValues: FieldValues,
 ): CardHtml {
   // Anki treats `c1`, `c2` and so on as a filled field on the card with that number, so `{{#c1}}` works.
-  const isFilled = (field: string): boolean => field === `c${design.number}` || fieldValues.filledFields.has(field);
+  const isFilled = (field: string): boolean => field === `c${design.cardNumber}` || fieldValues.filledFields.has(field);
   const hasContent = (segment: TemplateSegment): boolean =>
     typeof segment === 'string' || segment.field === 'FrontSide' || isFilled(segment.field);
   const frontSegments = resolveConditionals(front, isFilled).filter(hasContent);
@@ -67,7 +67,7 @@ export const isEmptyField = (html: string): boolean => html.replaceAll(/<\/?(?:b
  */
 function renderField(
   { field, filters }: FieldReplacement,
-  { values, gap: clozeNumber }: FieldValues,
+  { values, clozeNumber }: FieldValues,
   isFront: boolean,
 ): string {
   return filters.reduce(

@@ -22,13 +22,13 @@ interface CardLayout {
 
 /** The note type's styling and behaviour, plus the number of the card that's being laid out. */
 export interface NoteTypeDesign {
-  readonly sheet: ParsedStylesheet;
+  readonly stylesheet: ParsedStylesheet;
   /** Whether a script or a tap could reveal content that's initially hidden. */
   readonly canRevealHidden: boolean;
   /** A cache of the layouts computed for this note type so far. */
   readonly layouts: Map<string, CardLayout>;
   /** The template number or cloze number, which CSS rules can target as `.card<number>`. */
-  readonly number: number;
+  readonly cardNumber: number;
 }
 
 const MAX_CACHED_LAYOUTS = 200;
@@ -39,7 +39,7 @@ export function getCardLayout(
   backSegments: readonly TemplateSegment[],
   design: NoteTypeDesign,
 ): CardLayout {
-  const key = JSON.stringify([design.number, frontSegments, backSegments]);
+  const key = JSON.stringify([design.cardNumber, frontSegments, backSegments]);
   const layout = design.layouts.get(key) ?? computeLayout(frontSegments, backSegments, design);
   if (design.layouts.size < MAX_CACHED_LAYOUTS) design.layouts.set(key, layout);
   return layout;
@@ -48,17 +48,19 @@ export function getCardLayout(
 const isFrontSidePlaceholder = (segment: TemplateSegment | undefined): boolean =>
   typeof segment === 'object' && segment.field === 'FrontSide';
 /** Identifies a field together with its filters, as in "Text:cloze". Returns '' for a leaf without a field. */
-const getFieldKey = ({ field }: TemplateLeaf): string => (field ? [field.field, ...field.filters].join(':') : '');
+const getFieldKey = ({ replacement }: TemplateLeaf): string =>
+  replacement ? [replacement.field, ...replacement.filters].join(':') : '';
 const collectFieldNames = (leaves: readonly TemplateLeaf[]): ReadonlySet<string> =>
-  new Set(leaves.flatMap(({ field }) => field?.field ?? []));
-const hasFilter = ({ field }: TemplateLeaf, filter: string): boolean => field?.filters.includes(filter) === true;
+  new Set(leaves.flatMap(({ replacement }) => replacement?.field ?? []));
+const hasFilter = ({ replacement }: TemplateLeaf, filter: string): boolean =>
+  replacement?.filters.includes(filter) === true;
 /** True for `{{type:…}}` and `{{hint:…}}`, which Anki has the learner type or reveal. We move them to the back. */
 const belongsOnBack = (leaf: TemplateLeaf): boolean => hasFilter(leaf, 'type') || hasFilter(leaf, 'hint');
 
 function computeLayout(
   frontSegments: readonly TemplateSegment[],
   backSegments: readonly TemplateSegment[],
-  { sheet: stylesheet, canRevealHidden, number: cardNumber }: NoteTypeDesign,
+  { stylesheet, canRevealHidden, cardNumber }: NoteTypeDesign,
 ): CardLayout {
   // The elements that Anki puts around a card, which the note type's CSS may select.
   const ancestors = [['html'], ['body', '.card', `.card${cardNumber}`], ['div', '#qa']].map(
@@ -83,35 +85,35 @@ function computeLayout(
   const clozeFields = collectFieldNames(questionLeaves.filter((leaf) => hasFilter(leaf, 'cloze')));
   // Our cards reveal a cloze in the question itself, so the back doesn't need its own copy of the cloze field.
   const backEntries = [...removeRepeatedFront(back.leaves, questionLeaves)].filter(
-    ([leaf]) => !(hasFilter(leaf, 'cloze') && clozeFields.has(leaf.field?.field ?? '')),
+    ([leaf]) => !(hasFilter(leaf, 'cloze') && clozeFields.has(leaf.replacement?.field ?? '')),
   );
-  const visibleBackLeaves = backEntries.flatMap(([leaf]) => (leaf.cover ? [] : leaf));
+  const visibleBackLeaves = backEntries.flatMap(([leaf]) => (leaf.hiddenBy ? [] : leaf));
   const shownFields = new Set(collectFieldNames([...questionLeaves, ...visibleBackLeaves]));
   const backLacksAnswer = clozeFields.size === 0 && collectFieldNames(visibleBackLeaves).size === 0;
   // Whether a leaf has a field that isn't shown yet but should be. A hidden field only counts if the learner could
   // reveal it in Anki, or if there'd be no answer otherwise. The result changes as `shownFields` grows below.
-  const shouldAddField = ({ field, cover }: TemplateLeaf): boolean =>
-    field !== undefined &&
-    !isFrontSidePlaceholder(field) &&
-    !shownFields.has(field.field) &&
-    (!cover || cover.isCollapsible || canRevealHidden || backLacksAnswer);
+  const shouldAddField = ({ replacement, hiddenBy }: TemplateLeaf): boolean =>
+    replacement !== undefined &&
+    !isFrontSidePlaceholder(replacement) &&
+    !shownFields.has(replacement.field) &&
+    (!hiddenBy || hiddenBy.isCollapsible || canRevealHidden || backLacksAnswer);
   // Backs often hide extra fields behind buttons. Reveal every collapsed `<details>`, and any other hidden container
   // that has a field to add.
   const revealedContainers = new Set(
-    backEntries.flatMap(([leaf]) => (leaf.cover?.isCollapsible || shouldAddField(leaf) ? [leaf.cover] : [])),
+    backEntries.flatMap(([leaf]) => (leaf.hiddenBy?.isCollapsible || shouldAddField(leaf) ? [leaf.hiddenBy] : [])),
   );
-  const answerLeaves = new Map(backEntries.filter(([{ cover }]) => !cover || revealedContainers.has(cover)));
+  const answerLeaves = new Map(backEntries.filter(([{ hiddenBy }]) => !hiddenBy || revealedContainers.has(hiddenBy)));
   for (const field of collectFieldNames([...answerLeaves.keys()])) shownFields.add(field);
   // Append any fields that still aren't shown, such as a hint from the front.
   const extraSegments: TemplateSegment[] = [];
   for (const leaf of [...front.leaves, ...back.leaves]) {
     if (!shouldAddField(leaf)) continue;
-    shownFields.add(leaf.field?.field ?? '');
-    extraSegments.push('<div>', ...leaf.pieces, '</div>');
+    shownFields.add(leaf.replacement?.field ?? '');
+    extraSegments.push('<div>', ...leaf.segments, '</div>');
   }
   return {
     front: {
-      segments: serialiseTemplateParts(front.parts, new Map(questionLeaves.map((leaf) => [leaf, leaf.pieces]))),
+      segments: serialiseTemplateParts(front.parts, new Map(questionLeaves.map((leaf) => [leaf, leaf.segments]))),
       styling: front.styling,
     },
     back: { segments: [...serialiseTemplateParts(back.parts, answerLeaves), ...extraSegments], styling: back.styling },
@@ -124,14 +126,14 @@ function computeLayout(
  */
 function selectQuestionLeaves(leaves: readonly TemplateLeaf[]): readonly TemplateLeaf[] {
   const candidates = leaves.filter((leaf) => !belongsOnBack(leaf));
-  const clozeLeaves = candidates.filter(({ field }) => field && isClozeReplacement(field));
+  const clozeLeaves = candidates.filter(({ replacement }) => replacement && isClozeReplacement(replacement));
   // Anki's special fields, such as `Deck`, don't count as a question.
   const noteFieldLeaves = candidates.filter(
-    ({ field }) => field && !/^(?:Tags|Type|Deck|Subdeck|Card|CardID|CardFlag)$/.test(field.field),
+    ({ replacement }) => replacement && !/^(?:Tags|Type|Deck|Subdeck|Card|CardID|CardFlag)$/.test(replacement.field),
   );
   const mainLeaves = clozeLeaves.length > 0 ? clozeLeaves : noteFieldLeaves;
-  const revealedLeaf = mainLeaves.every(({ cover }) => cover) ? mainLeaves[0] : undefined;
-  return candidates.filter((leaf) => !leaf.cover || leaf === revealedLeaf);
+  const revealedLeaf = mainLeaves.every(({ hiddenBy }) => hiddenBy) ? mainLeaves[0] : undefined;
+  return candidates.filter((leaf) => !leaf.hiddenBy || leaf === revealedLeaf);
 }
 
 /**
@@ -145,17 +147,17 @@ function removeRepeatedFront(
   backLeaves: readonly TemplateLeaf[],
   questionLeaves: readonly TemplateLeaf[],
 ): ReadonlyMap<TemplateLeaf, readonly TemplateSegment[]> {
-  const copyStart = backLeaves.findIndex(({ field }) => isFrontSidePlaceholder(field));
-  const copyEnd = backLeaves.findLastIndex(({ field }) => isFrontSidePlaceholder(field));
+  const copyStart = backLeaves.findIndex(({ replacement }) => isFrontSidePlaceholder(replacement));
+  const copyEnd = backLeaves.findLastIndex(({ replacement }) => isFrontSidePlaceholder(replacement));
   // Remove the copy, but keep the placeholder at `copyStart` to mark where it was.
   const leaves = backLeaves.filter((_, index) => index <= copyStart || index > copyEnd);
-  const dividerIndex = leaves.findIndex(({ isAnswerLine }) => isAnswerLine);
+  const dividerIndex = leaves.findIndex(({ isAnswerDivider }) => isAnswerDivider);
   const questionFieldsToMatch = questionLeaves.map(getFieldKey).filter(Boolean);
   let lastRepeatedIndex = -1;
   let hasNewField = false;
   // Scan the visible fields above the divider, if any, and stop at the first one that isn't in the question.
   for (const [index, leaf] of leaves.slice(0, dividerIndex < 0 ? undefined : dividerIndex).entries()) {
-    if (!leaf.field || (leaf.cover && index !== copyStart)) continue;
+    if (!leaf.replacement || (leaf.hiddenBy && index !== copyStart)) continue;
     const fieldIndex = questionFieldsToMatch.indexOf(getFieldKey(leaf));
     hasNewField = fieldIndex < 0 && index !== copyStart;
     if (hasNewField) break;
@@ -176,10 +178,10 @@ function removeRepeatedFront(
   const remainingLeaves = new Map(
     leaves
       .slice(lastRepeatedIndex + 1)
-      .flatMap((leaf) => (isFrontSidePlaceholder(leaf.field) ? [] : [[leaf, leaf.pieces] as const])),
+      .flatMap((leaf) => (isFrontSidePlaceholder(leaf.replacement) ? [] : [[leaf, leaf.segments] as const])),
   );
   const lastRepeatedLeaf = leaves[lastRepeatedIndex];
-  if (lastRepeatedLeaf?.field && lastRepeatedIndex !== copyStart) {
+  if (lastRepeatedLeaf?.replacement && lastRepeatedIndex !== copyStart) {
     dropRepeatedEnding(
       remainingLeaves,
       questionLeaves.slice(
@@ -199,10 +201,10 @@ function dropRepeatedEnding(
   questionEnding: readonly TemplateLeaf[],
 ): void {
   for (const [index, leaf] of [...remainingLeaves.keys()].entries()) {
-    const [text] = leaf.pieces;
-    const questionText = questionEnding[index]?.pieces[0];
+    const [text] = leaf.segments;
+    const questionText = questionEnding[index]?.segments[0];
     if (
-      leaf.field ||
+      leaf.replacement ||
       typeof text !== 'string' ||
       typeof questionText !== 'string' ||
       !text.startsWith(questionText.trimEnd())
@@ -211,7 +213,7 @@ function dropRepeatedEnding(
     }
     // This leaf continues differently, so trim the repeated part and stop.
     if (text !== questionText) {
-      return void remainingLeaves.set(leaf, [text.slice(questionText.trimEnd().length), ...leaf.pieces.slice(1)]);
+      return void remainingLeaves.set(leaf, [text.slice(questionText.trimEnd().length), ...leaf.segments.slice(1)]);
     }
     remainingLeaves.delete(leaf);
   }

@@ -37,7 +37,7 @@ interface ParsedNoteText extends Omit<NoteText, 'front' | 'back'> {
   readonly collapsibleQuestion: CollapsibleQuestion | null;
   readonly backHtml: string;
   /** The question as it would appear in an Anki text export. It's used to recognise cards imported from one. */
-  readonly exported: string;
+  readonly exportedQuestion: string;
 }
 
 /**
@@ -115,7 +115,7 @@ function listFormerIdentities(
   firstField: string,
 ): readonly string[] {
   const fronts = noteText.identity === note.guid && firstField !== '' ? [firstField] : [];
-  return [...new Set([...fronts, noteText.exported])]
+  return [...new Set([...fronts, noteText.exportedQuestion])]
     .filter(Boolean)
     .flatMap((front) => [`${noteType.name}\n${front}`, `\n${front}`]);
 }
@@ -191,7 +191,7 @@ async function parseNoteText(
       parseSide({ ...html.front, html: fragment }),
     ),
     backHtml: html.back.html,
-    exported: parseField(html.front.html, true).unescaped,
+    exportedQuestion: parseField(html.front.html, true).unescaped,
   });
   const parsed = await parseSides(noteText);
   const isBlank = (side: ParsedSide): boolean => isEmptySide(side) && side.lost.length === 0;
@@ -216,7 +216,7 @@ function mergeMirroredTemplates(noteTexts: readonly ParsedNoteText[]): readonly 
 }
 
 function buildCardText(
-  { front, back, collapsibleQuestion, cards, onlyGaps: keptClozeNumbers }: ParsedNoteText,
+  { front, back, collapsibleQuestion, cards, keptClozeNumbers }: ParsedNoteText,
   note: PackageNote,
   noteType: NoteType,
   { collection }: NoteReadContext,

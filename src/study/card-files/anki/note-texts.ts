@@ -23,7 +23,7 @@ export interface NoteText extends CardHtml {
   /** The Anki cards that this text produces, by direction or cloze number. */
   readonly cards: ReadonlyMap<CardVariant, AnkiCard>;
   /** The cloze numbers that produce cards from this text. If absent, they all do. */
-  readonly onlyGaps?: ReadonlySet<number>;
+  readonly keptClozeNumbers?: ReadonlySet<number>;
   /**
    * The single card text that earlier releases made from all the clozes. Only set if the clozes share a front but their
    * backs may differ, which those releases ignored.
@@ -31,7 +31,7 @@ export interface NoteText extends CardHtml {
   readonly whole?: NoteText;
 }
 
-interface ParsedNoteType extends Omit<NoteTypeDesign, 'number'> {
+interface ParsedNoteType extends Omit<NoteTypeDesign, 'cardNumber'> {
   /** The front and back of each template. */
   readonly templates: readonly (readonly [ParsedTemplate, ParsedTemplate])[];
   /** Fields that are only used in conditions and never shown, such as "Add Reverse". */
@@ -48,7 +48,7 @@ export function parseNoteType(noteType: NoteType): ParsedNoteType {
   const parsed = {
     templates,
     conditionOnlyFields: new Set(noteType.fields.filter((name) => isConditionOnlyField(templates.flat(), name))),
-    sheet: parseCardStylesheet(noteType.css),
+    stylesheet: parseCardStylesheet(noteType.css),
     // Look for a script, an event handler such as `onclick=`, or a CSS rule that depends on interaction.
     canRevealHidden: sources.some((text) =>
       /<script|\son[a-z]{4,12}=|:(?:hover|checked|target|focus|active)/i.test(text),
@@ -108,8 +108,8 @@ export function buildNoteTexts(
     return renderCardHtml(
       front,
       back,
-      { ...design, number: clozeNumber ?? templateIndex + 1 },
-      { values, filledFields, ...(clozeNumber !== undefined && { gap: clozeNumber }) },
+      { ...design, cardNumber: clozeNumber ?? templateIndex + 1 },
+      { values, filledFields, ...(clozeNumber !== undefined && { clozeNumber }) },
     );
   };
   const [firstCard] = note.cards;
@@ -142,7 +142,7 @@ export function buildNoteTexts(
       ...renderCard(card, getClozeNumber(card)),
       identity: index === 0 ? note.guid : getIdentity(card),
       cards: indexByCloze([card, ...otherCards]),
-      onlyGaps: new Set([card, ...otherCards].map(getClozeNumber)),
+      keptClozeNumbers: new Set([card, ...otherCards].map(getClozeNumber)),
       ...(hasSharedFront && { whole }),
     }),
   );

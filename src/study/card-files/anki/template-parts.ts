@@ -17,13 +17,13 @@ export interface HiddenContainer {
 /** Text, a field, or an element without children, such as an image or a horizontal rule. */
 export interface TemplateLeaf {
   /** The segments that make up the leaf's HTML. */
-  readonly pieces: readonly TemplateSegment[];
+  readonly segments: readonly TemplateSegment[];
   /** The leaf's first field, if any. In an element such as `<img>`, it's inside an attribute. */
-  readonly field?: FieldReplacement | undefined;
+  readonly replacement?: FieldReplacement | undefined;
   /** The outermost element that hides this leaf, if any. */
-  readonly cover?: HiddenContainer | undefined;
+  readonly hiddenBy?: HiddenContainer | undefined;
   /** True for `<hr id=answer>`, which separates the repeated question from the answer. */
-  readonly isAnswerLine?: boolean;
+  readonly isAnswerDivider?: boolean;
 }
 
 /** A node of the tree: a leaf, or an element with its opening tag, closing tag and children. */
@@ -65,22 +65,22 @@ export function parseTemplateParts(segments: readonly TemplateSegment[], outerSt
       .map((chunk, index) => (index % 2 === 0 ? chunk : (segments[Number(chunk)] ?? '')));
   const addLeaf = (
     leafSegments: readonly TemplateSegment[],
-    cover?: HiddenContainer,
-    isAnswerLine = false,
+    hiddenBy?: HiddenContainer,
+    isAnswerDivider = false,
   ): TemplateLeaf => {
     const leaf = {
-      pieces: leafSegments,
-      field: leafSegments.find((segment) => typeof segment !== 'string'),
-      cover,
-      isAnswerLine,
+      segments: leafSegments,
+      replacement: leafSegments.find((segment) => typeof segment !== 'string'),
+      hiddenBy,
+      isAnswerDivider,
     };
     leaves.push(leaf);
     return leaf;
   };
-  const visit = (node: HtmlNode, outerCover?: HiddenContainer): readonly TemplatePart[] => {
+  const visit = (node: HtmlNode, outerHiddenBy?: HiddenContainer): readonly TemplatePart[] => {
     if (typeof node === 'string') {
       return resolvePlaceholders(escapeHtml(node)).flatMap((segment) =>
-        segment === '' ? [] : addLeaf([segment], outerCover),
+        segment === '' ? [] : addLeaf([segment], outerHiddenBy),
       );
     }
     const hasField = (): boolean => getTextContent(node).includes(PLACEHOLDER_DELIMITER);
@@ -90,17 +90,17 @@ export function parseTemplateParts(segments: readonly TemplateSegment[], outerSt
       node.name === 'template' || isInvisible(computeElementStyle(node, elementPath, styling.sheets));
     const isCollapsed = isClosedDetails(node);
     // A summary that contains a field is part of the question. Any other summary is just a label for its `<details>`.
-    const isQuestionSummary = node.name === 'summary' && outerCover?.isCollapsible === true && hasField();
-    const cover = isQuestionSummary
+    const isQuestionSummary = node.name === 'summary' && outerHiddenBy?.isCollapsible === true && hasField();
+    const hiddenBy = isQuestionSummary
       ? undefined
-      : (outerCover ?? (isHiddenByStyle || isCollapsed ? { isCollapsible: !isHiddenByStyle } : undefined));
+      : (outerHiddenBy ?? (isHiddenByStyle || isCollapsed ? { isCollapsible: !isHiddenByStyle } : undefined));
     // These elements only matter for their content, so they become plain `<div>`s.
     const name = /^(?:button|template|textarea)$/.test(node.name) ? 'div' : node.name;
     const open = resolvePlaceholders(buildOpeningTag(name, node));
     const close = `</${name}>`;
     const part = LEAF_TAG_PATTERN.test(name)
-      ? addLeaf(name === 'br' ? open : [...open, close], cover, name === 'hr' && node.attributes['id'] === 'answer')
-      : { open, close, parts: node.children.flatMap((child) => visit(child, cover)) };
+      ? addLeaf(name === 'br' ? open : [...open, close], hiddenBy, name === 'hr' && node.attributes['id'] === 'answer')
+      : { open, close, parts: node.children.flatMap((child) => visit(child, hiddenBy)) };
     elementPath.pop();
     return [part];
   };
@@ -124,7 +124,7 @@ export function serialiseTemplateParts(
   keptLeaves: ReadonlyMap<TemplateLeaf, readonly TemplateSegment[]>,
 ): readonly TemplateSegment[] {
   return parts.flatMap((part) => {
-    if ('pieces' in part) return keptLeaves.get(part) ?? [];
+    if ('segments' in part) return keptLeaves.get(part) ?? [];
     const childSegments = serialiseTemplateParts(part.parts, keptLeaves);
     return childSegments.length === 0 && part.parts.length > 0 ? [] : [...part.open, ...childSegments, part.close];
   });

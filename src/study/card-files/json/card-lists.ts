@@ -17,15 +17,15 @@ export interface JsonCardList {
 }
 
 export interface JsonCardLists {
-  readonly cards: readonly JsonCardList[];
+  readonly cardLists: readonly JsonCardList[];
   /** Lists at the same depth as the best card list, but which don't seem to hold cards. */
-  readonly others: readonly JsonCardList[];
+  readonly otherLists: readonly JsonCardList[];
 }
 
 interface CandidateList extends JsonCardList {
   readonly depth: number;
   /** The field names of the list's first few items. Empty if the items are arrays. */
-  readonly names: readonly string[];
+  readonly fieldNames: readonly string[];
   /**
    * How much the list looks like cards. It starts at `STRONG_SCORE`, at 2 if the sides have weaker names such as "term"
    * and "meaning", or else at 0. A key such as "cards" adds 1.
@@ -49,20 +49,20 @@ export function findCardLists(topLevel: JsonContainer): JsonCardLists {
     (bestSoFar, candidate) => (bestSoFar && !isBetter(candidate, bestSoFar) ? bestSoFar : candidate),
     undefined,
   );
-  if (!bestList) return { cards: [], others: [] };
-  const bestNames = new Set(bestList.names);
+  if (!bestList) return { cardLists: [], otherLists: [] };
+  const bestNames = new Set(bestList.fieldNames);
   const resemblesBest = (list: CandidateList): boolean =>
     list === bestList ||
-    (hasBothSideNames(list.names) && list.score >= bestList.score - 1) ||
+    (hasBothSideNames(list.fieldNames) && list.score >= bestList.score - 1) ||
     (bestNames.size === 0
-      ? list.names.length === 0
-      : list.names.filter((name) => bestNames.has(name)).length > bestNames.size / 2);
+      ? list.fieldNames.length === 0
+      : list.fieldNames.filter((name) => bestNames.has(name)).length > bestNames.size / 2);
   const isCardList = (list: CandidateList): boolean =>
     list.depth === bestList.depth ? resemblesBest(list) : list.score >= STRONG_SCORE && bestList.score >= STRONG_SCORE;
   const groups = groupBy(candidates, isCardList);
   return {
-    cards: groups.get(true) ?? [],
-    others: (groups.get(false) ?? []).filter(({ depth }) => depth === bestList.depth),
+    cardLists: groups.get(true) ?? [],
+    otherLists: (groups.get(false) ?? []).filter(({ depth }) => depth === bestList.depth),
   };
 }
 
@@ -87,15 +87,15 @@ function* findCandidates(
   const items = getListItems(container, key);
   const records = items.filter(isJsonContainer).slice(0, MAX_SAMPLE_ITEMS);
   if (records.some((record) => canFormCard(flattenJsonFields(record)))) {
-    const names = [
+    const fieldNames = [
       ...new Set(records.flatMap((record) => (record.keys ? flattenJsonFields(record).map(([name]) => name) : []))),
     ];
     const isStrong =
-      names.some((name) => findColumnRole(name) === 'question') &&
-      (hasBothSideNames(names) || records.some(parseQuizItem));
+      fieldNames.some((name) => findColumnRole(name) === 'question') &&
+      (hasBothSideNames(fieldNames) || records.some(parseQuizItem));
     // The root gets no bonus for its key, because it could just as well be a list of decks.
     const score =
-      (isStrong ? STRONG_SCORE : 2 * Number(hasBothSideNames(names))) +
+      (isStrong ? STRONG_SCORE : 2 * Number(hasBothSideNames(fieldNames))) +
       Number(depth > 0 && CARDS_KEY_PATTERN.test(key));
     yield {
       name: CARDS_KEY_PATTERN.test(key) ? deckName : key,
@@ -103,7 +103,7 @@ function* findCandidates(
       items,
       line: container.line,
       depth,
-      names,
+      fieldNames,
       score,
     };
     // Lists nested in definite cards, such as a quiz's options, are parts of those cards.

@@ -33,7 +33,7 @@ export async function readJsonTable(
   if (isBackupLine(firstValue) || (isJsonContainer(firstValue) && isBackupLine(firstValue.values[0]))) {
     return failed('backup');
   }
-  const { cards: cardLists, others: otherLists } = findCardLists(parsed.value);
+  const { cardLists, otherLists } = findCardLists(parsed.value);
   const items = cardLists.flatMap((list) => list.items.map((item) => ({ item, list })));
   if (items.length === 0) return failed('noJsonCards');
   if (items.length > MAX_IMPORT_ROWS) return failed('tooManyRows');
@@ -60,7 +60,7 @@ export async function readJsonTable(
     }
   }
   const source = {
-    all: allRows,
+    allRows,
     remarks: warnings,
     headers: readHeaders([]),
     separator: '',
@@ -69,7 +69,7 @@ export async function readJsonTable(
   };
   const parsedRows = areCardsObjects
     ? { ...source, keys: columnNames }
-    : { ...source, all: allRows.map((row) => padRow(row, columnNames.length)) };
+    : { ...source, allRows: allRows.map((row) => padRow(row, columnNames.length)) };
   return ok({
     ...buildCardTable(parsedRows, choices),
     title: findCommonDeckName(cardLists.map(({ titles }) => titles.join('::'))),

@@ -8,7 +8,7 @@ export interface MarkdownBlock {
   /** `head` is a table's header row, `row` is any other table row, and `rule` is a horizontal rule. */
   readonly kind: 'text' | 'heading' | 'code' | 'rule' | 'head' | 'row';
   /** The line number of its first line, counting from 1. */
-  readonly number: number;
+  readonly lineNumber: number;
   /** Its source lines, without comments. */
   readonly source: string;
   /** Its text, without heading, list or quotation markers. Empty for code. */
@@ -40,12 +40,12 @@ export interface RawCard {
   /** The question as an earlier release parsed it, if that was different. */
   readonly formerQuestion?: string;
   /** The question to derive the card's identity from, if it has to keep the key that an earlier release gave it. */
-  readonly keyQuestion?: string;
+  readonly questionForKey?: string;
   readonly answer: string;
   /** The answer as an earlier release parsed it, if that included a label or ran on into the following cards. */
   readonly formerAnswer?: string;
   /** Any of the card's lines that could be either a question or part of an answer. The learner is warned about them. */
-  readonly doubtfulLines?: readonly MarkdownBlock[];
+  readonly ambiguousLines?: readonly MarkdownBlock[];
   readonly isReversed?: boolean;
   /** Whether its table row has more cells than the header, so that the last ones were joined. */
   readonly isJoined?: boolean;

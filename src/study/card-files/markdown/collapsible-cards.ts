@@ -36,7 +36,7 @@ function stripLabels(rawCard: RawCard): RawCard {
     labels: [question.label, answer.label],
     question: question.text,
     answer: answer.text,
-    keyQuestion: rawCard.question,
+    questionForKey: rawCard.question,
     formerAnswer: rawCard.answer,
   };
 }

@@ -17,7 +17,7 @@ import { BLOCK_REFERENCE_PATTERN, resolveBlockReferences } from './tagged-cards.
 export interface RawCardContext {
   readonly file: MarkdownFile;
   /** The text of each outline item that a Logseq block reference can point to, by ID. */
-  readonly items: ReadonlyMap<string, string>;
+  readonly referenceTargets: ReadonlyMap<string, string>;
   readonly findImage: FindImage;
   readonly now: Instant;
   /** Whether Obsidian and Logseq syntax, such as `==highlights==` and `[[links]]`, applies. */
@@ -31,7 +31,7 @@ export interface RawCardResult {
 }
 
 export async function convertRawCard(input: RawCard, row: SourceRow, context: RawCardContext): Promise<RawCardResult> {
-  const { findImage, isVault, items: referenceTargets } = context;
+  const { findImage, isVault, referenceTargets } = context;
   const rawCard = extractTrailingTags(input, isVault);
   // `rewriteSide` fills these with the names of missing images and with the effects that a card can't reproduce.
   const missingImages: string[] = [];
@@ -40,7 +40,7 @@ export async function convertRawCard(input: RawCard, row: SourceRow, context: Ra
     const escapedSide = startsMidLine(side, rawCard) ? escapeLeadingBlockMarker(side) : side;
     return rewriteSideMarkdown(
       resolveBlockReferences(escapedSide, referenceTargets),
-      { findImage, isVault, lost: missingImages, undrawn: unsupportedEffects },
+      { findImage, isVault, missingImages, unsupportedEffects },
       followingText,
     );
   };
@@ -86,12 +86,12 @@ export async function convertRawCard(input: RawCard, row: SourceRow, context: Ra
 
 /** Returns the text that earlier releases built for this card, if they parsed its answer differently. */
 async function buildLegacyText(
-  { question, keyQuestion = question, formerQuestion = keyQuestion, formerAnswer }: RawCard,
+  { question, questionForKey = question, formerQuestion = questionForKey, formerAnswer }: RawCard,
   { findImage, isVault }: RawCardContext,
 ): Promise<FileCard['formerText']> {
   if (formerAnswer === undefined) return undefined;
   const rewriteSide = (side: string): Promise<string> =>
-    rewriteSideMarkdown(side, { findImage, isVault, lost: [], undrawn: [] }, '');
+    rewriteSideMarkdown(side, { findImage, isVault, missingImages: [], unsupportedEffects: [] }, '');
   return { markup: 'markdown', prompt: await rewriteSide(formerQuestion), answer: await rewriteSide(formerAnswer) };
 }
 
@@ -108,7 +108,7 @@ function startsMidLine(side: string, { blocks }: RawCard): boolean {
 function getIdentities({
   topic = '',
   question: displayedQuestion,
-  keyQuestion: question = displayedQuestion,
+  questionForKey: question = displayedQuestion,
   formerQuestion,
 }: RawCard): Pick<FileCard, 'identity' | 'formerIdentities'> {
   // Release 1.0.0d truncated a question at an unclosed comment.
@@ -136,7 +136,7 @@ function parseSchedules(
   const logseqMemory = parseLogseqSchedule(blocks, now);
   let memories = variants.map(() => logseqMemory ?? null);
   const unread = logseqMemory === undefined ? ['card-next-schedule'] : [];
-  for (const comment of new Set(blocks.flatMap(({ number }) => file.comments.get(number) ?? []))) {
+  for (const comment of new Set(blocks.flatMap(({ lineNumber }) => file.comments.get(lineNumber) ?? []))) {
     const obsidianMemories = parseObsidianSchedules(comment, now);
     if (obsidianMemories) memories = [...obsidianMemories];
     else if (isMeaningfulComment(comment)) unread.push(comment.trim());

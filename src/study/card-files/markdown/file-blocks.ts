@@ -6,7 +6,7 @@ import type { MarkdownLeaf } from './leaves.ts';
 
 export interface UnclosedMark {
   /** The line number, counted from 1. */
-  readonly number: number;
+  readonly lineNumber: number;
   /** The whole line. */
   readonly text: string;
   readonly mark: '```' | '<!--' | '$$';
@@ -17,7 +17,7 @@ export class BlockCollector {
   readonly blocks: MarkdownBlock[] = [];
   /** HTML comments, keyed by the line number of the block that they're in or below, or by 0 above the first block. */
   readonly comments = new Map<number, string[]>();
-  readonly openMarks: UnclosedMark[] = [];
+  readonly unclosedMarks: UnclosedMark[] = [];
   private readonly lines: readonly string[];
   /** The index of the first line that hasn't been processed yet. */
   private nextLineIndex: number;
@@ -35,9 +35,9 @@ export class BlockCollector {
    */
   addLeaves(leaves: readonly MarkdownLeaf[], offset: number, end: number): void {
     for (const leaf of leaves) {
-      const itemLineIndexes = leaf.items.map((item) => item + offset);
+      const itemLineIndexes = leaf.listItemLines.map((item) => item + offset);
       this.addLinesUpTo(leaf.from + offset);
-      this.addLeaf({ ...leaf, from: leaf.from + offset, to: leaf.to + offset, items: itemLineIndexes });
+      this.addLeaf({ ...leaf, from: leaf.from + offset, to: leaf.to + offset, listItemLines: itemLineIndexes });
       this.nextLineIndex = leaf.to + offset;
     }
     this.addLinesUpTo(end);
@@ -75,7 +75,7 @@ export class BlockCollector {
 
   private addCode(leaf: MarkdownLeaf): void {
     const source = this.lines.slice(leaf.from, leaf.to).join('\n');
-    if (leaf.isOpen) this.addOpenMark(leaf.from, '```');
+    if (leaf.isUnclosedFence) this.addOpenMark(leaf.from, '```');
     const label = LABEL_BEFORE_FENCE.exec(this.getLine(leaf.from))?.[0] ?? '';
     if (label !== '') this.add(leaf.from, leaf, { source: label.trim(), words: label.trim() });
     this.add(leaf.from, leaf, { kind: 'code', source: source.slice(label.length) });
@@ -116,18 +116,20 @@ export class BlockCollector {
    * isn't in the syntax tree.
    */
   private add(index: number, leaf: MarkdownLeaf | undefined, overrides: Partial<MarkdownBlock>): void {
-    const { items = [], isQuoted = false, from = index } = leaf ?? {};
+    const { listItemLines = [], isQuoted = false, from = index } = leaf ?? {};
     const line = this.getLine(index);
     // The parser keeps an unindented line in the list item above it, but the author means it to be outside the item.
     const enclosingItems =
-      index === from ? items : items.filter((item) => measureIndent(this.getLine(item)) < measureIndent(line));
+      index === from
+        ? listItemLines
+        : listItemLines.filter((item) => measureIndent(this.getLine(item)) < measureIndent(line));
     // The parser also won't start a list in the middle of a paragraph unless the first number is 1.
     const listNumber = index === from ? undefined : /^\d{1,3}[.)] +/.exec(overrides.words ?? '')?.[0];
-    const marker = items.at(-1) === index || listNumber ? (/[-*+]|\d+[.)]/.exec(line)?.[0] ?? '') : '';
+    const marker = listItemLines.at(-1) === index || listNumber ? (/[-*+]|\d+[.)]/.exec(line)?.[0] ?? '') : '';
     const words = (overrides.words ?? '').slice(listNumber?.length ?? 0);
     this.blocks.push({
       kind: 'text',
-      number: index + 1,
+      lineNumber: index + 1,
       source: line,
       level: 0,
       depth: enclosingItems.length + Number(listNumber !== undefined),
@@ -143,14 +145,14 @@ export class BlockCollector {
   }
 
   private addComment(comment: string): void {
-    const lineNumber = this.blocks.at(-1)?.number ?? 0;
+    const lineNumber = this.blocks.at(-1)?.lineNumber ?? 0;
     const existing = this.comments.get(lineNumber);
     if (existing) existing.push(comment);
     else this.comments.set(lineNumber, [comment]);
   }
 
   private addOpenMark(index: number, mark: UnclosedMark['mark']): void {
-    this.openMarks.push({ number: index + 1, text: this.getLine(index), mark });
+    this.unclosedMarks.push({ lineNumber: index + 1, text: this.getLine(index), mark });
   }
 
   private getLine(index: number): string {
@@ -169,8 +171,8 @@ const measureIndent = (line: string): number => (/^[\s>]*/.exec(line)?.[0] ?? ''
  * A heading in a blockquote or a nested list is part of an answer, so it's treated as ordinary text, as is an empty
  * one.
  */
-const getHeadingFields = ({ level, items, isQuoted, content }: MarkdownLeaf): Partial<MarkdownBlock> =>
-  isQuoted || items.length > 1 || content === '' ? {} : { kind: 'heading', level };
+const getHeadingFields = ({ level, listItemLines, isQuoted, content }: MarkdownLeaf): Partial<MarkdownBlock> =>
+  isQuoted || listItemLines.length > 1 || content === '' ? {} : { kind: 'heading', level };
 
 const MAX_UNDERLINED_HEADING_CHARACTERS = 100;
 

@@ -19,7 +19,7 @@ import { isPropertyLine } from './tagged-cards.ts';
  */
 export function blocksToSourceRow(blocks: readonly MarkdownBlock[], fileName: string): SourceRow {
   const previewBlocks = blocks.filter((block) => !isHorizontalRule(block)).slice(0, 3);
-  const number = previewBlocks[0]?.number ?? 1;
+  const number = previewBlocks[0]?.lineNumber ?? 1;
   return { number, line: number - 1, cells: previewBlocks.map(({ source }) => source.slice(0, 500)), file: fileName };
 }
 
@@ -29,31 +29,31 @@ export function* buildFileWarnings(
   file: MarkdownFile,
   rawCards: readonly RawCard[],
 ): Generator<ImportWarning> {
-  const { blocks, comments, openMarks } = file;
+  const { blocks, comments, unclosedMarks } = file;
   const createRow = (number: number, text: string): SourceRow => ({
     number,
     line: number - 1,
     cells: [text],
     file: fileName,
   });
-  for (const { number, text, mark } of openMarks) {
+  for (const { lineNumber, text, mark } of unclosedMarks) {
     yield {
-      row: createRow(number, text),
+      row: createRow(lineNumber, text),
       ...(mark === '```' ? { kind: 'openCode' } : { kind: 'openMark', detail: mark }),
     };
   }
   if (rawCards.length === 0) return yield { row: createRow(0, ''), kind: 'unknownFile' };
-  for (const { blocks: cardBlocks, doubtfulLines = [] } of rawCards) {
-    for (const line of doubtfulLines) {
+  for (const { blocks: cardBlocks, ambiguousLines = [] } of rawCards) {
+    for (const line of ambiguousLines) {
       yield {
         row: blocksToSourceRow([line], fileName),
         kind: line === cardBlocks[0] ? 'readAsQuestion' : 'readAsAnswer',
       };
     }
   }
-  const usedLineNumbers = new Set(rawCards.flatMap((rawCard) => rawCard.blocks).map(({ number }) => number));
+  const usedLineNumbers = new Set(rawCards.flatMap((rawCard) => rawCard.blocks).map(({ lineNumber }) => lineNumber));
   const isUnusedProse = (block: MarkdownBlock | undefined): boolean =>
-    block !== undefined && !usedLineNumbers.has(block.number) && isProse(block);
+    block !== undefined && !usedLineNumbers.has(block.lineNumber) && isProse(block);
   // A passage is a run of unused prose up to a blank line, except that a heading stays with the text below it.
   const startsPassage = (block: MarkdownBlock, index: number): boolean =>
     !isUnusedProse(block) ||

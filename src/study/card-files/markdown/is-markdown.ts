@@ -59,7 +59,7 @@ function suggestsMarkdown(block: MarkdownBlock): boolean {
   const { level, words, maskedText } = block;
   // Some programs put a row of dashes below their column names, which makes the first line parse as a heading.
   const isHeading =
-    level > 0 && (isMarkdownQuestion(words) || (level > 1 && (block.number > 1 || !/[,;|]/.test(words))));
+    level > 0 && (isMarkdownQuestion(words) || (level > 1 && (block.lineNumber > 1 || !/[,;|]/.test(words))));
   return isHeading || isObsidianDivider(block) || hasDeckTag(block) || /^<details\b/i.test(maskedText);
 }
 

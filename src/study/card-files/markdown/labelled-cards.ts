@@ -57,7 +57,7 @@ function endAtClosingDetails(rawCard: RawCard, areTagsCommon: boolean): RawCard 
   const closesDetails = end >= 0 && !/<details\b/i.test(blocks[end]?.maskedText ?? '');
   const cardBlocks = blocks.slice(0, end + 1);
   if (!closesDetails || cardBlocks.length === blocks.length || !cardBlocks.some(isAnswerLabel)) return rawCard;
-  return { ...buildLabelledCard(cardBlocks, areTagsCommon), keyQuestion: question, formerAnswer: answer };
+  return { ...buildLabelledCard(cardBlocks, areTagsCommon), questionForKey: question, formerAnswer: answer };
 }
 
 const startsWithC = ({ maskedText }: MarkdownBlock): boolean => maskedText.startsWith('C: ');

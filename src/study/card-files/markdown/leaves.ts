@@ -16,18 +16,17 @@ export interface MarkdownLeaf {
   /** The heading level, or 0 for other kinds. */
   readonly level: number;
   /** The index of the first line of each enclosing list item, outermost first. */
-  readonly items: readonly number[];
+  readonly listItemLines: readonly number[];
   readonly isQuoted: boolean;
   /** The cells of a table row. Empty for other kinds. */
   readonly cells: readonly string[];
-  /** Whether this is an unclosed code fence. */
-  readonly isOpen: boolean;
+  readonly isUnclosedFence: boolean;
 }
 
-type Nesting = Pick<MarkdownLeaf, 'items' | 'isQuoted'>;
+type Nesting = Pick<MarkdownLeaf, 'listItemLines' | 'isQuoted'>;
 
 export const parseMarkdownLeaves = (text: string): readonly MarkdownLeaf[] =>
-  collectLeaves(text, 0, { items: [], isQuoted: false }, 0);
+  collectLeaves(text, 0, { listItemLines: [], isQuoted: false }, 0);
 
 /**
  * Matches indented text that isn't meant as code. Outliner apps indent their items, and people indent `<details>`
@@ -48,15 +47,15 @@ function collectLeaves(
 ): readonly MarkdownLeaf[] {
   const tokens = parseBlockTokens(text.endsWith('\n') ? text : `${text}\n`);
   const leaves: MarkdownLeaf[] = [];
-  let { items } = outerNesting;
+  let { listItemLines } = outerNesting;
   let quoteDepth = Number(outerNesting.isQuoted);
   for (const [index, token] of tokens.entries()) {
     const from = offset + (token.map?.[0] ?? 0);
     const to = offset + (token.map?.[1] ?? 0);
-    if (token.type === 'list_item_open') items = [...items, from];
-    if (token.type === 'list_item_close') items = items.slice(0, -1);
+    if (token.type === 'list_item_open') listItemLines = [...listItemLines, from];
+    if (token.type === 'list_item_close') listItemLines = listItemLines.slice(0, -1);
     if (token.tag === 'blockquote') quoteDepth += token.nesting;
-    const nesting = { items, isQuoted: quoteDepth > 0 };
+    const nesting = { listItemLines, isQuoted: quoteDepth > 0 };
     if (
       token.type === 'code_block' &&
       dedentDepth < MAX_DEDENT_DEPTH &&
@@ -67,7 +66,16 @@ function collectLeaves(
     }
     const fields = readLeaf(tokens, index);
     if (fields) {
-      leaves.push({ from, to, content: token.content, level: 0, cells: [], isOpen: false, ...nesting, ...fields });
+      leaves.push({
+        from,
+        to,
+        content: token.content,
+        level: 0,
+        cells: [],
+        isUnclosedFence: false,
+        ...nesting,
+        ...fields,
+      });
     }
   }
   return leaves;
@@ -88,7 +96,7 @@ function readLeaf(
     case 'tr_open':
       return { kind: tokens[index - 1]?.type === 'thead_open' ? 'head' : 'row', cells: readRowCells(tokens, index) };
     case 'fence':
-      return { kind: 'code', isOpen: isOpenFence(token) };
+      return { kind: 'code', isUnclosedFence: isOpenFence(token) };
     case 'code_block':
       return { kind: 'code' };
     case 'hr':

@@ -166,7 +166,7 @@ async function convertFiles(
         file,
         now,
         findImage: findAndRecordImage,
-        items: referenceTargets,
+        referenceTargets,
         isVault,
       });
       if (result.card) cards.push(result.card);

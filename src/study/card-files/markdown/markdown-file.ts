@@ -2,10 +2,11 @@
 import { BlockCollector, LABEL_BEFORE_FENCE } from './file-blocks.ts';
 import { parseMarkdownLeaves } from './leaves.ts';
 
-export interface MarkdownFile extends Pick<BlockCollector, 'blocks' | 'comments' | 'openMarks'> {
+export interface MarkdownFile extends Pick<BlockCollector, 'blocks' | 'comments' | 'unclosedMarks'> {
   readonly frontMatter: string;
   /**
-   * Parses more lines into `blocks`, `comments` and `openMarks`, and returns the fraction of the file parsed so far.
+   * Parses more lines into `blocks`, `comments` and `unclosedMarks`, and returns the fraction of the file parsed so
+   * far.
    */
   readonly parseNextChunk: () => number;
 }
@@ -29,7 +30,7 @@ export function openMarkdownFile(text: string): MarkdownFile {
       const leaves = parseMarkdownLeaves(`${chunk}\n`);
       const endsInComment = chunkEnd <= lastCommentEnd && chunk.lastIndexOf('<!--') > chunk.lastIndexOf('-->');
       // If the chunk ends inside a code fence or a comment, retry with one twice the size.
-      if (chunkEnd < lines.length && (leaves.at(-1)?.isOpen || endsInComment)) continue;
+      if (chunkEnd < lines.length && (leaves.at(-1)?.isUnclosedFence || endsInComment)) continue;
       collector.addLeaves(leaves, chunkStart, chunkEnd);
       chunkStart = chunkEnd;
       break;
@@ -40,7 +41,7 @@ export function openMarkdownFile(text: string): MarkdownFile {
     frontMatter,
     blocks: collector.blocks,
     comments: collector.comments,
-    openMarks: collector.openMarks,
+    unclosedMarks: collector.unclosedMarks,
     parseNextChunk,
   };
 }

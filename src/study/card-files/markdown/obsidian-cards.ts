@@ -52,7 +52,7 @@ export function findObsidianCards(blocks: readonly MarkdownBlock[]): readonly Ra
   const remainingDeckTags = blocks.filter(hasDeckTag).reverse();
   let deckTag = remainingDeckTags.at(-1);
   return parsePassages(splitIntoPassages(blocks)).map((rawCard) => {
-    while ((remainingDeckTags.at(-1)?.number ?? Infinity) <= (rawCard.blocks[0]?.number ?? 0)) {
+    while ((remainingDeckTags.at(-1)?.lineNumber ?? Infinity) <= (rawCard.blocks[0]?.lineNumber ?? 0)) {
       deckTag = remainingDeckTags.pop();
     }
     const deckPaths = Array.from(
@@ -78,7 +78,7 @@ function parsePassages(passages: readonly Passage[]): readonly RawCard[] {
   const isTableAfterBlankLine = (index: number): boolean => {
     const blockAbove = passages[index - 1]?.at(-1);
     const firstBlock = passages[index]?.[0];
-    return firstBlock?.maskedText.startsWith('|') === true && blockAbove?.number === firstBlock.number - 2;
+    return firstBlock?.maskedText.startsWith('|') === true && blockAbove?.lineNumber === firstBlock.lineNumber - 2;
   };
   const getUnusedPassage = (index: number): Passage =>
     cardsByPassage[index]?.length === 0 ? (passages[index] ?? []) : [];

@@ -47,9 +47,9 @@ export function addUnmarkedCards(
     return {
       ...rawCard,
       ...sides,
-      ...(legacyCard && legacyCard.question !== sides.question && { keyQuestion: legacyCard.question }),
+      ...(legacyCard && legacyCard.question !== sides.question && { questionForKey: legacyCard.question }),
       ...(legacyCard && legacyCard.blocks.length !== rawCard.blocks.length && { formerAnswer: legacyCard.answer }),
-      doubtfulLines: rawCard.blocks.filter((block) => ambiguousLines.has(block)),
+      ambiguousLines: rawCard.blocks.filter((block) => ambiguousLines.has(block)),
     };
   });
 }

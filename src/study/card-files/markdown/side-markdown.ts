@@ -50,8 +50,8 @@ export async function parseMarkdownSide(cell: string, findImage: FindImage): Pro
   const rewritten = await rewriteSideMarkdown(cell, {
     findImage,
     isVault: false,
-    lost: missingImages,
-    undrawn: unsupportedEffects,
+    missingImages,
+    unsupportedEffects,
   });
   const isPlain = plainTextToMarkdown(rewritten) === rewritten || !/[*_$<[\\~&]/.test(rewritten);
   const text = isPlain ? rewritten : escapeLeadingBlockMarker(rewritten);
@@ -86,9 +86,9 @@ interface RewriteContext {
   /** Whether Obsidian and Logseq syntax, such as `==highlights==` and `[[links]]`, applies. */
   readonly isVault: boolean;
   /** Output: collects the names of images that didn't come with the file. */
-  readonly lost: string[];
+  readonly missingImages: string[];
   /** Output: collects the visual effects that a card can't reproduce. */
-  readonly undrawn: string[];
+  readonly unsupportedEffects: string[];
 }
 
 /**
@@ -234,18 +234,18 @@ async function rewriteHtmlOrImage(
   groups: MatchGroups,
   context: RewriteContext,
 ): Promise<string | undefined> {
-  const { findImage, lost, undrawn } = context;
+  const { findImage, missingImages, unsupportedEffects } = context;
   const { container, styled, html = styled, embedded, description, source = embedded } = groups;
   if (container !== undefined || html !== undefined) {
     const parsed = await parseHtmlSide(sourceText, findImage);
-    lost.push(...parsed.lost.slice(0, 100));
-    undrawn.push(...(parsed.undrawn ?? []));
+    missingImages.push(...parsed.lost.slice(0, 100));
+    unsupportedEffects.push(...(parsed.undrawn ?? []));
     const { unescaped } = parsed.markdown ?? parsed.plain;
     return container === undefined ? unescaped : `\n\n${unescaped}\n\n`;
   }
   if (source === undefined || isHttpUrl(source)) return undefined;
   const id = await findImage(source.trim());
-  if (id === undefined) lost.push(getMediaName(source.trim()));
+  if (id === undefined) missingImages.push(getMediaName(source.trim()));
   return id === undefined ? '' : imageMarkdown(id, description);
 }
 

@@ -38,7 +38,7 @@ export function createQuizSolver(
     const topSolutions = candidates.filter(({ notation }) => scores[notation] === topScore);
     // On a tie, prefer a label match to a position, unless the key's field name says that it's an index.
     const bestSolutions =
-      topSolutions[0]?.notation === 'label' && !item.isIndex
+      topSolutions[0]?.notation === 'label' && !item.keyIsPosition
         ? topSolutions.filter((solution) => !isPositional(solution))
         : topSolutions;
     // The learner sees `fromOne` as "counting from 1 or A", so it covers labels too.
@@ -115,8 +115,8 @@ const optionFindersByNotation: Readonly<
     const isByPosition = /^[a-h]$/.test(keyLabel) && !labels.some((label) => /^[a-h]$/.test(label));
     return options[isByPosition ? 'abcdefgh'.indexOf(keyLabel) : labels.indexOf(keyLabel)];
   },
-  text: (key, { options, isIndex }) =>
-    isIndex
+  text: (key, { options, keyIsPosition }) =>
+    keyIsPosition
       ? undefined
       : (options.find(({ text }) => text === key) ??
         options.find(({ text }) => normaliseOptionText(text) === normaliseOptionText(key))),

@@ -14,5 +14,5 @@ export interface QuizItem {
   /** The answer key: the texts, letters or numbers that identify the correct options. */
   readonly key: readonly string[];
   /** Whether the answer key's field name, such as "correctIndex", says that it's a position. */
-  readonly isIndex: boolean;
+  readonly keyIsPosition: boolean;
 }

@@ -46,7 +46,7 @@ export function createQuizItemParser(names: readonly string[]): (values: readonl
     return {
       options,
       key: parseAnswerKey(values[keyColumn] ?? '', options),
-      isIndex: /ind[ei]|idx/i.test(names[keyColumn] ?? ''),
+      keyIsPosition: /ind[ei]|idx/i.test(names[keyColumn] ?? ''),
     };
   };
 }

@@ -65,7 +65,7 @@ export function resolveQuizRows(
 const replaceAnswerKey = ({ options }: QuizItem, cell: string): QuizItem => ({
   options: options.map((option) => ({ ...option, isCorrect: false })),
   key: dropBlankCells([cell.trim()]),
-  isIndex: false,
+  keyIsPosition: false,
 });
 
 const notationDescriptions: Readonly<Record<AnswerKeyNotation, string>> = {

@@ -33,7 +33,7 @@ export const quorumFailures: DrillFamily<Comparison> = {
     // majority or one member too few.
     for (const shouldSurvive of [true, false, !asksForSurvivor]) {
       const isAcceptable = (cluster: Cluster) => {
-        const { members: memberCount, left: runningCount, majority } = computeQuorum(cluster, losesZone);
+        const { memberCount, runningCount, majority } = computeQuorum(cluster, losesZone);
         const isNewSize = clusters.every((otherCluster) => countMembers(otherCluster) !== memberCount);
         return isNewSize && memberCount <= 9 && runningCount === (shouldSurvive ? majority : majority - 1);
       };
@@ -46,8 +46,7 @@ export const quorumFailures: DrillFamily<Comparison> = {
     const quorums = clusters.map((cluster) => computeQuorum(cluster, losesZone));
     const extraCrashText = clusters[0]?.crashes ? ' and one more member elsewhere' : '';
     const survivorTexts = quorums.map(
-      ({ left: runningCount, members: memberCount }, index) =>
-        `${serverName(index)} still has ${runningCount} of ${memberCount}`,
+      ({ runningCount, memberCount }, index) => `${serverName(index)} still has ${runningCount} of ${memberCount}`,
     );
     return {
       kind: 'single',
@@ -62,7 +61,7 @@ export const quorumFailures: DrillFamily<Comparison> = {
           cells: toGridCells(losesZone ? zones : [...zones, crashes]),
         })),
       },
-      options: quorums.map(({ members: memberCount, left: runningCount, majority }, index) => ({
+      options: quorums.map(({ memberCount, runningCount, majority }, index) => ({
         id: `cluster-${index}`,
         text: serverName(index),
         isRight: asksForSurvivor ? runningCount >= majority : runningCount < majority,
@@ -86,9 +85,9 @@ const drawCluster = (random: Random, level: DrillLevel): Cluster =>
 
 const countMembers = ({ zones }: Cluster): number => zones.reduce((total, count) => total + count);
 
-/** `left` is the number of members still running after the failures. The zone that fails is the largest. */
+/** Counts the members still running after the failures. The zone that fails is the largest. */
 function computeQuorum(cluster: Cluster, losesZone: boolean) {
   const memberCount = countMembers(cluster);
   const runningCount = memberCount - cluster.crashes - (losesZone ? Math.max(...cluster.zones) : 0);
-  return { members: memberCount, left: runningCount, majority: Math.floor(memberCount / 2) + 1 };
+  return { memberCount, runningCount, majority: Math.floor(memberCount / 2) + 1 };
 }

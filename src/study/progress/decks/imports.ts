@@ -19,7 +19,7 @@ export interface DeckImport {
   /** The keys of the import's card texts, including deleted ones. */
   readonly keys: ReadonlySet<string>;
   /** True if this combines several unrecorded imports, which may have nothing in common but their file name. */
-  readonly isJoined: boolean;
+  readonly combinesUnrecordedImports: boolean;
   /** The import's position in creation order. Updating the import doesn't change it. */
   readonly order: number;
 }
@@ -90,7 +90,7 @@ export function buildDeckImports(writings: readonly WritingRow[], importsRow: Im
     label,
     names: listCurrentDeckNames(id, importsRow),
     keys,
-    isJoined: unrecordedVersions.size > 1,
+    combinesUnrecordedImports: unrecordedVersions.size > 1,
     order,
   }))
     .filter(({ keys }) => keys.size > 0)

@@ -31,7 +31,7 @@ interface ChosenFile extends BackupSummary {
   /** The number of images in the file. */
   readonly images: number;
   /** The images that its cards use, but that aren't in the file or on this device. */
-  readonly absent: MissingBackupImages;
+  readonly missingImages: MissingBackupImages;
 }
 
 interface BackupState {
@@ -116,7 +116,7 @@ export function createBackupModel({
       addedIds,
       leftOut,
       images: restoredImages,
-      absent: missingImages,
+      missingImages,
     } = result.value;
     // The restore may have replaced a log that the browser had cleared, so stop treating the log as lost.
     if (addedCount + duplicateCount > 0) {

@@ -36,7 +36,9 @@ export function ConfirmRestoreDialog({ model }: { readonly model: BackupModel })
           missing is added.
         </p>
       )}
-      {chosen && chosen.absent.count > 0 && <Notice tone="bad">{describeUnrestoredImages(chosen.absent)}</Notice>}
+      {chosen && chosen.missingImages.count > 0 && (
+        <Notice tone="bad">{describeUnrestoredImages(chosen.missingImages)}</Notice>
+      )}
       <SyncWarning />
     </Dialog>
   );

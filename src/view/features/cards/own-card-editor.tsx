@@ -62,7 +62,7 @@ export function OwnCardEditor({ start, writing, concepts, onClose }: OwnCardEdit
   const lastFocusedSide = useRef<keyof typeof fieldRefs>('prompt');
   const draftImages = useDraftImages();
   useLayoutEffect(() => questionRef.current?.focus(), []);
-  useEffect(() => services.navigation.holdUpdates(), []);
+  useEffect(() => services.navigation.suppressUpdatePrompt(), []);
   const edit = (change: Partial<typeof fields>) => {
     form.change({ ...form.latest(), fields: { ...form.latest().fields, ...change } });
     setStatusMessage('');

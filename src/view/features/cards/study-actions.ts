@@ -33,7 +33,11 @@ export function getReviewAction(
   const query = serialiseCardFilter(filter);
   if (query !== '') {
     const plan = planReviewForFilter(list, filter, matches);
-    return createReviewAction(plan.filter.isShareOfToday ? 'review' : 'more', plan.entries.length, `/review/${query}`);
+    return createReviewAction(
+      plan.filter.isPartOfTodaysReview ? 'review' : 'more',
+      plan.entries.length,
+      `/review/${query}`,
+    );
   }
   // An empty filter matches every card, so offer the day's own review or "Study more".
   const review = findOpenReviewTask(list.collection);

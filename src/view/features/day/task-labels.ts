@@ -83,8 +83,8 @@ export const hasLostAttempt = (step: CourseStep, { open: unfinishedAttempts }: S
   step.kind === 'check' && !step.open && unfinishedAttempts.has(step.module.id);
 
 /** "12 cards", or "up to 45 cards" if the time limit may stop the review before the last one. */
-export const formatReviewSize = ({ cards, retries, canRunOut }: ReviewTask): string =>
-  (canRunOut ? 'up to ' : '') + formatCount(cards + retries, 'card');
+export const formatReviewSize = ({ cards, retries, mayRunOutOfTime }: ReviewTask): string =>
+  (mayRunOutOfTime ? 'up to ' : '') + formatCount(cards + retries, 'card');
 
 /** Describes a task in Today's list, which is either a course step or the review. */
 export function describeTask(task: OpenTask, standing: Standing): StepDescription {
@@ -96,11 +96,14 @@ export function describeTask(task: OpenTask, standing: Standing): StepDescriptio
       : description;
   }
   const reviewSize = formatReviewSize(task);
-  // After a break, the task covers only some of the waiting cards (`isPart`), and the fragment says how many.
-  const reviewLink = { label: `Review ${reviewSize}`, path: task.isPart ? `/review/#${task.cards}` : '/review/' };
+  // After a break, the task covers only some of the waiting cards, and the fragment says how many.
+  const reviewLink = {
+    label: `Review ${reviewSize}`,
+    path: task.omitsWaitingCards ? `/review/#${task.cards}` : '/review/',
+  };
   return {
     title: 'Today’s review',
     note: capitalise(reviewSize),
-    ...(task.isPart && task.cards === SHORT_DAY_CARDS ? FIVE_CARDS_LINK : reviewLink),
+    ...(task.omitsWaitingCards && task.cards === SHORT_DAY_CARDS ? FIVE_CARDS_LINK : reviewLink),
   };
 }

@@ -18,7 +18,7 @@ export function useWriting(kind: WritingKind, key: string, initialRow?: WritingR
   const model = useScreenModel((services) => createWritingModel(services, kind, key, initialRow));
   const isSaved = model.isSaved.value;
   // Don't prompt the learner to reload for an update while they have unsaved text.
-  useEffect(() => (isSaved ? undefined : navigation.holdUpdates()), [isSaved]);
+  useEffect(() => (isSaved ? undefined : navigation.suppressUpdatePrompt()), [isSaved]);
   useEffect(() => {
     const saveIfNeeded = () => void (model.isSaved.value || model.save());
     document.addEventListener('visibilitychange', saveIfNeeded);

@@ -54,8 +54,8 @@ function narrateMove(
   const world = before as World<AnyProtocol>;
   const move = gameMove as Move<AnyProtocol>;
   const narration: MoveNarration = {
-    decision: narrator.decision(world, move)?.text,
-    sentence: narrator.sentence(world, move),
+    decision: narrator.explainDecision(world, move)?.text,
+    sentence: narrator.describeMove(world, move),
     names: narrator.names,
   };
   return replacePhrasesDeep(narration, picture.variant.words);

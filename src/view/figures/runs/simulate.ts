@@ -3,7 +3,7 @@ import { failed, ok, type Result } from '#base/result.ts';
 import type { Run, RunEvent } from '#content/figures/figure.ts';
 import type { Simulation, SimulationError } from '#content/simulations/simulation.ts';
 import type { CatalogEntry, ProtocolExample } from '#simulation/protocols/kit/catalog-entry.ts';
-import { buildExample, variationErrorPath, describeVariationError } from '#simulation/protocols/kit/variation.ts';
+import { buildExample, getVariationErrorField, describeVariationError } from '#simulation/protocols/kit/variation.ts';
 import { applyMove, initialWorld } from '#simulation/simulator/apply.ts';
 import { findFirstViolation } from '#simulation/simulator/checkers/invariants.ts';
 import { listPossibleMoves } from '#simulation/simulator/moves.ts';
@@ -31,7 +31,7 @@ export function simulate(entry: CatalogEntry, simulation: Simulation): Simulatio
   const exampleResult = buildExample(entry, simulation);
   if (!exampleResult.ok) {
     return failed({
-      path: variationErrorPath(exampleResult.error),
+      path: getVariationErrorField(exampleResult.error),
       reason: describeVariationError(exampleResult.error),
     });
   }

@@ -46,7 +46,7 @@ function CramView({ data: { modules } }: { readonly data: TrackIndex }) {
   // The prerendered page has no round, and mustn't depend on the URL.
   const returnPage = getFilterReturnPage(parseCardFilter(round ? navigation.currentUrl().query : ''));
   // Don't prompt the learner to update the app in the middle of a round.
-  useEffect(() => (card ? navigation.holdUpdates() : undefined), [card !== undefined]);
+  useEffect(() => (card ? navigation.suppressUpdatePrompt() : undefined), [card !== undefined]);
   const undo = () => {
     if (undoStack.length > 0) announceUndo();
     model.undo();

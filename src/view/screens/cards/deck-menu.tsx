@@ -56,7 +56,7 @@ export function DeckMenu({ model, list, deck, onNewCard, onClose }: DeckMenuProp
       <Button href={href(`/cards/${serialiseCardFilter(getBrowseFilter(deck))}`)}>Search and filter</Button>
       <Button onClick={() => ask('export')}>Export for Anki</Button>
       {imported && <Button onClick={() => ask('rename')}>Rename deck</Button>}
-      {imported?.isJoined && <Button onClick={() => ask('split')}>Split deck</Button>}
+      {imported?.combinesUnrecordedImports && <Button onClick={() => ask('split')}>Split deck</Button>}
       {imported && <Button onClick={() => ask('remove')}>Remove deck</Button>}
     </Dialog>
   );

@@ -69,7 +69,7 @@ export function splitImportByFile({ keys, order }: DeckImport, { own: ownCards }
       label,
       names: [],
       keys: new Set(),
-      isJoined: false,
+      combinesUnrecordedImports: false,
       order,
     };
     part.keys.add(writing.key);

@@ -69,7 +69,7 @@ function CheckView({ data: { bank, sections, deeper, hasRevisionSheet, otherModu
   useCheckFragmentSync(model);
   const showsQuestion = isQuestionOpen || isRevisitingQuestions;
   // Don't prompt the learner to update the app while a question is on screen.
-  useEffect(() => (showsQuestion ? services.navigation.holdUpdates() : undefined), [showsQuestion]);
+  useEffect(() => (showsQuestion ? services.navigation.suppressUpdatePrompt() : undefined), [showsQuestion]);
 
   return (
     <StudyFrame

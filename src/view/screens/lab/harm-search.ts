@@ -58,7 +58,7 @@ export function createHarmSearch(state: LabState) {
     } else if (unsafeConfig.assessment?.kind === 'unsafe') {
       beginKeepingComparison({ protocol, size, options, seed, rounds: 1, ...healthyNetwork, latency, loss });
       const config = progress.peek()?.setUp.config;
-      if (config) showFromStart(unsafeConfig.assessment.breakingRun(config));
+      if (config) showFromStart(unsafeConfig.assessment.buildCounterexample(config));
     }
   };
 
@@ -71,7 +71,7 @@ export function createHarmSearch(state: LabState) {
     const initialSettings = settings.peek();
     const { broken, protocol } = initialSettings;
     const protocolEntry = entries.find(({ id }) => id === protocol);
-    const script = protocolEntry?.harmfulRuns?.[broken ?? ''];
+    const script = protocolEntry?.scriptedCounterexamples?.[broken ?? ''];
     if (script) return showHarm(script);
     if (!protocolEntry) return;
     isSearching.value = true;

@@ -116,7 +116,7 @@ function useShortestRun(model: LabModel, { setUp, run }: StartedRun): boolean {
     if (brokenRuleId === undefined || run.moveCount() > 0 || model.activeWhatIf.value !== null) return;
     const comparison = model.comparison.peek();
     if (comparison?.setUp === setUp || comparison?.original.setUp === setUp) return;
-    const script = setUp.entry.harmfulRuns?.[brokenRuleId];
+    const script = setUp.entry.scriptedCounterexamples?.[brokenRuleId];
     if (script) return model.showHarm(script);
     const controller = new AbortController();
     const request = { protocol, broken: brokenRuleId, limit: MAX_SEARCH_WORLDS };

@@ -46,7 +46,13 @@ export function createLearnModel({ progress, content, clock }: Services, { modul
       return;
     }
     const standing = rows.value;
-    const { step } = buildDayOverview({ modules, rows: standing, deck: null, index: null, now: clock.now() }).plan;
+    const { step } = buildDayOverview({
+      modules,
+      rows: standing,
+      deck: null,
+      puzzleIndex: null,
+      now: clock.now(),
+    }).plan;
     const sectionStatuses = getSectionStatuses(modules, standing);
     const updateState = () => {
       state.value = {

@@ -72,7 +72,7 @@ function LessonView({ data }: { readonly data: LessonData }) {
   useEffect(() => onReturnOrDayChange(model.hideStaleAnswer), []);
   // Don't ask the learner to reload for an update during the recall prompts, or while a write is failing.
   const shouldHoldUpdates = error !== null || position === 'cards';
-  useEffect(() => (shouldHoldUpdates ? navigation.holdUpdates() : undefined), [shouldHoldUpdates]);
+  useEffect(() => (shouldHoldUpdates ? navigation.suppressUpdatePrompt() : undefined), [shouldHoldUpdates]);
 
   const turnPage = (navigate: () => void) => {
     // Clear the fragment, or the next step would open at the footnote or paragraph that it points to.

@@ -50,7 +50,7 @@ function DrillView({ data: { family, bank } }: { readonly data: DrillData }) {
     collection && hasMissed && !isDrillOpen ? describeCardReturn(collection, family.cards[0]) : null;
   useEffect(() => void model.load(), []);
   // Don't prompt the learner to update the app in the middle of a set.
-  useEffect(() => (isDrillOpen ? services.navigation.holdUpdates() : undefined), [isDrillOpen]);
+  useEffect(() => (isDrillOpen ? services.navigation.suppressUpdatePrompt() : undefined), [isDrillOpen]);
   return (
     <StudyFrame
       hue={bank.module.hue}

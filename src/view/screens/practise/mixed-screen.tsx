@@ -39,7 +39,7 @@ function MixedView({ data: { modules } }: { readonly data: TrackIndex }) {
   const commonProps = { restored: questionProgress, onWork: model.saveProgress, onNext: model.next };
   useEffect(() => void model.load(), []);
   // Don't prompt the learner to update the app in the middle of a round.
-  useEffect(() => (isQuestionOpen ? services.navigation.holdUpdates() : undefined), [isQuestionOpen]);
+  useEffect(() => (isQuestionOpen ? services.navigation.suppressUpdatePrompt() : undefined), [isQuestionOpen]);
   return (
     <StudyFrame
       hue={currentQuestion?.bank.module.hue}

@@ -48,7 +48,7 @@ export function createProgressModel({ progress, content, clock }: Services) {
       modules: rowsResult.value.modules,
       rows: rowsResult.value,
       deck,
-      index: null,
+      puzzleIndex: null,
       now: clock.now(),
     });
     const { today, collection } = day;

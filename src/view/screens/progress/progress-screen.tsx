@@ -112,13 +112,13 @@ function ProgressOverview({
       (collection ? listStartedCardRows(collection.deck.cards, collection.rows).length : 0) >
     0;
   const ownCardsCollection =
-    !hasStartedCourse && collection !== null && collection.ownCards.length > 0 ? collection : null;
+    !hasStartedCourse && collection !== null && collection.ownCardIds.length > 0 ? collection : null;
   return (
     <div class={styles.progress}>
       {ownCardsCollection ? (
         <div id="remembered" class={`stack loose ${styles.own}`} data-hue={index.modules[0]?.hue}>
           <Headline headline={describeOwnCardProgress(ownCardsCollection)} />
-          <ProgressBar value={countStartedOwnCards(ownCardsCollection) / ownCardsCollection.ownCards.length} />
+          <ProgressBar value={countStartedOwnCards(ownCardsCollection) / ownCardsCollection.ownCardIds.length} />
         </div>
       ) : (
         <CourseProgress index={index} state={state} />

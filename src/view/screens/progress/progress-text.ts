@@ -61,7 +61,7 @@ export function explainConceptLevels(levels: ConceptLevels | null): string {
 
 export function describeOwnCardProgress(collection: Collection): ProgressHeadline {
   const startedCount = countStartedOwnCards(collection);
-  const cardTotal = formatCount(collection.ownCards.length, 'card');
+  const cardTotal = formatCount(collection.ownCardIds.length, 'card');
   return [
     startedCount === 0 ? `You have ${cardTotal} of your own.` : `You’ve started ${startedCount} of your ${cardTotal}.`,
     'Each review helps you remember longer.',
@@ -69,8 +69,8 @@ export function describeOwnCardProgress(collection: Collection): ProgressHeadlin
 }
 
 /** A card that was imported with its schedule also counts as started. */
-export const countStartedOwnCards = ({ ownCards, rows, studyRows: { ownDeck } }: Collection): number =>
-  ownCards.filter((card) => (rows.has(card) ? rows.get(card)?.memory : ownDeck?.imported?.dueDays.has(card))).length;
+export const countStartedOwnCards = ({ ownCardIds, rows, studyRows: { ownDeck } }: Collection): number =>
+  ownCardIds.filter((card) => (rows.has(card) ? rows.get(card)?.memory : ownDeck?.imported?.dueDays.has(card))).length;
 
 /** Says how much was read by a learner who has passed the course. It only counts core sections that weren't skipped. */
 export function describeSectionsRead(modules: readonly ModuleSummary[], rows: readonly SectionRow[]): string {

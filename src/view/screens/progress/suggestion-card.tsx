@@ -32,7 +32,7 @@ export function SuggestionCard({ suggestion, day, fadingCount }: SuggestionCardP
         <div class={styles.done}>
           <Icon name="check" />
           <b>Done for today </b>
-          {day.left.due > 0 && <p class="quiet">{describeMoreDueCards(day.left.due)}</p>}
+          {day.remainingCounts.due > 0 && <p class="quiet">{describeMoreDueCards(day.remainingCounts.due)}</p>}
           {!suggestion?.step && day.collection && <p class="quiet">{describeUpcomingPlan(day.collection)}</p>}
         </div>
       )}

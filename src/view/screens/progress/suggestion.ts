@@ -43,7 +43,9 @@ function suggestReview(task: ReviewTask, standing: Standing): Suggestion {
   const labels = describeTask(task, standing);
   // After a break, the review may be cut down to a few cards.
   const label =
-    task.isPart && task.isWelcome ? `Start with ${formatCount(task.cards + task.retries, 'card')}` : labels.label;
+    task.omitsWaitingCards && task.showsWelcomeBack
+      ? `Start with ${formatCount(task.cards + task.retries, 'card')}`
+      : labels.label;
   return { ...labels, label, note: `About ${formatCount(task.minutes, 'minute')}` };
 }
 

@@ -37,7 +37,7 @@ export const puzzleScreen: Screen<PuzzleData> = {
   load: async ({ puzzle: id = '' }, content) => {
     const [{ puzzles }, { modules }] = await Promise.all([content.puzzles(), content.track()]);
     const summary = puzzles.find((candidate) => candidate.id === id);
-    const pages = summary && (await content.puzzlesOf(summary.module));
+    const pages = summary && (await content.modulePuzzles(summary.module));
     const puzzle = pages?.puzzles.find((candidate) => candidate.id === id);
     return (
       pages && puzzle && { puzzle, puzzles, pages, module: modules.find((candidate) => candidate.id === puzzle.module) }
@@ -62,7 +62,7 @@ function PuzzleView({ data }: { readonly data: PuzzleData }) {
   // Hold back the app's update prompt, which would cover the situation or the verdict. Only do so once the game has
   // loaded, because a game that fails to load may need the update.
   const isLoaded = roundInPlay !== null;
-  useEffect(() => (isLoaded ? services.navigation.holdUpdates() : undefined), [isLoaded]);
+  useEffect(() => (isLoaded ? services.navigation.suppressUpdatePrompt() : undefined), [isLoaded]);
   return (
     <ReferencesProvider sources={sources} meanings={pages.meanings}>
       <StudyFrame

@@ -50,7 +50,7 @@ export function ReviewEnd({ model, modules, review }: ReviewEndProps) {
   const { clock } = useServices();
   // The review has just read the rows, so the overview can be built from them without waiting.
   const dayOverview = useMemo(
-    () => buildDayOverview({ modules, rows: collection.studyRows, deck, index: null, now: clock.now() }),
+    () => buildDayOverview({ modules, rows: collection.studyRows, deck, puzzleIndex: null, now: clock.now() }),
     [review],
   );
   const [isReminderOffered] = useState(() => !isDismissed('reminderDismissed'));
@@ -65,7 +65,7 @@ export function ReviewEnd({ model, modules, review }: ReviewEndProps) {
   const reviewTask = filter ? undefined : dayOverview.plan.open.find((openTask) => openTask.kind === 'review');
   const remaining = filter
     ? { due: countDueCards(reviewedCollection, today), fresh: 0, toRetry: listCardsToRetry(reviewedCollection).length }
-    : dayOverview.left;
+    : dayOverview.remainingCounts;
   // An open review task already counts the retries, so don't mention them twice.
   const remainingText = describeRemainingCards(
     reviewTask ? { ...remaining, toRetry: 0 } : remaining,
@@ -162,7 +162,7 @@ function ReviewEndFooter({
   }
   const [task] = day.plan.open;
   const startNextReview =
-    task?.kind === 'review' ? () => void model.load(task.isPart ? task.cards : undefined) : undefined;
+    task?.kind === 'review' ? () => void model.load(task.omitsWaitingCards ? task.cards : undefined) : undefined;
   return <NextActionFooter day={day} action={getNextDayAction(day)} onClick={startNextReview} />;
 }
 
@@ -183,7 +183,7 @@ function getEndStatus(
  * requires.
  */
 function describeRemainingCards(
-  { due: dueCount, fresh: newCount, toRetry: retryCount }: DayOverview['left'],
+  { due: dueCount, fresh: newCount, toRetry: retryCount }: DayOverview['remainingCounts'],
   plannedCount: number,
 ): string {
   const sentences = [
@@ -201,7 +201,7 @@ const describeNextPlannedReview = (collection: Collection): string =>
 /** Says when the next of the filtered cards is due, and whether the new-card limit is holding any of them back. */
 function describeNextFilteredReview(
   collection: Collection,
-  { ids, isAtLimit }: NonNullable<LoadedReview['filter']>,
+  { ids, reachesNewCardLimit }: NonNullable<LoadedReview['filter']>,
 ): string {
   const { rows, settings, today } = collection;
   const nextDueDay = findNextDueDay(narrowCollection(collection, ids));
@@ -211,7 +211,9 @@ function describeNextFilteredReview(
     ...listUnstartedCourseCards(collection).map(({ id }) => id),
     ...listUnstartedOwnCards(collection),
   ];
-  if (!isAtLimit || !unstartedCardIds.some(isUnstartedMatch)) return dueText || 'None of them is in your reviews yet.';
+  if (!reachesNewCardLimit || !unstartedCardIds.some(isUnstartedMatch)) {
+    return dueText || 'None of them is in your reviews yet.';
+  }
   return `${dueText} New cards are on hold because your limit is ${formatCount(settings.newCardsPerDay, 'new card')} a day.`.trim();
 }
 

@@ -86,7 +86,7 @@ function ReviewView({ data: { modules } }: { readonly data: TrackIndex }) {
   const isCardOpen = card !== undefined && question?.kind !== 'quiz';
   // Don't prompt the learner to reload for an update in the middle of a card.
   const isUnfinished = card !== undefined || isWriting;
-  useEffect(() => (isUnfinished ? navigation.holdUpdates() : undefined), [isUnfinished]);
+  useEffect(() => (isUnfinished ? navigation.suppressUpdatePrompt() : undefined), [isUnfinished]);
   useReviewKeys(model);
   // The notice holds its step's undo entry, and is only shown while that's the latest one.
   const [notice, setNotice] = useState<{ readonly message: string; readonly undo: ReviewUndo } | null>(null);

@@ -39,7 +39,7 @@ interface SearchResultListProps {
   readonly results: SearchResults;
 }
 
-export function SearchResultList({ query, results: { found: matches, terms } }: SearchResultListProps) {
+export function SearchResultList({ query, results: { matches, terms } }: SearchResultListProps) {
   const { list, count, showMore } = useVisibleRows<HTMLOListElement>(query.trim(), PAGE_SIZE);
   const hiddenCount = matches.length - count;
   return (

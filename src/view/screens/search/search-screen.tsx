@@ -55,7 +55,7 @@ function SearchView() {
     () => (index === null || query.trim() === '' ? null : searchCourse(index, query, userTextIndex)),
     [index, query, userTextIndex],
   );
-  const resultCount = results?.found.length ?? null;
+  const resultCount = results?.matches.length ?? null;
   // Don't report a word as missing until the learner's notes and cards have loaded, because it may be in them. `cards`
   // is `undefined` while loading, and `null` if loading failed.
   const missingWordsNote = results && notes && cards !== undefined ? describeMissingWords(query, results) : '';
@@ -156,7 +156,7 @@ function IndexUnavailableNotice({ model }: { readonly model: SearchModel }) {
 /**
  * Says which of the query's words weren't found anywhere, and what was searched for instead. Empty if all were found.
  */
-function describeMissingWords(query: string, { found: matches, words }: SearchResults): string {
+function describeMissingWords(query: string, { matches, words }: SearchResults): string {
   // `words` are normalised, so look up how the learner typed each one in order to quote it.
   const typedWords: readonly string[] = query.match(/[\p{L}\p{M}\p{N}]+/gu) ?? [];
   const getTypedSpelling = (word: string): string =>

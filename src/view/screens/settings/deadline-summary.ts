@@ -11,15 +11,16 @@ import { estimateReviewMinutes } from '#study/scheduling/review-time.ts';
 
 /**
  * Returns one paragraph on how long a study day takes, and one on what's left to do. Empty paragraphs are omitted.
- * `toLearn` counts the new cards that the deadline covers, and `ownToLearn` counts the learner's own new cards.
+ * `newDeadlineCardCount` counts the new cards that the deadline covers, and `newOwnCardCount` counts the learner's own
+ * new cards.
  */
 export function describeDeadline(deadline: Deadline, plan: OutlookInput): readonly string[] {
-  const { toLearn, ownToLearn = 0 } = plan;
+  const { newDeadlineCardCount, newOwnCardCount = 0 } = plan;
   const remainingWorkSentences = [
     formatStepsLeft(deadline),
-    formatCardsLeft(toLearn),
-    toLearn > 0 && describeNewCards(deadline, plan),
-    ownToLearn > 0 && 'Your own cards aren’t part of the deadline.',
+    formatCardsLeft(newDeadlineCardCount),
+    newDeadlineCardCount > 0 && describeNewCards(deadline, plan),
+    newOwnCardCount > 0 && 'Your own cards aren’t part of the deadline.',
   ];
   return [describeStudyDay(deadline, plan), remainingWorkSentences.filter(Boolean).join(' ')].filter(Boolean);
 }
@@ -29,9 +30,9 @@ export function describeDeadline(deadline: Deadline, plan: OutlookInput): readon
  * is a module's ID, or an empty string for the whole course.
  */
 export function describeNoDeadline(plan: OutlookInput, module: string): string {
-  const { readyBy, today, toLearn, newCardsPerDay } = plan;
-  const remainingCards = `the remaining ${formatCount(toLearn, 'card')}${module && ` of ${module}`}`;
-  if (toLearn === 0) return `You’ve started every card in ${module || 'the core course'}.`;
+  const { readyBy, today, newDeadlineCardCount, newCardsPerDay } = plan;
+  const remainingCards = `the remaining ${formatCount(newDeadlineCardCount, 'card')}${module && ` of ${module}`}`;
+  if (newDeadlineCardCount === 0) return `You’ve started every card in ${module || 'the core course'}.`;
   if (readyBy === 0) return `If you have a deadline, set it here to spread ${remainingCards} over the days until then.`;
   return `Your date was ${formatRelativeDate(readyBy, today)}, so you’re back to ${formatCount(newCardsPerDay, 'new card')} a ${isWeekly(plan, today) ? 'week' : 'day'}. You can choose another date for ${remainingCards}.`;
 }
@@ -46,13 +47,13 @@ function describeStudyDay({ steps, perDay: stepsPerDay }: Deadline, { reviewMinu
 
 /** Says how many new cards the deadline needs per study day, and whether they fit in the daily review limit. */
 function describeNewCards({ nextDay: nextStudyDay }: Deadline, plan: OutlookInput): string {
-  const { today, toLearn, introducedToday, reviewMinutesPerDay } = plan;
+  const { today, newDeadlineCardCount, introducedToday, reviewMinutesPerDay } = plan;
   const isDayOff = nextStudyDay !== null && !isChosenDay(plan, today);
   // On a day off, quote the next study day. Otherwise, count today's new cards too, so that the figure doesn't drop as
   // the learner studies.
   const newCardsPerStudyDay = isDayOff
-    ? getDailyShare(plan, nextStudyDay, toLearn)
-    : getDailyShare(plan, today, toLearn + introducedToday);
+    ? getDailyShare(plan, nextStudyDay, newDeadlineCardCount)
+    : getDailyShare(plan, today, newDeadlineCardCount + introducedToday);
   const minutes = estimateReviewMinutes(newCardsPerStudyDay);
   const timeEstimate = `Starting ${newCardsPerStudyDay} a day takes about ${formatCount(minutes, 'minute')}`;
   return minutes > reviewMinutesPerDay

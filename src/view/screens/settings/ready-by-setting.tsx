@@ -94,7 +94,7 @@ export function ReadyBySetting({ plan, deadline, module, weekdays, value, onChan
           <p key={text}>{text} </p>
         ))}
       </div>
-      {plan.toLearn > 0 && (
+      {plan.newDeadlineCardCount > 0 && (
         <Button
           variant="quiet"
           href={href(`/cards/${serialiseCardFilter({ module: module.value, from: 'course', show: 'new' })}`)}

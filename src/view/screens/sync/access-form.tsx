@@ -91,8 +91,9 @@ export function AccessForm({ existingPairing, ...props }: SyncConnectProps & { r
       accessResult.ok &&
       existingPairing !== undefined &&
       getRemoteWebUrl(accessResult.value) === getRemoteWebUrl(existingPairing.access);
-    if (accessResult.ok)
+    if (accessResult.ok) {
       void connect({ access: accessResult.value, key: encryptionKey }, { isCodeKept: false, hasWorked });
+    }
     // Otherwise, focus the first invalid field. Wait until its error has rendered, so that screen readers announce
     // both.
     else setTimeout(() => document.getElementById(`${id}-${accessResult.error[0]?.field}`)?.focus());

@@ -18,7 +18,7 @@ export function SyncCodeSection({ sync, pairing }: { readonly sync: SyncService;
   const { isCodeKept = false } = sync.state.value;
   const code = encodeSyncCode(pairing);
   const confirmSaved = () => {
-    sync.confirmCodeKept();
+    sync.confirmCodeSaved();
     setDialogOpen(false);
   };
   return (

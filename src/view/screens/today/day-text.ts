@@ -17,7 +17,7 @@ export function formatDayHeadline({ plan: { tasks, open, laterMinutes }, collect
   const [firstTask] = open;
   if (isDone) return 'Done for today';
   if (!firstTask) return collection ? 'Nothing is due' : 'Cards not downloaded yet';
-  if (firstTask.kind === 'review' && firstTask.isWelcome) return 'Welcome back';
+  if (firstTask.kind === 'review' && firstTask.showsWelcomeBack) return 'Welcome back';
   const duration = formatCount(
     open.reduce((sum, task) => sum + task.minutes, laterMinutes),
     'minute',
@@ -32,18 +32,18 @@ export function formatDayHeadline({ plan: { tasks, open, laterMinutes }, collect
  * After it, the text covers any cards that are still due, and the upcoming plan once no task is open (or at once, with
  * weekly reviews).
  */
-export function describeDayOutlook({ plan, collection, left, rows, today }: DayOverview): string {
+export function describeDayOutlook({ plan, collection, remainingCounts, rows, today }: DayOverview): string {
   const [firstTask] = plan.open;
   // "Them" refers to the headline, "Cards not downloaded yet".
   if (!collection) return firstTask ? '' : 'Go online to download them.';
   if (firstTask?.kind === 'review') {
-    if (!firstTask.isWelcome) return '';
+    if (!firstTask.showsWelcomeBack) return '';
     return firstTask.cards > SHORT_DAY_CARDS
       ? 'It will come back to you quickly. Start with a few cards, and stop whenever you like.'
       : 'It will come back to you quickly, so a few cards are enough for today’s review.';
   }
   const sentences = [
-    left.due > 0 && describeMoreDueCards(left.due),
+    remainingCounts.due > 0 && describeMoreDueCards(remainingCounts.due),
     (!firstTask || isWeekly(rows.settings, today)) && describeUpcomingPlan(collection),
   ];
   return sentences.filter(Boolean).join(' ');
@@ -57,11 +57,11 @@ export const getSecondaryLinks = (day: DayOverview): readonly ActionLink[] =>
  * Offers an alternative to the planned review: the full one if the plan has only part of it, or five cards if it's
  * long. If the review isn't the next task, it offers to study more cards, if there are any.
  */
-function getReviewLink({ plan, collection, left, today }: DayOverview): ActionLink | null {
+function getReviewLink({ plan, collection, remainingCounts, today }: DayOverview): ActionLink | null {
   const [firstTask] = plan.open;
   if (!collection) return null;
   if (firstTask?.kind === 'review') {
-    if (firstTask.isPart) {
+    if (firstTask.omitsWaitingCards) {
       return {
         label: `Full review · ${estimateReviewMinutes(getReviewQueue(collection).entries.length)} min`,
         path: '/review/',
@@ -73,7 +73,7 @@ function getReviewLink({ plan, collection, left, today }: DayOverview): ActionLi
       ? { ...FIVE_CARDS_LINK, path: `/review/#${otherCardCount}` }
       : null;
   }
-  if (left.due > 0) return STUDY_MORE_LINK;
+  if (remainingCounts.due > 0) return STUDY_MORE_LINK;
   // With weekly reviews, offer to review cards ahead of the next review day. The cutoff is today with daily reviews,
   // and on the weekly review day itself.
   if (getDueCutoffDay(collection) === today) return null;

@@ -28,8 +28,8 @@ export async function* renderUpcomingDays(
   if (!result?.ok) return;
   for (let daysAhead = 0; daysAhead < DAYS_TO_RENDER; daysAhead++) {
     const day = result.value.getDayOverview({ ...now, at: now.at + daysAhead * DAY_MS });
-    // `openChoices` counts edit conflicts. Their notice has a button, which wouldn't work until the app has started.
-    if (!day || day.openChoices > 0) return;
+    // The notice about edit conflicts has a button, which wouldn't work until the app has started.
+    if (!day || day.writingConflictCount > 0) return;
     yield [
       day.today,
       { week: renderToHtml(<StudyWeek day={day} />, services), steps: renderToHtml(<DayView day={day} />, services) },

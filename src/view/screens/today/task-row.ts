@@ -31,7 +31,7 @@ export function buildTaskRow(task: Task, day: DayOverview): TaskRow {
     case 'reviewLater':
       return { title: REVIEW_TITLE, note: 'Opens after the next section', minutes: laterMinutes, isDone: false };
     case 'reviewDone': {
-      const { toRetry } = day.left;
+      const { toRetry } = day.remainingCounts;
       const note = formatCount(task.cards, 'card') + (toRetry > 0 ? ` · ${formatCount(toRetry, 'card')} to retry` : '');
       return { title: REVIEW_TITLE, note, ...(toRetry > 0 && { path: '/review/#retry' }), minutes: 0, isDone: true };
     }

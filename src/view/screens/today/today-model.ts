@@ -30,7 +30,7 @@ export function createTodayModel(services: Services, { modules }: TrackIndex) {
     if (!result.ok) return;
     const day = result.value.getDayOverview(clock.now());
     if (day?.collection) cacheForReview(day.collection);
-    state.value = { answered: result.value.answered, day };
+    state.value = { answered: result.value.firstAnswerId, day };
   });
 
   return {

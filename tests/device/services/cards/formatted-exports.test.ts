@@ -133,19 +133,19 @@ test('a backup with backslashes in its paths is restored as normal', async () =>
     restoreBackupFile(createDevice(), buildZip(Object.fromEntries(renamedEntries)), () => {}),
   );
   expect(new Set(report.images.added)).toEqual(new Set([firstImage.id, secondImage.id]));
-  expect(report.absent.count).toBe(0);
+  expect(report.missingImages.count).toBe(0);
 });
 
 test('a restore counts the images that are neither in the file nor on the device', async () => {
   const { file, entries } = await createZipBackup();
   const phone = createDevice();
   const findMissingImages = async (chosenFile: Blob) =>
-    (await unwrapValue(inspectBackupFile(phone, chosenFile))).absent;
+    (await unwrapValue(inspectBackupFile(phone, chosenFile))).missingImages;
   expect(await findMissingImages(new Blob([file.text]))).toEqual({ count: 2, source: 'text' });
   delete entries[`pictures/${firstImage.id}.png`];
   expect(await findMissingImages(buildZip(entries))).toEqual({ count: 1, source: 'archive' });
   await phone.images.add([secondImage]);
-  expect((await unwrapValue(restoreBackupFile(phone, file.text, () => {}))).absent).toEqual({
+  expect((await unwrapValue(restoreBackupFile(phone, file.text, () => {}))).missingImages).toEqual({
     count: 1,
     source: 'copy',
   });
@@ -158,7 +158,7 @@ test('a deleted card’s images are not reported as missing', async () => {
     laptop.progress.append(buildTextsWrittenEvents('ownCard', deletions, 'deleted'), laptop.clock.now()),
   );
   const { text } = await unwrapValue(laptop.backup.exportBackup());
-  expect((await unwrapValue(inspectBackupFile(createDevice(), new Blob([text])))).absent.count).toBe(0);
+  expect((await unwrapValue(inspectBackupFile(createDevice(), new Blob([text])))).missingImages.count).toBe(0);
 });
 
 /**

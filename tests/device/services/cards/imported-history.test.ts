@@ -54,8 +54,8 @@ const readCardTexts = async (services: FakeServices) =>
 
 /** For each of the learner's own cards, returns the days until it's due, or its status if it's new or suspended. */
 async function readDueStatuses(services: FakeServices) {
-  const { ownCards, rows } = await unwrapValue(readCollection(services, 'all'));
-  return ownCards.map((id) => {
+  const { ownCardIds, rows } = await unwrapValue(readCollection(services, 'all'));
+  return ownCardIds.map((id) => {
     const status = getCardStatus({}, rows.get(id), today);
     return status.kind === 'learning' ? status.dueDay - today : status.kind;
   });
@@ -94,7 +94,7 @@ test('a later package only applies newer schedules, and never overrides a grade 
     cards.map((card, index) => ({ fields: [`q${index}`, 'a'], cards: [card] }));
   const firstNotes = buildNotes(dueIn(0), dueIn(5), { ...dueIn(7), queue: -1 }, dueIn(9));
   await importNotes(services, firstNotes);
-  const [gradedId = '', , suspendedId = '', resetId = ''] = (await unwrapValue(readCollection(services))).ownCards;
+  const [gradedId = '', , suspendedId = '', resetId = ''] = (await unwrapValue(readCollection(services))).ownCardIds;
   await appendGrade(services, gradedId, 'again');
   await appendTestEvents(services, { kind: 'cardResumed', card: suspendedId }, { kind: 'cardReset', card: resetId });
   const laterImport = await importNotes(
@@ -177,10 +177,10 @@ test('the daily review skips rows that only an import has changed, but gives the
       const buildNotes = (cards: typeof initialCards) =>
         cards.map((card, index) => ({ fields: [`q${index}`, 'a'], cards: [buildAnkiCard(card)] }));
       let plan = await importNotes(services, buildNotes(initialCards));
-      const { ownCards } = await unwrapValue(readCollection(services));
+      const { ownCardIds } = await unwrapValue(readCollection(services));
       expect(await unwrapValue(services.progress.touchedCards())).toEqual([]);
       for (const [kind, cards, index] of steps) {
-        const card = ownCards[index] ?? '';
+        const card = ownCardIds[index] ?? '';
         if (kind === 'import') plan = await importNotes(services, buildNotes(cards));
         else if (kind === 'undo') await unwrapValue(undoImport(services, plan));
         else if (kind === 'day') services.advanceTime({ days: 1 });

@@ -103,8 +103,8 @@ test('the list of card IDs matches the card texts after any imports, undos and d
           );
         }
       }
-      const { ownCards } = await unwrapValue(readCollection(services));
-      expect(ownCards.toSorted()).toEqual((await readOwnCards(services)).map(({ id }) => id).toSorted());
+      const { ownCardIds } = await unwrapValue(readCollection(services));
+      expect(ownCardIds.toSorted()).toEqual((await readOwnCards(services)).map(({ id }) => id).toSorted());
     }),
     { seed: 1, numRuns: 60 },
   );

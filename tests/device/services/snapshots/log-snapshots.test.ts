@@ -56,7 +56,7 @@ test('no snapshot is taken of an empty log', async () => {
 
 test('a snapshot is taken once a week, and only if the log has changed', async () => {
   const takeWeeklyAndCount = async () => {
-    await device.snapshots.takeWeekly();
+    await device.snapshots.takeIfDue();
     return (await device.snapshots.list()).length;
   };
   await appendEvent('lease');
@@ -83,7 +83,7 @@ test('no weekly snapshot is taken if one was just taken before a database upgrad
     progress: { summary },
     clock,
     openCache: async () => device.cache,
-  }).takeWeekly();
+  }).takeIfDue();
   expect(await device.snapshots.list()).toMatchObject([{ reason: 'upgrade' }]);
 });
 
@@ -99,7 +99,7 @@ test('if the device is full, the caller is told that no snapshot was taken', asy
   await appendEvent('lease');
   device.cache.fill();
   expect(await device.snapshots.take('deletion')).toBe(false);
-  await device.snapshots.takeWeekly();
+  await device.snapshots.takeIfDue();
   expect(await device.snapshots.list()).toEqual([]);
 });
 

@@ -8,7 +8,7 @@ const buildPingAt = (at: number) =>
   ({
     move: { kind: 'deliver', packet: { key: 'ping', from: 0, to: 1, message: { kind: 'ping' } } },
     at,
-    least: 1,
+    minDelay: 1,
   }) as const;
 
 const failIfSeedUsed = (): number => expect.unreachable('a following run does not draw from its seed');

@@ -65,7 +65,7 @@ async function openWithEvenSplit(): Promise<LabModel> {
 
 /** Returns the description of each lane's last segment. */
 const listFinalClauses = ({ lanes }: LabTimeline): readonly string[] =>
-  lanes.map(({ stretches }) => stretches.at(-1)?.clause ?? '');
+  lanes.map(({ segments }) => segments.at(-1)?.clause ?? '');
 const NON_ZERO = expect.stringMatching(/^[1-9]/);
 const UNABLE_TO_COMMIT = 'Unable to commit a write';
 
@@ -166,8 +166,8 @@ test('a failed quorum write stays on the same replicas without write-back', asyn
   partition(model, 'Client 1');
   const { own, changed } = rerunWithChange(model, 'Turn off “A read writes its value back before it returns”');
   const listWritesBeforeFault = ({ lanes }: LabTimeline) =>
-    lanes.flatMap(({ name, stretches }) =>
-      stretches.flatMap(({ at, label }) => (label === 'x' && at <= getFirstFaultMark(own).at ? [[name, at]] : [])),
+    lanes.flatMap(({ name, segments }) =>
+      segments.flatMap(({ at, label }) => (label === 'x' && at <= getFirstFaultMark(own).at ? [[name, at]] : [])),
     );
   expect(listWritesBeforeFault(own).map(([name]) => name)).toEqual(['B', 'D']);
   expect(listWritesBeforeFault(changed)).toEqual(listWritesBeforeFault(own));
@@ -198,7 +198,7 @@ test('a message that the learner has dropped is also dropped if the changed run 
     .run.history()
     .flatMap(({ move }) => (move.kind === 'drop' ? [move.packet] : []));
   expect(droppedPackets).toEqual([packet]);
-  expect(comparison.missedMoves).toBe(0);
+  expect(comparison.missedMoveCount).toBe(0);
 });
 
 test('in a larger cluster, the fault still hits the leader, and cuts it off from the new servers too', async () => {

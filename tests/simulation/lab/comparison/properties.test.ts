@@ -60,7 +60,7 @@ test.each(protocols)('in %s, an empty change gives the same run, move for move',
     expect(recordTranscript(comparison.setUp, emptyRunPath, until), `seed ${seed}`).toEqual(
       recordTranscript(setUp, path, until),
     );
-    expect(comparison, `seed ${seed}`).toMatchObject({ divergence: null, otherRoles: null, missedMoves: 0 });
+    expect(comparison, `seed ${seed}`).toMatchObject({ divergence: null, roleMismatch: null, missedMoveCount: 0 });
   }
 });
 

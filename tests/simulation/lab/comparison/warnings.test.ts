@@ -73,14 +73,16 @@ test.each(protocols)(
         const caseName = JSON.stringify([settings, comparison.change.id]);
         const warning = getComparisonWarning(comparison);
         if (!isUnsafe(entry, changedSettings)) {
-          expect(warning?.unsafe ?? null, caseName).toBe(isUnsafe(entry, settings) ? comparison.original.setUp : null);
+          expect(warning?.unsafeConfig ?? null, caseName).toBe(
+            isUnsafe(entry, settings) ? comparison.original.setUp : null,
+          );
           if (assessLabSettings(entry, changedSettings)?.kind === 'stalls') {
             expect(warning?.label, caseName).toMatch(/stall$/);
           }
           continue;
         }
         expect(warning?.label, caseName).toBe(isUnsafe(entry, settings) ? 'Still unsafe' : 'Unsafe');
-        expect(warning?.unsafe, caseName).toBe(comparison.setUp);
+        expect(warning?.unsafeConfig, caseName).toBe(comparison.setUp);
         expect(listComparisonTotals(comparison)[0], caseName).toMatchObject({
           name: 'Known to be unsafe',
           changed: 'yes',
@@ -102,7 +104,7 @@ test.each(protocols)(
   async (protocol, entry) => {
     for (const comparison of await compareAllChanges({ protocol, seed: 1, ...healthyNetwork })) {
       const { options } = comparison.change.settingsOverride;
-      if (options === undefined || getComparisonWarning(comparison)?.unsafe) continue;
+      if (options === undefined || getComparisonWarning(comparison)?.unsafeConfig) continue;
       const example = entry.example(undefined, undefined, options);
       for (let seed = 1; seed <= 10; seed++) expect(fuzzForViolation(example, seed), comparison.change.name).toBeNull();
     }

@@ -47,7 +47,7 @@ test('legacy labels with the same file name share a row that can be split, and e
   const pastedImportRows = ['Pasted rows, 2026-03-02 09:30: 1', 'Pasted rows, 2026-03-02 09:30: 1'];
   const { list, rows } = await readImportRows(services);
   expect(rows).toEqual(['README.md, 2026-03-04 09:30: 3', ...pastedImportRows]);
-  expect(list.imports.map(({ isJoined }) => isJoined)).toEqual([true, false, false]);
+  expect(list.imports.map(({ combinesUnrecordedImports }) => combinesUnrecordedImports)).toEqual([true, false, false]);
 
   const split = buildSplitChange(list.imports[0]!, list);
   await appendEvents(services, split.events('split'));

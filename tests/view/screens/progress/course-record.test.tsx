@@ -186,7 +186,7 @@ test('Today offers deeper sections in the same order, and a later pass doesn’t
     buildPassedCheck('2', 100 * DAY_MS),
     buildPassedCheck('1', 90 * DAY_MS),
   ];
-  const plan = { tasks: [], open: [], step: null, laterMinutes: 0, isCourseAsked: true, deadline: null };
+  const plan = { tasks: [], open: [], step: null, laterMinutes: 0, isCourseRequired: true, deadline: null };
   const chooseOffers = (...readSectionIds: string[]) =>
     chooseDayOffers({
       modules,

@@ -6,7 +6,7 @@ import { buildPinnedCourseIndex } from '#tests/support/course-index.ts';
 import { isAnsweredInTopThree, readPublicQuestions } from '#tests/support/public-questions.ts';
 
 const index = buildPinnedCourseIndex();
-const findFirstResultId = (query: string) => searchCourse(index, query).found[0]?.path.split('/').at(-2);
+const findFirstResultId = (query: string) => searchCourse(index, query).matches[0]?.path.split('/').at(-2);
 
 test.each([
   ['paxso', 'paxos'],
@@ -40,11 +40,11 @@ test.each([
 ])('“%s” finds the section %s first', (query, section) => expect(findFirstResultId(query)).toBe(section));
 
 test.each(['CloudNativePG', 'failoverQuorum', 'dataDurability'])('“%s” finds the design model first', (query) =>
-  expect(searchCourse(index, query).found[0]?.path).toBe('/design/postgresql/'),
+  expect(searchCourse(index, query).matches[0]?.path).toBe('/design/postgresql/'),
 );
 
 test.each(['Istio retries', 'retry POST duplicate'])('“%s” finds the model of a retried call first', (query) =>
-  expect(searchCourse(index, query).found[0]?.path).toBe('/design/retry/'),
+  expect(searchCourse(index, query).matches[0]?.path).toBe('/design/retry/'),
 );
 
 test.each([
@@ -55,7 +55,7 @@ test.each([
   ['put away', '/cards/'],
   ['Try your design', '/design/'],
 ])('the former name “%s” finds %s first', (query, path) =>
-  expect(searchCourse(index, query).found[0]?.path).toBe(path),
+  expect(searchCourse(index, query).matches[0]?.path).toBe(path),
 );
 
 test.each([
@@ -63,12 +63,12 @@ test.each([
   ['You', '/you/'],
   ['Seen on real servers', '/learn/records/'],
 ])('the former name “%s”, whose words are common in the course, finds %s among others', (query, path) =>
-  expect(searchCourse(index, query).found.map((result) => result.path)).toContain(path),
+  expect(searchCourse(index, query).matches.map((result) => result.path)).toContain(path),
 );
 
 function findSectionPreviews(query: string) {
-  const { found, terms } = searchCourse(index, query);
-  return found.filter(({ kind }) => kind === 'section').map((result) => findBestPassage(result, terms)?.text);
+  const { matches, terms } = searchCourse(index, query);
+  return matches.filter(({ kind }) => kind === 'section').map((result) => findBestPassage(result, terms)?.text);
 }
 
 test.each([
@@ -97,12 +97,14 @@ test.each([
   ['import', '/cards/import/'],
   ['backup', '/you/settings/#backup'],
   ['sync', '/you/sync/'],
-])('“%s” finds the app’s page %s first', (query, path) => expect(searchCourse(index, query).found[0]?.path).toBe(path));
+])('“%s” finds the app’s page %s first', (query, path) =>
+  expect(searchCourse(index, query).matches[0]?.path).toBe(path),
+);
 
 test.each([
   ['Twilio', '/outages/', 'outage'],
   ['check 5.1', '/check/', 'check'],
   ['revision sheet', '/revise/', 'sheet'],
 ])('“%s” finds a result under %s whose kind is %s', (query, pathPrefix, kind) =>
-  expect(searchCourse(index, query).found.find(({ path }) => path.startsWith(pathPrefix))?.kind).toBe(kind),
+  expect(searchCourse(index, query).matches.find(({ path }) => path.startsWith(pathPrefix))?.kind).toBe(kind),
 );

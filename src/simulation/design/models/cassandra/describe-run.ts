@@ -9,12 +9,12 @@ export const formatNodeLetters = (nodes: readonly number[]): string =>
   formatList(nodes.map((node) => 'ABCDEFG'.charAt(node)));
 
 /** Returns the name of the node's data centre if there are two, and otherwise the name of its zone. */
-export const getSiteName = ({ centres, zones }: Cluster, node: number): string =>
-  centres.length > 1 ? `dc${(zones[node] ?? 0) + 1}` : zoneName(zones[node] ?? 0);
+export const getSiteName = ({ replicasByCentre, zones }: Cluster, node: number): string =>
+  replicasByCentre.length > 1 ? `dc${(zones[node] ?? 0) + 1}` : zoneName(zones[node] ?? 0);
 
 export function describeNodeFailure(cluster: Cluster, { kind, nodes }: NodeFailure): string {
   if (kind === 'lostZone') {
-    const site = `${cluster.centres.length > 1 ? 'The data centre ' : ''}${getSiteName(cluster, nodes[0] ?? 0)}`;
+    const site = `${cluster.replicasByCentre.length > 1 ? 'The data centre ' : ''}${getSiteName(cluster, nodes[0] ?? 0)}`;
     return `${site} is lost, along with ${formatNodeLetters(nodes)}${cluster.ignoresRacks ? ', because SimpleStrategy put all of this row’s replicas there' : ''}`;
   }
   return `${formatNodeLetters(nodes)} ${{ crash: 'crashes', powerLoss: 'loses power', lostDisk: 'fails and loses its disk' }[kind]}`;
@@ -26,7 +26,7 @@ export function describeCassandraMove(cluster: Cluster, move: Move, state: State
     case 'send':
       return describeSend(cluster, move.nodes, move.accepting);
     case 'confirm':
-      return `${coordinator} acknowledges the write once ${formatNodesHave(move.nodes)} it, which is enough for ${cluster.write}`;
+      return `${coordinator} acknowledges the write once ${formatNodesHave(move.nodes)} it, which is enough for ${cluster.writeLevel}`;
     case 'hint':
       return `No replica responds, so ${coordinator} stores a hint and acknowledges the write, which is enough for ANY`;
     case 'spread':
@@ -56,9 +56,13 @@ export function describeCassandraMove(cluster: Cluster, move: Move, state: State
 const formatNodesHave = (nodes: readonly number[]): string =>
   `${formatNodeLetters(nodes)} ${nodes.length === 1 ? 'has' : 'have'}`;
 
-function describeSend({ serial, replicas }: Cluster, nodes: readonly number[], accepting: readonly number[]): string {
+function describeSend(
+  { serialLevel, replicas }: Cluster,
+  nodes: readonly number[],
+  accepting: readonly number[],
+): string {
   const coordinator = formatNodeLetters(nodes);
-  if (serial !== null) {
+  if (serialLevel !== null) {
     return `The client sends a conditional write to ${coordinator}, which commits it after ${formatNodesHave(accepting)} accepted the proposal`;
   }
   const sendClause = `The client sends a write to ${coordinator}`;
@@ -75,7 +79,7 @@ function describeRead(
   queriedNodes: readonly number[],
   returnedValue: 'new' | 'old',
 ): string {
-  const readClause = `A read at ${cluster.read} queries ${formatNodeLetters(queriedNodes)} and returns the ${returnedValue} value`;
+  const readClause = `A read at ${cluster.readLevel} queries ${formatNodeLetters(queriedNodes)} and returns the ${returnedValue} value`;
   const staleNodes = queriedNodes.filter((node) => replicaAt(state, node).holds !== 'new');
   if (returnedValue === 'old' || staleNodes.length === 0) return readClause;
   if (cluster.repairsOnRead) return `${readClause}, after repairing ${formatNodeLetters(staleNodes)}`;

@@ -100,9 +100,9 @@ function buildMoveEvents(cluster: Cluster, { before, move, after }: Step): reado
   }
 }
 
-function formatReadValue({ read }: Cluster, state: State, node: number): string {
+function formatReadValue({ readLevel }: Cluster, state: State, node: number): string {
   const { holds } = replicaAt(state, node);
-  return holds === 'new' || (holds === 'accepted' && read.endsWith('SERIAL')) ? 'new value' : 'old value';
+  return holds === 'new' || (holds === 'accepted' && readLevel.endsWith('SERIAL')) ? 'new value' : 'old value';
 }
 
 /** If `source` is the replaced node itself, it joins without streaming any data. */

@@ -134,7 +134,7 @@ const createSingleWriteSearches = (cluster: Cluster): Readonly<Record<string, Ha
 function createSystem(cluster: Cluster, focus: CassandraSearchFocus): DesignSystem<State, Move> {
   const getStateKey = (state: State, zones?: readonly number[]): string => {
     const nodeKeys = state.copies.map(({ holds, status, isOwed }, node) => {
-      const centre = cluster.centres.findIndex((members) => members.includes(node));
+      const centre = cluster.replicasByCentre.findIndex((members) => members.includes(node));
       // The status is identified by its second letter, because `down` and `destroyed` share their first.
       return `${centre}${holds[0]}${status[1]}${isOwed ? 'o' : ''}${node === state.coordinator ? 'C' : ''}`;
     });

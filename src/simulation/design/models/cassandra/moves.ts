@@ -55,8 +55,8 @@ export function createCassandraMoveGenerator(
   focus: CassandraSearchFocus,
   isPruned: boolean,
 ): (state: State) => readonly Move[] {
-  const writeQuorums = listQuorums(cluster, cluster.write, 0);
-  const readQuorums = cluster.readerCentres.flatMap((centre) => listQuorums(cluster, cluster.read, centre));
+  const writeQuorums = listQuorums(cluster, cluster.writeLevel, 0);
+  const readQuorums = cluster.readerCentres.flatMap((centre) => listQuorums(cluster, cluster.readLevel, centre));
   const context: MoveContext = { cluster, focus, isPruned, writeQuorums, readQuorums };
   return (state) => {
     // A read of the old value is the harm, so it ends the run.
@@ -141,22 +141,22 @@ function listFaults(
   const { coordinator, isCut } = state;
   const moves: Move[] = [];
   // At consistency level ANY, a hint alone is enough to acknowledge a write once every replica has failed.
-  if (!isPruned || (cluster.write === 'ANY' && state.client === 'waiting')) {
+  if (!isPruned || (cluster.writeLevel === 'ANY' && state.client === 'waiting')) {
     moves.push(...listNodeFailures(cluster, upNodes));
   } else if (isReliedOn(focus, state)) {
     const involvedNodes = upNodes.filter((node) => node === coordinator || replicaAt(state, node).holds !== 'old');
     moves.push(...listNodeFailures(cluster, involvedNodes));
   }
-  const canCutMatter = !isPruned || isReliedOn(focus, state) || cluster.write === 'ANY';
+  const canCutMatter = !isPruned || isReliedOn(focus, state) || cluster.writeLevel === 'ANY';
   if (coordinator !== null && canCutMatter) moves.push({ kind: isCut ? 'heal' : 'cut' });
   return moves;
 }
 
 /** Any running node in the first data centre can coordinate the write. */
 function listSendMoves(cluster: Cluster, upNodes: readonly number[]): readonly Move[] {
-  const localNodes = upNodes.filter((node) => !cluster.centres[1]?.includes(node));
+  const localNodes = upNodes.filter((node) => !cluster.replicasByCentre[1]?.includes(node));
   const quorums =
-    cluster.serial === null ? null : filterReachableQuorums(listQuorums(cluster, cluster.serial, 0), upNodes);
+    cluster.serialLevel === null ? null : filterReachableQuorums(listQuorums(cluster, cluster.serialLevel, 0), upNodes);
   return localNodes.flatMap((node) =>
     // A lightweight transaction gets a move for each Paxos quorum that includes the coordinator. Other writes have no
     // quorum, and get a single move.
@@ -191,7 +191,7 @@ function listReadMoves(
   quorums: Quorums,
   isPruned: boolean,
 ): readonly Move[] {
-  const isSerial = cluster.read.endsWith('SERIAL');
+  const isSerial = cluster.readLevel.endsWith('SERIAL');
   const replicasWithWrite = findReplicas(state, ({ holds }) => holds === 'new' || (isSerial && holds === 'accepted'));
   const countWithWrite = (nodes: readonly number[]): number =>
     nodes.filter((node) => replicasWithWrite.includes(node)).length;
@@ -215,12 +215,18 @@ function listReadMoves(
  * Lists the restarts and replacements of failed replicas. A replacement streams the row from a single replica, in its
  * own data centre if possible. A seed, or a node without `auto_bootstrap`, streams nothing.
  */
-function listRecoveryMoves({ replicas, centres }: Cluster, state: State, upNodes: readonly number[]): readonly Move[] {
+function listRecoveryMoves(
+  { replicas, replicasByCentre }: Cluster,
+  state: State,
+  upNodes: readonly number[],
+): readonly Move[] {
   return replicas.flatMap((node): Move[] => {
     const { status } = replicaAt(state, node);
     if (status !== 'destroyed') return status === 'down' ? [{ kind: 'restart', nodes: [node] }] : [];
     const peers = upNodes.filter((peer) => replicas.includes(peer) && !(state.isCut && peer === state.coordinator));
-    const localPeers = peers.filter((peer) => centres.some((centre) => centre.includes(node) && centre.includes(peer)));
+    const localPeers = peers.filter((peer) =>
+      replicasByCentre.some((centre) => centre.includes(node) && centre.includes(peer)),
+    );
     return [...(localPeers.length > 0 ? localPeers : peers), node].map((from) => ({
       kind: 'replace',
       nodes: [node],

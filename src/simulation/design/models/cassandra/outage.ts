@@ -33,13 +33,14 @@ export function createOutageSearch(
   request: 'write' | 'read',
   cause: 'failures' | 'cuts',
 ): HarmSearch<OutageState, OutageMove> {
-  const { nodes, centres } = cluster;
+  const { nodes, replicasByCentre } = cluster;
   // A lightweight transaction has to meet both its Paxos level and its write level.
-  const levels = request === 'read' ? [cluster.read] : [cluster.serial ?? cluster.write, cluster.write];
+  const levels =
+    request === 'read' ? [cluster.readLevel] : [cluster.serialLevel ?? cluster.writeLevel, cluster.writeLevel];
   const listReachableNodes = ({ down, side }: OutageState): readonly number[] =>
     (side.length > 0 ? side : nodes).filter((node) => !down.includes(node));
   const quorumsByLevelAndCentre = levels.map((level) =>
-    centres.map((_, centre) => listQuorums(cluster, level, centre)),
+    replicasByCentre.map((_, centre) => listQuorums(cluster, level, centre)),
   );
   /**
    * Returns the first level that clients in some data centre can't meet, or `undefined` if the request would succeed.
@@ -56,7 +57,8 @@ export function createOutageSearch(
     );
   const getStateKey = ({ down, side, origins, isServed }: OutageState, zones?: readonly number[]): string => {
     const nodeKeys = nodes.map(
-      (node) => `${centres.findIndex((centre) => centre.includes(node))}${down.includes(node)}${side.includes(node)}`,
+      (node) =>
+        `${replicasByCentre.findIndex((centre) => centre.includes(node))}${down.includes(node)}${side.includes(node)}`,
     );
     return `${isServed}${origins.join()}${keyByZone(nodeKeys, zones)}`;
   };
@@ -114,9 +116,9 @@ const listFailureMoves = (cluster: Cluster, { down }: OutageState): readonly Out
   );
 
 /** Each move lists the nodes left on the client's side: the first data centre, one replica, or a non-replica node. */
-function listPartitionMoves({ nodes, zones, centres, replicas }: Cluster): readonly OutageMove[] {
+function listPartitionMoves({ nodes, zones, replicasByCentre, replicas }: Cluster): readonly OutageMove[] {
   const clientSides = [
-    ...(centres.length > 1 ? [nodes.filter((node) => zones[node] === 0)] : []),
+    ...(replicasByCentre.length > 1 ? [nodes.filter((node) => zones[node] === 0)] : []),
     ...(replicas.length > 1 ? [[0]] : []),
     // Any node can coordinate, so a partition may also leave the client with only a non-replica node.
     ...nodes.slice(replicas.length).map((node) => [node]),
@@ -124,11 +126,11 @@ function listPartitionMoves({ nodes, zones, centres, replicas }: Cluster): reado
   return clientSides.map((side) => ({ kind: 'cut', nodes: side }));
 }
 
-function applyOutageMove({ centres }: Cluster, state: OutageState, move: OutageMove): OutageState {
+function applyOutageMove({ replicasByCentre }: Cluster, state: OutageState, move: OutageMove): OutageState {
   if (move.kind === 'serve') return { ...state, isServed: true };
   if (move.kind === 'cut') return { ...state, side: move.nodes };
   const down = [...state.down, ...move.nodes];
-  if (move.kind !== 'lostZone' || centres.length === 1) return { ...state, down };
+  if (move.kind !== 'lostZone' || replicasByCentre.length === 1) return { ...state, down };
   // A whole data centre is lost, so requests now come from the other one. Node 0 is in the first data centre.
   return { ...state, down, origins: [move.nodes.includes(0) ? 1 : 0] };
 }

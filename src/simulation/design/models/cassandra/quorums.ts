@@ -6,7 +6,7 @@ import type { Cluster } from './settings.ts';
  * data centre.
  */
 export function listQuorums(
-  { replicas, centres: replicasByCentre }: Cluster,
+  { replicas, replicasByCentre }: Cluster,
   level: string,
   coordinatorCentre: number,
 ): Quorums {

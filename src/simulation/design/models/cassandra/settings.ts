@@ -13,14 +13,11 @@ export interface Cluster {
   readonly nodes: readonly number[];
   /** The indices of the nodes that hold the row. */
   readonly replicas: readonly number[];
-  /** The replicas in each data centre. */
-  readonly centres: readonly (readonly number[])[];
-  /** The write consistency level. */
-  readonly write: string;
-  /** The read consistency level. */
-  readonly read: string;
+  readonly replicasByCentre: readonly (readonly number[])[];
+  readonly writeLevel: string;
+  readonly readLevel: string;
   /** The consistency level of the Paxos phase, or `null` if the write isn't a lightweight transaction. */
-  readonly serial: string | null;
+  readonly serialLevel: string | null;
   /** The data centres that the application reads from. */
   readonly readerCentres: readonly number[];
   readonly repairsOnRead: boolean;
@@ -38,19 +35,19 @@ export function toCassandraCluster(settings: SettingValues): Cluster {
   );
   const replicas = zones.map((_, node) => node);
   // The `zones` setting only applies with one data centre. With two, each data centre is a zone.
-  const centres = settings.zones
+  const replicasByCentre = settings.zones
     ? [replicas]
     : [0, 1].map((centre) => replicas.filter((node) => zones[node] === centre));
-  const serial = statement === 'conditional' ? (settings.serial ?? 'SERIAL') : null;
-  const allZones = write === 'ANY' && serial === null ? [...zones, 0] : zones;
+  const serialLevel = statement === 'conditional' ? (settings.serial ?? 'SERIAL') : null;
+  const allZones = write === 'ANY' && serialLevel === null ? [...zones, 0] : zones;
   return {
     zones: allZones,
     nodes: allZones.map((_, node) => node),
     replicas,
-    centres,
-    write,
-    read,
-    serial,
+    replicasByCentre,
+    writeLevel: write,
+    readLevel: read,
+    serialLevel,
     readerCentres: settings.readers === 'both' ? [0, 1] : [0],
     repairsOnRead: settings.readRepair !== 'NONE',
     syncsBeforeAck: settings.commitLog === 'batch',

@@ -39,7 +39,7 @@ function buildMemberNode(config: Config, state: State, node: number): BoardNode 
     { name: 'log', value: hasWrite(member) ? newValue : oldValue, isOnDisk: config.hasFsync },
     { name: 'applied', value: write === 'applied' ? newValue : oldValue },
   ];
-  const followerRole = node < config.voters ? 'follower' : 'learner';
+  const followerRole = node < config.voterCount ? 'follower' : 'learner';
   const leaderRole = term === state.term ? 'leader' : 'old leader';
   const role = isLeader ? leaderRole : followerRole;
   return {

@@ -22,7 +22,7 @@ export function describeEtcdMove(config: Config, { kind, node }: Move, state: St
         ? `After a timeout, the client reads x from ${name} and adds 1 again`
         : `After a timeout, the client sends the same transaction to ${name}`;
     case 'read':
-      return `A client reads x from ${node < config.voters ? '' : 'the learner '}${name} and gets the stale value, 1`;
+      return `A client reads x from ${node < config.voterCount ? '' : 'the learner '}${name} and gets the stale value, 1`;
     case 'elect':
       if (state.client === 'idle') return `${name} is elected leader`;
       return `${name} is elected leader ${hasWrite(member) ? 'and replicates the write' : 'without the write'}`;
@@ -97,7 +97,7 @@ export function describeEtcdStaleRead(config: Config, state: State): string {
 export function describeEtcdOutage(config: Config, state: State): string {
   const upVoterCount = findVoters(config, state, ({ status }) => status === 'up').length;
   const learnerNote =
-    config.zones.length > config.voters ? ' The learner can’t vote, and promoting it requires a majority.' : '';
-  if (config.voters === 1) return `The only voting member is unavailable, so nothing can be written.${learnerNote}`;
-  return `A write needs ${config.majority} of the ${config.voters} voting members, but clients can reach ${upVoterCount === 0 ? 'none' : `only ${upVoterCount}`}.${learnerNote}`;
+    config.zones.length > config.voterCount ? ' The learner can’t vote, and promoting it requires a majority.' : '';
+  if (config.voterCount === 1) return `The only voting member is unavailable, so nothing can be written.${learnerNote}`;
+  return `A write needs ${config.majority} of the ${config.voterCount} voting members, but clients can reach ${upVoterCount === 0 ? 'none' : `only ${upVoterCount}`}.${learnerNote}`;
 }

@@ -114,9 +114,9 @@ function listStaleReads(config: Config, state: State): readonly Move[] {
     // Whichever member receives it, a linearizable read returns the leader's data, once a majority has responded to the
     // leader.
     if (config.isLinearizable) return node === leader;
-    if (config.reads === 'learner') return node >= config.voters && status === 'up';
+    if (config.reads === 'learner') return node >= config.voterCount && status === 'up';
     if (isLeader) return status === 'up' || (status === 'cut' && write === 'missing');
-    return config.reads === 'any' && node < config.voters && status === 'up';
+    return config.reads === 'any' && node < config.voterCount && status === 'up';
   };
   return createMoves(
     'read',
@@ -183,8 +183,8 @@ function listFaults(config: Config, state: State, candidates?: readonly number[]
  * Without fsync, members that share a power supply can all lose the write at once. Only the first zone is tried,
  * because it has the most members, and only if it has at least two (`zones[1] === 0`).
  */
-const listBlackouts = ({ hasFsync, zones, voters }: Config, state: State): readonly Move[] =>
-  createMoves('blackout', !hasFsync && voters > 1 && zones[1] === 0 && isClusterIntact(state) ? [0] : []);
+const listBlackouts = ({ hasFsync, zones, voterCount }: Config, state: State): readonly Move[] =>
+  createMoves('blackout', !hasFsync && voterCount > 1 && zones[1] === 0 && isClusterIntact(state) ? [0] : []);
 
 const isClusterIntact = ({ term, members }: State): boolean =>
   term === 1 && members.every(({ status }) => status === 'up');

@@ -62,8 +62,7 @@ export const validateEtcdSettings = ({ consistency, reads }: SettingValues): str
 export interface Config {
   /** The zone of each voting member, followed by the learner's zone if there is one. The first zone is the largest. */
   readonly zones: readonly number[];
-  /** The number of voting members. */
-  readonly voters: number;
+  readonly voterCount: number;
   readonly majority: number;
   readonly isLinearizable: boolean;
   /** Where reads go: `leader`, `any` or `learner`. */
@@ -80,7 +79,7 @@ export function toEtcdConfig(settings: SettingValues): Config {
   const voterZones = parseZonePlacement(zones);
   return {
     zones: learners === '1' ? [...voterZones, Math.max(...voterZones)] : voterZones,
-    voters: voterZones.length,
+    voterCount: voterZones.length,
     majority: Math.floor(voterZones.length / 2) + 1,
     isLinearizable: consistency === 'linearizable',
     reads,

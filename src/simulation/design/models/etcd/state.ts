@@ -47,7 +47,7 @@ export const memberName = (node: number): string => 'ABCDEFGH'.charAt(node);
 /** Returns the indices of the voting members that match the predicate. */
 export function findVoters(config: Config, state: State, predicate: (member: Member) => boolean): number[] {
   const matches: number[] = [];
-  for (let node = 0; node < config.voters; node++) if (predicate(state.members[node] as Member)) matches.push(node);
+  for (let node = 0; node < config.voterCount; node++) if (predicate(state.members[node] as Member)) matches.push(node);
   return matches;
 }
 
@@ -83,9 +83,9 @@ export function memberKey(state: State, { status, isLeader, term, write }: Membe
 }
 
 /** Sorts the voters' keys, so that states that only differ in the order of the voters share a key. */
-export function etcdStateKey({ voters }: Config, state: State): string {
+export function etcdStateKey({ voterCount }: Config, state: State): string {
   const memberKeys = state.members.map((member) => memberKey(state, member));
   const { term, client, isDoneTwice, staleAt, isAbandoned, rebuilt } = state;
-  const learnerKey = memberKeys.splice(voters).join();
+  const learnerKey = memberKeys.splice(voterCount).join();
   return `${memberKeys.sort().join()} ${learnerKey} ${term === 1}${client}${isDoneTwice}${staleAt !== null}${isAbandoned}${rebuilt}`;
 }

@@ -4,10 +4,10 @@ import type { Config } from './settings.ts';
 import {
   brokerAt,
   findBrokers,
-  inSyncSet,
+  findInSyncBrokers,
   isVisibleToConsumers,
   reachesController,
-  withBrokers,
+  updateBrokers,
   type ElectionKind,
   type State,
 } from './state.ts';
@@ -37,7 +37,7 @@ export function applyKafkaMove(config: Config, focus: KafkaSearchFocus, state: S
       return applyElection(config, state, move.at, move.by);
     case 'restart':
       // The controller only checks whether a broker shut down cleanly if eligible leader replicas are enabled.
-      return withBrokers(state, [move.at], {
+      return updateBrokers(state, [move.at], {
         isDown: false,
         ...(config.hasEligibleLeaderReplicas && { standing: 'out' }),
       });
@@ -50,7 +50,7 @@ export function applyKafkaMove(config: Config, focus: KafkaSearchFocus, state: S
     case 'lostZone':
       return applyZoneLoss(config, focus, state, move.brokers);
     case 'cut':
-      return withBrokers(healNetwork(state), move.brokers, { isCut: true });
+      return updateBrokers(healNetwork(state), move.brokers, { isCut: true });
     case 'heal':
       return healNetwork(state);
   }
@@ -59,11 +59,11 @@ export function applyKafkaMove(config: Config, focus: KafkaSearchFocus, state: S
 const countRecordsOnLeader = (state: State): number => brokerAt(state, state.leader ?? 0).copies;
 
 const catchUpFollowers = (state: State, followers: readonly number[]): State =>
-  withBrokers(state, followers, { copies: countRecordsOnLeader(state) });
+  updateBrokers(state, followers, { copies: countRecordsOnLeader(state) });
 
 function applySend(config: Config, state: State): State {
   const copies = config.isIdempotent ? 1 : countRecordsOnLeader(state) + 1;
-  const nextState = withBrokers(state, [state.leader ?? 0], { copies });
+  const nextState = updateBrokers(state, [state.leader ?? 0], { copies });
   return { ...nextState, producer: config.acks === '0' ? 'confirmed' : 'waiting' };
 }
 
@@ -75,11 +75,11 @@ function applyRejoin(config: Config, focus: KafkaSearchFocus, state: State, brok
 function applyBrokerFailure(config: Config, state: State, brokerId: number, failure: BrokerFailure): State {
   const keepsLog = failure === 'crash' || (failure === 'powerLoss' && config.flushesEveryRecord);
   const copies = keepsLog ? brokerAt(state, brokerId).copies : 0;
-  return withBrokers(state, [brokerId], { ...failedBroker, isWiped: failure === 'lostDisk', copies });
+  return updateBrokers(state, [brokerId], { ...failedBroker, isWiped: failure === 'lostDisk', copies });
 }
 
 function applyZoneLoss(config: Config, focus: KafkaSearchFocus, state: State, brokers: readonly number[]): State {
-  const nextState = withBrokers(state, brokers, { ...failedBroker, isWiped: true, copies: 0 });
+  const nextState = updateBrokers(state, brokers, { ...failedBroker, isWiped: true, copies: 0 });
   // Only the outage search tracks the controllers that run outside the partition's brokers.
   if (focus !== 'outage') return nextState;
   const lostZone = config.zones[brokers[0] ?? 0];
@@ -90,7 +90,7 @@ function applyZoneLoss(config: Config, focus: KafkaSearchFocus, state: State, br
 }
 
 const healNetwork = (state: State): State =>
-  withBrokers(
+  updateBrokers(
     state,
     findBrokers(state, (broker) => !reachesController(broker)),
     { isCut: false, isDeposed: false },
@@ -103,9 +103,9 @@ const healNetwork = (state: State): State =>
  * committed record and stays eligible. Without eligible leader replicas, only the ISR's last member does.
  */
 export function fenceBroker(config: Config, state: State, brokerId: number): State {
-  const remainingInSync = inSyncSet(state).length - 1;
+  const remainingInSync = findInSyncBrokers(state).length - 1;
   const isEligible = remainingInSync < (config.hasEligibleLeaderReplicas ? config.minInSync : 1);
-  const nextState = withBrokers(state, [brokerId], {
+  const nextState = updateBrokers(state, [brokerId], {
     standing: isEligible ? 'eligible' : 'out',
     isDeposed: brokerId === state.leader && brokerAt(state, brokerId).isCut,
   });
@@ -125,8 +125,8 @@ export function fenceBroker(config: Config, state: State, brokerId: number): Sta
  * eligible.
  */
 function addToIsr(config: Config, state: State, brokerId: number): State {
-  const nextState = withBrokers(state, [brokerId], { standing: 'inSync' });
-  return inSyncSet(nextState).length < config.minInSync ? nextState : clearEligibleReplicas(nextState);
+  const nextState = updateBrokers(state, [brokerId], { standing: 'inSync' });
+  return findInSyncBrokers(nextState).length < config.minInSync ? nextState : clearEligibleReplicas(nextState);
 }
 
 function applyElection(config: Config, state: State, brokerId: number, electionKind: ElectionKind): State {
@@ -135,7 +135,7 @@ function applyElection(config: Config, state: State, brokerId: number, electionK
 }
 
 const clearEligibleReplicas = (state: State): State =>
-  withBrokers(
+  updateBrokers(
     state,
     findBrokers(state, ({ standing }) => standing === 'eligible'),
     { standing: 'out' },

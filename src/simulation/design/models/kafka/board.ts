@@ -1,7 +1,7 @@
 /** Builds the board for the Kafka model, which shows each node's role and data. */
 import type { BoardNode, BoardState } from '#simulation/simulator/board.ts';
 import { zoneName } from '#simulation/design/zones.ts';
-import { controllerCount, countControllersDown } from './controllers.ts';
+import { countControllers, countControllersDown } from './controllers.ts';
 import type { KafkaSearchFocus } from './moves.ts';
 import type { Config } from './settings.ts';
 import { findBrokers, type Broker, type State } from './state.ts';
@@ -28,7 +28,7 @@ export function buildKafkaBoard(config: Config, focus: KafkaSearchFocus, clientN
     };
   });
   if (focus === 'outage') {
-    const count = controllerCount(config.controllers);
+    const count = countControllers(config.controllers);
     const role = `${count - countControllersDown(config.controllers, state)} of ${count} up`;
     nodes.push({ name: 'Controllers', status: 'up', role, troubles: [], summary: {} });
   }

@@ -2,9 +2,9 @@
 import { formatList } from '#base/format-list.ts';
 import { zoneName } from '#simulation/design/zones.ts';
 import { fenceBroker } from './apply.ts';
-import { controllerCount, countControllersDown } from './controllers.ts';
+import { countControllers, countControllersDown } from './controllers.ts';
 import type { BrokerFailure, Move } from './moves.ts';
-import { brokerAt, findBrokers, inSyncSet, findSilentBrokers, type ElectionKind, type State } from './state.ts';
+import { brokerAt, findBrokers, findInSyncBrokers, findSilentBrokers, type ElectionKind, type State } from './state.ts';
 import type { Config } from './settings.ts';
 
 export const brokerName = (brokerId: number | null): string => 'ABCDE'.charAt(brokerId ?? 0);
@@ -63,7 +63,7 @@ function describeSend(config: Config, state: State): string {
 function describeAck(config: Config, state: State): string {
   const ackClause = `${brokerName(state.leader)} acknowledges the record`;
   if (config.acks === '1') return `${ackClause} without waiting for any follower`;
-  if (inSyncSet(state).length === 1) return `${ackClause}, because it’s the only in-sync replica`;
+  if (findInSyncBrokers(state).length === 1) return `${ackClause}, because it’s the only in-sync replica`;
   return `${ackClause}, because every in-sync replica has it`;
 }
 
@@ -127,7 +127,7 @@ function describeNetworkPartition(state: State, cutOffBrokers: readonly number[]
 
 function describeFencing(config: Config, state: State, brokerId: number): string {
   const nextState = fenceBroker(config, state, brokerId);
-  const remainingInSync = inSyncSet(nextState);
+  const remainingInSync = findInSyncBrokers(nextState);
   if (remainingInSync.length === 0) return 'takes the topic partition offline, because no other replica is in sync';
   const isEligible = brokerAt(nextState, brokerId).standing === 'eligible';
   return `shrinks the in-sync set to ${formatBrokerNames(remainingInSync)}${isEligible ? `, but keeps ${brokerName(brokerId)} as an eligible leader` : ''}`;
@@ -158,20 +158,20 @@ export function describeKafkaOutage(config: Config, state: State, isForConsumers
   if (state.brokers.every(({ isDown }) => isDown)) {
     return `${config.zones.length === 1 ? 'The only' : 'Every'} replica of ${partition} is down, so ${effect} until a broker returns.`;
   }
-  if (findSilentBrokers(state).length > 0 || (state.leader === null && inSyncSet(state).length > 0)) {
+  if (findSilentBrokers(state).length > 0 || (state.leader === null && findInSyncBrokers(state).length > 0)) {
     return `${describeLostMajority(config, state)} The cluster can’t elect a leader for ${partition} or shrink its in-sync set, so ${effect} until a server returns.`;
   }
   if (state.leader === null) {
     return `None of the remaining brokers is allowed to lead ${partition}, so ${effect} until a broker that can lead it returns.`;
   }
-  return `The in-sync set of ${partition} has shrunk to ${formatBrokerNames(inSyncSet(state))}, but min.insync.replicas requires ${config.minInSync}, so ${effect} until another replica has caught up.`;
+  return `The in-sync set of ${partition} has shrunk to ${formatBrokerNames(findInSyncBrokers(state))}, but min.insync.replicas requires ${config.minInSync}, so ${effect} until another replica has caught up.`;
 }
 
 const describeEffectOnConsumers = ({ topic }: Config): string =>
   topic === 'own' ? 'consumers get no new records' : 'the group can’t commit its offsets';
 
 function describeLostMajority({ controllers }: Config, state: State): string {
-  const count = controllerCount(controllers);
+  const count = countControllers(controllers);
   const downBrokerControllers = controllers.onBrokers.filter((brokerId) => brokerAt(state, brokerId).isDown);
   if (count === 1) {
     return `${formatBrokerNames(downBrokerControllers)} was also a controller, and a cluster with only one or two controllers can’t afford to lose any.`;

@@ -3,7 +3,7 @@ import type { FaultKind } from '#simulation/design/faults.ts';
 import {
   brokerAt,
   findBrokers,
-  inSyncSet,
+  findInSyncBrokers,
   isVisibleToConsumers,
   findLeaderCandidates,
   findSilentBrokers,
@@ -145,7 +145,7 @@ function listLeaderMoves(config: Config, focus: KafkaSearchFocus, state: State):
   if (state.leader === null) return [];
   const leader = brokerAt(state, state.leader);
   if (leader.isDown) return [];
-  const inSync = inSyncSet(state);
+  const inSync = findInSyncBrokers(state);
   const leaderView: LeaderView = {
     brokerId: state.leader,
     inSync,

@@ -53,7 +53,8 @@ export function findBrokers(state: State, predicate: (broker: Broker, brokerId: 
   return matches;
 }
 
-export const inSyncSet = (state: State): number[] => findBrokers(state, ({ standing }) => standing === 'inSync');
+export const findInSyncBrokers = (state: State): number[] =>
+  findBrokers(state, ({ standing }) => standing === 'inSync');
 
 export const reachesController = ({ isDown, isCut }: Broker): boolean => !isDown && !isCut;
 
@@ -61,7 +62,7 @@ export const reachesController = ({ isDown, isCut }: Broker): boolean => !isDown
 export const findSilentBrokers = (state: State): number[] =>
   findBrokers(state, (broker) => broker.standing === 'inSync' && !reachesController(broker));
 
-export const withBrokers = (state: State, brokerIds: readonly number[], change: Partial<Broker>): State => ({
+export const updateBrokers = (state: State, brokerIds: readonly number[], change: Partial<Broker>): State => ({
   ...state,
   brokers: state.brokers.map((broker, brokerId) => (brokerIds.includes(brokerId) ? { ...broker, ...change } : broker)),
 });
@@ -72,14 +73,14 @@ export const withBrokers = (state: State, brokerIds: readonly number[], change: 
  */
 export const isVisibleToConsumers = (config: Config, state: State): boolean =>
   state.isVisible ||
-  (inSyncSet(state).length === 1 && config.minInSync === 1 && brokerAt(state, state.leader ?? 0).copies > 0);
+  (findInSyncBrokers(state).length === 1 && config.minInSync === 1 && brokerAt(state, state.leader ?? 0).copies > 0);
 
 /**
  * Returns the kind of election and the brokers that could win it, of which there may be none. Any of them can win,
  * because the controller never compares logs and the replica order differs between partitions.
  */
 export function findLeaderCandidates(config: Config, state: State): readonly [ElectionKind, number[]] {
-  const inSync = inSyncSet(state);
+  const inSync = findInSyncBrokers(state);
   if (inSync.length > 0) return ['inSync', inSync];
   const reachableBrokers = findBrokers(state, reachesController);
   const eligibleBrokers = findBrokers(state, ({ standing }) => standing === 'eligible');

@@ -10,11 +10,11 @@ const appendTokenToLabel = ({ fencing }: SettingValues, label: string, token = 0
 const isLockHeld = ({ nodes }: World<LeaseLock>): boolean => Boolean(nodes[lockServiceNode]?.durable.lease);
 
 /** Returns a "lock is free" event if the step has freed the lock, and otherwise no events. */
-export const lockChangeEvents = (before: World<LeaseLock>, after: World<LeaseLock>): readonly StepEvent[] =>
+export const buildLockFreedEvents = (before: World<LeaseLock>, after: World<LeaseLock>): readonly StepEvent[] =>
   when(isLockHeld(before) && !isLockHeld(after), mark('fact', lockServiceNode, 'lock is free'));
 
 /** Takes the world before the step, so the token being granted is one higher than the service's current token. */
-export const lockAcquireEvents = (
+export const buildLockAcquireEvents = (
   settings: SettingValues,
   { nodes }: World<LeaseLock>,
   client: number,
@@ -29,7 +29,7 @@ export const lockAcquireEvents = (
 ];
 
 /** Returns the events for a client's write to the store. Takes the world before the step. */
-export function storeWriteEvents(
+export function buildStoreWriteEvents(
   settings: SettingValues,
   { nodes }: World<LeaseLock>,
   client: number,

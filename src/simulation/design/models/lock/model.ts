@@ -14,7 +14,7 @@ import {
   createPatternSystem,
 } from '#simulation/design/patterns/protocol-steps.ts';
 import { mark, NETWORK_CHANGE } from '#simulation/design/step-events.ts';
-import { lockChangeEvents, lockAcquireEvents, storeWriteEvents } from './events.ts';
+import { buildLockFreedEvents, buildLockAcquireEvents, buildStoreWriteEvents } from './events.ts';
 import {
   initialLockNotes,
   isServiceUp,
@@ -81,7 +81,7 @@ export const lockModel: DesignModel = {
       notes: initialLockNotes(settings),
       steps: (state: LockState) => listSteps(config, settings, state),
       hasSucceeded: hasSecondClientWritten,
-      changes: lockChangeEvents,
+      changes: buildLockFreedEvents,
       redraw: (board, notes) => redrawBoard(board, settings, notes),
     });
     return {
@@ -128,7 +128,7 @@ function listSteps(
   const createAcquireStep = (client: number): LockStep => ({
     // The clients follow the store, so subtracting its index gives 1 or 2.
     sentence: `Client ${client - storeNode} takes the lock and starts its work`,
-    cause: lockAcquireEvents(settings, world, client),
+    cause: buildLockAcquireEvents(settings, world, client),
     next: () => ({
       notes,
       world: applyMoveSequence(config, world, [
@@ -154,7 +154,7 @@ function listSteps(
         : { ...worldAfterResponse, network: [] };
     return {
       sentence: `Client ${client - storeNode} writes ${config.requests[client]?.[0]}, and the store ${isRejected ? 'rejects its stale token' : 'accepts it'}`,
-      cause: storeWriteEvents(settings, world, client, isRejected),
+      cause: buildStoreWriteEvents(settings, world, client, isRejected),
       next: () => ({ world: nextWorld, notes }),
     };
   };

@@ -34,7 +34,7 @@ export function applyPostgresMove(config: Config, cluster: Cluster, move: Move):
     case 'stall':
       return { ...nextCluster, client: 'blocked' };
     case 'chooseVoters':
-      return { ...nextCluster, needed: Math.min(config.needed, move.voters.length) };
+      return { ...nextCluster, needed: Math.min(config.initialRepliesNeeded, move.voters.length) };
     case 'lag':
       return { ...nextCluster, isLagging: true };
     case 'startEmpty':
@@ -69,7 +69,8 @@ function getDcsUpdate(
 }
 
 /** Whether a new primary commits without waiting for any standby until Patroni has chosen its voters. */
-const startsWithoutVoters = ({ isManaged, isStrict, isQuorum }: Config): boolean => isManaged && !isStrict && !isQuorum;
+const startsWithoutVoters = ({ patroniChoosesVoters, isStrict, isQuorum }: Config): boolean =>
+  patroniChoosesVoters && !isStrict && !isQuorum;
 
 /**
  * CloudNativePG drops a failed standby from the voters, and adds it back as soon as its pod is ready, however far
@@ -99,7 +100,7 @@ function getZoneFaultUpdate({ zones }: Config, { kind, zone }: ZoneMove, { id, c
  */
 function getVoterUpdate(config: Config, cluster: Cluster, voters: readonly number[], server: Server): Partial<Server> {
   const isVoter = voters.includes(server.id);
-  const catchesUp = isVoter && config.isManaged && getPrimary(cluster).wal >= walStages.flushed;
+  const catchesUp = isVoter && config.patroniChoosesVoters && getPrimary(cluster).wal >= walStages.flushed;
   return { isVoter, wal: catchesUp ? Math.max(server.wal, requiredWalStage(config)) : server.wal };
 }
 

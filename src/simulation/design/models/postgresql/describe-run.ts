@@ -115,7 +115,7 @@ function describeVoterChange(config: Config, cluster: Cluster, voters: readonly 
     return `${getManagerName(config)} can’t find a standby, so it disables synchronous replication`;
   }
   const votersPhrase = `${formatServerNames(voters)} the ${voters.length > 1 ? 'synchronous standbys' : 'only synchronous standby'}`;
-  return `${getManagerName(config)} makes ${votersPhrase}${config.isManaged && getPrimary(cluster).wal >= walStages.flushed ? ', once the write has been replicated there' : ''}`;
+  return `${getManagerName(config)} makes ${votersPhrase}${config.patroniChoosesVoters && getPrimary(cluster).wal >= walStages.flushed ? ', once the write has been replicated there' : ''}`;
 }
 
 function describePromotion(config: Config, cluster: Cluster, name: string): string {
@@ -132,7 +132,7 @@ function describePromotion(config: Config, cluster: Cluster, name: string): stri
   }
   const fencingClause = config.isFenced && status === 'up' ? `shuts ${oldPrimaryName} down and ` : '';
   if (config.failover === 'hand') return `An operator ${fencingClause}promotes ${name}`;
-  if (config.isByHand) {
+  if (config.isManualFailover) {
     return `An operator ${fencingClause}promotes ${name}, because no reachable standby is further ahead`;
   }
   return `The failover tool ${fencingClause}promotes ${name}, because no standby it can reach is further ahead`;
@@ -143,7 +143,7 @@ function describePromotion(config: Config, cluster: Cluster, name: string): stri
  * applies.
  */
 export function describePostgresLoss(config: Config, cluster: Cluster): string {
-  const promotionRule = config.isManaged ? describePromotionRule(cluster) : '';
+  const promotionRule = config.patroniChoosesVoters ? describePromotionRule(cluster) : '';
   return [describeWriteLocation(cluster), explainEarlyAck(config, cluster), promotionRule].filter(Boolean).join(' ');
 }
 

@@ -79,7 +79,9 @@ export function listNextVoterSets(config: Config, cluster: Cluster): readonly (r
   if (!config.dropsVoters || primary.isHung || !reachesArbiter(config, cluster, primary)) return [];
   const connectedStandbys = findStreamingStandbys(config, cluster, primary);
   if (config.isStrict && connectedStandbys.length === 0) return [];
-  const voterCount = config.isQuorum ? connectedStandbys.length : Math.min(config.needed, connectedStandbys.length);
+  const voterCount = config.isQuorum
+    ? connectedStandbys.length
+    : Math.min(config.initialRepliesNeeded, connectedStandbys.length);
   const connectedVoters = connectedStandbys.filter(({ isVoter }) => isVoter);
   if (connectedVoters.length === voterCount && cluster.servers.filter(({ isVoter }) => isVoter).length === voterCount) {
     return [];

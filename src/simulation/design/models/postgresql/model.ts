@@ -105,7 +105,7 @@ const createSystem = (config: Config, listMoves: typeof listPostgresWriteMoves):
   apply: (cluster, move) => applyPostgresMove(config, cluster, move),
   key: (cluster) => getClusterKey(config, cluster),
   faultOf: (move) => (move.kind === 'dcsFails' ? move.fault : (faultKindByMove[move.kind] ?? null)),
-  isRepair: ({ kind }) => kind === 'restart' || (kind === 'promote' && config.isByHand),
+  isRepair: ({ kind }) => kind === 'restart' || (kind === 'promote' && config.isManualFailover),
   hasSucceeded: ({ client }) => client === 'confirmed',
   sentence: (move, cluster) => describePostgresMove(config, cluster, move),
   board: (cluster) => buildPostgresBoard(config, cluster),
@@ -131,7 +131,7 @@ function getClusterKey(config: Config, cluster: Cluster): string {
     // The `+ 1` keeps these codes above those of the servers that have dropped out, which are 0 to 5.
     return (stateCode * 4 + Number(isHung) * 2 + Number(id === at) + 1) * 6 + roleCode;
   });
-  const isOrdered = !config.isQuorum && config.voters.length > config.needed;
+  const isOrdered = !config.isQuorum && config.voters.length > config.initialRepliesNeeded;
   const clusterCode = ((dcsLeft * 4 + (dcsZone ?? 3)) * 2 + Number(isLagging)) * 2 + Number(hasStartedEmpty);
   return (
     client + String.fromCharCode(needed, clusterCode, ...(isOrdered ? serverCodes : serverCodes.sort((a, b) => a - b)))

@@ -81,7 +81,7 @@ export function listPostgresReadMoves(config: Config, cluster: Cluster): readonl
 /** Lists the moves that lead to a write that can't succeed, even after all automatic recovery has finished. */
 export function listPostgresOutageMoves(config: Config, cluster: Cluster): readonly Move[] {
   if (cluster.client !== 'idle') return [];
-  const automaticMoves = config.isByHand ? [] : listFailoverMoves(config, cluster);
+  const automaticMoves = config.isManualFailover ? [] : listFailoverMoves(config, cluster);
   const isStalled = automaticMoves.length === 0 && !canCommit(config, cluster);
   const primary = getPrimary(cluster);
   if (isStalled) return createMoves('stall', [primary]);

@@ -11,18 +11,16 @@ export interface Config {
    * `furthest` (the one furthest ahead, by a tool), `patroni`, `cnpg` (CloudNativePG) or `nobody`.
    */
   readonly failover: string;
-  /** Whether the failover is manual. */
-  readonly isByHand: boolean;
+  readonly isManualFailover: boolean;
   /** The value of `synchronous_commit`. */
   readonly commit: string;
   /** The initial voters, which are the standbys whose replies count towards a commit. */
   readonly voters: readonly number[];
   /** How many replies a commit initially needs. */
-  readonly needed: number;
+  readonly initialRepliesNeeded: number;
   /** Whether replies from any of the voters count (ANY), rather than only from the first connected ones (FIRST). */
   readonly isQuorum: boolean;
-  /** Whether Patroni chooses the voters. */
-  readonly isManaged: boolean;
+  readonly patroniChoosesVoters: boolean;
   /** The value of Patroni's `synchronous_mode_strict`. */
   readonly isStrict: boolean;
   /** Whether an unavailable standby is removed from the voters. */
@@ -327,18 +325,21 @@ export function toPostgresConfig(settings: SettingValues): Config {
   const [method, count = '0', listedNames = ''] = names.split('-');
   const isQuorum = method === 'any' || mode === 'quorum' || getAnyQuorumSize(settings) > 0;
   // The count comes from whichever setting applies: Patroni's node count, an `any-N` value, or the list of names.
-  const needed = isManaged(settings) ? Number(settings['count'] ?? 1) : getAnyQuorumSize(settings) || Number(count);
-  // Without a list of names, a quorum uses every standby, and otherwise the first `needed` standbys are the voters.
-  const defaultVoterNames = 'BCDE'.slice(0, isQuorum ? countStandbys(settings) : needed);
+  const initialRepliesNeeded = isManaged(settings)
+    ? Number(settings['count'] ?? 1)
+    : getAnyQuorumSize(settings) || Number(count);
+  // Without a list of names, a quorum uses every standby, and otherwise the first `initialRepliesNeeded` standbys
+  // are the voters.
+  const defaultVoterNames = 'BCDE'.slice(0, isQuorum ? countStandbys(settings) : initialRepliesNeeded);
   return {
     zones: parseZonePlacement(zones),
     failover,
-    isByHand: failover === 'hand' || failover === 'compared',
+    isManualFailover: failover === 'hand' || failover === 'compared',
     commit,
     voters: (listedNames || defaultVoterNames).split('').map((name) => 'ABCDE'.indexOf(name)),
-    needed,
+    initialRepliesNeeded,
     isQuorum,
-    isManaged: isManaged(settings),
+    patroniChoosesVoters: isManaged(settings),
     isStrict: settings['strict'] === 'true',
     dropsVoters:
       isManaged(settings) || settings['durability'] === 'preferred' || settings['synchronous'] === 'legacy-1',

@@ -58,7 +58,7 @@ export interface Cluster {
   readonly confirmedBy: 'replies' | 'cancelling' | 'primaryAlone' | null;
 }
 
-export function initialPostgresCluster({ zones, voters, needed }: Config): Cluster {
+export function initialPostgresCluster({ zones, voters, initialRepliesNeeded }: Config): Cluster {
   const servers = zones.map((_, id): Server => ({
     id,
     role: id === 0 ? 'primary' : 'standby',
@@ -70,7 +70,7 @@ export function initialPostgresCluster({ zones, voters, needed }: Config): Clust
   }));
   return {
     servers,
-    needed,
+    needed: initialRepliesNeeded,
     client: 'idle',
     at: null,
     dcsLeft: DCS_SERVERS,
@@ -98,7 +98,9 @@ export const areLinked = ({ zones }: Config, a: Server, b: Server): boolean =>
  * partition, unless it can reach the new primary or Patroni chooses the voters.
  */
 export function findStreamingStandbys(config: Config, cluster: Cluster, source: Server): Server[] {
-  if (source.role === 'former' && (config.isManaged || areLinked(config, source, getPrimary(cluster)))) return [];
+  if (source.role === 'former' && (config.patroniChoosesVoters || areLinked(config, source, getPrimary(cluster)))) {
+    return [];
+  }
   return cluster.servers.filter(
     (server) => server.role === 'standby' && server.status === 'up' && areLinked(config, source, server),
   );
@@ -114,7 +116,7 @@ export function findSyncStandbys(config: Config, cluster: Cluster, source: Serve
 export function countRepliesNeeded(config: Config, { needed }: Cluster, source: Server): number {
   if (!waitsForStandbys(config.commit)) return 0;
   // The changes that Patroni makes after a failover never reach the former primary.
-  return source.role === 'former' ? config.needed : needed;
+  return source.role === 'former' ? config.initialRepliesNeeded : needed;
 }
 
 /**
@@ -126,7 +128,9 @@ export const findWritableServers = ({ servers }: Cluster): readonly Server[] =>
 
 /** Returns the servers that a read may go to, according to `config.reads`. */
 export function findReadableServers(config: Config, cluster: Cluster): readonly Server[] {
-  if (config.reads === 'sync' && !config.isManaged) return findSyncStandbys(config, cluster, getPrimary(cluster));
+  if (config.reads === 'sync' && !config.patroniChoosesVoters) {
+    return findSyncStandbys(config, cluster, getPrimary(cluster));
+  }
   if (config.reads === 'primary') return findWritableServers(cluster);
   return cluster.servers.filter(
     ({ role, status, isVoter }) => role === 'standby' && status === 'up' && (isVoter || config.reads === 'standby'),

@@ -93,7 +93,7 @@ function getRestartUpdate(config: Config, state: State, node: number): Partial<M
  */
 const getCrashUpdate = (config: Config, machine: Machine, node: number): Partial<Machine> => ({
   status: 'down',
-  isSentinelUp: machine.isSentinelUp && node < config.servers,
+  isSentinelUp: machine.isSentinelUp && node < config.serverCount,
   memory: EMPTY,
   disk: config.hasAof ? machine.memory : machine.disk,
 });

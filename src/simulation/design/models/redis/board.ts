@@ -51,7 +51,7 @@ export function replicateToAwaitedReplicas(config: Config, state: State): State 
 function buildMachineNode(config: Config, state: State, node: number): BoardNode {
   const { status, side, isMaster, epoch, memory, disk, isSentinelUp } = state.machines[node] as Machine;
   const { name, zone, hasSentinel } = config.machines[node] as Config['machines'][number];
-  const isServer = node < config.servers;
+  const isServer = node < config.serverCount;
   const masterRole = epoch === state.epoch ? 'master' : 'old master';
   const problems = [
     ...(status === 'up' ? [] : [status === 'gone' ? 'lost' : 'down']),

@@ -44,7 +44,7 @@ export function describeRedisMove(config: Config, move: Move, state: State): str
     case 'restart':
       return describeRestart(config, state, node);
     case 'crash':
-      return node < config.servers ? `Redis crashes on ${name}` : `The Sentinel ${name} crashes`;
+      return node < config.serverCount ? `Redis crashes on ${name}` : `The Sentinel ${name} crashes`;
     case 'powerLoss':
       return describePowerLoss(name, machine);
     case 'lostDisk':
@@ -129,10 +129,10 @@ export function describeRedisWriteLoss(config: Config, state: State): string {
   if (state.epoch > state.writtenIn) {
     return `${lossSentence} ${name} became the master without it, and Redis never merges in another server’s data.`;
   }
-  if (config.servers === 1 && config.persistence !== 'none' && state.machines[master]?.disk === EMPTY) {
+  if (config.serverCount === 1 && config.persistence !== 'none' && state.machines[master]?.disk === EMPTY) {
     return `${lossSentence} The only copy was on the disk that ${name} lost.`;
   }
-  if (config.servers === 1) return `${lossSentence} It hadn’t been persisted when ${name} stopped.`;
+  if (config.serverCount === 1) return `${lossSentence} It hadn’t been persisted when ${name} stopped.`;
   return `${lossSentence} ${name} came back as the master without it, and replicas resync from their master even if they have newer data.`;
 }
 
@@ -189,7 +189,7 @@ export function describeRedisOutage(config: Config, state: State): string {
     return `${unavailableClause}, and the remaining Sentinels aren’t a majority, so they can’t promote a replica.`;
   }
   const hasSuccessor = state.machines.some(
-    (machine, node) => node < config.servers && machine.status === 'up' && machine.side === 'main',
+    (machine, node) => node < config.serverCount && machine.status === 'up' && machine.side === 'main',
   );
   return hasSuccessor
     ? `Sentinel can promote a replica, but that doesn’t help. ${tooFewReplicasSentence}`

@@ -69,7 +69,7 @@ export function listAllTwoMasterMoves(config: Config, state: State): readonly Mo
  */
 export const listPrunedTwoMasterMoves = (config: Config, state: State): readonly Move[] =>
   listAllTwoMasterMoves(config, state).filter((move) =>
-    'nodes' in move ? move.nodes.every((node) => node < config.servers) : !isFault(move),
+    'nodes' in move ? move.nodes.every((node) => node < config.serverCount) : !isFault(move),
   );
 
 /** Lists the moves for the search for a loss of all data, including the data that existed before the write. */
@@ -103,12 +103,12 @@ const createMoves = (kind: NodeAction | NodeFault, nodes: readonly number[]): Mo
 
 /** Returns the indices of the Redis servers that match the predicate, leaving out Sentinel-only machines. */
 function findServers(
-  { servers }: Config,
+  { serverCount }: Config,
   { machines }: State,
   predicate: (machine: Machine, node: number) => boolean,
 ): number[] {
   const matches: number[] = [];
-  for (let node = 0; node < servers; node++) if (predicate(machines[node] as Machine, node)) matches.push(node);
+  for (let node = 0; node < serverCount; node++) if (predicate(machines[node] as Machine, node)) matches.push(node);
   return matches;
 }
 
@@ -178,7 +178,7 @@ function findPromotionCandidates(config: Config, state: State, master: Machine):
   if (!canPromote) return [];
   // The data version acts as the offset. It's 0 if a restart lost the offset, and -1 if the machine isn't a candidate.
   const offsets = state.machines.map((machine, node) =>
-    node < config.servers && isReachable(machine) && !machine.isMaster
+    node < config.serverCount && isReachable(machine) && !machine.isMaster
       ? Number(machine.hasOffset) * machine.memory
       : -1,
   );
@@ -196,9 +196,9 @@ function listFaults(config: Config, state: State): readonly Move[] {
   const zones = new Set<number>();
   state.machines.forEach((machine, node) => {
     const { status, side } = machine;
-    if (node < config.servers ? status === 'gone' : !hasVotingSentinel(machine)) return;
+    if (node < config.serverCount ? status === 'gone' : !hasVotingSentinel(machine)) return;
     zones.add(config.machines[node]?.zone ?? 0);
-    if (node >= config.servers) return;
+    if (node >= config.serverCount) return;
     if (status === 'up') moves.push({ kind: 'crash', node }, { kind: 'powerLoss', node });
     if (status === 'up' && side === 'main') moves.push({ kind: 'cut', nodes: [node] });
     moves.push({ kind: 'lostDisk', node });
@@ -208,9 +208,9 @@ function listFaults(config: Config, state: State): readonly Move[] {
 }
 
 /** The failure of a Sentinel-only machine can prevent a failover, but can't lose any data. */
-const listSentinelFaults = ({ servers }: Config, { machines }: State): readonly Move[] =>
+const listSentinelFaults = ({ serverCount }: Config, { machines }: State): readonly Move[] =>
   machines.flatMap((machine, node): Move[] =>
-    node >= servers && hasVotingSentinel(machine)
+    node >= serverCount && hasVotingSentinel(machine)
       ? [
           ...createMoves('crash', [node]),
           ...createMoves('powerLoss', [node]),
@@ -224,7 +224,9 @@ const listSentinelFaults = ({ servers }: Config, { machines }: State): readonly 
  * Lists the network partitions that cut off the master together with one replica, and leave the Sentinels a majority.
  */
 function listGroupPartitions(config: Config, state: State): readonly Move[] {
-  if (config.servers < 3 || state.machines.some(({ side, status }) => side !== 'main' && status !== 'gone')) return [];
+  if (config.serverCount < 3 || state.machines.some(({ side, status }) => side !== 'main' && status !== 'gone')) {
+    return [];
+  }
   const master = findMaster(state, state.epoch);
   return findLinkedReplicas(config, state, master)
     .map((replica) => [master, replica])

@@ -169,7 +169,7 @@ export interface Config {
   /** The Redis servers, followed by the machines that only run a Sentinel. */
   readonly machines: readonly { readonly name: string; readonly zone: number; readonly hasSentinel: boolean }[];
   /** The number of Redis servers. */
-  readonly servers: number;
+  readonly serverCount: number;
   readonly sentinelMajority: number;
 }
 
@@ -201,7 +201,7 @@ export function toRedisConfig(settings: SettingValues): Config {
     failsOverEarly: settings['down-after'] === 'shorter',
     readsReplica: settings['reads'] === 'replica',
     machines,
-    servers: serverZones.length,
+    serverCount: serverZones.length,
     sentinelMajority: Math.floor(machines.filter((machine) => machine.hasSentinel).length / 2) + 1,
   };
 }

@@ -43,7 +43,7 @@ export interface State {
   readonly staleAt: number | null;
 }
 
-export function initialRedisState({ machines, servers, persistence }: Config): State {
+export function initialRedisState({ machines, serverCount, persistence }: Config): State {
   return {
     machines: machines.map(({ hasSentinel }, index) => ({
       status: 'up',
@@ -51,8 +51,8 @@ export function initialRedisState({ machines, servers, persistence }: Config): S
       side: 'main',
       isMaster: index === 0,
       epoch: 0,
-      memory: index < servers ? WITHOUT_WRITE : EMPTY,
-      disk: index < servers && persistence !== 'none' ? WITHOUT_WRITE : EMPTY,
+      memory: index < serverCount ? WITHOUT_WRITE : EMPTY,
+      disk: index < serverCount && persistence !== 'none' ? WITHOUT_WRITE : EMPTY,
       hasOffset: true,
     })),
     epoch: 0,
@@ -67,11 +67,11 @@ export const findMaster = ({ machines }: State, epoch: number): number =>
   machines.findIndex((machine) => machine.isMaster && machine.epoch === epoch);
 
 /** Returns the replicas that follow this master and can reach it. */
-export function findLinkedReplicas({ servers }: Config, { machines }: State, masterNode: number): number[] {
+export function findLinkedReplicas({ serverCount }: Config, { machines }: State, masterNode: number): number[] {
   const master = machines[masterNode];
   const replicas: number[] = [];
   if (master?.status !== 'up' || master.side === 'alone') return replicas;
-  for (let index = 0; index < servers; index++) {
+  for (let index = 0; index < serverCount; index++) {
     const { status, isMaster, epoch, side } = machines[index] as Machine;
     if (status === 'up' && !isMaster && epoch === master.epoch && side === master.side) replicas.push(index);
   }
@@ -86,10 +86,10 @@ export const countWaitAcks = (config: Config, state: State): number =>
   }).length;
 
 /** Returns a key that ignores the order of the machines within a zone, and the order of the zones. */
-export function redisStateKey({ machines: machineConfigs, servers }: Config, state: State): string {
+export function redisStateKey({ machines: machineConfigs, serverCount }: Config, state: State): string {
   const codesByZone: number[][] = [[], [], []];
   state.machines.forEach((machine, node) =>
-    codesByZone[machineConfigs[node]?.zone ?? 0]?.push(encodeMachine(machine, node < servers)),
+    codesByZone[machineConfigs[node]?.zone ?? 0]?.push(encodeMachine(machine, node < serverCount)),
   );
   const zoneKeys = codesByZone.map((codes) => String.fromCharCode(...codes.sort((a, b) => a - b)));
   return `${zoneKeys.sort().join(' ')} ${state.epoch}${state.client}${state.writtenIn}${state.staleAt !== null}`;

@@ -35,7 +35,7 @@ export interface StateBasedCrdt<State, Update> {
   /** Replaces the label "empty set" with something that the value hides, such as "milk gone". At most 12 characters. */
   readonly emptySetLabel?: (state: State) => string | undefined;
   /** Returns the state's internal components, such as per-replica counts or tagged elements, as a row of cells. */
-  readonly parts: (state: State) => Omit<CellRow, 'isOnDisk'>;
+  readonly toCellRow: (state: State) => Omit<CellRow, 'isOnDisk'>;
 }
 
 type CrdtValue = number | string | readonly string[];
@@ -97,7 +97,7 @@ export function crdtProtocol<State, Update>(crdt: StateBasedCrdt<State, Update>)
           noun: `set ${text} ${updatesSuffix}`,
         };
       },
-      messageOnBoard: ({ state, seen }) => formatStateCells(crdt.parts(state), seen),
+      messageOnBoard: ({ state, seen }) => formatStateCells(crdt.toCellRow(state), seen),
       timer: () => 'sync timer',
       firings: ['send', 'sends'],
       timerSentence: (_, node) => `${node} sends its state`,
@@ -119,7 +119,7 @@ export function crdtProtocol<State, Update>(crdt: StateBasedCrdt<State, Update>)
               isOnDisk: true,
             },
           ],
-          row: { ...crdt.parts(state), isOnDisk: true },
+          row: { ...crdt.toCellRow(state), isOnDisk: true },
         };
       },
     },

@@ -90,7 +90,7 @@ function Headline({ comparison, sentence, onBreakingRun }: HeadlineProps) {
     );
   }
   // The unsafe configuration is either the changed run's (`comparison.setUp`) or the learner's own.
-  const { label, text, tone, unsafe: unsafeConfig } = warning;
+  const { label, text, tone, unsafeConfig } = warning;
   return (
     <>
       <div class={styles.verdict} data-tone={tone}>

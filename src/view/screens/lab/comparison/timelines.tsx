@@ -51,7 +51,7 @@ export function ComparisonTimelines({ comparison, entries, highlight, onOpen }: 
   const lanes = [...own.lanes, ...changed.lanes];
   const heldValues = [
     ...new Set(
-      lanes.flatMap(({ stretches }) => stretches.flatMap(({ tone, label }) => (tone === 'held' ? [label] : []))),
+      lanes.flatMap(({ segments }) => segments.flatMap(({ tone, label }) => (tone === 'held' ? [label] : []))),
     ),
   ];
   const faultGroups = groupNearbyFaults(own.faults, scale);
@@ -144,22 +144,22 @@ function Lanes({
   const styleAtTime = (time: number) => ({ left: toPercent(scale(time)) });
   // Only draw crowns if there's a `good` segment, in which a Raft cluster can commit. A lock's lane already names its
   // holder, so crowns would only repeat that.
-  const elections = lanes.some(({ stretches }) => stretches.some(({ tone }) => tone === 'good')) ? takeovers : [];
+  const elections = lanes.some(({ segments }) => segments.some(({ tone }) => tone === 'good')) ? takeovers : [];
   const handleTap = ({ clientX, currentTarget }: MouseEvent): void => {
     const { left, width } = (currentTarget as HTMLElement).getBoundingClientRect();
     onTap((clientX - left) / width);
   };
   return (
     <div class={styles.lanes} aria-hidden="true" data-timeline data-single={lanes.length === 1} onClick={handleTap}>
-      {lanes.map(({ name, stretches }) => (
+      {lanes.map(({ name, segments }) => (
         <div key={name} class={styles.lane}>
           <span class={styles.node}>{name}</span>
-          {stretches.map((segment, index) => (
+          {segments.map((segment, index) => (
             <Bar
               key={index}
               {...{ segment, heldValues }}
               from={scale(segment.at)}
-              until={scale(stretches[index + 1]?.at ?? Infinity)}
+              until={scale(segments[index + 1]?.at ?? Infinity)}
             />
           ))}
           {showsOutcomes && <Outcomes requests={requests.filter(({ client }) => client === name)} scale={scale} />}

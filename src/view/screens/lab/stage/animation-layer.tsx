@@ -36,7 +36,7 @@ export function AnimationLayer({ model, appearances, stageSize, onMessage }: Ani
   return (
     <>
       {appearances.map(({ node, place, hue }) => {
-        const fractionLeft = getNodeCountdown(moment, node)?.share ?? 0;
+        const fractionLeft = getNodeCountdown(moment, node)?.fractionLeft ?? 0;
         return (
           fractionLeft > 0 && (
             <path
