@@ -137,7 +137,7 @@ function checkFinalBoard(located: Located<Round>, game: Game): readonly ContentI
     game.system,
     truth.kind === 'possible' ? truth.path : resolveNearMissPath(game, located.value),
   );
-  const { state, senders: evidenceSenders, refused: forbiddenMoves } = buildFinalBoard(game, replay, evidence);
+  const { state, senders: evidenceSenders, forbiddenMoves } = buildFinalBoard(game, replay, evidence);
   const { nodes, messages } = state;
   const messageTexts = [...messages.map(formatMessageEvidence), ...forbiddenMoves.map(({ handle }) => handle.verb)];
   return [

@@ -23,17 +23,17 @@ export function QuestionPreview({ services, bank, item, isRight }: QuestionPrevi
     void checkModel.load('').then(() => {
       checkModel.begin();
       if (isRight === undefined) return;
-      checkModel.change(responseToDraft(buildItemResponse(item, isRight)));
+      checkModel.updateDraft(responseToDraft(buildItemResponse(item, isRight)));
       checkModel.answer('sure');
     });
     return checkModel;
   }, []);
-  const { open } = model.state.value;
+  const { open: openItem } = model.state.value;
   return (
-    open && (
+    openItem && (
       // A check moves focus to each verdict, which would scroll this page, so pre-answered questions are inert.
       <div data-hue={bank.module.hue} inert={isRight !== undefined}>
-        <CheckItemView bank={singleItemBank} model={model} open={open} onNext={model.next} />
+        <CheckItemView bank={singleItemBank} model={model} openItem={openItem} onNext={model.next} />
       </div>
     )
   );

@@ -40,7 +40,7 @@ function StepPreview({ services, content, section, step, answer }: StepPreviewPr
   return (
     <ReferencesProvider sources={[]} meanings={content.meanings}>
       <div class="stack loose" data-hue={content.module.hue}>
-        <StepView step={step} model={model} exits={noNavigation} />
+        <StepView step={step} model={model} navigation={noNavigation} />
       </div>
     </ReferencesProvider>
   );

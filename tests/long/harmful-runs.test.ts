@@ -14,7 +14,7 @@ test.each(sampleUntilRelease(rules, 12))(
   'the lab finds a run of %s that goes wrong without a rule: %s',
   async (protocol, broken) => {
     const model = await openLabModel({ protocol, broken, seed: 1 });
-    await model.findHarm(
+    await model.findHarmfulRun(
       () => false,
       async () => {},
     );

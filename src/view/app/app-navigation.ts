@@ -15,7 +15,7 @@ export interface AppUpdates {
   /** True if a new version is ready and the learner isn't in the middle of an activity. */
   readonly isOffered: ReadonlySignal<boolean>;
   /** Whether the learner is in an activity, such as a card or a check, that a reload mustn't interrupt. */
-  readonly isHeld: () => boolean;
+  readonly isLearnerBusy: () => boolean;
   /** Switches to the new version and reloads the page, unless that would lose answers or interrupt the learner. */
   readonly apply: () => Promise<UpdateOutcome>;
   /** Like `apply`, but skips the check for unsaved answers. Use it after warning the learner about losing them. */
@@ -62,7 +62,7 @@ export function createNavigation(
     },
     updates: {
       isOffered: computed(() => update.updateReady.value && holdCount.value === 0),
-      isHeld: () => holdCount.value > 0,
+      isLearnerBusy: () => holdCount.value > 0,
       apply: () => applyUpdateIfSafe(prepareReload),
       applyAnyway: () => applyUpdateIfSafe(() => Promise.resolve(true)),
     },

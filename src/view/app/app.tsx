@@ -28,7 +28,7 @@ export function App(props: AppProps) {
 
 /** Shows the page for the current URL. The old page stays on screen until the new one has loaded. */
 function CurrentPage({ services, navigation, firstPage }: AppProps) {
-  const lastMove = navigation.lastMove.value;
+  const lastMove = navigation.lastNavigation.value;
   const targetPath = lastMove?.path ?? firstPage.path;
   const [page, setPage] = useState(firstPage);
   /** The path of the last screen whose scroll position and focus were set. It's empty until the first one. */
@@ -86,11 +86,11 @@ function CurrentPage({ services, navigation, firstPage }: AppProps) {
     if (isNewScreen && isFocusTaken(focusOnLeaving.current)) return;
     // The browser restores the scroll position itself when going back or forward within one screen, such as between its
     // footnotes. We only step in if the target is hidden in a closed `<details>` element.
-    if (!isNewScreen && !lastMove?.isNewEntry && !lastMove?.isOtherQuery) {
+    if (!isNewScreen && !lastMove?.isNewEntry && !lastMove?.hasQueryChanged) {
       return isInClosedDetails(fragment) ? scrollToFragment(fragment) : undefined;
     }
     if (lastMove?.pagePosition) return restorePagePosition(lastMove.pagePosition);
-    // With no `lastMove`, this is the first page, which is left alone unless its URL has a fragment.
+    // With no `lastNavigation`, this is the first page, which is left alone unless its URL has a fragment.
     if (lastMove || fragment) scrollToFragment(fragment);
   }, [page, lastMove]);
 

@@ -69,7 +69,7 @@ export function createServices(): RunningServices {
     await flushPendingWrites();
     return journal.survivesReload();
   });
-  reloadOnMissingChunk(navigation.updates.isHeld);
+  reloadOnMissingChunk(navigation.updates.isLearnerBusy);
   const services: Services = {
     content,
     progress,

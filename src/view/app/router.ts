@@ -8,20 +8,20 @@ import { toCanonicalPath } from './canonical-path.ts';
 import { capturePagePosition, type PagePosition } from './scroll-and-focus.ts';
 
 /** A navigation from one history entry to another. */
-export interface HistoryMove {
+export interface HistoryNavigation {
   /** The destination, without the base path. */
   readonly path: string;
   /** False if the learner went back or forward to an existing entry. */
   readonly isNewEntry: boolean;
   /** True if Back or Forward led to the same screen with a different query, so the screen shows something else. */
-  readonly isOtherQuery?: boolean;
+  readonly hasQueryChanged?: boolean;
   /** The position to restore, if the learner is returning to a page that they left earlier. */
   readonly pagePosition: PagePosition | undefined;
 }
 
 export interface Router extends Omit<NavigationService, 'suppressUpdatePrompt'> {
   /** `null` until the learner leaves the entry that the app was opened at. */
-  readonly lastMove: ReadonlySignal<HistoryMove | null>;
+  readonly lastNavigation: ReadonlySignal<HistoryNavigation | null>;
   /** Starts handling link clicks and the Back and Forward buttons. Returns a function that stops handling them. */
   readonly listen: () => () => void;
   /** Tells the router which page is on screen. That lags behind the URL while the next page is loading. */
@@ -56,7 +56,7 @@ interface VisitedEntry extends HistoryEntry {
 export const currentPath = (): string => toCanonicalPath('/' + location.pathname.slice(href('/').length));
 
 export function createRouter(): Router {
-  const lastMove = signal<HistoryMove | null>(null);
+  const lastNavigation = signal<HistoryNavigation | null>(null);
   /** The entries that the learner has left, by ID, with the most recent last. */
   const visitedEntries = new Map<unknown, VisitedEntry>();
   /** The values of `isInMemory` keys, by key name, each with the ID of the entry that set it. */
@@ -117,7 +117,7 @@ export function createRouter(): Router {
     // be wrong from this new entry.
     enterEntry({ ...lastVisit?.state, [CAME_FROM.name]: undefined, ...nextEntryState, id: undefined });
     nextEntryState = {};
-    lastMove.value = { path, isNewEntry: true, pagePosition: lastVisit?.pagePosition };
+    lastNavigation.value = { path, isNewEntry: true, pagePosition: lastVisit?.pagePosition };
     for (const listener of urlListeners) listener();
   };
 
@@ -131,16 +131,16 @@ export function createRouter(): Router {
 
   const handlePopState = (): void => {
     leaveEntry(document.activeElement);
-    const isOtherQuery = currentEntry.path === currentPath() && currentEntry.query !== location.search;
+    const hasQueryChanged = currentEntry.path === currentPath() && currentEntry.query !== location.search;
     // A footnote's entry is part of the same visit, so it starts with the same state.
     enterEntry(history.state ?? (currentEntry.path === currentPath() ? { ...currentEntry.state, id: undefined } : {}));
-    lastMove.value = {
+    lastNavigation.value = {
       path: currentEntry.path,
       isNewEntry: false,
-      isOtherQuery,
+      hasQueryChanged,
       pagePosition: visitedEntries.get(currentEntry.state.id)?.pagePosition,
     };
-    if (isOtherQuery) for (const listener of urlListeners) listener();
+    if (hasQueryChanged) for (const listener of urlListeners) listener();
   };
 
   const go = (path: string): void => navigate(href(path), 'pushState');
@@ -173,7 +173,7 @@ export function createRouter(): Router {
   });
 
   return {
-    lastMove,
+    lastNavigation,
     listen: () => {
       enterEntry(history.state ?? {});
       // The learner may have gone back while the app was starting.

@@ -60,7 +60,7 @@ export async function startApp(): Promise<void> {
   // The browser counts as idle while it waits for the database, so without a delay, the idle tasks would hold up the
   // first card.
   const startBackgroundWork = (): void => {
-    whenIdle(async () => (await import('./idle-tasks.ts')).startIdleTasks(services, navigation.updates.isHeld));
+    whenIdle(async () => (await import('./idle-tasks.ts')).startIdleTasks(services, navigation.updates.isLearnerBusy));
     update.register();
   };
   setTimeout(startBackgroundWork, isReturning ? IDLE_TASKS_DELAY_MS : 0);

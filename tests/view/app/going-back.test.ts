@@ -42,5 +42,5 @@ test.each([
   history.replaceState(previousState, '', `/cards/${query}`);
   dispatchEvent(new Event('popstate'));
   expect(listener.mock.calls).toEqual(Array.from({ length: callCount }, () => [{ query, fragment: '' }]));
-  expect(router.lastMove.value).toMatchObject({ isNewEntry: false, isOtherQuery: callCount > 0 });
+  expect(router.lastNavigation.value).toMatchObject({ isNewEntry: false, hasQueryChanged: callCount > 0 });
 });

@@ -95,20 +95,20 @@ const skipModule = (module: string): Promise<void> =>
       .map((sectionRef): EventBody => ({ kind: 'sectionMarked', ...sectionRef, isKnown: true })),
   );
 
-const cardActions = ['good', 'again', 'bury', 'suspend', 'undo', 'refresh'] as const;
+const cardActions = ['good', 'again', 'bury', 'suspend', 'undo', 'reloadOwnCards'] as const;
 type CardAction = (typeof cardActions)[number];
 
 /**
- * Applies `actions` to the first cards and grades the rest `good`. `refresh` is what happens after a card is edited.
+ * Applies `actions` to the first cards and grades the rest `good`. `reloadOwnCards` follows an edit to a card.
  */
 async function runReview(actions: readonly CardAction[], maxCards?: number): Promise<ReviewModel> {
   const model = createReviewModel(services);
   await model.load(maxCards);
-  for (let turn = 0; model.card.value; turn++) {
+  for (let turn = 0; model.openCard.value; turn++) {
     await model.retry();
     const action = actions[turn] ?? 'good';
     model.skipQuestion();
-    model.show();
+    model.revealAnswer();
     services.advanceTime({ ms: 5000 });
     await (action === 'good' || action === 'again' ? model.grade(action) : model[action]());
   }

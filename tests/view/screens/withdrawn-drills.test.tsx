@@ -91,9 +91,9 @@ test('a miss in a check offers a different drill', async () => {
   const model = createCheckModel(services, bank);
   await model.load('');
   model.resume();
-  model.change(responseToDraft(buildItemResponse(missedDrill, false)));
+  model.updateDraft(responseToDraft(buildItemResponse(missedDrill, false)));
   model.answer('sure');
-  expectValidDrill(model.variant());
+  expectValidDrill(model.findOfferedVariant());
 });
 
 test('the mixed quiz asks a different drill, and offers a different one after a miss', async () => {
@@ -101,7 +101,7 @@ test('the mixed quiz asks a different drill, and offers a different one after a 
   await model.load();
   const question = model.state.value.questions?.find(({ item }) => isDrill(item));
   expectValidDrill(question?.item);
-  model.missed(question!, 0);
+  model.recordMiss(question!, 0);
   expectValidDrill(model.state.value.extra?.item);
 });
 

@@ -36,12 +36,12 @@ interface ChosenFile extends BackupSummary {
 
 interface BackupState {
   /** The backup that's waiting for confirmation. */
-  readonly chosen: ChosenFile | null;
+  readonly chosenBackup: ChosenFile | null;
   /** The snapshots that the app took automatically, newest first. */
   readonly snapshots: readonly Snapshot[];
   readonly isBusy: boolean;
   /** How much of the restore is done, from 0 to 1, or `null` if no restore is running. */
-  readonly progress: number | null;
+  readonly restoreFraction: number | null;
   /** The result of the last command, or `null` if there's nothing to show. */
   readonly outcome: CommandOutcome | null;
   /** The IDs of the events that the last restore added, which are needed to undo it. */
@@ -75,10 +75,10 @@ export function createBackupModel({
   sync,
 }: Pick<Services, 'backup' | 'content' | 'images' | 'snapshots' | 'progress' | 'device' | 'sync'>) {
   const { state, set } = createModelState<BackupState>({
-    chosen: null,
+    chosenBackup: null,
     snapshots: [],
     isBusy: false,
-    progress: null,
+    restoreFraction: null,
     ...noOutcome,
   });
   const loadSnapshots = async () => set({ snapshots: await snapshots.list() });
@@ -98,7 +98,7 @@ export function createBackupModel({
       try {
         set(await run());
       } finally {
-        set({ isBusy: false, progress: null });
+        set({ isBusy: false, restoreFraction: null });
       }
     });
     lastCommand = command.catch(() => {});
@@ -106,8 +106,8 @@ export function createBackupModel({
   };
 
   const restoreFile = async (file: File | string): Promise<Partial<BackupState>> => {
-    set({ progress: 0 });
-    const result = await restoreBackupFile({ backup, images }, file, (fraction) => set({ progress: fraction }));
+    set({ restoreFraction: 0 });
+    const result = await restoreBackupFile({ backup, images }, file, (fraction) => set({ restoreFraction: fraction }));
     await loadSnapshots();
     if (!result.ok) return toFailure(describeRestoreError(result.error));
     const {
@@ -153,7 +153,7 @@ export function createBackupModel({
   const inspectFile = async (file: File | string): Promise<Partial<BackupState>> => {
     const summary = await inspectBackupFile({ backup, images }, file);
     if (!summary.ok) return toFailure(describeRestoreError(summary.error));
-    return { chosen: { file, ...summary.value, warning: await getOtherCourseWarning(summary.value, content) } };
+    return { chosenBackup: { file, ...summary.value, warning: await getOtherCourseWarning(summary.value, content) } };
   };
   const choose = (file: File) => enqueue(() => inspectFile(file));
 
@@ -161,7 +161,7 @@ export function createBackupModel({
     state,
     loadSnapshots,
     /** Clears the last outcome, so that the dialog for deleting everything doesn't show a stale one. */
-    forgetOutcome: () => set(noOutcome),
+    clearOutcome: () => set(noOutcome),
     /** Saves a backup file on this device. There's no outcome if the learner cancels. */
     save: () =>
       enqueue(async () => {
@@ -185,19 +185,19 @@ export function createBackupModel({
         if (sendResult === 'cancelled') return {};
         return reportBackupSuccess(describeSentBackup(sendResult, name));
       }),
-    /** Reads a file and, if it's a backup, sets `chosen` so that the learner can confirm the restore. */
+    /** Reads a file and, if it's a backup, sets `chosenBackup` so that the learner can confirm the restore. */
     choose,
     /** If another app has shared a file with this one, treats the file as if the learner had chosen it here. */
-    chooseReceived: async () => {
+    chooseSharedFile: async () => {
       const file = await device.takeReceivedFile();
       if (file) await choose(file);
     },
-    cancel: () => set({ chosen: null }),
+    cancel: () => set({ chosenBackup: null }),
     /** Restores the chosen file, once the learner has confirmed. */
     restoreChosen: () => {
-      const { chosen } = state.value;
-      set({ chosen: null });
-      return enqueue(async () => (chosen ? restoreFile(chosen.file) : {}));
+      const { chosenBackup } = state.value;
+      set({ chosenBackup: null });
+      return enqueue(async () => (chosenBackup ? restoreFile(chosenBackup.file) : {}));
     },
     /** Restores a snapshot. It only asks for confirmation if the snapshot is from another course. */
     restoreSnapshot: (snapshot: Snapshot) =>
@@ -205,7 +205,7 @@ export function createBackupModel({
         const text = await snapshots.read(snapshot);
         if (text === null) return toFailure('This copy can no longer be read. Nothing was changed.');
         const inspection = await inspectFile(text);
-        return inspection.chosen?.warning ? inspection : restoreFile(text);
+        return inspection.chosenBackup?.warning ? inspection : restoreFile(text);
       }),
     /** Removes the events and images that the last restore added, and keeps what the learner has done since. */
     undo: () => {
@@ -226,7 +226,7 @@ export function createBackupModel({
       });
     },
     /** Saves the skipped lines as a text file. */
-    saveLeftOut: () => {
+    saveSkippedLines: () => {
       const lines = state.value.leftOut.map(
         ({ line, reason, text }) => `Line ${line} was left out: ${reason}.\n${text}\n`,
       );

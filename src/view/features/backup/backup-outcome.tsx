@@ -19,12 +19,12 @@ interface BackupOutcomeProps {
  * undone here.
  */
 export function BackupOutcome({ model, onDismiss }: BackupOutcomeProps) {
-  const { outcome, progress, addedIds, leftOut, isBusy } = model.state.value;
-  if (progress !== null) {
+  const { outcome, restoreFraction, addedIds, leftOut, isBusy } = model.state.value;
+  if (restoreFraction !== null) {
     return (
       <div class="stack tight">
         <p>Restoring… Keep this page open until it’s done.</p>
-        <ProgressBar value={progress} label="Restore" />
+        <ProgressBar value={restoreFraction} label="Restore" />
       </div>
     );
   }
@@ -35,7 +35,7 @@ export function BackupOutcome({ model, onDismiss }: BackupOutcomeProps) {
           Undo this restore
         </Button>
       )}
-      {leftOut.length > 0 && <Button onClick={model.saveLeftOut}>Save the lines that were left out</Button>}
+      {leftOut.length > 0 && <Button onClick={model.saveSkippedLines}>Save the lines that were left out</Button>}
     </div>
   );
   return (

@@ -12,32 +12,34 @@ import styles from './backup.module.css';
 /** Asks the learner to confirm before the chosen file is restored. */
 export function ConfirmRestoreDialog({ model }: { readonly model: BackupModel }) {
   const { clock } = useServices();
-  const { chosen } = model.state.value;
+  const { chosenBackup } = model.state.value;
   return (
     <Dialog
-      title={chosen?.warning ? 'Restore another course?' : 'Restore this backup?'}
-      isOpen={chosen !== null}
+      title={chosenBackup?.warning ? 'Restore another course?' : 'Restore this backup?'}
+      isOpen={chosenBackup !== null}
       onClose={model.cancel}
       actions={
         <>
           <Button onClick={model.cancel}>Cancel</Button>
-          <Button {...(!chosen?.warning && { variant: 'go' })} onClick={() => void model.restoreChosen()}>
-            {chosen?.warning ? 'Restore anyway' : 'Restore progress'}
+          <Button {...(!chosenBackup?.warning && { variant: 'go' })} onClick={() => void model.restoreChosen()}>
+            {chosenBackup?.warning ? 'Restore anyway' : 'Restore progress'}
           </Button>
         </>
       }
     >
-      {chosen?.warning && <p class={styles.withFileName}>{chosen.warning}</p>}
-      {chosen && (
+      {chosenBackup?.warning && <p class={styles.withFileName}>{chosenBackup.warning}</p>}
+      {chosenBackup && (
         <p>
-          {chosen.savedAt !== null && `This file was saved ${formatDateTime(chosen.savedAt, clock.now())}. `}
-          It has your progress on {formatCount(chosen.sections, 'section')} and {formatCount(chosen.cards, 'card')}
-          {formatBackupExtras(chosen.hasOwnCards, chosen.images)}. Everything on this device is kept, and only what’s
-          missing is added.
+          {chosenBackup.savedAt !== null &&
+            `This file was saved ${formatDateTime(chosenBackup.savedAt, clock.now())}. `}
+          It has your progress on {formatCount(chosenBackup.sections, 'section')} and{' '}
+          {formatCount(chosenBackup.cards, 'card')}
+          {formatBackupExtras(chosenBackup.hasOwnCards, chosenBackup.images)}. Everything on this device is kept, and
+          only what’s missing is added.
         </p>
       )}
-      {chosen && chosen.missingImages.count > 0 && (
-        <Notice tone="bad">{describeUnrestoredImages(chosen.missingImages)}</Notice>
+      {chosenBackup && chosenBackup.missingImages.count > 0 && (
+        <Notice tone="bad">{describeUnrestoredImages(chosenBackup.missingImages)}</Notice>
       )}
       <SyncWarning />
     </Dialog>

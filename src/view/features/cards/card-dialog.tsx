@@ -54,14 +54,18 @@ export function CardDialog({ request, onClose }: CardDialogProps) {
         <p class="quiet">
           Your report includes the {request.what} <code>{request.reported.id}</code> and its revision.
         </p>
-        <ReportForm subject={request.reported.id} place={formatReportSubject(request.what, request.reported)} />
+        <ReportForm draftKey={request.reported.id} place={formatReportSubject(request.what, request.reported)} />
       </Dialog>
     );
   }
   if (request.kind !== 'edit') {
     return (
       courseCards && (
-        <OwnCardEditor start={getInitialText(request, courseCards)} concepts={courseCards.concepts} onClose={onClose} />
+        <OwnCardEditor
+          initialText={getInitialText(request, courseCards)}
+          concepts={courseCards.concepts}
+          onClose={onClose}
+        />
       )
     );
   }
@@ -70,7 +74,12 @@ export function CardDialog({ request, onClose }: CardDialogProps) {
   if (!('text' in card)) return <RewordDialog card={card} row={row} onClose={onClose} />;
   return (
     courseCards && (
-      <OwnCardEditor start={card.text} writing={card.writing} concepts={courseCards.concepts} onClose={onClose} />
+      <OwnCardEditor
+        initialText={card.text}
+        storedRow={card.writing}
+        concepts={courseCards.concepts}
+        onClose={onClose}
+      />
     )
   );
 }

@@ -22,15 +22,15 @@ export interface ExportDialogProps {
   readonly cards: readonly StudyCard[];
   readonly rows: ReadonlyMap<string, CardRow>;
   /** Whether course cards are included by default, as they are if the learner selected only course cards. */
-  readonly startsWithCourse: boolean;
+  readonly includesCourseCardsByDefault: boolean;
   /** `outcome` is `null` if the learner didn't export anything. */
   readonly onClose: (outcome: CommandOutcome | null) => void;
 }
 
 /** Explains what an export leaves out, and saves the file. A checkbox controls whether course cards are included. */
-export function ExportDialog({ cards, rows, startsWithCourse, onClose }: ExportDialogProps) {
+export function ExportDialog({ cards, rows, includesCourseCardsByDefault, onClose }: ExportDialogProps) {
   const services = useServices();
-  const [includesCourseCards, setIncludesCourseCards] = useState(startsWithCourse);
+  const [includesCourseCards, setIncludesCourseCards] = useState(includesCourseCardsByDefault);
   const [isSaving, setSaving] = useState(false);
   // Only own cards have `text`.
   const ownCards = cards.filter((card) => 'text' in card);

@@ -38,10 +38,9 @@ import { useOwnCardDraft } from './use-own-card-draft.ts';
 import { useSaveEvents } from './use-save-events.tsx';
 
 interface OwnCardEditorProps {
-  /** The card's text when the editor opens. */
-  readonly start: CardText;
-  /** The stored row that `start` came from. If it's absent, saving creates a new card. */
-  readonly writing?: WritingRow;
+  readonly initialText: CardText;
+  /** The stored row that `initialText` came from. If it's absent, saving creates a new card. */
+  readonly storedRow?: WritingRow;
   readonly concepts: Deck['concepts'];
   /** `savedMessage` tells the learner what was saved. It's `null` if nothing was. */
   readonly onClose: (savedMessage: string | null) => void;
@@ -51,10 +50,10 @@ interface OwnCardEditorProps {
  * The dialog for creating or editing an own card (one that the learner wrote or imported). Its text is kept as a draft
  * until it's saved or discarded.
  */
-export function OwnCardEditor({ start, writing, concepts, onClose }: OwnCardEditorProps) {
+export function OwnCardEditor({ initialText, storedRow, concepts, onClose }: OwnCardEditorProps) {
   const services = useServices();
   const { save, isSaving, notice } = useSaveEvents();
-  const form = useOwnCardDraft(start, writing);
+  const form = useOwnCardDraft(initialText, storedRow);
   const { fields, shown: originalRow } = form.value;
   const [statusMessage, setStatusMessage] = useState('');
   const fieldRefs = { prompt: useRef<HTMLTextAreaElement>(null), answer: useRef<HTMLTextAreaElement>(null) };
@@ -112,17 +111,19 @@ export function OwnCardEditor({ start, writing, concepts, onClose }: OwnCardEdit
   });
   const submit = () => {
     const error =
-      checkRequiredSides(text, hasCloze) ?? checkCardLength(text, writing && start) ?? checkTagsLength(text.tags);
+      checkRequiredSides(text, hasCloze) ??
+      checkCardLength(text, storedRow && initialText) ??
+      checkTagsLength(text.tags);
     if (error !== null) return setStatusMessage(error);
     const version = createVersionId(services);
     // If the text contains no Markdown syntax, the markup makes no difference, so keep the card's original one.
-    const markup = hasFormatting({ ...text, markup: 'markdown' }) ? text.markup : start.markup;
+    const markup = hasFormatting({ ...text, markup: 'markdown' }) ? text.markup : initialText.markup;
     // A new card uses its first version's ID as its key.
-    const writingEdit = buildWritingEdit(writing?.key ?? version, originalRow, cardTextToFields({ ...text, markup }));
+    const writingEdit = buildWritingEdit(storedRow?.key ?? version, originalRow, cardTextToFields({ ...text, markup }));
     save(buildTextsWrittenEvents('ownCard', [writingEdit], version), () => {
       form.remove();
       close(
-        writing
+        storedRow
           ? 'Changes saved.'
           : `Added ${formatCount(variants.length, 'card')} to the deck “${WRITTEN_DECK_NAME}”.`,
       );
@@ -134,7 +135,7 @@ export function OwnCardEditor({ start, writing, concepts, onClose }: OwnCardEdit
   };
 
   return (
-    <Dialog title={writing ? 'Edit your card' : 'New card'} isOpen onClose={() => close(null)}>
+    <Dialog title={storedRow ? 'Edit your card' : 'New card'} isOpen onClose={() => close(null)}>
       <UnsavedDrafts drafts={form.offered} onChoose={resumeDraft} />
       <DraftNotice draft={form} />
       <TextField label="Question" {...getSideProps('prompt')} />

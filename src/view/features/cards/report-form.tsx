@@ -13,7 +13,7 @@ interface ReportFormProps {
   /** Where the mistake is, as it should appear in the report. */
   readonly place: string;
   /** The key that keeps this report's draft separate from other reports' drafts. */
-  readonly subject: string;
+  readonly draftKey: string;
   readonly onSubmitted?: () => void;
 }
 
@@ -21,9 +21,9 @@ interface ReportFormProps {
  * The form for reporting a mistake. The learner can copy the report or save it as a file. They can also send it to the
  * course's `reportTo` address or, if there isn't one, share it.
  */
-export function ReportForm({ place, subject, onSubmitted }: ReportFormProps) {
+export function ReportForm({ place, draftKey, onSubmitted }: ReportFormProps) {
   const { device, content } = useServices();
-  const draft = useFormDraft(`report ${subject}`, '');
+  const draft = useFormDraft(`report ${draftKey}`, '');
   const description = draft.value;
   const [statusMessage, setStatusMessage] = useState('');
   const [reportTo, setReportTo] = useState<string>();

@@ -13,7 +13,7 @@ import { readToday } from '#device/services/study/read-day.ts';
  * Returns the overview that the Today screen shows, kept up to date. It's `undefined` while loading, and `null` if the
  * learner hasn't started studying, or if the log or the course outline can't be loaded.
  */
-export const useDay = (): DayOverview | null | undefined => useScreenModel(createDayModel).state.value.day;
+export const useTodayOverview = (): DayOverview | null | undefined => useScreenModel(createDayModel).state.value.day;
 
 function createDayModel(services: Services) {
   const { state, set } = createModelState<{ readonly day?: DayOverview | null }>({});

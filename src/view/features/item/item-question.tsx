@@ -25,7 +25,7 @@ import { getDiagramAttribute, QuestionPicture } from './question-picture.tsx';
 import { useRevealFooter } from './use-reveal-footer.ts';
 
 interface ItemQuestionProps {
-  readonly open: OpenItem;
+  readonly openItem: OpenItem;
   /** A small heading above the question. */
   readonly kicker?: string | undefined;
   /** The question's position, such as "Question 3 of 10", for screen readers. It's only used if there's no kicker. */
@@ -36,9 +36,9 @@ interface ItemQuestionProps {
    * True if the question was answered earlier. The focus then goes to the question rather than the verdict, so that the
    * learner reads it again first.
    */
-  readonly isPast?: boolean;
+  readonly wasAnsweredEarlier?: boolean;
   /** When the question comes back if it's missed, for example "tomorrow". If omitted, the feedback doesn't say. */
-  readonly comesBack?: string | null | undefined;
+  readonly returnTimeText?: string | null | undefined;
   readonly onChange: AnswerProps<Item>['onChange'];
   readonly onSubmit?: AnswerProps<Item>['onSubmit'];
 }
@@ -48,12 +48,12 @@ interface ItemQuestionProps {
  * and the explanations.
  */
 export function ItemQuestion({
-  open: { item, shown: arrangedChoices, draft, given: submittedAnswer },
-  comesBack = null,
+  openItem: { item, shown: arrangedChoices, draft, given: submittedAnswer },
+  returnTimeText = null,
   kicker,
   position,
   hintId,
-  isPast,
+  wasAnsweredEarlier,
   onChange,
   onSubmit,
 }: ItemQuestionProps) {
@@ -64,7 +64,7 @@ export function ItemQuestion({
   const isMissed = submittedAnswer?.isRight === false;
   // Move the focus before the next paint, because a screen reader stays silent once the focus has fallen to the body.
   useLayoutEffect(() => {
-    if (isAnswered && !isPast) {
+    if (isAnswered && !wasAnsweredEarlier) {
       verdictRef.current?.focus({ preventScroll: true });
       scrollToFeedback(verdictRef.current);
       return;
@@ -75,7 +75,7 @@ export function ItemQuestion({
   // Reveal the submit buttons once the learner has entered a complete answer.
   useRevealFooter(!isAnswered && draft !== emptyAnswerDraft && draftToResponse(item, draft) ? draft : null);
 
-  const { Answer, below: separatePrompt } = getItemRenderer(item);
+  const { Answer, separatePrompt } = getItemRenderer(item);
   const answerProps: AnswerProps<Item> = {
     item,
     shown: arrangedChoices,
@@ -90,7 +90,7 @@ export function ItemQuestion({
   const shouldTapRows = !isAnswered && orderOptionsByPictureRows(item) !== undefined;
   const describedByIds = [
     separatePrompt && `${id}-sentence`,
-    submittedAnswer && isPast ? `${id}-verdict` : `${id}-evidence`,
+    submittedAnswer && wasAnsweredEarlier ? `${id}-verdict` : `${id}-evidence`,
     `${id}-position`,
     hintId,
   ];
@@ -137,7 +137,7 @@ export function ItemQuestion({
       {submittedAnswer && (
         <div class={styles.feedback}>
           <Verdict
-            {...{ item, draft, given: submittedAnswer, comesBack, hintId }}
+            {...{ item, draft, given: submittedAnswer, returnTimeText, hintId }}
             id={`${id}-verdict`}
             elementRef={verdictRef}
           />
@@ -154,19 +154,19 @@ export function ItemQuestion({
 const QuestionHeadingText = ({ item }: { readonly item: Item }) => (
   <>
     {item.text && <Prose as="span" class={styles.facts} text={`${item.text} `} />}
-    {getItemRenderer(item).below?.heading ?? <Prose text={item.prompt} />}
+    {getItemRenderer(item).separatePrompt?.heading ?? <Prose text={item.prompt} />}
   </>
 );
 
 interface VerdictProps extends Pick<OpenItem, 'item' | 'draft'> {
-  readonly comesBack: string | null;
+  readonly returnTimeText: string | null;
   readonly given: SubmittedAnswer;
   readonly id: string;
   readonly hintId: string | undefined;
   readonly elementRef: Ref<HTMLDivElement>;
 }
 
-function Verdict({ item, draft, given: submittedAnswer, comesBack, id, hintId, elementRef }: VerdictProps) {
+function Verdict({ item, draft, given: submittedAnswer, returnTimeText, id, hintId, elementRef }: VerdictProps) {
   return (
     <div
       class={styles.verdict}
@@ -180,7 +180,7 @@ function Verdict({ item, draft, given: submittedAnswer, comesBack, id, hintId, e
       <p>
         <strong>{formatAnswerVerdict(submittedAnswer)}</strong>{' '}
         {!submittedAnswer.isRight && <span class="hidden-text">{describeWrongAnswer(item, draft)}</span>}
-        {describeAnswerAdvice(submittedAnswer, comesBack)}
+        {describeAnswerAdvice(submittedAnswer, returnTimeText)}
       </p>
       {item.solution?.text && <Prose as="p" class={styles.solution} text={item.solution.text} />}
     </div>

@@ -40,9 +40,9 @@ export interface ItemRenderer<KindOfItem extends Item, Answer extends AnswerForm
    * Returns the change to the draft when the learner taps a row in the diagram. `part` is the ID of that row's option.
    * Only kinds whose options can be rows need this.
    */
-  readonly press?: (draft: AnswerDraft, part: string) => Partial<AnswerDraft>;
+  readonly applyRowTap?: (draft: AnswerDraft, part: string) => Partial<AnswerDraft>;
   /** Rendered between the question and the answer controls. */
   readonly Diagram?: (props: AnswerProps<KindOfItem>) => VNode;
   /** For a prompt that isn't itself a question: `heading` takes its place, and `Prompt` renders it underneath. */
-  readonly below?: { readonly heading: string; readonly Prompt: (props: AnswerProps<KindOfItem>) => VNode };
+  readonly separatePrompt?: { readonly heading: string; readonly Prompt: (props: AnswerProps<KindOfItem>) => VNode };
 }

@@ -39,7 +39,7 @@ function getRowTargets({ item, draft, onChange }: AnswerProps<Item>): readonly T
     const id = options.find(({ text }) => text === row.label)?.id;
     if (id === undefined) return [];
     const isPressed = draft.chosen.includes(id);
-    const onTap = (): void => onChange({ ...getItemRenderer(item).press?.(draft, id) });
+    const onTap = (): void => onChange({ ...getItemRenderer(item).applyRowTap?.(draft, id) });
     return [
       {
         id,

@@ -6,9 +6,12 @@ import { UnscoredQuestion, type UnscoredQuestionProps } from './unscored-questio
  * An unscored question whose feedback says when it will come back after a miss. It only shows that time: the caller's
  * `onMissed` must record the miss, or the question won't come back.
  */
-export function RepeatOnMissQuestion(props: Omit<UnscoredQuestionProps, 'comesBack'>) {
+export function QuestionWithReturnNotice(props: Omit<UnscoredQuestionProps, 'returnTimeText'>) {
   const collection = useCollection();
   return (
-    <UnscoredQuestion {...props} comesBack={collection && describeMissedQuestionReturn(collection, props.item.card)} />
+    <UnscoredQuestion
+      {...props}
+      returnTimeText={collection && describeMissedQuestionReturn(collection, props.item.card)}
+    />
   );
 }

@@ -22,7 +22,7 @@ export interface UnscoredQuestionProps {
   /** A small heading above the question. */
   readonly kicker: string;
   /** When the question comes back if it's missed, for example "tomorrow". If omitted, the feedback doesn't say. */
-  readonly comesBack?: string | null;
+  readonly returnTimeText?: string | null;
   /** True while the screen can't accept an answer yet. */
   readonly isSubmitDisabled?: boolean;
   /** A line of muted text under the button. */
@@ -30,9 +30,9 @@ export interface UnscoredQuestionProps {
   /** Extra actions, shown below the question. */
   readonly children?: ComponentChildren;
   /** The saved progress to resume from. */
-  readonly restored?: QuestionProgress | undefined;
+  readonly initialProgress?: QuestionProgress | undefined;
   /** Called whenever the draft changes or the answer is submitted, so that the screen can save it. */
-  readonly onWork?: (progress: QuestionProgress) => void;
+  readonly onProgressChange?: (progress: QuestionProgress) => void;
   readonly onCorrect?: () => void;
   readonly onMissed?: (elapsedMs: number) => void;
   /** Called when the learner follows the link to the step that teaches the answer. */
@@ -45,20 +45,31 @@ export interface UnscoredQuestionProps {
 
 /** A question that isn't part of a check. The learner answers it, reads the explanation and continues. */
 export function UnscoredQuestion(props: UnscoredQuestionProps) {
-  const { item, kicker, comesBack, isSubmitDisabled, hint, children, restored, onWork, onCorrect, onMissed, onNext } =
-    props;
+  const {
+    item,
+    kicker,
+    returnTimeText,
+    isSubmitDisabled,
+    hint,
+    children,
+    initialProgress,
+    onProgressChange,
+    onCorrect,
+    onMissed,
+    onNext,
+  } = props;
   const { newSeed, pageAgeMs } = useServices();
   const hintId = useId();
   const [askedAtMs] = useState(pageAgeMs);
   const [progress, setProgress] = useState<QuestionProgress>(
-    () => restored ?? { seed: newSeed(), draft: emptyAnswerDraft, given: null },
+    () => initialProgress ?? { seed: newSeed(), draft: emptyAnswerDraft, given: null },
   );
   const { seed, draft, given: submittedAnswer } = progress;
   const [arrangedChoices] = useState(() => arrangeItemChoices(item, hashText(`${item.id} ${seed}`)));
   const response = isSubmitDisabled ? undefined : draftToResponse(item, draft);
   const updateProgress = (change: Partial<QuestionProgress>) => {
     setProgress({ ...progress, ...change });
-    onWork?.({ ...progress, ...change });
+    onProgressChange?.({ ...progress, ...change });
   };
 
   const submitAnswer = () => {
@@ -74,8 +85,8 @@ export function UnscoredQuestion(props: UnscoredQuestionProps) {
   return (
     <>
       <ItemQuestion
-        open={{ item, shown: arrangedChoices, draft, given: submittedAnswer }}
-        comesBack={comesBack}
+        openItem={{ item, shown: arrangedChoices, draft, given: submittedAnswer }}
+        returnTimeText={returnTimeText}
         kicker={kicker}
         hintId={hint && hintId}
         onChange={(change) => !submittedAnswer && updateProgress({ draft: { ...draft, ...change } })}

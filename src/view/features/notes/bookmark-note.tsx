@@ -9,13 +9,13 @@ import styles from './note.module.css';
 
 interface BookmarkNoteProps {
   /** The paragraph or question that's bookmarked. */
-  readonly place: NoteTarget;
+  readonly target: NoteTarget;
   /** The stored note. If it's `undefined`, the bookmark is created when this component mounts. */
   readonly note: LearnerNote | undefined;
 }
 
 /** A bookmark and its note. Removing it can be undone for as long as the screen stays open. */
-export function BookmarkNote({ place: target, note }: BookmarkNoteProps) {
+export function BookmarkNote({ target, note }: BookmarkNoteProps) {
   const editor = useWriting('note', target.key, note?.row);
   const fieldRef = useRef<HTMLTextAreaElement>(null);
   /** The note's text while its removal can be undone, or `null` if the bookmark hasn't been removed. */
@@ -41,7 +41,7 @@ export function BookmarkNote({ place: target, note }: BookmarkNoteProps) {
     <div class={styles.note}>
       {removedText === null && (
         <NoteField
-          writing={editor}
+          editor={editor}
           label="Your note"
           fieldRef={fieldRef}
           onInput={(text) => updateNoteFields(editor, target, text)}

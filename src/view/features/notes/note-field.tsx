@@ -22,7 +22,7 @@ export function updateNoteFields(editor: WritingEditor, target: NoteTarget | nul
 }
 
 interface NoteFieldProps {
-  readonly writing: WritingEditor;
+  readonly editor: WritingEditor;
   readonly label: string;
   readonly describedBy?: string | undefined;
   readonly onInput: (text: string) => void;
@@ -30,7 +30,7 @@ interface NoteFieldProps {
 }
 
 /** The text area for a note. It saves automatically, and grows as the learner types. */
-export function NoteField({ writing: editor, label, describedBy, onInput, fieldRef = null }: NoteFieldProps) {
+export function NoteField({ editor, label, describedBy, onInput, fieldRef = null }: NoteFieldProps) {
   // A note has several fields (see `updateNoteFields`), and `text` is the one that the learner types in.
   const text = editor.text('text');
   const lineCount = text

@@ -19,7 +19,7 @@ export function CopyLink({ children, variant = 'plain', makeLink }: CopyLinkProp
   };
   return (
     <>
-      <CopyButton variant={variant} text={createAndShowLink}>
+      <CopyButton variant={variant} getText={createAndShowLink}>
         {children}
       </CopyButton>
       {link !== null && <output class={styles.link}>{link}</output>}

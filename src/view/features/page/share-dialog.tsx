@@ -31,7 +31,7 @@ export function ShareDialog({ heading, path, title, isOpen, onClose, children }:
       actions={
         <>
           {isOpen && 'share' in navigator && <Button onClick={send}>Send link</Button>}
-          <CopyButton variant="go" text={() => url}>
+          <CopyButton variant="go" getText={() => url}>
             Copy link
           </CopyButton>
         </>

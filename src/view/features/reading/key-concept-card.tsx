@@ -13,7 +13,7 @@ interface KeyConceptCardProps {
    * Set at the end of a section, where the card keeps its vertical layout and shows "Key concept" instead of the
    * definition.
    */
-  readonly isEnding?: boolean;
+  readonly isAtSectionEnd?: boolean;
 }
 
 const summaryFields = [
@@ -25,14 +25,14 @@ const summaryFields = [
 /**
  * A key concept's card, for screen and print. The summary and drawing are left out if the course doesn't provide them.
  */
-export function KeyConceptCard({ concept, questions, heading: Heading, isEnding }: KeyConceptCardProps) {
+export function KeyConceptCard({ concept, questions, heading: Heading, isAtSectionEnd }: KeyConceptCardProps) {
   const { name, meaning, drawing, summary } = concept;
   return (
-    <article class={styles.card} data-ending={isEnding}>
+    <article class={styles.card} data-ending={isAtSectionEnd}>
       <div class={styles.words}>
         <div>
           <Heading tabIndex={-1}>{name}</Heading>
-          {isEnding ? <p class="quiet">Key concept</p> : <Prose as="p" class="quiet" text={meaning} />}
+          {isAtSectionEnd ? <p class="quiet">Key concept</p> : <Prose as="p" class="quiet" text={meaning} />}
         </div>
         {summary && (
           <dl>
@@ -49,7 +49,7 @@ export function KeyConceptCard({ concept, questions, heading: Heading, isEnding 
         ))}
       </div>
       {drawing && (
-        <div class={styles.picture} data-diagram={isEnding ? undefined : 'picture'}>
+        <div class={styles.picture} data-diagram={isAtSectionEnd ? undefined : 'picture'}>
           <DrawingView drawing={drawing} />
         </div>
       )}

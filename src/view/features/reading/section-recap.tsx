@@ -15,7 +15,7 @@ interface SectionRecapProps {
   /**
    * Whether `card` already states the main idea. If so, the takeaway and any points that repeat the card are left out.
    */
-  readonly isOnCard?: boolean;
+  readonly isTakeawayOnCard?: boolean;
   /**
    * Rendered after the points. Only the standalone summary page passes this, and there the picture can go beside the
    * text.
@@ -31,21 +31,21 @@ export function SectionRecap({
   heading: Heading,
   id,
   card,
-  isOnCard = false,
+  isTakeawayOnCard = false,
   below,
   children,
 }: SectionRecapProps) {
   if (!summary) return null;
-  const points = isOnCard ? omitPointsRepeatingCard(summary) : summary.points;
+  const points = isTakeawayOnCard ? omitPointsRepeatingCard(summary) : summary.points;
   return (
     <div class={styles.frame} id={id}>
-      <div class={styles.idea} data-on-card={isOnCard || undefined}>
+      <div class={styles.idea} data-on-card={isTakeawayOnCard || undefined}>
         {card && (
           <div class={`stack ${styles.picture}`} data-diagram="card">
             {card}
           </div>
         )}
-        {!isOnCard && (
+        {!isTakeawayOnCard && (
           <Heading class={styles.takeaway}>
             <Prose text={takeaway} />
           </Heading>

@@ -19,7 +19,7 @@ export function SaveSyncCodeButtons({ pairing }: { readonly pairing: Pairing }) 
   };
   return (
     <>
-      <CopyButton text={() => encodeSyncCode(pairing)} failureHint="Save the code as a file instead.">
+      <CopyButton getText={() => encodeSyncCode(pairing)} failureHint="Save the code as a file instead.">
         Copy code
       </CopyButton>
       <Button onClick={() => void save()}>Save as a file</Button>

@@ -107,7 +107,7 @@ export function ConflictResolver({ kind, row, labels }: ConflictResolverProps) {
               : field.replace(/^(accepted|set-up|trap):.*/, 'A part of the review')
           }
           versions={listConflictingVersions(row, field)}
-          card={kind === 'ownCard' && isProseField(kind, field) ? row : undefined}
+          cardRow={kind === 'ownCard' && isProseField(kind, field) ? row : undefined}
           describeVersion={(text) => describeVersion(field, text)}
           canJoin={(joinedText) => isProseField(kind, field) && fitsLengthLimit(kind, joinedText)}
           onKeep={(text) => keepVersion(field, text)}
@@ -124,13 +124,13 @@ interface ConflictingVersionsProps {
   /**
    * The card's row, if the field is a side of one of the learner's own cards. The versions are then shown as a diff.
    */
-  readonly card: WritingRow | undefined;
+  readonly cardRow: WritingRow | undefined;
   readonly describeVersion: (text: string) => string;
   readonly canJoin: (joinedText: string) => boolean;
   readonly onKeep: (text: string) => void;
 }
 
-function ConflictingVersions({ label, versions, card, describeVersion, canJoin, onKeep }: ConflictingVersionsProps) {
+function ConflictingVersions({ label, versions, cardRow, describeVersion, canJoin, onKeep }: ConflictingVersionsProps) {
   const texts = versions.map(({ text }) => text).filter((text) => text !== '');
   // Join the versions oldest first.
   const joinedText = texts.reverse().join('\n\n');
@@ -141,11 +141,11 @@ function ConflictingVersions({ label, versions, card, describeVersion, canJoin, 
       </p>
     );
     const otherVersion = versions.find((candidate) => candidate !== version);
-    if (!card || !otherVersion || version.text === '') return plainText;
+    if (!cardRow || !otherVersion || version.text === '') return plainText;
     return (
       <Deferred
         load={loadCardSideDiff}
-        props={{ side: toSideVersion(card, version), other: toSideVersion(card, otherVersion) }}
+        props={{ side: toSideVersion(cardRow, version), other: toSideVersion(cardRow, otherVersion) }}
       >
         {plainText}
       </Deferred>

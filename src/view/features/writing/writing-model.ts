@@ -33,9 +33,9 @@ interface WritingState {
   readonly row: WritingRow | null;
   readonly typing: TypingState | null;
   /** Text that stays in its field but can't be saved until the learner shortens it. */
-  readonly tooLong: FieldTexts;
+  readonly tooLongTexts: FieldTexts;
   /** Whether the journal has edits to this writing, other than `typing`, that haven't been written to the log yet. */
-  readonly isWaiting: boolean;
+  readonly hasPendingWrites: boolean;
   readonly error: StorageError | null;
 }
 
@@ -82,8 +82,8 @@ export function createWritingModel(services: Services, kind: WritingKind, key: s
   const { state, set } = createModelState<WritingState>({
     row: initialRow ?? null,
     typing: null,
-    tooLong: draft.restored ?? {},
-    isWaiting: false,
+    tooLongTexts: draft.restored ?? {},
+    hasPendingWrites: false,
     error: null,
   });
   const queue = createWriteQueue(services, (error) => set({ error }));
@@ -104,31 +104,35 @@ export function createWritingModel(services: Services, kind: WritingKind, key: s
     const row = (rowResult.ok ? rowResult.value : state.value.row) ?? createEmptyWriting(key);
     set({
       row: applyEntries(row, pendingEntries),
-      isWaiting: pendingEntries.length > 0,
+      hasPendingWrites: pendingEntries.length > 0,
       ...(!rowResult.ok && { error: rowResult.error }),
     });
   };
 
   /** Shows an entry's edit at once, and writes it to the log. Resolves to true if no edits are left waiting. */
   const commit = async (entry: JournalEntry): Promise<boolean> => {
-    set({ row: applyEntries(state.value.row ?? createEmptyWriting(key), [entry]), typing: null, isWaiting: true });
+    set({
+      row: applyEntries(state.value.row ?? createEmptyWriting(key), [entry]),
+      typing: null,
+      hasPendingWrites: true,
+    });
     await queue.add(() => moveEntryToLog(services, entry));
-    set({ isWaiting: listPendingEntries().length > 0 });
-    return !state.value.isWaiting;
+    set({ hasPendingWrites: listPendingEntries().length > 0 });
+    return !state.value.hasPendingWrites;
   };
 
   const addToJournal = (edit: WritingEdit, version = createVersionId(services)) =>
     journal.add(buildTextsWrittenEvents(kind, [edit], version), clock.now());
 
-  const setTooLongTexts = (tooLong: FieldTexts): void => {
-    if (Object.keys(tooLong).length > 0) draft.save(tooLong);
+  const setTooLongTexts = (tooLongTexts: FieldTexts): void => {
+    if (Object.keys(tooLongTexts).length > 0) draft.save(tooLongTexts);
     else draft.remove();
-    set({ tooLong });
+    set({ tooLongTexts });
   };
 
   /** Handles a keystroke. `text` is the field's whole new text. */
   const type = (field: string, text: string): void => {
-    const { [field]: _previousText, ...otherFields } = state.value.tooLong;
+    const { [field]: _previousText, ...otherFields } = state.value.tooLongTexts;
     if (checkTextLength(text) !== null) return setTooLongTexts({ ...otherFields, [field]: text });
     setTooLongTexts(otherFields);
     const previousTyping = state.value.typing;
@@ -155,15 +159,15 @@ export function createWritingModel(services: Services, kind: WritingKind, key: s
     if (typing) journal.remove(typing.entry);
   };
 
-  const isTooLong = computed(() => Object.keys(state.value.tooLong).length > 0);
+  const isTooLong = computed(() => Object.keys(state.value.tooLongTexts).length > 0);
 
   /** Writes any edits to the log, and resolves to whether it now holds everything that was typed. */
   const save = async (): Promise<boolean> => {
     const { typing } = state.value;
     if (typing) return (await commit(typing.entry)) && !isTooLong.value;
     await queue.flush();
-    set({ isWaiting: listPendingEntries().length > 0 });
-    return !state.value.isWaiting && !isTooLong.value;
+    set({ hasPendingWrites: listPendingEntries().length > 0 });
+    return !state.value.hasPendingWrites && !isTooLong.value;
   };
 
   /** Starts saving anything that was typed, and returns the writing with those edits applied, without waiting. */
@@ -174,11 +178,11 @@ export function createWritingModel(services: Services, kind: WritingKind, key: s
 
   return {
     state,
-    isSaved: computed(() => state.value.typing === null && !state.value.isWaiting && !isTooLong.value),
+    isSaved: computed(() => state.value.typing === null && !state.value.hasPendingWrites && !isTooLong.value),
     isTooLong,
     /** Returns the text to show in a field, including unsaved edits. */
     text: (field: string): string =>
-      state.value.tooLong[field] ??
+      state.value.tooLongTexts[field] ??
       state.value.typing?.texts[field] ??
       getFieldText(state.value.row ?? undefined, field),
     type,

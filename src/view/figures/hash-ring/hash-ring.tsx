@@ -17,12 +17,12 @@ import {
 
 const placementRules: readonly PlacementRule[] = ['remainder', 'one-point', 'many-points'];
 
-const ruleLabels: Readonly<Record<PlacementRule, { readonly name: string; readonly meaning: string }>> = {
-  remainder: { name: 'Remainder', meaning: 'The remainder of a key’s hash determines its server.' },
-  'one-point': { name: 'Ring', meaning: 'A key belongs to the next server clockwise.' },
+const ruleLabels: Readonly<Record<PlacementRule, { readonly name: string; readonly description: string }>> = {
+  remainder: { name: 'Remainder', description: 'The remainder of a key’s hash determines its server.' },
+  'one-point': { name: 'Ring', description: 'A key belongs to the next server clockwise.' },
   'many-points': {
     name: `Ring × ${VIRTUAL_NODE_COUNT}`,
-    meaning: `Each server has ${VIRTUAL_NODE_COUNT} points on the ring.`,
+    description: `Each server has ${VIRTUAL_NODE_COUNT} points on the ring.`,
   },
 };
 
@@ -32,7 +32,7 @@ export function HashRing({ block }: { readonly block: HashRingBlock }) {
   const keys = placeKeys(block, state);
   const updateState = (nextState: RingState) => {
     const nextKeys = placeKeys(block, nextState);
-    const ruleExplanation = nextState.rule === state.rule ? '' : `${ruleLabels[nextState.rule].meaning} `;
+    const ruleExplanation = nextState.rule === state.rule ? '' : `${ruleLabels[nextState.rule].description} `;
     setState(nextState);
     announce(
       // `toggleServer` returns the same state if it refuses to remove the last server.
@@ -46,13 +46,13 @@ export function HashRing({ block }: { readonly block: HashRingBlock }) {
     <figure class={styles.figure} aria-label={block.title}>
       <figcaption>
         <b>{block.title}</b>
-        <span class="quiet">{ruleLabels[state.rule].meaning}</span>
+        <span class="quiet">{ruleLabels[state.rule].description}</span>
       </figcaption>
       <HashRingDiagram
         serverPrefix={block.serverPrefix}
         state={state}
         keys={keys}
-        meaning={`A ring of keys. ${describeKeyDistribution(state, keys)}`}
+        altText={`A ring of keys. ${describeKeyDistribution(state, keys)}`}
         onToggle={handleToggle}
       />
       <p class={styles.result}>{describeRingChange(state, keys)}</p>

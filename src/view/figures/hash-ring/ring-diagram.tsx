@@ -22,18 +22,18 @@ interface HashRingDiagramProps {
   readonly state: RingState;
   readonly keys: readonly PlacedKey[];
   /** The diagram's text alternative for screen readers. */
-  readonly meaning: string;
+  readonly altText: string;
   readonly onToggle: (server: RingServer) => void;
 }
 
 /** Draws each server's range as an arc of the ring, and each key inside the ring at the angle of its hash. */
-export function HashRingDiagram({ serverPrefix, state, keys, meaning, onToggle }: HashRingDiagramProps) {
-  const { rule, servers, changed } = state;
+export function HashRingDiagram({ serverPrefix, state, keys, altText, onToggle }: HashRingDiagramProps) {
+  const { rule, servers, lastToggledServer } = state;
   const points = computeServerPoints(serverPrefix, servers, rule);
   const keyPositions = layOutKeys(keys);
   const movedCount = keys.filter(({ movedFrom }) => movedFrom).length;
   return (
-    <svg class={`${svgCanvasClass} ${styles.picture}`} viewBox="-144 -144 288 288" role="img" aria-label={meaning}>
+    <svg class={`${svgCanvasClass} ${styles.picture}`} viewBox="-144 -144 288 288" role="img" aria-label={altText}>
       <circle class={styles.track} r={RING_RADIUS} />
       {points.map((point, index) => (
         <Arc key={point.hash} from={points.at(index - 1) as ServerPoint} to={point} />
@@ -43,7 +43,7 @@ export function HashRingDiagram({ serverPrefix, state, keys, meaning, onToggle }
           key={hash}
           class={styles.key}
           data-server={owner}
-          data-moved={changed && movedFrom !== undefined}
+          data-moved={lastToggledServer && movedFrom !== undefined}
           transform={`translate(${keyPositions[index]?.join(' ')})`}
         >
           <circle r="6" />
@@ -66,10 +66,10 @@ export function HashRingDiagram({ serverPrefix, state, keys, meaning, onToggle }
           </g>
         ))}
       <text class={styles.count} y="-8">
-        {changed ? movedCount : KEY_COUNT}
+        {lastToggledServer ? movedCount : KEY_COUNT}
       </text>
       <text class={styles.unit} y="19">
-        {changed ? `of ${KEY_COUNT} moved` : 'keys'}
+        {lastToggledServer ? `of ${KEY_COUNT} moved` : 'keys'}
       </text>
     </svg>
   );

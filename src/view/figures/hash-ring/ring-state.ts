@@ -14,7 +14,7 @@ export interface RingState {
   readonly rule: PlacementRule;
   readonly servers: readonly RingServer[];
   /** The server that joined or left most recently. It's kept when the rule changes, so the rules can be compared. */
-  readonly changed?: RingServer;
+  readonly lastToggledServer?: RingServer;
 }
 
 export interface PlacedKey {
@@ -32,7 +32,7 @@ export const initialRingState: RingState = { rule: 'remainder', servers: ['A', '
  */
 export function toggleServer(state: RingState, toggledServer: RingServer): RingState {
   const servers = allRingServers.filter((server) => state.servers.includes(server) !== (server === toggledServer));
-  return servers.length === 0 ? state : { ...state, servers, changed: toggledServer };
+  return servers.length === 0 ? state : { ...state, servers, lastToggledServer: toggledServer };
 }
 
 /** Returns each key with its owner under the current rule. */
@@ -40,7 +40,7 @@ export function placeKeys({ keyPrefix, serverPrefix }: HashRingBlock, state: Rin
   const keyHashes = computeKeyHashes(keyPrefix);
   const computeOwners = ({ servers }: RingState) => computeKeyOwners(keyHashes, serverPrefix, servers, state.rule);
   // Toggling the same server again gives the state before the last change.
-  const previousOwners = computeOwners(state.changed ? toggleServer(state, state.changed) : state);
+  const previousOwners = computeOwners(state.lastToggledServer ? toggleServer(state, state.lastToggledServer) : state);
   return computeOwners(state).map((owner, index) => ({
     hash: keyHashes[index] as number,
     owner,
@@ -49,9 +49,9 @@ export function placeKeys({ keyPrefix, serverPrefix }: HashRingBlock, state: Rin
 }
 
 /** Describes the most recent change of servers, and which keys it moved. */
-export function describeRingChange({ servers, changed }: RingState, keys: readonly PlacedKey[]): string {
-  if (!changed) return `${formatList(servers)} share ${KEY_COUNT} keys. Add or remove a server.`;
-  const change = `${changed} ${servers.includes(changed) ? 'joined' : 'left'}`;
+export function describeRingChange({ servers, lastToggledServer }: RingState, keys: readonly PlacedKey[]): string {
+  if (!lastToggledServer) return `${formatList(servers)} share ${KEY_COUNT} keys. Add or remove a server.`;
+  const change = `${lastToggledServer} ${servers.includes(lastToggledServer) ? 'joined' : 'left'}`;
   const movedKeys = keys.filter(({ movedFrom }) => movedFrom);
   if (movedKeys.length === 0) return `${change}, and no key moved.`;
   const formatServers = (field: 'owner' | 'movedFrom') =>

@@ -14,7 +14,7 @@ interface HistoryQuestionProps {
   /** The model that the learner checks the history against. */
   readonly model: ConsistencyModel;
   /** The model whose example history is shown. It may be the same as `model`. */
-  readonly owner: ConsistencyModel;
+  readonly historyOwner: ConsistencyModel;
   /** For example, history 2 of 3. */
   readonly position: { readonly number: number; readonly of: number };
   /** Whether to focus the heading on mount. */
@@ -23,12 +23,12 @@ interface HistoryQuestionProps {
   readonly answer: boolean | undefined;
   readonly onAnswer: (isAllowed: boolean) => void;
   /** Called when the learner presses "Another history". */
-  readonly onAnother: () => void;
+  readonly onNextHistory: () => void;
 }
 
 /** Draws a history (the clients' requests and responses), asks whether a model allows it, and explains the answer. */
 export function HistoryQuestion(props: HistoryQuestionProps) {
-  const { model, owner: historyOwner, position, takesFocus, answer, onAnswer } = props;
+  const { model, historyOwner, position, takesFocus, answer, onAnswer } = props;
   const headingRef = useRef<HTMLHeadingElement>(null);
   const run = useMemo(() => historyToRun(historyOwner.history.operations), [historyOwner]);
   useLayoutEffect(() => {
@@ -49,7 +49,7 @@ export function HistoryQuestion(props: HistoryQuestionProps) {
         {title}
       </h3>
       <p class={styles.note}>Clients are columns, and at first each register holds 0.</p>
-      <DiagramWithText run={run} title={title} isOpen={isUnanswered} isInText>
+      <DiagramWithText run={run} title={title} isAwaitingPrediction={isUnanswered} isInText>
         {(textToggleProps) => <Button variant="quiet" {...textToggleProps} />}
       </DiagramWithText>
       <p class="ask" id={questionId}>
@@ -69,7 +69,7 @@ interface OutcomeProps extends HistoryQuestionProps {
   readonly answer: boolean;
 }
 
-function Outcome({ models, model, owner: historyOwner, position, answer, onAnother }: OutcomeProps) {
+function Outcome({ models, model, historyOwner, position, answer, onNextHistory }: OutcomeProps) {
   const verdictRef = useRef<HTMLParagraphElement>(null);
   // The button that was pressed is now disabled, so move the focus to the verdict.
   useLayoutEffect(() => moveFocus(verdictRef.current, { scrolls: true }), []);
@@ -91,7 +91,7 @@ function Outcome({ models, model, owner: historyOwner, position, answer, onAnoth
         Allowed by {formatModelNames(allowingModels)}.{' '}
         {forbiddingModels.length > 0 && `Forbidden by ${formatModelNames(forbiddingModels)}. `}The map shows it too.
       </p>
-      {position.of > 1 && <Button onClick={onAnother}>Another history</Button>}
+      {position.of > 1 && <Button onClick={onNextHistory}>Another history</Button>}
     </>
   );
 }

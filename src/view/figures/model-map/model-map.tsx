@@ -54,12 +54,12 @@ export function ModelMap({ block: { title, models } }: ModelMapProps) {
             key={questionKey}
             models={models}
             model={chosenModel}
-            owner={historyOwner}
+            historyOwner={historyOwner}
             position={{ number: (advanceCount % historyOwners.length) + 1, of: historyOwners.length }}
             takesFocus={advanceCount > 0}
             answer={answer}
             onAnswer={(isAllowed) => setAnswers({ ...answers, [questionKey]: isAllowed })}
-            onAnother={() => setAdvanceCount(advanceCount + 1)}
+            onNextHistory={() => setAdvanceCount(advanceCount + 1)}
           />
         </>
       ) : (

@@ -103,7 +103,7 @@ function DrawnPicture({ picture, states, targets, space }: DrawnPictureProps) {
   const layout = picture === states[0] ? initialLayout : layOutPicture(picture, states, targets, widthPx);
   const { minTapSize } = layout;
   return (
-    <SceneCanvas canvas={layout} before={initialLayout.scene}>
+    <SceneCanvas layout={layout} previousScene={initialLayout.scene}>
       {targets.length > 0 &&
         targets.map((target) => (
           <CanvasTarget

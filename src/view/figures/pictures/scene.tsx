@@ -9,9 +9,9 @@ import { BarShape, ChartShape, LogShape, NoteShape } from './scene-shapes.tsx';
 import styles from './scene.module.css';
 
 interface SceneCanvasProps {
-  readonly canvas: PictureLayout;
+  readonly layout: PictureLayout;
   /** The scene before it changed. Any parts that have been added since then fade in. */
-  readonly before: Scene;
+  readonly previousScene: Scene;
   /** Drawn in the same coordinates but outside the `img` role, so that it can contain controls. */
   readonly children?: ComponentChildren;
 }
@@ -22,12 +22,12 @@ type PartOf<Kind extends PartKind> = NonNullable<Scene[Kind]>[number];
 const keyOf = (part: PartOf<PartKind>): string => part.id ?? JSON.stringify(part);
 
 /** Draws the parts of a scene at their own coordinates, in layers from back to front. */
-export function SceneCanvas({ canvas: { scene, width, height }, before, children }: SceneCanvasProps) {
+export function SceneCanvas({ layout: { scene, width, height }, previousScene, children }: SceneCanvasProps) {
   const { meaning, nodes = [] } = scene;
   const viewBox = `0 0 ${width} ${height}`;
   const renderLayer = <Kind extends PartKind>(kind: Kind, draw: (part: PartOf<Kind>) => ComponentChildren) => {
     const getParts = (source: Scene): readonly PartOf<Kind>[] => source[kind] ?? [];
-    const previousKeys = new Set(getParts(before).map(keyOf));
+    const previousKeys = new Set(getParts(previousScene).map(keyOf));
     // The map removes parts with duplicate keys. `draw` returns a falsy value for a part that isn't in this layer.
     const elements = [...new Map(getParts(scene).map((part) => [keyOf(part), part]))].map(([key, part]) => {
       const shape = draw(part);

@@ -46,7 +46,7 @@ export function TablePicture({ picture, states, targets, space }: TablePicturePr
   const fontPx = Math.min(preferredFontPx, (TABLE_FONT_PX * space.widthPx) / minWidthPx);
   const layout = layOutTable(picture, states, (space.widthPx * TABLE_FONT_PX) / fontPx, tappableTargets);
   const columnIds = layout.columns.map((column) => column?.id);
-  const targetAt = (id: string | undefined, index?: number) =>
+  const findTarget = (id: string | undefined, index?: number) =>
     targets.find((target) => {
       // A cell's ID is `row.column`, or `row.2` for the row's second cell.
       const [partId, cellKey] = getTargetPartId(target).split('.');
@@ -71,11 +71,11 @@ export function TablePicture({ picture, states, targets, space }: TablePicturePr
           <col key={index} {...{ width: `${((100 * widthPx) / sum(layout.widthsPx)).toFixed(1)}%` }} />
         ))}
       </colgroup>
-      {layout.hasHead && <TableHead {...{ picture, layout, targetAt }} />}
+      {layout.hasHead && <TableHead {...{ picture, layout, findTarget }} />}
       <tbody>
         {layout.rows.map((row, slot) =>
           row ? (
-            <BodyRow key={slot} {...{ picture, layout, targetAt, row }} />
+            <BodyRow key={slot} {...{ picture, layout, findTarget, row }} />
           ) : (
             <tr key={slot} class={styles.free} aria-hidden="true">
               <td colSpan={layout.widthsPx.length} />
@@ -91,10 +91,10 @@ interface TableSectionProps {
   readonly picture: TableOrLogsPicture;
   readonly layout: TableLayout;
   /** Finds the target on the row or column with this ID or, if `index` is given, on that cell of the row. */
-  readonly targetAt: (id: string | undefined, index?: number) => TargetView | undefined;
+  readonly findTarget: (id: string | undefined, index?: number) => TargetView | undefined;
 }
 
-function TableHead({ picture, layout, targetAt }: TableSectionProps) {
+function TableHead({ picture, layout, findTarget }: TableSectionProps) {
   const isLogs = picture.kind === 'logs';
   return (
     <thead data-has-crowns={layout.hasCrowns || undefined}>
@@ -109,7 +109,7 @@ function TableHead({ picture, layout, targetAt }: TableSectionProps) {
                 spokenText={isLogs ? '' : undefined}
               />
               {layout.hasColumnNotes && <span class={styles.note}> {column.note}</span>}
-              <CellTarget target={targetAt(column.id)} />
+              <CellTarget target={findTarget(column.id)} />
             </th>
           ) : (
             <td key={index} />
@@ -121,7 +121,7 @@ function TableHead({ picture, layout, targetAt }: TableSectionProps) {
   );
 }
 
-function BodyRow({ picture, layout, targetAt, row }: TableSectionProps & { readonly row: PictureTableRow }) {
+function BodyRow({ picture, layout, findTarget, row }: TableSectionProps & { readonly row: PictureTableRow }) {
   const isLogs = picture.kind === 'logs';
   const hues = isLogs ? picture.hues : undefined;
   const spokenText = isLogs ? describeLogRow(row, layout.columns) : undefined;
@@ -129,12 +129,12 @@ function BodyRow({ picture, layout, targetAt, row }: TableSectionProps & { reado
     <tr data-state={row.state}>
       <th scope="row" data-tone={row.tone}>
         <Heading heading={row} isServer={getServerAxis(picture) === 'rows'} spokenText={spokenText} />
-        <CellTarget target={targetAt(row.id)} coversRow />
+        <CellTarget target={findTarget(row.id)} coversRow />
       </th>
       {layout.columns.map((_, index) => (
         <td key={index} data-hue={hues?.[getCellLabel(row.cells[index])]}>
           <CellText row={row} index={index} spokenText={isLogs ? '' : describeTableCell(row, index)} />
-          <CellTarget target={targetAt(row.id, index)} />
+          <CellTarget target={findTarget(row.id, index)} />
         </td>
       ))}
       {layout.hasNotes && (
@@ -201,8 +201,8 @@ function Heading({
         aria-hidden={hasDifferentSpokenText || undefined}
       >
         {label}
-        {isServer && hasCrown && <ServerBadge sign="crown" />}
-        {isServer && state === 'down' && <ServerBadge sign="cross" />}
+        {isServer && hasCrown && <ServerBadge symbol="crown" />}
+        {isServer && state === 'down' && <ServerBadge symbol="cross" />}
       </span>
       {hasDifferentSpokenText && <ScreenReaderText text={spokenText} />}
     </>

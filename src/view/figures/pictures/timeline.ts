@@ -44,7 +44,7 @@ interface Axis {
 
 interface Label {
   /** The wrapped lines of text. */
-  readonly lines: readonly string[];
+  readonly textLines: readonly string[];
   /** The label's centre. */
   readonly x: number;
   readonly tone: PictureTone;
@@ -106,13 +106,15 @@ export function layOutTimeline(
     for (const span of picture.spans ?? []) if (span.row === row.id) drawSpan(sketch, span, y, axis);
     for (const mark of picture.marks ?? []) if (mark.row === row.id) drawMark(sketch, mark, y, axis);
     drawLabelsAbove(sketch, labelsAbove, y - minTrackHeight / 2);
-    for (const { lines, x, tone } of labelsBelow) drawTextLines(sketch, lines, [x, y + minTrackHeight / 2], tone);
+    for (const { textLines, x, tone } of labelsBelow) {
+      drawTextLines(sketch, textLines, [x, y + minTrackHeight / 2], tone);
+    }
   }
   const [nearLabels, farLabels] = getMarkerLabelTiers(picture);
   drawLabelsAbove(sketch, nearLabels, rowsTop);
   drawLabelsAbove(sketch, farLabels, rowsTop - nearTierHeight);
   for (const marker of picture.lines ?? []) {
-    const { lines: textLines, x } = layOutLabel(marker, marker.at, axis);
+    const { textLines, x } = layOutLabel(marker, marker.at, axis);
     const markerX = axis.xOf(marker.at);
     sketch.wires.push({
       from: [markerX, rowsTop + 2],
@@ -152,7 +154,7 @@ const getMidpoint = (times: readonly number[]): number => (Math.min(...times) + 
 
 function layOutLabel({ label, tone }: Pick<Mark, 'label' | 'tone'>, time: number, { xOf, width }: Axis): Label {
   const textLines = wrapLabel(label, width * 0.45);
-  return { lines: textLines, tone, x: clampToCanvas(xOf(time), estimateLabelWidth(...textLines), width) };
+  return { textLines, tone, x: clampToCanvas(xOf(time), estimateLabelWidth(...textLines), width) };
 }
 
 /**
@@ -179,17 +181,19 @@ function splitIntoTiers(labels: readonly Label[]): readonly [readonly Label[], r
   for (const label of labels) {
     const overlaps = (placedLabel: Label): boolean =>
       Math.abs(label.x - placedLabel.x) <
-      (estimateLabelWidth(...label.lines) + estimateLabelWidth(...placedLabel.lines)) / 2 + 6;
+      (estimateLabelWidth(...label.textLines) + estimateLabelWidth(...placedLabel.textLines)) / 2 + 6;
     tiers[tiers[0].some(overlaps) ? 1 : 0].push(label);
   }
   return tiers;
 }
 
 const getTierHeight = (labels: readonly Label[]): number =>
-  maxOrZero(labels.map(({ lines }) => lines.length)) * LINE_HEIGHT;
+  maxOrZero(labels.map(({ textLines }) => textLines.length)) * LINE_HEIGHT;
 
 function drawLabelsAbove(sketch: Sketch, labels: readonly Label[], bottom: number): void {
-  for (const { lines, x, tone } of labels) drawTextLines(sketch, lines, [x, bottom - lines.length * LINE_HEIGHT], tone);
+  for (const { textLines, x, tone } of labels) {
+    drawTextLines(sketch, textLines, [x, bottom - textLines.length * LINE_HEIGHT], tone);
+  }
 }
 
 function drawSpan({ bars, areas }: Sketch, span: Span, y: number, axis: Axis): void {

@@ -13,7 +13,7 @@ export interface FinalBoard {
   /** The nodes that sent the messages matched by `evidence`. */
   readonly senders: readonly number[];
   /** The forbidden moves matched by `evidence`. For a node's move, `verb` is rewritten to include the node's name. */
-  readonly refused: readonly ForbiddenMove[];
+  readonly forbiddenMoves: readonly ForbiddenMove[];
 }
 
 /**
@@ -51,7 +51,7 @@ export function buildFinalBoard(
     state: { ...state, messages },
     hiddenMessageCount: state.messages.filter((message) => !messages.includes(message)).length,
     senders: [...evidenceMessages].map(({ from }) => from),
-    refused: matchedForbiddenMoves,
+    forbiddenMoves: matchedForbiddenMoves,
   };
 }
 

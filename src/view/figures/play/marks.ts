@@ -9,15 +9,15 @@ export type MarkPhrases = readonly string[];
 
 export interface BoardMarking {
   /** The marks that apply to every node. */
-  readonly pieces: MarkPhrases;
+  readonly phrases: MarkPhrases;
   /** Additional marks, which only apply to `senders`: the nodes that sent the messages shown as evidence. */
-  readonly causes?: { readonly pieces: MarkPhrases; readonly senders: readonly number[] };
+  readonly causes?: { readonly phrases: MarkPhrases; readonly senders: readonly number[] };
   /** Whether the marked phrases show what went wrong or what prevented it. */
   readonly meaning: 'broken' | 'safe';
 }
 
-export const getNodeMarks = (nodeIndex: number, { pieces: commonMarks, causes }: BoardMarking): MarkPhrases =>
-  causes?.senders.includes(nodeIndex) ? [...commonMarks, ...causes.pieces] : commonMarks;
+export const getNodeMarks = (nodeIndex: number, { phrases: commonMarks, causes }: BoardMarking): MarkPhrases =>
+  causes?.senders.includes(nodeIndex) ? [...commonMarks, ...causes.phrases] : commonMarks;
 
 export const matchesAnyMark = (phrase: string | null | undefined, marks: MarkPhrases): boolean =>
   marks.some((mark) => phrase?.includes(mark));

@@ -12,7 +12,7 @@ interface DiagramWithTextProps {
   /** How many events to show. Defaults to all of them. */
   readonly until?: number;
   /** Whether the learner has yet to predict what happens next. */
-  readonly isOpen?: boolean;
+  readonly isAwaitingPrediction?: boolean;
   /** Whether the diagram is embedded in body text. See `RunDiagram`. */
   readonly isInText?: boolean;
   /** The index of the event that's highlighted in the diagram and the list. */
@@ -26,12 +26,24 @@ interface DiagramWithTextProps {
 
 /** A run's diagram, with an "As text" toggle that lists the same events as sentences. */
 export function DiagramWithText(props: DiagramWithTextProps) {
-  const { run, title, until = run.events.length, isOpen = false, selected = null, onSelect, caption } = props;
+  const {
+    run,
+    title,
+    until = run.events.length,
+    isAwaitingPrediction = false,
+    selected = null,
+    onSelect,
+    caption,
+  } = props;
   const [isListVisible, setListVisible] = useState(false);
   const sentences = useMemo(() => run.events.map(({ text }) => markupToPlainText(text)), [run]);
   return (
     <>
-      <RunDiagram {...{ run, until, isOpen, selected, onSelect }} title={title} isInText={props.isInText} />
+      <RunDiagram
+        {...{ run, until, isAwaitingPrediction, selected, onSelect }}
+        title={title}
+        isInText={props.isInText}
+      />
       {isListVisible ? <StepList steps={sentences} until={until} current={selected} onChoose={onSelect} /> : caption}
       {props.children({ children: 'As text', isPressed: isListVisible, onClick: () => setListVisible(!isListVisible) })}
     </>

@@ -20,10 +20,10 @@ import { useOverflow } from './use-overflow.ts';
 interface RunDiagramProps {
   readonly run: Run;
   readonly title: string;
-  /** How many events have been played. The diagram leaves room for the rest, unless `isOpen` is set. */
+  /** How many events have been played. The diagram leaves room for the rest, unless `isAwaitingPrediction` is set. */
   readonly until?: number;
   /** Whether the learner has yet to predict what happens next. */
-  readonly isOpen?: boolean;
+  readonly isAwaitingPrediction?: boolean;
   /** The index of the event to highlight and keep in view. */
   readonly selected?: number | null;
   /** Called when an event is tapped. The caller must offer the same choice in a list, because not everyone can tap. */
@@ -35,7 +35,16 @@ interface RunDiagramProps {
 }
 
 export function RunDiagram(props: RunDiagramProps): VNode {
-  const { run, title, until = run.events.length, isOpen = false, selected = null, onSelect, choice, isInText } = props;
+  const {
+    run,
+    title,
+    until = run.events.length,
+    isAwaitingPrediction = false,
+    selected = null,
+    onSelect,
+    choice,
+    isInText,
+  } = props;
   const frameRef = useRef<HTMLDivElement>(null);
   const measuredSpace = usePictureSpace(frameRef, 'run');
   // In body text, keep the prerendered layout unless the space is too narrow for it.
@@ -46,7 +55,7 @@ export function RunDiagram(props: RunDiagramProps): VNode {
   // The width is in canvas units. A time axis counts as one more lane.
   const canvasWidth = computeTimelineWidth(space, run.nodes.length + (run.timeAxis ? 1 : 0));
   // While a prediction is open, leave later events out altogether, so that the layout can't hint at them.
-  const revealedEventCount = isOpen ? until : run.events.length;
+  const revealedEventCount = isAwaitingPrediction ? until : run.events.length;
   const story = useMemo(
     () => runToStory(run, revealedEventCount, choice?.spots),
     [run, revealedEventCount, choice?.spots],
@@ -86,7 +95,7 @@ export function RunDiagram(props: RunDiagramProps): VNode {
         {onSelect && <EventTargets {...{ layout, until, onSelect }} />}
         {choice && <SpotTargets {...choice} layout={layout} />}
       </StoryCanvas>
-      {isOpen && (
+      {isAwaitingPrediction && (
         <p class={styles.open} aria-hidden="true">
           your prediction
         </p>

@@ -25,11 +25,7 @@ export function RunFigure({ run, title, stopsAt, replaysFrom }: RunFigureProps):
     <div>
       <figure class={styles.figure} aria-label={title}>
         <figcaption>{title}</figcaption>
-        <DiagramWithText
-          {...{ run, title, isOpen: isAwaitingPrediction }}
-          until={stopsAt ?? run.events.length}
-          isInText
-        >
+        <DiagramWithText {...{ run, title, isAwaitingPrediction }} until={stopsAt ?? run.events.length} isInText>
           {(textToggleProps) => (
             <div class={styles.actions}>
               {stopsAt !== 0 && <Button variant="quiet" {...textToggleProps} />}

@@ -12,7 +12,7 @@ export interface RunReplayProps {
   readonly run: Run;
   readonly title: string;
   /** The element to scroll to the top of the viewport when the run starts. */
-  readonly top: RefObject<HTMLElement | null>;
+  readonly scrollTargetRef: RefObject<HTMLElement | null>;
   /** Shown after the learner has seen the end of the run. */
   readonly outcome: ComponentChildren;
 }
@@ -20,14 +20,14 @@ export interface RunReplayProps {
 /**
  * Replays a run after its question has been answered elsewhere on the screen. It scrolls into view and plays on mount.
  */
-export function RunReplay({ run, title, top, outcome }: RunReplayProps) {
+export function RunReplay({ run, title, scrollTargetRef, outcome }: RunReplayProps) {
   const titleId = useId();
   const player = useRunPlayer(run.events.length, 0);
   const outcomeRef = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => player.play(), []);
   // Wait until everything below the diagram has rendered, because until then the page is too short to scroll this far.
   useEffect(() => {
-    if (player.hasInteracted) bringIntoView(top.current, 'start');
+    if (player.hasInteracted) bringIntoView(scrollTargetRef.current, 'start');
   }, [player.hasInteracted]);
   useEffect(() => {
     if (!player.hasEnded) return;

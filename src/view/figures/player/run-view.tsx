@@ -37,14 +37,14 @@ export function RunView({ run, title, player, isPlayable, callerAnnouncesEnd = f
     <div class={styles.view} data-playable={isPlayable} data-ended={player.hasEnded}>
       <DiagramWithText
         {...{ run, title, until }}
-        isOpen={!isPlayable}
+        isAwaitingPrediction={!isPlayable}
         selected={currentIndex}
         onSelect={setChosenIndex}
         caption={currentEvent && <Prose as="p" class={styles.says} text={currentEvent.text} />}
       >
         {(textToggleProps) => (
           <>
-            {isPlayable && <PlaybackControls player={player} length={run.events.length} />}
+            {isPlayable && <PlaybackControls player={player} eventCount={run.events.length} />}
             {until > 0 && (
               <div class="buttons">
                 <Button {...textToggleProps} />
@@ -81,10 +81,10 @@ function useStepAnnouncement(
 
 interface PlaybackControlsProps {
   readonly player: RunPlayer;
-  readonly length: number;
+  readonly eventCount: number;
 }
 
-function PlaybackControls({ player, length: eventCount }: PlaybackControlsProps) {
+function PlaybackControls({ player, eventCount }: PlaybackControlsProps) {
   return (
     <div class={styles.controls}>
       <input

@@ -44,7 +44,7 @@ export function ProofPanel({ question }: ProofPanelProps) {
         <Button isDisabled={isRunning} onClick={() => void start()} elementRef={startButtonRef}>
           {getProofQuestionText(protocol)}
         </Button>
-        {isRunning && <StopButton onClick={stop} next={startButtonRef} />}
+        {isRunning && <StopButton onClick={stop} nextFocusRef={startButtonRef} />}
       </div>
       {isRunning && (
         <p class={styles.note}>
@@ -53,7 +53,7 @@ export function ProofPanel({ question }: ProofPanelProps) {
             : `Searching: ${formatLargeCount(proof.states, 'world')} so far, ${formatLargeCount(proof.depth, 'move')} deep.`}
         </p>
       )}
-      {proof.kind === 'ended' && <Outcome outcome={proof.outcome} firings={countTimerFirings(question)} />}
+      {proof.kind === 'ended' && <Outcome outcome={proof.outcome} timerFiringCount={countTimerFirings(question)} />}
     </div>
   );
 }
@@ -61,14 +61,14 @@ export function ProofPanel({ question }: ProofPanelProps) {
 interface StopButtonProps {
   readonly onClick: () => void;
   /** The element to focus if this button has the focus when it unmounts. */
-  readonly next: { readonly current: HTMLElement | null };
+  readonly nextFocusRef: { readonly current: HTMLElement | null };
 }
 
-export function StopButton({ onClick, next }: StopButtonProps) {
+export function StopButton({ onClick, nextFocusRef }: StopButtonProps) {
   const buttonRef = useRef<HTMLElement>(null);
   useLayoutEffect(
     () => () => {
-      if (document.activeElement === buttonRef.current) next.current?.focus({ preventScroll: true });
+      if (document.activeElement === buttonRef.current) nextFocusRef.current?.focus({ preventScroll: true });
     },
     [],
   );
@@ -86,10 +86,10 @@ const countTimerFirings = ({ moves = [] }: Simulation): number =>
 interface OutcomeProps {
   readonly outcome: SearchOutcome | StoredAnswer;
   /** How many times timers fire in the figure. */
-  readonly firings: number;
+  readonly timerFiringCount: number;
 }
 
-function Outcome({ outcome, firings }: OutcomeProps) {
+function Outcome({ outcome, timerFiringCount }: OutcomeProps) {
   return (
     <>
       <p class={styles.verdict}>{describeSearchOutcome(outcome)}</p>
@@ -109,8 +109,8 @@ function Outcome({ outcome, firings }: OutcomeProps) {
             {formatLargeCount(outcome.depth, 'move')} deep. It allowed: {outcome.bounds.join(', ')}.
           </p>
           {'notes' in outcome && outcome.notes.map((note) => <p key={note}>{note}</p>)}
-          {firings > (outcome.firings ?? Infinity) && (
-            <p>Timers fire {firings} times in the run above, which is more than the solver allowed.</p>
+          {timerFiringCount > (outcome.firings ?? Infinity) && (
+            <p>Timers fire {timerFiringCount} times in the run above, which is more than the solver allowed.</p>
           )}
           <p>
             These rules hold in all of them: {outcome.invariants.map((name) => `“${name}”`).join(', ')}.

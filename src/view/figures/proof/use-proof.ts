@@ -8,11 +8,11 @@ interface SolverFailure {
   readonly why: string;
 }
 
-/** `states` and `seen` both count the states searched, as of the last progress report. */
+/** `states` and `stateCount` both count the states searched, as of the last progress report. */
 type ProofState<Outcome> =
   | { readonly kind: 'idle' }
   | { readonly kind: 'running'; readonly states: number; readonly depth: number }
-  | { readonly kind: 'ended'; readonly outcome: Outcome | SolverFailure; readonly seen: number };
+  | { readonly kind: 'ended'; readonly outcome: Outcome | SolverFailure; readonly stateCount: number };
 
 /**
  * Runs a search that the learner can start and stop. Its start and end are announced to screen readers, but its
@@ -45,7 +45,7 @@ export function useProof<Outcome>(
     const outcome = await search({ signal: controller.signal, onProgress }).catch(toSolverFailure);
     // The component has unmounted or a newer search has started, so the result is no longer needed.
     if (controllerRef.current !== controller) return;
-    setProof({ kind: 'ended', outcome, seen: stateCount });
+    setProof({ kind: 'ended', outcome, stateCount });
     announce(describeOutcome(outcome, stateCount));
   };
   return { proof, start, stop: () => controllerRef.current?.abort() };

@@ -47,7 +47,7 @@ interface DrawingState<P extends AnyProtocol> {
   /** When each in-flight packet was sent, by packet key. */
   readonly sentAt: Map<string, number>;
   /** The bars that haven't ended yet. The key says what the bar shows, such as `role 2`. */
-  readonly open: Map<string, OpenBar>;
+  readonly openBars: Map<string, OpenBar>;
   /** When each currently cut link was cut. The key is the link's two nodes, such as `0,2`. */
   readonly cutAt: Map<string, number>;
 }
@@ -71,7 +71,7 @@ export function traceToRun<P extends AnyProtocol>(
     options,
     events: [],
     sentAt: new Map(),
-    open: new Map(),
+    openBars: new Map(),
     cutAt: new Map(),
   };
   let currentWorld = start;
@@ -90,7 +90,7 @@ export function traceToRun<P extends AnyProtocol>(
     currentWorld = world;
   }
   // Draw whatever is unfinished up to just after the last move: bars, cut links and in-flight messages.
-  for (const key of [...drawing.open.keys()]) closeBar(drawing, key, endTime + 1);
+  for (const key of [...drawing.openBars.keys()]) closeBar(drawing, key, endTime + 1);
   for (const [key, at] of drawing.cutAt) drawCut(drawing, key, at, endTime + 1);
   if (!isHidden(drawing, 'underWay')) {
     for (const packet of currentWorld.network) drawMessage(drawing, packet, endTime + 1, 'under way');
@@ -306,7 +306,7 @@ function updateRoleBar<P extends AnyProtocol>(
   closeBar(drawing, `role ${nodeIndex}`, at);
   if (label === null || isHidden(drawing, 'roles')) return;
   const { isInCharge } = summary(after.durable, after.volatile, nodeIndex, after.clock);
-  drawing.open.set(`role ${nodeIndex}`, {
+  drawing.openBars.set(`role ${nodeIndex}`, {
     node: nodeIndex,
     label,
     at,
@@ -326,7 +326,7 @@ function drawClientOperations<P extends AnyProtocol>(
   for (const event of after.history.slice(before.history.length)) {
     const key = `operation ${event.operation}`;
     if (event.kind === 'invoked') {
-      drawing.open.set(key, { node: event.node, label: request(event.request), at });
+      drawing.openBars.set(key, { node: event.node, label: request(event.request), at });
     } else {
       closeBar(drawing, key, at);
       drawLocalEvent(drawing, at, event.node, response(event.response));
@@ -335,9 +335,9 @@ function drawClientOperations<P extends AnyProtocol>(
 }
 
 function closeBar<P extends AnyProtocol>(drawing: DrawingState<P>, key: string, until: number): void {
-  const bar = drawing.open.get(key);
+  const bar = drawing.openBars.get(key);
   if (bar === undefined) return;
-  drawing.open.delete(key);
+  drawing.openBars.delete(key);
   const { node, label, at, isInCharge } = bar;
   drawing.events.push({
     kind: 'span',

@@ -64,7 +64,7 @@ export function layOutSeats(
       const y = (isAbove ? 0 : stageSize.height) + inwardDirection * (TAP_TARGET_SIZE / 2 + inset);
       const label = abbreviateToFit(nodes[nodeIndex]?.name ?? '', width / row.length);
       seats[nodeIndex] = {
-        place: { at: [x, y], half: getPillHalfLength(label) },
+        place: { at: [x, y], pillHalfLength: getPillHalfLength(label) },
         label,
         isAbove,
         inset,
@@ -77,8 +77,8 @@ export function layOutSeats(
 }
 
 /** The crown goes beside its node, because the node's facts and inbox take up the space above and below it. */
-export const getCrownPosition = ({ place: { at, half }, isInTable }: NodeSeat): Point =>
-  isInTable ? [at[0] - half - 22, at[1] - 16] : [at[0] - half - 29, at[1] - 8];
+export const getCrownPosition = ({ place: { at, pillHalfLength }, isInTable }: NodeSeat): Point =>
+  isInTable ? [at[0] - pillHalfLength - 22, at[1] - 16] : [at[0] - pillHalfLength - 29, at[1] - 8];
 
 /**
  * Returns a column's centre as a fraction of the width. Two columns have a gap between them, and any other number

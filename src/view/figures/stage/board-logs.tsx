@@ -38,7 +38,7 @@ export function BoardLogs({ actor, onSelect, ...position }: BoardLogsProps): VNo
             )}
             <span class={tableStyles.server} aria-hidden="true">
               {node.name}
-              {node.summary.isInCharge && <ServerBadge sign="crown" />}
+              {node.summary.isInCharge && <ServerBadge symbol="crown" />}
             </span>
             <div class={styles.entries}>
               {node.summary.row?.cells.map(({ term, mark }, index) => (

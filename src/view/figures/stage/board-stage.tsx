@@ -21,7 +21,7 @@ interface BoardStageProps extends MessageLayerProps {
 
 export function BoardStage(props: BoardStageProps) {
   const { state, seats, wires, marks, controls } = props;
-  const { open: openMenuKey, toggle } = controls;
+  const { openMenuKey, toggleMenu } = controls;
   const lastMoveNodeIndex = findLastMoveNode(props);
   const isPointing = useIsPointing();
   const getPlacement = (nodeIndex: number) => (seats[nodeIndex] as NodeSeat).place;
@@ -70,7 +70,7 @@ export function BoardStage(props: BoardStageProps) {
         <MessageRoutes {...props} />
       </Stage>
       <div aria-hidden="true">
-        {openMenuKey !== null && <div class={styles.outside} onClick={() => toggle(null)} />}
+        {openMenuKey !== null && <div class={styles.outside} onClick={() => toggleMenu(null)} />}
         {state.nodes.map(({ name }, nodeIndex) => (
           <button
             key={nodeIndex}
@@ -81,7 +81,7 @@ export function BoardStage(props: BoardStageProps) {
             title={name}
             data-opens={nodeIndex}
             data-chosen={openMenuKey === nodeIndex}
-            onClick={() => toggle(nodeIndex)}
+            onClick={() => toggleMenu(nodeIndex)}
           />
         ))}
         <MessageButtons {...props} />
@@ -102,8 +102,8 @@ function Trail({ link, seats }: { readonly link: StageLink; readonly seats: read
   }
   return (
     <>
-      <Wire from={getPointBetweenNodes(from, { at: bendPoint, half: 0 }, 0)} tip={bendPoint} />
-      <Wire from={bendPoint} tip={getPointBetweenNodes(to, { at: bendPoint, half: 0 }, 0)} hasArrow />
+      <Wire from={getPointBetweenNodes(from, { at: bendPoint, pillHalfLength: 0 }, 0)} tip={bendPoint} />
+      <Wire from={bendPoint} tip={getPointBetweenNodes(to, { at: bendPoint, pillHalfLength: 0 }, 0)} hasArrow />
     </>
   );
 }

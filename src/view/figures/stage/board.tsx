@@ -67,7 +67,7 @@ export function Board(props: BoardProps): VNode {
           {distances ? (
             <SiteMap {...{ state, before, marks, distances, controls, isFrozen }} />
           ) : (
-            <BoardLogs {...{ state, before, marks, actor: activeServer }} onSelect={controls.toggle} />
+            <BoardLogs {...{ state, before, marks, actor: activeServer }} onSelect={controls.toggleMenu} />
           )}
           <BoardNotes state={state} scenery={scenery} />
         </div>
@@ -88,7 +88,7 @@ export function Board(props: BoardProps): VNode {
  * that a hint points to, or else the one that moved last. Defaults to the first server.
  */
 function getActiveServer(
-  { open: openMenuKey, moves, shown: hintedMoveIndex }: BoardControls,
+  { openMenuKey, moves, hintedMoveIndex }: BoardControls,
   lastMove: MoveHandle | undefined,
 ): number {
   if (typeof openMenuKey === 'number') return openMenuKey;
@@ -103,7 +103,7 @@ function StagePanel(props: BoardProps & { readonly controls: BoardControls }): V
   const { state, scenery, before, lastMove, marks, controls, isFrozen } = props;
   const isPointing = useIsPointing();
   const stageRef = useRef<HTMLDivElement>(null);
-  const { open: openMenuKey } = controls;
+  const { openMenuKey } = controls;
   const stageSize = useStageSize(stageRef);
   const pageFont = useMemo(readPageFont, [stageSize]);
   const table = useFactTable(props, stageSize.width, pageFont);
@@ -143,7 +143,13 @@ function StagePanel(props: BoardProps & { readonly controls: BoardControls }): V
       <div class={styles.middle} ref={stageRef} data-stage data-room={tickCounts ? 'chips' : spaceNeeded}>
         {tickCounts && <TickBars ticks={tickCounts} seats={seats} />}
         {showsEmptyNotice && <p class={styles.quiet}>No messages in flight</p>}
-        <BoardStage {...sharedProps} lastMove={lastMove} places={chipBoxes} wires={scenery.wires} controls={controls} />
+        <BoardStage
+          {...sharedProps}
+          lastMove={lastMove}
+          chipBoxes={chipBoxes}
+          wires={scenery.wires}
+          controls={controls}
+        />
         {menuSections.length > 0 && !isFrozen && (
           <MoveMenu sections={menuSections} side={menuSide} controls={controls} />
         )}

@@ -20,7 +20,7 @@ export function FlyingMessage(props: FlyingMessageProps) {
   const { now, before, count } = propsHistory.current;
   propsHistory.current =
     now.state === props.state ? { now: props, before, count } : { now: props, before: now, count: count + 1 };
-  const { controls: previousControls, places: previousChipBoxes } = propsHistory.current.before;
+  const { controls: previousControls, chipBoxes: previousChipBoxes } = propsHistory.current.before;
   const { lastMove, seats } = props;
   if (lastMove?.on !== 'message' || propsHistory.current.count === 0) return null;
   const chip = previousControls.chips.find(({ messages }) => messages.some(({ key }) => key === lastMove.key));

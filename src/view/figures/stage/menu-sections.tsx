@@ -28,7 +28,7 @@ export function buildMenuSections(
   chipBoxes: ReadonlyMap<string, StageBox>,
   showsDisk: boolean,
 ): readonly MoveMenuSection[] {
-  const { open: openMenuKey, chips } = controls;
+  const { openMenuKey, chips } = controls;
   // A number is a node's index. Any other key is a chip's, or one of the two special menus.
   if (typeof openMenuKey === 'number') return [buildNodeSection(openMenuKey, state, controls, showsDisk)];
   if (openMenuKey === DROP_MENU_KEY) {

@@ -23,7 +23,7 @@ export interface MessageLayerProps {
   readonly state: BoardState;
   readonly seats: readonly NodeSeat[];
   /** The box for each chip that fits on the stage, by chip key, and for the "more messages" button. */
-  readonly places: ReadonlyMap<string, StageBox>;
+  readonly chipBoxes: ReadonlyMap<string, StageBox>;
   readonly controls: BoardControls;
 }
 
@@ -43,13 +43,13 @@ function isBlocked({ from, to }: BoardMessage, state: BoardState): boolean {
  * at the chip until the message arrives. A dashed line shows the rest of the way, but a read-only board only draws it
  * for a blocked message.
  */
-export function MessageRoutes({ state, seats, places: chipBoxes, controls }: MessageLayerProps) {
+export function MessageRoutes({ state, seats, chipBoxes, controls }: MessageLayerProps) {
   return (
     <>
       {selectChipsWithRoutes(controls).map(({ key, from, messages }) => {
         const sender = (seats[from] as NodeSeat).place;
         const chipCentre = chipBoxes.get(key)?.[0] ?? sender.at;
-        const chipPlacement = { at: chipCentre, half: 0 };
+        const chipPlacement = { at: chipCentre, pillHalfLength: 0 };
         return (
           <g key={key} class={styles.routes} data-routes>
             {chipCentre !== sender.at && (
@@ -93,8 +93,8 @@ const StopSign = ({ at, isBroken }: { readonly at: Point; readonly isBroken: boo
 
 /** The buttons that overlay the stage: the chips, the selected chip's inboxes and "more messages". */
 export function MessageButtons(props: MessageLayerProps) {
-  const { state, seats, places: chipBoxes, controls } = props;
-  const { chips, selected: selectedKey, moves, shown: hintedMoveIndex, makeMove, toggle } = controls;
+  const { state, seats, chipBoxes, controls } = props;
+  const { chips, selected: selectedKey, moves, hintedMoveIndex, makeMove, toggleMenu } = controls;
   const moreButtonBox = chipBoxes.get(COLLAPSED_MESSAGES_KEY);
   const collapsedMessages = listCollapsedMessages(state, controls, chipBoxes);
   return (
@@ -137,7 +137,7 @@ export function MessageButtons(props: MessageLayerProps) {
           style={boxToStyle(moreButtonBox)}
           tabIndex={-1}
           data-fold
-          onClick={() => toggle(COLLAPSED_MESSAGES_KEY)}
+          onClick={() => toggleMenu(COLLAPSED_MESSAGES_KEY)}
         >
           <span>{formatCount(collapsedMessages.length, 'more message')}</span>
         </button>
@@ -150,7 +150,7 @@ export function MessageButtons(props: MessageLayerProps) {
  * Covers each chip with a target for pointing at it. The targets are rendered separately, because the chips are hidden
  * from screen readers.
  */
-export const ChipTargets = ({ state, places: chipBoxes, controls }: MessageLayerProps) => (
+export const ChipTargets = ({ state, chipBoxes, controls }: MessageLayerProps) => (
   <>
     {controls.chips.map((chip) => {
       const box = chipBoxes.get(chip.key);
@@ -173,7 +173,7 @@ function ChipButton({
   controls,
 }: MessageLayerProps & { readonly chip: MessageChip; readonly box: StageBox }) {
   const { key, from, messages, label, route } = chip;
-  const { selected: selectedKey, isInteractive, select, toggle } = controls;
+  const { selected: selectedKey, isInteractive, select, toggleMenu } = controls;
   const isSelected = key === selectedKey;
   const [x, y] = (seats[from] as NodeSeat).place.at;
   return (
@@ -185,7 +185,7 @@ function ChipButton({
       data-chip={messages.map((message) => message.key).join('\n')}
       data-kind={messages[0]?.kind}
       data-selected={isSelected && (isInteractive || controls.chips.length > MAX_CHIPS_WITH_ROUTES)}
-      onClick={() => (isSelected ? toggle(key) : select(key))}
+      onClick={() => (isSelected ? toggleMenu(key) : select(key))}
     >
       <span>
         <b>{label}</b> <small>{route}</small>

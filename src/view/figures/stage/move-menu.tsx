@@ -23,7 +23,7 @@ interface MoveMenuProps {
 }
 
 /** The menu of moves for a node or message. It also lists forbidden moves, along with the rules that forbid them. */
-export function MoveMenu({ sections, side, controls: { shown: hintedMoveIndex, makeMove, toggle } }: MoveMenuProps) {
+export function MoveMenu({ sections, side, controls: { hintedMoveIndex, makeMove, toggleMenu } }: MoveMenuProps) {
   const menuRef = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     const element = menuRef.current;
@@ -38,7 +38,7 @@ export function MoveMenu({ sections, side, controls: { shown: hintedMoveIndex, m
   }, [sections.map(({ title }) => title).join(), side]);
   return (
     <div class={styles.menu} ref={menuRef} data-menu data-side={side} aria-hidden="true">
-      <button type="button" class={styles.close} tabIndex={-1} onClick={() => toggle(null)}>
+      <button type="button" class={styles.close} tabIndex={-1} onClick={() => toggleMenu(null)}>
         <Icon name="cross" />
       </button>
       {sections.map(({ title, choices, forbidden, facts }, sectionIndex) => (

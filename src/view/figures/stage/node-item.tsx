@@ -15,7 +15,7 @@ export interface BoardPositionProps {
 interface NodeItemProps extends BoardPositionProps {
   readonly nodeIndex: number;
   /** The names of facts to leave out of the description, because screen readers find them in the fact table. */
-  readonly inTable?: readonly string[];
+  readonly factNamesInTable?: readonly string[];
   readonly class?: string | undefined;
   readonly style?: Record<string, string>;
   readonly children: ComponentChildren;
@@ -29,7 +29,7 @@ export function NodeItem({
   state,
   before,
   marks,
-  inTable = [],
+  factNamesInTable = [],
   children,
   ...styleProps
 }: NodeItemProps): VNode {
@@ -38,7 +38,7 @@ export function NodeItem({
   return (
     <li {...styleProps} data-machine={nodeIndex} data-name={node.name} data-status={node.status} data-marked={meaning}>
       <p class="hidden-text">
-        {describeNodeView(omitFacts(buildNodeView(node, before?.nodes[nodeIndex]), inTable))}{' '}
+        {describeNodeView(omitFacts(buildNodeView(node, before?.nodes[nodeIndex]), factNamesInTable))}{' '}
         {node.timing !== undefined && `Its request ${node.timing}. `}
         {meaning && markDescriptions[meaning]}
         {describeInbox(state.messages.filter(({ to }) => to === nodeIndex))}

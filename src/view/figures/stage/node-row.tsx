@@ -76,7 +76,7 @@ function NodeColumn({
   const largestTags = scenery.largestTags[nodeIndex];
   return (
     <NodeItem
-      {...{ nodeIndex, state, before, marks, inTable: factNamesInTable }}
+      {...{ nodeIndex, state, before, marks, factNamesInTable }}
       class={styles.beside}
       style={{ '--inset': `${inset}px` }}
     >

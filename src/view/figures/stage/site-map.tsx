@@ -41,7 +41,7 @@ export function SiteMap({ distances, controls, isFrozen, ...position }: SiteMapP
                 <span class={tableStyles.server} data-state={node.role ? 'filled' : undefined} aria-hidden="true">
                   {node.name}
                   {node.role && <small>{node.role.replaceAll(' = ', '\u00a0=\u00a0')}</small>}
-                  {node.summary.isInCharge && <ServerBadge sign="crown" />}
+                  {node.summary.isInCharge && <ServerBadge symbol="crown" />}
                 </span>
                 {moveIndex !== undefined && (
                   <button
@@ -50,7 +50,7 @@ export function SiteMap({ distances, controls, isFrozen, ...position }: SiteMapP
                     aria-hidden="true"
                     title={node.name}
                     data-makes={moveIndex}
-                    data-shown={moveIndex === controls.shown}
+                    data-shown={moveIndex === controls.hintedMoveIndex}
                     onClick={() => !isFrozen && controls.makeMove(moveIndex)}
                   />
                 )}

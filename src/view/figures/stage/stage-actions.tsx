@@ -36,7 +36,7 @@ interface RejectedTap {
 
 /** The action buttons and caption below the stage. It uses the same components as the timeline board. */
 export function StageActions({ state, grid, controls, caption, isFrozen, actor }: StageActionsProps): VNode {
-  const { moves, forbidden, shown: hintedMoveIndex, open: openMenuKey } = controls;
+  const { moves, forbidden, hintedMoveIndex, openMenuKey } = controls;
   const [rejectedTap, setRejectedTap] = useState<RejectedTap>();
   const slottedButtons = useRef<readonly SlottedButton<StageButton>[]>([]);
   const availableButtons = [
@@ -53,7 +53,7 @@ export function StageActions({ state, grid, controls, caption, isFrozen, actor }
     if (isFrozen) return;
     if (isDisabled) setRejectedTap({ state, hintedMove: hintedMoveIndex, message: refusal });
     // Only the drop button has no move of its own. It opens a menu of the messages that can be dropped.
-    else if (index === undefined) controls.toggle(DROP_MENU_KEY);
+    else if (index === undefined) controls.toggleMenu(DROP_MENU_KEY);
     else controls.makeMove(index);
   };
   const captionContent =

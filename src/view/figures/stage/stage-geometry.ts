@@ -22,7 +22,7 @@ export interface NodePlacement {
   /** The node's centre. */
   readonly at: Point;
   /** How much wider than a circle the node is on each side. 0 for a circle. */
-  readonly half: number;
+  readonly pillHalfLength: number;
 }
 
 const NODE_RADIUS = getNodeHalfSize({ size: 'large' })[1];
@@ -50,10 +50,10 @@ export function getPointBetweenNodes(
   const clearance = (Math.abs(dx) * size[0] + Math.abs(dy) * size[1]) / 2;
   // The distance from a node's centre to its outline, along the wire. The wire crosses either the straight side of a
   // pill or its rounded end.
-  const distanceToEdge = ({ half }: NodePlacement): number =>
-    half * Math.abs(dy) > NODE_OUTER_RADIUS * Math.abs(dx)
+  const distanceToEdge = ({ pillHalfLength }: NodePlacement): number =>
+    pillHalfLength * Math.abs(dy) > NODE_OUTER_RADIUS * Math.abs(dx)
       ? NODE_OUTER_RADIUS / Math.abs(dy)
-      : half * Math.abs(dx) + Math.sqrt(NODE_OUTER_RADIUS ** 2 - (half * dy) ** 2);
+      : pillHalfLength * Math.abs(dx) + Math.sqrt(NODE_OUTER_RADIUS ** 2 - (pillHalfLength * dy) ** 2);
   const start = distanceToEdge(from) + clearance;
   const end = length - distanceToEdge(to) - clearance;
   // If the nodes are too close for the object to travel, it stays halfway between them.
@@ -65,17 +65,17 @@ export const wirePath = (from: NodePlacement, to: NodePlacement): string =>
   `M${getPointBetweenNodes(from, to, 0).join(' ')}L${getPointBetweenNodes(from, to, 1).join(' ')}`;
 
 /** Returns the SVG path of a node's outline, drawn with the given corner radius. */
-export const nodeOutlinePath = ({ at: [x, y], half }: NodePlacement, radius: number): string =>
-  `M${x} ${y - radius}h${half}a${radius} ${radius} 0 0 1 0 ${2 * radius}h${-2 * half}a${radius} ${radius} 0 0 1 0 ${-2 * radius}z`;
+export const nodeOutlinePath = ({ at: [x, y], pillHalfLength }: NodePlacement, radius: number): string =>
+  `M${x} ${y - radius}h${pillHalfLength}a${radius} ${radius} 0 0 1 0 ${2 * radius}h${-2 * pillHalfLength}a${radius} ${radius} 0 0 1 0 ${-2 * radius}z`;
 
 export const boxesOverlap = ([centreA, sizeA]: StageBox, [centreB, sizeB]: StageBox): boolean =>
   Math.abs(centreA[0] - centreB[0]) < (sizeA[0] + sizeB[0]) / 2 &&
   Math.abs(centreA[1] - centreB[1]) < (sizeA[1] + sizeB[1]) / 2;
 
 /** Returns the tappable area of a node. */
-export const getNodeHitBox = ({ at, half }: NodePlacement): StageBox => [
+export const getNodeHitBox = ({ at, pillHalfLength }: NodePlacement): StageBox => [
   at,
-  [TAP_TARGET_SIZE + 2 * half, TAP_TARGET_SIZE],
+  [TAP_TARGET_SIZE + 2 * pillHalfLength, TAP_TARGET_SIZE],
 ];
 
 /** Returns the inline style that positions an element over a box. */

@@ -18,18 +18,17 @@ export interface BoardControls {
   readonly isInteractive: boolean;
   readonly moves: readonly BoardMove[];
   readonly forbidden: readonly ForbiddenMove[];
-  /** The index of the move that a hint points at. */
-  readonly shown: number | undefined;
+  readonly hintedMoveIndex: number | undefined;
   /** The visible chips. On an interactive board, older chips are collapsed and left out. */
   readonly chips: readonly MessageChip[];
   /** The key of the selected chip, whose routes are drawn. */
   readonly selected: string | undefined;
   /** The menu that's open, if any. */
-  readonly open: BoardMenuKey | null;
+  readonly openMenuKey: BoardMenuKey | null;
   readonly makeMove: (index: number) => void;
   readonly select: (chipKey: string) => void;
   /** Opens a menu, or closes it if it's already open. Pass `null` to close any menu. */
-  readonly toggle: (menuKey: BoardMenuKey | null) => void;
+  readonly toggleMenu: (menuKey: BoardMenuKey | null) => void;
 }
 
 export interface PlayableBoardProps {
@@ -38,7 +37,6 @@ export interface PlayableBoardProps {
   readonly forbidden?: readonly ForbiddenMove[] | undefined;
   /** Omit this to make the board read-only. */
   readonly onMove?: (index: number) => void;
-  /** The index of the move that a hint points at. Its button is highlighted, and if it's in a menu, the menu opens. */
   readonly shown?: number | undefined;
 }
 
@@ -58,8 +56,8 @@ export function useBoardControls({
   onMove,
   shown: hintedMoveIndex,
 }: PlayableBoardProps): BoardControls {
-  // `of` is the menu's key and `in` is the position it was opened in, so that a new position closes the menu.
-  const [menu, setMenu] = useState<{ readonly of: BoardMenuKey; readonly in: BoardState } | null>(null);
+  // The menu remembers the position it was opened in, so that a new position closes it.
+  const [menu, setMenu] = useState<{ readonly key: BoardMenuKey; readonly openedInState: BoardState } | null>(null);
   const isInteractive = onMove !== undefined;
   const chips = useMemo(
     () => (isInteractive ? selectRecentChips(buildMessageChips(state), moves) : buildMessageChips(state)),
@@ -67,9 +65,9 @@ export function useBoardControls({
   );
   const { selected, select } = useChipSelection(chips, moves);
   const getMoveHandles = (index: number | undefined) => moves.find((move) => move.index === index)?.handles ?? [];
-  const openMenuKey = menu?.in === state ? menu.of : null;
+  const openMenuKey = menu?.openedInState === state ? menu.key : null;
   const setOpenMenu = (menuKey: BoardMenuKey | null): void =>
-    setMenu(menuKey === null ? null : { of: menuKey, in: state });
+    setMenu(menuKey === null ? null : { key: menuKey, openedInState: state });
   // Reveal the hinted move's button, by selecting its chip and opening the menu that contains it, if any.
   useLayoutEffect(() => {
     const [handle] = getMoveHandles(hintedMoveIndex);
@@ -85,10 +83,10 @@ export function useBoardControls({
     isInteractive,
     moves,
     forbidden,
-    shown: hintedMoveIndex,
+    hintedMoveIndex,
     chips,
     selected,
-    open: openMenuKey,
+    openMenuKey,
     makeMove: (index) => {
       setOpenMenu(null);
       onMove?.(index);
@@ -97,7 +95,7 @@ export function useBoardControls({
       select(chipKey);
       setOpenMenu(null);
     },
-    toggle: (menuKey) => setOpenMenu(menuKey === openMenuKey ? null : menuKey),
+    toggleMenu: (menuKey) => setOpenMenu(menuKey === openMenuKey ? null : menuKey),
   };
 }
 
@@ -109,8 +107,10 @@ function useChipSelection(
   chips: readonly MessageChip[],
   moves: readonly BoardMove[],
 ): Pick<BoardControls, 'selected' | 'select'> {
-  // `among` is the list of chips at the time of the tap. The tap no longer applies once that list changes.
-  const [lastTap, setLastTap] = useState<{ readonly key: string; readonly among: readonly MessageChip[] } | null>(null);
+  // `chipsAtTap` is the list of chips at the time of the tap. The tap no longer applies once that list changes.
+  const [lastTap, setLastTap] = useState<{ readonly key: string; readonly chipsAtTap: readonly MessageChip[] } | null>(
+    null,
+  );
   const previous = useRef<Pick<BoardControls, 'chips' | 'selected'>>({ chips: [], selected: undefined });
   let { selected } = previous.current;
   if (previous.current.chips !== chips) {
@@ -121,7 +121,7 @@ function useChipSelection(
       selected,
     );
   }
-  if (lastTap?.among === chips) selected = lastTap.key;
+  if (lastTap?.chipsAtTap === chips) selected = lastTap.key;
   previous.current = { chips, selected };
-  return { selected, select: (key) => setLastTap({ key, among: chips }) };
+  return { selected, select: (key) => setLastTap({ key, chipsAtTap: chips }) };
 }

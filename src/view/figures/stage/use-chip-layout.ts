@@ -28,7 +28,7 @@ export function useChipLayout(
   state: BoardState,
   font: PageFont,
 ): ReadonlyMap<string, StageBox> {
-  const previous = useRef<{ readonly stageSize: StageSize; readonly places: ReadonlyMap<string, StageBox> } | null>(
+  const previous = useRef<{ readonly stageSize: StageSize; readonly boxes: ReadonlyMap<string, StageBox> } | null>(
     null,
   );
   return useMemo(() => {
@@ -47,7 +47,7 @@ export function useChipLayout(
       ];
     };
     const previousBoxes =
-      previous.current?.stageSize === stageSize ? previous.current.places : new Map<string, StageBox>();
+      previous.current?.stageSize === stageSize ? previous.current.boxes : new Map<string, StageBox>();
     const hasCollapsedMessages = chips.flatMap(({ messages }) => messages).length < state.messages.length;
     const obstacles = seats.flatMap((seat, nodeIndex): StageBox[] =>
       state.nodes[nodeIndex]?.summary.isInCharge ? [[getCrownPosition(seat), CROWN_SIZE_PX]] : [],
@@ -56,7 +56,7 @@ export function useChipLayout(
     const stuckKeys = chips
       .filter(({ messages }) => !messages.some(({ key }) => findDeliveryMove(moves, key)))
       .map(({ key }) => key);
-    const places = layOutChips({
+    const boxes = layOutChips({
       stageSize,
       seats,
       chips,
@@ -67,7 +67,7 @@ export function useChipLayout(
       sizeOf,
       previousBoxes,
     });
-    previous.current = { stageSize, places };
-    return places;
+    previous.current = { stageSize, boxes };
+    return boxes;
   }, [stageSize, seats, chips, selected]);
 }

@@ -220,11 +220,11 @@ function placeMessageLabel(
       return ([-1, 1] as const).map((direction) => {
         const y = findFreeY([label], lineY, direction, occupiedAreas);
         // Adding the direction and the gap favours positions above the line and near the sender.
-        return { words: label, y, cost: Math.abs(y - lineY) + direction + gap };
+        return { label, y, cost: Math.abs(y - lineY) + direction + gap };
       });
     },
   );
-  const { words: label, y } = candidates.reduce((best, candidate) => (candidate.cost < best.cost ? candidate : best));
+  const { label, y } = candidates.reduce((best, candidate) => (candidate.cost < best.cost ? candidate : best));
   return { ...label, y };
 }
 

@@ -14,8 +14,7 @@ interface MessageTrayProps {
   readonly lanes: readonly number[];
   /** The fault that's waiting for a target, if any. */
   readonly fault: BoardFault | undefined;
-  /** The index of the move that a hint points at. */
-  readonly shown: number | undefined;
+  readonly hintedMoveIndex: number | undefined;
   readonly onPress: (button: TrayButton) => void;
 }
 
@@ -31,7 +30,7 @@ const Envelope = (): VNode => (
 /**
  * The buttons at the bottom of the lanes. Slots are numbered from the bottom, so adding a row doesn't move any button.
  */
-export function MessageTray({ buttons, rows, lanes, fault, shown: hintedMoveIndex, onPress }: MessageTrayProps): VNode {
+export function MessageTray({ buttons, rows, lanes, fault, hintedMoveIndex, onPress }: MessageTrayProps): VNode {
   return (
     <div
       class={styles.rows}

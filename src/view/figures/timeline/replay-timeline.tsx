@@ -10,19 +10,13 @@ export interface ReplayTimelineProps extends Omit<TimelineProps, 'story'> {
   readonly game: Game;
   readonly replay: Replay<unknown, unknown>;
   /** The course's options for what the timeline shows and how it's worded. */
-  readonly telling: TimelineOptions;
+  readonly timelineOptions: TimelineOptions;
   /** Only set once the run is over. */
   readonly ending?: StoryEnding | undefined;
 }
 
 /** A read-only timeline of a run. The story is only rebuilt when `replay` changes. */
-export function ReplayTimeline({
-  game,
-  replay,
-  telling: timelineOptions,
-  ending,
-  ...timelineProps
-}: ReplayTimelineProps) {
+export function ReplayTimeline({ game, replay, timelineOptions, ending, ...timelineProps }: ReplayTimelineProps) {
   const story = useMemo(() => {
     const fullStory = buildStory(game, replay, timelineOptions);
     return ending ? applyStoryEnding(fullStory, ending, timelineOptions) : addReceiversToLabels(fullStory);

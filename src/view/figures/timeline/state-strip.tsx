@@ -11,11 +11,11 @@ interface StateStripProps {
   readonly before?: BoardState | undefined;
   readonly lanes: readonly number[];
   /** The strip reserves enough height for `longestFacts`, so that the messages above it don't move. */
-  readonly setting: StripConfig & { readonly longestFacts?: readonly (readonly string[])[] };
+  readonly config: StripConfig & { readonly longestFacts?: readonly (readonly string[])[] };
 }
 
 /** The strip below the lanes that shows each machine's current state. Screen readers get all of the machine's facts. */
-export function StateStrip({ state, before, lanes, setting: config }: StateStripProps): VNode {
+export function StateStrip({ state, before, lanes, config }: StateStripProps): VNode {
   return (
     <div class={styles.present} role="group" aria-label="Now">
       {lanes.map((nodeIndex) => {
@@ -49,7 +49,7 @@ export function StateStrip({ state, before, lanes, setting: config }: StateStrip
  * A variant of `StateStrip` for when the machines don't fit side by side. Machines with the same lines share a row, and
  * those with no lines are left out.
  */
-export function StateStripRows({ state, before, lanes, setting: config }: StateStripProps): VNode {
+export function StateStripRows({ state, before, lanes, config }: StateStripProps): VNode {
   const getLines = (nodeIndex: number): readonly StripLine[] =>
     buildStripLines(state.nodes[nodeIndex] as BoardNode, before?.nodes[nodeIndex], config);
   const rows = groupBy(lanes, (nodeIndex) =>

@@ -15,7 +15,7 @@ import { buildTimelineBoardConfig, type TimelineBoardConfig } from './board-conf
 const MAIN_FACT_COUNT = 2;
 
 export interface TimelineStepPlay extends StepPlay {
-  readonly setting: TimelineBoardConfig;
+  readonly config: TimelineBoardConfig;
 }
 
 /** Builds the board's config, using the positions along the step's solution to decide what to show and reserve. */
@@ -26,7 +26,7 @@ export function buildStepBoardConfig(play: StepPlay): TimelineBoardConfig {
   const handles = states.flatMap((state) => game.system.moves(state).flatMap((move) => game.handles(state, move)));
   return buildTimelineBoardConfig(
     {
-      telling: { ...ask.timeline, hides: getHiddenFacts(game, ask, states) },
+      timelineOptions: { ...ask.timeline, hides: getHiddenFacts(game, ask, states) },
       showsDisk: handles.some((handle) => handle.on === 'node' && handle.kind === 'restart'),
       actions: [],
       faults: listHandleFaults(handles),
@@ -40,8 +40,8 @@ export function buildStepBoardConfig(play: StepPlay): TimelineBoardConfig {
  * in flight.
  */
 export function buildStepStory(play: TimelineStepPlay, learnerMoves: MovePath, state: BoardState): Story {
-  const { game, start: openingMoves, setting: config, isGoal } = play;
-  const { telling: timelineOptions } = config;
+  const { game, start: openingMoves, config, isGoal } = play;
+  const { timelineOptions } = config;
   const replay = replayStepMoves(play, learnerMoves);
   const fullStory = buildStory(game, replay, timelineOptions);
   // The opening moves drop messages to clear the board. Those losses aren't part of the lesson, so hide them.
@@ -66,7 +66,7 @@ export function buildStepStory(play: TimelineStepPlay, learnerMoves: MovePath, s
   );
   return applyStoryEnding(
     { ...fullStory, events: highlightedEvents },
-    { state: { ...state, messages: [] }, marks: { pieces: [], meaning: 'safe' } },
+    { state: { ...state, messages: [] }, marks: { phrases: [], meaning: 'safe' } },
     timelineOptions,
   );
 }

@@ -6,7 +6,7 @@ import { preventNameBreaks } from './name-breaks.ts';
 
 export interface StripConfig {
   /** The course's options for what the timeline shows and how it's worded. */
-  readonly telling: TimelineOptions;
+  readonly timelineOptions: TimelineOptions;
   /** Whether to list on-disk facts separately. That only matters if a machine can restart. */
   readonly showsDisk: boolean;
 }
@@ -33,8 +33,8 @@ export function buildStripLines(
   before: BoardNode | undefined,
   config: StripConfig,
 ): readonly StripLine[] {
-  const facts = getStripFacts(node, config.telling);
-  const previousFacts = before ? getStripFacts(before, config.telling) : facts;
+  const facts = getStripFacts(node, config.timelineOptions);
+  const previousFacts = before ? getStripFacts(before, config.timelineOptions) : facts;
   const toLine = ({ text, isTrouble }: StripFact): StripLine => ({
     text: preventNameBreaks(text),
     kind: isTrouble ? 'trouble' : 'fact',

@@ -53,7 +53,7 @@ export interface TimelineSheet {
    */
   readonly place: (boxes: readonly EventBox[], minStep?: number) => number;
   /** Forces all later boxes to be entirely below the last event's y position. */
-  readonly close: () => void;
+  readonly keepLaterEventsBelow: () => void;
   /** Returns the y position of the lowest edge so far. */
   readonly bottom: () => number;
 }
@@ -92,7 +92,7 @@ export function createTimelineSheet(
       occupiedAreas.push(...boxes.map(({ left, right, down }) => ({ left, right, bottom: y + down })));
       return y;
     },
-    close: () => occupiedAreas.push({ left: 0, right: width, bottom: y }),
+    keepLaterEventsBelow: () => occupiedAreas.push({ left: 0, right: width, bottom: y }),
     bottom: () => maxOrZero(occupiedAreas.map(({ bottom }) => bottom)),
   };
 }

@@ -18,7 +18,7 @@ export const TryIt = ({ commands }: TryItProps) => (
         ? 'Run this on Linux, in a copy of Quorum’s repository.'
         : 'Paste the whole list into bash or zsh. It starts its own servers and removes them afterwards. Don’t run individual lines, because they could reach a server of your own.'}
     </p>
-    <CopyButton text={() => commands.join('\n')}>Copy commands</CopyButton>
+    <CopyButton getText={() => commands.join('\n')}>Copy commands</CopyButton>
     <ol class={`terminal ${styles.commands}`}>
       {commands.map((command, index) => (
         <li key={index} data-preparation={index < commands.indexOf(EXPERIMENT_START_MARKER) || undefined}>

@@ -31,7 +31,7 @@ export interface ImportedStep {
   /** The IDs of the images that this import added to the device. */
   readonly newImageIds: readonly string[];
   /** A sentence about how quickly the cards without a history will be added to the reviews. */
-  readonly pace: ImportPreviewData['pace'];
+  readonly newCardPaceText: ImportPreviewData['newCardPaceText'];
 }
 
 type ImportStep = { readonly kind: 'start' } | PreviewStep | ImportedStep | { readonly kind: 'undone' };
@@ -135,7 +135,7 @@ export function createImportModel(services: Services) {
     }
     if (typeof input === 'string') setPastedText('');
     [step.value, operation.value] = [
-      { kind: 'imported', input, plan, newImageIds: importResult.value, pace: preview.pace },
+      { kind: 'imported', input, plan, newImageIds: importResult.value, newCardPaceText: preview.newCardPaceText },
       null,
     ];
   };
@@ -177,10 +177,10 @@ export function createImportModel(services: Services) {
     operation,
     error,
     choices,
-    pasted: pastedText,
-    paste: setPastedText,
+    pastedText,
+    setPastedText,
     /** Restores the draft. Call this after the first render, because the field is empty in the prerendered page. */
-    restorePasted: () => void (pastedText.value = draft.restored ?? ''),
+    restorePastedText: () => void (pastedText.value = draft.restored ?? ''),
     /** Reads the chosen files or pasted text and shows the preview, discarding any earlier choices. */
     open: (input: ImportInput) => readAndPreview(input, { updates: updatedImportId.value }),
     /** Changes some of the learner's choices, and rebuilds the preview with them. */

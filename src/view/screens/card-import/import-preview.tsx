@@ -108,7 +108,7 @@ export function ImportPreview({ model, step }: { readonly model: ImportModel; re
         </p>
       </div>
       <NewerVersionChoice model={model} plan={plan} />
-      {plan.texts.length > 0 && <NameField typed={typedName} suggested={plan.deckName} />}
+      {plan.texts.length > 0 && <NameField typedName={typedName} suggestedName={plan.deckName} />}
       {unmatchedCount > 0 && (
         <LabelledCheckbox
           label={`Suspend ${formatCount(unmatchedCount, 'card')} no longer in this version`}
@@ -121,19 +121,19 @@ export function ImportPreview({ model, step }: { readonly model: ImportModel; re
         <HistoryChoice
           cardCount={schedules.length}
           origin={source.kind === 'package' ? 'in Anki' : 'from Obsidian or Logseq'}
-          outlook={preview.outlook}
+          outlook={preview.historyOutlookText}
           importsHistory={importsHistory}
           onChange={setImportsHistory}
         />
       )}
       <PreviewImagesProvider step={step}>
         <RewordedCardChoices
-          reworded={rewordedTexts}
+          rewordedTexts={rewordedTexts}
           unpairedKeys={unpairedKeys}
           onChange={(newChoices) => setIsSameCardByKey(new Map([...isSameCardByKey, ...newChoices]))}
         />
         <MergeChoices plan={plan} overriddenKeys={overriddenKeys} onChange={setOverriddenKeys} />
-        <ChangedCards changed={changedTexts} />
+        <ChangedCards changedTexts={changedTexts} />
       </PreviewImagesProvider>
       {(decks.length > 1 || guesses || hasWarningLists(step, plan)) && (
         <RowList>
@@ -156,11 +156,11 @@ export function ImportPreview({ model, step }: { readonly model: ImportModel; re
 
 /** Reads the signal in a component of its own, so that typing doesn't re-render the whole preview. */
 function NameField({
-  typed: typedName,
-  suggested: suggestedName,
+  typedName,
+  suggestedName,
 }: {
-  readonly typed: Signal<string | null>;
-  readonly suggested: string;
+  readonly typedName: Signal<string | null>;
+  readonly suggestedName: string;
 }) {
   return (
     <DeckNameField

@@ -31,7 +31,7 @@ function ImportView() {
   useLayoutEffect(() => {
     model.updatedImportId.value =
       new URLSearchParams(services.navigation.currentUrl().query).get('update') ?? undefined;
-    model.restorePasted();
+    model.restorePastedText();
   }, []);
   const step = model.step.value;
   const pageRef = useRef<HTMLElement>(null);
@@ -92,7 +92,7 @@ function ImportResult({ model, step }: { readonly model: ImportModel; readonly s
         <AnnouncedResult>{describeImportResult(plan)}</AnnouncedResult>
         {renamesDeck(plan) && <p class="read">The deck is now called “{plan.deckName}”.</p>}
         {addedCount > listPlannedSchedules(plan).length && (
-          <p class="read">{step.pace} To go through all of them now, open your cards and choose Cram.</p>
+          <p class="read">{step.newCardPaceText} To go through all of them now, open your cards and choose Cram.</p>
         )}
       </div>
       <Footer>

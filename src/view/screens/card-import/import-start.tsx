@@ -44,7 +44,7 @@ const drawing: Drawing = {
 /** The first step, where the learner chooses or drops files, or pastes text. */
 export function ImportStart({ model }: { readonly model: ImportModel }) {
   const isBusy = model.operation.value !== null;
-  const pastedText = model.pasted.value;
+  const pastedText = model.pastedText.value;
   // The paste section opens once there's text, such as a restored draft, and stays open if that text is cleared.
   const [hadText, setHadText] = useState(false);
   if (pastedText !== '' && !hadText) setHadText(true);
@@ -78,7 +78,7 @@ export function ImportStart({ model }: { readonly model: ImportModel }) {
               wrap="off"
               spellcheck={false}
               value={pastedText}
-              onInput={(event) => model.paste(event.currentTarget.value)}
+              onInput={(event) => model.setPastedText(event.currentTarget.value)}
             />
           </label>
           <Button isDisabled={isBusy || pastedText.trim() === ''} onClick={() => void model.open(pastedText)}>

@@ -22,9 +22,9 @@ export interface ImportChoices extends SourceChoices {
 
 export interface ImportPreviewData extends CardsPreview {
   /** A description of how importing these cards' history would affect the upcoming reviews. */
-  readonly outlook: string;
+  readonly historyOutlookText: string;
   /** A description of how quickly the cards without a history would be added to the reviews. */
-  readonly pace: string;
+  readonly newCardPaceText: string;
 }
 
 export async function loadImportPreview(
@@ -37,6 +37,6 @@ export async function loadImportPreview(
   if (!previewResult.ok) return previewResult;
   const settings = await readSettings(services.progress);
   const today = toStudyDay(services.clock.now());
-  const outlook = describeHistoryOutlook(listPlannedSchedules(previewResult.value.plan), settings, today);
-  return ok({ ...previewResult.value, outlook, pace: describeNewCardPace(settings, today) });
+  const historyOutlookText = describeHistoryOutlook(listPlannedSchedules(previewResult.value.plan), settings, today);
+  return ok({ ...previewResult.value, historyOutlookText, newCardPaceText: describeNewCardPace(settings, today) });
 }

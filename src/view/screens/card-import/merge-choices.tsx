@@ -87,7 +87,7 @@ export function MergeChoices({ plan, overriddenKeys, onChange }: MergeChoicesPro
           {conflicts.slice(0, visibleCount).map((plannedText) => (
             <ConflictChoice
               key={plannedText.key}
-              text={plannedText}
+              plannedText={plannedText}
               usesFileVersion={overriddenKeys.has(plannedText.key)}
               onChoose={(usesFileVersion) => setOverridden([plannedText], usesFileVersion)}
             />
@@ -104,7 +104,7 @@ export function MergeChoices({ plan, overriddenKeys, onChange }: MergeChoicesPro
 }
 
 interface ConflictChoiceProps {
-  readonly text: PlannedText;
+  readonly plannedText: PlannedText;
   readonly usesFileVersion: boolean;
   readonly onChoose: (usesFileVersion: boolean) => void;
 }
@@ -114,7 +114,7 @@ interface ConflictChoiceProps {
  * restore it.
  */
 function ConflictChoice({
-  text: { mine: localFields = {}, conflict: conflictingFileFields = {}, outcome },
+  plannedText: { mine: localFields = {}, conflict: conflictingFileFields = {}, outcome },
   usesFileVersion,
   onChoose,
 }: ConflictChoiceProps) {

@@ -67,7 +67,7 @@ function describeUpdateEvidence({
 }
 
 interface RewordedCardChoicesProps {
-  readonly reworded: readonly PlannedText[];
+  readonly rewordedTexts: readonly PlannedText[];
   /** The keys of the card texts that are treated as different cards from the file rows they were paired with. */
   readonly unpairedKeys: ReadonlySet<string>;
   /** Called with the new state of each checkbox that has changed, by the card text's key. */
@@ -78,7 +78,7 @@ interface RewordedCardChoicesProps {
  * Shows each stored card that the file seems to have reworded, paired with its new wording, and asks whether the two
  * are the same card. Ambiguous pairs come first.
  */
-export function RewordedCardChoices({ reworded: rewordedTexts, unpairedKeys, onChange }: RewordedCardChoicesProps) {
+export function RewordedCardChoices({ rewordedTexts, unpairedKeys, onChange }: RewordedCardChoicesProps) {
   if (rewordedTexts.length === 0) return null;
   const isAmbiguous = ({ pair }: PlannedText): boolean => pair?.rewording?.isDoubtful === true;
   const ambiguousTexts = rewordedTexts.filter(isAmbiguous);
@@ -116,7 +116,7 @@ export function RewordedCardChoices({ reworded: rewordedTexts, unpairedKeys, onC
 }
 
 /** Shows the old and new versions of the cards that the import changes without asking. */
-export function ChangedCards({ changed: changedTexts }: { readonly changed: readonly PlannedText[] }) {
+export function ChangedCards({ changedTexts }: { readonly changedTexts: readonly PlannedText[] }) {
   if (changedTexts.length === 0) return null;
   return (
     <section class="stack">

@@ -22,8 +22,7 @@ import { SelectionBar } from './selection-bar.tsx';
 interface CardListProps {
   readonly model: CardsModel;
   readonly modules: readonly ModuleSummary[];
-  /** Called with a card's ID to open that card. */
-  readonly onPress: (id: string) => void;
+  readonly onOpenCard: (id: string) => void;
 }
 
 /** The title to show when the list is empty, by the filter's query string. */
@@ -37,13 +36,13 @@ interface CardBrowserProps extends CardListProps {
    * The deck list, which is shown instead of the cards until the learner searches. Both views use the same search
    * field, so it keeps the focus.
    */
-  readonly decks: VNode | false;
+  readonly deckListView: VNode | false;
   /** Called when the learner uses a filter. After that, clearing the search no longer brings the decks back. */
   readonly onFilter: () => void;
 }
 
 /** All cards in one list, with a search field and filters. */
-export function CardBrowser({ model, modules, onPress, decks, onFilter }: CardBrowserProps): VNode {
+export function CardBrowser({ model, modules, onOpenCard, deckListView, onFilter }: CardBrowserProps): VNode {
   const list = model.list.value;
   const filter = model.filter.value;
   const updateFilter = (change: Partial<CardFilter>): void => {
@@ -59,16 +58,16 @@ export function CardBrowser({ model, modules, onPress, decks, onFilter }: CardBr
     updateFilter(change);
   };
   return (
-    <div class={styles.columns} data-decks={decks ? true : undefined}>
+    <div class={styles.columns} data-decks={deckListView ? true : undefined}>
       <div class={styles.filters} data-print="no">
         <FilterField isCompact label="Search cards" value={filter.q} onInput={(q) => updateFilter({ q })} />
-        {!decks && <CardFilters {...{ modules, list, filter, onChange }} />}
+        {!deckListView && <CardFilters {...{ modules, list, filter, onChange }} />}
       </div>
       <div class={`page ${styles.results}`}>
         <StorageNotice error={model.error.value} onRetry={() => void model.retry()} />
-        {decks || (
+        {deckListView || (
           <>
-            <MatchingCards {...{ model, modules, onPress }} onShowAll={() => onChange(emptyCardFilter)} />
+            <MatchingCards {...{ model, modules, onOpenCard }} onShowAll={() => onChange(emptyCardFilter)} />
             <CardsFooter model={model} />
           </>
         )}
@@ -81,14 +80,14 @@ export function CardBrowser({ model, modules, onPress, decks, onFilter }: CardBr
 function MatchingCards({
   model,
   modules,
-  onPress,
+  onOpenCard,
   onShowAll,
 }: CardListProps & { readonly onShowAll: () => void }): VNode {
   const list = model.list.value;
   const matchingCards = model.matchingCards.value;
   const selectedIds = model.selectedIds.value;
   const query = serialiseCardFilter(model.filter.value);
-  if (!list) return <FirstRows {...{ model, modules, onPress }} />;
+  if (!list) return <FirstRows {...{ model, modules, onOpenCard }} />;
   const retiredMatches = findRetiredMatches(list, model.filter.value.q);
   const retiredSection = retiredMatches.length > 0 ? <RetiredMatches matches={retiredMatches} /> : null;
   if (matchingCards.length === 0) {
@@ -111,7 +110,7 @@ function MatchingCards({
       <CardRows
         {...{ cards: matchingCards, query, selectedIds, modules }}
         collection={list.collection}
-        onPress={selectedIds ? model.toggle : onPress}
+        onPress={selectedIds ? model.toggleSelected : onOpenCard}
       />
     </>
   );
@@ -136,7 +135,7 @@ function ReviewButton({ model }: Pick<CardListProps, 'model'>): VNode | null {
  * Shows the first page of a very long list while the rest is loading. That page only has the learner's newest own
  * cards, so any filter other than "Mine" has to wait for the full list.
  */
-function FirstRows({ model, modules, onPress }: CardListProps): VNode | null {
+function FirstRows({ model, modules, onOpenCard }: CardListProps): VNode | null {
   const firstPage = model.firstPage.value;
   const query = serialiseCardFilter(model.filter.value);
   if (firstPage === null || model.error.value) return null;
@@ -150,7 +149,7 @@ function FirstRows({ model, modules, onPress }: CardListProps): VNode | null {
         cards={firstPage.own}
         selectedIds={null}
         collection={firstPage.collection}
-        {...{ query, modules, onPress }}
+        {...{ query, modules, onPress: onOpenCard }}
       />
     </>
   );

@@ -61,9 +61,9 @@ export function listCardChanges(
       doneMessage: `Reset ${formatCount(startedIds.length, 'card')}.`,
       events: () => buildCardEvents('cardReset', startedIds),
     },
-    ownTexts.cards > 0 && {
-      label: formatLabel('Delete', ownTexts.cards),
-      doneMessage: `Deleted ${formatCount(ownTexts.cards, 'card')}. You can restore deleted cards later under “More filters”.`,
+    ownTexts.cardCount > 0 && {
+      label: formatLabel('Delete', ownTexts.cardCount),
+      doneMessage: `Deleted ${formatCount(ownTexts.cardCount, 'card')}. You can restore deleted cards later under “More filters”.`,
       events: (version) => buildTextsWrittenEvents('ownCard', ownTexts.writings.map(buildDeleteEdit), version),
       undo: (version) =>
         buildTextsWrittenEvents(
@@ -72,9 +72,9 @@ export function listCardChanges(
           `${version}-undone`,
         ),
     },
-    deletedTexts.cards > 0 && {
-      label: formatLabel('Restore', deletedTexts.cards),
-      doneMessage: `Restored ${formatCount(deletedTexts.cards, 'card')}.`,
+    deletedTexts.cardCount > 0 && {
+      label: formatLabel('Restore', deletedTexts.cardCount),
+      doneMessage: `Restored ${formatCount(deletedTexts.cardCount, 'card')}.`,
       events: (version) => buildTextsWrittenEvents('ownCard', deletedTexts.writings.map(buildUndeleteEdit), version),
     },
   ];
@@ -88,7 +88,7 @@ const buildCardEvents = (
 
 /**
  * Returns the distinct card texts (`writings`) behind the learner's own cards in this list, and the number of cards
- * that they produce (`cards`). One text can produce several cards, one for each direction or cloze, and deleting it
+ * that they produce (`cardCount`). One text can produce several cards, one for each direction or cloze, and deleting it
  * deletes them all. Only own cards have a `text` property.
  */
 function collectOwnTexts(listedCards: readonly ListedCard[]) {
@@ -98,6 +98,6 @@ function collectOwnTexts(listedCards: readonly ListedCard[]) {
   const cards = [...cardsByKey.values()];
   return {
     writings: cards.map(({ writing }) => writing),
-    cards: cards.reduce((sum, { text }) => sum + listCardVariants(text).length, 0),
+    cardCount: cards.reduce((sum, { text }) => sum + listCardVariants(text).length, 0),
   };
 }

@@ -23,7 +23,7 @@ import styles from './cards-screen.module.css';
 import { ChangeButtons } from './change-buttons.tsx';
 
 interface CardDetailsProps {
-  readonly listed: ListedCard;
+  readonly listedCard: ListedCard;
   readonly collection: CardList['collection'];
   /** The names of the imported decks that contain the card. */
   readonly deckNames: readonly string[];
@@ -42,7 +42,7 @@ const fieldLabels = {
 };
 
 /** A dialog for one card, with its answer, its history, the paragraph that teaches it, and its actions. */
-export function CardDetails({ listed: listedCard, collection, deckNames, onApply, onClose }: CardDetailsProps) {
+export function CardDetails({ listedCard, collection, deckNames, onApply, onClose }: CardDetailsProps) {
   const { card, isDeleted, importLabel } = listedCard;
   const { progress } = useServices();
   const row = collection.rows.get(card.id);

@@ -8,7 +8,7 @@ import { useMediaQuery } from '#view/ui/layout/use-media-query.ts';
 import { Icon } from '#view/ui/styles/icon.tsx';
 import { SelectField, toConceptOptions } from '#view/features/cards/select-field.tsx';
 import styles from './cards-screen.module.css';
-import { getImportDeckName, writtenDeck } from './named-decks.ts';
+import { getImportDeckName, learnerWrittenDeck } from './named-decks.ts';
 
 const stateLabels: Readonly<Record<CardState, string>> = {
   due: 'For today',
@@ -73,7 +73,7 @@ function FilterControls({ modules, list, filter, onChange }: CardFiltersProps) {
         ['course', 'The course'],
         ...coursePartOptions.filter(([from]) => hasOptionalCards || from === filter.from),
         ['mine', 'Mine'],
-        [writtenDeck.id, writtenDeck.name],
+        [learnerWrittenDeck.id, learnerWrittenDeck.name],
         // The menu has no entries for choosing a section, key concept or import, except for one that's already
         // selected.
         ...modules

@@ -109,7 +109,7 @@ export function ExportSelectionDialog({
     <ExportDialog
       cards={cards}
       rows={model.list.value?.collection.rows ?? new Map<string, never>()}
-      startsWithCourse={!cards.some((card) => 'text' in card)}
+      includesCourseCardsByDefault={!cards.some((card) => 'text' in card)}
       onClose={(outcome) => {
         onClose();
         if (outcome) model.outcome.value = outcome;

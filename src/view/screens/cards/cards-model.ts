@@ -105,8 +105,7 @@ export function createCardsModel(services: Services) {
         stopLoading();
       };
     },
-    /** Selects or deselects a card. */
-    toggle: (id: string) => {
+    toggleSelected: (id: string) => {
       const ids = new Set(selectedIds.value);
       if (!ids.delete(id)) ids.add(id);
       selectedIds.value = ids;

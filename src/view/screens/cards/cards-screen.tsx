@@ -20,11 +20,11 @@ import { DeckPage } from './deck-page.tsx';
 import {
   type CardsData,
   listConceptDecks,
-  deeperDeck,
+  optionalCardsDeck,
   toNamedImportDecks,
   type NamedDeck,
   getDeckPath,
-  writtenDeck,
+  learnerWrittenDeck,
 } from './named-decks.ts';
 import { useCardsUrl } from './use-cards-url.ts';
 
@@ -41,11 +41,11 @@ export const cardsScreen: Screen<CardsData> = {
 function CardsView({ data }: { readonly data: CardsData }): VNode {
   const { modules } = data;
   const model = useScreenModel(createCardsModel);
-  const { view, stayInList: keepCardListOpen, openId: openCardId, setOpenId: setOpenCardId } = useCardsUrl(model);
+  const { view, keepCardListOpen, openCardId, setOpenCardId } = useCardsUrl(model);
   const list = model.list.value;
   const filter = model.filter.value;
   const allDecks = useMemo(
-    () => [...listConceptDecks(data), deeperDeck, writtenDeck, ...(list ? toNamedImportDecks(list) : [])],
+    () => [...listConceptDecks(data), optionalCardsDeck, learnerWrittenDeck, ...(list ? toNamedImportDecks(list) : [])],
     [list],
   );
   const selectedDeck = allDecks.find(({ id }) => id === filter.deck);
@@ -92,8 +92,8 @@ function CardsView({ data }: { readonly data: CardsData }): VNode {
       {view !== 'deck' && (
         <CardBrowser
           {...{ model, modules }}
-          decks={view === 'decks' && <DeckList {...{ model, data }} />}
-          onPress={setOpenCardId}
+          deckListView={view === 'decks' && <DeckList {...{ model, data }} />}
+          onOpenCard={setOpenCardId}
           onFilter={keepCardListOpen}
         />
       )}
@@ -101,7 +101,7 @@ function CardsView({ data }: { readonly data: CardsData }): VNode {
       {collection && displayedCard && (
         <CardDetails
           key={openCardId}
-          listed={displayedCard}
+          listedCard={displayedCard}
           collection={collection}
           deckNames={list ? listCardDeckNames(displayedCard.card, list) : []}
           onClose={() => setOpenCardId('')}
@@ -123,16 +123,19 @@ function useNewCardDialog(
   const { from: origin, concept, tag } = model.filter.value;
   const { open, dialog } = useCardDialog((message) => {
     // Outside a deck's page, keep only the filters that the new card is expected to match. Both 'mine' (all own cards)
-    // and `writtenDeck` (those that weren't imported) include it.
+    // and `learnerWrittenDeck` (those that weren't imported) include it.
     if (!selectedDeck) {
       model.filter.value = {
         ...emptyCardFilter,
-        from: ['mine', writtenDeck.id].includes(origin) ? origin : '',
+        from: ['mine', learnerWrittenDeck.id].includes(origin) ? origin : '',
         concept,
         tag,
       };
     }
-    model.outcome.value = { message, deckPath: selectedDeck === writtenDeck ? undefined : getDeckPath(writtenDeck) };
+    model.outcome.value = {
+      message,
+      deckPath: selectedDeck === learnerWrittenDeck ? undefined : getDeckPath(learnerWrittenDeck),
+    };
     scrollTo(0, 0);
   });
   const initialValues = { concept: selectedDeck?.concept?.id ?? concept, tags: tag === '' ? [] : [tag] };

@@ -31,8 +31,7 @@ interface CramScreenState {
   readonly optionalIds: ReadonlySet<string>;
   /** Earlier states of the round, most recent last. */
   readonly undoStack: readonly CramRound[];
-  /** Whether the current card's answer has been revealed. */
-  readonly isShown: boolean;
+  readonly isAnswerRevealed: boolean;
   /** True between two batches. */
   readonly isOnBreak: boolean;
   readonly error: StorageError | null;
@@ -56,7 +55,7 @@ export function createCramModel(services: Services) {
     round: null,
     optionalIds: new Set(),
     undoStack: [],
-    isShown: false,
+    isAnswerRevealed: false,
     isOnBreak: false,
     error: null,
   });
@@ -71,7 +70,7 @@ export function createCramModel(services: Services) {
   let lastSeenRoundJson: string | undefined;
   /** Shows the round with its answer hidden, and saves it to localStorage and the history entry. */
   const commitRound = (round: CramRound, undoStack: readonly CramRound[], isOnBreak = false) => {
-    set({ round, undoStack, isShown: false, isOnBreak });
+    set({ round, undoStack, isAnswerRevealed: false, isOnBreak });
     saveCramRound(urlQuery, round);
     // Saving may trim or delete the round, so read back what was stored.
     lastSeenRoundJson = JSON.stringify(loadCramRound(urlQuery));
@@ -130,7 +129,7 @@ export function createCramModel(services: Services) {
     const savedRound = loadCramRound(urlQuery);
     // If another tab has moved on, drop this tab's round in favour of the saved one. This must come before
     // `lastSeenRoundJson` is updated, because the check compares against it.
-    if (hasChangedInOtherTab()) set({ round: null, undoStack: [], isShown: false, isOnBreak: false });
+    if (hasChangedInOtherTab()) set({ round: null, undoStack: [], isAnswerRevealed: false, isOnBreak: false });
     lastSeenRoundJson = JSON.stringify(savedRound);
     const round =
       state.value.round ??
@@ -150,7 +149,7 @@ export function createCramModel(services: Services) {
       await writeQueue.flush();
     },
     /** The card to show, or `undefined` if there's no round yet or it's finished. */
-    card: computed(() => {
+    currentCard: computed(() => {
       const { round, cards } = state.value;
       return round ? cards.get(round.ids[getCurrentCramIndex(round.cram) ?? -1] ?? '') : undefined;
     }),
@@ -164,14 +163,13 @@ export function createCramModel(services: Services) {
         stopWatchingStorage();
       };
     },
-    /** Reveals the current card's answer. */
-    show: () => {
+    revealAnswer: () => {
       lastTapAtMs = services.pageAgeMs();
-      set({ isShown: true });
+      set({ isAnswerRevealed: true });
     },
     answer: (isKnown: boolean) => {
-      const { round, undoStack, isShown } = state.value;
-      if (!round || !isShown || isDoubleTap(lastTapAtMs, services.pageAgeMs())) return;
+      const { round, undoStack, isAnswerRevealed } = state.value;
+      if (!round || !isAnswerRevealed || isDoubleTap(lastTapAtMs, services.pageAgeMs())) return;
       const cram = answerCram(round.cram, isKnown);
       lastTapAtMs = services.pageAgeMs();
       commitRound({ ...round, cram }, [...undoStack, round].slice(-MAX_UNDO_STEPS), endsCramBatch(round.cram, cram));

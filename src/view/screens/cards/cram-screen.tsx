@@ -42,7 +42,7 @@ function CramView({ data: { modules } }: { readonly data: TrackIndex }) {
   const { navigation } = useServices();
   const model = useScreenModel(createCramModel);
   const { round, undoStack, isOnBreak, error } = model.state.value;
-  const card = model.card.value;
+  const card = model.currentCard.value;
   // The prerendered page has no round, and mustn't depend on the URL.
   const returnPage = getFilterReturnPage(parseCardFilter(round ? navigation.currentUrl().query : ''));
   // Don't prompt the learner to update the app in the middle of a round.
@@ -91,7 +91,7 @@ function buildBatchDots(cram: CramState): readonly ProgressDot[] {
 }
 
 function CurrentCard({ card, model }: { readonly card: StudyCard; readonly model: CramModel }) {
-  const { collection, isShown: isAnswerRevealed, round, undoStack } = model.state.value;
+  const { collection, isAnswerRevealed, round, undoStack } = model.state.value;
   const { open: openCardDialog, dialog: cardDialog } = useCardDialog();
   const row = collection?.rows.get(card.id);
   const isRetry = round?.cram.retries.some(({ place: index }) => round.ids[index] === card.id);
@@ -123,7 +123,7 @@ function CurrentCard({ card, model }: { readonly card: StudyCard; readonly model
           <RecallButtons
             isShown={isAnswerRevealed}
             isFirst={undoStack.length === 0}
-            show={model.show}
+            show={model.revealAnswer}
             answer={model.answer}
           />
         </div>

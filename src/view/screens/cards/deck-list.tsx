@@ -25,11 +25,11 @@ import styles from './decks.module.css';
 import {
   type CardsData,
   listConceptDecks,
-  deeperDeck,
+  optionalCardsDeck,
   toNamedImportDecks,
   type NamedDeck,
   getDeckPath,
-  writtenDeck,
+  learnerWrittenDeck,
 } from './named-decks.ts';
 import { ALL_CARDS_QUERY } from './use-cards-url.ts';
 
@@ -46,22 +46,22 @@ export function DeckList({ model, data }: DeckListProps): VNode | null {
   const list = model.list.value;
   const countsByDeckId = useMemo(() => (list ? countCardsByDeck(list) : new Map<string, DeckCounts>()), [list]);
   if (!list && !model.firstPage.value) return null;
-  const deeperCounts = countsByDeckId.get(deeperDeck.id);
+  const deeperCounts = countsByDeckId.get(optionalCardsDeck.id);
   const totalCardCount = [...countsByDeckId.values()].reduce((sum, { cards: cardCount }) => sum + cardCount, 0);
   return (
     <>
       <div class={styles.decks} role="group" aria-label="Decks">
         <RowList>
           {list ? (
-            <OwnDecks {...{ list, counts: countsByDeckId }} />
+            <OwnDecks {...{ list, countsByDeckId }} />
           ) : (
             <p class={`quiet ${styles.loading}`}>Loading your decks…</p>
           )}
         </RowList>
-        <ConceptTiles {...{ data, list, counts: countsByDeckId }} />
+        <ConceptTiles {...{ data, list, countsByDeckId }} />
         <RowList>
           {deeperCounts && (
-            <DeckRow deck={deeperDeck} today={deeperCounts.today}>
+            <DeckRow deck={optionalCardsDeck} todayCount={deeperCounts.today}>
               {formatCount(deeperCounts.cards, 'optional card')}
               {deeperCounts.started > 0 && ` · ${deeperCounts.started} started`}
             </DeckRow>
@@ -79,19 +79,19 @@ export function DeckList({ model, data }: DeckListProps): VNode | null {
 
 interface OwnDecksProps {
   readonly list: CardList;
-  readonly counts: ReadonlyMap<string, DeckCounts>;
+  readonly countsByDeckId: ReadonlyMap<string, DeckCounts>;
 }
 
 /** The learner's decks: the cards that they wrote, if there are any, and then each imported deck. */
-function OwnDecks({ list, counts: countsByDeckId }: OwnDecksProps): VNode {
+function OwnDecks({ list, countsByDeckId }: OwnDecksProps): VNode {
   const importedDecks = useMemo(() => toNamedImportDecks(list), [list]);
-  const decks = countsByDeckId.has(writtenDeck.id) ? [writtenDeck, ...importedDecks] : importedDecks;
+  const decks = countsByDeckId.has(learnerWrittenDeck.id) ? [learnerWrittenDeck, ...importedDecks] : importedDecks;
   return (
     <>
       {decks.map((deck) => {
         const { today: todayCount, cards: cardCount } = countsByDeckId.get(deck.id) ?? emptyDeckCounts;
         return (
-          <DeckRow key={deck.id} {...{ deck, today: todayCount }}>
+          <DeckRow key={deck.id} {...{ deck, todayCount }}>
             {deck.imported && 'Imported · '}
             {cardCount > 0 ? formatCount(cardCount, 'card') : 'all its cards count in older decks'}
           </DeckRow>
@@ -101,13 +101,13 @@ function OwnDecks({ list, counts: countsByDeckId }: OwnDecksProps): VNode {
   );
 }
 
-interface ConceptTilesProps extends Pick<OwnDecksProps, 'counts'> {
+interface ConceptTilesProps extends Pick<OwnDecksProps, 'countsByDeckId'> {
   readonly data: CardsData;
   readonly list: CardList | null;
 }
 
 /** A tile for each key concept's deck, with the learner's level in that concept. */
-function ConceptTiles({ data, list, counts: countsByDeckId }: ConceptTilesProps): VNode {
+function ConceptTiles({ data, list, countsByDeckId }: ConceptTilesProps): VNode {
   const levels = useMemo(() => list && computeConceptLevels(list.collection), [list]);
   const renderStatus = (conceptId: string, { today: todayCount, cards: cardCount }: DeckCounts): ComponentChildren => {
     if (!list || !levels) return null;
@@ -150,11 +150,11 @@ const hasDueCard = (conceptId: string, { collection: { deck: courseDeck, rows, t
 interface DeckRowProps {
   readonly deck: NamedDeck;
   /** How many of the deck's cards are in today's review. */
-  readonly today: number;
+  readonly todayCount: number;
   readonly children: ComponentChildren;
 }
 
-const DeckRow = ({ deck, today: todayCount, children }: DeckRowProps): VNode => (
+const DeckRow = ({ deck, todayCount, children }: DeckRowProps): VNode => (
   <LinkRow href={href(getDeckPath(deck))} end={todayCount > 0 ? <TodayBadge count={todayCount} /> : undefined}>
     <b class={styles.name}>
       <bdi>{deck.name}</bdi>{' '}

@@ -10,7 +10,7 @@ import { ExportSelectionDialog } from './cards-footer.tsx';
 import type { CardsModel } from './cards-model.ts';
 import { RenameDeckDialog } from './deck-renaming.tsx';
 import { RemoveDeckDialog, SplitDeckDialog } from './import-dialogs.tsx';
-import { deeperDeck, type NamedDeck } from './named-decks.ts';
+import { optionalCardsDeck, type NamedDeck } from './named-decks.ts';
 import { toggleSelecting } from './selection-bar.tsx';
 
 interface DeckMenuProps {
@@ -64,5 +64,5 @@ export function DeckMenu({ model, list, deck, onNewCard, onClose }: DeckMenuProp
 
 /** Returns the filter for a deck's cards. Except for "Go deeper", a deck's ID is also a valid value for `from`. */
 function getBrowseFilter({ id }: NamedDeck): Partial<CardFilter> {
-  return { from: id === deeperDeck.id ? 'optional' : id };
+  return { from: id === optionalCardsDeck.id ? 'optional' : id };
 }

@@ -70,7 +70,7 @@ export function DeckPage({ model, data, deck, onOpenCard, onNewCard }: DeckPageP
               query={deck.id}
               collection={list.collection}
               modules={data.modules}
-              onPress={selectedIds ? model.toggle : onOpenCard}
+              onPress={selectedIds ? model.toggleSelected : onOpenCard}
               {...{ selectedIds, deck }}
             />
           </div>

@@ -25,8 +25,7 @@ export const listImportCards = ({ keys }: DeckImport, { own: ownCards }: CardLis
   ownCards.filter(({ card, isDeleted }) => !isDeleted && keys.has(getOwnCardKey(card.id)));
 
 export interface ImportRemoval extends CardChange {
-  /** The cards that the removal deletes. */
-  readonly deleted: readonly ListedCard[];
+  readonly deletedCards: readonly ListedCard[];
   /** How many of the import's cards are kept because another import has them too. */
   readonly sharedCount: number;
 }
@@ -39,7 +38,7 @@ export function buildRemovalChange(deckImport: DeckImport, list: CardList): Impo
   const writings = getOwnCardWritings(deletedCards);
   const cardsSuffix = deletedCards.length > 0 ? ` and ${formatCount(deletedCards.length, 'card')}` : '';
   return {
-    deleted: deletedCards,
+    deletedCards,
     sharedCount: cards.length - deletedCards.length,
     label: 'Remove',
     doneMessage: `Removed “${getImportDeckName(deckImport, list)}”${cardsSuffix}.`,

@@ -34,7 +34,7 @@ export function RemoveDeckDialog({ deckImport, list, onApply, onClose }: ImportD
     [],
   );
   if (editedKeys === undefined) return null;
-  const { deleted: deletedCards, sharedCount } = removal;
+  const { deletedCards, sharedCount } = removal;
   const reviewedCount = deletedCards.filter(({ card }) => list.collection.rows.get(card.id)?.memory).length;
   const editedText =
     editedKeys === 'unknown'

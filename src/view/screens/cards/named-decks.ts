@@ -25,9 +25,9 @@ export interface NamedDeck {
 }
 
 /** The deck of the course's optional cards. */
-export const deeperDeck: NamedDeck = { id: DEEPER_DECK_ID, name: DEEPER_DECK_NAME };
+export const optionalCardsDeck: NamedDeck = { id: DEEPER_DECK_ID, name: DEEPER_DECK_NAME };
 /** The deck of the learner's own cards that weren't imported. */
-export const writtenDeck: NamedDeck = { id: WRITTEN_DECK_ID, name: WRITTEN_DECK_NAME };
+export const learnerWrittenDeck: NamedDeck = { id: WRITTEN_DECK_ID, name: WRITTEN_DECK_NAME };
 
 export const getDeckPath = ({ id }: NamedDeck): string => `/cards/${serialiseCardFilter({ deck: id })}`;
 

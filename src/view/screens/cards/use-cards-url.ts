@@ -14,10 +14,10 @@ interface CardsUrlState {
   /** 'decks' is the deck list, 'deck' is one deck's page, and 'browser' is the list of all cards. */
   readonly view: 'decks' | 'deck' | 'browser';
   /** Keeps the card list open even if its filter is cleared. */
-  readonly stayInList: () => void;
+  readonly keepCardListOpen: () => void;
   /** The ID of the card whose details are shown, or an empty string. */
-  readonly openId: string;
-  readonly setOpenId: (id: string) => void;
+  readonly openCardId: string;
+  readonly setOpenCardId: (id: string) => void;
 }
 
 /**
@@ -51,9 +51,9 @@ export function useCardsUrl(model: CardsModel): CardsUrlState {
   const viewIfFiltered = urlParams.deck === '' ? 'browser' : 'deck';
   return {
     view: query === '' ? 'decks' : viewIfFiltered,
-    stayInList: () => setKeepsCardListOpen(true),
-    openId: urlParams.card,
-    setOpenId: setOpenCardId,
+    keepCardListOpen: () => setKeepsCardListOpen(true),
+    openCardId: urlParams.card,
+    setOpenCardId,
   };
 }
 

@@ -46,7 +46,7 @@ function AnswerGroup({ model, attempt, areRight }: AnswerListProps & { readonly 
     <ul class="lines" aria-label={areRight ? 'What you got right' : MISSED_HEADING}>
       {attempt.answers.map(({ item: itemId, isRight }, index) => {
         if (isRight !== areRight) return null;
-        const item = model.itemWithId(itemId);
+        const item = model.findItem(itemId);
         return (
           <li key={itemId}>
             <a href={`#${attempt.attempt}/${index + 1}`} data-miss={isRight ? undefined : index + 1}>

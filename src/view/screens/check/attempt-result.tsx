@@ -8,7 +8,7 @@ import { Disclosure } from '#view/ui/controls/disclosure.tsx';
 import { LinkRow } from '#view/ui/controls/link-row.tsx';
 import { Milestone } from '#view/ui/layout/milestone.tsx';
 import { describeRetake } from '#view/features/day/retake-notice.ts';
-import { useDay } from '#view/features/day/use-day.ts';
+import { useTodayOverview } from '#view/features/day/use-day.ts';
 import { AnswerList } from './answer-list.tsx';
 import styles from './check-screen.module.css';
 import { findModuleFailedToday } from './failed-today.ts';
@@ -17,7 +17,7 @@ import { getResultReadingList, CheckResultActions, type CheckResultProps } from 
 
 /** Shows an attempt's result: the score, the ideas that were missed, and what to do next. */
 export function AttemptResult(props: CheckResultProps): VNode {
-  const { unread: unreadSections, model, attempt } = props;
+  const { unreadSections, model, attempt } = props;
   const headingRef = useRef<HTMLHeadingElement>(null);
   const { right: correctCount, of: questionCount, passed } = getAttemptResult(attempt);
   const passTitle = correctCount === questionCount ? 'A perfect score' : 'Passed';
@@ -76,7 +76,7 @@ export function AttemptResult(props: CheckResultProps): VNode {
  * overview only updates once the result has been saved.
  */
 function RetakeNotice({ attempt }: { readonly attempt: CheckRow }): VNode {
-  const dayOverview = useDay();
+  const dayOverview = useTodayOverview();
   const module = dayOverview && findModuleFailedToday(attempt, dayOverview);
   return <span aria-live="polite">{module && ` ${describeRetake(module, dayOverview)}`}</span>;
 }

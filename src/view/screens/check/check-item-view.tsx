@@ -17,13 +17,13 @@ import type { CheckModel } from './check-model.ts';
 interface CheckItemViewProps {
   readonly bank: CheckBank;
   readonly model: CheckModel;
-  readonly open: OpenCheckItem;
+  readonly openItem: OpenCheckItem;
   /** Called when the learner continues after answering. */
   readonly onNext: () => void;
 }
 
 /** Shows one question in the check. Once it's been answered, it also shows the verdict and the explanation. */
-export function CheckItemView({ bank, model, open: openItem, onNext }: CheckItemViewProps) {
+export function CheckItemView({ bank, model, openItem, onNext }: CheckItemViewProps) {
   const { given: submittedAnswer, isVariant: isExtraQuestion } = openItem;
   const itemIds = model.state.value.attempt?.items ?? [];
   const position = `Question ${itemIds.indexOf(openItem.item.id) + 1} of ${itemIds.length}`;
@@ -38,15 +38,15 @@ export function CheckItemView({ bank, model, open: openItem, onNext }: CheckItem
   return (
     <>
       <ItemQuestion
-        open={openItem}
-        comesBack={returnTimeText}
+        openItem={openItem}
+        returnTimeText={returnTimeText}
         kicker={isExtraQuestion ? 'Extra question · not scored' : undefined}
         position={position}
-        onChange={model.change}
+        onChange={model.updateDraft}
         onSubmit={submit}
       />
       {submittedAnswer ? (
-        <AfterAnswerActions bank={bank} model={model} open={openItem} onNext={onNext} />
+        <AfterAnswerActions bank={bank} model={model} openItem={openItem} onNext={onNext} />
       ) : (
         <SubmitButtons model={model} isVariant={isExtraQuestion} />
       )}
@@ -101,10 +101,10 @@ function SubmitButtons({
  * The actions after an answer: see the paragraph that explains it, try an extra question if the answer was wrong, or go
  * to the next question.
  */
-function AfterAnswerActions({ bank, model, open: { item }, onNext }: CheckItemViewProps) {
+function AfterAnswerActions({ bank, model, openItem: { item }, onNext }: CheckItemViewProps) {
   const { attempt } = model.state.value;
   // Memoised because this may generate a drill, which is too slow to repeat on every write to the log.
-  const extraQuestion = useMemo(model.variant, [item.id]);
+  const extraQuestion = useMemo(model.findOfferedVariant, [item.id]);
   const isLast = attempt !== null && findNextItem(attempt, bank) === undefined;
   return (
     <>

@@ -146,11 +146,11 @@ export function createCheckModel(services: Services, bank: CheckBank, sections: 
     /** Keeps the state in sync with the log. Returns a function that stops watching. */
     watch: () => loadAndWatch(progress, syncWithLog, ['check']),
     openFragment,
-    itemWithId: (id: string) => findCheckItem(state.value, id),
-    missedItems: ({ answers }: CheckRow): readonly Item[] =>
+    findItem: (id: string) => findCheckItem(state.value, id),
+    listMissedItems: ({ answers }: CheckRow): readonly Item[] =>
       answers.flatMap(({ item: itemId, isRight }) => (isRight ? [] : (findCheckItem(state.value, itemId) ?? []))),
     /** Records an answer from retrying the missed questions. It's practice, so the attempt's score doesn't change. */
-    answerAgain: ({ id, card }: Item, isRight: boolean) =>
+    recordRetryAnswer: ({ id, card }: Item, isRight: boolean) =>
       void queue.write([{ kind: 'questionAnswered', item: id, module: moduleId, card, isRight }]),
     /** Marks these sections as known without the learner reading them. */
     markKnown: (sectionIds: readonly string[]) =>
@@ -175,10 +175,10 @@ export function createCheckModel(services: Services, bank: CheckBank, sections: 
     },
     canResume,
     resume,
-    change: (draftChange: Partial<AnswerDraft>) => set(updateAnswerDraft(state.value, draftChange)),
+    updateDraft: (draftChange: Partial<AnswerDraft>) => set(updateAnswerDraft(state.value, draftChange)),
     answer: (confidence: Confidence) => applyTransition(submitCheckAnswer(state.value, confidence, clock.now().at)),
     /** Returns the extra question (a "variant") to offer after a wrong answer, or `null` if there isn't one. */
-    variant: () => findOfferedVariant(state.value),
+    findOfferedVariant: () => findOfferedVariant(state.value),
     askVariant: (item: Item) => set(askVariant(state.value, item)),
     answerVariant: () => set(answerVariant(state.value)),
     /** Moves on to the next question or the result, but only once the open question has been answered. */

@@ -82,7 +82,7 @@ function CheckView({ data: { bank, sections, deeper, hasRevisionSheet, otherModu
           end={finishedAttempt ? undefined : `pass mark ${MIN_CORRECT_TO_PASS} of ${ITEMS_PER_CHECK}`}
         />
       }
-      progress={openItem && <AttemptProgress model={model} open={openItem} />}
+      progress={openItem && <AttemptProgress model={model} openItem={openItem} />}
     >
       <ContinuedElsewhereNotice model={model} />
       {openItem && (
@@ -90,17 +90,27 @@ function CheckView({ data: { bank, sections, deeper, hasRevisionSheet, otherModu
           key={`${attempt?.attempt} ${openItem.item.id}`}
           bank={bank}
           model={model}
-          open={openItem}
+          openItem={openItem}
           onNext={handleNext}
         />
       )}
       {/* The result appears once it's been saved. If saving fails, it appears with a notice that says so. */}
       {isSaving && <p class="quiet">Saving your answers.</p>}
       {finishedAttempt && page === 'result' && (
-        <AttemptResult key={finishedAttempt.attempt} unread={unreadSections} model={model} attempt={finishedAttempt} />
+        <AttemptResult
+          key={finishedAttempt.attempt}
+          unreadSections={unreadSections}
+          model={model}
+          attempt={finishedAttempt}
+        />
       )}
       {finishedAttempt && page === 'retry' && (
-        <RetryMissed key={finishedAttempt.attempt} unread={unreadSections} model={model} attempt={finishedAttempt} />
+        <RetryMissed
+          key={finishedAttempt.attempt}
+          unreadSections={unreadSections}
+          model={model}
+          attempt={finishedAttempt}
+        />
       )}
       {finishedAttempt && typeof page === 'number' && (
         <PastAnswer
@@ -111,7 +121,7 @@ function CheckView({ data: { bank, sections, deeper, hasRevisionSheet, otherModu
           number={page}
         />
       )}
-      {!openItem && !attempt && <CheckStart {...{ unread: unreadSections, bank, hasRevisionSheet, model }} />}
+      {!openItem && !attempt && <CheckStart {...{ unreadSections, bank, hasRevisionSheet, model }} />}
       <StorageNotice error={error} onRetry={() => void model.retry()} />
     </StudyFrame>
   );
@@ -130,7 +140,7 @@ function ContinuedElsewhereNotice({ model }: { readonly model: CheckModel }) {
 }
 
 /** Shows the attempt's progress. The dots only count answers that have been saved. */
-function AttemptProgress({ model, open: openItem }: { readonly model: CheckModel; readonly open: OpenCheckItem }) {
+function AttemptProgress({ model, openItem }: { readonly model: CheckModel; readonly openItem: OpenCheckItem }) {
   const { attempt, unsavedCount } = model.state.value;
   if (!attempt) return null;
   const index = attempt.items.indexOf(openItem.item.id);

@@ -24,13 +24,13 @@ import type { CheckModel } from './check-model.ts';
 interface CheckStartProps {
   readonly bank: CheckBank;
   /** The module's sections that the learner hasn't read. */
-  readonly unread: ModuleSummary['sections'];
+  readonly unreadSections: ModuleSummary['sections'];
   readonly hasRevisionSheet: boolean;
   readonly model: CheckModel;
 }
 
 /** A check's start page. It explains the rules, and lists the key concepts, the objectives and previous attempts. */
-export function CheckStart({ bank, unread, hasRevisionSheet, model }: CheckStartProps) {
+export function CheckStart({ bank, unreadSections, hasRevisionSheet, model }: CheckStartProps) {
   const { attempts, history } = model.state.value;
   const loadedAttempts = attempts ?? [];
   const openAttempt = findOpenAttempt(loadedAttempts);
@@ -75,13 +75,15 @@ export function CheckStart({ bank, unread, hasRevisionSheet, model }: CheckStart
           </LinkRow>
         )}
         <Objectives bank={bank} />
-        {!attemptInProgress && !hasPassed && unread[0] && (
-          <Disclosure summary={`It covers ${formatCount(unread.length, 'unread section')}`}>
+        {!attemptInProgress && !hasPassed && unreadSections[0] && (
+          <Disclosure summary={`It covers ${formatCount(unreadSections.length, 'unread section')}`}>
             <p>
-              If you pass, you can skip {unread.length === 1 ? 'it' : 'them'}, and a near miss gives you a short reading
-              list.
+              If you pass, you can skip {unreadSections.length === 1 ? 'it' : 'them'}, and a near miss gives you a short
+              reading list.
             </p>
-            <Button href={href(`/learn/${bank.module.id}/${unread[0].id}/`)}>Read “{unread[0].title}”</Button>
+            <Button href={href(`/learn/${bank.module.id}/${unreadSections[0].id}/`)}>
+              Read “{unreadSections[0].title}”
+            </Button>
           </Disclosure>
         )}
       </Sheet>

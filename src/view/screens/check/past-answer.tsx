@@ -20,16 +20,16 @@ interface PastAnswerProps {
 /** Shows one question from a finished attempt, with the learner's answer, the correct answer and the explanation. */
 export function PastAnswer({ bank, model, attempt, number: questionNumber }: PastAnswerProps) {
   const answer = attempt.answers[questionNumber - 1];
-  const item = answer && model.itemWithId(answer.item);
+  const item = answer && model.findItem(answer.item);
   const answeredItem = item && restoreAnsweredItem(attempt, item, answer);
-  const [nextLabel, nextSuffix] = getNextLink(attempt, questionNumber, model.missedItems(attempt).length);
+  const [nextLabel, nextSuffix] = getNextLink(attempt, questionNumber, model.listMissedItems(attempt).length);
   return (
     <>
       {answeredItem ? (
         <ItemQuestion
-          open={answeredItem}
+          openItem={answeredItem}
           kicker={`Question ${questionNumber} of ${attempt.answers.length}`}
-          isPast
+          wasAnsweredEarlier
           onChange={() => {}}
         />
       ) : (

@@ -8,7 +8,7 @@ import { href } from '#device/services/device/navigation-service.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { FooterAction, StudyFooter } from '#view/ui/layout/study-footer.tsx';
 import type { ActionLink } from '#view/features/day/task-labels.ts';
-import { useDay } from '#view/features/day/use-day.ts';
+import { useTodayOverview } from '#view/features/day/use-day.ts';
 import {
   getShortActionLabel,
   StopStudyingButton,
@@ -22,7 +22,7 @@ import { formatRetryLabel } from './result-messages.ts';
 
 export interface CheckResultProps {
   /** The module's sections that the learner hasn't read. */
-  readonly unread: ModuleSummary['sections'];
+  readonly unreadSections: ModuleSummary['sections'];
   readonly model: CheckModel;
   readonly attempt: CheckRow;
 }
@@ -42,7 +42,7 @@ export function CheckResultActions({
   isRetried = false,
   ...props
 }: CheckResultProps & { readonly isRetried?: boolean }): VNode | null {
-  const day = useDay();
+  const day = useTodayOverview();
   const { attempt, model } = props;
   const isPass = attempt.result?.passed;
   // The result can be shown before it's saved, while Today's plan still includes this check. So render nothing until it
@@ -54,7 +54,7 @@ export function CheckResultActions({
   const hasReadingList = getResultReadingList(props).toRead.length > 0;
   const actionAfterFailure = failedModule && !hasReadingList ? getActionAfterFailure(day, failedModule) : undefined;
   const [mainAction, secondAction, thirdAction] = [
-    ...(actionAfterPass ? listContinueActions(actionAfterPass, props.unread.length > 0) : []),
+    ...(actionAfterPass ? listContinueActions(actionAfterPass, props.unreadSections.length > 0) : []),
     ...(actionAfterFailure ? [actionAfterFailure] : []),
     ...listImprovementActions(props, isRetried),
   ];
@@ -88,8 +88,8 @@ export function CheckResultActions({
 }
 
 /** Returns which of the unread sections the learner should read after this attempt, and which they can skip. */
-export const getResultReadingList = ({ attempt, unread, model }: CheckResultProps): ReadingList =>
-  buildReadingList(attempt, model.state.value.bank, unread, hasPassedModule(model));
+export const getResultReadingList = ({ attempt, unreadSections, model }: CheckResultProps): ReadingList =>
+  buildReadingList(attempt, model.state.value.bank, unreadSections, hasPassedModule(model));
 
 const hasPassedModule = ({ state }: CheckModel): boolean =>
   state.value.attempts?.some(({ result }) => result?.passed) ?? false;
@@ -128,7 +128,7 @@ function listContinueActions({ label, path, step, ahead }: NextAction, hasTested
 function listImprovementActions(props: CheckResultProps, isRetried: boolean): readonly ResultAction[] {
   const { attempt, model } = props;
   const { toRead, toSkip } = getResultReadingList(props);
-  const retryCount = isRetried ? 0 : model.missedItems(attempt).length;
+  const retryCount = isRetried ? 0 : model.listMissedItems(attempt).length;
   const actions: ResultAction[] = [];
   // After a failure, reading comes first, because retrying can't teach an unread section. If the module was passed
   // earlier, reading is only offered after the retry.

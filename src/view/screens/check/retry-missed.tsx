@@ -5,7 +5,7 @@ import { openVisitRecord } from '#device/services/device/visits.ts';
 import { useServices } from '#device/services/services.ts';
 import type { QuestionProgress } from '#view/features/item/open-item.ts';
 import { createModelState } from '#view/features/page/screen-model.ts';
-import { RepeatOnMissQuestion } from '#view/features/item/repeat-on-miss-question.tsx';
+import { QuestionWithReturnNotice } from '#view/features/item/repeat-on-miss-question.tsx';
 import { Button } from '#view/ui/controls/button.tsx';
 import { FooterAction, StudyFooter } from '#view/ui/layout/study-footer.tsx';
 import { Milestone } from '#view/ui/layout/milestone.tsx';
@@ -28,7 +28,7 @@ interface RetryRound {
 /** Asks an attempt's missed questions again, and then repeats any that are still wrong. The score doesn't change. */
 export function RetryMissed(props: CheckResultProps) {
   const { model, attempt } = props;
-  const missedItems = useMemo(() => model.missedItems(attempt), []);
+  const missedItems = useMemo(() => model.listMissedItems(attempt), []);
   const [
     { number: roundNumber, items: itemIds, at: currentIndex, done: results, work: questionProgress },
     updateRound,
@@ -40,17 +40,17 @@ export function RetryMissed(props: CheckResultProps) {
     return <RoundResult results={results} remainingCount={remainingIds.length} onAgain={startNextRound} {...props} />;
   }
   const recordAnswer = (isRight: boolean) => {
-    model.answerAgain(item, isRight);
+    model.recordRetryAnswer(item, isRight);
     updateRound({ done: [...results, isRight] });
   };
   return (
-    <RepeatOnMissQuestion
+    <QuestionWithReturnNotice
       key={`${roundNumber} ${item.id}`}
       item={item}
       module={attempt.module}
       kicker={`Retry ${currentIndex + 1} of ${itemIds.length} · practice, not scored`}
-      restored={questionProgress}
-      onWork={(newProgress) => updateRound({ work: newProgress })}
+      initialProgress={questionProgress}
+      onProgressChange={(newProgress) => updateRound({ work: newProgress })}
       onCorrect={() => recordAnswer(true)}
       onMissed={() => recordAnswer(false)}
       onNext={() => updateRound({ at: currentIndex + 1, work: undefined })}

@@ -93,11 +93,11 @@ export function createConceptModel(services: Services, concept: Concept) {
       return loadAndWatch(progress, load);
     },
     /**
-     * `keep` starts adding the concept's cards to the reviews, and `drop` stops. Both resolve to whether the write
-     * succeeded.
+     * `addToReviews` starts adding the concept's cards to the reviews, and `stopAddingCards` stops. Both resolve to
+     * whether the write succeeded.
      */
-    keep: () => writeQueue.write([{ kind: 'conceptKept', concept: concept.id }]),
-    drop: () => writeQueue.write([{ kind: 'conceptDropped', concept: concept.id }]),
+    addToReviews: () => writeQueue.write([{ kind: 'conceptKept', concept: concept.id }]),
+    stopAddingCards: () => writeQueue.write([{ kind: 'conceptDropped', concept: concept.id }]),
     /** Retries any failed write, and then reloads. */
     retry: async () => {
       await writeQueue.flush();

@@ -15,7 +15,7 @@ export function ConceptReviewToggle({ model }: { readonly model: ConceptModel })
   const toggle = async () => {
     if (state === null) return;
     wasToggled.current = true;
-    const isWritten = await (isKept ? model.drop() : model.keep());
+    const isWritten = await (isKept ? model.stopAddingCards() : model.addToReviews());
     if (isWritten) announce(isKept ? 'No more new cards will be added.' : 'Added to your reviews.');
   };
   if (isKept) {

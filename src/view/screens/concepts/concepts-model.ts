@@ -8,7 +8,7 @@ import { readCollection } from '#device/services/study/read-collection.ts';
 export interface ConceptsState {
   readonly levels: ConceptLevels;
   /** The IDs of the concepts whose cards the learner has added to their reviews. */
-  readonly kept: ReadonlySet<string>;
+  readonly addedConceptIds: ReadonlySet<string>;
 }
 
 /** Loads how well the learner knows each concept, and updates that whenever the log changes. */
@@ -21,7 +21,7 @@ export function createConceptsModel(services: Services) {
     const { concepts } = collection.value.studyRows;
     state.value = {
       levels: computeConceptLevels(collection.value),
-      kept: new Set(concepts.filter(({ isKept }) => isKept).map(({ concept }) => concept)),
+      addedConceptIds: new Set(concepts.filter(({ isKept }) => isKept).map(({ concept }) => concept)),
     };
   };
 

@@ -123,7 +123,7 @@ function Glossary({ matches, allConcepts, modules, state }: GlossaryProps) {
               <li key={id} class="entry" data-hue={hues.get(module)}>
                 <div class="row">
                   <a href={href(`/concepts/${id}/`)}>{name}</a>
-                  {state?.kept.has(id) && <span class="quiet">kept</span>}
+                  {state?.addedConceptIds.has(id) && <span class="quiet">kept</span>}
                 </div>
                 <p class="quiet">
                   <Prose text={meaning} />

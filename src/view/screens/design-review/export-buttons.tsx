@@ -9,13 +9,13 @@ import { saveFile } from '#view/features/files/save-file.ts';
 import type { WritingEditor } from '#view/features/writing/use-writing.ts';
 
 interface ExportButtonsProps {
-  readonly review: WritingEditor;
+  readonly editor: WritingEditor;
   readonly questions: readonly Question[];
   readonly isDisabled: boolean;
 }
 
 /** Offers the review as Markdown, either as a file or copied to the clipboard. */
-export function ExportButtons({ review: editor, questions, isDisabled }: ExportButtonsProps) {
+export function ExportButtons({ editor, questions, isDisabled }: ExportButtonsProps) {
   const { device } = useServices();
   const buildMarkdown = () => designReviewMarkdown(editor.finish(), questions, fullHref);
   const exportFile = async (): Promise<void> => {
@@ -29,7 +29,7 @@ export function ExportButtons({ review: editor, questions, isDisabled }: ExportB
   };
   return (
     <>
-      <CopyButton isDisabled={isDisabled} text={buildMarkdown} failureHint="Export the file instead.">
+      <CopyButton isDisabled={isDisabled} getText={buildMarkdown} failureHint="Export the file instead.">
         Copy
       </CopyButton>
       <Button variant="go" isDisabled={isDisabled} onClick={() => void exportFile()}>

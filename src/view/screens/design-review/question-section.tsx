@@ -28,7 +28,7 @@ interface ReviewQuestionSectionProps {
   readonly summary: QuestionSummary;
   /** All of the review's risks, not just this question's. */
   readonly risks: readonly ReviewRisk[];
-  readonly review: WritingEditor;
+  readonly editor: WritingEditor;
   readonly startsOpen: boolean;
 }
 
@@ -39,7 +39,7 @@ export function ReviewQuestionSection({
   number,
   summary,
   risks,
-  review: editor,
+  editor,
   startsOpen,
 }: ReviewQuestionSectionProps): VNode {
   const { id, text, traps, examples } = question;
@@ -53,11 +53,11 @@ export function ReviewQuestionSection({
       isOpen={isInitiallyOpen}
       summary={<DisclosureTitle id={`${answerFieldId(id)}-label`} title={`${number}. ${text}`} note={status} />}
     >
-      <AnswerField question={question} review={editor} />
+      <AnswerField question={question} editor={editor} />
       <RelatedRisks numbers={relatedRisks.map((risk) => risk.number)} />
       {traps.length > 0 && <h4 class="kicker">Traps</h4>}
       {traps.map((trap) => (
-        <TrapChoice key={trap.id} trap={trap} review={editor} />
+        <TrapChoice key={trap.id} trap={trap} editor={editor} />
       ))}
       {examples.length > 0 && (
         <div class={styles.small} data-print="no">
@@ -81,8 +81,8 @@ function formatQuestionStatus({ isAnswered, traps: { applying, unchecked } }: Qu
 
 function AnswerField({
   question: { id, why },
-  review: editor,
-}: Pick<ReviewQuestionSectionProps, 'question' | 'review'>): VNode {
+  editor,
+}: Pick<ReviewQuestionSectionProps, 'question' | 'editor'>): VNode {
   const fieldId = answerFieldId(id);
   return (
     <div class={`field ${styles.answer}`} data-printed-answer={editor.text(id)}>
@@ -107,7 +107,7 @@ function AnswerField({
 
 const trapOptions: readonly AnswerOption[] = [TRAP_APPLIES, TRAP_RULED_OUT].map((text) => ({ id: text, text }));
 
-function TrapChoice({ trap, review: editor }: { readonly trap: QuestionTrap; readonly review: WritingEditor }): VNode {
+function TrapChoice({ trap, editor }: { readonly trap: QuestionTrap; readonly editor: WritingEditor }): VNode {
   const field = trapField(trap);
   const element = useRef<HTMLDivElement>(null);
   const holdInPlace = useScrollAnchor();

@@ -14,10 +14,10 @@ import { Bullets } from './review-components.tsx';
 /** Lists the configurations that were added to the review from the design tool. */
 export function ReviewConfigs({
   setUps,
-  review: editor,
+  editor,
 }: {
   readonly setUps: readonly ReviewConfig[];
-  readonly review: WritingEditor;
+  readonly editor: WritingEditor;
 }): VNode {
   const remove = (config: ReviewConfig): void => {
     // Emptying a configuration's field removes it from the review.

@@ -53,13 +53,13 @@ export function ReviewForm({ initialRow, model, questions }: ReviewFormProps) {
       />
       <div class={styles.cover} data-print="no">
         <ProgressRing nodes={summary.questions.map(({ isAnswered }) => ({ isLit: isAnswered }))} />
-        <NameField review={editor} />
+        <NameField editor={editor} />
       </div>
       {!import.meta.env.WITHOUT_LAB &&
         setUps.map((config) => <ReviewConfigWarning key={config.field} setUp={config} />)}
-      {hasConfigsOrRisks && <ReviewRisks summary={summary} review={editor} />}
+      {hasConfigsOrRisks && <ReviewRisks summary={summary} editor={editor} />}
       <ReviewOptions summary={summary} />
-      {!import.meta.env.WITHOUT_LAB && <ReviewConfigs setUps={setUps} review={editor} />}
+      {!import.meta.env.WITHOUT_LAB && <ReviewConfigs setUps={setUps} editor={editor} />}
       <section class="stack">
         <h3>Questions</h3>
         <Sheet tone="list">
@@ -70,7 +70,7 @@ export function ReviewForm({ initialRow, model, questions }: ReviewFormProps) {
               number={index + 1}
               summary={questionSummary}
               risks={risks}
-              review={editor}
+              editor={editor}
               startsOpen={isBlank && index === 0}
             />
           ))}
@@ -84,14 +84,14 @@ export function ReviewForm({ initialRow, model, questions }: ReviewFormProps) {
       <Footer isOneRow>
         <div class={styles.exports}>
           <p class="quiet">{formatSaveStatus(editor)}</p>
-          <ExportButtons review={editor} questions={questions} isDisabled={isBlank} />
+          <ExportButtons editor={editor} questions={questions} isDisabled={isBlank} />
         </div>
       </Footer>
     </form>
   );
 }
 
-const NameField = ({ review: editor }: { readonly review: WritingEditor }): VNode => (
+const NameField = ({ editor }: { readonly editor: WritingEditor }): VNode => (
   <div class="stack">
     <label class={`field ${styles.name}`}>
       <span class="kicker">Which system?</span>

@@ -22,10 +22,10 @@ import styles from './review-risks.module.css';
  */
 export function ReviewRisks({
   summary,
-  review: editor,
+  editor,
 }: {
   readonly summary: DesignReviewSummary;
-  readonly review: WritingEditor;
+  readonly editor: WritingEditor;
 }): VNode {
   return (
     <section class="stack roomy" aria-label="Risks">
@@ -36,7 +36,7 @@ export function ReviewRisks({
       {summary.risks.length > 0 && (
         <ol class="box lines">
           {summary.risks.map((risk) => (
-            <RiskRow key={risk.finding?.path ?? risk.text} risk={risk} review={editor} />
+            <RiskRow key={risk.finding?.path ?? risk.text} risk={risk} editor={editor} />
           ))}
         </ol>
       )}
@@ -59,7 +59,7 @@ export function ReviewRisks({
  * If the risk is a finding with a title, shows that title above the whole headline. Otherwise, shows the risk's `text`
  * above its `caveat`. Only findings can be accepted.
  */
-function RiskRow({ risk, review: editor }: { readonly risk: ReviewRisk; readonly review: WritingEditor }): VNode {
+function RiskRow({ risk, editor }: { readonly risk: ReviewRisk; readonly editor: WritingEditor }): VNode {
   const { number, kind, text, caveat, finding, isAccepted } = risk;
   const id = `risk-${number}`;
   const toggleAccepted = (runPath: string): void => {

@@ -55,7 +55,11 @@ function DesignRunView({ data: design }: { readonly data: LoadedDesign }) {
         <p class="quiet">{report.hasFailed ? SEARCH_FAILED_MESSAGE : 'Searching…'}</p>
       )}
       {errorMessage === null && finding && (
-        <FindingRun key={verdictPath + url?.query} {...{ design, setUp, report, answer, finding }} id={findingRef} />
+        <FindingRun
+          key={verdictPath + url?.query}
+          {...{ design, setUp, report, answer, finding }}
+          findingId={findingRef}
+        />
       )}
     </StudyFrame>
   );

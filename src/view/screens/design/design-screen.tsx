@@ -51,11 +51,11 @@ function DesignView({ design }: { readonly design: LoadedDesign }) {
   const path = designConfigPath(model, setUp);
   // When only one of the two is shown, invalid settings bring up the form instead of the verdict.
   const showsVerdict = view !== 'first' && (showsBoth.current || (view === 'verdict' && refusal === null));
-  const { heading: headingRef, requestFocus } = useVerdictAnnouncement({
+  const { headingRef, requestFocus } = useVerdictAnnouncement({
     message: refusal ?? (view === 'first' ? null : result && joinSentences(kicker, result)),
     details,
     path: isUrlRead ? path : null,
-    hasVerdict: showsVerdict,
+    showsVerdict,
   });
   /** Switches to another visit, and moves the focus to the heading. Edits in the form use `setVisit` instead. */
   const showVisit = (nextVisit: DesignVisit): void => {
@@ -160,14 +160,14 @@ interface VerdictAnnouncement {
   /** The configuration's URL path, or `null` until the URL has been read. */
   readonly path: string | null;
   /** Whether the verdict panel is on screen. */
-  readonly hasVerdict: boolean;
+  readonly showsVerdict: boolean;
 }
 
 /**
  * Announces the verdict to screen readers whenever `message` or `path` changes. After `requestFocus`, it instead
  * scrolls to the top, focuses the heading and announces only the rest of the verdict panel.
  */
-function useVerdictAnnouncement({ message, details, path, hasVerdict: showsVerdict }: VerdictAnnouncement) {
+function useVerdictAnnouncement({ message, details, path, showsVerdict }: VerdictAnnouncement) {
   const headingRef = useRef<HTMLHeadingElement>(null);
   const [focusRequestCount, setFocusRequestCount] = useState(0);
   const handledRequestCount = useRef(0);
@@ -185,5 +185,5 @@ function useVerdictAnnouncement({ message, details, path, hasVerdict: showsVerdi
     if (showsVerdict && details) announce(stripBackticks(details));
     window.scrollTo(0, 0);
   }, [focusRequestCount, message, path]);
-  return { heading: headingRef, requestFocus: (): void => setFocusRequestCount((count) => count + 1) };
+  return { headingRef, requestFocus: (): void => setFocusRequestCount((count) => count + 1) };
 }

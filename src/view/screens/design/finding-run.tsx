@@ -43,11 +43,11 @@ interface FindingRunProps {
   readonly answer: DesignAnswer;
   /** The run to play, which ends in the question's harm. */
   readonly finding: Finding;
-  readonly id: FindingId;
+  readonly findingId: FindingId;
 }
 
 /** Plays a finding's run, and offers the configurations that do better against it. */
-export function FindingRun({ design, setUp, report, answer, finding, id: findingId }: FindingRunProps) {
+export function FindingRun({ design, setUp, report, answer, finding, findingId }: FindingRunProps) {
   const { navigation } = useServices();
   const isSplit = useIsSplit();
   const persistedPlayer = usePersistedPlayer(finding);
@@ -111,7 +111,7 @@ export function FindingRun({ design, setUp, report, answer, finding, id: finding
         {describeExcludedFaults(setUp)}
       </p>
       <p class={styles.links}>
-        <RecordLink {...{ design, setUp, id: findingId, finding }} />
+        <RecordLink {...{ design, setUp, findingId, finding }} />
       </p>
     </>
   );

@@ -14,7 +14,7 @@ interface FindingTimelineProps {
   readonly harm: string;
 }
 
-const STRIP_CONFIG: StripConfig = { telling: {}, showsDisk: true };
+const STRIP_CONFIG: StripConfig = { timelineOptions: {}, showsDisk: true };
 
 /** With more lanes, the state strip uses rows, because columns would be too narrow for their text on a phone. */
 const MAX_STRIP_COLUMNS = 5;
@@ -30,7 +30,7 @@ export function FindingTimeline({ finding, step, harm }: FindingTimelineProps): 
         state={boards[step] ?? finding.start}
         before={boards[step - 1]}
         lanes={story.lanes}
-        setting={STRIP_CONFIG}
+        config={STRIP_CONFIG}
       />
     </Timeline>
   );

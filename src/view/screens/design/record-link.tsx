@@ -9,7 +9,7 @@ import type { LoadedDesign } from './load-design.ts';
 interface RecordLinkProps {
   readonly design: Pick<LoadedDesign, 'model' | 'page'>;
   readonly setUp: DesignConfig;
-  readonly id: FindingId;
+  readonly findingId: FindingId;
   readonly finding: Finding;
 }
 
@@ -19,7 +19,7 @@ type DesignRecord = DesignPage['records'][number];
  * Links to the most similar run that was recorded on real servers, if this question and scope have any. The link only
  * says "Seen on" if both the settings and the moves were the same.
  */
-export function RecordLink({ design: { model, page }, setUp, id: findingId, finding }: RecordLinkProps) {
+export function RecordLink({ design: { model, page }, setUp, findingId, finding }: RecordLinkProps) {
   const findingMoves = finding.steps.map(({ move }) => JSON.stringify(move)).join();
   /** Counts the settings that differ, plus one if the moves differ. */
   const countDifferences = ({ settings, moves }: DesignRecord): number => {

@@ -28,7 +28,7 @@ export function ActiveFaultList({ model, progress: { setUp, run }, onRepaired }:
     return (
       <p class={styles.hint}>
         The run is over.
-        <button type="button" class={styles.tool} onClick={() => (model.change(model.settings.peek()), onRepaired())}>
+        <button type="button" class={styles.tool} onClick={() => (model.startRun(model.settings.peek()), onRepaired())}>
           Start again
         </button>
       </p>
@@ -36,7 +36,7 @@ export function ActiveFaultList({ model, progress: { setUp, run }, onRepaired }:
   }
   if (faults.length === 0) return <p class={styles.hint}>Tap a node to cause a fault. Rings are timers.</p>;
   const repair = (fault: ActiveFault) => {
-    model.act(fault);
+    model.applyAction(fault);
     announce(fault.moves.length > 0 ? getLabNarration(model) : `${fault.repairLabel}.`);
     onRepaired();
   };

@@ -21,7 +21,7 @@ const DEFAULT_OPTION_RANGE = [0, 20] as const;
 interface ClusterOptionsProps {
   readonly model: LabModel;
   /** The current protocol's entry in the catalogue. */
-  readonly entry: CatalogEntry;
+  readonly protocolEntry: CatalogEntry;
   /** Called when a run has been put on the board for the learner to watch. */
   readonly onRunShown: () => void;
 }
@@ -30,14 +30,14 @@ interface ClusterOptionsProps {
  * Fields for the cluster's size and the protocol's options, with an assessment of the result. Rejected values stay in
  * their fields, because changing another field may make them valid, as when the learner raises R first and then N.
  */
-export function ClusterOptions({ model, entry: protocolEntry, onRunShown }: ClusterOptionsProps) {
+export function ClusterOptions({ model, protocolEntry, onRunShown }: ClusterOptionsProps) {
   const [rejectedValues, setRejectedValues] = useState<Pick<LabSettings, 'size' | 'options'> | null>(null);
   const settings = { ...model.settings.value, ...rejectedValues };
   const applyChange = (patch: Pick<LabSettings, 'size' | 'options'>): void => {
     const nextSettings = { ...settings, ...patch };
     const isRejected = validateLabSettings(protocolEntry, nextSettings) !== null;
     setRejectedValues(isRejected ? { size: nextSettings.size, options: nextSettings.options } : null);
-    if (!isRejected) model.change(nextSettings);
+    if (!isRejected) model.startRun(nextSettings);
   };
   const setOption = (name: string, value: unknown) => applyChange({ options: { ...settings.options, [name]: value } });
   const optionValues = resolveProtocolOptions(protocolEntry, settings);

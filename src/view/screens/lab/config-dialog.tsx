@@ -51,12 +51,14 @@ const NO_BROKEN_RULE = '';
 function ClusterSection({ model, onClose }: Pick<LabConfigDialogProps, 'model' | 'onClose'>) {
   const { newSeed } = useServices();
   const settings = model.settings.value;
-  const entry = model.entries.find(({ id }) => id === settings.protocol);
+  const protocolEntry = model.entries.find(({ id }) => id === settings.protocol);
   return (
     <>
-      {entry && Object.keys(entry.brokenRules).length > 0 && <BrokenRuleField model={model} entry={entry} />}
-      {entry && settings.broken === undefined && (
-        <ClusterOptions key={entry.id} model={model} entry={entry} onRunShown={onClose} />
+      {protocolEntry && Object.keys(protocolEntry.brokenRules).length > 0 && (
+        <BrokenRuleField model={model} entry={protocolEntry} />
+      )}
+      {protocolEntry && settings.broken === undefined && (
+        <ClusterOptions key={protocolEntry.id} model={model} protocolEntry={protocolEntry} onRunShown={onClose} />
       )}
       <div class={styles.fields}>
         <LabNumberField
@@ -64,12 +66,12 @@ function ClusterSection({ model, onClose }: Pick<LabConfigDialogProps, 'model' |
           value={settings.seed}
           range={labLimits.seed}
           isInteger
-          onChange={(seed) => model.change({ ...settings, seed })}
+          onChange={(seed) => model.startRun({ ...settings, seed })}
         />
-        <Button onClick={() => model.change({ ...settings, seed: newSeed() % 100_000 })}>New seed</Button>
+        <Button onClick={() => model.startRun({ ...settings, seed: newSeed() % 100_000 })}>New seed</Button>
       </div>
       <p class="quiet">The seed controls all the randomness, so the same seed always gives the same run.</p>
-      {entry && <p class="quiet">Source: {entry.source}</p>}
+      {protocolEntry && <p class="quiet">Source: {protocolEntry.source}</p>}
       <ReferenceLinks subject={{ protocol: settings.protocol }} />
     </>
   );
@@ -87,7 +89,7 @@ function BrokenRuleField({ model, entry }: { readonly model: LabModel; readonly 
           ...Object.entries(entry.brokenRules).map(([rule, description]) => [rule, `Broken: ${description}`] as const),
         ]}
         value={settings.broken ?? NO_BROKEN_RULE}
-        onChange={(rule) => model.change(getSettingsForRule(settings, rule))}
+        onChange={(rule) => model.startRun(getSettingsForRule(settings, rule))}
       />
       {changedNodeNames !== null && (
         <p>

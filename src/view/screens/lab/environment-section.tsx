@@ -53,20 +53,20 @@ function NetworkFields({ model, setUp }: EnvironmentSectionProps) {
         legend={formatTimeFieldLabel('Message latency', setUp.entry)}
         value={latency}
         range={labLimits.latency}
-        onChange={(newLatency) => model.change({ ...settings, latency: newLatency })}
+        onChange={(newLatency) => model.startRun({ ...settings, latency: newLatency })}
       />
       <div class={fieldStyles.fields}>
         <LabNumberField
           label="Loss rate, 0 to 0.9"
           value={loss}
           range={labLimits.share}
-          onChange={(newLoss) => model.change({ ...settings, loss: newLoss })}
+          onChange={(newLoss) => model.startRun({ ...settings, loss: newLoss })}
         />
         <LabNumberField
           label="Duplication rate, 0 to 0.9"
           value={duplication}
           range={labLimits.share}
-          onChange={(newDuplication) => model.change({ ...settings, duplication: newDuplication })}
+          onChange={(newDuplication) => model.startRun({ ...settings, duplication: newDuplication })}
         />
       </div>
     </div>
@@ -83,21 +83,21 @@ function ClientFields({ model, setUp }: EnvironmentSectionProps) {
           value={Math.min(settings.clients ?? setUp.requestingNodes.length, setUp.requestingNodes.length)}
           range={[0, setUp.requestingNodes.length]}
           isInteger
-          onChange={(clients) => model.change({ ...settings, clients })}
+          onChange={(clients) => model.startRun({ ...settings, clients })}
         />
         <LabNumberField
           label="Rounds of requests"
           value={settings.rounds ?? DEFAULT_REQUEST_ROUNDS}
           range={labLimits.rounds}
           isInteger
-          onChange={(rounds) => model.change({ ...settings, rounds })}
+          onChange={(rounds) => model.startRun({ ...settings, rounds })}
         />
       </div>
       <LabRangeField
         legend={formatTimeFieldLabel('How long a client waits before its next request', setUp.entry)}
         value={setUp.timed.thinkTime ?? [0, 0]}
         range={labLimits.thinkTime}
-        onChange={(thinkTime) => model.change({ ...settings, thinkTime })}
+        onChange={(thinkTime) => model.startRun({ ...settings, thinkTime })}
       />
     </div>
   );
@@ -119,7 +119,7 @@ function ClockFields({ model, setUp }: EnvironmentSectionProps) {
             value={rates[node] ?? 1}
             range={labLimits.clockRate}
             onChange={(rate) =>
-              model.change({
+              model.startRun({
                 ...settings,
                 clockRates: rates.map((oldRate, index) => (index === node ? rate : oldRate)),
               })
@@ -136,7 +136,7 @@ function ScheduledFaults({ model, setUp }: EnvironmentSectionProps) {
   const [time, setTime] = useState(500);
   const [kind, setKind] = useState<LabFaultKind>('crash');
   const [node, setNode] = useState(0);
-  const setFaults = (faults: readonly LabFault[]) => model.change({ ...settings, faults });
+  const setFaults = (faults: readonly LabFault[]) => model.startRun({ ...settings, faults });
   return (
     <div class={styles.stack}>
       {setUp.faults.length === 0 && <p class="quiet">No faults are scheduled.</p>}

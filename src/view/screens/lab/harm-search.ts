@@ -11,8 +11,8 @@ const MAX_SEED_ATTEMPTS = 20_000;
 
 /** Finds and shows harmful runs, in which a broken rule or an unsafe configuration leads to an invariant violation. */
 export function createHarmSearch(state: LabState) {
-  const { entries, settings, error, progress, comparison, lookAt, show } = state;
-  /** Whether `findHarm` is trying seeds. */
+  const { entries, settings, error, progress, comparison, viewHistoryEntry, publishRun } = state;
+  /** Whether `findHarmfulRun` is trying seeds. */
   const isSearching = signal(false);
 
   /**
@@ -25,13 +25,13 @@ export function createHarmSearch(state: LabState) {
   const beginKeepingComparison = (nextSettings: LabSettings): void => {
     const currentComparison = comparison.peek();
     batch(() => {
-      state.begin(nextSettings);
+      state.startRun(nextSettings);
       comparison.value = currentComparison;
     });
   };
 
   /** Sets up a harmful run, given as script lines or as moves, and shows it from the start. */
-  const showHarm = (script: readonly string[], moves: readonly Move<AnyProtocol>[] = [], seed?: number): void => {
+  const showHarmfulRun = (script: readonly string[], moves: readonly Move<AnyProtocol>[] = [], seed?: number): void => {
     const { protocol, broken, seed: currentSeed } = settings.peek();
     beginKeepingComparison({ protocol, broken, seed: seed ?? currentSeed, rounds: 1, script, ...healthyNetwork });
     showFromStart(moves);
@@ -40,8 +40,8 @@ export function createHarmSearch(state: LabState) {
   /** Makes the moves, and then rewinds the view to the start, so that the learner can step through them. */
   const showFromStart = (moves: readonly Move<AnyProtocol>[]): void => {
     for (const move of moves) progress.peek()?.run.makeMove(move);
-    show();
-    lookAt(-1);
+    publishRun();
+    viewHistoryEntry(-1);
   };
 
   /**
@@ -67,12 +67,12 @@ export function createHarmSearch(state: LabState) {
    * `yieldToBrowser` whenever `isSliceOver` returns true. If the settings change in the meantime, the search stops
    * silently.
    */
-  const findHarm = async (isSliceOver: () => boolean, yieldToBrowser: () => Promise<void>): Promise<void> => {
+  const findHarmfulRun = async (isSliceOver: () => boolean, yieldToBrowser: () => Promise<void>): Promise<void> => {
     const initialSettings = settings.peek();
     const { broken, protocol } = initialSettings;
     const protocolEntry = entries.find(({ id }) => id === protocol);
     const script = protocolEntry?.scriptedCounterexamples?.[broken ?? ''];
-    if (script) return showHarm(script);
+    if (script) return showHarmfulRun(script);
     if (!protocolEntry) return;
     isSearching.value = true;
     const example = protocolEntry.example(broken);
@@ -87,9 +87,9 @@ export function createHarmSearch(state: LabState) {
     }
     isSearching.value = false;
     if (settings.peek() !== initialSettings) return;
-    if (harmfulMoves) showHarm([], harmfulMoves, seed);
+    if (harmfulMoves) showHarmfulRun([], harmfulMoves, seed);
     else error.value = 'The lab tried other runs, but none hit the ordering of events that breaks it.';
   };
 
-  return { isSearching, shortestRunRequestCount, showHarm, showUnsafeRun, findHarm };
+  return { isSearching, shortestRunRequestCount, showHarmfulRun, showUnsafeRun, findHarmfulRun };
 }

@@ -33,7 +33,7 @@ export function HistoryDialog({
   ...historyProps
 }: HistoryProps & { readonly isOpen: boolean; readonly onClose: () => void }) {
   return (
-    <Dialog title="History" isWide={historyProps.progress.count > 0} isOpen={isOpen} onClose={onClose}>
+    <Dialog title="History" isWide={historyProps.progress.moveCount > 0} isOpen={isOpen} onClose={onClose}>
       <HistoryContent {...historyProps} />
     </Dialog>
   );
@@ -50,7 +50,7 @@ function HistoryContent({ model, progress }: HistoryProps) {
         <RecentLabEvents model={model} progress={progress} />
         <ClientOperations model={model} progress={progress} />
         {/* The key resets the component, so that a link made for another moment doesn't stay on screen. */}
-        <LinkToMoment key={`${progress.count} ${model.cursor.value}`} model={model} />
+        <LinkToMoment key={`${progress.moveCount} ${model.cursor.value}`} model={model} />
       </div>
     </div>
   );
@@ -82,7 +82,7 @@ export function RecentLabEvents({ model, progress: { setUp, run } }: HistoryProp
  * Shows the messages that led up to the moment being viewed, as a diagram and optionally as text, above a slider that
  * moves through the history.
  */
-function DiagramWithSlider({ model, progress: { setUp, run, count: moveCount } }: HistoryProps) {
+function DiagramWithSlider({ model, progress: { setUp, run, moveCount } }: HistoryProps) {
   const [showsText, setShowsText] = useState(false);
   const cursor = model.cursor.value;
   const history = run.history();

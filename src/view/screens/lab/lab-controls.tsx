@@ -18,7 +18,7 @@ export function toggleLabPlayback(model: LabModel): void {
 
 /** Describes the last move, even if it was too routine to be narrated as an event. */
 function describeLastMove(model: LabModel): string {
-  const moment = model.moment();
+  const moment = model.getMoment();
   const lastEntry = moment?.run.history()[moment.cursor];
   if (!moment || !lastEntry) return getLabNarration(model);
   const worldBefore = moment.run.history()[moment.cursor - 1]?.world ?? moment.run.worldBeforeHistory();
@@ -55,7 +55,7 @@ export function LabControls(props: LabControlsProps): VNode {
     };
   const goBack = withAnnouncement(model.previousEvent);
   const goForward = withAnnouncement(model.nextEvent);
-  const startOwnRun = withAnnouncement(() => model.change(model.settings.peek()));
+  const startOwnRun = withAnnouncement(() => model.startRun(model.settings.peek()));
   const togglePlayback = (): void => toggleLabPlayback(model);
   useShortcuts({
     ...(hasMotion && !isGuessing && { ' ': togglePlayback }),

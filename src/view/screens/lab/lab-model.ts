@@ -32,7 +32,7 @@ const introSettings: LabSettings = { ...initialLabSettings, time: 900 };
 export function createLabModel(entries: readonly CatalogEntry[], initialSettings?: LabSettings) {
   const state = createLabState(entries, initialSettings ?? introSettings);
   state.isIntro.value = initialSettings === undefined;
-  const { settings, error, progress, isPlaying, activeWhatIf, time, isQuiet, ownRunSettings, moment } = state;
+  const { settings, error, progress, isPlaying, activeWhatIf, time, isQuiet, ownRunSettings, getMoment } = state;
   return {
     entries,
     settings,
@@ -46,20 +46,20 @@ export function createLabModel(entries: readonly CatalogEntry[], initialSettings
     isIntro: state.isIntro,
     comparison: state.comparison,
     isComparisonLinked: state.isComparisonLinked,
-    moment,
+    getMoment,
     ...createLabPlayback(state),
     ...createHarmSearch(state),
     /** Starts a new run with the given settings. */
-    change: state.begin,
+    startRun: state.startRun,
     chooseProtocol: (protocol: string) => chooseProtocol(state, protocol),
     getPathToMoment: () => getPathToMoment(state),
     getSettingsForMoment: () => getSettingsForMoment(state),
-    act: (action: LearnerAction) => applyAction(state, action),
+    applyAction: (action: LearnerAction) => applyAction(state, action),
     ask: (whatIf: WhatIf) => ask(state, whatIf),
     watchComparedRun: (comparison: RunComparison, side: ComparisonSide, mark: TimelineMark) =>
       watchComparedRun(state, comparison, side, mark),
     closeComparison: () => closeComparison(state),
-    guess: (option: string, hasMotion: boolean) => submitGuess(state, option, hasMotion),
+    submitGuess: (option: string, hasMotion: boolean) => submitGuess(state, option, hasMotion),
   };
 }
 
@@ -67,7 +67,7 @@ export function createLabModel(entries: readonly CatalogEntry[], initialSettings
 function chooseProtocol(state: LabState, protocol: string): void {
   const isIntro = state.isIntro.peek();
   batch(() => {
-    state.begin(getDefaultLabSettings(protocol));
+    state.startRun(getDefaultLabSettings(protocol));
     state.isIntro.value = isIntro;
   });
 }
@@ -115,15 +115,15 @@ function applyAction(state: LabState, { moves, networkFaults = [] }: LearnerActi
   for (const move of moves) run.makeMove(move);
   for (const fault of networkFaults) run.repairNetwork(fault);
   state.viewedIndex.value = null;
-  state.show({ setUp: progress.setUp, run });
+  state.publishRun({ setUp: progress.setUp, run });
 }
 
 /** Asks a what-if question, which has its own cluster. The run stops at the question's start and waits for a guess. */
 function ask(state: LabState, whatIf: WhatIf): void {
   const { protocol, system, seed, from, faults } = whatIf;
-  // Work out how to restore the learner's own run before `begin` clears it. The introduction isn't their own run.
+  // Work out how to restore the learner's own run before `startRun` clears it. The introduction isn't their own run.
   const returnSettings = state.isIntro.peek() ? null : (state.ownRunSettings.peek() ?? getSettingsForMoment(state));
-  state.begin({ protocol, ...system, seed, told: faults, time: from });
+  state.startRun({ protocol, ...system, seed, told: faults, time: from });
   state.activeWhatIf.value = { whatIf, guess: null, isAnswered: false };
   // A learner who followed a link to a question has no run of their own to return to.
   state.ownRunSettings.value = returnSettings?.ask === undefined ? returnSettings : null;
@@ -154,8 +154,8 @@ function watchComparedRun(
     state.settings.value = getBaseLabSettings(setUp);
     state.comparison.value = comparison;
     state.isComparisonLinked.value = false;
-    state.show({ setUp, run });
-    state.lookAt(findMarkIndex());
+    state.publishRun({ setUp, run });
+    state.viewHistoryEntry(findMarkIndex());
   });
 }
 
@@ -178,5 +178,5 @@ function submitGuess(state: LabState, option: string, hasMotion: boolean): void 
   state.isPlaying.value = hasMotion;
   const run = state.progress.peek()?.run;
   if (run && !hasMotion) advanceRunTo(run, whatIf.until);
-  state.show();
+  state.publishRun();
 }

@@ -18,14 +18,14 @@ const loadLab = async () => (await import('./lab.tsx')).Lab;
 /** The page's frame. The simulator is loaded lazily, after the first paint. */
 function LabView() {
   const [protocolName, setProtocolName] = useState<string | undefined>(undefined);
-  const [isChoosing, setChoosing] = useState(false);
+  const [isProtocolDialogOpen, setProtocolDialogOpen] = useState(false);
   const protocolButton = protocolName && (
     <button
       type="button"
       class={styles.protocol}
       aria-haspopup="dialog"
       aria-label={`Protocol: ${protocolName}`}
-      onClick={() => setChoosing(true)}
+      onClick={() => setProtocolDialogOpen(true)}
     >
       {protocolName}
       <Icon name="chevron" />
@@ -36,7 +36,11 @@ function LabView() {
     <StudyFrame class={styles.page} hue="indigo" header={header}>
       <Deferred
         load={loadLab}
-        props={{ onProtocol: setProtocolName, isChoosing, onChosen: () => setChoosing(false) }}
+        props={{
+          onProtocolNameChange: setProtocolName,
+          isProtocolDialogOpen,
+          onCloseProtocolDialog: () => setProtocolDialogOpen(false),
+        }}
       />
     </StudyFrame>
   );

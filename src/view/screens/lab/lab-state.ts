@@ -2,7 +2,7 @@
  * The lab's state: the settings, the run built from them, the moment being viewed and any active what-if question
  * (where the learner guesses what some faults will do, and then watches).
  *
- * The run is mutable and changes on every frame, so it isn't a signal. After changing it, call `show`.
+ * The run is mutable and changes on every frame, so it isn't a signal. After changing it, call `publishRun`.
  */
 import { batch, signal } from '@preact/signals';
 import type { WhatIf } from '#content/simulations/what-if.ts';
@@ -15,8 +15,8 @@ import type { CatalogEntry } from '#simulation/protocols/kit/catalog-entry.ts';
 
 /** A run and how far it has got, for components that don't render on every frame. */
 export interface RunProgress extends StartedRun {
-  /** The number of moves that the run had made at the last call to `show`. */
-  readonly count: number;
+  /** The number of moves that the run had made at the last call to `publishRun`. */
+  readonly moveCount: number;
 }
 
 /** The state of a what-if question. It stays active after the answer, until the learner intervenes or switches runs. */
@@ -59,15 +59,15 @@ export function createLabState(entries: readonly CatalogEntry[], initialSettings
   const isComparisonLinked = signal(false);
 
   /** Returns the moment being viewed, without subscribing to any signal. */
-  const moment = (): LabMoment | null => {
+  const getMoment = (): LabMoment | null => {
     const currentProgress = progress.peek();
     return currentProgress && getLabMoment(currentProgress, viewedIndex.peek(), time.peek());
   };
 
   /** Updates the signals so that a run is drawn in its current state. Defaults to the run that's already shown. */
-  const show = (started: StartedRun | null = progress.peek()): void => {
+  const publishRun = (started: StartedRun | null = progress.peek()): void => {
     batch(() => {
-      progress.value = started && { setUp: started.setUp, run: started.run, count: started.run.moveCount() };
+      progress.value = started && { setUp: started.setUp, run: started.run, moveCount: started.run.moveCount() };
       isQuiet.value = false;
       if (viewedIndex.peek() === null) time.value = started?.run.now() ?? 0;
     });
@@ -77,16 +77,16 @@ export function createLabState(entries: readonly CatalogEntry[], initialSettings
    * Moves the view to the history entry at `index`, or to just before the first entry if `index` is -1. The last index,
    * or any higher one, selects the latest moment.
    */
-  const lookAt = (index: number): void => {
+  const viewHistoryEntry = (index: number): void => {
     const history = progress.peek()?.run.history() ?? [];
     viewedIndex.value = index >= history.length - 1 ? null : Math.max(-1, index);
     // Without an entry, the time is 0, or that of the oldest entry if earlier ones have been dropped from the history.
-    time.value = history[index]?.at ?? (history.length < (progress.peek()?.count ?? 0) ? (history[0]?.at ?? 0) : 0);
-    show();
+    time.value = history[index]?.at ?? (history.length < (progress.peek()?.moveCount ?? 0) ? (history[0]?.at ?? 0) : 0);
+    publishRun();
   };
 
   /** Starts a new, paused run with the given settings, and leaves the introduction or any what-if question. */
-  const begin = (nextSettings: LabSettings): void => {
+  const startRun = (nextSettings: LabSettings): void => {
     isPlaying.value = false;
     activeWhatIf.value = null;
     ownRunSettings.value = null;
@@ -97,10 +97,10 @@ export function createLabState(entries: readonly CatalogEntry[], initialSettings
     isComparisonLinked.value = startResult.comparison !== null && nextSettings.changed === undefined;
     error.value = startResult.error;
     settings.value = startResult.settings;
-    show(startResult.started);
+    publishRun(startResult.started);
   };
 
-  begin(initialSettings);
+  startRun(initialSettings);
   return {
     entries,
     settings,
@@ -115,9 +115,9 @@ export function createLabState(entries: readonly CatalogEntry[], initialSettings
     isIntro,
     comparison,
     isComparisonLinked,
-    moment,
-    lookAt,
-    show,
-    begin,
+    getMoment,
+    viewHistoryEntry,
+    publishRun,
+    startRun,
   };
 }

@@ -14,15 +14,15 @@ import { serialiseLabSettings } from '#simulation/lab/settings-params.ts';
 
 interface LabProps {
   /** Gives the page the name of the protocol on the board. */
-  readonly onProtocol: (name: string | undefined) => void;
+  readonly onProtocolNameChange: (name: string | undefined) => void;
   /** Whether the protocol dialog is open. Its button is in the page's header. */
-  readonly isChoosing: boolean;
+  readonly isProtocolDialogOpen: boolean;
   /** Called when the protocol dialog closes, whether or not a protocol was chosen. */
-  readonly onChosen: () => void;
+  readonly onCloseProtocolDialog: () => void;
 }
 
 /** Loads all the protocols, and then renders the lab. */
-export function Lab({ onProtocol, isChoosing, onChosen }: LabProps) {
+export function Lab({ onProtocolNameChange, isProtocolDialogOpen, onCloseProtocolDialog }: LabProps) {
   const { content, navigation } = useServices();
   const [loadedLab, setLoadedLab] = useState<{ readonly model: LabModel; readonly whatIfs: readonly WhatIf[] } | null>(
     null,
@@ -48,7 +48,7 @@ export function Lab({ onProtocol, isChoosing, onChosen }: LabProps) {
   useSettingsInUrl(loadedLab?.model);
   useSaveRunOnLeave(loadedLab?.model);
   const protocolName = loadedLab ? formatProtocolName(loadedLab.model) : undefined;
-  useEffect(() => onProtocol(protocolName), [protocolName]);
+  useEffect(() => onProtocolNameChange(protocolName), [protocolName]);
   if (isUnavailable) {
     return <p>The protocols haven’t been downloaded to this device yet. Connect to the internet and reload.</p>;
   }
@@ -56,7 +56,7 @@ export function Lab({ onProtocol, isChoosing, onChosen }: LabProps) {
     loadedLab && (
       <>
         <LabWorkspace {...loadedLab} hasMotion={hasMotion} />
-        {isChoosing && <ProtocolDialog model={loadedLab.model} onClose={onChosen} />}
+        {isProtocolDialogOpen && <ProtocolDialog model={loadedLab.model} onClose={onCloseProtocolDialog} />}
       </>
     )
   );
@@ -90,7 +90,7 @@ function useSettingsInUrl(model: LabModel | undefined): void {
         model.isIntro.peek() ||
         serialiseLabSettings(linkedSettings) !== serialiseLabSettings(model.settings.peek())
       ) {
-        model.change(linkedSettings);
+        model.startRun(linkedSettings);
       }
     },
   });

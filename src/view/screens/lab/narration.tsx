@@ -9,7 +9,7 @@ import styles from './lab-screen.module.css';
  * instead if there's no such event, or if the learner asked for the next event and none happened (`isQuiet`).
  */
 export function getLabNarration(model: LabModel): string {
-  const moment = model.moment();
+  const moment = model.getMoment();
   if (moment === null) return '';
   const { setUp, run, cursor } = moment;
   const lastEventText = run.history().findLast(({ event }, index) => event !== null && index <= cursor)?.event?.text;
@@ -27,7 +27,7 @@ export function getLabNarration(model: LabModel): string {
 /** Whether the view is at the moment at which the what-if question was answered. */
 export function isAtWhatIfAnswer(model: LabModel): boolean {
   const activeWhatIf = model.activeWhatIf.peek();
-  return activeWhatIf?.isAnswered === true && model.moment()?.at === activeWhatIf.whatIf.until;
+  return activeWhatIf?.isAnswered === true && model.getMoment()?.at === activeWhatIf.whatIf.until;
 }
 
 /**
@@ -50,7 +50,7 @@ export function LabNarration({
   // more than the last event.
   const isHidden =
     activeWhatIf !== null &&
-    (activeWhatIf.guess === null ? model.moment()?.at === activeWhatIf.whatIf.from : isAtWhatIfAnswer(model));
+    (activeWhatIf.guess === null ? model.getMoment()?.at === activeWhatIf.whatIf.from : isAtWhatIfAnswer(model));
   useEffect(() => {
     if (text && model.isPlaying.peek()) announce(text);
   }, [text]);

@@ -17,16 +17,16 @@ const SPEEDS = [1, 3, 0.5] as const;
  * is a move that's significant enough to be narrated.
  */
 export function createLabPlayback(state: LabState) {
-  const { progress, isPlaying, viewedIndex, lookAt, show } = state;
+  const { progress, isPlaying, viewedIndex, viewHistoryEntry, publishRun } = state;
   const speed = signal<number>(SPEEDS[0]);
   const player = createFramePlayer(state, () => speed.peek());
   const pause = (): void => {
     isPlaying.value = false;
-    show();
+    publishRun();
   };
   const seek = (index: number): void => {
     isPlaying.value = false;
-    lookAt(index);
+    viewHistoryEntry(index);
   };
   return {
     speed,
@@ -63,7 +63,7 @@ export function createLabPlayback(state: LabState) {
     },
     /** Goes back to the previous event, or to the start of the history if there's none. */
     previousEvent: (): void => {
-      const moment = state.moment();
+      const moment = state.getMoment();
       if (moment) {
         seek(moment.run.history().findLastIndex(({ event }, index) => event !== null && index < moment.cursor));
       }
@@ -78,16 +78,16 @@ export function createLabPlayback(state: LabState) {
  * reaches neither an event nor a what-if question's answer.
  */
 function goToNextEvent(state: LabState): void {
-  const moment = state.moment();
+  const moment = state.getMoment();
   if (moment === null) return;
   const { run, cursor } = moment;
   const historyIndex = run.history().findIndex(({ event }, index) => event !== null && index > cursor);
-  if (historyIndex >= 0) return state.lookAt(historyIndex);
+  if (historyIndex >= 0) return state.viewHistoryEntry(historyIndex);
   const moveLimit = run.moveCount() + MAX_QUIET_MOVES;
   const hasFoundEvent = run.advanceToEvent(getAnswerTime(state), () => run.moveCount() < moveLimit);
   const isAnswered = revealAnswerIfReached(state);
   // An index past the end selects the latest moment.
-  state.lookAt(Infinity);
+  state.viewHistoryEntry(Infinity);
   state.isQuiet.value = !hasFoundEvent && !isAnswered;
 }
 
@@ -102,11 +102,11 @@ function createFramePlayer(state: LabState, getSpeed: () => number) {
   /** The last move that playback has seen. If the learner has made a move since, that needs reading time too. */
   let lastSeenMove: object | undefined;
   const getLastMove = () => {
-    const moment = state.moment();
+    const moment = state.getMoment();
     return moment?.run.history()[moment.cursor];
   };
   const frame = (elapsedMs: number, isOverBudget: () => boolean): void => {
-    const moment = state.moment();
+    const moment = state.getMoment();
     if (moment === null || !state.isPlaying.peek()) return;
     if (getLastMove() !== lastSeenMove) holdMs = estimateEventReadingMs(getLastMove()?.event);
     const playedMs = Math.min(elapsedMs, MAX_FRAME_MS) * getSpeed();
@@ -119,7 +119,7 @@ function createFramePlayer(state: LabState, getSpeed: () => number) {
     if (hasReachedEvent) holdMs = estimateEventReadingMs(getLastMove()?.event);
     if (!hasReachedEvent && state.isPlaying.peek() && msSinceRedraw < REDRAW_INTERVAL_MS) return;
     msSinceRedraw = 0;
-    state.show();
+    state.publishRun();
   };
   /** Skips any remaining reading time, so that playback resumes at once. */
   const resume = (): void => {
@@ -160,7 +160,7 @@ function replayHistory(state: LabState, { run, cursor }: LabMoment, { until, isH
   const nextEntry = run.history()[cursor + 1];
   if (nextEntry && nextEntry.at > until) state.time.value = until;
   if (nextEntry === undefined || nextEntry.at > until || isHeld) return false;
-  state.lookAt(cursor + 1);
+  state.viewHistoryEntry(cursor + 1);
   // If the run has a violation, stop at the end of the history, because the run was meant to show that violation.
   if (state.viewedIndex.peek() === null && run.violation() !== null) state.isPlaying.value = false;
   return nextEntry.event !== null;

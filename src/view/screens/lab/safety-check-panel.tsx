@@ -117,14 +117,14 @@ function useShortestRun(model: LabModel, { setUp, run }: StartedRun): boolean {
     const comparison = model.comparison.peek();
     if (comparison?.setUp === setUp || comparison?.original.setUp === setUp) return;
     const script = setUp.entry.scriptedCounterexamples?.[brokenRuleId];
-    if (script) return model.showHarm(script);
+    if (script) return model.showHarmfulRun(script);
     const controller = new AbortController();
     const request = { protocol, broken: brokenRuleId, limit: MAX_SEARCH_WORLDS };
     setSearching(true);
     void searches.run(request, { signal: controller.signal, onProgress: () => undefined }).then((outcome) => {
       if (!controller.signal.aborted) setSearching(false);
       if (outcome.kind === 'found' && model.progress.peek()?.run === run && run.moveCount() === 0) {
-        model.showHarm([], outcome.path);
+        model.showHarmfulRun([], outcome.path);
       }
     });
     return () => {
@@ -138,7 +138,7 @@ function useShortestRun(model: LabModel, { setUp, run }: StartedRun): boolean {
 /** Searches in time slices, so that the page stays responsive. */
 async function findAnotherRun(model: LabModel): Promise<void> {
   let sliceStart = performance.now();
-  await model.findHarm(
+  await model.findHarmfulRun(
     () => performance.now() - sliceStart > SLICE_MS,
     async () => {
       await new Promise((resolve) => setTimeout(resolve));

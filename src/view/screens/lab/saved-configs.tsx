@@ -105,7 +105,7 @@ export function SavedLabConfigs({ model }: { readonly model: LabModel }) {
               onClick={(event) => {
                 event.preventDefault();
                 const settings = parseLabFragment(getFieldText(row, 'link'));
-                if (settings) model.change(settings);
+                if (settings) model.startRun(settings);
               }}
             >
               {row.key}

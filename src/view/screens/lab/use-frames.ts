@@ -9,7 +9,7 @@ const FRAME_BUDGET_MS = 4;
 export function useAnimatedMoment(model: LabModel): LabMoment | null {
   const time = model.time.value;
   // A manual move takes no virtual time, so read `progress` as well to re-render after one.
-  const moment = model.progress.value && model.moment();
+  const moment = model.progress.value && model.getMoment();
   return moment && { ...moment, at: time };
 }
 

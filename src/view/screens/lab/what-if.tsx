@@ -75,7 +75,7 @@ export function WhatIfPanel({ model, hasMotion, onExit }: WhatIfPanelProps) {
   if (model.progress.value === null || activeWhatIf === null || (activeWhatIf.isAnswered && !isAtWhatIfAnswer(model))) {
     return null;
   }
-  const submitGuess = (option: string, skipsPlayback = false) => model.guess(option, hasMotion && !skipsPlayback);
+  const submitGuess = (option: string, skipsPlayback = false) => model.submitGuess(option, hasMotion && !skipsPlayback);
   return (
     <WhatIfQuestion key={activeWhatIf.whatIf.id} activeWhatIf={activeWhatIf} onGuess={submitGuess}>
       {ownRunSettings && (
@@ -90,7 +90,7 @@ export function WhatIfPanel({ model, hasMotion, onExit }: WhatIfPanelProps) {
 /** Restores the run that the learner had before a "What if?" question replaced it. */
 function returnToOwnRun(model: LabModel): void {
   const ownRunSettings = model.ownRunSettings.peek();
-  if (ownRunSettings) model.change(ownRunSettings);
+  if (ownRunSettings) model.startRun(ownRunSettings);
   announce('You’re back in your own run.');
 }
 

@@ -55,14 +55,15 @@ export function LabWorkspace({ model, whatIfs, hasMotion }: WorkspaceProps) {
   const protocolWhatIfs = whatIfs.filter(({ protocol }) => protocol === model.settings.value.protocol);
   const isIntro = model.isIntro.value;
   // List the questions during the introduction, and in place of the history panel until the first move.
-  const showsQuestions = isIntro || (hasRoomForHistory && progress?.count === 0 && model.activeWhatIf.value === null);
+  const showsQuestions =
+    isIntro || (hasRoomForHistory && progress?.moveCount === 0 && model.activeWhatIf.value === null);
   const makeMove = (move: LabMove): void => {
-    model.act(move);
+    model.applyAction(move);
     close();
     announce(getLabNarration(model));
   };
   const stageDialog = typeof activeDialog === 'object' ? activeDialog : null;
-  const moment = model.moment();
+  const moment = model.getMoment();
   // These are the two largest subtrees, so they're memoised to avoid re-rendering them when a dialog opens or closes.
   const [stage, stateDiagram] = useMemo(
     () =>
@@ -73,8 +74,8 @@ export function LabWorkspace({ model, whatIfs, hasMotion }: WorkspaceProps) {
               key="stage"
               model={model}
               moment={moment}
-              onNode={(node) => open({ node })}
-              onMessage={(message) => open({ message })}
+              onNodeTap={(node) => open({ node })}
+              onOpenMessages={(message) => open({ message })}
             />,
             <NodeStatePicture key="picture" model={model} moment={moment} />,
           ],

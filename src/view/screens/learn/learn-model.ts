@@ -14,7 +14,7 @@ interface LearnState {
   /** By module ID. */
   readonly moduleStates: ReadonlyMap<string, ModuleState>;
   /** Each section's status, by section ID. */
-  readonly marks: SectionStatuses;
+  readonly statuses: SectionStatuses;
   /** The unplayed extra steps of finished sections, by section ID. */
   readonly extras: ExtraStepOffers;
   /**
@@ -33,7 +33,7 @@ export function createLearnModel({ progress, content, clock }: Services, { modul
     isLoaded: false,
     isCoursePassed: false,
     moduleStates: new Map(),
-    marks: new Map(),
+    statuses: new Map(),
     extras: extraStepOffers,
     openModule: firstWrittenModule,
   });
@@ -58,7 +58,7 @@ export function createLearnModel({ progress, content, clock }: Services, { modul
       state.value = {
         isLoaded: true,
         moduleStates: new Map(modules.map((module) => [module.id, computeModuleState(module, standing)])),
-        marks: sectionStatuses,
+        statuses: sectionStatuses,
         extras: extraStepOffers,
         isCoursePassed: standing.isCoursePassed,
         openModule: step?.kind === 'section' && step.section.isClosing ? undefined : step?.module,

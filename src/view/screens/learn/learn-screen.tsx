@@ -36,7 +36,7 @@ export const learnScreen: Screen<LearnData> = {
 
 function LearnView({ data: { index, front, drawings } }: { readonly data: LearnData }) {
   const model = useScreenModel((services) => createLearnModel(services, index));
-  const { isLoaded, isCoursePassed, moduleStates, marks: statuses, extras, openModule } = model.state.value;
+  const { isLoaded, isCoursePassed, moduleStates, statuses, extras, openModule } = model.state.value;
   const { title, path: learningPath } = front.track;
   const passedCount = index.modules.filter(({ id }) => moduleStates.get(id)?.isPassed).length;
   return (

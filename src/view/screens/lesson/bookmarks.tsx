@@ -80,7 +80,7 @@ export function Bookmark({ section, block, bookmarks: { notes, isChoosing, setCh
     const quote = getQuotableTexts(block).map(markupToPlainText).join(' ');
     const noteElements = [...visibleKeys].map((key) => {
       const note = blockNotes.find((candidate) => candidate.key === key);
-      return <Deferred key={key} load={loadBookmarkNote} props={{ place: { key, module, title, quote }, note }} />;
+      return <Deferred key={key} load={loadBookmarkNote} props={{ target: { key, module, title, quote }, note }} />;
     });
     return <>{noteElements}</>;
   }

@@ -49,7 +49,7 @@ export function LessonEndOffers(props: LessonEndProps) {
   const retryTitle = listMissedSteps(state).length === retryCount ? 'Retry what you missed' : 'Try again on your own';
   return (
     <div class={`box lines ${styles.offers}`}>
-      {retryCount > 0 && renderOffer(retryTitle, formatCount(retryCount, 'step'), model.repeatMissed)}
+      {retryCount > 0 && renderOffer(retryTitle, formatCount(retryCount, 'step'), model.startRetryRound)}
       {isArticle(state.section) && renderOffer('Back to the article', '', () => model.goTo(0))}
       <GoDeeper {...props} />
     </div>
@@ -107,7 +107,7 @@ function GoDeeper(props: LessonEndProps) {
   const unplayedCount = listUnplayedExtraSteps(model.state.value).length;
   const unplayedLabel = unplayedCount > 0 ? formatCount(unplayedCount, 'more step') : null;
   const { id, module, title, ask, furtherReading } = section;
-  const place = { key: `${id}#${YOUR_SYSTEM_ID}`, module, title, quote: markupToPlainText(ask?.text ?? '') };
+  const target = { key: `${id}#${YOUR_SYSTEM_ID}`, module, title, quote: markupToPlainText(ask?.text ?? '') };
   return (
     <Disclosure
       summary={<>Go deeper {!isOpen && <span class="quiet">{unplayedLabel}</span>}</>}
@@ -115,7 +115,7 @@ function GoDeeper(props: LessonEndProps) {
       onToggle={toggle}
     >
       <div class="lines">
-        {section.extraTitle && renderOffer(section.extraTitle, unplayedLabel ?? 'played', model.playExtra)}
+        {section.extraTitle && renderOffer(section.extraTitle, unplayedLabel ?? 'played', model.goToExtraSteps)}
         <DeeperLinks {...props} />
       </div>
       {isOpen && section.atWork && <AtWorkBlocks {...props} />}
@@ -123,7 +123,7 @@ function GoDeeper(props: LessonEndProps) {
         <section id={YOUR_SYSTEM_ID} class="stack">
           <h2>Ask this about your system</h2>
           <Prose as="p" class="read" id={`${YOUR_SYSTEM_ID}-question`} text={ask.text} />
-          <Deferred load={loadYourAnswer} props={{ place, describedBy: `${YOUR_SYSTEM_ID}-question` }} />
+          <Deferred load={loadYourAnswer} props={{ target, describedBy: `${YOUR_SYSTEM_ID}-question` }} />
         </section>
       )}
       {furtherReading && <h2>Further reading</h2>}

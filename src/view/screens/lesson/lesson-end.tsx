@@ -5,7 +5,7 @@ import { Button } from '#view/ui/controls/button.tsx';
 import { StudyFooter } from '#view/ui/layout/study-footer.tsx';
 import { announce } from '#view/ui/layout/live-region.tsx';
 import { useMediaQuery } from '#view/ui/layout/use-media-query.ts';
-import { useDay } from '#view/features/day/use-day.ts';
+import { useTodayOverview } from '#view/features/day/use-day.ts';
 import {
   StudyAheadButton,
   StopStudyingButton,
@@ -29,14 +29,14 @@ const TALL_PHONE_QUERY = '(max-width: 599px) and (min-height: 37.5em)';
 /** The wrap-up page that ends every section: its summary, the follow-up options and a button for the next task. */
 export function LessonEnd(props: Omit<LessonEndProps, 'day'>) {
   const { content, section, model } = props;
-  const day = useDay();
+  const day = useTodayOverview();
   const isPuzzlePinned = useMediaQuery(TALL_PHONE_QUERY);
   const puzzleLink = findOfferedPuzzle(props, day);
   const puzzleOffer = puzzleLink && <PuzzleOffer {...{ link: puzzleLink, day, model }} />;
-  const isSkipped = model.state.value.markedKnown.includes(section.id);
+  const isSkipped = model.state.value.skippedSectionIds.includes(section.id);
   const takeawayProps =
     listEndingConcepts(props).length > 0
-      ? { card: <EndingConceptCards {...props} /> }
+      ? { conceptCards: <EndingConceptCards {...props} /> }
       : { takeawayQuestions: <TakeawayQuestions {...props} /> };
   return (
     <>
@@ -70,10 +70,12 @@ function SkippedNotice({ onUndo }: { readonly onUndo: () => void }): VNode {
  */
 function LessonEndFooter(props: LessonEndProps & { readonly above: ComponentChildren }) {
   const { section, model, day: loadedDay, above } = props;
-  const { readBefore, error } = model.state.value;
+  const { previouslyReadSectionIds, error } = model.state.value;
   const day = loadedDay?.rows.sections.some((row) => row.section === section.id && row.isRead) ? loadedDay : undefined;
   const fallbackAction = error !== null || loadedDay === null ? getFallbackAction(props) : undefined;
-  const nextAction = day ? getActionAfterSection(day, section.id, readBefore.includes(section.id)) : fallbackAction;
+  const nextAction = day
+    ? getActionAfterSection(day, section.id, previouslyReadSectionIds.includes(section.id))
+    : fallbackAction;
   return (
     <StudyFooter above={above} secondary={nextAction && <StopStudyingButton day={day} action={nextAction} />}>
       {nextAction && <StudyAheadButton action={nextAction} />}

@@ -59,16 +59,25 @@ export function finishSection(state: LessonState, ...answerEvents: PendingEvent[
     : [...answerEvents, { kind: 'sectionRead', ...getLessonIds(state) } as const];
   const nextState = { ...moveToPosition(state, getPositionAfterCards(state)), savedAt: null, isFinished: true };
   if (events.length === 0) return [nextState];
-  return [{ ...nextState, isRead: false, markedKnown: withoutId(state.markedKnown, state.section.id) }, ...events];
+  return [
+    { ...nextState, isRead: false, skippedSectionIds: withoutId(state.skippedSectionIds, state.section.id) },
+    ...events,
+  ];
 }
 
 /** Marks the section as already known and skips to its wrap-up, or removes that mark and returns to the first step. */
 export function setSectionKnown(state: LessonState, isKnown: boolean): LessonTransition {
   const { id } = state.section;
-  const markedKnown = [...withoutId(state.markedKnown, id), ...(isKnown ? [id] : [])];
+  const skippedSectionIds = [...withoutId(state.skippedSectionIds, id), ...(isKnown ? [id] : [])];
   const movedState = moveToPosition(state, isKnown ? 'end' : 0);
   return [
-    { ...movedState, savedAt: null, isRead: isKnown, markedKnown, readBefore: withoutId(state.readBefore, id) },
+    {
+      ...movedState,
+      savedAt: null,
+      isRead: isKnown,
+      skippedSectionIds,
+      previouslyReadSectionIds: withoutId(state.previouslyReadSectionIds, id),
+    },
     { kind: 'sectionMarked', ...getLessonIds(state), isKnown },
   ];
 }

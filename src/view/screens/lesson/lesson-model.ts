@@ -41,7 +41,7 @@ import {
   moveToPosition,
   saveReadingPart,
   setVisiblePart,
-  setAtWorkExpanded,
+  setDisclosureExpanded,
 } from './lesson-navigation.ts';
 import {
   openSection,
@@ -110,7 +110,7 @@ export function createLessonModel(services: Services, content: LessonContent, se
     [nextState, ...events]: LessonTransition,
     onWritten?: (writtenEvents: readonly ProgressEvent[]) => void,
   ) => {
-    const wasUnread = !state.value.readBefore.includes(section.id);
+    const wasUnread = !state.value.previouslyReadSectionIds.includes(section.id);
     state.value = nextState;
     if (events.length === 0) return;
     const endedSectionIds = wasUnread && events.some(isSectionEndEvent) ? [section.id] : [];
@@ -175,7 +175,7 @@ export function createLessonModel(services: Services, content: LessonContent, se
   return {
     state,
     recallCards,
-    items: quizItems,
+    quizItems,
     step: computed(() => getCurrentLessonStep(state.value)),
     /**
      * Reads the log and opens the section. If the section has been split and the learner had stopped in its second
@@ -191,28 +191,28 @@ export function createLessonModel(services: Services, content: LessonContent, se
         return rows;
       }),
     /** Watches the log for progress from other tabs and devices. Returns a function that unsubscribes. */
-    followLog: () =>
+    watchLog: () =>
       progress.subscribe((kinds) => {
         if (pendingWriteCount === 0 && (kinds.has('section') || kinds.has('prompt'))) void catchUp();
       }),
     /** Follows a link to a fragment within this section. */
-    showBlock: (fragment: string) => set(followLessonFragment(state.value, fragment)),
+    followFragment: (fragment: string) => set(followLessonFragment(state.value, fragment)),
     /** Expands or collapses a step's "At work" blocks, or "Go deeper" if `id` is the section's ID. */
-    setExpanded: (id: string, isOpen: boolean) => set(setAtWorkExpanded(state.value, id, isOpen)),
+    setExpanded: (id: string, isOpen: boolean) => set(setDisclosureExpanded(state.value, id, isOpen)),
     forward: () => apply(goToNextStep(state.value)),
     back: () => set(goToPreviousStep(state.value)),
     goTo: (stepIndex: number) => set(moveToPosition(state.value, stepIndex)),
     /** Tracks which part of an article is in view, without saving it. */
-    scrollToPart: (partIndex: number) => apply([setVisiblePart(state.value, partIndex)]),
+    setVisiblePart: (partIndex: number) => apply([setVisiblePart(state.value, partIndex)]),
     /** Saves this part of an article as the reading position. */
-    readPart: (partIndex: number) => apply(saveReadingPart(state.value, partIndex)),
+    saveReadingPart: (partIndex: number) => apply(saveReadingPart(state.value, partIndex)),
     /** Moves to the recall prompts, or past them if they've been answered in this visit. */
     goToCards: () => apply(goToCards(state.value)),
     goToEnd: () => set(jumpToEnd(state.value)),
     /** Moves to the first unplayed extra step, or to the first extra step if they've all been played. */
-    playExtra: () => set(moveToPosition(state.value, getNextExtraStepIndex(state.value))),
+    goToExtraSteps: () => set(moveToPosition(state.value, getNextExtraStepIndex(state.value))),
     /** Starts a retry round with the steps that were missed or revealed. */
-    repeatMissed: () => set(startRetryRound(state.value)),
+    startRetryRound: () => set(startRetryRound(state.value)),
     markKnown: (isKnown: boolean) => apply(setSectionKnown(state.value, isKnown)),
     answerStep: (step: Pick<Step, 'id'>, answer: StepAnswer, hasAnotherTry = false) =>
       apply(submitStepAnswer(state.value, step, answer, hasAnotherTry)),
@@ -222,8 +222,7 @@ export function createLessonModel(services: Services, content: LessonContent, se
     setOwnWordsProgress: ({ id }: OwnWords, ownWordsProgress: OwnWordsProgress) =>
       set({ ownWords: { ...state.value.ownWords, [id]: ownWordsProgress } }),
     setQuizProgress: (questions: SectionQuizProgress | null) => set({ questions }),
-    /** Reveals the current recall prompt's answer. */
-    showCard: () => set({ cardShownOn: getToday() }),
+    revealRecallAnswer: () => set({ cardShownOn: getToday() }),
     hideStaleAnswer: () => set(hideStaleAnswer(state.value, getToday())),
     /**
      * Opens the one-page view, or records the ID of the block at its top ('' for none). Pass `null` to go back to the
@@ -233,7 +232,7 @@ export function createLessonModel(services: Services, content: LessonContent, se
       if (onePageAt !== state.value.onePageAt) set({ onePageAt });
     },
     /** Grades a recall prompt. `major` is the card's major revision. */
-    recall: (cardId: string, major: number, grade: Grade, elapsedMs: number) => {
+    gradeRecall: (cardId: string, major: number, grade: Grade, elapsedMs: number) => {
       const answer = { kind: 'recallAnswered', card: cardId, major, grade, elapsedMs } as const;
       const transition = answerRecall(state.value, answer, recallCards.length);
       const isLast = transition[0].recalled.length >= recallCards.length;

@@ -152,6 +152,6 @@ function moveInRetryRound(state: LessonState, direction: 1 | -1): LessonState {
 }
 
 /** Expands or collapses a step's "At work" blocks, or "Go deeper" if `id` is the section's ID. */
-export function setAtWorkExpanded(state: LessonState, id: string, isOpen: boolean): LessonState {
+export function setDisclosureExpanded(state: LessonState, id: string, isOpen: boolean): LessonState {
   return { ...state, unfolded: [...withoutId(state.unfolded, id), ...(isOpen ? [id] : [])] };
 }

@@ -8,7 +8,7 @@ import { getPlayedSteps } from '#study/progress/course/played-steps.ts';
 import type { PromptRow, SectionRow } from '#study/progress/projections/rows.ts';
 import { sourceAnchor } from '#view/ui/text/source-anchor.ts';
 import { buildFirstTryEvents, getStepPromptKey } from './lesson-answers.ts';
-import { moveToPosition, saveLessonPosition, setAtWorkExpanded } from './lesson-navigation.ts';
+import { moveToPosition, saveLessonPosition, setDisclosureExpanded } from './lesson-navigation.ts';
 import { needsOnePageView, findFragmentPosition, getResumePosition } from './lesson-positions.ts';
 import {
   getStepRecord,
@@ -52,11 +52,11 @@ export function applyLessonRows(state: LessonState, { sections, prompts }: Lesso
     ...state,
     records: state.isLoaded ? mergeVisitRecords(loggedRecords, state.records) : loggedRecords,
     isRead: state.isRead || sectionRow?.isRead === true,
-    markedKnown: [
-      ...state.markedKnown,
+    skippedSectionIds: [
+      ...state.skippedSectionIds,
       ...findSectionIds((row) => row.isSkipped === true && row.module === section.module),
     ],
-    readBefore: findSectionIds((row) => row.isRead),
+    previouslyReadSectionIds: findSectionIds((row) => row.isRead),
     savedAt: sectionRow && !sectionRow.isRead ? getResumePosition(section, sectionRow, loggedRecords) : null,
     isLoaded: true,
   };
@@ -140,7 +140,7 @@ function revealBlock(state: LessonState, blockId: string): LessonState {
   if (needsOnePageView(state.section, blockId)) return { ...state, onePageAt: '' };
   const step = findStepByBlockId(state.section, blockId);
   if (!step) return state;
-  if (step.page?.atWork?.some(({ id }) => id === blockId)) return setAtWorkExpanded(state, step.id, true);
+  if (step.page?.atWork?.some(({ id }) => id === blockId)) return setDisclosureExpanded(state, step.id, true);
   // An article's questions don't hide any of its text, so they stay unanswered.
   if (!hasStepVerdict(step) || step.isGuess) return state;
   return updateStepRecord(state, step.id, { answer: getStepRecord(state, step.id).answer ?? REVEALED_ANSWER });

@@ -152,7 +152,7 @@ function useLessonUrl(model: LessonModel): void {
     void findMovedBlockPath(content, section, fragment).then((path) => {
       if (path !== null && navigation.currentUrl().fragment === fragment) navigation.replace(path);
     });
-    return model.followLog();
+    return model.watchLog();
   }, []);
   useUrlSync({
     onChange: ({ fragment }) => {
@@ -160,7 +160,7 @@ function useLessonUrl(model: LessonModel): void {
       if (!document.getElementById(fragment)) {
         requestAnimationFrame(() => document.getElementById(fragment)?.scrollIntoView({ block: 'center' }));
       }
-      model.showBlock(fragment);
+      model.followFragment(fragment);
     },
   });
   useLayoutEffect(() => {
@@ -211,7 +211,7 @@ interface CurrentPositionViewProps extends LessonData {
 
 /** Renders the view for the learner's position: a step, the recall prompts, the quiz or the wrap-up. */
 function CurrentPositionView(props: CurrentPositionViewProps) {
-  const { content, section, model, exits } = props;
+  const { content, section, model, exits: navigation } = props;
   const { at: position } = model.state.value;
   const step = model.step.value;
   if (step) {
@@ -219,7 +219,7 @@ function CurrentPositionView(props: CurrentPositionViewProps) {
       // A step has no room for citation numbers, so they only appear in the one-page view.
       <ReferencesProvider sources={NO_SOURCES} meanings={content.meanings}>
         <h1 class="hidden-text">{section.title}</h1>
-        <StepView key={step.id} step={step} model={model} exits={exits} />
+        <StepView key={step.id} step={step} model={model} navigation={navigation} />
       </ReferencesProvider>
     );
   }

@@ -103,9 +103,9 @@ export interface LessonState {
    */
   readonly isRead: boolean;
   /** The IDs of this module's sections that were marked as known without being read. */
-  readonly markedKnown: readonly string[];
+  readonly skippedSectionIds: readonly string[];
   /** The IDs of the sections that had already been read when this visit started. */
-  readonly readBefore: readonly string[];
+  readonly previouslyReadSectionIds: readonly string[];
   /** The error from the last failed read or write of the log, or `null`. The model's `retry` tries it again. */
   readonly error: StorageError | null;
   /** Whether the log has been applied to this state. */
@@ -133,8 +133,8 @@ export const createInitialLessonState = (section: Lesson, hasQuestions = false):
   unfolded: [],
   recalled: [],
   isRead: false,
-  markedKnown: [],
-  readBefore: [],
+  skippedSectionIds: [],
+  previouslyReadSectionIds: [],
   error: null,
   isLoaded: false,
   hasNavigated: false,
@@ -159,8 +159,12 @@ export const isExtraStep = ({ mainSteps }: Lesson, position: LessonPosition): bo
 /**
  * Whether the learner has finished or skipped the section, in this visit or earlier. Only then is the wrap-up shown.
  */
-export const hasLessonEnded = ({ section: { id }, isFinished, readBefore, markedKnown }: LessonState): boolean =>
-  isFinished || readBefore.includes(id) || markedKnown.includes(id);
+export const hasLessonEnded = ({
+  section: { id },
+  isFinished,
+  previouslyReadSectionIds,
+  skippedSectionIds,
+}: LessonState): boolean => isFinished || previouslyReadSectionIds.includes(id) || skippedSectionIds.includes(id);
 
 export const getLessonIds = ({ section }: LessonState): { readonly section: string; readonly module: string } => ({
   section: section.id,

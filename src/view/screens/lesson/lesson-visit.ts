@@ -45,10 +45,10 @@ export interface LessonArrival {
 export function toLessonVisit(state: LessonState): LessonVisit {
   const { section, at, savedAt, repeated, onePageAt, ownWords, unfolded } = state;
   const { cardShownOn, hasQuestions, questions, isFinished } = state;
-  const wasRead = state.readBefore.includes(section.id);
+  const wasRead = state.previouslyReadSectionIds.includes(section.id);
   return {
     ...{ at, savedAt, repeated, onePageAt, wasRead },
-    isRead: wasRead || isFinished || state.markedKnown.includes(section.id),
+    isRead: wasRead || isFinished || state.skippedSectionIds.includes(section.id),
     work: {
       ...{ ownWords, unfolded, cardShownOn, hasQuestions, questions, isFinished },
       ...toStoredRecords(state.records),
@@ -103,7 +103,9 @@ export function restoreLessonVisit(
     records,
     unfolded: [...new Set([...work.unfolded, ...openedState.unfolded])],
     // If this visit is what finished the section, the section doesn't count as having been read before.
-    readBefore: openedState.readBefore.filter((id) => wasRead || id !== openedState.section.id),
+    previouslyReadSectionIds: openedState.previouslyReadSectionIds.filter(
+      (id) => wasRead || id !== openedState.section.id,
+    ),
   };
   if (!shouldRestorePosition(openedState, visit, arrival)) return restoredState;
   if (isArticle(openedState.section)) {

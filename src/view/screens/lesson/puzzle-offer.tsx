@@ -29,7 +29,7 @@ export const findOfferedPuzzle = ({ content, section }: LessonData, day: LoadedD
  * task. `again` means that the learner is rereading the section.
  */
 export const buildPuzzlePath = ({ id, section }: PracticeLink, model: LessonModel): string =>
-  `/puzzles/${id}/?from=lesson${model.state.value.readBefore.includes(section) ? '&again' : ''}`;
+  `/puzzles/${id}/?from=lesson${model.state.value.previouslyReadSectionIds.includes(section) ? '&again' : ''}`;
 
 interface PuzzleOfferProps {
   readonly link: PracticeLink;

@@ -47,12 +47,12 @@ function RecallPrompt({ card, kicker, title, model }: RecallPromptProps) {
 
   const showAnswer = () => {
     setAnswerShownAtMs(pageAgeMs());
-    model.showCard();
+    model.revealRecallAnswer();
   };
   const submitGrade = (grade: Grade) => {
     const nowMs = pageAgeMs();
     if (!isAnswerShown || isDoubleTap(answerShownAtMs, nowMs)) return;
-    void model.recall(card.id, getMajorRevision(card), grade, Math.round(nowMs - askedAtMs));
+    void model.gradeRecall(card.id, getMajorRevision(card), grade, Math.round(nowMs - askedAtMs));
   };
   const isFirstPrompt = model.state.value.recalled.length === 0;
 

@@ -4,7 +4,7 @@ import { createRandom } from '#base/random.ts';
 import type { CheckBank } from '#content/compiled.ts';
 import { findDrillAfterMiss } from '#study/assessment/drill-metadata.ts';
 import type { QuestionProgress } from '#view/features/item/open-item.ts';
-import { RepeatOnMissQuestion } from '#view/features/item/repeat-on-miss-question.tsx';
+import { QuestionWithReturnNotice } from '#view/features/item/repeat-on-miss-question.tsx';
 import { UnscoredQuestion } from '#view/features/item/unscored-question.tsx';
 import { loadDrills } from '#device/services/content/load-drills.ts';
 import { nullIfUnavailable } from '#device/services/content/null-if-unavailable.ts';
@@ -26,7 +26,7 @@ export function SectionQuestions({ bank, model }: SectionQuestionsProps) {
   const updateProgress = (changes: Partial<SectionQuizProgress>) =>
     model.setQuizProgress({ ...getProgress(), ...changes });
   const { seed, at: questionIndex, work: currentProgress, drill, isDrillOpen } = getProgress();
-  const items = useMemo(() => pickOnePerTwinPair(model.items, createRandom(seed)), [seed]);
+  const items = useMemo(() => pickOnePerTwinPair(model.quizItems, createRandom(seed)), [seed]);
   const item = items[questionIndex];
   if (item === undefined) return null;
   const goToNextQuestion = () => {
@@ -45,8 +45,8 @@ export function SectionQuestions({ bank, model }: SectionQuestionsProps) {
   };
   const commonProps = {
     module: bank.module.id,
-    restored: currentProgress,
-    onWork: (questionProgress: QuestionProgress) => updateProgress({ work: questionProgress }),
+    initialProgress: currentProgress,
+    onProgressChange: (questionProgress: QuestionProgress) => updateProgress({ work: questionProgress }),
     onNext: goToNextQuestion,
     onBack: model.back,
   };
@@ -54,7 +54,7 @@ export function SectionQuestions({ bank, model }: SectionQuestionsProps) {
     return <UnscoredQuestion key={drill.id} item={drill} kicker="Quiz · not scored" {...commonProps} />;
   }
   return (
-    <RepeatOnMissQuestion
+    <QuestionWithReturnNotice
       key={item.id}
       item={item}
       kicker={`Question ${questionIndex + 1} of ${items.length} · not scored`}
@@ -64,6 +64,6 @@ export function SectionQuestions({ bank, model }: SectionQuestionsProps) {
       {drill && (
         <Button onClick={() => updateProgress({ isDrillOpen: true, work: undefined })}>Try a similar question</Button>
       )}
-    </RepeatOnMissQuestion>
+    </QuestionWithReturnNotice>
   );
 }

@@ -89,7 +89,7 @@ export function StepBar({ model, turnPage }: StepBarProps) {
       </div>
       {!isInExtraSteps &&
         extraDots.length > 0 &&
-        renderCollapsedDots('Go to optional steps', extraDots.length, model.playExtra)}
+        renderCollapsedDots('Go to optional steps', extraDots.length, model.goToExtraSteps)}
     </nav>
   );
 }

@@ -64,20 +64,14 @@ export const summaryScreen: Screen<LessonData> = {
 
 interface LessonSummaryProps extends LessonData {
   /** The concept cards, which are shown instead of the diagram. */
-  readonly card?: ComponentChildren;
+  readonly conceptCards?: ComponentChildren;
   /** The section's takeaway questions. They go directly below the takeaway, so that they're in view. */
   readonly takeawayQuestions?: ComponentChildren;
   readonly children?: ComponentChildren;
 }
 
 /** Renders a section's summary. A section without one shows its drawing and its takeaway instead. */
-export function LessonSummary({
-  content,
-  section,
-  card: conceptCards,
-  takeawayQuestions,
-  children,
-}: LessonSummaryProps) {
+export function LessonSummary({ content, section, conceptCards, takeawayQuestions, children }: LessonSummaryProps) {
   const conceptSummaries = conceptCards ? listEndingConcepts({ content, section }).map(({ summary }) => summary) : [];
   // If there are concept cards, the first one has the page's `h1`.
   const Heading = conceptCards ? 'h2' : 'h1';
@@ -102,7 +96,7 @@ export function LessonSummary({
           <SectionRecap
             section={section}
             heading={Heading}
-            {...{ card: conceptCards, isOnCard: hasConceptCard, below: trailingContent }}
+            {...{ card: conceptCards, isTakeawayOnCard: hasConceptCard, below: trailingContent }}
           >
             {takeawayQuestions}
           </SectionRecap>

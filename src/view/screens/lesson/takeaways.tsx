@@ -37,7 +37,7 @@ export function EndingConceptCards(lesson: LessonData): VNode {
           concept={concept}
           questions={index === 0 ? questions : []}
           heading={index === 0 ? 'h1' : 'h2'}
-          isEnding
+          isAtSectionEnd
         />
       ))}
     </>

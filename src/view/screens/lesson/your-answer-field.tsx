@@ -8,17 +8,17 @@ import { NoteField, updateNoteFields } from '#view/features/notes/note-field.tsx
  * field passes a `null` target, which removes the note from the learner's lists.
  */
 export function YourAnswerField({
-  place: target,
+  target,
   describedBy,
 }: {
-  readonly place: NoteTarget;
+  readonly target: NoteTarget;
   readonly describedBy: string;
 }) {
   const editor = useWriting('note', target.key);
   return (
     <>
       <NoteField
-        writing={editor}
+        editor={editor}
         label="Your answer (optional)"
         describedBy={describedBy}
         onInput={(text) => updateNoteFields(editor, text === '' ? null : target, text)}

@@ -8,7 +8,7 @@ import { readStanding } from '#device/services/study/read-standing.ts';
 
 interface ModulePageState {
   /** Each section's status, by section ID. */
-  readonly marks: SectionStatuses;
+  readonly statuses: SectionStatuses;
   /** The unplayed extra steps of finished sections, by section ID. */
   readonly extras: ExtraStepOffers;
   /** The learner's progress in the module, or `undefined` until the log has been read. */
@@ -23,11 +23,15 @@ export function createModuleModel(
   { progress, content }: Pick<Services, 'progress' | 'content'>,
   module: ModuleSummary,
 ) {
-  const { state, set } = createModelState<ModulePageState>({ marks: new Map(), extras: new Map(), state: undefined });
+  const { state, set } = createModelState<ModulePageState>({
+    statuses: new Map(),
+    extras: new Map(),
+    state: undefined,
+  });
   const load = createLatestLoader(async (isLatest) => {
     const standing = await readStanding({ progress, content });
     if (!standing.ok || !isLatest()) return;
-    set({ marks: getSectionStatuses([module], standing.value), state: computeModuleState(module, standing.value) });
+    set({ statuses: getSectionStatuses([module], standing.value), state: computeModuleState(module, standing.value) });
     const extras = await loadExtraStepOffers(content, standing.value);
     if (isLatest()) set({ extras });
   });

@@ -75,11 +75,7 @@ function listPageTexts({ status, summary, objectives, ...supportingText }: Modul
 function ModuleView({ data }: { readonly data: ModuleData }) {
   const { content, sources, drawings } = data;
   const { summary: module } = content;
-  const {
-    marks: statuses,
-    extras,
-    state,
-  } = useScreenModel((services) => createModuleModel(services, module)).state.value;
+  const { statuses, extras, state } = useScreenModel((services) => createModuleModel(services, module)).state.value;
   const { next: nextStep } = state ?? computeModuleState(module, emptyStanding);
   const isWritten = module.status === 'complete';
   return (

@@ -47,8 +47,8 @@ export function OutageDashboard({ model: { outage, play, inspect } }: { readonly
         diagram={outage.diagram}
         overrides={computeDiagramAppearance(outage, play)}
         meaning={moment.meaning ?? ''}
-        tappable={evidence.map(({ part }) => part)}
-        seen={play.seen}
+        tappablePartIds={evidence.map(({ part }) => part)}
+        seenPartIds={play.seen}
         highlightedPart={findOpenEvidence(outage, play)?.part ?? findOpenOption(outage, play)?.seenAt}
         onTap={handleTap}
       />

@@ -14,9 +14,9 @@ interface OutageDiagramViewProps {
   /** A description of the diagram for screen readers. */
   readonly meaning: string;
   /** The IDs of the parts that have evidence. */
-  readonly tappable?: readonly string[];
+  readonly tappablePartIds?: readonly string[];
   /** The IDs of the parts whose evidence the learner has looked at. */
-  readonly seen?: readonly string[];
+  readonly seenPartIds?: readonly string[];
   /** The ID of the part that the text beside the diagram refers to. */
   readonly highlightedPart?: string | undefined;
   /** Called with the ID of the part that was tapped. */
@@ -33,14 +33,14 @@ export function OutageDiagramView({
   diagram,
   overrides,
   meaning,
-  tappable = [],
-  seen = [],
+  tappablePartIds = [],
+  seenPartIds = [],
   highlightedPart,
   onTap,
 }: OutageDiagramViewProps) {
   const parts = diagram.parts.map((part) => ({ ...part, ...overrides.parts?.[part.id] }));
   const notes = parts.flatMap(({ name, note }) => (note ? [`${name}: ${note}.`] : []));
-  const partsWithEvidence = parts.filter(({ id }) => tappable.includes(id));
+  const partsWithEvidence = parts.filter(({ id }) => tappablePartIds.includes(id));
   return (
     <div class={styles.diagram}>
       <svg
@@ -61,7 +61,7 @@ export function OutageDiagramView({
           )}
         </g>
         {partsWithEvidence.map(
-          ({ id, name, at }) => !seen.includes(id) && <UnseenBadge key={id} name={name} at={at} />,
+          ({ id, name, at }) => !seenPartIds.includes(id) && <UnseenBadge key={id} name={name} at={at} />,
         )}
       </svg>
       {partsWithEvidence.map(({ id, name, at }) => (
@@ -70,7 +70,7 @@ export function OutageDiagramView({
           type="button"
           class={styles.target}
           ref={(button) => positionButton(button, { name, at })}
-          aria-label={seen.includes(id) ? `Look at ${name} again` : `Look at ${name}`}
+          aria-label={seenPartIds.includes(id) ? `Look at ${name} again` : `Look at ${name}`}
           onClick={() => onTap?.(id)}
         />
       ))}

@@ -11,7 +11,7 @@ import { Sheet } from '#view/ui/layout/sheet.tsx';
 import { FooterAction, StudyFooter } from '#view/ui/layout/study-footer.tsx';
 import { SourceList } from '#view/ui/text/source-list.tsx';
 import { ShareDialog } from '#view/features/page/share-dialog.tsx';
-import { useDay } from '#view/features/day/use-day.ts';
+import { useTodayOverview } from '#view/features/day/use-day.ts';
 import { NextActionButton, getNextDayAction } from '#view/features/day/next-action.tsx';
 import styles from './outage-screen.module.css';
 import type { OutageModel } from './use-outage.ts';
@@ -28,7 +28,7 @@ interface OutageEndingProps {
 export function OutageEnding({ model: { outage, focusKey, play, goTo }, sources }: OutageEndingProps) {
   const headingRef = useFocus<HTMLHeadingElement>(focusKey);
   const [isSharing, setSharing] = useState(false);
-  const dayOverview = useDay();
+  const dayOverview = useTodayOverview();
   return (
     <>
       <h2 ref={headingRef} class={styles.prompt}>

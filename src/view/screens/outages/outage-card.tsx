@@ -13,21 +13,28 @@ import styles from './outage-screen.module.css';
 
 interface OutageCardProps {
   readonly card: CompiledCard;
-  /** Whether the answer has been revealed. */
-  readonly isShown: boolean;
+  readonly isAnswerRevealed: boolean;
   /** `undefined` until the learner has graded the card. */
   readonly grade: Grade | undefined;
   /** Unless this is `false`, the question takes the focus when the card appears. The number itself is ignored. */
   readonly focusKey: number | false;
-  /** Reveals the answer. */
-  readonly onShow: () => void;
+  readonly onRevealAnswer: () => void;
   readonly onGrade: (grade: Grade, elapsedMs: number) => void;
   readonly onBack: () => void;
   readonly onNext: () => void;
 }
 
 /** An outage's flashcard, which is added to the learner's reviews once they've graded it. */
-export function OutageCard({ card, isShown, grade, focusKey, onShow, onGrade, onBack, onNext }: OutageCardProps) {
+export function OutageCard({
+  card,
+  isAnswerRevealed,
+  grade,
+  focusKey,
+  onRevealAnswer,
+  onGrade,
+  onBack,
+  onNext,
+}: OutageCardProps) {
   const { pageAgeMs } = useServices();
   // `pageAgeMs` is a clock function, which `useState` calls once.
   const [openedAtMs] = useState(pageAgeMs);
@@ -36,7 +43,7 @@ export function OutageCard({ card, isShown, grade, focusKey, onShow, onGrade, on
   const gradedNoteRef = useFocus<HTMLParagraphElement>(grade !== undefined && !wasGradedOnMount);
   const revealAnswer = (): void => {
     setRevealedAtMs(pageAgeMs());
-    onShow();
+    onRevealAnswer();
   };
   /** Grades the card, unless this is the second half of a double tap. The time counts from when the answer appeared. */
   const gradeRecall = (isKnown: boolean): void => {
@@ -50,7 +57,7 @@ export function OutageCard({ card, isShown, grade, focusKey, onShow, onGrade, on
         <CardSurface kicker="One card to keep">
           <CardFace
             card={card}
-            isShown={isShown || grade !== undefined}
+            isShown={isAnswerRevealed || grade !== undefined}
             takesFocus={focusKey !== false || revealedAtMs !== null}
           />
         </CardSurface>
@@ -60,7 +67,7 @@ export function OutageCard({ card, isShown, grade, focusKey, onShow, onGrade, on
         {grade ? (
           <NextButton onNext={onNext} />
         ) : (
-          <RecallButtons {...{ isShown, show: revealAnswer, answer: gradeRecall }} isFirst={false} />
+          <RecallButtons {...{ isShown: isAnswerRevealed, show: revealAnswer, answer: gradeRecall }} isFirst={false} />
         )}
       </StudyFooter>
     </>

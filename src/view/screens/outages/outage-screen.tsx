@@ -80,17 +80,17 @@ interface StepProps {
 }
 
 function StepContent({ model, step }: StepProps) {
-  const { outage, play, focusKey, showCard, gradeCard } = model;
+  const { outage, play, focusKey, revealCardAnswer, gradeCard } = model;
   // Only a moment has `texts`. The lesson, the card and the ending have nothing but a `stage`.
   if ('texts' in step && step.question) return <OutageQuestion model={model} moment={step} question={step.question} />;
   if (step.stage === 'card' && outage.card) {
     return (
       <OutageCard
         card={outage.card}
-        isShown={model.isCardShown}
+        isAnswerRevealed={model.isCardAnswerRevealed}
         grade={play.grade}
         focusKey={focusKey}
-        onShow={showCard}
+        onRevealAnswer={revealCardAnswer}
         onGrade={gradeCard}
         onBack={() => model.goTo(play.step - 1)}
         onNext={() => model.goTo(play.step + 1)}

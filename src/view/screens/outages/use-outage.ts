@@ -29,9 +29,8 @@ export interface OutageModel {
   /** Answers the current question, or opens another option's explanation if it's already answered. */
   readonly choose: (option: string) => void;
   /** Whether the card's answer has been revealed today. */
-  readonly isCardShown: boolean;
-  /** Reveals the card's answer. */
-  readonly showCard: () => void;
+  readonly isCardAnswerRevealed: boolean;
+  readonly revealCardAnswer: () => void;
   readonly gradeCard: (grade: Grade, elapsedMs: number) => void;
 }
 
@@ -65,8 +64,8 @@ export function useOutage(outage: OutagePage): OutageModel {
       }
       updatePlay(chooseOutageOption(play, question, choice));
     },
-    isCardShown: play.cardShownOn !== undefined && play.cardShownOn === toStudyDay(clock.now()),
-    showCard: () => updatePlay({ ...play, cardShownOn: toStudyDay(clock.now()) }),
+    isCardAnswerRevealed: play.cardShownOn !== undefined && play.cardShownOn === toStudyDay(clock.now()),
+    revealCardAnswer: () => updatePlay({ ...play, cardShownOn: toStudyDay(clock.now()) }),
     gradeCard: (grade, elapsedMs) => {
       const { card } = outage;
       if (card) {

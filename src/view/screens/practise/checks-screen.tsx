@@ -63,7 +63,7 @@ function ChecksView({ data: { modules, drills } }: { readonly data: ChecksData }
         {modules.map((module) => (
           <div key={module.id} class="stack" data-hue={module.hue}>
             <CheckTile module={module} standing={standing} />
-            <DrillList drills={drills.filter((family) => family.module === module.id)} module={module.id} />
+            <DrillList families={drills.filter((family) => family.module === module.id)} moduleId={module.id} />
           </div>
         ))}
       </div>
@@ -90,11 +90,11 @@ function CheckTile({ module, standing }: { readonly module: ModuleSummary; reado
 }
 
 function DrillList({
-  drills: families,
-  module: moduleId,
+  families,
+  moduleId,
 }: {
-  readonly drills: readonly DrillFamilySummary[];
-  readonly module: string;
+  readonly families: readonly DrillFamilySummary[];
+  readonly moduleId: string;
 }) {
   if (families.length === 0) return null;
   return (

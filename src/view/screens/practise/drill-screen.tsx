@@ -74,14 +74,14 @@ function DrillView({ data: { family, bank } }: { readonly data: DrillData }) {
           item={currentDrill.item}
           module={bank.module.id}
           kicker={`Level ${currentDrill.level} of ${drillLevels.length}`}
-          restored={questionProgress}
-          onWork={model.saveProgress}
+          initialProgress={questionProgress}
+          onProgressChange={model.saveProgress}
           onCorrect={model.recordCorrect}
           onMissed={model.recordMiss}
           onNext={model.next}
         />
       ) : (
-        <BetweenSets family={family} bank={bank} model={model} cardReturnTime={cardReturnText} />
+        <BetweenSets family={family} bank={bank} model={model} cardReturnText={cardReturnText} />
       )}
       <StorageNotice error={error} onRetry={() => void model.retry()} />
     </StudyFrame>
@@ -94,11 +94,11 @@ interface BetweenSetsProps extends DrillData {
    * A phrase such as "tomorrow" that says when the family's card comes back after a miss, or `null` if there's nothing
    * to report.
    */
-  readonly cardReturnTime: string | null;
+  readonly cardReturnText: string | null;
 }
 
 /** Introduces the drill family, or shows the last set's result and whether this is a good time to stop. */
-function BetweenSets({ family, bank, model, cardReturnTime }: BetweenSetsProps) {
+function BetweenSets({ family, bank, model, cardReturnText }: BetweenSetsProps) {
   // `createDrill` is `undefined` while the generators are loading, and `null` if they're unavailable.
   const { answers, createDrill } = model.state.value;
   const headingRef = useRef<HTMLHeadingElement>(null);
@@ -134,7 +134,7 @@ function BetweenSets({ family, bank, model, cardReturnTime }: BetweenSetsProps) 
         title={hasStarted ? `${correctCount} of ${DRILLS_PER_SET} right` : family.title}
       >
         {getAdvice(answers, model.getNextLevel())}
-        {cardReturnTime && ` The card for this topic will come back ${cardReturnTime}.`}
+        {cardReturnText && ` The card for this topic will come back ${cardReturnText}.`}
       </RoundHeader>
       {createDrill === null && <DrillsUnavailable />}
       <StudyFooter

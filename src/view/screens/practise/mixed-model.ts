@@ -210,7 +210,7 @@ export function createMixedModel(services: Services, modules: readonly ModuleSum
     recordCorrect: (question: MixedQuestion) => void queue.write([buildAnswerEvent(question, true)]),
 
     /** Records a wrong answer, so that the question comes back in the next review, and looks for a drill to offer. */
-    missed: (question: MixedQuestion, elapsedMs: number) => {
+    recordMiss: (question: MixedQuestion, elapsedMs: number) => {
       const { id, card } = question.item;
       missedItemIds.push(id);
       const metadata = findDrillAfterMiss(

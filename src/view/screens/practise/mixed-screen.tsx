@@ -3,7 +3,7 @@ import { formatCount } from '#base/plural.ts';
 import type { TrackIndex } from '#content/compiled.ts';
 import type { Collection } from '#study/planner/collection.ts';
 import { StudyFrame } from '#view/ui/layout/study-frame.tsx';
-import { RepeatOnMissQuestion } from '#view/features/item/repeat-on-miss-question.tsx';
+import { QuestionWithReturnNotice } from '#view/features/item/repeat-on-miss-question.tsx';
 import { UnscoredQuestion } from '#view/features/item/unscored-question.tsx';
 import { useCollection } from '#view/features/memory/use-collection.ts';
 import { describeAllCardsReturn } from '#study/planner/return-days.ts';
@@ -36,7 +36,7 @@ function MixedView({ data: { modules } }: { readonly data: TrackIndex }) {
   const collection = useCollection();
   const currentQuestion = questions?.[questionIndex];
   const isQuestionOpen = currentQuestion !== undefined;
-  const commonProps = { restored: questionProgress, onWork: model.saveProgress, onNext: model.next };
+  const commonProps = { initialProgress: questionProgress, onProgressChange: model.saveProgress, onNext: model.next };
   useEffect(() => void model.load(), []);
   // Don't prompt the learner to update the app in the middle of a round.
   useEffect(() => (isQuestionOpen ? services.navigation.suppressUpdatePrompt() : undefined), [isQuestionOpen]);
@@ -75,17 +75,17 @@ function MixedView({ data: { modules } }: { readonly data: TrackIndex }) {
         />
       )}
       {currentQuestion && !extraDrill?.isOpen && (
-        <RepeatOnMissQuestion
+        <QuestionWithReturnNotice
           key={currentQuestion.item.id}
           item={currentQuestion.item}
           module={currentQuestion.bank.module.id}
           kicker={`Question ${questionIndex + 1} of ${questions?.length} · not scored`}
           onCorrect={() => model.recordCorrect(currentQuestion)}
-          onMissed={(elapsedMs) => model.missed(currentQuestion, elapsedMs)}
+          onMissed={(elapsedMs) => model.recordMiss(currentQuestion, elapsedMs)}
           {...commonProps}
         >
           {extraDrill && <Button onClick={() => model.openExtraDrill(extraDrill.item)}>Try a similar question</Button>}
-        </RepeatOnMissQuestion>
+        </QuestionWithReturnNotice>
       )}
       {questions === null && <p class="read">Five questions from the sections you’ve read.</p>}
       {questions?.length === 0 && <NoQuestionsYet />}

@@ -33,7 +33,7 @@ export const CardsIllustration = ({ todayCount }: { readonly todayCount: number 
 interface CheckLine {
   readonly hue: Hue;
   /** The fraction of correct answers in the best attempt. */
-  readonly share: number;
+  readonly bestScoreFraction: number;
   readonly isPassed: boolean;
 }
 
@@ -43,11 +43,11 @@ export function ChecksIllustration({ checks }: { readonly checks: readonly Check
   const rowSpacing = Math.min(27, 72 / Math.max(1, checks.length - 1));
   return (
     <Canvas>
-      {checks.map(({ hue, share, isPassed }, index) => (
+      {checks.map(({ hue, bestScoreFraction, isPassed }, index) => (
         <g key={index} data-hue={hue} transform={`translate(0 ${50 + rowSpacing * (index - (checks.length - 1) / 2)})`}>
           <NodeShape at={[36, 0]} size="small" state={isPassed ? 'filled' : undefined} />
           <path class={styles.track} d="M56 0h72" />
-          {share > 0 && <path class={styles.score} d={`M56 0h${72 * share}`} />}
+          {bestScoreFraction > 0 && <path class={styles.score} d={`M56 0h${72 * bestScoreFraction}`} />}
         </g>
       ))}
     </Canvas>
@@ -66,21 +66,21 @@ export const PuzzlesIllustration = () => (
 interface ConceptRow {
   readonly hue: Hue;
   /** Whether the learner has started each of the module's key concepts. */
-  readonly areBegun: readonly boolean[];
+  readonly startedFlags: readonly boolean[];
 }
 
 /** One row per module, with a node for each key concept. A node is filled once its concept has been started. */
 export const ConceptsIllustration = ({ rows }: { readonly rows: readonly ConceptRow[] }) => (
   <Canvas>
-    {rows.map(({ hue, areBegun }, rowIndex) => {
+    {rows.map(({ hue, startedFlags }, rowIndex) => {
       const y = (100 * (rowIndex + 0.5)) / rows.length;
-      const getNodeX = (index: number): number => (160 * (index + 1)) / (areBegun.length + 1);
+      const getNodeX = (index: number): number => (160 * (index + 1)) / (startedFlags.length + 1);
       return (
         <g key={rowIndex} data-hue={hue}>
-          {areBegun.length > 1 && (
-            <path class={styles.lines} d={`M${getNodeX(0)} ${y}H${getNodeX(areBegun.length - 1)}`} />
+          {startedFlags.length > 1 && (
+            <path class={styles.lines} d={`M${getNodeX(0)} ${y}H${getNodeX(startedFlags.length - 1)}`} />
           )}
-          {areBegun.map((isStarted, index) => (
+          {startedFlags.map((isStarted, index) => (
             <NodeShape key={index} at={[getNodeX(index), y]} size="small" state={isStarted ? 'filled' : undefined} />
           ))}
         </g>
@@ -94,10 +94,10 @@ export const ConceptsIllustration = ({ rows }: { readonly rows: readonly Concept
  * written a design review.
  */
 export function QuestionsIllustration({
-  questions: questionCount,
+  questionCount,
   isReviewed,
 }: {
-  readonly questions: number;
+  readonly questionCount: number;
   readonly isReviewed: boolean;
 }) {
   // Rotate the circle by a quarter turn, stretch it into an ellipse, and centre it on the canvas.

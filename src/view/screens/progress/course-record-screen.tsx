@@ -15,7 +15,7 @@ import { PageHeader } from '#view/features/page/page-header.tsx';
 import { useScreenModel } from '#view/features/page/screen-model.ts';
 import type { Screen } from '#view/features/page/screen.ts';
 import { StorageNotice } from '#view/features/saving/storage-notice.tsx';
-import { useDay } from '#view/features/day/use-day.ts';
+import { useTodayOverview } from '#view/features/day/use-day.ts';
 import { NextActionFooter, getNextCourseAction } from '#view/features/day/next-action.tsx';
 import { CourseRecord } from './course-record.tsx';
 import { listUnreadSections } from './unread-sections.ts';
@@ -52,7 +52,7 @@ function CourseRecordView({ data }: { readonly data: CourseRecordData }) {
   const [name, setName] = useState('');
   const state = model.state.value;
   const finishingPass = state && findCourseFinishingPass(state);
-  const dayOverview = useDay();
+  const dayOverview = useTodayOverview();
   return (
     <div class="page" data-columns>
       <div data-print="no">

@@ -67,7 +67,7 @@ function NotesView({ data: { title, modules } }: { readonly data: TrackIndex }) 
             </a>
           </h2>
           <blockquote>{note.quote}</blockquote>
-          <BookmarkNote place={note} note={note} />
+          <BookmarkNote target={note} note={note} />
         </section>
       ))}
     </div>

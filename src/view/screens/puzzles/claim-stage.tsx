@@ -81,23 +81,23 @@ export function ClaimStage({ model, roundInPlay, attempt, claim, onWatch, onEnd 
           </PointingContext.Provider>
         ) : (
           <ReplayTimeline
-            {...{ game, replay, telling: timelineOptions }}
-            ending={{ state, marks: { pieces: [], meaning: 'safe' } }}
+            {...{ game, replay, timelineOptions }}
+            ending={{ state, marks: { phrases: [], meaning: 'safe' } }}
             title={ownRun ? 'Your attempt' : 'Example attempt'}
             scrolls
           >
             <StateStrip
               state={state}
               lanes={orderLanes(state.nodes, timelineOptions)}
-              setting={{ telling: { ...timelineOptions, hides: scenery.hides }, showsDisk: scenery.showsDisk }}
+              config={{ timelineOptions: { ...timelineOptions, hides: scenery.hides }, showsDisk: scenery.showsDisk }}
             />
           </ReplayTimeline>
         )}
       </div>
-      <ClaimQuestion {...{ claim, wrongAnswer, pointing, isRefuted, isSplit }} isOwn={Boolean(ownRun)} />
+      <ClaimQuestion {...{ claim, wrongAnswer, pointing, isRefuted, isSplit }} showsOwnAttempt={Boolean(ownRun)} />
       {isSplit && usesStageBoard && (
         <aside class={styles.history} aria-label="Messages over time">
-          <RunHistory game={game} replay={replay} telling={timelineOptions} title="Example attempt" />
+          <RunHistory game={game} replay={replay} timelineOptions={timelineOptions} title="Example attempt" />
         </aside>
       )}
       <BoardFooter>
@@ -120,7 +120,7 @@ interface ClaimQuestionProps {
   /** The answer handler and the wrong answer's text, shared with the tappable facts on the board. */
   readonly pointing: PointingState;
   /** Whether the board shows the player's own attempt. */
-  readonly isOwn: boolean;
+  readonly showsOwnAttempt: boolean;
   /** Whether the player has answered and the round turns out to be solvable. */
   readonly isRefuted: boolean;
   /** Whether the diagram is beside the text. */
@@ -128,7 +128,14 @@ interface ClaimQuestionProps {
 }
 
 /** The question, the rules to choose from, and the feedback on a wrong answer. */
-function ClaimQuestion({ claim, wrongAnswer, pointing, isOwn, isRefuted, isSplit }: ClaimQuestionProps): VNode {
+function ClaimQuestion({
+  claim,
+  wrongAnswer,
+  pointing,
+  showsOwnAttempt,
+  isRefuted,
+  isSplit,
+}: ClaimQuestionProps): VNode {
   const hasFacts = claim.facts !== undefined;
   const textRef = useFocus<HTMLParagraphElement>(wrongAnswer ?? true);
   const verdict = wrongAnswer && (
@@ -150,7 +157,7 @@ function ClaimQuestion({ claim, wrongAnswer, pointing, isOwn, isRefuted, isSplit
       )}
       {(!wrongAnswer || (isSplit && !hasFacts)) && (
         <p class={claimStyles.said} ref={wrongAnswer ? null : textRef}>
-          {isOwn ? 'You’re saying that every other attempt fails too.' : <Prose text={claim.caption} />}{' '}
+          {showsOwnAttempt ? 'You’re saying that every other attempt fails too.' : <Prose text={claim.caption} />}{' '}
           <b>{hasFacts ? 'Tap the fact or the rule that stands in the way.' : 'Which rule stands in the way?'}</b>
           {hasFacts && <span class="hidden-text"> The facts come before this question, and the rules after it.</span>}
         </p>

@@ -39,7 +39,7 @@ export function ExampleAttemptStage({
           title="Moves in this attempt"
           marks={undefined}
           evidence={round.claim?.evidence}
-          telling={getRoundTimelineOptions(model.puzzle, round)}
+          timelineOptions={getRoundTimelineOptions(model.puzzle, round)}
           onPlaybackEnd={onWatched}
         />
       </div>

@@ -35,7 +35,7 @@ export function FinalRunDiagram(stageProps: PuzzleStageProps) {
     [game, attempt],
   );
   const board = useMemo(() => buildFinalBoard(game, replay, round.evidence), [replay]);
-  const { state, hiddenMessageCount, refused: forbiddenMoves } = board;
+  const { state, hiddenMessageCount, forbiddenMoves } = board;
   const marks = getEndingMarks(round, board, model.puzzle.hides);
   const usesStageBoard = !hasTimeline(game);
   const isTall = useMediaQuery('(min-width: 600px) and (min-height: 1000px) and (orientation: portrait)');
@@ -46,14 +46,14 @@ export function FinalRunDiagram(stageProps: PuzzleStageProps) {
         <FinalStageBoard {...stageProps} state={state} marks={marks} />
       ) : (
         <ReplayTimeline
-          {...{ game, replay, telling: timelineOptions }}
+          {...{ game, replay, timelineOptions }}
           ending={{ state, marks, highlights: timelineOptions.highlights }}
           title="The whole run"
           scrolls
         />
       )}
       <ForbiddenMoveList moves={forbiddenMoves} />
-      {marks.pieces.length === 0 && !timelineOptions.highlights && (
+      {marks.phrases.length === 0 && !timelineOptions.highlights && (
         <GoalChecklist parts={evaluateGoalParts(game, round, replay)} />
       )}
       {usesStageBoard && hiddenMessageCount > 0 && (
@@ -61,7 +61,7 @@ export function FinalRunDiagram(stageProps: PuzzleStageProps) {
       )}
       {usesStageBoard && isTall && (
         <aside class={styles.history} aria-label="Messages over time">
-          <RunHistory {...{ game, replay, telling: timelineOptions }} title="The whole run" />
+          <RunHistory {...{ game, replay, timelineOptions }} title="The whole run" />
         </aside>
       )}
     </div>

@@ -104,11 +104,11 @@ export function RunSoFar({ model, roundInPlay: { game, round }, attempt }: Puzzl
   const { strip: _strip, ...timelineOptions } = getRoundTimelineOptions(model.puzzle, round);
   const state = game.board(lastState(replay));
   return (
-    <RunHistory {...{ game, replay, telling: timelineOptions }} title="The run so far">
+    <RunHistory {...{ game, replay, timelineOptions }} title="The run so far">
       <StateStrip
         state={state}
         lanes={orderLanes(state.nodes, timelineOptions)}
-        setting={{ telling: timelineOptions, showsDisk: listBudgetedFaults(game).includes('crash') }}
+        config={{ timelineOptions, showsDisk: listBudgetedFaults(game).includes('crash') }}
       />
     </RunHistory>
   );

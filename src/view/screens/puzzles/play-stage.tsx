@@ -46,7 +46,7 @@ type OpenDialog = 'more' | 'help' | 'claim' | 'guess' | null;
 /** The tap suggested by "Show me one move". */
 interface MoveHint {
   /** The moves that had been made when the hint was given. It's compared by identity with the current path. */
-  readonly after: MovePath;
+  readonly pathWhenHinted: MovePath;
   readonly choice: TapChoice;
 }
 
@@ -62,22 +62,15 @@ export function PlayStage(stageProps: PuzzleStageProps): VNode {
   const [openDialog, setOpenDialog] = useState<OpenDialog>(null);
   const [hint, setHint] = useState<MoveHint | null>(null);
   // The hint no longer applies once a move has been made or undone.
-  const board = useRoundBoard(stageProps, hint?.after === replay.indexes ? hint.choice : undefined);
+  const board = useRoundBoard(stageProps, hint?.pathWhenHinted === replay.indexes ? hint.choice : undefined);
   // The path to the dead end where the player last chose Keep playing.
   const [dismissedDeadEnd, setDismissedDeadEnd] = useState<MovePath>();
   const deadEndReason = dismissedDeadEnd === replay.indexes ? undefined : getDeadEndReason(stageProps);
   const { submitClaim, refutation } = useRefutation(stageProps);
-  const {
-    activeClaim,
-    isWatching: isWatchingExample,
-    watch: setWatchingExample,
-    button: claimButton,
-    open: openClaim,
-    end: endClaim,
-  } = useClaim(stageProps);
+  const { activeClaim, isWatchingExample, setWatchingExample, claimButton, openClaim, endClaim } = useClaim(stageProps);
   const goalParts = evaluateGoalParts(game, round, replay);
   const isSplit = useIsSplit();
-  const { placement: situationPlacement, start: dismissSituation } = useSituation(stageProps, {
+  const { placement: situationPlacement, dismissSituation } = useSituation(stageProps, {
     isDeadEnd: deadEndReason !== undefined,
     isClaiming: activeClaim !== undefined,
   });
@@ -97,7 +90,7 @@ export function PlayStage(stageProps: PuzzleStageProps): VNode {
   const usesStageBoard = !hasTimeline(game);
   const Board = usesStageBoard ? CustomGameBoard : RoundTimeline;
   const closeDialog = (): void => setOpenDialog(null);
-  const openGuessDialog = model.state.value.hasBegun ? undefined : () => setOpenDialog('guess');
+  const openGuessDialog = model.state.value.isTooLateToGuess ? undefined : () => setOpenDialog('guess');
   const showsGuessPrompt = situationPlacement === 'first' || situationPlacement === 'pinned';
   const guessControls = (
     <>
@@ -162,7 +155,9 @@ export function PlayStage(stageProps: PuzzleStageProps): VNode {
         {...stageProps}
         isOpen={openDialog === 'help'}
         onClose={closeDialog}
-        onShowMove={(path) => setHint({ after: replay.indexes, choice: chooseHintTap(roundInPlay, replay, path) })}
+        onShowMove={(path) =>
+          setHint({ pathWhenHinted: replay.indexes, choice: chooseHintTap(roundInPlay, replay, path) })
+        }
       />
       {round.reasons && (
         <ClaimDialog

@@ -47,7 +47,7 @@ export function ProofSection({ round, targetLabel = 'the goal', shouldAutoStart 
       )}
       {proof.kind === 'ended' && (
         <p class={styles.verdict}>
-          {describeProofOutcome(proof.outcome, proof.seen, targetLabel)}
+          {describeProofOutcome(proof.outcome, proof.stateCount, targetLabel)}
           {proof.outcome.kind === 'impossible' &&
             truth.kind === 'impossible' &&
             proof.outcome.digest !== truth.digest &&
@@ -58,7 +58,7 @@ export function ProofSection({ round, targetLabel = 'the goal', shouldAutoStart 
         <Button isDisabled={isRunning} onClick={() => void start()} elementRef={startButtonRef}>
           {proof.kind === 'ended' ? 'Prove it again' : 'Prove it on this device'}
         </Button>
-        {isRunning && <StopButton onClick={stop} next={startButtonRef} />}
+        {isRunning && <StopButton onClick={stop} nextFocusRef={startButtonRef} />}
       </div>
       <p class="quiet">{SIMULATOR_CAVEAT}</p>
     </section>

@@ -16,7 +16,7 @@ interface PuzzleEndFooterProps {
  * don't move.
  */
 export function PuzzleEndFooter({ nextAction, extraAction }: PuzzleEndFooterProps): VNode {
-  const { day: dayOverview, planned: plannedAction } = nextAction;
+  const { dayOverview, plannedAction } = nextAction;
   if (dayOverview === undefined) {
     return (
       <StudyFooter>

@@ -9,14 +9,14 @@ export interface PuzzleNextAction {
   readonly label: string;
   readonly href: string;
   /** Whether this action continues the course. If so, it's offered after every round, not just the last. */
-  readonly isCourse: boolean;
+  readonly continuesCourse: boolean;
   /**
    * Set if the next course step is outside today's plan. After the last round, this action becomes the main button, and
    * the course step (its `ahead`) is offered beside it.
    */
-  readonly planned?: NextAction;
+  readonly plannedAction?: NextAction;
   /** `undefined` while loading, and `null` if there's no overview, such as when the log is empty or can't be read. */
-  readonly day: DayOverview | null | undefined;
+  readonly dayOverview: DayOverview | null | undefined;
 }
 
 /**
@@ -26,7 +26,7 @@ export interface PuzzleNextAction {
  */
 export function getActionAfterPuzzle(
   model: PuzzleModel,
-  dayOverview: PuzzleNextAction['day'],
+  dayOverview: PuzzleNextAction['dayOverview'],
   puzzles: readonly PuzzleSummary[],
   query: string,
 ): PuzzleNextAction {
@@ -38,8 +38,10 @@ export function getActionAfterPuzzle(
     dayOverview && params.get('from') === 'lesson'
       ? getActionAfterSection(dayOverview, puzzle.section, params.has('again'))
       : null;
-  const courseAction = { label: 'Continue the course', isCourse: true, day: dayOverview };
-  if (sectionAction?.ahead) return { ...courseAction, href: href(sectionAction.ahead.path), planned: sectionAction };
+  const courseAction = { label: 'Continue the course', continuesCourse: true, dayOverview };
+  if (sectionAction?.ahead) {
+    return { ...courseAction, href: href(sectionAction.ahead.path), plannedAction: sectionAction };
+  }
   if (sectionAction?.step) return { ...courseAction, href: href(sectionAction.path) };
   const readyPuzzles = puzzles.filter(({ section }) => standing.known.has(section));
   const nextPuzzle = findNextPuzzle(readyPuzzles, rows ?? [], puzzle.id);
@@ -47,9 +49,9 @@ export function getActionAfterPuzzle(
     return {
       label: `Next: ${nextPuzzle.title}`,
       href: href(`/puzzles/${nextPuzzle.id}/`),
-      isCourse: false,
-      day: dayOverview,
+      continuesCourse: false,
+      dayOverview,
     };
   }
-  return { label: 'All puzzles', href: href('/puzzles/'), isCourse: false, day: dayOverview };
+  return { label: 'All puzzles', href: href('/puzzles/'), continuesCourse: false, dayOverview };
 }

@@ -6,7 +6,7 @@ import { useServices } from '#device/services/services.ts';
 import { StudyFrame } from '#view/ui/layout/study-frame.tsx';
 import { classNames } from '#view/ui/styles/class-names.ts';
 import { Notice } from '#view/ui/layout/notice.tsx';
-import { useDay } from '#view/features/day/use-day.ts';
+import { useTodayOverview } from '#view/features/day/use-day.ts';
 import { listCitedSources } from '#view/features/reading/cited-sources.ts';
 import { PageHeader } from '#view/features/page/page-header.tsx';
 import { ReferencesProvider } from '#view/features/reading/references-provider.tsx';
@@ -116,7 +116,7 @@ function CurrentStage({ data, model, sources }: CurrentStageProps) {
   useResetOnStageChange(`${round.id} ${attempt?.isSolved} ${isRepairing}`, Boolean(rows && attempt));
   const { repair } = data.puzzle;
   const { navigation } = useServices();
-  const dayOverview = useDay();
+  const dayOverview = useTodayOverview();
   const getNextAction = () => getActionAfterPuzzle(model, dayOverview, data.puzzles, navigation.currentUrl().query);
   if (isRepairing && repair) return <RepairRound model={model} repair={repair} nextAction={getNextAction()} />;
   if (gameError !== null) return <p>Couldn’t load this puzzle: {gameError}.</p>;

@@ -18,9 +18,9 @@ interface PuzzleStoryProps {
 
 /** The Story button and its dialog, which has the story, the rules and buttons for the other rounds. */
 export function PuzzleStory({ model, bounds }: PuzzleStoryProps) {
-  const { round, roundInPlay, attempt, isShared, isRepairing } = model.state.value;
+  const { round, roundInPlay, attempt, isAtSharedPosition, isRepairing } = model.state.value;
   // Start open after a link to a shared position, because the player won't have read what the round is about.
-  const [isOpen, setOpen] = useState(isShared);
+  const [isOpen, setOpen] = useState(isAtSharedPosition);
   const { rounds, story, repair } = model.puzzle;
   const rules = round.rules ?? round.change;
   const paragraphs = isRepairing && repair ? [repair.problem] : [...story, ...(rules === undefined ? [] : [rules])];

@@ -28,7 +28,7 @@ export function createPuzzlesModel({ progress, content }: Services) {
      * Suggests a core puzzle from the sections that the learner knows: the last one played if it's still unsolved, or
      * else the next unsolved one.
      */
-    upNext: (puzzles: readonly PuzzleSummary[]): PuzzleSummary | undefined => {
+    suggestPuzzle: (puzzles: readonly PuzzleSummary[]): PuzzleSummary | undefined => {
       const readyPuzzles = puzzles.filter(({ section }) => knownSections.value.has(section));
       const [latestRow] = rows.value.toSorted((a, b) => b.lastAt - a.lastAt);
       const lastPlayed = readyPuzzles.find(({ id }) => id === latestRow?.puzzle);

@@ -33,7 +33,7 @@ function PuzzlesView({ data }: { readonly data: PuzzlesData }) {
   const model = useScreenModel(createPuzzlesModel);
   const listProps = { ...data, rows: model.rows.value };
   const corePuzzles = listCorePuzzles(puzzles);
-  const nextPuzzle = model.upNext(puzzles);
+  const nextPuzzle = model.suggestPuzzle(puzzles);
   const hasDifficulties = corePuzzles.some(({ difficulty }) => difficulty !== undefined);
   const CorePuzzles = hasDifficulties ? CoreByDifficulty : CoreByModule;
   return (
@@ -50,7 +50,7 @@ function PuzzlesView({ data }: { readonly data: PuzzlesData }) {
         nextPuzzle={nextPuzzle}
         hasSolved={countSolvedPuzzles(puzzles, listProps.rows) > 0}
       />
-      <ExtraPuzzles {...listProps} puzzles={listExtraPuzzles(puzzles)} isAlone={corePuzzles.length === 0} />
+      <ExtraPuzzles {...listProps} puzzles={listExtraPuzzles(puzzles)} hasNoCorePuzzles={corePuzzles.length === 0} />
       <StorageNotice error={model.error.value} onRetry={() => void model.load()} />
     </div>
   );
@@ -109,10 +109,13 @@ function CoreByModule({ nextPuzzle, hasSolved, ...listProps }: CorePuzzlesProps)
 }
 
 /**
- * A collapsible list of the extra puzzles. It starts expanded if there are no core puzzles (`isAlone`), or if the
+ * A collapsible list of the extra puzzles. It starts expanded if there are no core puzzles, or if the
  * learner has played an extra one, so that their progress stays visible.
  */
-function ExtraPuzzles({ isAlone, ...listProps }: PuzzleListProps & { readonly isAlone: boolean }): VNode | null {
+function ExtraPuzzles({
+  hasNoCorePuzzles,
+  ...listProps
+}: PuzzleListProps & { readonly hasNoCorePuzzles: boolean }): VNode | null {
   const { puzzles, rows } = listProps;
   if (puzzles.length === 0) return null;
   const solvedCount = countSolvedPuzzles(puzzles, rows);
@@ -124,7 +127,7 @@ function ExtraPuzzles({ isAlone, ...listProps }: PuzzleListProps & { readonly is
           <h2>Extra puzzles</h2> <span class={`quiet ${styles.count}`}>{countText}</span>
         </>
       }
-      isOpen={isAlone || puzzles.some((puzzle) => computePuzzleProgress(puzzle, rows).isTried)}
+      isOpen={hasNoCorePuzzles || puzzles.some((puzzle) => computePuzzleProgress(puzzle, rows).isTried)}
     >
       <div class="stack loose">
         <PuzzlesByModule {...listProps} heading="h3" />

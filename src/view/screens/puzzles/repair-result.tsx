@@ -16,8 +16,7 @@ interface RepairResultProps {
   readonly choice: RepairChoice;
   /** The switches that are on, if the repair was built from a kit. */
   readonly enabledSwitches: readonly RepairSwitch[];
-  /** The options for the run's timeline. */
-  readonly telling: PuzzleTimelineOptions;
+  readonly timelineOptions: PuzzleTimelineOptions;
 }
 
 /**
@@ -27,7 +26,7 @@ interface RepairResultProps {
  * - `stalls`: the harm can't happen, but neither can the good outcome.
  * - `holds`: the fix works, and its costs are listed.
  */
-export function RepairResult({ repair, choice, enabledSwitches, telling }: RepairResultProps) {
+export function RepairResult({ repair, choice, enabledSwitches, timelineOptions }: RepairResultProps) {
   const { truth, goodTruth, explanation, price } = choice;
   const { harm, good, kit, marks } = repair;
   const system = applyRepairChoice(repair, choice);
@@ -61,7 +60,7 @@ export function RepairResult({ repair, choice, enabledSwitches, telling }: Repai
         <Prose text={explanation} />
       </p>
       {truth?.kind === 'possible' && (
-        <StoredRunPlayback system={system} path={truth.path} marks={marks} telling={telling} />
+        <StoredRunPlayback system={system} path={truth.path} marks={marks} timelineOptions={timelineOptions} />
       )}
       {verdict === 'holds' && (
         <section class={styles.prices}>

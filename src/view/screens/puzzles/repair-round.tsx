@@ -75,7 +75,7 @@ export function RepairRound({ model, repair, nextAction }: RepairRoundProps) {
           repair={repair}
           choice={testedFix}
           enabledSwitches={enabledSwitches}
-          telling={getPuzzleTimelineOptions(model.puzzle, repair)}
+          timelineOptions={getPuzzleTimelineOptions(model.puzzle, repair)}
         />
         {isSolved ? (
           <PuzzleEndFooter
@@ -84,7 +84,9 @@ export function RepairRound({ model, repair, nextAction }: RepairRoundProps) {
           />
         ) : (
           <StudyFooter
-            secondary={nextAction.isCourse && <FooterAction href={nextAction.href}>{nextAction.label}</FooterAction>}
+            secondary={
+              nextAction.continuesCourse && <FooterAction href={nextAction.href}>{nextAction.label}</FooterAction>
+            }
           >
             <Button variant="go" onClick={retry}>
               {retryLabel}

@@ -99,7 +99,7 @@ function SolutionReplays({ model, roundInPlay: { round, game }, attempt }: Puzzl
           startAtMove={replay.moves.length}
           marks={undefined}
           evidence={round.evidence}
-          telling={getRoundTimelineOptions(model.puzzle, round)}
+          timelineOptions={getRoundTimelineOptions(model.puzzle, round)}
         />
       ) : (
         <CustomGameReplay key={showsOwn} game={game} replay={replay} title={title} />

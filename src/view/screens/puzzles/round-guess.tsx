@@ -67,7 +67,7 @@ export function GuessVerdict({ model }: Pick<PuzzleStageProps, 'model'>) {
   const why = !prediction.isRight && (
     <>
       <Prose text={option.why} />
-      <CardReturnNote card={model.card} />
+      <CardReturnNote card={model.predictionCardId} />
     </>
   );
   return <AnsweredOptions options={[{ id, text, why }]} chosen={[id]} right={prediction.isRight ? [id] : []} />;

@@ -19,7 +19,7 @@ export function RoundSituation({ model }: Pick<PuzzleStageProps, 'model'>): VNod
   const { round, arrival } = model.state.value;
   return (
     <div class={classNames(styles.told, playStyles.situation)} role="note" aria-label="Situation" data-situation>
-      {arrival?.round === round && arrival.skipsLesson && (
+      {arrival?.round === round && arrival.hasSkippedLessonRounds && (
         <p class={playStyles.skipped}>{describeSkippedRounds(model.puzzle, round)}</p>
       )}
       {getSituationTexts(model).map((text) => (

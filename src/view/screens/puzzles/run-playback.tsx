@@ -26,8 +26,7 @@ interface RunPlaybackProps {
   readonly marks: MarkPhrases | undefined;
   /** Names the in-flight messages that are still drawn at the end of the run. */
   readonly evidence?: readonly string[] | undefined;
-  /** The options for the run's timeline. */
-  readonly telling: PuzzleTimelineOptions;
+  readonly timelineOptions: PuzzleTimelineOptions;
   /** The run's label for screen readers. */
   readonly title?: string;
   /** How many moves have already been made when playback starts. */
@@ -35,7 +34,7 @@ interface RunPlaybackProps {
   /** Called when playback reaches the end, but not when the player steps there manually. */
   readonly onPlaybackEnd?: () => void;
   /** Whether the run goes in the diagram panel beside the text on a wide screen. */
-  readonly isDiagram?: true;
+  readonly usesDiagramPanel?: true;
 }
 
 /** Loads a game and plays a stored run of it, move by move. */
@@ -47,7 +46,7 @@ export function StoredRunPlayback({ system, ...playbackProps }: RunPlaybackProps
   }, []);
   if (gameResult === null) return null;
   return gameResult.ok ? (
-    <RunPlayback game={gameResult.value} {...playbackProps} isDiagram />
+    <RunPlayback game={gameResult.value} {...playbackProps} usesDiagramPanel />
   ) : (
     <p>This run can’t be shown: {gameResult.error.reason}.</p>
   );
@@ -59,16 +58,16 @@ export function RunPlayback({
   path,
   marks = [],
   evidence,
-  telling: timelineOptions,
+  timelineOptions,
   title = 'The attack',
   startAtMove = 0,
   onPlaybackEnd,
-  isDiagram,
+  usesDiagramPanel,
 }: RunPlaybackProps & { readonly game: Game }) {
   const player = useRunPlayer(path.length, startAtMove);
   const { until: playedMoveCount, isPlaying, isAtEnd } = player;
   const replay = useMemo(() => replayAll(game.system, path.slice(0, playedMoveCount)).replay, [playedMoveCount]);
-  const marking: BoardMarking | undefined = isAtEnd ? { pieces: marks, meaning: 'broken' } : undefined;
+  const marking: BoardMarking | undefined = isAtEnd ? { phrases: marks, meaning: 'broken' } : undefined;
   useLayoutEffect(() => {
     if (isAtEnd) return;
     // With reduced motion, don't autoplay. A timeline can jump straight to the end instead, which shows every move.
@@ -87,16 +86,16 @@ export function RunPlayback({
         </p>
         <PlayerButtons player={player} />
       </div>
-      <div class={styles.attack} data-diagram={isDiagram && 'board'}>
+      <div class={styles.attack} data-diagram={usesDiagramPanel && 'board'}>
         {hasTimeline(game) ? (
           <ReplayTimeline
-            {...{ game, replay, telling: timelineOptions }}
+            {...{ game, replay, timelineOptions }}
             ending={marking && { state: buildEndingState(game, replay, evidence), marks: marking }}
             title="The moves so far"
             scrolls
           />
         ) : (
-          <RunOnStage {...{ game, path, replay, telling: timelineOptions, marking }} />
+          <RunOnStage {...{ game, path, replay, timelineOptions, marking }} />
         )}
       </div>
     </>
@@ -113,13 +112,13 @@ function buildEndingState(
   return evidence ? state : { ...state, messages: [] };
 }
 
-interface RunOnStageProps extends Pick<RunPlaybackProps, 'path' | 'telling'> {
+interface RunOnStageProps extends Pick<RunPlaybackProps, 'path' | 'timelineOptions'> {
   readonly game: Game;
   readonly replay: Replay<unknown, unknown>;
   readonly marking: BoardMarking | undefined;
 }
 
-function RunOnStage({ game, path, replay, telling: timelineOptions, marking }: RunOnStageProps) {
+function RunOnStage({ game, path, replay, timelineOptions, marking }: RunOnStageProps) {
   const scenery = useMemo(() => buildGameScenery(game, path, timelineOptions.hides), [game]);
   const board = useMemo(() => buildReplayBoard(game, replay), [replay]);
   return <Board {...board} forbidden={[]} scenery={scenery} marks={marking} />;

@@ -8,10 +8,10 @@ import type { PuzzleStageProps } from './stage-props.ts';
 
 interface Refutation {
   /** The moves that had been made when the reason was given. */
-  readonly after: MovePath;
+  readonly pathWhenClaimed: MovePath;
   readonly text: string;
   /** The reasons that have been shown to be wrong so far. */
-  readonly refuted: ReadonlySet<Reason>;
+  readonly refutedReasons: ReadonlySet<Reason>;
 }
 
 /**
@@ -29,18 +29,18 @@ export function useRefutation({ model, roundInPlay: { round }, attempt }: Puzzle
     model.apply({ kind: 'claim', reason });
     if (reason === undefined) {
       if (!isRoundImpossible(round)) {
-        setLastRefutation({ after: indexes, text: '**It can be done.**', refuted: new Set() });
+        setLastRefutation({ pathWhenClaimed: indexes, text: '**It can be done.**', refutedReasons: new Set() });
       }
       return;
     }
     // Only a wrong reason has a `why`.
     if (reason.why === undefined) return;
-    const refuted = new Set([...(lastRefutation?.refuted ?? []), reason]);
+    const refutedReasons = new Set([...(lastRefutation?.refutedReasons ?? []), reason]);
     const verdict =
-      refuted.size === round.reasons?.length
+      refutedReasons.size === round.reasons?.length
         ? 'None of these reasons applies: it can be done.'
         : 'That reason is wrong.';
-    setLastRefutation({ after: indexes, text: `**${verdict}** ${reason.why}`, refuted });
+    setLastRefutation({ pathWhenClaimed: indexes, text: `**${verdict}** ${reason.why}`, refutedReasons });
   };
-  return { submitClaim, refutation: lastRefutation?.after === indexes ? lastRefutation.text : null };
+  return { submitClaim, refutation: lastRefutation?.pathWhenClaimed === indexes ? lastRefutation.text : null };
 }

@@ -27,7 +27,7 @@ interface BoardStatus {
 interface Situation {
   readonly placement: SituationPlacement;
   /** Dismisses the situation and makes the board live. */
-  readonly start: () => void;
+  readonly dismissSituation: () => void;
 }
 
 /**
@@ -66,14 +66,14 @@ export function useSituation(
     () => (shouldMeasure ? watchForCrowding(() => setCrowded(true)) : undefined),
     [shouldMeasure, attempt],
   );
-  const start = (): void => {
+  const dismissSituation = (): void => {
     setStarted(true);
     window.scrollTo(0, 0);
     focusGoal();
   };
   // A board that isn't live yet still looks tappable, so a tap on it does the same as Start.
-  useEffect(() => (isLive ? undefined : watchBoardTaps(start)), [isLive]);
-  return { placement, start };
+  useEffect(() => (isLive ? undefined : watchBoardTaps(dismissSituation)), [isLive]);
+  return { placement, dismissSituation };
 }
 
 function choosePlacement({

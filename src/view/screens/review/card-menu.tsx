@@ -56,7 +56,7 @@ export function OftenMissedNotice({ onLeave, ...props }: CardActionsProps & { re
   return (
     <>
       <Notice actions={actions}>
-        You’ve missed this card on {model.rowOf(card.id)?.missedDays} days.{' '}
+        You’ve missed this card on {model.getCardRow(card.id)?.missedDays} days.{' '}
         {lessonPath ? (
           <>
             It may help to{' '}
@@ -85,7 +85,7 @@ function useCardActions({ card, model, onCardRemoved }: CardActionsProps): CardA
   const services = useServices();
   const { open, dialog } = useCardDialog((message) => {
     announce(message);
-    void model.refresh();
+    void model.reloadOwnCards();
   });
   return {
     bury: async () => {
@@ -102,7 +102,7 @@ function useCardActions({ card, model, onCardRemoved }: CardActionsProps): CardA
       // Read the row from the log, because the model's copy may be stale: while a question's explanation is open, the
       // model only keeps the next card's row up to date.
       const rowResult = await services.progress.row('card', card.id);
-      open({ kind: 'edit', card, row: rowResult.ok ? rowResult.value : model.rowOf(card.id) });
+      open({ kind: 'edit', card, row: rowResult.ok ? rowResult.value : model.getCardRow(card.id) });
     },
     report: 'text' in card ? null : () => open({ kind: 'report', what: 'card', reported: card }),
     dialog,

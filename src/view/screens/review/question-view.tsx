@@ -39,11 +39,11 @@ export function QuestionView({ question, state, onAnswer, onSkip, onNext, onLook
     <UnscoredQuestion
       item={item}
       module={module}
-      restored={savedWork.get(question)}
-      onWork={(work) => savedWork.set(question, work)}
+      initialProgress={savedWork.get(question)}
+      onProgressChange={(work) => savedWork.set(question, work)}
       onLookUp={onLookUp}
       kicker={kickers[kind]}
-      comesBack={kind === 'missed' ? nextReviewText : null}
+      returnTimeText={kind === 'missed' ? nextReviewText : null}
       isSubmitDisabled={!canAnswer(state)}
       hint={formatHint(question, answer)}
       onCorrect={() => onAnswer(true)}

@@ -90,7 +90,7 @@ export function ReviewEnd({ model, modules, review }: ReviewEndProps) {
   // If nothing was graded in this review, the ring shows the cards that were graded earlier today.
   const ringCardIds =
     firstGrades.size > 0 ? entries.map(({ card }) => card).filter((card) => firstGrades.has(card)) : cardsDoneToday;
-  const nodes = buildReviewDots(ringCardIds, (card) => firstGrades.get(card) !== 'again', model.moduleOf, modules);
+  const nodes = buildReviewDots(ringCardIds, (card) => firstGrades.get(card) !== 'again', model.getModuleId, modules);
   return (
     <>
       <div class={styles.over}>

@@ -121,7 +121,7 @@ export function createReviewModel(services: Services) {
   };
 
   /** Reads the text of every own card in the review, then the next step's data. Call it after a card is edited. */
-  const refresh = () =>
+  const reloadOwnCards = () =>
     writeQueue.add(async () => {
       const ownCardsResult = state.value.review
         ? await readOwnCardsInReview(services, state.value.review)
@@ -176,13 +176,15 @@ export function createReviewModel(services: Services) {
       set(startReview(state.value, { review, ownCards: ownCardsResult.value, questions, maxCards }, pageAgeMs()));
       const { waiting } = state.value.session;
       if (waiting.length > 0) void prepareNewQuestion(review);
-      if (waiting.some(({ card: cardId }) => isOwnCardId(cardId) && !ownCardsResult.value.has(cardId))) void refresh();
+      if (waiting.some(({ card: cardId }) => isOwnCardId(cardId) && !ownCardsResult.value.has(cardId))) {
+        void reloadOwnCards();
+      }
       return reviewResult;
     });
 
   return {
     state,
-    card: openCard,
+    openCard,
     load,
     loadFiltered: (query: string) => {
       filterQuery = query;
@@ -197,7 +199,7 @@ export function createReviewModel(services: Services) {
     loadRetries: () => load(undefined, (collection) => buildReview(collection, { maxCards: 0, isExtra: true })),
     /** Reviews more of the due cards, even if the day's time limit has been reached. */
     loadMore: () => load(undefined, buildStudyMoreReview),
-    refresh,
+    reloadOwnCards,
     /**
      * Updates the review when the learner returns, removing any cards that were graded elsewhere. On a new study day,
      * an open card stays but gets new due days, and a finished review is replaced by today's.
@@ -208,8 +210,7 @@ export function createReviewModel(services: Services) {
       if (openCard.peek() || (question && question.kind !== 'quiz')) await writeQueue.add(dropGradedElsewhere);
       else if (review.collection.today !== toStudyDay(clock.now())) await load(maxCards);
     },
-    /** Reveals the open card's answer. */
-    show: () => set(revealCardAnswer(state.value, pageAgeMs())),
+    revealAnswer: () => set(revealCardAnswer(state.value, pageAgeMs())),
     grade: async (grade: Grade) => void (await applyStep(gradeOpenCard(state.value, grade, pageAgeMs(), clock.now()))),
     answer: async (isRight: boolean) =>
       void (await applyStep(answerQuestion(state.value, isRight, pageAgeMs(), clock.now()))),
@@ -228,9 +229,8 @@ export function createReviewModel(services: Services) {
     suspend: () => applyStep(suspendOrBuryCard(state.value, pageAgeMs())),
     /** Postpones the open card until tomorrow. */
     bury: () => applyStep(suspendOrBuryCard(state.value, pageAgeMs(), toStudyDay(clock.now()) + 1)),
-    /** Returns the ID of a card's module. */
-    moduleOf: (id: string) => (state.value.review?.collection.cards.get(id) ?? state.value.ownCards.get(id))?.module,
-    rowOf: (id: string) => getReviewCardRow(state.value, id),
+    getModuleId: (id: string) => (state.value.review?.collection.cards.get(id) ?? state.value.ownCards.get(id))?.module,
+    getCardRow: (id: string) => getReviewCardRow(state.value, id),
     /** Retries the read or write that failed, then runs everything queued behind it. */
     retry: writeQueue.flush,
   };

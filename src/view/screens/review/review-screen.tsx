@@ -82,7 +82,7 @@ function ReviewView({ data: { modules } }: { readonly data: TrackIndex }) {
   useEffect(() => onReturnOrDayChange(() => void model.catchUp()), []);
   useLayoutEffect(model.watchEdits, []);
   const { review, session, error, isWriting, undos, question } = model.state.value;
-  const card = question ? review?.collection.cards.get(question.card) : model.card.value;
+  const card = question ? review?.collection.cards.get(question.card) : model.openCard.value;
   const isCardOpen = card !== undefined && question?.kind !== 'quiz';
   // Don't prompt the learner to reload for an update in the middle of a card.
   const isUnfinished = card !== undefined || isWriting;
@@ -192,12 +192,17 @@ const getBackLink = (review: LoadedReview | null): { readonly path: string; read
 
 /** Keyboard shortcuts. As in Anki, Space shows the answer and then grades it Good, and U undoes. Z also undoes. */
 function useReviewKeys(model: ReviewModel) {
-  const { isShown: isAnswerShown, question, session } = model.state.value;
+  const { isAnswerRevealed: isAnswerShown, question, session } = model.state.value;
   const answer = (isKnown: boolean) => void model.grade(isKnown ? 'good' : 'again');
   useShortcuts({
     ...(!question &&
-      model.card.value &&
-      createCardShortcuts({ isShown: isAnswerShown, isFirst: session.answered === 0, show: model.show, answer })),
+      model.openCard.value &&
+      createCardShortcuts({
+        isShown: isAnswerShown,
+        isFirst: session.answered === 0,
+        show: model.revealAnswer,
+        answer,
+      })),
     u: () => undoAndAnnounce(model),
     z: () => undoAndAnnounce(model),
   });
@@ -224,7 +229,7 @@ function ReviewProgress({
   const firstGrades = getFirstGrades(session);
   const cardIds =
     review?.entries.map(({ card }) => card).filter((card) => waitingIds.has(card) || firstGrades.has(card)) ?? [];
-  const dots = buildReviewDots(cardIds, (card) => !waitingIds.has(card), model.moduleOf, modules);
+  const dots = buildReviewDots(cardIds, (card) => !waitingIds.has(card), model.getModuleId, modules);
   return (
     <ProgressDots
       dots={dots}
@@ -235,8 +240,8 @@ function ReviewProgress({
 
 function OpenCard({ onLeave, ...props }: CardActionsProps & { readonly onLeave: () => void }) {
   const { card, model } = props;
-  const { isShown: isAnswerShown, preview, review, session, questions, answers } = model.state.value;
-  const row = model.rowOf(card.id);
+  const { isAnswerRevealed: isAnswerShown, preview, review, session, questions, answers } = model.state.value;
+  const row = model.getCardRow(card.id);
   const concept = review?.collection.deck.concepts.find(({ id }) => id === card.concept);
   // The card has had a major revision since it was last scheduled. (`major` is 0 if it has never been scheduled.)
   const isRestarted = preview?.row && preview.row.major > 0 && preview.row.major < getMajorRevision(card);
@@ -272,13 +277,13 @@ function OpenCard({ onLeave, ...props }: CardActionsProps & { readonly onLeave: 
 }
 
 function AnswerButtons({ model }: { readonly model: ReviewModel }) {
-  const { isShown: isAnswerShown, preview, isWriting, undos } = model.state.value;
+  const { isAnswerRevealed: isAnswerShown, preview, isWriting, undos } = model.state.value;
   const shortcutHint = undos.length > 0 && 'Z: undo';
   if (!isAnswerShown) {
     return (
       <Footer keys={shortcutHint}>
         <div class={styles.show} data-whole>
-          <Button variant="go" onClick={model.show}>
+          <Button variant="go" onClick={model.revealAnswer}>
             Show answer
           </Button>
         </div>

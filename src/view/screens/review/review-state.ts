@@ -50,8 +50,7 @@ export interface ReviewState {
   readonly preview: GradePreview | null;
   /** The question on screen. It stays after it's answered, when the session may already have moved on. */
   readonly question: ReviewQuestion | undefined;
-  /** Whether the open card's answer has been revealed. */
-  readonly isShown: boolean;
+  readonly isAnswerRevealed: boolean;
   /**
    * The counter in the header. It changes when an answer is saved, which is just after the next card appears. After a
    * question, it also waits until the explanation is closed.
@@ -96,7 +95,7 @@ export const initialReviewState: ReviewState = {
   session: emptySession,
   preview: null,
   question: undefined,
-  isShown: false,
+  isAnswerRevealed: false,
   counts: getSessionCounts(emptySession),
   isWriting: false,
   error: null,
@@ -160,15 +159,17 @@ export const getDisplayedSession = ({ question, answers, session }: ReviewState)
   question && answers.get(question)?.grading && session.past ? session.past.session : session;
 
 export const revealCardAnswer = (state: ReviewState, nowMs: number): ReviewState =>
-  getOpenCard(state) && !state.question ? { ...state, isShown: true, answerShownAtMs: nowMs } : state;
+  getOpenCard(state) && !state.question ? { ...state, isAnswerRevealed: true, answerShownAtMs: nowMs } : state;
 
 /**
  * Grades the open card and asks the next one. Returns `null` if the card can't be graded yet, or if this is the second
  * half of a double tap on "Show answer".
  */
 export function gradeOpenCard(state: ReviewState, grade: Grade, nowMs: number, now: Instant): PendingReviewStep | null {
-  const { preview, isShown, isWriting, answerShownAtMs } = state;
-  if (!preview || !isShown || isDoubleTap(answerShownAtMs, nowMs) || isWriting || !getOpenCard(state)) return null;
+  const { preview, isAnswerRevealed, isWriting, answerShownAtMs } = state;
+  if (!preview || !isAnswerRevealed || isDoubleTap(answerShownAtMs, nowMs) || isWriting || !getOpenCard(state)) {
+    return null;
+  }
   const step = recordGrade(state, preview, grade, nowMs, now);
   return { ...step, state: askCard(step.state, nowMs) };
 }
@@ -286,11 +287,11 @@ function withoutCards(state: ReviewState, removedIds: readonly string[]): Review
   // Clear the undo history, because undoing a step would bring a removed card back.
   const nextState = { ...state, session, counts: getSessionCounts(session), undos: [] };
   return isOpenCardRemoved
-    ? { ...nextState, question: findNextQuestion(nextState), isShown: false, preview: null }
+    ? { ...nextState, question: findNextQuestion(nextState), isAnswerRevealed: false, preview: null }
     : nextState;
 }
 
 /** Switches to `session`, resets the per-card state, and blocks further steps until this one is saved. */
 function advanceSession(state: ReviewState, session: Session): ReviewState {
-  return { ...state, session, isShown: false, preview: null, isWriting: true };
+  return { ...state, session, isAnswerRevealed: false, preview: null, isWriting: true };
 }

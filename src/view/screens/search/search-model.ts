@@ -29,7 +29,7 @@ export function createSearchModel({ content }: Pick<Services, 'content'>) {
   return {
     state,
     /** The text in the search field. */
-    typed: typedText,
+    inputText: typedText,
     load: async () => {
       set({ isUnavailable: false });
       try {
@@ -40,12 +40,12 @@ export function createSearchModel({ content }: Pick<Services, 'content'>) {
       }
     },
     /** Searches immediately, without the debounce. */
-    find: (query: string) => {
+    searchNow: (query: string) => {
       typedText.value = query;
       set({ query });
     },
     /** Updates the field at once, and searches after a pause in typing. */
-    type: (text: string) => {
+    setInputText: (text: string) => {
       typedText.value = text;
       clearTimeout(debounceTimer);
       debounceTimer = setTimeout(() => set({ query: typedText.peek() }), DEBOUNCE_MS);

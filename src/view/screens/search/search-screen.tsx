@@ -45,7 +45,7 @@ function SearchView() {
   }, []);
   useEffect(() => {
     void model.load();
-    model.find(readQueryFromUrl());
+    model.searchNow(readQueryFromUrl());
   }, []);
 
   const { notes } = useNotes();
@@ -99,14 +99,14 @@ interface SearchFieldProps {
 function SearchField({ model, resultCount, inputRef }: SearchFieldProps): VNode {
   const { navigation } = useServices();
   const handleInput = (text: string): void => {
-    model.type(text);
+    model.setInputText(text);
     // Keep the query in the URL, so that going back from a result restores the results.
     navigation.rewriteUrl({ query: text.trim() && `?q=${encodeURIComponent(text.trim())}` });
   };
   return (
     <FilterField
       label="A word, a symptom or a question"
-      value={model.typed.value}
+      value={model.inputText.value}
       onInput={handleInput}
       count={resultCount === null ? undefined : formatCount(resultCount, 'result')}
       elementRef={inputRef}

@@ -41,7 +41,7 @@ function MistakeReport() {
           {...enterKeyProps('next', focusNextTextarea)}
         />
       </label>
-      <ReportForm subject="in the app" place={locationDraft.value} onSubmitted={locationDraft.remove} />
+      <ReportForm draftKey="in the app" place={locationDraft.value} onSubmitted={locationDraft.remove} />
     </Disclosure>
   );
 }

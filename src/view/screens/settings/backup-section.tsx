@@ -24,7 +24,7 @@ interface BackupSectionProps {
 export function BackupSection({ model, storageModel }: BackupSectionProps) {
   const { snapshots, isBusy } = model.state.value;
   // If another app has shared a file with Quorum, treat the file as a backup that the learner has chosen.
-  useEffect(() => void model.chooseReceived(), []);
+  useEffect(() => void model.chooseSharedFile(), []);
   return (
     <PageSection title="Backup" id="backup">
       <Sheet tone="list">
@@ -114,7 +114,7 @@ function ExportOptions({ model }: { readonly model: StorageSettingsModel }) {
           props={{
             cards: cardsToExport.cards.filter(({ isDeleted }) => !isDeleted).map(({ card }) => card),
             rows: cardsToExport.collection.rows,
-            startsWithCourse: false,
+            includesCourseCardsByDefault: false,
             onClose: model.closeCardExport,
           }}
         />

@@ -27,13 +27,13 @@ export function DeleteEverything({ model, backup }: DeleteEverythingProps) {
   /** Opens the confirmation dialog. */
   const ask = () => {
     model.clearDeletionOutcome();
-    backup.forgetOutcome();
+    backup.clearOutcome();
     setShouldDeleteSnapshots(false);
     setOpen(true);
   };
   const confirmDeletion = async () => {
     await model.deleteEverything(shouldDeleteSnapshots);
-    backup.forgetOutcome();
+    backup.clearOutcome();
     setOpen(false);
     await backup.loadSnapshots();
   };

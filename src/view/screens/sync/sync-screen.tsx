@@ -39,7 +39,7 @@ function SyncView() {
     return (
       <ProgressTabPage title="Sync" notice={null}>
         <div class="stack" key="status">
-          <SyncStatusSection sync={sync} access={pairing.access} isNew={lastAction === 'connected'} />
+          <SyncStatusSection sync={sync} access={pairing.access} wasJustEnabled={lastAction === 'connected'} />
           <ConflictList />
           <SyncCodeSection sync={sync} pairing={pairing} />
         </div>

@@ -26,7 +26,7 @@ interface SyncStatusSectionProps {
   readonly sync: SyncService;
   readonly access: RemoteAccess;
   /** Whether the learner has just turned sync on. */
-  readonly isNew: boolean;
+  readonly wasJustEnabled: boolean;
 }
 
 /** Each step's label and its segment of the progress bar, which starts at `from` and is `share` wide (both 0 to 1). */
@@ -40,7 +40,7 @@ const syncSteps = {
 /** The maximum number of file names to list for each kind of issue. */
 const MAX_LISTED_FILES = 3;
 
-export function SyncStatusSection({ sync, access, isNew }: SyncStatusSectionProps) {
+export function SyncStatusSection({ sync, access, wasJustEnabled }: SyncStatusSectionProps) {
   const { clock } = useServices();
   const state = sync.state.value;
   const { isRunning, progress, worked: lastSuccess, failed: lastFailure } = state;
@@ -52,10 +52,10 @@ export function SyncStatusSection({ sync, access, isNew }: SyncStatusSectionProp
   const issueKinds = [...new Set(lastSuccess?.troubles.map(({ trouble: issueKind }) => issueKind))];
   const oversizedImages = lastSuccess?.images?.tooLarge;
   useLayoutEffect(() => {
-    if (!isNew) return;
+    if (!wasJustEnabled) return;
     headingRef.current?.focus();
     setShouldAnnounceResult(true);
-  }, [isNew]);
+  }, [wasJustEnabled]);
   // Only announce the result of a sync that the learner started.
   useEffect(() => {
     if (!shouldAnnounceResult || isRunning) return;
@@ -80,7 +80,7 @@ export function SyncStatusSection({ sync, access, isNew }: SyncStatusSectionProp
           <Button isDisabled={isRunning} onClick={syncNow}>
             Sync now
           </Button>
-          {isNew && state.isCodeKept && (
+          {wasJustEnabled && state.isCodeKept && (
             <Button variant="go" href={href('/')}>
               Go to Today
             </Button>

@@ -124,7 +124,10 @@ export function FirstQuestion({ hook, firstLessonUrl, loggedAnswer, onAnswer }: 
               <strong>{isRevealed ? <Prose text={`The answer is “${correctOption?.text}”.`} /> : 'Correct.'}</strong>{' '}
               <Prose text={correctOption?.why ?? ''} />
             </Verdict>
-            <Deferred load={loadReplay} props={{ run: hook.run, title: 'What happened', top: solutionRef, outcome }} />
+            <Deferred
+              load={loadReplay}
+              props={{ run: hook.run, title: 'What happened', scrollTargetRef: solutionRef, outcome }}
+            />
           </div>
           <div class={styles.onward}>{startButton}</div>
         </>

@@ -10,7 +10,7 @@ import { loadDayContent, readToday } from '#device/services/study/read-day.ts';
 
 export interface TodayState {
   /** The ID of the option that the learner chose for the course's first question, or `null`. */
-  readonly answered: string | null;
+  readonly loggedAnswer: string | null;
   /** `null` if the learner hasn't started studying on this device yet. */
   readonly day: DayOverview | null;
 }
@@ -30,7 +30,7 @@ export function createTodayModel(services: Services, { modules }: TrackIndex) {
     if (!result.ok) return;
     const day = result.value.getDayOverview(clock.now());
     if (day?.collection) cacheForReview(day.collection);
-    state.value = { answered: result.value.firstAnswerId, day };
+    state.value = { loggedAnswer: result.value.firstAnswerId, day };
   });
 
   return {

@@ -73,14 +73,14 @@ export function OrderList({ steps, order, onReorder, right: correctOrder, ...gro
 
             <MoveButton
               direction="up"
-              step={stepId}
+              stepId={stepId}
               textId={`${id}-${stepId}`}
               isDisabled={index === 0}
               onMove={moveStep}
             />
             <MoveButton
               direction="down"
-              step={stepId}
+              stepId={stepId}
               textId={`${id}-${stepId}`}
               isDisabled={index === order.length - 1}
               onMove={moveStep}
@@ -96,15 +96,14 @@ type Direction = 'up' | 'down';
 
 interface MoveButtonProps {
   readonly direction: Direction;
-  /** The step's ID. */
-  readonly step: string;
+  readonly stepId: string;
   /** The ID of the element that contains the step's text. */
   readonly textId: string;
   readonly isDisabled: boolean;
   readonly onMove: (stepId: string, direction: Direction) => void;
 }
 
-function MoveButton({ direction, step: stepId, textId, isDisabled, onMove }: MoveButtonProps) {
+function MoveButton({ direction, stepId, textId, isDisabled, onMove }: MoveButtonProps) {
   const id = useId();
   return (
     <button

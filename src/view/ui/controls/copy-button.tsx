@@ -4,7 +4,7 @@ import { Button, type ButtonProps } from './button.tsx';
 
 interface CopyButtonProps extends Pick<ButtonProps, 'children' | 'variant' | 'isDisabled'> {
   /** Returns the text to copy. It's only called when the button is pressed. */
-  readonly text: () => string;
+  readonly getText: () => string;
   /** The advice that screen readers announce if the browser blocks copying. */
   readonly failureHint?: string;
 }
@@ -16,7 +16,7 @@ const CONFIRMATION_DURATION_MS = 3000;
  * press.
  */
 export function CopyButton({
-  text: getText,
+  getText,
   failureHint = 'Select the text instead.',
   children,
   ...buttonProps

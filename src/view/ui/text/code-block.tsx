@@ -45,7 +45,7 @@ export function CodeBlock({ id, language, lines, caption, note }: CodeBlockProps
           {WORD_SEPARATOR}
         </span>
         {caption && <span>{caption}</span>}
-        <CopyButton variant="quiet" text={() => lines.join('\n')}>
+        <CopyButton variant="quiet" getText={() => lines.join('\n')}>
           Copy<span class="hidden-text"> this code</span>
         </CopyButton>
       </figcaption>

@@ -26,7 +26,7 @@ import { rerunWithChange, findComparedTotal } from './rerun.ts';
 /** Cuts the named nodes off from all the others. */
 function partition(model: LabModel, ...sideNames: readonly string[]): void {
   const { setUp, run } = getRunProgress(model);
-  model.act({
+  model.applyAction({
     moves: buildPartitionMoves(
       setUp,
       run.world(),
@@ -45,7 +45,7 @@ async function openWithCutOffServer(name: string): Promise<LabModel> {
 
 async function openWithReturningFollower(): Promise<LabModel> {
   const model = await openWithCutOffServer('D');
-  model.act({ moves: toHealMoves(getRunProgress(model).run.world().cuts) });
+  model.applyAction({ moves: toHealMoves(getRunProgress(model).run.world().cuts) });
   return model;
 }
 
@@ -85,7 +85,7 @@ test('the first election doesn’t count towards the outage that an early fault 
   const model = await openLabModel({ ...initialLabSettings, time: 250 });
   partition(model, 'D');
   advanceRunTo(getRunProgress(model).run, 2000);
-  model.act({ moves: toHealMoves(getRunProgress(model).run.world().cuts) });
+  model.applyAction({ moves: toHealMoves(getRunProgress(model).run.world().cuts) });
   const comparison = rerunWithChange(model, 'Turn on Pre-Vote');
   expect(comparison.span[0]).toBe(0);
   expect(findComparedTotal(comparison, UNABLE_TO_COMMIT)).toEqual([NON_ZERO, '0 ms']);
@@ -120,7 +120,7 @@ test('on a slow network, the headline for a longer timeout reports the time spen
 test('if the follower behind a cut link has the full log, Pre-Vote only keeps the leader together with CheckQuorum', async () => {
   // The client has finished, so no log falls behind.
   const model = await openLabModel({ ...initialLabSettings, size: 3, rounds: 1, time: 900 });
-  model.act({ moves: [{ kind: 'cut', between: [1, 2] }] });
+  model.applyAction({ moves: [{ kind: 'cut', between: [1, 2] }] });
   const countStepDowns = (name: string) => findComparedTotal(rerunWithChange(model, name), 'Leaders that stepped down');
   expect(countStepDowns('Turn on Pre-Vote')).toEqual([NON_ZERO, NON_ZERO]);
   expect(countStepDowns('Turn on Pre-Vote and CheckQuorum')).toEqual([NON_ZERO, '0']);
@@ -179,7 +179,7 @@ test('after the leader crashes, the same server times out first with and without
   for (let seed = 1; seed <= 10; seed++) {
     const model = await openLabModel({ ...initialLabSettings, size: 3, rounds: 1, seed, time: 900 });
     const { setUp, run } = getRunProgress(model);
-    model.act({ moves: findNodesInCharge(setUp, run.world()).map((node) => ({ kind: 'crash', node })) });
+    model.applyAction({ moves: findNodesInCharge(setUp, run.world()).map((node) => ({ kind: 'crash', node })) });
     const { own, changed } = rerunWithChange(model, 'Turn on Pre-Vote');
     if (own.takeovers.at(-1)?.name === changed.takeovers.at(-1)?.name) sameWinnerCount++;
   }
@@ -191,7 +191,7 @@ test('a message that the learner has dropped is also dropped if the changed run 
   const model = await openLabModel({ ...initialLabSettings, size: 3 });
   model.step();
   const [packet] = getRunProgress(model).run.world().network;
-  model.act({ moves: [{ kind: 'drop', packet: packet! }] });
+  model.applyAction({ moves: [{ kind: 'drop', packet: packet! }] });
   const comparison = rerunWithChange(model, 'Turn on Pre-Vote');
   model.watchComparedRun(comparison, 'changed', { at: 0, steps: 20 });
   const droppedPackets = getRunProgress(model)
@@ -223,7 +223,7 @@ test('the comparison warns if a fault happens before the changed run has elected
   const model = await openLabModel(initialLabSettings);
   const { setUp, run } = getRunProgress(model);
   while (run.countEvents('takesCharge') === 0) run.step();
-  model.act({ moves: findNodesInCharge(setUp, run.world()).map((node) => ({ kind: 'crash', node })) });
+  model.applyAction({ moves: findNodesInCharge(setUp, run.world()).map((node) => ({ kind: 'crash', node })) });
   const comparison = rerunWithChange(model, 'Shortest election timeout: 300 ms instead of 150 ms');
   expect(summariseComparison(comparison).sentence).toMatch(/^This comparison isn’t fair/);
   expect(listComparisonCaveats(comparison)).toEqual([
@@ -263,7 +263,7 @@ test('a link to a moment in the changed run opens it, even after the learner has
   const model = await openWithReturningFollower();
   const comparison = rerunWithChange(model, 'Turn on Pre-Vote');
   model.watchComparedRun(comparison, 'changed', getFirstFaultMark(comparison.changed));
-  model.act({ moves: [{ kind: 'crash', node: 0 }] });
+  model.applyAction({ moves: [{ kind: 'crash', node: 0 }] });
   advanceRunTo(getRunProgress(model).run, 2500);
   const linkedModel = await openOnOtherDevice(model);
   expect(linkedModel.error.value).toBeNull();

@@ -56,9 +56,9 @@ test.each([
   const services = fakeServices();
   await importCards(services, [incomingCard({ prompt: 'What?', answer: storedAnswer })]);
   const readCardRow = async () => (await unwrapValue(services.progress.rows('ownCard')))[0]!;
-  const writing = await readCardRow();
+  const storedRow = await readCardRow();
   renderInProvider(
-    <OwnCardEditor start={writingToCardText(writing)} writing={writing} concepts={[]} onClose={() => {}} />,
+    <OwnCardEditor initialText={writingToCardText(storedRow)} storedRow={storedRow} concepts={[]} onClose={() => {}} />,
     services,
   );
   const field = screen.getByRole<HTMLTextAreaElement>('textbox', { name: 'Answer' });

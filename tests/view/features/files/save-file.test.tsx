@@ -109,7 +109,7 @@ const exportCases: Readonly<Record<string, ExportCase>> = {
   'a mistake report': {
     file: 'quorum-mistake.txt',
     open: async () => {
-      renderView(<ReportForm place="here" subject="a card" />);
+      renderView(<ReportForm place="here" draftKey="a card" />);
       await typeInto(/wrong/, 'A typo.');
     },
     button: 'Save as a file',

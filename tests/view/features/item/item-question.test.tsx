@@ -36,8 +36,8 @@ function ask(item: Item, isAnswered = false) {
   const changes: Partial<AnswerDraft>[] = [];
   const response = buildItemResponse(item, true);
   const given = isAnswered ? { response, ...markResponse(item, response), confidence: null } : null;
-  const open = { item, shown: arrangeItemChoices(item, 1), draft: emptyAnswerDraft, given };
-  render(<ItemQuestion open={open} onChange={(change) => changes.push(change)} />);
+  const openItem = { item, shown: arrangeItemChoices(item, 1), draft: emptyAnswerDraft, given };
+  render(<ItemQuestion openItem={openItem} onChange={(change) => changes.push(change)} />);
   return changes;
 }
 
@@ -92,13 +92,15 @@ test.each([
 
 test('a question is read out with its position, and a past question with its verdict too', () => {
   const item = sampleItems.single;
-  const open = { item, shown: arrangeItemChoices(item, 1), draft: emptyAnswerDraft, given: null };
-  render(<ItemQuestion open={open} position="Question 3 of 10" onChange={() => {}} />);
+  const openItem = { item, shown: arrangeItemChoices(item, 1), draft: emptyAnswerDraft, given: null };
+  render(<ItemQuestion openItem={openItem} position="Question 3 of 10" onChange={() => {}} />);
   expect(getAccessibleDescription(document.activeElement)).toBe('Question 3 of 10');
   cleanup();
   const response = buildItemResponse(item, false);
   const given = { response, ...markResponse(item, response), confidence: null };
-  render(<ItemQuestion open={{ ...open, given }} kicker="Question 3 of 10" isPast onChange={() => {}} />);
+  render(
+    <ItemQuestion openItem={{ ...openItem, given }} kicker="Question 3 of 10" wasAnsweredEarlier onChange={() => {}} />,
+  );
   expect(getAccessibleDescription(document.activeElement)).toMatch(
     /^Not quite\. The correct answer is: .+ Question 3 of 10$/,
   );
@@ -109,8 +111,8 @@ test.each(Object.values(sampleItems))(
   (item) => {
     const response = buildItemResponse(item, false);
     const given = { response, ...markResponse(item, response), confidence: null };
-    const open = { item, shown: arrangeItemChoices(item, 1), draft: emptyAnswerDraft, given };
-    render(<ItemQuestion open={open} comesBack="tomorrow" onChange={() => {}} />);
+    const openItem = { item, shown: arrangeItemChoices(item, 1), draft: emptyAnswerDraft, given };
+    render(<ItemQuestion openItem={openItem} returnTimeText="tomorrow" onChange={() => {}} />);
     const focusedText = document.activeElement?.textContent;
     expect(focusedText).toMatch(/The correct answer is: .+\. It comes back tomorrow\.$/);
     for (const text of getCorrectAnswerTexts(item)) expect(focusedText).toContain(text);
@@ -130,7 +132,7 @@ function renderWrongAnswer(sample: Item): string {
   const given = { response, ...markResponse(item, response), confidence: null };
   render(
     <ItemQuestion
-      open={{ item, shown: arrangeItemChoices(item, 1), draft: responseToDraft(response), given }}
+      openItem={{ item, shown: arrangeItemChoices(item, 1), draft: responseToDraft(response), given }}
       onChange={() => {}}
     />,
   );
@@ -197,13 +199,13 @@ test('if the solution is only a picture, a screen reader still gets the reason f
 test('an answer given by tapping a hot spot is still shown after the question changes to text options', () => {
   const response = { kind: 'hot-spot', chosen: 'near' } as const;
   const given = { response, isRight: false, score: 0, confidence: null };
-  const open = {
+  const openItem = {
     item: itemWithTwin,
     shown: arrangeItemChoices(itemWithTwin, 1),
     draft: responseToDraft(response),
     given,
   };
-  render(<ItemQuestion open={open} isPast onChange={() => {}} />);
+  render(<ItemQuestion openItem={openItem} wasAnsweredEarlier onChange={() => {}} />);
   expect(screen.getByText('Wrong:').closest('li')?.textContent).toContain('A nearby copy');
 });
 

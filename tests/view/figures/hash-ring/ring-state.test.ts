@@ -30,8 +30,10 @@ test('on a ring, a key belongs to the next point clockwise, and only the changed
           points.reduce((nearest, point) => (clockwiseDistance(point) < clockwiseDistance(nearest) ? point : nearest))
             .server,
         );
-        if (movedFrom || owner === state.changed) expect([owner, movedFrom]).toContain(state.changed);
-        if (owner === state.changed) expect(movedFrom).toBeDefined();
+        if (movedFrom || owner === state.lastToggledServer) {
+          expect([owner, movedFrom]).toContain(state.lastToggledServer);
+        }
+        if (owner === state.lastToggledServer) expect(movedFrom).toBeDefined();
       }
     }),
     { seed: 42, numRuns: 50 },

@@ -60,7 +60,7 @@ test('messages have kinds and fade once they no longer matter, and a read says w
 test('a cause is only marked on the machines that sent the evidence', async () => {
   const { game, replay } = await playMoves({ protocol: 'request-response' }, bothTriesArrive);
   const { state, senders } = buildFinalBoard(game, replay, ['pay 20']);
-  const marking = { pieces: ['charges'], causes: { pieces: ['try'], senders }, meaning: 'broken' } as const;
+  const marking = { phrases: ['charges'], causes: { phrases: ['try'], senders }, meaning: 'broken' } as const;
   expect(Object.fromEntries(state.nodes.map(({ name }, self) => [name, getNodeMarks(self, marking)]))).toEqual({
     Shop: ['charges'],
     Customer: ['charges', 'try'],
@@ -73,11 +73,11 @@ test('a near miss can end with a move that a rule forbids', async () => {
     'S1 appends a new entry to its log',
     'S1 copies an entry to S2',
   ]);
-  expect(buildFinalBoard(game, replay, ['S3 tries to win term 2 with S2’s vote']).refused).toMatchObject([
+  expect(buildFinalBoard(game, replay, ['S3 tries to win term 2 with S2’s vote']).forbiddenMoves).toMatchObject([
     { handle: { node: 2 }, rule: expect.stringContaining('refuses its vote') },
   ]);
   // The same move, as it was worded in release 37c2a1b7.
-  expect(buildFinalBoard(game, replay, ['S3 tries to win term 2 with S2']).refused).toHaveLength(1);
+  expect(buildFinalBoard(game, replay, ['S3 tries to win term 2 with S2']).forbiddenMoves).toHaveLength(1);
 });
 
 test('a machine that’s drawn as failed is never read out as being up', async () => {

@@ -50,7 +50,7 @@ function collectAllText(play: StepPlay): string {
     .flatMap((path) => {
       const { state, moves } = buildStepBoard(play, path);
       const caption = path.length > 0 ? describeLastMove(play.game, replayStepMoves(play, path)) : '';
-      const timelineLabels = buildStepStory({ ...play, setting: boardConfig }, path, state).events.map(
+      const timelineLabels = buildStepStory({ ...play, config: boardConfig }, path, state).events.map(
         ({ label }) => label,
       );
       return [...timelineLabels, ...listBoardTargets(state, []), ...moves.map(({ sentence }) => sentence), caption];
@@ -119,7 +119,7 @@ test('the lock’s board is won at the rejection, and a stored answer that also 
   const rejectionPath = appendMove(appendMove([], /token 2 reaches Storage/), /token 1 reaches Storage/);
   expect(computeStepGoalStatus(play, rejectionPath)).toBe('won');
   const { events } = buildStepStory(
-    { ...play, setting: buildStepBoardConfig(play) },
+    { ...play, config: buildStepBoardConfig(play) },
     rejectionPath,
     buildStepBoard(play, rejectionPath).state,
   );

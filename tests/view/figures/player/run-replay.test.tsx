@@ -17,7 +17,7 @@ const renderReplay = () =>
         <RunReplay
           run={sampleFigure}
           title="What happened"
-          top={{ current: document.body }}
+          scrollTargetRef={{ current: document.body }}
           outcome={<p>That is partial failure.</p>}
         />,
       ),

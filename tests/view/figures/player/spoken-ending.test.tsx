@@ -23,7 +23,7 @@ const LAST_STEP_TEXT = 'Payments charges a second time.';
 const OUTCOME_TEXT = 'That is partial failure.';
 
 const buildReplay = () => (
-  <RunReplay run={sampleFigure} title="A run" top={{ current: null }} outcome={<p>{OUTCOME_TEXT}</p>} />
+  <RunReplay run={sampleFigure} title="A run" scrollTargetRef={{ current: null }} outcome={<p>{OUTCOME_TEXT}</p>} />
 );
 
 const getAnnouncement = () => screen.getByRole('status').textContent?.trim();

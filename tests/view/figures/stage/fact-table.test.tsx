@@ -48,7 +48,7 @@ function buildStepScenery(overrides: Partial<StepActionOf<'move'>>): Scenery {
   if (!solution.ok) throw new Error(solution.error);
   const { hides } = buildStepBoardConfig(
     createStepPlay(game, { ...overtakeAction, solution: solution.value, ...overrides }),
-  ).telling;
+  ).timelineOptions;
   return buildGameScenery(game, openingPath, hides);
 }
 

@@ -82,7 +82,7 @@ function renderBoard(
       state={state}
       scenery={scenery}
       before={before && buildBoardState(config, before, false)}
-      marks={marks && { pieces: marks, meaning: 'broken' }}
+      marks={marks && { phrases: marks, meaning: 'broken' }}
     />,
   );
   return screen;

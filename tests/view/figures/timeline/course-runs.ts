@@ -140,7 +140,7 @@ const listLessonRuns = (): readonly CourseRun[] =>
       const play = createStepPlay(createGameOrThrow(ask.system), ask);
       const { game, start } = play;
       if (!hasTimeline(game)) return [];
-      const { telling: timelineOptions } = buildStepBoardConfig(play);
+      const { timelineOptions } = buildStepBoardConfig(play);
       const paths = [start, [...start, ...getSolutionMoveIndexes(ask)], ...generateRandomWalks(id, game, start)];
       return paths.map((path) => buildCourseRun(id, game, path, timelineOptions));
     });

@@ -54,11 +54,11 @@ export function listLabelCollisions({ scene, shapes, width, height }: StoryLayou
 /** Finds pairs of events on the same lane that aren't drawn in the order they happened. */
 export function findMisorderedEvents(run: Run): readonly string[] {
   const story = runToStory(run);
-  const { heights } = layOutFixedRun(run);
+  const { eventYs } = layOutFixedRun(run);
   const points = run.events.flatMap((event, index) => {
     const drawnEvents = story.events.flatMap((storyEvent, storyIndex) =>
       storyEvent.move === index + 1 && storyEvent.kind !== 'sending'
-        ? { drawn: storyEvent, y: heights[storyIndex]! }
+        ? { drawn: storyEvent, y: eventYs[storyIndex]! }
         : [],
     );
     const { drawn: firstDrawn, y } = drawnEvents[0]!;
@@ -76,7 +76,7 @@ export function findMisorderedEvents(run: Run): readonly string[] {
     const sendingIndex = story.events.findIndex(
       (candidate) => candidate.kind === 'sending' && 'sending' in firstDrawn && candidate.id === firstDrawn.sending,
     );
-    const sendPoint = { text, lane: event.from, at, y: heights[sendingIndex]! };
+    const sendPoint = { text, lane: event.from, at, y: eventYs[sendingIndex]! };
     return event.isLost || event.isUnderWay ? [sendPoint] : [sendPoint, { text, lane: event.to, at: event.arrives, y }];
   });
   return points.flatMap((a) =>

@@ -196,13 +196,13 @@ test('each playback step shows its event, moves nothing, and adds nothing above 
   for (const { name, run } of [...courseRuns, ...gameRuns]) {
     const story = runToStory(run);
     const layoutAt = createPlaybackLayout(story, PHONE_TIMELINE_WIDTH);
-    const { heights, areas } = layoutAt(run.events.length);
+    const { eventYs, areas } = layoutAt(run.events.length);
     let maxY = 0;
     let previousAreas: StoryLayout['areas'] = new Map();
     for (let until = 1; until <= run.events.length; until++) {
       const currentAreas = layoutAt(until).areas;
       const addedYs = story.events.flatMap((event, index) =>
-        currentAreas.has(event) && !previousAreas.has(event) ? heights[index]! : [],
+        currentAreas.has(event) && !previousAreas.has(event) ? eventYs[index]! : [],
       );
       const movedAreas = [...currentAreas].filter(([event, { y }]) => areas.has(event) && areas.get(event)!.y !== y);
       expect

@@ -70,8 +70,8 @@ test('erased facts and an ending’s highlights are turning points, at the heigh
   const [paxosPoints, paymentPoints] = ['two-values-chosen/promises-forgotten', 'charged-twice/without-a-key'].map(
     (id) => {
       const story = buildEndingStory(id);
-      const { heights, scene } = layOutStory(story, 600);
-      return findTurningPoints(story, heights).map(({ label, y }) => [
+      const { eventYs, scene } = layOutStory(story, 600);
+      return findTurningPoints(story, eventYs).map(({ label, y }) => [
         label,
         scene.notes!.find(({ at }) => at[1] === y)?.text,
       ]);

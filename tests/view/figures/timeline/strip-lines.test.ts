@@ -12,7 +12,7 @@ const follower: BoardNode = {
 
 const readStrip = (...phrases: readonly (readonly [when: string, says: string])[]): readonly string[] => {
   const strip = phrases.map(([when, says]) => ({ when: [when], says }));
-  return buildStripLines(follower, undefined, { telling: { strip }, showsDisk: false }).map(({ text }) => text);
+  return buildStripLines(follower, undefined, { timelineOptions: { strip }, showsDisk: false }).map(({ text }) => text);
 };
 
 test('a phrase for one fact doesn’t match another fact whose name starts the same way', () => {

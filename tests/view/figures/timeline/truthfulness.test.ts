@@ -65,9 +65,9 @@ describe('facts that stop being true', () => {
 
   test('a leader’s bar covers exactly the moves after which it still leads', () => {
     const { story } = deposedLeaderRun;
-    const { shapes, heights, height } = layOutStory(story, 300);
+    const { shapes, eventYs, height } = layOutStory(story, 300);
     const getEventY = (label: string, offset = 0) =>
-      heights[story.events.findIndex((event) => event.label === label) + offset]!;
+      eventYs[story.events.findIndex((event) => event.label === label) + offset]!;
     const findBarEnds = (label: string) =>
       shapes.flatMap(({ at, size }) => (at[1] === getEventY(label) ? at[1] + size[1] : []));
     expect(findBarEnds('leads term 1')).toEqual([expect.closeTo(getEventY('steps down', -1), -1)]);

@@ -88,7 +88,7 @@ test('removing an import keeps the cards that another import also has, and can b
     list.imports.find(({ label }) => label.startsWith('one'))!,
     list,
   );
-  expect([removal.deleted.length, removal.sharedCount]).toEqual([2, 1]);
+  expect([removal.deletedCards.length, removal.sharedCount]).toEqual([2, 1]);
   await appendEvents(services, removal.events('gone'));
   expect([await readCardLines(services), (await readImportRows(services)).rows.length]).toEqual([
     ['c → So', 'd → So'],

@@ -44,7 +44,7 @@ const waitForSave = async () => {
 /** Answers the open item, waits for the save, and returns the item. */
 const answerOpenItem = async (isRight: boolean, confidence: Confidence = 'think') => {
   const item = getOpenItem();
-  model.change(responseToDraft(buildItemResponse(item, isRight)));
+  model.updateDraft(responseToDraft(buildItemResponse(item, isRight)));
   model.answer(confidence);
   await waitForSave();
   return item;
@@ -145,17 +145,17 @@ test('after a wrong answer, the learner can try a similar item, which is not sav
   model.begin();
   const missedItem = await answerOpenItem(false);
   const kindsBefore = await readEventKinds();
-  const variant = model.variant();
+  const variant = model.findOfferedVariant();
   if (!variant) throw new Error('No variant was offered.');
   expect(variant.concept).toBe(missedItem.concept);
   expect(model.state.value.attempt?.items).not.toContain(variant.id);
   model.askVariant(variant);
-  model.change(responseToDraft(buildItemResponse(variant, false)));
+  model.updateDraft(responseToDraft(buildItemResponse(variant, false)));
   model.answer('sure');
   model.answerVariant();
   await waitForSave();
   expect(model.state.value.open?.given?.isRight).toBe(false);
-  expect(model.variant()?.id).not.toBe(variant.id);
+  expect(model.findOfferedVariant()?.id).not.toBe(variant.id);
   model.next();
   expect(getOpenItem().id).toBe(model.state.value.attempt?.items[1]);
   expect(await readEventKinds()).toEqual(kindsBefore);
@@ -164,7 +164,7 @@ test('after a wrong answer, the learner can try a similar item, which is not sav
 test('after a correct answer, no similar item is offered', async () => {
   model.begin();
   await answerOpenItem(true);
-  expect(model.variant()).toBeNull();
+  expect(model.findOfferedVariant()).toBeNull();
 });
 
 test('answers that could not be saved are kept, and are saved in order later', async () => {
@@ -251,7 +251,7 @@ test('a drill is the same after a reload, and missing it has the same consequenc
   expect(await readLog()).toContainEqual(
     expect.objectContaining({ item: drill.id, objective: 'keep-the-log', card: 'reply-is-lost' }),
   );
-  expect(model.variant()?.id).toMatch(/^compare-vectors\/1\//);
+  expect(model.findOfferedVariant()?.id).toMatch(/^compare-vectors\/1\//);
   await loadModel();
   model.openFragment(drill.id);
   expect(getOpenItem()).toEqual(drill);

@@ -412,13 +412,13 @@ test('the reading list is still offered after retrying the misses, but not once 
   await learner.check('5.1', 7);
   services = { ...fakeServices(content), ...learner.services };
   const model = createCheckModel(services, (await content.check('5.1'))!);
-  const unread = (await content.track()).modules[0]!.sections;
+  const unreadSections = (await content.track()).modules[0]!.sections;
   // Renders the result's actions, and returns the HTML of the reading list's link if there is one.
   const renderReadingLink = async (isRetried: boolean) => {
     cleanup();
     await model.load('');
     const attempt = model.state.value.attempts!.at(-1)!;
-    const View = () => <CheckResultActions {...{ model, attempt, unread, isRetried }} />;
+    const View = () => <CheckResultActions {...{ model, attempt, unreadSections, isRetried }} />;
     await renderScreen({ load: async () => null, title: () => '', View }, {}, services);
     await screen.findByRole('link', { name: /^(Done for today|Stop here)$/ });
     return screen.queryByRole('link', { name: /^Read \d/ })?.outerHTML;

@@ -29,7 +29,7 @@ function reopenCheck(fragment = '', checkBank: CheckBank = bank): Promise<CheckM
 
 const getOpenQuestion = (model: CheckModel) => model.state.value.open;
 const enterWrongAnswer = (model: CheckModel) =>
-  model.change(responseToDraft(buildItemResponse(getOpenQuestion(model)!.item, false)));
+  model.updateDraft(responseToDraft(buildItemResponse(getOpenQuestion(model)!.item, false)));
 
 /** Starts a check and enters a wrong answer, without submitting it. */
 async function startWithDraft(): Promise<CheckModel> {
@@ -57,14 +57,14 @@ test('a verdict and an extra question are restored after a reload or a restart',
     item: getOpenQuestion(model)!.item,
     given: { isRight: false },
   });
-  model.askVariant(model.variant()!);
+  model.askVariant(model.findOfferedVariant()!);
   enterWrongAnswer(model);
   expect(getOpenQuestion(await reloadCheck(model.fragment.value))).toEqual(getOpenQuestion(model));
   expect(getOpenQuestion(await reopenCheck('continue'))).toEqual(getOpenQuestion(model));
 });
 
 test('if a question has changed, only the typed text of its draft answer is kept', async () => {
-  (await startWithDraft()).change({ typed: '12' });
+  (await startWithDraft()).updateDraft({ typed: '12' });
   const editedBank = { ...bank, items: bank.items.map((item) => ({ ...item, prompt: `Now: ${item.prompt}` })) };
   expect(getOpenQuestion(await reopenCheck('continue', editedBank))?.draft).toEqual({
     ...emptyAnswerDraft,

@@ -161,7 +161,7 @@ test.each<[SettingValues, FaultKind, string]>([
     <RecordLink
       design={{ model, page: pageWithRecord }}
       setUp={{ model: 'store', settings: { ...settings, later: 'no' }, ruledOut: [] }}
-      id={target}
+      findingId={target}
       finding={buildFinding(fault)}
     />,
   );

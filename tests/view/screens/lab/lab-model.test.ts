@@ -28,10 +28,10 @@ const getRun = (model: LabModel) => getRunProgress(model).run;
 
 /** Makes the move behind the `verb` button in a node's dialog. */
 function actOnNode(model: LabModel, nodeName: string, verb: string): void {
-  const { setUp, world } = model.moment()!;
+  const { setUp, world } = model.getMoment()!;
   const move = listNodeMoves(setUp, world, setUp.names.indexOf(nodeName)).find((candidate) => candidate.verb === verb);
   if (move === undefined) throw new Error(`“${verb}” is not possible on ${nodeName} now.`);
-  model.act(move);
+  model.applyAction(move);
 }
 
 /** Plays frames until the run pauses by itself. */
@@ -78,7 +78,7 @@ test('the learner can turn off message loss, and a link to that moment has it tu
       .history()
       .filter(({ move }) => move.kind === kind).length;
   stepTimes(model, 100);
-  model.act({ moves: [], networkFaults: ['loss', 'duplication'] });
+  model.applyAction({ moves: [], networkFaults: ['loss', 'duplication'] });
   // Let the messages in flight finish first, because it's already decided whether they'll be lost or duplicated.
   stepTimes(model, 60);
   const lostCount = countMoves('drop');
@@ -176,7 +176,7 @@ test('the network can be split between any nodes', async () => {
   const model = await openLabModel(initialLabSettings);
   const { setUp } = getRunProgress(model);
   const side = [0, 3, 5];
-  model.act({ moves: buildPartitionMoves(setUp, getRun(model).world(), side) });
+  model.applyAction({ moves: buildPartitionMoves(setUp, getRun(model).world(), side) });
   for (const nodeA of setUp.order) {
     for (const nodeB of setUp.order) {
       expect(isLinkCut(getRun(model).world(), nodeA, nodeB)).toBe(side.includes(nodeA) !== side.includes(nodeB));
@@ -239,7 +239,7 @@ const brokenLockSettings: LabSettings = { protocol: 'lease-lock', broken: 'noFen
 
 test('the lab finds another run that goes wrong without the rule, and plays it from the start up to the violation', async () => {
   const model = await openLabModel(brokenLockSettings);
-  await model.findHarm(never, async () => {});
+  await model.findHarmfulRun(never, async () => {});
   const { run, setUp } = getRunProgress(model);
   const violation = run.violation();
   expect(violation?.invariant).toBe('Mutual exclusion at the store');
@@ -251,18 +251,18 @@ test('the lab finds another run that goes wrong without the rule, and plays it f
   expect(model.cursor.value).toBe(run.history().length - 1);
   expect(serialiseRunPosition(getRun(await openOnOtherDevice(model)))).toBe(serialiseRunPosition(run));
   const firstSeed = model.settings.value.seed;
-  await model.findHarm(never, async () => {});
+  await model.findHarmfulRun(never, async () => {});
   expect(model.settings.value.seed).toBeGreaterThan(firstSeed);
 });
 
 test('the lab says so if no other run goes wrong, unless the learner has changed the settings in the meantime', async () => {
   const safeSettings: LabSettings = { protocol: 'request-response', seed: 1, rounds: 1 };
   const model = await openLabModel(safeSettings);
-  await model.findHarm(never, async () => {});
+  await model.findHarmfulRun(never, async () => {});
   expect(model.error.value).toMatch(/^The lab tried other runs, but none/);
   expect(model.isSearching.value).toBe(false);
   const interruptedModel = await openLabModel(safeSettings);
-  await interruptedModel.findHarm(always, async () => interruptedModel.change({ ...safeSettings, seed: 9 }));
+  await interruptedModel.findHarmfulRun(always, async () => interruptedModel.startRun({ ...safeSettings, seed: 9 }));
   expect(interruptedModel.error.value).toBeNull();
   expect(interruptedModel.isSearching.value).toBe(false);
   expect(interruptedModel.settings.value.seed).toBe(9);
@@ -281,12 +281,12 @@ test('a link includes the question, and making a move after the answer hands the
   model.play();
   for (let frames = 0; frames < 2000; frames++) model.frame(50, never);
   expect(model.activeWhatIf.value).toEqual({ whatIf: question, guess: null, isAnswered: false });
-  model.guess('no', true);
+  model.submitGuess('no', true);
   playToTheEnd(model);
   expect(model.activeWhatIf.value).toEqual({ whatIf: question, guess: 'no', isAnswered: true });
   expect(getRun(model).now()).toBe(900);
   expect(model.getSettingsForMoment()).toMatchObject({ ask: sampleWhatIf.id });
-  model.guess('yes', true);
+  model.submitGuess('yes', true);
   for (let frames = 0; frames < 20; frames++) model.frame(16, never);
   actOnNode(model, 'C', 'Crash');
   expect(model.activeWhatIf.value).toBeNull();

@@ -55,7 +55,7 @@ test.each(Object.keys(protocolCatalog))('the lab has three to seven questions ab
 test('the answer about R = W = 1 names the value that was read and the one that was missed', async () => {
   const whatIf = whatIfs.find(({ id }) => id === 'quorum-register-one-is-enough')!;
   const model = await openWhatIf(whatIf);
-  model.guess(whatIf.answer, false);
+  model.submitGuess(whatIf.answer, false);
   const [, readValue, missedValue] = /returned (\w), although the write of (\w)/.exec(
     getRunProgress(model).run.violation()!.why,
   )!;
@@ -68,7 +68,7 @@ test.each([
 ])('in the history, the response to a heartbeat %s', async (_, whatIfId, expectedLabel) => {
   const whatIf = whatIfs.find(({ id }) => id === whatIfId)!;
   const model = await openWhatIf(whatIf);
-  model.guess(whatIf.answer, false);
+  model.submitGuess(whatIf.answer, false);
   const { events } = buildDiagramWindow(getLabMoment(getRunProgress(model), model.cursor.value)).run;
   const labels = events.flatMap((event) => (event.kind === 'message' ? event.label : []));
   expect(labels.findLast((label) => label === 'stored' || label === 'ok')).toBe(expectedLabel);
@@ -78,7 +78,7 @@ describe.each(whatIfs.map((whatIf) => [whatIf.id, whatIf] as const))('%s:', (_, 
   test('the run shows what the answer says', async () => {
     const model = await openWhatIf(whatIf);
     expect(model.error.value).toBeNull();
-    model.guess(whatIf.answer, false);
+    model.submitGuess(whatIf.answer, false);
     const { run, setUp } = getRunProgress(model);
     expect(run.now()).toBe(whatIf.until);
     const scope = {
@@ -93,7 +93,7 @@ describe.each(whatIfs.map((whatIf) => [whatIf.id, whatIf] as const))('%s:', (_, 
     const model = await openWhatIf(whatIf);
     const { setUp } = getRunProgress(model);
     expect(setUp.faults).toHaveLength(whatIf.faults.length);
-    model.guess(whatIf.answer, false);
+    model.submitGuess(whatIf.answer, false);
     const timedMoves = getRunProgress(model)
       .run.history()
       .map(({ at, move }) => canonicalJson({ at, move }));
@@ -102,19 +102,19 @@ describe.each(whatIfs.map((whatIf) => [whatIf.id, whatIf] as const))('%s:', (_, 
 
   test('the run is the same in one go, frame by frame, on a slow device, and after the learner has stepped through it', async () => {
     const model = await openWhatIf(whatIf);
-    model.guess(whatIf.answer, false);
+    model.submitGuess(whatIf.answer, false);
     const expectedWorld = serialiseWorld(model);
     let budgetChecks = 0;
     for (const isOverBudget of [() => false, () => ++budgetChecks % 3 === 0]) {
       const replayedModel = await openWhatIf(whatIf);
-      replayedModel.guess(whatIf.options[0]!.id, true);
+      replayedModel.submitGuess(whatIf.options[0]!.id, true);
       playAnswer(replayedModel, isOverBudget);
       expect(replayedModel.isPlaying.value).toBe(false);
       expect(serialiseWorld(replayedModel)).toBe(expectedWorld);
     }
     const steppedModel = await openWhatIf(whatIf);
     for (let step = 0; step < 20; step++) steppedModel.step();
-    steppedModel.guess(whatIf.answer, false);
+    steppedModel.submitGuess(whatIf.answer, false);
     expect(serialiseWorld(steppedModel)).toBe(expectedWorld);
     // Because the run is deterministic, a link only has to name the question.
     expect(model.getSettingsForMoment()).toEqual({ protocol: whatIf.protocol, seed: whatIf.seed, ask: whatIf.id });
@@ -127,7 +127,7 @@ describe('an answer that suggests a fix', () => {
   /** Returns the number of leaders that stepped down, without and then with `change`. */
   async function compareStepDowns(whatIf: WhatIf, change: string) {
     const model = await openWhatIf(whatIf);
-    model.guess(whatIf.answer, false);
+    model.submitGuess(whatIf.answer, false);
     return findComparedTotal(rerunWithChange(model, change), 'Leaders that stepped down');
   }
 

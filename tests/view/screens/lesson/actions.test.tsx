@@ -24,7 +24,7 @@ import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { buildStepAnswer } from '#tests/support/step-answers.ts';
 import { unwrapValue } from '#tests/support/stores.ts';
 
-const exits = { onNext: () => {}, onOnePage: () => {}, onBack: undefined, onSkipSection: undefined };
+const navigation = { onNext: () => {}, onOnePage: () => {}, onBack: undefined, onSkipSection: undefined };
 const withinGroup = async (name: string) => within(await screen.findByRole('group', { name }));
 
 const driver: StepDriver = {
@@ -72,7 +72,7 @@ async function setUpLesson(sample: StepAction) {
       const model = createLessonModel(services, content, section);
       await model.load(fragment);
       if (fragment === '') model.goTo(section.steps.length - 1);
-      renderWithServices(services, <StepView {...{ step, model, exits }} />);
+      renderWithServices(services, <StepView {...{ step, model, navigation }} />);
       await waitFor(() => expect(getPageText()).toContain(normaliseSpaces(markupToPlainText(ask.prompt))));
       return model;
     },

@@ -32,7 +32,7 @@ const extractHtmlLetters = (html: string) =>
       .replace(/&(amp|lt|gt|quot);/g, ' '),
   );
 
-const exits = { onNext: () => {}, onOnePage: () => {}, onBack: undefined, onSkipSection: undefined };
+const navigation = { onNext: () => {}, onOnePage: () => {}, onBack: undefined, onSkipSection: undefined };
 const bookmarks = { notes: [], isLoaded: true, isChoosing: false, setChoosing: () => {} };
 
 const lessons = modules.flatMap((content) => content.sections.map((section) => ({ content, section })));
@@ -82,7 +82,7 @@ test.each(stepLessons)(
   ({ content, section }) => {
     const model = createLessonModel(fakeServices(), content, section);
     for (const step of section.steps.filter(({ why }) => why)) {
-      const renderLetters = () => extractHtmlLetters(renderToString(<StepView {...{ step, model, exits }} />));
+      const renderLetters = () => extractHtmlLetters(renderToString(<StepView {...{ step, model, navigation }} />));
       const spoilers = [step.why, step.after?.meaning].flatMap((text) => (text ? extractLetters(text) : []));
       expect(renderLetters()).toContain(extractLetters(step.ask?.prompt ?? ''));
       for (const spoiler of spoilers) expect(renderLetters()).not.toContain(spoiler);

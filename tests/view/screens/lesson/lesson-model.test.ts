@@ -46,8 +46,8 @@ test('a learner who moves on before the log is read stays where they are and kee
 test('answering a recall prompt introduces its card', async () => {
   const services = fakeServices();
   const { model } = await loadModel(services);
-  await model.recall('ferry-needs-two', 1, 'good', 1000);
-  await model.recall('reply-is-lost', 1, 'again', 1000);
+  await model.gradeRecall('ferry-needs-two', 1, 'good', 1000);
+  await model.gradeRecall('reply-is-lost', 1, 'again', 1000);
   model.finish();
   await settle();
   const { collection, entries } = await readReview(services);
@@ -60,8 +60,8 @@ test('answering a recall prompt introduces its card', async () => {
 test('a recall prompt is graded only once, however often its button is tapped', async () => {
   const services = fakeServices();
   const { model } = await loadModel(services);
-  void model.recall('ferry-needs-two', 1, 'good', 1000);
-  void model.recall('ferry-needs-two', 1, 'good', 1000);
+  void model.gradeRecall('ferry-needs-two', 1, 'good', 1000);
+  void model.gradeRecall('ferry-needs-two', 1, 'good', 1000);
   await settle();
   expect(model.state.value.recalled).toHaveLength(1);
   expect((await readEventKinds(services)).filter((kind) => kind === 'cardGraded')).toHaveLength(1);
@@ -73,7 +73,7 @@ test('events that couldn’t be saved are kept in order, and later saved exactly
   services.breakStorage({ kind: 'quota' });
   answerGuess(model, 'two');
   model.forward();
-  await model.recall('ferry-needs-two', 1, 'good', 1000);
+  await model.gradeRecall('ferry-needs-two', 1, 'good', 1000);
   model.finish();
   await settle();
   expect(model.state.value.error).toEqual({ kind: 'quota' });
@@ -132,9 +132,9 @@ test('a section counts as finished only once that’s in the log, saved together
   const services = fakeServices();
   const writeGate = holdWrites(services);
   const { model } = await loadModel(writeGate.services);
-  await model.recall('ferry-needs-two', 1, 'good', 1000);
+  await model.gradeRecall('ferry-needs-two', 1, 'good', 1000);
   writeGate.hold();
-  void model.recall('reply-is-lost', 1, 'again', 1000);
+  void model.gradeRecall('reply-is-lost', 1, 'again', 1000);
   await settle();
   expect(model.state.value).toMatchObject({ at: 'end', isRead: false });
   expect(await readEventKinds(services)).toEqual(['cardGraded']);
@@ -166,7 +166,7 @@ test('rereading a finished section also counts only once it’s saved', async ()
 test('progress from another device doesn’t move the learner in an article, and is kept until they work on it', async () => {
   const services = fakeServices();
   const { model } = await loadModel(services);
-  const unsubscribe = model.followLog();
+  const unsubscribe = model.watchLog();
   const remoteEvents = [
     { kind: 'promptAnswered', prompt: 'two-harbours#guess', choice: 'one', isRight: false },
     { kind: 'sectionReached', section: 'two-harbours', module: '9.1', screen: 3 },
@@ -174,12 +174,12 @@ test('progress from another device doesn’t move the learner in an article, and
   await services.progress.append(remoteEvents, services.clock.now());
   await expect.poll(() => model.state.value.savedAt).toBe('cards');
   expect([model.state.value.at, model.state.value.records['guess']?.answer]).toEqual([0, undefined]);
-  model.scrollToPart(1);
+  model.setVisiblePart(1);
   await model.retry();
   expect(await readEventKinds(services)).toHaveLength(remoteEvents.length);
   // The saved position follows the learner, but the other device's answer still counts as the first try.
   answerGuess(model, 'two');
-  model.readPart(1);
+  model.saveReadingPart(1);
   await model.retry();
   expect((await readEventKinds(services)).slice(remoteEvents.length)).toEqual(['sectionReached']);
   unsubscribe();

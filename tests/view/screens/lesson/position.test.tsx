@@ -78,7 +78,7 @@ test.each([
   async (_, clearVisits) => {
     const oldTab = await openTab();
     const otherTab = await openTab();
-    onTestFinished(oldTab.followLog());
+    onTestFinished(oldTab.watchLog());
     otherTab.answerStep(section.steps[0]!, { choice: 'one', isRight: false });
     for (let step = 1; step < 4; step++) otherTab.forward();
     clearVisits();

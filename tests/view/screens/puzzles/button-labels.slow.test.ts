@@ -83,7 +83,7 @@ test.each([...timelineRounds, ...stageRounds])(
       // Keyboard and screen reader users get the list of moves instead of the board.
       const labelSets = [...boardLabelSets, offer.moves.map(({ sentence }) => sentence)];
       const stripLines = offer.state.nodes.flatMap((node) =>
-        buildStripLines(node, undefined, { telling: timelineOptions, showsDisk: false }),
+        buildStripLines(node, undefined, { timelineOptions, showsDisk: false }),
       );
       for (const labels of labelSets) {
         for (const [index, label] of labels.entries()) if (labels.indexOf(label) < index) issues.add(`twice: ${label}`);

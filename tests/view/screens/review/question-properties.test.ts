@@ -112,7 +112,7 @@ async function reopenReview(learner: Learner) {
 
 function getScreenState({ model }: Learner) {
   const { question, answers } = model.state.value;
-  const card = question?.card ?? model.card.value?.id;
+  const card = question?.card ?? model.openCard.value?.id;
   return {
     card,
     kind: question?.kind,
@@ -126,7 +126,7 @@ async function answerCurrent(learner: Learner, isRight: boolean) {
   if (isAnswered) learner.model.closeQuestion();
   else if (question) await learner.model.answer(isRight);
   else if (card) {
-    learner.model.show();
+    learner.model.revealAnswer();
     learner.services.advanceTime({ ms: MIN_READING_MS });
     await learner.model.grade(isRight ? 'good' : 'again');
   }
@@ -154,7 +154,7 @@ const actionsInReview: Record<string, LearnerAction> = {
       learner.services,
       ...buildTextsWrittenEvents('wording', [edit], `edit-${learner.services.newSeed()}`),
     );
-    await learner.model.refresh();
+    await learner.model.reloadOwnCards();
   }),
 };
 

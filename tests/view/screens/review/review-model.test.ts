@@ -27,24 +27,24 @@ async function setUpReview(cardCount: number) {
   return { services, model: await openReview(services) };
 }
 
-/** Loads a review whose `show` also advances the clock, as if the learner took the time to read each answer. */
+/** Loads a review whose `revealAnswer` also advances the clock, as if the learner took time to read each answer. */
 async function openReview(services: Services & Pick<FakeServices, 'advanceTime'>): Promise<ReviewModel> {
   const model = createReviewModel(services);
   await model.load();
   await settle();
-  const show = () => {
-    model.show();
+  const revealAnswer = () => {
+    model.revealAnswer();
     services.advanceTime({ ms: MIN_READING_MS });
   };
-  return { ...model, show };
+  return { ...model, revealAnswer };
 }
 
 const revealAndGrade = async (model: ReviewModel, grade: (typeof grades)[number]) => {
-  model.show();
+  model.revealAnswer();
   await model.grade(grade);
   await settle();
 };
-const getOpenCardId = (model: ReviewModel) => model.card.value?.id;
+const getOpenCardId = (model: ReviewModel) => model.openCard.value?.id;
 const listWaitingCards = (model: ReviewModel) => model.state.value.session.waiting.map(({ card }) => card);
 const readCardRows = async (services: FakeServices) =>
   new Map((await unwrapValue(services.progress.rows('card'))).map((row) => [row.card, row]));
@@ -150,12 +150,12 @@ test('until an answer is saved, the counter doesn’t move and further answers a
   const model = await openReview(writeGate.services);
   const [firstCard, secondCard] = listWaitingCards(model);
   writeGate.hold();
-  model.show();
+  model.revealAnswer();
   void model.grade('good');
   await settle();
   expect(getOpenCardId(model)).toBe(secondCard);
   expect(model.state.value.counts.at).toBe(1);
-  model.show();
+  model.revealAnswer();
   await model.grade('good');
   await model.bury();
   await model.undo();
@@ -169,7 +169,7 @@ test('until an answer is saved, the counter doesn’t move and further answers a
 test('an answer that couldn’t be saved is reported, and is saved exactly once when the learner tries again', async () => {
   const { services, model } = await setUpReview(3);
   const [firstCard, secondCard] = listWaitingCards(model);
-  model.show();
+  model.revealAnswer();
   const { at } = services.clock.now();
   services.breakStorage({ kind: 'quota' });
   await model.grade('good');
@@ -219,7 +219,7 @@ test.each([1, 3])('a card that stayed open for %i days counts its interval from 
 test('on a new day, the open card stays and its buttons count from that day', async () => {
   const { services, model } = await setUpReview(2);
   const card = getOpenCardId(model);
-  model.show();
+  model.revealAnswer();
   services.advanceTime({ days: 3 });
   await model.catchUp();
   expect(getOpenCardId(model)).toBe(card);

@@ -21,7 +21,7 @@ test.each([
   vi.stubGlobal('navigator', { clipboard });
   render(
     <>
-      <CopyButton text={() => 'code'} failureHint="Save it.">
+      <CopyButton getText={() => 'code'} failureHint="Save it.">
         Copy the code
       </CopyButton>
       <LiveRegion />

@@ -23,7 +23,7 @@ export const clozeRenderer: ItemRenderer<ItemOf<'cloze'>, ItemAnswer<'cloze'>> =
       corrections: reasonsByBlank.flatMap(({ corrections }) => corrections),
     };
   },
-  below: { heading: 'Fill in the blanks.', Prompt: ClozeSentence },
+  separatePrompt: { heading: 'Fill in the blanks.', Prompt: ClozeSentence },
 };
 
 /** The sentence with its blanks, which show the chosen options. If there are several blanks, they're numbered. */

@@ -25,5 +25,5 @@ export const multipleRenderer: ItemRenderer<ItemOf<'multiple'>, ItemAnswer<'mult
   },
   draftToAnswer: ({ chosen }, { options }) =>
     chosen.length === getCorrectOptionIds(options).length ? { chosen } : undefined,
-  press: ({ chosen }, option) => ({ chosen: toggleOptionId(chosen, option) }),
+  applyRowTap: ({ chosen }, option) => ({ chosen: toggleOptionId(chosen, option) }),
 };

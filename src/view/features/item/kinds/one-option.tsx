@@ -20,7 +20,7 @@ export const getOptionReasons = (options: readonly ItemOption[], chosen: readonl
 export const singleChoiceBehaviour = {
   draftToAnswer: ({ chosen: [chosen] }: AnswerDraft): SingleChoiceAnswer | undefined =>
     chosen === undefined ? undefined : { chosen },
-  press: (_: AnswerDraft, option: string) => ({ chosen: [option] }),
+  applyRowTap: (_: AnswerDraft, option: string) => ({ chosen: [option] }),
 };
 
 export function SingleChoiceOptions({

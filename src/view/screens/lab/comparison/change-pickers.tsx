@@ -12,14 +12,14 @@ interface LabChangePickerProps {
   readonly original: OriginalRun;
   readonly changes: readonly LabChange[];
   /** Whether the board is showing a run other than the learner's own, such as a comparison's changed run. */
-  readonly isOtherOnBoard: boolean;
+  readonly isOtherRunOnBoard: boolean;
   readonly onChoose: (change: LabChange) => void;
 }
 
 /**
  * Lists the possible changes by group. Switches (on/off changes) come first or, if there are none, numeric changes do.
  */
-export function LabChangePicker({ original, changes, isOtherOnBoard, onChoose }: LabChangePickerProps) {
+export function LabChangePicker({ original, changes, isOtherRunOnBoard, onChoose }: LabChangePickerProps) {
   const id = useId();
   const introRef = useFocus<HTMLParagraphElement>();
   const hasGroup = (group: LabChange['group']): boolean => changes.some((change) => change.group === group);
@@ -43,7 +43,7 @@ export function LabChangePicker({ original, changes, isOtherOnBoard, onChoose }:
         {original.faults.length === 0 && original.manualMoves.length === 0
           ? 'Pick one change to replay your run with. There haven’t been any faults yet, so you’ll see its effect on a healthy cluster.'
           : 'Pick one change to replay your run with. Your faults and moves happen at the same times, and messages and timers that occur in both runs keep their delays, unless you change those.'}
-        {isOtherOnBoard && ' The change applies to your own run, not the one on screen.'}
+        {isOtherRunOnBoard && ' The change applies to your own run, not the one on screen.'}
       </p>
       {hasGroup('switch') ? renderGroup('switch') : renderGroup('number')}
       {hasGroup('switch') && hasGroup('number') && (

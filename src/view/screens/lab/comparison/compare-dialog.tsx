@@ -34,9 +34,9 @@ interface PendingChange {
 export function CompareDialog({ model, started, onClose }: CompareDialogProps) {
   const currentComparison = model.comparison.peek();
   // If the board shows some other run, changes still apply to the learner's own run, which the comparison holds.
-  const isOtherOnBoard = currentComparison !== null && currentComparison.original.setUp !== started.setUp;
+  const isOtherRunOnBoard = currentComparison !== null && currentComparison.original.setUp !== started.setUp;
   const original = useMemo(
-    () => (isOtherOnBoard ? currentComparison.original : captureOriginalRun(started)),
+    () => (isOtherRunOnBoard ? currentComparison.original : captureOriginalRun(started)),
     [started.run],
   );
   const changes = useMemo(() => listLabChanges(original), [original]);
@@ -92,7 +92,7 @@ export function CompareDialog({ model, started, onClose }: CompareDialogProps) {
         <ComparisonPanel
           comparison={displayedComparison}
           onOpen={(...sideAndMark) => watchRun(displayedComparison, ...sideAndMark)}
-          onBreakingRun={(unsafeConfig) => showBreakingRun(displayedComparison, unsafeConfig)}
+          onShowUnsafeRun={(unsafeConfig) => showBreakingRun(displayedComparison, unsafeConfig)}
         />
       </Dialog>
     );
@@ -106,7 +106,10 @@ export function CompareDialog({ model, started, onClose }: CompareDialogProps) {
           onChoose={(node) => chooseChange(pendingChange.change, [...pendingChange.joins, node])}
         />
       ) : (
-        <LabChangePicker {...{ original, changes, isOtherOnBoard }} onChoose={(change) => chooseChange(change, [])} />
+        <LabChangePicker
+          {...{ original, changes, isOtherRunOnBoard }}
+          onChoose={(change) => chooseChange(change, [])}
+        />
       )}
     </Dialog>
   );

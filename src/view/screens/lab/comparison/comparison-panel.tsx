@@ -28,11 +28,11 @@ interface ComparisonPanelProps {
   /** Called to show one of the two runs on the board, at the given moment. */
   readonly onOpen: (side: ComparisonSide, mark: TimelineMark) => void;
   /** Called with an unsafe configuration, to show a run in which it violates an invariant. */
-  readonly onBreakingRun: (unsafeConfig: LabConfig) => void;
+  readonly onShowUnsafeRun: (unsafeConfig: LabConfig) => void;
 }
 
 /** Shows a comparison: any warning about the change, the result, both timelines (drawn and as text) and the totals. */
-export function ComparisonPanel({ comparison, onOpen, onBreakingRun }: ComparisonPanelProps) {
+export function ComparisonPanel({ comparison, onOpen, onShowUnsafeRun }: ComparisonPanelProps) {
   const { sentence, cause, mark: keyMoment, side: keyMomentSide } = summariseComparison(comparison);
   const entries = useMemo(
     () => ({ own: listTimelineEntries(comparison, 'own'), changed: listTimelineEntries(comparison, 'changed') }),
@@ -43,7 +43,7 @@ export function ComparisonPanel({ comparison, onOpen, onBreakingRun }: Compariso
   const explanations = [cause, ...listComparisonCaveats(comparison)].filter((text) => text !== null);
   return (
     <>
-      <Headline {...{ comparison, sentence, onBreakingRun }} />
+      <Headline {...{ comparison, sentence, onShowUnsafeRun }} />
       <ComparisonTimelines
         {...{ comparison, entries, onOpen }}
         highlight={keyMoment && { side: keyMomentSide, at: keyMoment.at }}
@@ -77,7 +77,7 @@ export function ComparisonPanel({ comparison, onOpen, onBreakingRun }: Compariso
 type HeadlineProps = Omit<ComparisonPanelProps, 'onOpen'> & { readonly sentence: string };
 
 /** Shows the change and its result. Any warning comes first, because it holds for every run, not just this one. */
-function Headline({ comparison, sentence, onBreakingRun }: HeadlineProps) {
+function Headline({ comparison, sentence, onShowUnsafeRun }: HeadlineProps) {
   const headlineRef = useFocus<HTMLParagraphElement>(comparison);
   const changeName = <b>{comparison.change.name.replace(/\.$/, '')}. </b>;
   const warning = getComparisonWarning(comparison);
@@ -100,7 +100,7 @@ function Headline({ comparison, sentence, onBreakingRun }: HeadlineProps) {
           {text}
         </p>
         {unsafeConfig && (
-          <Button onClick={() => onBreakingRun(unsafeConfig)}>
+          <Button onClick={() => onShowUnsafeRun(unsafeConfig)}>
             {unsafeConfig === comparison.setUp ? 'Show the run that breaks it' : 'Show the run that breaks yours'}
           </Button>
         )}

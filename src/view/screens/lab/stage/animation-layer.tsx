@@ -22,10 +22,10 @@ interface AnimationLayerProps {
   readonly appearances: readonly LabNodeAppearance[];
   readonly stageSize: StageSize;
   /** Called with the key of the message that was tapped. */
-  readonly onMessage: (key: string) => void;
+  readonly onMessageTap: (key: string) => void;
 }
 
-export function AnimationLayer({ model, appearances, stageSize, onMessage }: AnimationLayerProps) {
+export function AnimationLayer({ model, appearances, stageSize, onMessageTap }: AnimationLayerProps) {
   const moment = useAnimatedMoment(model);
   // A different cluster may have been loaded since the nodes' appearances were computed.
   if (moment?.world.nodes.length !== appearances.length) return null;
@@ -63,7 +63,7 @@ export function AnimationLayer({ model, appearances, stageSize, onMessage }: Ani
             data-message={kind}
             data-state={state}
             transform={`translate(${at.join(' ')})`}
-            onClick={state === 'cause' || state === 'lost' ? undefined : () => onMessage(key)}
+            onClick={state === 'cause' || state === 'lost' ? undefined : () => onMessageTap(key)}
           >
             {label === null ? (
               <circle class={styles.touch} r={16} />

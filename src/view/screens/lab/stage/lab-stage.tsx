@@ -15,13 +15,12 @@ import { Islands, selectVisibleWires } from './wires.tsx';
 interface LabStageProps {
   readonly model: LabModel;
   readonly moment: LabMoment;
-  /** Called when a node is tapped. */
-  readonly onNode: (node: number) => void;
+  readonly onNodeTap: (node: number) => void;
   /** Called with the key of the message that was tapped, or with `null` for the Messages button. */
-  readonly onMessage: (key: string | null) => void;
+  readonly onOpenMessages: (key: string | null) => void;
 }
 
-export function LabStage({ model, moment, onNode, onMessage }: LabStageProps) {
+export function LabStage({ model, moment, onNodeTap, onOpenMessages }: LabStageProps) {
   const stageRef = useRef<HTMLDivElement>(null);
   const stageSize = useStageSize(stageRef);
   const { setUp, world } = moment;
@@ -46,7 +45,7 @@ export function LabStage({ model, moment, onNode, onMessage }: LabStageProps) {
         ))}
       </Stage>
       <svg class={classNames(svgCanvasClass, styles.moving)} aria-hidden="true">
-        <AnimationLayer model={model} appearances={appearances} stageSize={stageSize} onMessage={onMessage} />
+        <AnimationLayer model={model} appearances={appearances} stageSize={stageSize} onMessageTap={onOpenMessages} />
       </svg>
       {setUp.order.map((node) => {
         const { place, accessibleLabel } = appearances[node] as LabNodeAppearance;
@@ -55,9 +54,9 @@ export function LabStage({ model, moment, onNode, onMessage }: LabStageProps) {
             key={node}
             type="button"
             class={styles.target}
-            style={{ left: `${place.at[0]}px`, top: `${place.at[1]}px`, width: `${48 + 2 * place.half}px` }}
+            style={{ left: `${place.at[0]}px`, top: `${place.at[1]}px`, width: `${48 + 2 * place.pillHalfLength}px` }}
             data-node={setUp.names[node]}
-            onClick={() => onNode(node)}
+            onClick={() => onNodeTap(node)}
           >
             <span class="hidden-text">{accessibleLabel}</span>
           </button>
@@ -67,7 +66,7 @@ export function LabStage({ model, moment, onNode, onMessage }: LabStageProps) {
         {time ?? move}
         {time && <span class="hidden-text"> · {move}</span>}
       </span>
-      <button type="button" class={styles.messages} onClick={() => onMessage(null)}>
+      <button type="button" class={styles.messages} onClick={() => onOpenMessages(null)}>
         {model.isPlaying.value ? 'Messages' : `Messages (${world.network.length})`}
       </button>
     </div>

@@ -124,11 +124,11 @@ function layOutCaptionAndCrown(
 
 /** Returns the boxes of a node, its caption and its crown, which a message's label mustn't cover. */
 export const getNodeBoundingBoxes = ({
-  place: { at, half },
+  place: { at, pillHalfLength },
   caption,
   crown,
 }: LabNodeAppearance): readonly StageBox[] => [
-  [at, [2 * (NODE_OUTER_RADIUS + half) - 3, 2 * NODE_OUTER_RADIUS - 3]],
+  [at, [2 * (NODE_OUTER_RADIUS + pillHalfLength) - 3, 2 * NODE_OUTER_RADIUS - 3]],
   ...(caption ? [caption.box] : []),
   ...(crown ? [[crown, [18, 12]] as const] : []),
 ];

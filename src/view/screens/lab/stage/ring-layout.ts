@@ -37,10 +37,13 @@ export function layOutLabRing(
   );
   const placements: NodePlacement[] = [];
   ring.forEach((node, index) => {
-    const half = pillHalfLengths[node] ?? 0;
+    const pillHalfLength = pillHalfLengths[node] ?? 0;
     // Pull a wide node inwards, so that it stays at least 2 px from the stage's edge.
-    const x = Math.min(Math.max(xs[index] ?? 0, NODE_OUTER_RADIUS + half + 2), width - NODE_OUTER_RADIUS - half - 2);
-    placements[node] = { at: [x, ys[index] ?? 0], half };
+    const x = Math.min(
+      Math.max(xs[index] ?? 0, NODE_OUTER_RADIUS + pillHalfLength + 2),
+      width - NODE_OUTER_RADIUS - pillHalfLength - 2,
+    );
+    placements[node] = { at: [x, ys[index] ?? 0], pillHalfLength };
   });
   return placements;
 }

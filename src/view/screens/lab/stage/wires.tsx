@@ -94,7 +94,7 @@ function buildIslandPath(
   // The last node in each unbroken arc of the island.
   const arcEnds = placements.filter((placement) => !placements.includes(getNextOnRing(placement)));
   return [
-    ...placements.map(({ at: [x, y], half }) => `M${x - half} ${y}h${2 * half}`),
+    ...placements.map(({ at: [x, y], pillHalfLength }) => `M${x - pillHalfLength} ${y}h${2 * pillHalfLength}`),
     ...placements
       .filter((placement) => !arcEnds.includes(placement))
       .map((placement) => `M${placement.at.join(' ')}L${getNextOnRing(placement).at.join(' ')}`),

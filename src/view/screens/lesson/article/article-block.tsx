@@ -28,7 +28,7 @@ export function ArticleBlock({ block, content, model }: ArticleBlockProps): VNod
   const renderQuestion = (ending: string): VNode | null => renderPrediction(block, model, ending);
   switch (block.kind) {
     case 'figure':
-      return <PredictedFigure figure={block} {...{ isAnswered, question: renderQuestion }} />;
+      return <PredictedFigure figure={block} {...{ isAnswered, renderQuestion }} />;
     case 'hash-ring':
       return (
         <div id={block.id} class={styles.figure}>
@@ -82,14 +82,14 @@ interface PredictedFigureProps {
   readonly figure: Figure;
   readonly isAnswered: boolean;
   /** Renders the prediction question. `ending` tells a screen reader how the run ends. */
-  readonly question: (ending: string) => VNode | null;
+  readonly renderQuestion: (ending: string) => VNode | null;
 }
 
 /**
  * A diagram of a run (a sequence of events) that pauses until the reader has predicted what happens. The outcome text
  * goes below the second run, if there is one, because it compares the two.
  */
-function PredictedFigure({ figure, isAnswered, question: renderQuestion }: PredictedFigureProps): VNode {
+function PredictedFigure({ figure, isAnswered, renderQuestion }: PredictedFigureProps): VNode {
   const { id, title, shownBefore, again: secondRun, outcome } = figure;
   const [firstEnding, secondEnding] = [figure, secondRun].map((run) => run?.events.at(-1)?.text);
   return (

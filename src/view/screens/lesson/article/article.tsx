@@ -89,7 +89,7 @@ function TableOfContents({ section, model }: OnePageProps): VNode {
                 <a
                   href={`#${id}`}
                   aria-current={index === currentPart ? 'location' : undefined}
-                  onClick={() => model.readPart(index)}
+                  onClick={() => model.saveReadingPart(index)}
                 >
                   {page.title}
                 </a>

@@ -24,7 +24,7 @@ export function useReadingPosition(model: LessonModel, isLoaded: boolean): void 
     if (!isLoaded) return undefined;
     // `cleanUp` cancels the pending callback at first. Once the callback has run, it stops the scroll tracking instead.
     let cleanUp = afterLayout(() => {
-      if (scrollToInitialPosition(model.state.value, navigation)) model.scrollToPart(getVisiblePart());
+      if (scrollToInitialPosition(model.state.value, navigation)) model.setVisiblePart(getVisiblePart());
       cleanUp = trackScrolling(model, navigation);
     });
     return () => cleanUp();
@@ -57,7 +57,7 @@ function scrollToInitialPosition({ at: savedPart, hasNavigated }: LessonState, n
  */
 function trackScrolling(model: LessonModel, navigation: NavigationService): () => void {
   const { id } = model.state.value.section;
-  const saver = createPositionSaver(model.readPart);
+  const saver = createPositionSaver(model.saveReadingPart);
   let { fragment } = navigation.currentUrl();
   let hasMovedOn = createMovedOnCheck(fragment);
   const markEntry = (): void => navigation.setEntryState(OPENED_ARTICLE_KEY, id);
@@ -73,7 +73,7 @@ function trackScrolling(model: LessonModel, navigation: NavigationService): () =
     if (!isJump && visiblePart !== previousPart && !quizProgress) navigation.rewriteUrl({ fragment: '' });
     ({ fragment } = navigation.currentUrl());
     if (isJump) hasMovedOn = createMovedOnCheck(fragment);
-    model.scrollToPart(visiblePart);
+    model.setVisiblePart(visiblePart);
     saver.reportPart(hasMovedOn() ? visiblePart : null);
   };
   markEntry();

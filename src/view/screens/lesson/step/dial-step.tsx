@@ -30,7 +30,7 @@ function DialStep(props: WidgetProps<StepActionOf<'dial'>, PickedIds>) {
   const chosenOption = findOption(draft) ?? (answer ? solution : (findOption(misses.at(-1)) ?? options[0]));
   if (!chosenOption || !pictures) return null;
 
-  const { isRight: getVerdict } = createOptionPicker(options, false, props);
+  const { getVerdict } = createOptionPicker(options, false, props);
   const areResultsVisible = answer !== undefined || misses.length > 0;
   /** Returns a `[value, name]` pair for each reading at a dial position. */
   const getReadingsAt = (positionIndex: number) =>
@@ -41,7 +41,7 @@ function DialStep(props: WidgetProps<StepActionOf<'dial'>, PickedIds>) {
   const positions = options.map(({ id, text, isRight, picture }, index) => ({
     id,
     label: text,
-    spoken: areResultsVisible
+    screenReaderText: areResultsVisible
       ? [...getReadingsAt(index).map((pair) => pair.join(' ')), picture?.meaning].filter(Boolean).join(', ')
       : '',
     isRight: getVerdict({ id, isRight }),
@@ -55,7 +55,7 @@ function DialStep(props: WidgetProps<StepActionOf<'dial'>, PickedIds>) {
     <StepFrame
       {...props}
       layout="controls"
-      lead={missedOption && `You chose ${missedOption.text}.`}
+      feedbackLead={missedOption && `You chose ${missedOption.text}.`}
       picture={
         <>
           <PictureView picture={displayedPicture} states={pictures.states} />
@@ -70,7 +70,7 @@ function DialStep(props: WidgetProps<StepActionOf<'dial'>, PickedIds>) {
           )}
         </>
       }
-      controls={<Dial {...{ name, positions }} chosen={chosenOption.id} onTurn={(id) => onDraft([id])} />}
+      controls={<Dial {...{ name, positions }} selectedId={chosenOption.id} onSelect={(id) => onDraft([id])} />}
       confirm={
         <Button variant="go" onClick={() => onAnswer([chosenOption.id])}>
           Submit

@@ -9,7 +9,7 @@ interface DialPosition {
   readonly id: string;
   readonly label: string;
   /** Screen-reader text for what the diagram and the readings show at this position. */
-  readonly spoken: string;
+  readonly screenReaderText: string;
   /** `undefined` until this position has been graded as correct or wrong. */
   readonly isRight: boolean | undefined;
 }
@@ -17,10 +17,8 @@ interface DialPosition {
 interface DialProps {
   readonly name: string;
   readonly positions: readonly DialPosition[];
-  /** The ID of the selected position. */
-  readonly chosen: string;
-  /** Called when the learner selects a position. */
-  readonly onTurn: (id: string) => void;
+  readonly selectedId: string;
+  readonly onSelect: (id: string) => void;
 }
 
 /**
@@ -29,10 +27,10 @@ interface DialProps {
 const DRAG_THRESHOLD_PX = 12;
 
 /** A row of positions. The learner picks one by tapping, dragging along the row, or pressing a digit or arrow key. */
-export function Dial({ name, positions, chosen, onTurn }: DialProps) {
+export function Dial({ name, positions, selectedId, onSelect }: DialProps) {
   const groupId = useId();
   const shortcutKeys = getShortcutKeys(positions.map(({ label }) => label));
-  useShortcuts(Object.fromEntries(positions.map(({ id }, index) => [shortcutKeys[index], () => onTurn(id)])));
+  useShortcuts(Object.fromEntries(positions.map(({ id }, index) => [shortcutKeys[index], () => onSelect(id)])));
   const pressRef = useRef<{ x: number; y: number; isDragging: boolean } | undefined>(undefined);
   const handlePointerMove = ({ clientX, clientY, buttons }: PointerEvent): void => {
     const press = pressRef.current;
@@ -46,7 +44,7 @@ export function Dial({ name, positions, chosen, onTurn }: DialProps) {
       document.elementFromPoint(clientX, y)?.closest('[data-position]'),
     );
     const id = hitPositions.find(Boolean)?.getAttribute('data-position');
-    if (id && id !== chosen) onTurn(id);
+    if (id && id !== selectedId) onSelect(id);
   };
   return (
     <div class={styles.dial} role="radiogroup" aria-labelledby={groupId}>
@@ -56,13 +54,13 @@ export function Dial({ name, positions, chosen, onTurn }: DialProps) {
         onPointerMove={handlePointerMove}
         onPointerUp={() => (pressRef.current = undefined)}
       >
-        {positions.map(({ id, label, spoken, isRight }, index) => (
+        {positions.map(({ id, label, screenReaderText, isRight }, index) => (
           <label key={id} data-position={id} data-right={isRight}>
-            <input type="radio" name={groupId} checked={id === chosen} onChange={() => onTurn(id)} />
+            <input type="radio" name={groupId} checked={id === selectedId} onChange={() => onSelect(id)} />
             <span>
               {isRight !== undefined && <span class="hidden-text">{isRight ? 'Correct: ' : 'Wrong: '}</span>}
               {preventUnitBreaks(label)}
-              {spoken && <span class="hidden-text">, {spoken}</span>}
+              {screenReaderText && <span class="hidden-text">, {screenReaderText}</span>}
             </span>
             <KeyHint name={shortcutKeys[index] ?? ''} />
             {isRight !== undefined && <Icon name={isRight ? 'check' : 'cross'} />}

@@ -125,7 +125,7 @@ function useMoveBoard(props: MoveStageProps, preparedStep: PreparedMoveStep | un
   };
   // Hide the previous attempt's verdict during a new attempt, or it would seem to be about the current moves.
   const frameProps = { hint, confirm: undoButton, mistake: canMove ? undefined : props.mistake, ...failureProps };
-  const { scenery, setting } = preparedStep;
+  const { scenery, config } = preparedStep;
   if (scenery) {
     return {
       ...frameProps,
@@ -149,7 +149,7 @@ function useMoveBoard(props: MoveStageProps, preparedStep: PreparedMoveStep | un
     picture: story && (
       <TimelineBoard
         {...board}
-        {...{ story, setting, caption }}
+        {...{ story, config, caption }}
         isOver={!canMove}
         isWon={Boolean(answer)}
         onMove={playMove}
@@ -167,13 +167,13 @@ function useMoveBoard(props: MoveStageProps, preparedStep: PreparedMoveStep | un
 function describeFailedAttempt(
   preparedStep: PreparedMoveStep,
   playedMoves: MovePath,
-): Pick<StepFrameProps, 'lead' | 'mistake'> {
+): Pick<StepFrameProps, 'feedbackLead' | 'mistake'> {
   const effect =
     computeStepGoalStatus(preparedStep, playedMoves) === 'lost'
       ? 'put the goal out of reach'
       : 'left you too few moves';
   return {
-    lead: `Your last move ${effect}.`,
+    feedbackLead: `Your last move ${effect}.`,
     mistake: { why: findMistakeFeedback(preparedStep, playedMoves) ?? preparedStep.ask.missed },
   };
 }

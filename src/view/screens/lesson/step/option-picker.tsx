@@ -15,10 +15,10 @@ export interface OptionPicker {
    * Returns the verdict to show on an option, or `undefined` for none. Correct options are only revealed once the
    * question is closed.
    */
-  readonly isRight: (option: Pick<StepOption, 'id' | 'isRight'>) => boolean | undefined;
+  readonly getVerdict: (option: Pick<StepOption, 'id' | 'isRight'>) => boolean | undefined;
   /** Whether the option is selected. Returns `undefined` except in an open multiple-select question. */
-  readonly isMarked: (id: string) => boolean | undefined;
-  readonly frameProps: Pick<StepFrameProps, 'confirm' | 'lead'>;
+  readonly isSelected: (id: string) => boolean | undefined;
+  readonly frameProps: Pick<StepFrameProps, 'confirm' | 'feedbackLead'>;
 }
 
 export function createOptionPicker(
@@ -36,13 +36,13 @@ export function createOptionPicker(
   const tap = (id: string): void => (isMultiSelect ? onDraft(toggleOptionId(draft, id)) : onAnswer([id]));
   return {
     onTap: answer ? undefined : tap,
-    isRight: ({ id, isRight }) => {
+    getVerdict: ({ id, isRight }) => {
       if (isRight) return answer ? true : undefined;
       return isShownAsWrong(id) ? false : undefined;
     },
-    isMarked: (id) => (isMultiSelect && !answer ? draft.includes(id) : undefined),
+    isSelected: (id) => (isMultiSelect && !answer ? draft.includes(id) : undefined),
     frameProps: {
-      lead: isMultiSelect && lastMiss && feedbackOption && (
+      feedbackLead: isMultiSelect && lastMiss && feedbackOption && (
         <Prose text={buildFeedbackLead(options, lastMiss, feedbackOption)} />
       ),
       confirm: isMultiSelect && (

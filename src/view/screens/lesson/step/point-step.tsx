@@ -22,7 +22,7 @@ function PointStep(props: WidgetProps<StepActionOf<'point'>, PickedIds>) {
   const targets = ask.targets.map((target) => ({
     ...target,
     look: getTargetAppearance(target, picker),
-    isPressed: picker.isMarked(target.id),
+    isPressed: picker.isSelected(target.id),
     onTap: onTap && (() => onTap(target.id)),
   }));
   const hint = ask.isSeveral ? 'Select all that apply in the diagram.' : 'Select it in the diagram.';
@@ -31,7 +31,7 @@ function PointStep(props: WidgetProps<StepActionOf<'point'>, PickedIds>) {
       {...props}
       {...picker.frameProps}
       layout="picture"
-      picture={<PictureView picture={pictures.shown} states={pictures.states} targets={targets} />}
+      picture={<PictureView picture={pictures.current} states={pictures.states} targets={targets} />}
       hint={answer ? undefined : hint}
     />
   );
@@ -41,10 +41,7 @@ function PointStep(props: WidgetProps<StepActionOf<'point'>, PickedIds>) {
  * Returns `right` or `wrong` if the target has a verdict. Any other target is `unchosen` once the question is closed.
  * Until then, it's `marked` if it's selected, and `open` if it isn't.
  */
-function getTargetAppearance(
-  target: PointTarget,
-  { isRight: getVerdict, isMarked: isSelected, onTap }: OptionPicker,
-): TargetAppearance {
+function getTargetAppearance(target: PointTarget, { getVerdict, isSelected, onTap }: OptionPicker): TargetAppearance {
   if (getVerdict(target) !== undefined) return getVerdict(target) ? 'right' : 'wrong';
   if (!onTap) return 'unchosen';
   return isSelected(target.id) ? 'marked' : 'open';

@@ -42,7 +42,7 @@ function PredictStep(props: WidgetProps<StepActionOf<'predict'>, PickedIds>) {
           <div class={styles.run}>
             <RunDiagram
               {...{ run, until: visibleEventCount }}
-              isOpen={!answer}
+              isAwaitingPrediction={!answer}
               selected={visibleEventCount > 0 ? visibleEventCount - 1 : null}
               title={title}
             />

@@ -25,11 +25,11 @@ export async function prepareMoveStep(ask: StepActionOf<'move'>): Promise<Prepar
   if (gameResult.ok && !preparedStepCache.has(ask)) {
     const play = createStepPlay(gameResult.value, ask);
     const { game, start } = play;
-    const setting = buildStepBoardConfig(play);
+    const config = buildStepBoardConfig(play);
     const scenery = hasTimeline(game)
       ? undefined
-      : buildGameScenery(game, [...start, ...getSolutionMoveIndexes(ask)], setting.telling.hides, start.length);
-    preparedStepCache.set(ask, { ...play, setting, scenery });
+      : buildGameScenery(game, [...start, ...getSolutionMoveIndexes(ask)], config.timelineOptions.hides, start.length);
+    preparedStepCache.set(ask, { ...play, config, scenery });
   }
   return preparedStepCache.get(ask);
 }

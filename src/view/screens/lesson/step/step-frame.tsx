@@ -28,8 +28,8 @@ export interface StepProps extends StepVerdictState {
   readonly picture: ComponentChildren;
   readonly onShowAnswer: () => void;
   /** Reopens the question, so that the learner can answer it again. */
-  readonly onAgain: () => void;
-  readonly exits: StepNavigation;
+  readonly onAskAgain: () => void;
+  readonly navigation: StepNavigation;
 }
 
 export interface StepFrameProps extends StepProps {
@@ -46,7 +46,7 @@ export interface StepFrameProps extends StepProps {
    */
   readonly hasInlineVerdicts?: boolean;
   /** Introduces the feedback on a wrong answer, by saying which part of the answer it's about. */
-  readonly lead?: ComponentChildren;
+  readonly feedbackLead?: ComponentChildren;
   /** Explains how to answer, if that isn't obvious from the controls. */
   readonly hint?: ComponentChildren;
   /** The primary button while the question is open, for answers that have to be submitted. */
@@ -133,23 +133,23 @@ function StepText({ step, hint, layout, hasVerdict }: StepFrameProps & { readonl
 
 /** "Show answer" takes the main slot, where "Next" will appear, unless a button such as "Submit" is already there. */
 function StepFooter(props: StepFrameProps & { readonly isOpen: boolean }): VNode {
-  const { exits, answer, confirm, extraAction, isOpen, isUnfinished } = props;
+  const { navigation, answer, confirm, extraAction, isOpen, isUnfinished } = props;
   const showAnswerButton = <FooterAction onClick={props.onShowAnswer}>Show answer</FooterAction>;
   const nextButton = (
-    <Button key="next" variant={isUnfinished ? 'plain' : 'go'} onClick={exits.onNext}>
+    <Button key="next" variant={isUnfinished ? 'plain' : 'go'} onClick={navigation.onNext}>
       Next
     </Button>
   );
   const secondary = (
     <>
-      {exits.onSkipSection && <FooterAction onClick={exits.onSkipSection}>Skip section</FooterAction>}
+      {navigation.onSkipSection && <FooterAction onClick={navigation.onSkipSection}>Skip section</FooterAction>}
       {isOpen && confirm && showAnswerButton}
-      {answer && <IconButton icon="undo" label="Ask me again" onClick={props.onAgain} />}
+      {answer && <IconButton icon="undo" label="Ask me again" onClick={props.onAskAgain} />}
       {answer && extraAction}
     </>
   );
   return (
-    <StudyFooter onBack={exits.onBack} secondary={secondary}>
+    <StudyFooter onBack={navigation.onBack} secondary={secondary}>
       {isOpen ? confirm || showAnswerButton : nextButton}
     </StudyFooter>
   );

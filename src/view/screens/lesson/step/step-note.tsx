@@ -25,10 +25,10 @@ export function StepNote({ section: { id, module, title }, step, notes, onClose 
   return (
     <Dialog title="Bookmark" isOpen onClose={onClose}>
       {initialNotes.length === 0 && (
-        <BookmarkNote place={{ key: `${id}#${step.id}`, module, title, quote }} note={undefined} />
+        <BookmarkNote target={{ key: `${id}#${step.id}`, module, title, quote }} note={undefined} />
       )}
       {initialNotes.map((note) => (
-        <BookmarkNote key={note.key} place={{ key: note.key, module, title, quote: note.quote }} note={note} />
+        <BookmarkNote key={note.key} target={{ key: note.key, module, title, quote: note.quote }} note={note} />
       ))}
     </Dialog>
   );

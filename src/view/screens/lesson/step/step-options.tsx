@@ -20,7 +20,7 @@ interface StepWithOptionsProps extends Omit<StepFrameProps, 'answer' | 'layout'>
  */
 export function StepWithOptions({ options, isSeveral = false, ...props }: StepWithOptionsProps) {
   const { answer, mistake, misses, draft = [] } = props;
-  const { onTap, isRight: getVerdict, frameProps } = createOptionPicker(options, isSeveral, props);
+  const { onTap, getVerdict, frameProps } = createOptionPicker(options, isSeveral, props);
   const missedOption = mistake && options.find(({ id }) => misses.at(-1)?.includes(id));
   // A stored wrong answer may refer to an option that has since been removed or made correct. In that case, the
   // verdicts go in the frame's own box.

@@ -31,27 +31,27 @@ function getPictureStates({ steps }: Lesson, step: Step): StepPictures['states']
   return states;
 }
 
-interface StepViewProps extends Pick<StepProps, 'exits'> {
+interface StepViewProps extends Pick<StepProps, 'navigation'> {
   readonly step: LessonStep;
   readonly model: LessonModel;
 }
 
 /** Renders one step, using the widget for its action. */
-export function StepView({ step, model, exits }: StepViewProps) {
+export function StepView({ step, model, navigation }: StepViewProps) {
   const { ask } = step;
   // The rules for grading and serialising answers. They're missing if the step has no question or doesn't grade it.
   const marking = (ask && getActionRules(ask).marking) ?? undefined;
   const state = model.state.value;
   const record = getStepRecord(state, step.id);
   const answerState = useMemo(() => buildAnswerState(step, marking, record), [step, record]);
-  const [turn, setTurn] = useState(0);
+  const [submissionCount, setSubmissionCount] = useState(0);
   const pictures = usePictures(state.section, step, answerState);
   const props: StepProps = {
-    ...{ step, exits, turn, answer: answerState.answer, mistake: answerState.mistake },
-    picture: pictures && <PictureView picture={pictures.shown} states={pictures.states} />,
-    onAgain: () => model.askAgain(step),
+    ...{ step, navigation, submissionCount, answer: answerState.answer, mistake: answerState.mistake },
+    picture: pictures && <PictureView picture={pictures.current} states={pictures.states} />,
+    onAskAgain: () => model.askAgain(step),
     onShowAnswer: () => {
-      setTurn(turn + 1);
+      setSubmissionCount(submissionCount + 1);
       model.saveDraft(step, undefined);
       model.showAnswer(step);
     },
@@ -64,7 +64,7 @@ export function StepView({ step, model, exits }: StepViewProps) {
     const choice = marking.toLog(answer).slice(0, MAX_IDENTIFIER_CHARACTERS);
     const isRight = marking.isRight(ask, answer);
     const hasAnotherTry = !isRight && !marking.hasOneTry?.(ask);
-    setTurn(turn + 1);
+    setSubmissionCount(submissionCount + 1);
     if (!hasAnotherTry) onDraft(undefined);
     model.answerStep(step, { choice, isRight }, hasAnotherTry);
   };
@@ -108,5 +108,5 @@ function usePictures(section: Lesson, step: Step, { answer, mistake }: AnswerSta
   const states = useMemo(() => getPictureStates(section, step), [step]);
   const [opening] = states;
   if (!opening) return undefined;
-  return { opening, states, shown: (answer && states.at(-1)) ?? applyPictureChange(opening, mistake?.change) };
+  return { opening, states, current: (answer && states.at(-1)) ?? applyPictureChange(opening, mistake?.change) };
 }

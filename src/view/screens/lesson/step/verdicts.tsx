@@ -23,7 +23,7 @@ export interface StepVerdictState {
   /** The feedback on the latest wrong answer, until the correct answer is found or revealed. */
   readonly mistake: MistakeFeedback | undefined;
   /** How many times the learner has submitted or revealed an answer since the step appeared. */
-  readonly turn: number;
+  readonly submissionCount: number;
 }
 
 interface VerdictProps extends StepVerdictState {
@@ -36,16 +36,19 @@ interface VerdictProps extends StepVerdictState {
 
 const getAnswerElementId = ({ id }: Step): string => `answer-to-${id}`;
 
-/** The feedback on a wrong answer. `lead` says which part of the answer it's about, if that isn't clear on screen. */
-export function MissVerdict(props: VerdictProps & { readonly lead?: ComponentChildren }) {
-  const { step, answer, mistake, turn, lead, isInOption = false } = props;
-  const verdictRef = useVerdictFocus(turn);
+/**
+ * The feedback on a wrong answer. `feedbackLead` says which part of the answer it's about, if that isn't clear on
+ * screen.
+ */
+export function MissVerdict(props: VerdictProps & { readonly feedbackLead?: ComponentChildren }) {
+  const { step, answer, mistake, submissionCount, feedbackLead, isInOption = false } = props;
+  const verdictRef = useVerdictFocus(submissionCount);
   const { why, change } = mistake ?? {};
   return (
     <div data-verdict="false" ref={verdictRef} aria-describedby={answer && getAnswerElementId(step)}>
       <p>
         <strong class={isInOption && why ? 'hidden-text' : undefined}>Not quite. </strong>
-        {lead} {why && <Prose text={why} />}
+        {feedbackLead} {why && <Prose text={why} />}
         {!answer && change && <DiagramChange meaning={change.meaning} why={why} />}
         {!answer && <span class={why ? 'hidden-text' : undefined}> Try again, or show the answer.</span>}
       </p>
@@ -54,11 +57,11 @@ export function MissVerdict(props: VerdictProps & { readonly lead?: ComponentChi
 }
 
 /** Explains the correct answer. Unless the learner got it right, it also says what that answer is. */
-export function AnswerVerdict({ step, answer, turn, isInOption = false }: VerdictProps) {
+export function AnswerVerdict({ step, answer, submissionCount, isInOption = false }: VerdictProps) {
   const { ask, why = '', after } = step;
   const isRight = answer?.isRight;
   // If a miss closed the question, the feedback on that miss takes the focus instead.
-  const verdictRef = useVerdictFocus(isRight === false ? 0 : turn);
+  const verdictRef = useVerdictFocus(isRight === false ? 0 : submissionCount);
   const verdict = isRight === null ? 'shown' : 'true';
   return (
     <div id={getAnswerElementId(step)} data-verdict={isRight === false ? undefined : verdict} ref={verdictRef}>
@@ -83,9 +86,12 @@ function DiagramChange({ meaning, why = '' }: { readonly meaning: string; readon
   return <span class="hidden-text"> The diagram now shows: {meaning}</span>;
 }
 
-/** Returns a ref for a verdict, which is focused and scrolled into view whenever `turn` changes, unless it's 0. */
-function useVerdictFocus(turn: number) {
-  const verdictRef = useFocus<HTMLDivElement>(turn > 0 && turn);
-  useEffect(() => (turn > 0 && verdictRef.current ? scrollToVerdict(verdictRef.current) : undefined), [turn]);
+/** Returns a ref for a verdict, which is focused and scrolled into view whenever the count changes, unless it's 0. */
+function useVerdictFocus(submissionCount: number) {
+  const verdictRef = useFocus<HTMLDivElement>(submissionCount > 0 && submissionCount);
+  useEffect(
+    () => (submissionCount > 0 && verdictRef.current ? scrollToVerdict(verdictRef.current) : undefined),
+    [submissionCount],
+  );
   return verdictRef;
 }

@@ -33,7 +33,7 @@ export interface StepPictures {
   /** The diagram before any answer. */
   readonly opening: StepPicture;
   /** The diagram to display now, which illustrates the latest mistake or the correct answer if there is one. */
-  readonly shown: StepPicture;
+  readonly current: StepPicture;
   /** Every diagram that the step can show, starting with `opening`. */
   readonly states: readonly StepPicture[];
 }
