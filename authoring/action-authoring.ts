@@ -51,7 +51,7 @@ export interface ActionAuthoring<Action extends StepAction, Answer> {
    */
   readonly enter: (driver: StepDriver, ask: Action, answer: Answer) => Promise<void>;
   /** Resets the widget after a wrong answer, as a learner would have to before entering another one. */
-  readonly retry?: (driver: StepDriver, ask: Action) => Promise<void>;
+  readonly resetAfterWrongAnswer?: (driver: StepDriver, ask: Action) => Promise<void>;
   /** A Playwright selector for an element that may load late and must be visible before a test answers. */
   readonly readySelector?: string;
 }

@@ -30,11 +30,11 @@ export function formatModuleCounts(courseModule: CourseModule): string {
 
 function buildCountCells(sections: readonly Section[], module: Module): readonly (string | number)[] {
   const workload = measureWorkload(sections, module);
-  const { runningWords, figureWords, questionWords, tasks, actions, cards } = workload;
+  const { bodyWordCount, figureWordCount, questionWordCount, taskCount, actionCount, cardCount } = workload;
   const times = [estimateReadingMinutes(workload), estimateMinutesWithExercises(workload)].map(
     (minutes) => `${minutes.toFixed(1)} min`,
   );
-  return [runningWords, figureWords, questionWords, tasks, actions, cards, ...times];
+  return [bodyWordCount, figureWordCount, questionWordCount, taskCount, actionCount, cardCount, ...times];
 }
 
 const formatRow = (name: string, cells: readonly (string | number)[]): string =>

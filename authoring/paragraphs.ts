@@ -19,7 +19,7 @@ export interface TeachingParagraph {
   /** The section's ID. Absent if the paragraph isn't in a section. */
   readonly section?: string;
   /** Whether it's in the collapsed "At work" panel, which a learner might never open. */
-  readonly isFolded?: boolean;
+  readonly isCollapsed?: boolean;
   /** If it's an extra step, the key under which the progress log records that the learner has done it. */
   readonly extraStep?: string;
   /** The title of the section or outage, or the name of the concept. */
@@ -61,7 +61,7 @@ const listSectionParagraphs = memoiseByObject((section: Section): readonly Teach
     return [block.id, ...replacedIds].map((id) => ({
       ref: `${section.id}#${id}`,
       section: section.id,
-      isFolded: atWorkBlocks.some((atWorkBlock) => atWorkBlock === block),
+      isCollapsed: atWorkBlocks.some((atWorkBlock) => atWorkBlock === block),
       ...(refersToExtraStep(section, `${section.id}#${id}`) && { extraStep: toSectionLogKey(section, block.id) }),
       title: section.title,
       texts: listBlockTexts(block),

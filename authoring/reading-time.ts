@@ -26,18 +26,18 @@ const SECONDS_PER_CARD = 20;
 
 export interface ReadingWorkload {
   /** Words in the body text, including the text of steps and summaries. */
-  readonly runningWords: number;
+  readonly bodyWordCount: number;
   /** Words in interactive figures and maps. */
-  readonly figureWords: number;
+  readonly figureWordCount: number;
   /** Words in questions, including their options and the explanations that a learner sees. */
-  readonly questionWords: number;
+  readonly questionWordCount: number;
   /** The number of interactive figures, recorded runs with a prediction, and code blocks. */
-  readonly tasks: number;
+  readonly taskCount: number;
   /** The number of steps that have an action. */
-  readonly actions: number;
+  readonly actionCount: number;
   readonly actionSeconds: number;
   /** The number of cards asked at the ends of sections, plus the blocks that ask for the learner's own words. */
-  readonly cards: number;
+  readonly cardCount: number;
 }
 
 /**
@@ -60,19 +60,19 @@ export function measureWorkload(sections: readonly Section[], module: Module): R
     (block) => isInteractiveBlock(block) || getBlockPrediction(block) || block.kind === 'code',
   );
   return {
-    runningWords:
+    bodyWordCount:
       countProseWords([...openingBlocks, ...blocks]) +
       sumWordCounts([...steps.flatMap(({ text }) => text ?? []), ...summaryTexts]),
-    figureWords: sumWordCounts(blocks.filter(isInteractiveBlock).flatMap(listInteractiveTexts)),
-    questionWords: sumWordCounts([
+    figureWordCount: sumWordCounts(blocks.filter(isInteractiveBlock).flatMap(listInteractiveTexts)),
+    questionWordCount: sumWordCounts([
       ...guessTexts,
       ...blocks.flatMap(listBlockQuestionTexts),
       ...steps.flatMap(listStepQuestionTexts),
     ]),
-    tasks: taskBlocks.length,
-    actions: asks.length,
+    taskCount: taskBlocks.length,
+    actionCount: asks.length,
     actionSeconds: asks.reduce((sum, ask) => sum + getActionAuthoring(ask).seconds, 0),
-    cards: sections.flatMap(({ recall }) => recall).length + ownWordsBlocks.length,
+    cardCount: sections.flatMap(({ recall }) => recall).length + ownWordsBlocks.length,
   };
 }
 
@@ -80,14 +80,14 @@ const listStepQuestionTexts = ({ ask, why = '' }: Step): readonly string[] =>
   ask ? [ask.prompt, ...getActionAuthoring(ask).textsRead(ask), why] : [];
 
 /** Returns the unrounded time to read the body text and figures, without answering anything. */
-export const estimateReadingMinutes = ({ runningWords, figureWords }: ReadingWorkload): number =>
-  (runningWords + figureWords) / WORDS_PER_MINUTE;
+export const estimateReadingMinutes = ({ bodyWordCount, figureWordCount }: ReadingWorkload): number =>
+  (bodyWordCount + figureWordCount) / WORDS_PER_MINUTE;
 
 /** Returns the unrounded time to read everything and do all the questions, tasks and cards. */
 export const estimateMinutesWithExercises = (workload: ReadingWorkload): number =>
   estimateReadingMinutes(workload) +
-  workload.questionWords / WORDS_PER_MINUTE +
-  (workload.tasks * SECONDS_PER_TASK + workload.actionSeconds + workload.cards * SECONDS_PER_CARD) / 60;
+  workload.questionWordCount / WORDS_PER_MINUTE +
+  (workload.taskCount * SECONDS_PER_TASK + workload.actionSeconds + workload.cardCount * SECONDS_PER_CARD) / 60;
 
 /**
  * Returns the time with exercises (`minutes`) and without (`readingMinutes`), in whole minutes. An outline has no text

@@ -14,7 +14,7 @@ export interface ContentVisit {
   /** The service that the page uses to read the course. */
   readonly content: ContentService;
   /** Returns the URLs of the files that have been read so far, in order and relative to the base path. */
-  readonly urls: () => readonly string[];
+  readonly listReadUrls: () => readonly string[];
 }
 
 /** Loads the compiled content. Throws if the course couldn't be compiled. */
@@ -31,7 +31,7 @@ export function loadContentFromDisk(root: string): DiskContent {
       urls.add(file.url);
       return file.value;
     };
-    return { content: createContentService(new Set(filesByName.keys()), read), urls: () => [...urls] };
+    return { content: createContentService(new Set(filesByName.keys()), read), listReadUrls: () => [...urls] };
   };
   return { files, visit };
 }

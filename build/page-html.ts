@@ -4,12 +4,15 @@ import type { Stylesheet } from './critical-css.ts';
 export interface PageHtmlOptions {
   readonly title: string;
   readonly description: string;
-  /** The URLs of the page's scripts. They're listed along with `data` so the browser can fetch them all in parallel. */
-  readonly modules: readonly string[];
+  /**
+   * The URLs of the page's scripts. They're listed along with `contentUrls` so the browser can fetch them all in
+   * parallel.
+   */
+  readonly scriptUrls: readonly string[];
   /** The URLs of the content files that the page needs. */
-  readonly data: readonly string[];
+  readonly contentUrls: readonly string[];
   /** Extra files to request at the same time if the learner has studied on this device before. */
-  readonly returning?: Pick<PageHtmlOptions, 'modules' | 'data'> & { readonly stylesheet?: string };
+  readonly returning?: Pick<PageHtmlOptions, 'scriptUrls' | 'contentUrls'> & { readonly stylesheet?: string };
   /**
    * The page's path and HTML, or `null` for the shell, which is an empty page that can be served for any URL.
    * `addedClasses` are the classes of elements that `boot.js` may insert, which need critical CSS too.
@@ -107,7 +110,7 @@ const BOOT_SCRIPT_PATTERN = /<script src="[^"]*boot\.js"><\/script>/;
  */
 export function buildPageHtml(
   pageTemplate: PageTemplate,
-  { title, description, modules, data, returning, body }: PageHtmlOptions,
+  { title, description, scriptUrls, contentUrls, returning, body }: PageHtmlOptions,
 ): string {
   const { template, stylesheet, stylesheetUrl } = pageTemplate;
   const criticalCss = stylesheet.extractCritical(body?.html ?? '', body?.addedClasses);
@@ -117,13 +120,13 @@ export function buildPageHtml(
   ];
   // The full stylesheet comes after the inline CSS, so that its rule order wins when both contain the same rule.
   const headTags = [
-    ...modules.map((url) => buildDeferredLink('modulepreload', url)),
-    ...data.map((url) => buildDeferredLink('preload" as="fetch', url)),
+    ...scriptUrls.map((url) => buildDeferredLink('modulepreload', url)),
+    ...contentUrls.map((url) => buildDeferredLink('preload" as="fetch', url)),
     ...(body?.html.includes(' data-step=') ? [WAIT_FOR_MAIN_LINK] : []),
     `<style>${criticalCss}</style>`,
     ...buildStylesheetLinks(stylesheetUrl, returning?.stylesheet),
-    ...(returning?.modules ?? []).map((url) => buildDeferredLink('modulepreload', url, 'daily')),
-    ...(returning?.data ?? []).map((url) => buildDeferredLink('preload" as="fetch', url, 'daily')),
+    ...(returning?.scriptUrls ?? []).map((url) => buildDeferredLink('modulepreload', url, 'daily')),
+    ...(returning?.contentUrls ?? []).map((url) => buildDeferredLink('preload" as="fetch', url, 'daily')),
     // `boot.js` comes last, so that it can find the links. Except in the shell, it's async so that a page from the
     // network can paint first. The service worker makes it blocking in cached pages (see
     // `src/device/service-worker/page-version.ts`).

@@ -12,7 +12,7 @@ import { describeCourse } from './web-manifest.ts';
 export interface PrerenderOptions {
   readonly client: ClientBundle;
   /** The path of the built renderer, which is `src/view/app/render.tsx` bundled for Node. */
-  readonly renderer: string;
+  readonly rendererPath: string;
   readonly content: DiskContent;
   /** The base path that the site is served from, such as `/`. */
   readonly base: string;
@@ -28,7 +28,7 @@ const buildHeadLinks = (base: string) => [
 /** Writes a page for every route, plus the shell that's used for all other URLs. Returns the pages' paths. */
 export async function prerender({
   client,
-  renderer,
+  rendererPath,
   content,
   base,
   outDir,
@@ -36,7 +36,7 @@ export async function prerender({
   // Pages are the same for every learner, so they don't read storage. Newer versions of Node define `localStorage`, and
   // would print a warning when it's accessed.
   Reflect.deleteProperty(globalThis, 'localStorage');
-  const { pagePaths, render } = (await import(pathToFileURL(renderer).href)) as typeof Renderer;
+  const { pagePaths, render } = (await import(pathToFileURL(rendererPath).href)) as typeof Renderer;
   const { template, stylesheet } = client;
   const pageTemplate = createPageTemplate(
     template,
@@ -66,18 +66,18 @@ export async function prerender({
     const modules = chunks.flatMap(client.listChunkFiles);
     // Take the page's own content URLs first, because `returning.read` adds a returning learner's files to the same
     // visit.
-    const data = visit.urls();
+    const data = visit.listReadUrls();
     await returning.read(visit.content);
     const toUrls = (files: Iterable<string>, excludedFiles: readonly string[] = []) =>
       [...new Set(files)].filter((file) => !excludedFiles.includes(file)).map((file) => base + file);
     const pageHtml = buildPageHtml(pageTemplate, {
       title,
       description: renderedPage.description ?? courseDescription,
-      modules: toUrls(modules),
-      data: toUrls(data),
+      scriptUrls: toUrls(modules),
+      contentUrls: toUrls(data),
       returning: {
-        modules: toUrls(returning.chunks.flatMap(client.listChunkFiles), modules),
-        data: toUrls(visit.urls(), data),
+        scriptUrls: toUrls(returning.chunks.flatMap(client.listChunkFiles), modules),
+        contentUrls: toUrls(visit.listReadUrls(), data),
         ...(returning.styled && { stylesheet: writeDailyStylesheet(returning.styled) }),
       },
       body: { path, html, addedClasses: returning.remembered.flatMap(client.listClassNames) },
@@ -88,8 +88,8 @@ export async function prerender({
   const shell = buildPageHtml(pageTemplate, {
     title: 'Quorum',
     description: courseDescription,
-    modules: [],
-    data: [],
+    scriptUrls: [],
+    contentUrls: [],
     body: null,
   });
   writeOutput('shell.html', shell);

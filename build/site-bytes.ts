@@ -28,7 +28,10 @@ export interface SiteBytes {
   /** Lists the JavaScript that a page loads at startup: its scripts, its preloads and all their static imports. */
   readonly listStartupScripts: (page: string) => readonly FileSize[];
   /** Returns the chunks that a chunk imports directly. */
-  readonly importsOf: (chunk: string) => { readonly static: readonly string[]; readonly dynamic: readonly string[] };
+  readonly listChunkImports: (chunk: string) => {
+    readonly static: readonly string[];
+    readonly dynamic: readonly string[];
+  };
   /** Returns the text of a file in the site. */
   readonly read: (file: string) => string;
 }
@@ -54,7 +57,7 @@ export function measureSiteBytes(dist: string): SiteBytes {
     )
     .toSorted();
 
-  const importsOf = memoiseByFile((chunk) => {
+  const listChunkImports = memoiseByFile((chunk) => {
     const code = read(chunk);
     const findImportPaths = (pattern: RegExp) =>
       [...code.matchAll(pattern)].map(([, name]) => join(chunk, '..', name ?? '').replaceAll(sep, '/'));
@@ -73,7 +76,7 @@ export function measureSiteBytes(dist: string): SiteBytes {
     const addWithImports = (file: string) => {
       if (startupFiles.has(file)) return;
       startupFiles.add(file);
-      importsOf(file).static.forEach(addWithImports);
+      listChunkImports(file).static.forEach(addWithImports);
     };
     for (const [, url] of scriptMatches) addWithImports((url ?? '').slice(base.length));
     return [...startupFiles].map(measure);
@@ -92,7 +95,7 @@ export function measureSiteBytes(dist: string): SiteBytes {
     optional: cachedFiles.filter(({ file }) => isOptionalFile(file)),
     onDemand: cachedFiles.filter(({ file }) => getOnDemandFileName(file)),
     listStartupScripts,
-    importsOf,
+    listChunkImports,
     read,
   };
 }

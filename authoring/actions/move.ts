@@ -45,7 +45,7 @@ export const moveAuthoring: ActionAuthoring<StepActionOf<'move'>, MoveAnswer> = 
       await driver.move(sentence);
     }
   },
-  retry: async (driver, ask) => {
+  resetAfterWrongAnswer: async (driver, ask) => {
     for (let remaining = findLosingMoves(ask).moves.length; remaining > 0; remaining--) await driver.press('Undo');
   },
   readySelector: '[data-board]',

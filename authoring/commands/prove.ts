@@ -32,15 +32,15 @@ const DEFAULT_STATE_LIMIT = 2_000_000;
 
 interface ProveOptions {
   /** The number of states after which a search gives up. */
-  readonly limit: number;
+  readonly stateLimit: number;
   /** Whether to print the shortest solution. */
-  readonly path: boolean;
+  readonly printsSolution: boolean;
   /** Whether to print each round's near miss (its example of a failed attempt) instead of searching. */
   readonly printsNearMisses: boolean;
   /** Whether to skip the searches for rounds and repairs, and only prove the guides and print examples. */
-  readonly guide: boolean;
-  /** With `guide`, the ID of the only round to check. */
-  readonly round: string | undefined;
+  readonly provesOnlyGuides: boolean;
+  /** With `provesOnlyGuides`, the ID of the only round to check. */
+  readonly roundId: string | undefined;
 }
 
 /**
@@ -73,11 +73,11 @@ export function main(root: string): number {
   const isQueueUpdateOkOrSkipped = positionals.length > 0 || updateQueueResults(root, readContent(root));
   if (values.queues) return isQueueUpdateOkOrSkipped ? 0 : 1;
   const options = {
-    path: values.path,
+    printsSolution: values.path,
     printsNearMisses: values.try,
-    guide: values.guide,
-    round: values.round,
-    limit: Number(values.limit ?? DEFAULT_STATE_LIMIT),
+    provesOnlyGuides: values.guide,
+    roundId: values.round,
+    stateLimit: Number(values.limit ?? DEFAULT_STATE_LIMIT),
   };
   const puzzleFiles = readContent(root).filter(({ path }) => /\/puzzles\/[^/]+\.json$/.test(path));
   const getPuzzleId = ({ path }: ContentFile) => /([^/]+)\.json$/.exec(path)?.[1] ?? '';
@@ -104,8 +104,8 @@ function provePuzzle(root: string, sourceFile: ContentFile, options: ProveOption
     return false;
   }
   const puzzle = migratePuzzleWording(convertLegacyPuzzle(validation.value));
-  if (options.round !== undefined && puzzle.rounds.every(({ id }) => id !== options.round)) {
-    console.error(`${puzzle.id} has no round ${options.round}.`);
+  if (options.roundId !== undefined && puzzle.rounds.every(({ id }) => id !== options.roundId)) {
+    console.error(`${puzzle.id} has no round ${options.roundId}.`);
     return false;
   }
   if (options.printsNearMisses) return puzzle.rounds.map((round) => printNearMiss(puzzle, round)).every(Boolean);
@@ -115,17 +115,17 @@ function provePuzzle(root: string, sourceFile: ContentFile, options: ProveOption
     return false;
   }
   const roundTruths = puzzle.rounds.map((round) =>
-    options.guide ? round.truth : proveAndPrint(puzzle, round, options),
+    options.provesOnlyGuides ? round.truth : proveAndPrint(puzzle, round, options),
   );
   const { repair } = puzzle;
-  const repairTruths = repair && !options.guide ? proveRepairs(puzzle, repair, options) : [];
+  const repairTruths = repair && !options.provesOnlyGuides ? proveRepairs(puzzle, repair, options) : [];
   const rounds = puzzle.rounds.map((round, index) => migrateRoundWording({ ...round, truth: roundTruths[index] }));
-  const onlyRoundId = options.guide ? options.round : undefined;
+  const onlyRoundId = options.provesOnlyGuides ? options.roundId : undefined;
   const { proofs: guideProofs, isValid: areGuidesValid } = provePuzzleGuides(
     { ...puzzle, rounds },
-    { limit: options.limit, isVerbose: options.guide, only: onlyRoundId },
+    { limit: options.stateLimit, isVerbose: options.provesOnlyGuides, onlyRoundId },
   );
-  writeProofResults(root, sourceFile, { truths: roundTruths, proofs: guideProofs, repairTruths });
+  writeProofResults(root, sourceFile, { roundTruths, guideProofs, repairTruths });
   const provenRounds = rounds.map((round, index) => ({ ...round, guideProof: guideProofs[index] ?? round.guideProof }));
   // Check the rounds with their new results. Leave out the repair, because `puzzle` still has its old results.
   const issues = checkPuzzleGames({ file, path: '', value: { ...puzzle, rounds: provenRounds, repair: undefined } });
@@ -147,11 +147,7 @@ function printNearMiss({ id, hides: hiddenFacts }: Puzzle, round: Round): boolea
 }
 
 /** Runs the solver on a round, prints the outcome, and returns the truth to store, or `undefined` on failure. */
-function proveAndPrint(
-  { id }: Puzzle,
-  round: Round,
-  { limit: stateLimit, path: printsSolution }: ProveOptions,
-): Truth | undefined {
+function proveAndPrint({ id }: Puzzle, round: Round, { stateLimit, printsSolution }: ProveOptions): Truth | undefined {
   console.log(`\n${id} / ${round.id}`);
   // Validate the round before searching, but without its claim, or the stored result that we're about to replace.
   const issues = checkRoundGame({ file: '', path: '', value: { ...round, claim: undefined, truth: undefined } });
@@ -191,7 +187,7 @@ const hasVerdict = ({ truth, goodTruth }: RepairTruths): boolean =>
 function proveRepairs(
   { id }: Puzzle,
   repair: Repair,
-  { limit: stateLimit, path: printsSolution }: ProveOptions,
+  { stateLimit, printsSolution }: ProveOptions,
 ): readonly RepairTruths[] {
   // Different choices can produce the same system, so results are cached by system.
   const truthsBySystem = new Map<string, RepairTruths>();
@@ -233,9 +229,9 @@ function printMoves(game: Game, moveIndexes: readonly number[]): void {
 
 interface ProofResults {
   /** One per round, or `undefined` if the round has no result. */
-  readonly truths: readonly (Truth | undefined)[];
+  readonly roundTruths: readonly (Truth | undefined)[];
   /** One guide proof per round, or `undefined` if the guide wasn't proven. */
-  readonly proofs: readonly (GuideProof | undefined)[];
+  readonly guideProofs: readonly (GuideProof | undefined)[];
   /** In the order of `listRepairChoices`. Empty if the repair wasn't searched. */
   readonly repairTruths: readonly RepairTruths[];
 }
@@ -244,14 +240,14 @@ interface ProofResults {
 function writeProofResults(
   root: string,
   { path: file, text }: ContentFile,
-  { truths, proofs: guideProofs, repairTruths }: ProofResults,
+  { roundTruths, guideProofs, repairTruths }: ProofResults,
 ): void {
   const absolutePath = resolve(root, file);
   const oldJson = JSON.parse(text) as { rounds: Partial<Round>[]; repair?: Repair };
   // `JSON.stringify` omits keys that are still undefined.
   const rounds = oldJson.rounds.map(({ truth, guideProof, ...round }, index) => ({
     ...round,
-    truth: truths[index] ?? truth,
+    truth: roundTruths[index] ?? truth,
     guideProof: guideProofs[index] ?? guideProof,
   }));
   const newJson = {

@@ -35,7 +35,7 @@ export async function startEtcd(recorder: Recorder, { size = 3, flags = [] }: Et
     flags,
   );
   await cluster.startAll();
-  cluster.nameLeader('A', await cluster.leader());
+  cluster.nameLeader('A', await cluster.waitForLeader());
   return cluster;
 }
 
@@ -164,7 +164,7 @@ export class EtcdCluster {
   }
 
   /** Waits until all the candidates agree that one of them is the leader, and returns that member. */
-  async leader(candidates: readonly Member[] = this.members): Promise<Member> {
+  async waitForLeader(candidates: readonly Member[] = this.members): Promise<Member> {
     return waitFor('a leader', async () => {
       const [leaderName, ...otherLeaderNames] = await Promise.all(
         candidates.map(async (member) => (await this.status(member)).leader),
@@ -200,14 +200,15 @@ export class EtcdCluster {
     return entry && Buffer.from(entry.value, 'base64').toString();
   }
 
-  /** Returns the contents of the member's log file. */
-  log({ id }: Member): string {
+  readLogFile({ id }: Member): string {
     return readFileSync(join(this.#recorder.folder, `${id}.log`), 'utf8');
   }
 
   /** Returns the highest term in the member's log file, even if no other member has heard of that term. */
   newestTerm(member: Member): number {
-    return Math.max(...Array.from(this.log(member).matchAll(/became \S+ at term (\d+)/g), ([, term]) => Number(term)));
+    return Math.max(
+      ...Array.from(this.readLogFile(member).matchAll(/became \S+ at term (\d+)/g), ([, term]) => Number(term)),
+    );
   }
 
   /** Cuts all of a member's links without recording it, and returns the other members. */

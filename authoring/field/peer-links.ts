@@ -75,7 +75,11 @@ export class PeerLinks {
     target.on('data', (data) => {
       caller.write(data);
       for (const etcdMessage of streamReader?.take(data) ?? []) {
-        const message = toRaftMessage(etcdMessage, { atMs: this.#recorder.atMs, from: to, to: connection.from ?? '' });
+        const message = toRaftMessage(etcdMessage, {
+          atMs: this.#recorder.elapsedMs,
+          from: to,
+          to: connection.from ?? '',
+        });
         if (message) this.messages.push(message);
       }
     });

@@ -86,8 +86,8 @@ export class PostgresCluster {
   }
 
   /** Runs SQL and records it in the transcript. */
-  async type(who: string, server: PostgresServer, sql: string, timeoutMs?: number): Promise<CommandResult> {
-    return this.#recorder.type(who, `psql -Atc "${sql}"`, {
+  async queryAndRecord(who: string, server: PostgresServer, sql: string, timeoutMs?: number): Promise<CommandResult> {
+    return this.#recorder.runAndRecord(who, `psql -Atc "${sql}"`, {
       at: server,
       ...(timeoutMs !== undefined && { timeoutMs }),
     });
@@ -111,7 +111,7 @@ export class PostgresCluster {
   }
 
   async promoteStandby(): Promise<void> {
-    await this.type('operator', this.standby, 'select pg_promote()');
+    await this.queryAndRecord('operator', this.standby, 'select pg_promote()');
     await this.waitForQueryResult(this.standby, 'select pg_is_in_recovery()', 'f');
   }
 

@@ -11,16 +11,16 @@ export class PsqlSession {
     this.#who = who;
     this.#psql = recorder.start(['psql', '-At'], server.environment);
     // Verbose errors include the SQLSTATE code, which is what applications check.
-    this.#psql.type('\\set VERBOSITY verbose');
+    this.#psql.writeLine('\\set VERBOSITY verbose');
   }
 
   /** Runs SQL, records it in the transcript, and returns the output. */
-  async type(sql: string): Promise<string> {
+  async queryAndRecord(sql: string): Promise<string> {
     const step = this.#recorder.step({ who: this.#who, command: sql });
-    const startOffset = this.#psql.printed().length;
-    this.#psql.type(`${sql};\n\\echo ${END_MARKER}`);
+    const startOffset = this.#psql.getOutput().length;
+    this.#psql.writeLine(`${sql};\n\\echo ${END_MARKER}`);
     const response = await waitFor(`the answer to “${sql}”`, () => {
-      const output = this.#psql.printed().slice(startOffset);
+      const output = this.#psql.getOutput().slice(startOffset);
       return output.includes(END_MARKER) ? output : null;
     });
     const lines = response.split('\n').filter((line) => line !== '' && line !== END_MARKER && !isInternalDetail(line));

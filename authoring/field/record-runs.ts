@@ -69,7 +69,7 @@ async function recordRun(
     () => null,
     (error: unknown) => error,
   );
-  const durationText = `${(recorder.atMs / 1000).toFixed(1)} s`;
+  const durationText = `${(recorder.elapsedMs / 1000).toFixed(1)} s`;
   const recording = await recorder.finish();
   const steps = normaliseTranscript(recording.steps, recorder.folder);
   if (shouldPrint) printTranscript({ ...recording, steps });

@@ -1,6 +1,6 @@
 /**
  * Runs commands against real servers, and records who typed each one, how the servers responded, and what happened to
- * them. Methods called `type…` add the command to this transcript, while `run` and `start` don't. Nothing here is
+ * them. Methods called `…AndRecord` add the command to this transcript, while `run` and `start` don't. Nothing here is
  * specific to one system.
  */
 import { spawn, type ChildProcess } from 'node:child_process';
@@ -24,20 +24,20 @@ export interface FieldServer {
 export interface RunningProcess {
   readonly pid: number;
   /** Returns all the output so far, which stays empty if the output goes to a log file. */
-  readonly printed: () => string;
+  readonly getOutput: () => string;
   /** Sends the signal to the process and all its children. */
   readonly signal: (name: NodeJS.Signals) => void;
   /** Writes a line to the process's standard input. */
-  readonly type: (line: string) => void;
+  readonly writeLine: (line: string) => void;
   readonly exited: Promise<void>;
 }
 
 /** A placeholder for the `process` of a server that hasn't been started yet. */
 export const unstartedProcess: RunningProcess = {
   pid: 0,
-  printed: () => '',
+  getOutput: () => '',
   signal: () => {},
-  type: () => {},
+  writeLine: () => {},
   exited: Promise.resolve(),
 };
 
@@ -81,7 +81,7 @@ export class Recorder {
   }
 
   /** The milliseconds since the recording started. */
-  get atMs(): number {
+  get elapsedMs(): number {
     return Math.round(performance.now() - this.#startedMs);
   }
 
@@ -102,7 +102,7 @@ export class Recorder {
 
   /** Records a step and returns it, so that the caller can add the command's output later. */
   step(step: Omit<RecordedStep, 'atMs'>): RecordedStep {
-    const timedStep = { atMs: this.atMs, ...step };
+    const timedStep = { atMs: this.elapsedMs, ...step };
     this.#recording.steps.push(timedStep);
     return timedStep;
   }
@@ -124,7 +124,7 @@ export class Recorder {
   }
 
   /** Runs a command, and records it along with its output. */
-  async type(who: string, command: string, options: CommandOptions = {}): Promise<CommandResult> {
+  async runAndRecord(who: string, command: string, options: CommandOptions = {}): Promise<CommandResult> {
     const { at: server, shorten = (output) => output } = options;
     const step = this.step({ who, ...(server && { at: server.name }), command });
     const result = await this.run(command, options);
@@ -134,7 +134,7 @@ export class Recorder {
   }
 
   /** Starts and records a long-running command. Its later output is recorded in separate steps. */
-  typeAndFollow(who: string, command: string, server: FieldServer): RunningProcess {
+  startAndRecord(who: string, command: string, server: FieldServer): RunningProcess {
     this.step({ who, at: server.name, command });
     return this.start(['bash', '-c', command], server.environment, {
       onLine: (line) => {
@@ -194,9 +194,9 @@ export class Recorder {
     });
     return {
       pid: child.pid ?? 0,
-      printed: () => output,
+      getOutput: () => output,
       signal: (name) => signalGroup(child, name),
-      type: (line) => child.stdin?.write(`${line}\n`),
+      writeLine: (line) => child.stdin?.write(`${line}\n`),
       exited,
     };
   }

@@ -114,12 +114,12 @@ export class ZooKeeperClient {
 
   /** Waits until the client has a session. */
   async waitUntilConnected(): Promise<void> {
-    await waitFor(`the session of ${this.who}`, () => this.process.printed().includes('state:SyncConnected'));
+    await waitFor(`the session of ${this.who}`, () => this.process.getOutput().includes('state:SyncConnected'));
     await this.run('ls /');
   }
 
   /** Runs a command and records it in the transcript. */
-  async type(command: string): Promise<CommandResult> {
+  async runAndRecord(command: string): Promise<CommandResult> {
     const { name } = this.#server;
     const step = this.#recorder.step({ who: this.who, at: name, command });
     const result = await this.run(command);
@@ -129,20 +129,20 @@ export class ZooKeeperClient {
 
   /** Runs a command without recording it. */
   async run(command: string): Promise<CommandResult> {
-    this.process.type(command);
+    this.process.writeLine(command);
     // The client prints no prompt, so send a command with a known response to mark the end of the output.
-    this.process.type('printwatches');
+    this.process.writeLine('printwatches');
     const endMarker = 'printwatches is on\n';
-    await waitFor(`an answer to ${command}`, () => this.process.printed().includes(endMarker, this.#readOffset));
-    const markerOffset = this.process.printed().indexOf(endMarker, this.#readOffset);
-    const output = stripNotifications(this.process.printed().slice(this.#readOffset, markerOffset)).trim();
+    await waitFor(`an answer to ${command}`, () => this.process.getOutput().includes(endMarker, this.#readOffset));
+    const markerOffset = this.process.getOutput().indexOf(endMarker, this.#readOffset);
+    const output = stripNotifications(this.process.getOutput().slice(this.#readOffset, markerOffset)).trim();
     this.#readOffset = markerOffset + endMarker.length;
     return { output, ok: !/not exist|not connected|ConnectionLoss|expired/i.test(output) };
   }
 
   /** Records the watch notifications that have arrived since the last call, and returns how many there were. */
   recordNewNotifications(): number {
-    const notifications = Array.from(this.process.printed().matchAll(/type:(Node\w+) path:(\S+)/g));
+    const notifications = Array.from(this.process.getOutput().matchAll(/type:(Node\w+) path:(\S+)/g));
     const newNotifications = notifications.slice(this.#noticesSeen);
     this.#noticesSeen = notifications.length;
     for (const [, type, path] of newNotifications) this.#recorder.event(this.who, `is told: ${type} ${path}`);

@@ -46,7 +46,7 @@ export function checkModuleAmounts(courseModule: CourseModule): readonly Content
     ...checkRange(minutes, amounts.minutesWithExercises, '', 'minutes with exercises'),
     ...checkRange(coreSections.length, amounts.sections, 'sections', 'core sections'),
     ...checkRange(
-      measureWorkload(coreSections, module.value).runningWords,
+      measureWorkload(coreSections, module.value).bodyWordCount,
       amounts.words,
       '',
       'words of running text in the core',

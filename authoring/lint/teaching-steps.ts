@@ -49,7 +49,7 @@ export const checkTeachingStepReferences: LintRule = (course) => {
 export const checkAskedTextIsVisible: LintRule = (course, lintIndex) => {
   const checkNotCollapsed = (referrer: Located<unknown>, path: string, ref: string) =>
     issueIf(
-      lintIndex.paragraphs.get(ref)?.isFolded === true,
+      lintIndex.paragraphs.get(ref)?.isCollapsed === true,
       referrer,
       path,
       `${ref} is folded, so a reader may not see it`,

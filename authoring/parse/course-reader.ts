@@ -11,7 +11,7 @@ interface CachedParse {
   readonly result: FileParseResult<unknown>;
   readonly runSimulation: RunSimulation;
   /** The reader's snapshot of the quotable data at the time that the file was parsed. */
-  readonly quotable: string;
+  readonly quotableDataJson: string;
 }
 
 /**
@@ -41,7 +41,7 @@ export class CourseReader {
    * A serialised snapshot of everything that a file can quote from other files. If it changes, the cached results are
    * stale.
    */
-  #quotable = '';
+  #quotableDataJson = '';
 
   constructor(files: readonly ContentFile[], runSimulation: RunSimulation) {
     // If `track.json` is missing, assume that the first file's first two folders are the course, as in
@@ -96,18 +96,18 @@ export class CourseReader {
   #parseCached<Value, Entry>(file: ContentFile, format: FileFormatWithPath<Value, Entry>): FileParseResult<Entry> {
     const { runSimulation } = this.#context;
     const cached = parseCache.get(file);
-    if (cached?.runSimulation === runSimulation && cached.quotable === this.#quotable) {
+    if (cached?.runSimulation === runSimulation && cached.quotableDataJson === this.#quotableDataJson) {
       return cached.result as FileParseResult<Entry>;
     }
     const result = parseContentFile(file, format, this.#context);
-    parseCache.set(file, { result, runSimulation, quotable: this.#quotable });
+    parseCache.set(file, { result, runSimulation, quotableDataJson: this.#quotableDataJson });
     return result;
   }
 
   #updateContext(overrides: Partial<ParseContext>): void {
     this.#context = { ...this.#context, ...overrides };
     const { queues, records } = this.#context;
-    this.#quotable = JSON.stringify([queues && [...queues], records.map(({ id, facts }) => [id, facts])]);
+    this.#quotableDataJson = JSON.stringify([queues && [...queues], records.map(({ id, facts }) => [id, facts])]);
   }
 
   #matchesPath(pathPattern: RegExp, file: ContentFile): boolean {

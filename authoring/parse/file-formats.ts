@@ -39,8 +39,8 @@ export interface FileFormatWithPath<Value, Entry> extends ContentFileFormat<Valu
 const defineFormat = <Value, Entry>(
   path: RegExp,
   schema: ContentFileFormat<Value, Entry>['schema'],
-  entriesOf: ContentFileFormat<Value, Entry>['entriesOf'],
-): FileFormatWithPath<Value, Entry> => ({ path, schema, entriesOf });
+  extractEntries: ContentFileFormat<Value, Entry>['extractEntries'],
+): FileFormatWithPath<Value, Entry> => ({ path, schema, extractEntries });
 
 const toSingleEntry = <Value>(file: Located<Value>): FileEntries<Value> => ({ entries: [file] });
 

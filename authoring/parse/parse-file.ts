@@ -25,7 +25,7 @@ export interface ContentFileFormat<Value, Entry> {
   /** Either the schema, or a function that picks the schema for the file's version of the format. */
   readonly schema: z.ZodType<Value> | ((json: unknown) => z.ZodType<Value>);
   /** Extracts the entries that the file adds to the course, such as its cards. */
-  readonly entriesOf: (file: Located<Value>, context: ParseContext) => FileEntries<Entry>;
+  readonly extractEntries: (file: Located<Value>, context: ParseContext) => FileEntries<Entry>;
 }
 
 export interface FileEntries<Entry> {
@@ -48,7 +48,7 @@ export interface FileParseResult<Entry> extends Required<FileEntries<Entry>> {
  */
 export function parseContentFile<Value, Entry>(
   file: ContentFile,
-  { schema, entriesOf }: ContentFileFormat<Value, Entry>,
+  { schema, extractEntries: entriesOf }: ContentFileFormat<Value, Entry>,
   context: ParseContext,
 ): FileParseResult<Entry> {
   const withFilePath = <Fields>(fields: Fields) => ({ file: file.path, ...fields });

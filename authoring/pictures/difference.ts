@@ -10,7 +10,7 @@ import { describeChangedCell, describeChangedPart } from './describe-part.ts';
 
 interface PartChange {
   /** The IDs of the parts to outline, in the form that a tap target uses to refer to them. */
-  readonly parts: readonly string[];
+  readonly partIds: readonly string[];
   /** Descriptions of the part on each side. One of them is `undefined` if the part was added or removed. */
   readonly before: string | undefined;
   readonly after: string | undefined;
@@ -34,7 +34,7 @@ export function comparePictures(first: Picture, second: Picture): { picture: Pic
   return {
     picture: after,
     difference: {
-      parts: [...new Set(changes.flatMap(({ parts }) => parts))],
+      parts: [...new Set(changes.flatMap(({ partIds }) => partIds))],
       ...(canDescribeChanges ? { fact, instead } : { fact: first.meaning, instead: second.meaning }),
     },
   };
@@ -72,18 +72,20 @@ function findChanges(before: Picture, after: Picture): readonly PartChange[] {
         before: oldPart && describeChangedPart(before, listKey, oldPart, newPart),
         after: newPart && describeChangedPart(after, listKey, newPart, oldPart),
       };
-      if (!oldPart || !newPart) return [{ parts: newPart ? [id] : [], ...descriptions }];
+      if (!oldPart || !newPart) return [{ partIds: newPart ? [id] : [], ...descriptions }];
       // Outline as little as possible: only the nodes that a zone gains, or only the cells that differ in a row.
       if (listKey === 'zones' && differsOnlyIn('nodes', oldPart, newPart)) {
-        return [{ parts: findAddedNodes(oldPart, newPart), ...descriptions }];
+        return [{ partIds: findAddedNodes(oldPart, newPart), ...descriptions }];
       }
-      if (!isTableOrLogs(after) || !differsOnlyIn('cells', oldPart, newPart)) return [{ parts: [id], ...descriptions }];
+      if (!isTableOrLogs(after) || !differsOnlyIn('cells', oldPart, newPart)) {
+        return [{ partIds: [id], ...descriptions }];
+      }
       const changedIndexes = findChangedCells(oldPart, newPart);
       // A cell's ID is `<row>.<column>`, where the column is its ID or else its one-based number.
       const getCellId = (index: number): string => `${id}.${after.columns?.[index]?.id ?? index + 1}`;
-      if (after.kind === 'logs') return [{ parts: changedIndexes.map(getCellId), ...descriptions }];
+      if (after.kind === 'logs') return [{ partIds: changedIndexes.map(getCellId), ...descriptions }];
       return changedIndexes.map((index) => ({
-        parts: [getCellId(index)],
+        partIds: [getCellId(index)],
         before: describeChangedCell(before, oldPart, index),
         after: describeChangedCell(after, newPart, index),
       }));

@@ -29,7 +29,7 @@ export function computeGuideDigest({ system, goal, start, nearMiss, guide }: Rou
  * Reports unsupported keys, invalid conditions, unknown observations and duplicate labels in a guide. Call
  * `mergeSharedGuide` on the round first.
  */
-export function checkGuideNames(located: Located<Round>, game: Game): readonly ContentIssue[] {
+export function checkGuideIsProvable(located: Located<Round>, game: Game): readonly ContentIssue[] {
   const { guide } = located.value;
   if (!guide) return [];
   // Only a protocol's game has a timeline. A hand-written game doesn't.

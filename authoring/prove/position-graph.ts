@@ -16,7 +16,7 @@ export interface PositionNode {
    */
   readonly next: (PositionNode | undefined)[];
   /** The fewest moves to the goal, which is `Infinity` if the position is lost. */
-  distance: number;
+  movesToGoal: number;
 }
 
 export interface PositionGraph {
@@ -47,12 +47,12 @@ export function buildPositionGraph(play: RoundInPlay, limit: number): PositionGr
   const isGoal = compileCondition(round.goal, game);
   const normalise = createStateNormaliser(play);
   const openingState = normalise(lastState(replayAll(system, start).replay));
-  const opening: PositionNode = { state: openingState, depth: 0, origin: undefined, next: [], distance: Infinity };
+  const opening: PositionNode = { state: openingState, depth: 0, origin: undefined, next: [], movesToGoal: Infinity };
   const positionsByKey = new Map([[system.key(openingState), opening]]);
   // Breadth-first search: iterating over a Map also visits the entries that are added during the loop.
   for (const from of positionsByKey.values()) {
     if (positionsByKey.size > limit) return undefined;
-    if (isGoal(from.state)) from.distance = 0;
+    if (isGoal(from.state)) from.movesToGoal = 0;
     else {
       for (const move of system.moves(from.state)) {
         const nextState = normalise(system.apply(from.state, move));
@@ -63,7 +63,7 @@ export function buildPositionGraph(play: RoundInPlay, limit: number): PositionGr
             depth: from.depth + 1,
             origin: { from, move },
             next: [],
-            distance: Infinity,
+            movesToGoal: Infinity,
           });
         }
         from.next.push(key === undefined ? undefined : positionsByKey.get(key));
@@ -75,15 +75,15 @@ export function buildPositionGraph(play: RoundInPlay, limit: number): PositionGr
   return { opening, positions, find: (targetState) => positionsByKey.get(system.key(normalise(targetState))) };
 }
 
-/** Sets each position's `distance`, with a breadth-first search backwards from the goal positions. */
+/** Sets each position's `movesToGoal`, with a breadth-first search backwards from the goal positions. */
 function measureDistances(positions: readonly PositionNode[]): void {
   const predecessors = new Map<PositionNode | undefined, PositionNode[]>(positions.map((position) => [position, []]));
   for (const from of positions) for (const to of from.next) predecessors.get(to)?.push(from);
-  const queue = positions.filter(({ distance }) => distance === 0);
+  const queue = positions.filter(({ movesToGoal }) => movesToGoal === 0);
   for (const to of queue) {
     for (const from of predecessors.get(to) ?? []) {
-      if (from.distance !== Infinity) continue;
-      from.distance = to.distance + 1;
+      if (from.movesToGoal !== Infinity) continue;
+      from.movesToGoal = to.movesToGoal + 1;
       queue.push(from);
     }
   }

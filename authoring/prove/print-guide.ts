@@ -15,9 +15,9 @@ import { findPossiblyWinnableNodes, type TapNode } from './tap-graph.ts';
 const MAX_EXAMPLES = 4;
 
 /** Returns one line that says how many losing moves and dead ends the guide explains. */
-export function formatGuideSummary({ judgedMoves, graph, taps }: GuideCheckResult): string {
-  const deadEndSummary = `${taps.losses.length} explained and ${taps.nodes.filter(isSilentDeadEnd).length} silent dead ends by taps`;
-  if (!graph) return `guide: ${deadEndSummary}`;
+export function formatGuideSummary({ judgedMoves, positionGraph, tapGraph }: GuideCheckResult): string {
+  const deadEndSummary = `${tapGraph.losses.length} explained and ${tapGraph.nodes.filter(isSilentDeadEnd).length} silent dead ends by taps`;
+  if (!positionGraph) return `guide: ${deadEndSummary}`;
   const explainedAlongSolutions = countExplainedLosses(
     judgedMoves.filter(({ isAlongSolution }) => isAlongSolution),
   ).join(' of ');
@@ -36,36 +36,37 @@ const isSilentDeadEnd = ({ next, isGoal }: TapNode): boolean => next?.length ===
 /** Returns the lines of the detailed report, with examples of each finding. Empty sections are left out. */
 export function formatGuideReport(play: RoundInPlay, result: GuideCheckResult): readonly string[] {
   const { game } = play;
-  const { judgedMoves, graph, taps } = result;
+  const { judgedMoves, positionGraph, tapGraph } = result;
   // `isWinnable` allows every move, whereas `winnableByTaps` only uses the buttons on the board.
-  const isWinnable = ({ state }: TapNode): boolean => (graph?.find(state)?.distance ?? Infinity) !== Infinity;
-  const winnableByTaps = findPossiblyWinnableNodes(taps);
+  const isWinnable = ({ state }: TapNode): boolean =>
+    (positionGraph?.find(state)?.movesToGoal ?? Infinity) !== Infinity;
+  const winnableByTaps = findPossiblyWinnableNodes(tapGraph);
   const unexplainedMoves = judgedMoves
     .filter(({ mistake }) => !mistake)
     .toSorted((a, b) => Number(b.isAlongSolution) - Number(a.isAlongSolution));
-  const unexplainedTapLosses = taps.nodes
+  const unexplainedTapLosses = tapGraph.nodes
     .filter(isWinnable)
     .flatMap(({ next = [] }) => next.filter((to) => !isWinnable(to) && !to.taps.at(-1)?.mistake));
   const formatExampleRuns = (nodes: readonly TapNode[]): readonly string[] =>
     [...new Set(nodes)].slice(0, MAX_EXAMPLES).flatMap((node) => formatRun(play, node));
   const sections: Readonly<Record<string, readonly string[]>> = {
-    'facts at the opening': [listPositionFacts(play, taps.nodes[0]?.state).join('; ')],
+    'facts at the opening': [listPositionFacts(play, tapGraph.nodes[0]?.state).join('; ')],
     'facts after nearMiss': [
       listPositionFacts(play, lastState(replayAll(game.system, resolveNearMissPath(game, play.round)).replay)).join(
         '; ',
       ),
     ],
-    'fewest taps': formatExampleRuns(taps.nodes.filter(({ isGoal }) => isGoal).slice(0, 1)),
+    'fewest taps': formatExampleRuns(tapGraph.nodes.filter(({ isGoal }) => isGoal).slice(0, 1)),
     'FALSE ALARMS': formatMoveExamples(play, judgedMoves.filter(isFalseAlarm), ({ mistake }) => mistake?.why ?? ''),
     'losing moves without an explanation': formatMoveExamples(play, unexplainedMoves, ({ from, move }) =>
       game.describeMove(from.state, move),
     ),
     'losing taps without an explanation': formatExampleRuns(unexplainedTapLosses),
     'winnable, but only with moves under More': formatExampleRuns(
-      taps.nodes.filter((node) => isWinnable(node) && !winnableByTaps.has(node)),
+      tapGraph.nodes.filter((node) => isWinnable(node) && !winnableByTaps.has(node)),
     ),
-    'silent dead ends': formatExampleRuns(taps.nodes.filter(isSilentDeadEnd).slice(0, 3)),
-    'explained mistakes': [...groupBy(taps.losses, (node) => getMistakeVariantKey(play, node)).values()].flatMap(
+    'silent dead ends': formatExampleRuns(tapGraph.nodes.filter(isSilentDeadEnd).slice(0, 3)),
+    'explained mistakes': [...groupBy(tapGraph.losses, (node) => getMistakeVariantKey(play, node)).values()].flatMap(
       (nodes) => nodes.slice(0, 1).flatMap((node) => formatRun(play, node)),
     ),
   };
@@ -116,14 +117,14 @@ function formatMoveExamples(
       `• ${title} (${group.length} times, ${group.filter(({ isAlongSolution }) => isAlongSolution).length} along shortest solutions)`,
       `  moves: ${[...describePathTo(from), game.describeMove(from.state, move)].join(' / ')}`,
       `  facts: ${formatFacts(play, to.state)}`,
-      ...(to.distance === Infinity ? [] : [`  still won by: ${describePathToGoal(game, to).join(' / ')}`]),
+      ...(to.movesToGoal === Infinity ? [] : [`  still won by: ${describePathToGoal(game, to).join(' / ')}`]),
     ];
   });
 }
 
 /** Describes the moves of a shortest path from a winnable position to the goal. */
-function describePathToGoal(game: RoundInPlay['game'], { state, next, distance }: PositionNode): readonly string[] {
-  const index = next.findIndex((to) => to?.distance === distance - 1);
+function describePathToGoal(game: RoundInPlay['game'], { state, next, movesToGoal }: PositionNode): readonly string[] {
+  const index = next.findIndex((to) => to?.movesToGoal === movesToGoal - 1);
   const to = next[index];
   return to ? [game.describeMove(state, game.system.moves(state)[index]), ...describePathToGoal(game, to)] : [];
 }

@@ -28,20 +28,20 @@ export interface GuideCheckResult {
   readonly proof?: GuideProof;
   readonly errors: readonly string[];
   /** `undefined` if the search gave up, or if the round is impossible, since then every position is lost. */
-  readonly graph: PositionGraph | undefined;
+  readonly positionGraph: PositionGraph | undefined;
   readonly judgedMoves: readonly JudgedMove[];
   /** The positions that the board's buttons can reach. */
-  readonly taps: TapGraph;
+  readonly tapGraph: TapGraph;
 }
 
 /** A false alarm is a move that the guide calls a mistake even though the round can still be won. */
-export const isFalseAlarm = ({ to }: JudgedMove): boolean => to.distance !== Infinity;
+export const isFalseAlarm = ({ to }: JudgedMove): boolean => to.movesToGoal !== Infinity;
 
 /** `limit` is the number of positions after which the search of all moves gives up. */
 export function proveGuide(play: RoundInPlay, limit: number): GuideCheckResult {
   const isPossible = play.round.truth.kind === 'possible';
-  const graph = isPossible ? buildPositionGraph(play, limit) : undefined;
-  const judgedMoves = graph ? judgeMoves(play, graph) : [];
+  const positionGraph = isPossible ? buildPositionGraph(play, limit) : undefined;
+  const judgedMoves = positionGraph ? judgeMoves(play, positionGraph) : [];
   // `nearMiss` is the round's example of a failed attempt. A mistake has to explain it if the round is impossible.
   const nearMissExplanation = findExampleMistake(play)?.definition.why;
   const endsLikeNearMiss = ({ taps }: TapGraph['losses'][number]): boolean =>
@@ -51,7 +51,7 @@ export function proveGuide(play: RoundInPlay, limit: number): GuideCheckResult {
   const nearMissLoss = tapGraph.losses.find(endsLikeNearMiss);
   const falseAlarms = judgedMoves.filter(isFalseAlarm);
   const checks: readonly (readonly [isWrong: boolean, reason: string])[] = [
-    [isPossible && !graph, `the check gave up after ${limit} positions; raise --limit`],
+    [isPossible && !positionGraph, `the check gave up after ${limit} positions; raise --limit`],
     ...[...new Set(falseAlarms.map(({ mistake }) => mistake?.why))].map(
       (why) => [true, `“${why}” calls a winnable position lost`] as const,
     ),
@@ -77,7 +77,7 @@ export function proveGuide(play: RoundInPlay, limit: number): GuideCheckResult {
       anywhere: countExplainedLosses(judgedMoves),
     }),
   };
-  return { ...(errors.length === 0 && { proof }), errors, graph, judgedMoves, taps: tapGraph };
+  return { ...(errors.length === 0 && { proof }), errors, positionGraph, judgedMoves, tapGraph };
 }
 
 /** Counts the losing moves that the guide explains, and all losing moves. */
@@ -93,13 +93,13 @@ export function countExplainedLosses(judgedMoves: readonly JudgedMove[]): [expla
 function judgeMoves(play: RoundInPlay, { opening, positions }: PositionGraph): readonly JudgedMove[] {
   const { system } = play.game;
   return positions.flatMap((from) => {
-    if (from.distance === Infinity || from.distance === 0) return [];
-    const isAlongSolution = from.depth + from.distance === opening.distance;
+    if (from.movesToGoal === Infinity || from.movesToGoal === 0) return [];
+    const isAlongSolution = from.depth + from.movesToGoal === opening.movesToGoal;
     return system.moves(from.state).flatMap((move, index) => {
       const to = from.next[index];
       if (!to) return [];
       const mistake = findMistakeAfterMove(play, { before: from.state, move, after: to.state })?.definition;
-      return mistake || to.distance === Infinity ? { from, move, to, mistake, isAlongSolution } : [];
+      return mistake || to.movesToGoal === Infinity ? { from, move, to, mistake, isAlongSolution } : [];
     });
   });
 }

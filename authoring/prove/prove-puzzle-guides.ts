@@ -5,7 +5,7 @@ import { resolveOpeningPath } from '#simulation/puzzles/round-paths.ts';
 import { formatIssue } from '../issue.ts';
 import { createGameSync } from '../loaded-protocols.ts';
 import { mergeSharedGuide } from '../shared-guide.ts';
-import { checkGuideNames } from './guide-issues.ts';
+import { checkGuideIsProvable } from './guide-issues.ts';
 import { formatGuideReport, formatGuideSummary } from './print-guide.ts';
 import { proveGuide, type GuideCheckResult } from './prove-guide.ts';
 
@@ -15,7 +15,7 @@ interface ProveGuidesOptions {
   /** Whether to print examples of everything that the check finds. */
   readonly isVerbose: boolean;
   /** If set, only the round with this ID is checked. */
-  readonly only?: string | undefined;
+  readonly onlyRoundId?: string | undefined;
 }
 
 export interface PuzzleGuideProofs {
@@ -27,10 +27,10 @@ export interface PuzzleGuideProofs {
 
 export function provePuzzleGuides(puzzle: Puzzle, options: ProveGuidesOptions): PuzzleGuideProofs {
   const rounds = puzzle.rounds.map((round) => mergeSharedGuide(round, puzzle));
-  const shouldCheck = ({ id, guide }: Round): boolean => guide !== undefined && id === (options.only ?? id);
+  const shouldCheck = ({ id, guide }: Round): boolean => guide !== undefined && id === (options.onlyRoundId ?? id);
   const results = rounds.map((round) => (shouldCheck(round) ? checkAndPrint(puzzle, round, options) : undefined));
   const isValid = rounds.every((round, index) => !shouldCheck(round) || results[index]?.proof);
-  if (isValid && options.only === undefined) {
+  if (isValid && options.onlyRoundId === undefined) {
     for (const entry of findUnusedGuideEntries(rounds, results)) {
       console.error(`\n${puzzle.id}, never used in any round: ${JSON.stringify(entry)}`);
     }
@@ -51,7 +51,7 @@ function checkAndPrint(
   const { truth } = round;
   if (!game.ok || !truth) return undefined;
   console.log(`\n${id} / ${round.id}`);
-  const issues = checkGuideNames({ file: '', path: '', value: round }, game.value);
+  const issues = checkGuideIsProvable({ file: '', path: '', value: round }, game.value);
   for (const issue of issues) console.error(`  ${formatIssue(issue)}`);
   if (issues.length > 0) return undefined;
   const play = { round: { ...round, truth }, game: game.value, start: resolveOpeningPath(game.value, round) };
@@ -74,9 +74,9 @@ function findUnusedGuideEntries(
     results.flatMap((result) =>
       result
         ? [
-            ...result.taps.bundles,
+            ...result.tapGraph.usedActionsAndChains,
             ...result.judgedMoves.map(({ mistake }) => mistake),
-            ...result.taps.losses.map(({ taps }) => taps.at(-1)?.mistake?.definition),
+            ...result.tapGraph.losses.map(({ taps }) => taps.at(-1)?.mistake?.definition),
           ]
         : [],
     ),

@@ -14,7 +14,7 @@ import { createGameSync } from '../loaded-protocols.ts';
 import { memoiseByObject } from '../memoise.ts';
 import { mergeSharedGuide } from '../shared-guide.ts';
 import { checkClaimBoard } from './claim-board-issues.ts';
-import { checkGuideNames, checkHighlights, checkGuideProofIsFresh } from './guide-issues.ts';
+import { checkGuideIsProvable, checkHighlights, checkGuideProofIsFresh } from './guide-issues.ts';
 import { checkRepairProofs } from './prove-repair.ts';
 import { hasMarkedTag } from '#view/figures/board/node-tags.ts';
 
@@ -39,7 +39,7 @@ const checkGuides = (puzzle: Located<Puzzle>): readonly ContentIssue[] =>
     const game = createGameSync(round.system);
     if (!game.ok) return [];
     return [
-      ...checkGuideNames(located, game.value),
+      ...checkGuideIsProvable(located, game.value),
       ...checkGuideProofIsFresh(located),
       ...checkHighlights(located, game.value, puzzle.value),
     ];

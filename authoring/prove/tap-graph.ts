@@ -25,7 +25,7 @@ export interface TapGraph {
   /** The nodes that end in an explained mistake. Their paths include the moves that play the mistake out. */
   readonly losses: readonly TapNode[];
   /** The guide's actions and chains that at least one tap used, plus `undefined` if a tap used neither. */
-  readonly bundles: ReadonlySet<Tap['bundle']>;
+  readonly usedActionsAndChains: ReadonlySet<Tap['bundle']>;
 }
 
 /**
@@ -43,7 +43,7 @@ export function buildTapGraph(play: RoundInPlay, isTarget: (node: TapNode) => bo
   const opening: TapNode = { state: lastState(replayAll(system, start).replay), path: start, taps: [], isGoal: false };
   const nodesByKey = new Map([[system.key(normalise(opening.state)), opening]]);
   const losses = [] as TapNode[];
-  const bundles = new Set<Tap['bundle']>();
+  const usedActionsAndChains = new Set<Tap['bundle']>();
   let expandedCount = 0;
   let hasFoundTarget = false;
   // Returns the node that the tap leads to. A mistake always gets a new node, and isn't explored any further.
@@ -52,7 +52,7 @@ export function buildTapGraph(play: RoundInPlay, isTarget: (node: TapNode) => bo
     const state = moves.reduce((before, index) => system.apply(before, system.moves(before)[index]), from.state);
     const node = { state, path: [...from.path, ...moves], taps: [...from.taps, tap], isGoal: isGoal(state) };
     const key = system.key(normalise(state));
-    bundles.add(tap.bundle);
+    usedActionsAndChains.add(tap.bundle);
     hasFoundTarget ||= isTarget(node);
     if (tap.mistake) losses.push(node);
     else if (!nodesByKey.has(key)) nodesByKey.set(key, node);
@@ -66,7 +66,7 @@ export function buildTapGraph(play: RoundInPlay, isTarget: (node: TapNode) => bo
       applyTap(from, resolveTap(play, { states: [from.state], indexes: from.path }, choice)),
     );
   }
-  return { nodes: [...nodesByKey.values()], losses, bundles };
+  return { nodes: [...nodesByKey.values()], losses, usedActionsAndChains };
 }
 
 /**

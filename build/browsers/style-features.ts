@@ -50,34 +50,34 @@ const DECORATION_LINE_KEYWORDS = /\b(none|underline|overline|line-through|inheri
 
 /**
  * Value syntax that browsers added later than the property and its keywords. `key` is the syntax's name in MDN's data,
- * and `isIn` tests whether a value uses it.
+ * and `isUsedIn` tests whether a value uses it.
  */
 const newerValueSyntaxes = [
   {
     property: /^text-decoration$/,
     name: 'a thickness',
     key: 'includes_thickness',
-    isIn: (value: string) => /(^|\s)\.?\d/.test(value),
+    isUsedIn: (value: string) => /(^|\s)\.?\d/.test(value),
     advice: 'Use text-decoration-line and text-decoration-thickness.',
   },
   {
     property: /^text-decoration$/,
     name: 'a colour or a style',
     key: 'includes_color-and-style',
-    isIn: (value: string) => /(^|\s)[a-z#]/i.test(value.replaceAll(DECORATION_LINE_KEYWORDS, '')),
+    isUsedIn: (value: string) => /(^|\s)[a-z#]/i.test(value.replaceAll(DECORATION_LINE_KEYWORDS, '')),
     advice: 'Use text-decoration-line, text-decoration-color and text-decoration-style.',
   },
   {
     property: /^content$/,
     name: 'an alternative text',
     key: 'alt_text',
-    isIn: (value: string) => value.replaceAll(/"[^"]*"|'[^']*'|\([^)]*\)/g, '').includes('/'),
+    isUsedIn: (value: string) => value.replaceAll(/"[^"]*"|'[^']*'|\([^)]*\)/g, '').includes('/'),
   },
   {
     property: /^align-(items|self)$/,
     name: 'the last baseline',
     key: 'last_baseline',
-    isIn: (value: string) => value.includes('last'),
+    isUsedIn: (value: string) => value.includes('last'),
   },
 ];
 
@@ -137,7 +137,7 @@ function findDeclarationUses({ prop, value }: Declaration): FeatureUse[] {
 
 const findValueSyntaxUses = ({ prop, value }: Declaration): FeatureUse[] =>
   newerValueSyntaxes
-    .filter(({ property, isIn }) => property.test(prop) && isIn(value))
+    .filter(({ property, isUsedIn }) => property.test(prop) && isUsedIn(value))
     .map(({ name, key, advice = DEFAULT_ADVICE }) => [
       `${prop} with ${name}`,
       findCompatFeature('css', 'properties', prop, key),

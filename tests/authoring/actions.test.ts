@@ -31,12 +31,12 @@ describe.each(sampleAsks)('the action $kind', (sample) => {
 
   test('counts towards its section’s estimated time', () => {
     const { section, module } = validFixture();
-    const { actionSeconds, questionWords } = measureWorkload(
+    const { actionSeconds, questionWordCount } = measureWorkload(
       [{ ...section, guess: undefined, screens: [], steps: [buildSampleStep(sample)] }],
       module,
     );
     expect(actionSeconds, `fix seconds in ${sourcePath}`).toBeGreaterThan(0);
-    expect(questionWords).toBeGreaterThan(0);
+    expect(questionWordCount).toBeGreaterThan(0);
   });
 
   test('leaves no stray full stop in bookmark or search text', async () => {

@@ -192,9 +192,9 @@ test('a visit records which content files its page has read', async () => {
   await visit.content.track();
   await visit.content.module('9.1');
   await visit.content.module('9.9');
-  expect(visit.urls().map((url) => url.replace(/-[0-9a-f]{8}\.json/, ''))).toEqual([
+  expect(visit.listReadUrls().map((url) => url.replace(/-[0-9a-f]{8}\.json/, ''))).toEqual([
     'content/track',
     'content/module-9.1',
   ]);
-  expect(diskContent.visit().urls()).toEqual([]);
+  expect(diskContent.visit().listReadUrls()).toEqual([]);
 });

@@ -27,8 +27,8 @@ const buildPage = (overrides: Partial<PageHtmlOptions>) =>
   buildPageHtml(pageTemplate, {
     title: 'Learn',
     description: 'A course',
-    modules: [],
-    data: [],
+    scriptUrls: [],
+    contentUrls: [],
     body: { path: '/learn/', html: '<h1>Learn</h1>' },
     ...overrides,
   });
@@ -47,7 +47,7 @@ test('the full stylesheet is deferred, and comes after the inline critical CSS',
 });
 
 test('a page with a small stylesheet loads the full one on demand, and lists it last so that its order wins', () => {
-  const html = buildPage({ returning: { modules: [], data: [], stylesheet: '/assets/daily-1.css' } });
+  const html = buildPage({ returning: { scriptUrls: [], contentUrls: [], stylesheet: '/assets/daily-1.css' } });
   expect([...html.matchAll(/<link data-([\w-]+)="stylesheet".*href="(.*)">/g)].map((link) => link.slice(1))).toEqual([
     ['daily', '/assets/daily-1.css'],
     ['on-demand', '/assets/style-1.css'],
@@ -63,7 +63,7 @@ test('the shell has neither content nor a path', () => {
 });
 
 test('a page lists the files that it will need, but loads none of them before the first paint', () => {
-  const html = buildPage({ modules: ['/assets/a.js'], data: ['/content/track.json'] });
+  const html = buildPage({ scriptUrls: ['/assets/a.js'], contentUrls: ['/content/track.json'] });
   const deferredLinks = [...html.matchAll(/<link data-late="(.*?)" crossorigin href="([^"]+)">/g)].map(
     ([, kind, url]) => [kind, url],
   );
@@ -80,8 +80,8 @@ test('a page lists the files that it will need, but loads none of them before th
 test('the home page preloads its own files, but doesn’t run them or fetch the files for returning learners', () => {
   const html = buildPage({
     body: { path: '/', html: '<h1>Today</h1>' },
-    data: ['/content/track.json'],
-    returning: { modules: ['/assets/store.js'], data: [] },
+    contentUrls: ['/content/track.json'],
+    returning: { scriptUrls: ['/assets/store.js'], contentUrls: [] },
   });
   const preloadedUrls = [...html.matchAll(/ rel="\w*preload"[^>]* href="([^"]+)"/g)].map(([, url]) => url);
   expect(preloadedUrls).toEqual(['/assets/shell.js', '/assets/base.js', '/content/track.json']);
@@ -89,7 +89,7 @@ test('the home page preloads its own files, but doesn’t run them or fetch the 
 });
 
 test('boot.js comes after the links, including those that only a returning learner needs', () => {
-  const html = buildPage({ returning: { modules: ['/assets/store.js'], data: [] } });
+  const html = buildPage({ returning: { scriptUrls: ['/assets/store.js'], contentUrls: [] } });
   expect(html).toContain(
     '<link data-daily="modulepreload" crossorigin href="/assets/store.js">\n<script async src="/boot.js"></script>\n</head>',
   );

@@ -69,7 +69,7 @@ let cachedCourse: Promise<SceneCourse> | undefined;
 
 const createStudio = async (browser: Browser, site: ServedSite): Promise<ScreenshotStudio> => ({
   root: repositoryRoot,
-  site: thisVersion.outDir,
+  siteFolder: thisVersion.outDir,
   url: site.url,
   browser,
   course: await (cachedCourse ??= readSceneCourse(repositoryRoot)),

@@ -96,16 +96,16 @@ test('only the design pages load the design models at startup, and no model’s 
   const otherPages = site.pages.filter((page) => !page.startsWith('design/'));
   expect(otherPages.filter((page) => site.listStartupScripts(page).some(isDesignChunk))).toEqual([]);
   const patternsChunk = site.chunks.find(({ file }) => file.includes('design-patterns-'))?.file ?? '';
-  expect(site.importsOf(patternsChunk).static.join()).toContain('assets/protocols-');
+  expect(site.listChunkImports(patternsChunk).static.join()).toContain('assets/protocols-');
   const workerChunk = site.chunks.find(({ file }) => file.includes('design-search-'))?.file ?? '';
-  expect(site.importsOf(workerChunk).static.join()).toContain('assets/design-engine-');
+  expect(site.listChunkImports(workerChunk).static.join()).toContain('assets/design-engine-');
 });
 
 test('the import worker shares the large parsers with the pages, and loads nothing that starts the app', () => {
   const workerChunk = site.precache.find(({ file }) => file.includes('import-worker-'))?.file ?? '';
   const loadedChunks = new Set([workerChunk]);
   for (const file of loadedChunks) {
-    for (const importedChunk of site.importsOf(file).static) loadedChunks.add(importedChunk);
+    for (const importedChunk of site.listChunkImports(file).static) loadedChunks.add(importedChunk);
   }
   expect([...loadedChunks].join()).toContain('assets/markdown-it-');
   expect([...loadedChunks].filter((file) => /assets\/(shell|review|today)-/.test(file))).toEqual([]);

@@ -51,7 +51,7 @@ test('every chunk is reachable from the app, so the prerendering code isn’t de
   const visit = (chunk: string): void => {
     if (reachableChunks.has(chunk)) return;
     reachableChunks.add(chunk);
-    const { static: staticImports, dynamic: dynamicImports } = site.importsOf(chunk);
+    const { static: staticImports, dynamic: dynamicImports } = site.listChunkImports(chunk);
     // Workers aren't imported, but referenced by URL.
     const workers = site.chunks
       .map(({ file }) => file)

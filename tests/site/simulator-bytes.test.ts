@@ -63,7 +63,7 @@ function collectReachableChunks(
 ): ReadonlySet<string> {
   if (visitedChunks.has(chunk)) return visitedChunks;
   visitedChunks.add(chunk);
-  const { static: staticImports, dynamic: dynamicImports } = site.importsOf(chunk);
+  const { static: staticImports, dynamic: dynamicImports } = site.listChunkImports(chunk);
   for (const importedChunk of [...staticImports, ...dynamicImports]) {
     collectReachableChunks(site, importedChunk, visitedChunks);
   }
@@ -105,9 +105,9 @@ test('the drills include the design models’ runs, but don’t load the models 
   // Only follow static imports from here, because a shared chunk's lazy imports belong to other screens.
   const withStaticImports = (chunk: string): readonly string[] => [
     chunk,
-    ...site.importsOf(chunk).static.flatMap(withStaticImports),
+    ...site.listChunkImports(chunk).static.flatMap(withStaticImports),
   ];
-  const loadedCode = readCode([drillsChunk, ...site.importsOf(drillsChunk).dynamic].flatMap(withStaticImports));
+  const loadedCode = readCode([drillsChunk, ...site.listChunkImports(drillsChunk).dynamic].flatMap(withStaticImports));
   expect(loadedCode).toContain('The failover tool promotes B');
   // Every model gives its questions an `effect` and no drill does, so that key identifies a model's code.
   const modelCodePattern = /effect:[`"']/;

@@ -9,13 +9,13 @@ export interface BenchContext {
   /** The repository's root folder. */
   readonly root: string;
   /** A temporary folder, which is deleted at the end. */
-  readonly folder: string;
+  readonly tempFolder: string;
   readonly effort: BenchEffort;
   /**
    * The commits to compare against, or an empty list for no comparison. If absent, each benchmark uses its default
    * commit.
    */
-  readonly against?: readonly string[] | undefined;
+  readonly baselineCommits?: readonly string[] | undefined;
 }
 
 /**

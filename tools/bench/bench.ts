@@ -50,12 +50,12 @@ export async function main(root: string): Promise<number> {
   const effort = args.map((arg) => effortByFlag[arg]).findLast(Boolean) ?? fullEffort;
 
   // `--alone` and `--short` skip the default comparisons, so they only compare against commits that are named.
-  const against = commits.length > 0 || args.includes('--alone') || effort.scale < 1 ? commits : undefined;
+  const baselineCommits = commits.length > 0 || args.includes('--alone') || effort.scale < 1 ? commits : undefined;
 
   ensureDist();
-  const folder = join(root, 'node_modules/.cache/quorum-bench');
-  await removeProfiles(folder);
-  mkdirSync(folder, { recursive: true });
+  const tempFolder = join(root, 'node_modules/.cache/quorum-bench');
+  await removeProfiles(tempFolder);
+  mkdirSync(tempFolder, { recursive: true });
   const processor = `${cpus().length} × ${cpus()[0]?.model ?? 'unknown processor'}`;
   const browser = basename((await getBenchLaunchOptions()).executablePath ?? '');
   console.log(`${processor}, Node ${process.version}, ${browser}, load ${formatLoadAverage()}`);
@@ -63,8 +63,12 @@ export async function main(root: string): Promise<number> {
   else console.log('A time is a median. A ratio is the median of the turns, with the range of their middle half.');
   console.log(`\n${formatBenchResult({ what: 'what', measured: 'measured', budget: 'budget' })}`);
 
-  const failedNames = await runBenchmarks(selectedBenchmarks, { root, folder, effort, against }, console.log);
-  await removeProfiles(folder);
+  const failedNames = await runBenchmarks(
+    selectedBenchmarks,
+    { root, tempFolder, effort, baselineCommits },
+    console.log,
+  );
+  await removeProfiles(tempFolder);
   console.log(
     `\n${selectedBenchmarks.length - failedNames.length} of ${selectedBenchmarks.length} parts ran, load ${formatLoadAverage()}`,
   );

@@ -20,7 +20,7 @@ const BASELINE_NAME = 'bare writing';
  * measured.
  */
 export async function measureBulkWrite(
-  { folder, effort }: BenchContext,
+  { tempFolder, effort }: BenchContext,
   siteFolder: string,
   what: string,
   work: (page: Page, url: string) => Promise<number>,
@@ -30,7 +30,7 @@ export async function measureBulkWrite(
       // An incognito context would keep the databases in memory, and a service worker would download files during the
       // measurement.
       const options = { ...(await getBenchLaunchOptions()), ...phonePageOptions, serviceWorkers: 'block' } as const;
-      const context = await chromium.launchPersistentContext(mkdtempSync(join(folder, 'bulk-')), options);
+      const context = await chromium.launchPersistentContext(mkdtempSync(join(tempFolder, 'bulk-')), options);
       try {
         const page = context.pages()[0] ?? (await context.newPage());
         page.setDefaultTimeout(240_000);

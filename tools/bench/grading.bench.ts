@@ -13,9 +13,9 @@ const MAX_TURNS = 5;
 /** Both times are in ms since the learner tapped a grade. */
 interface GradeTimes {
   /** When the next card is on screen. */
-  readonly painted: number;
+  readonly paintedMs: number;
   /** When the counter changes, which shows that the answer has been saved. */
-  readonly committed: number;
+  readonly committedMs: number;
 }
 
 /** Repeatedly measures the time from a tap on Good to the next card, with the CPU throttled. */
@@ -31,9 +31,9 @@ export async function* benchGrading(bench: BenchContext): AsyncIterable<BenchRes
       ),
     );
     yield* buildTapComparisonRows('a grade until the next card is painted', series, (taps) =>
-      taps.map((tap) => tap.painted),
+      taps.map((tap) => tap.paintedMs),
     );
-    yield buildTapRow('a grade until it is stored', series[0]?.results.flat().map((tap) => tap.committed) ?? [], 150);
+    yield buildTapRow('a grade until it is stored', series[0]?.results.flat().map((tap) => tap.committedMs) ?? [], 150);
   } finally {
     await browser.close();
   }
@@ -65,7 +65,7 @@ async function gradeInPage({ count, readingMs }: Record<'count' | 'readingMs', n
     // A drill may replace the next card. It offers "Show the card instead", which we tap after taking the time.
     await until(() => findEnabledButton('Show answer') ?? findEnabledButton('Show the card instead'));
     const paintTime = await painted();
-    taps.push({ painted: paintTime - start, committed: (await commitPromise).at - start });
+    taps.push({ paintedMs: paintTime - start, committedMs: (await commitPromise).at - start });
     findEnabledButton('Show the card instead')?.click();
   }
   return taps;

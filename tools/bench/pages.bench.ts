@@ -34,7 +34,7 @@ export async function* benchPages(bench: BenchContext): AsyncIterable<BenchResul
   const { loads, scale } = bench.effort;
   const folders = [
     ...prepareBenchSites(bench),
-    { name: BASELINE_NAME, root: await buildBenchPage(bench.root, bench.folder, 'floor') },
+    { name: BASELINE_NAME, root: await buildBenchPage(bench.root, bench.tempFolder, 'floor') },
   ];
   const sites = await Promise.all(folders.map(async ({ name, root }) => ({ name, ...(await serve({ root })) })));
   const browser = await chromium.launch(await getBenchLaunchOptions());

@@ -32,7 +32,11 @@ const goals = { [LAST_RELEASE]: 1 };
 export async function* benchRelaunch(bench: BenchContext): AsyncIterable<BenchResult> {
   const { loads } = bench.effort;
   const sites = [...prepareBenchSites(bench), { name: BASELINE_NAME, root: join(bench.root, 'tools/bench/bare') }];
-  const devices = await installAll(join(bench.folder, 'usual'), sites, await createReturningLearnerBackup(bench.root));
+  const devices = await installAll(
+    join(bench.tempFolder, 'usual'),
+    sites,
+    await createReturningLearnerBackup(bench.root),
+  );
   // A warm-up start that isn't counted, because the browser compiles and caches the scripts the first time.
   if (loads > 1) await measureInTurns(devices, 1, timeRelaunch);
   const series = await measureInTurns(devices, loads, timeRelaunch);
@@ -48,7 +52,7 @@ export async function* benchRelaunch(bench: BenchContext): AsyncIterable<BenchRe
 export async function* benchLongLog(bench: BenchContext): AsyncIterable<BenchResult> {
   const turns = Math.min(bench.effort.loads, 5);
   const devices = await installAll(
-    join(bench.folder, 'year'),
+    join(bench.tempFolder, 'year'),
     prepareBenchSites(bench),
     await createYearLearnerBackup(bench),
   );

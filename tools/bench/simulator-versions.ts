@@ -36,7 +36,7 @@ export async function* compareSimulators(bench: BenchContext): AsyncIterable<Ben
   const versions = await Promise.all(
     prepareBenchVersions(bench, '6194620').map(async (version, index) => ({
       name: version.name,
-      code: await bundleSimulator(version, join(bench.folder, `simulator-${index}`)),
+      code: await bundleSimulator(version, join(bench.tempFolder, `simulator-${index}`)),
     })),
   );
   const compare = async (what: string, run: (simulator: Simulator) => unknown) => {

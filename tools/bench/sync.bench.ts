@@ -23,7 +23,7 @@ const REVIEWS_PER_DAY = 100;
  * Measures sync in Chromium against the fake GitHub, whose base64 encoding makes it the most expensive kind of remote.
  */
 export async function* benchSync(bench: BenchContext): AsyncIterable<BenchResult> {
-  const siteFolder = await buildBenchPage(bench.root, bench.folder, 'page');
+  const siteFolder = await buildBenchPage(bench.root, bench.tempFolder, 'page');
   const history = parseBackupEvents(await createYearLearnerBackup(bench));
   const github = await startFakeGitHub();
   try {

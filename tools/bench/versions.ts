@@ -13,13 +13,16 @@ export interface BenchVersion {
 export const THIS_VERSION_NAME = 'this version';
 
 /**
- * Returns this version, followed by the commits given with `--against`. If `against` is undefined, it uses
+ * Returns this version, followed by the commits given with `--against`. If `baselineCommits` is undefined, it uses
  * `defaultCommit` instead, provided that commit is in the git history.
  */
-export function prepareBenchVersions({ root, against }: BenchContext, defaultCommit: string): readonly BenchVersion[] {
-  const isDefaultMissing = against === undefined && resolveCommit(defaultCommit) === undefined;
+export function prepareBenchVersions(
+  { root, baselineCommits }: BenchContext,
+  defaultCommit: string,
+): readonly BenchVersion[] {
+  const isDefaultMissing = baselineCommits === undefined && resolveCommit(defaultCommit) === undefined;
   if (isDefaultMissing) console.log(`  The history does not have ${defaultCommit}, so there are no ratios.`);
-  const commits = against ?? (isDefaultMissing ? [] : [defaultCommit]);
+  const commits = baselineCommits ?? (isDefaultMissing ? [] : [defaultCommit]);
   return [{ name: THIS_VERSION_NAME, root }, ...commits.map((name) => ({ name, root: ensureCommitSources(name) }))];
 }
 

@@ -31,20 +31,20 @@ export async function main(root: string): Promise<number> {
   }
   ensureDist();
   // Serve a copy, because one of the scenes replaces the site with a newer version.
-  const site = join(root, 'node_modules/.cache/quorum-pictures');
-  rmSync(site, { recursive: true, force: true });
-  cpSync(distFolder, site, { recursive: true });
-  const { url, close } = await serve({ root: site, noStore: true });
+  const siteFolder = join(root, 'node_modules/.cache/quorum-pictures');
+  rmSync(siteFolder, { recursive: true, force: true });
+  cpSync(distFolder, siteFolder, { recursive: true });
+  const { url, close } = await serve({ root: siteFolder, noStore: true });
   const browser = await chromium.launch(await getLaunchOptions());
   try {
-    const studio: ScreenshotStudio = { root, site, url, browser, course: await readSceneCourse(root) };
+    const studio: ScreenshotStudio = { root, siteFolder, url, browser, course: await readSceneCourse(root) };
     if (!args.includes('--publish')) return await captureScenes(studio, selection.value);
     await publishScreenshots(studio, allScenes);
     return 0;
   } finally {
     await browser.close();
     await close();
-    rmSync(site, { recursive: true, force: true });
+    rmSync(siteFolder, { recursive: true, force: true });
   }
 }
 

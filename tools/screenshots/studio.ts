@@ -9,7 +9,7 @@ import { sceneTime, simulateSceneStudy, sceneTimezone } from './studied-weeks.ts
 export interface ScreenshotStudio {
   readonly root: string;
   /** The folder that is served at `url`. */
-  readonly site: string;
+  readonly siteFolder: string;
   readonly url: string;
   readonly browser: Browser;
   readonly course: SceneCourse;
@@ -60,12 +60,12 @@ const getCacheKey = ({ url }: ScreenshotStudio, studyResult: { readonly backup: 
   `${url} ${studyResult?.backup ?? ''}`;
 
 async function openScene(
-  { site, url }: ScreenshotStudio,
+  { siteFolder, url }: ScreenshotStudio,
   scene: ScreenshotScene,
   page: Page,
   hash: string,
 ): Promise<void> {
   await openApp(page, url + scene.path + hash);
-  await scene.act?.(page, { publishNewVersion: () => appendFileSync(join(site, 'sw.js'), '\n// newer') });
+  await scene.act?.(page, { publishNewVersion: () => appendFileSync(join(siteFolder, 'sw.js'), '\n// newer') });
   await page.getByText(scene.readyText).filter({ visible: true }).first().waitFor();
 }

@@ -17,7 +17,7 @@ const adapter: DesignAdapter<Move> = {
     }
     // Pre-Vote is the default since etcd 3.5.
     const etcd = await startEtcd(recorder, { size: config.voterCount, flags: ['--pre-vote'] });
-    await recorder.type('client', 'etcdctl put x 1', { at: etcd.A });
+    await recorder.runAndRecord('client', 'etcdctl put x 1', { at: etcd.A });
     for (const member of etcd.members) await etcd.waitUntilReady(member);
     const backup = await recorder.run('etcdctl snapshot save backup.db', { at: etcd.A });
     if (!backup.ok) throw new Error(backup.output);

@@ -98,7 +98,7 @@ export class LiveEtcd implements LiveCluster<Move> {
       return { isHarmed, text: isHarmed ? 'A read returned 1 after 2 was acknowledged.' : harmlessText };
     }
     // The remaining questions, `doneTwice` and `lostWrite`, depend on the final value of x.
-    const { output, ok } = await this.#get(await this.#etcd.leader(this.#availableMembers()), true);
+    const { output, ok } = await this.#get(await this.#etcd.waitForLeader(this.#availableMembers()), true);
     if (!ok) throw new Error(output);
     if (question === 'doneTwice') {
       return { isHarmed: output === '3', text: `Adding 1 once took x from 1 to ${output}.` };
@@ -119,9 +119,13 @@ export class LiveEtcd implements LiveCluster<Move> {
   #hasMajority = (): boolean => this.#availableMembers().length >= this.#config.majority;
 
   #get = (member: Member, isLinearizable: boolean): Promise<CommandResult> =>
-    this.#recorder.type('reader', `etcdctl get x${isLinearizable ? '' : ' --consistency=s'} --print-value-only`, {
-      at: member,
-    });
+    this.#recorder.runAndRecord(
+      'reader',
+      `etcdctl get x${isLinearizable ? '' : ' --consistency=s'} --print-value-only`,
+      {
+        at: member,
+      },
+    );
 
   /**
    * Sets x to 2. If no member is unavailable, it first cuts off some followers, so that only a bare majority receives
@@ -136,19 +140,19 @@ export class LiveEtcd implements LiveCluster<Move> {
       for (const follower of laggingFollowers) this.#etcd.isolate(follower);
       this.#isLagging = true;
     }
-    this.#isAcknowledged = (await this.#recorder.type('client', 'etcdctl put x 2', { at: leader })).ok;
+    this.#isAcknowledged = (await this.#recorder.runAndRecord('client', 'etcdctl put x 2', { at: leader })).ok;
   }
 
   /** Ends any imitated lag, and waits for a leader if a majority is available. */
   async #settle(): Promise<void> {
     if (this.#isLagging) this.#etcd.heal();
     this.#isLagging = false;
-    if (this.#hasMajority()) await this.#etcd.leader(this.#availableMembers());
+    if (this.#hasMajority()) await this.#etcd.waitForLeader(this.#availableMembers());
   }
 
   async #awaitElection(expectedLeader: Member): Promise<void> {
     await this.#settle();
-    const leader = await this.#etcd.leader(this.#availableMembers());
+    const leader = await this.#etcd.waitForLeader(this.#availableMembers());
     // Before the write, the followers are interchangeable, so the winner can take the name that the model expects.
     if (!this.#isAcknowledged) this.#etcd.nameLeader(expectedLeader.name, leader);
     this.#recorder.event(leader.name, 'is the leader now');
@@ -176,7 +180,7 @@ export class LiveEtcd implements LiveCluster<Move> {
   async #canWrite(who: string, key: string): Promise<boolean> {
     await this.#settle();
     const member = this.#availableMembers().at(-1) as Member;
-    return (await this.#recorder.type(who, `etcdctl put ${key} 2`, { at: member })).ok;
+    return (await this.#recorder.runAndRecord(who, `etcdctl put ${key} 2`, { at: member })).ok;
   }
 
   /** Restores the snapshot into a new cluster that consists of this member alone. */
@@ -204,7 +208,7 @@ export class LiveEtcd implements LiveCluster<Move> {
     };
     await this.#get(leader, true);
     const command = this.#config.retry === 'guarded' ? GUARDED_PUT_COMMAND : 'etcdctl put x 2';
-    if ((await this.#recorder.type('client', command, { at: leaderViaProxy })).ok) {
+    if ((await this.#recorder.runAndRecord('client', command, { at: leaderViaProxy })).ok) {
       throw new Error('The answer was not lost.');
     }
   }
@@ -217,6 +221,6 @@ export class LiveEtcd implements LiveCluster<Move> {
     const command = isGuarded
       ? GUARDED_PUT_COMMAND
       : `etcdctl put x ${Number((await this.#get(member, true)).output) + 1}`;
-    await this.#recorder.type('client', command, { at: member });
+    await this.#recorder.runAndRecord('client', command, { at: member });
   }
 }

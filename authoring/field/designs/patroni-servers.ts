@@ -82,7 +82,9 @@ export async function startPatroniServers(
       );
       // If no standby was promoted, record the reason from the first standby's log.
       for (const standby of newPrimary ? [] : standbys.slice(0, 1)) {
-        await recorder.type('operator', `grep -o 'My wal position.*' ${standby.name}.log | uniq`, { at: standby });
+        await recorder.runAndRecord('operator', `grep -o 'My wal position.*' ${standby.name}.log | uniq`, {
+          at: standby,
+        });
       }
       return newPrimary ?? oldPrimary;
     },

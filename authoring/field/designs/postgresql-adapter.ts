@@ -89,7 +89,7 @@ class LivePostgres implements LiveCluster<Move> {
       case 'confirm':
         return this.#confirm(server);
       case 'cancel':
-        await this.#postgres.type('timeout', server, `select pg_cancel_backend(pid) ${FROM_WAITING_COMMITS}`);
+        await this.#postgres.queryAndRecord('timeout', server, `select pg_cancel_backend(pid) ${FROM_WAITING_COMMITS}`);
         return void (await waitFor('the commit to return', () => this.#commit));
       case 'read':
         return this.#readAt(server);
@@ -107,7 +107,7 @@ class LivePostgres implements LiveCluster<Move> {
         return this.#letStandbysLag();
       case 'lostDisk':
         await crash(server);
-        await this.#recorder.type('operator', `find ${server.name} -mindepth 1 -delete`, { at: server });
+        await this.#recorder.runAndRecord('operator', `find ${server.name} -mindepth 1 -delete`, { at: server });
         return;
       case 'startEmpty':
         return this.#startEmpty(server);
@@ -160,7 +160,7 @@ class LivePostgres implements LiveCluster<Move> {
   async #write(server: PostgresServer): Promise<void> {
     await this.#pauseSenders(server);
     for (const standby of this.#config.reads === 'primary' ? [] : this.#standbys) {
-      await this.#postgres.type('operator', standby, 'select pg_wal_replay_pause()');
+      await this.#postgres.queryAndRecord('operator', standby, 'select pg_wal_replay_pause()');
       await this.#postgres.waitForQueryResult(standby, 'select pg_get_wal_replay_pause_state()', 'paused');
     }
     const walWriterPid = await this.#postgres.query(
@@ -197,7 +197,7 @@ class LivePostgres implements LiveCluster<Move> {
   async #letStandbysLag(): Promise<void> {
     const primary = this.#primary;
     await this.#pauseSenders(primary);
-    await this.#postgres.type(
+    await this.#postgres.queryAndRecord(
       'bulk load',
       primary,
       'begin; insert into paid select generate_series(100, 200000); rollback',
@@ -264,7 +264,7 @@ class LivePostgres implements LiveCluster<Move> {
     const unblockingSteps = [
       ...pausedStandbyNames.map((name) => () => this.#resumeSender(name)),
       ...this.#standbys.map(
-        (standby) => () => this.#postgres.type('operator', standby, 'select pg_wal_replay_resume()'),
+        (standby) => () => this.#postgres.queryAndRecord('operator', standby, 'select pg_wal_replay_resume()'),
       ),
     ];
     for (const unblock of unblockingSteps) {
@@ -278,13 +278,13 @@ class LivePostgres implements LiveCluster<Move> {
 
   async #readAt(requestedServer: PostgresServer): Promise<void> {
     const server = this.#config.reads === 'primary' ? await this.#resolvePrimary(requestedServer) : requestedServer;
-    this.#lastRead = { at: server, answer: await this.#postgres.type('client', server, READ_SQL) };
+    this.#lastRead = { at: server, answer: await this.#postgres.queryAndRecord('client', server, READ_SQL) };
   }
 
   /** Tries the write, after a failover if the primary has failed, and gives up after `STALL_TIMEOUT_MS`. */
   async #tryToWrite(): Promise<void> {
     if (this.#failed.has(this.#primary)) await this.#failOver();
-    this.#commit = await this.#postgres.type('client', this.#primary, WRITE_SQL, STALL_TIMEOUT_MS);
+    this.#commit = await this.#postgres.queryAndRecord('client', this.#primary, WRITE_SQL, STALL_TIMEOUT_MS);
   }
 
   async #failOver(preferredStandby?: PostgresServer): Promise<void> {

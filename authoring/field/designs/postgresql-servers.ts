@@ -84,7 +84,11 @@ export async function startServersWithoutPatroni(
   async function findMostAdvancedStandby(standbys: readonly PostgresServer[]): Promise<PostgresServer> {
     const walPositions: number[] = [];
     for (const standby of standbys) {
-      const { output } = await postgres.type('failover tool', standby, `select pg_last_wal_receive_lsn() - '0/0'`);
+      const { output } = await postgres.queryAndRecord(
+        'failover tool',
+        standby,
+        `select pg_last_wal_receive_lsn() - '0/0'`,
+      );
       walPositions.push(Number(output));
     }
     return standbys[walPositions.indexOf(Math.max(...walPositions))] as PostgresServer;
@@ -130,7 +134,7 @@ export async function startServersWithoutPatroni(
         recorder.event(who, `switches ${oldPrimary.name} off`);
         await crash(oldPrimary);
       }
-      await postgres.type(who, newPrimary, 'select pg_promote()');
+      await postgres.queryAndRecord(who, newPrimary, 'select pg_promote()');
       for (const standby of standbys.filter((server) => server !== newPrimary)) {
         await postgres.query(
           standby,

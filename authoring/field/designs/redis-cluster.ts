@@ -138,7 +138,7 @@ export class LiveRedis implements LiveCluster<Move> {
   #server = (node: number): RedisProcess => this.#servers[node] as RedisProcess;
 
   #get = async (server: RedisProcess): Promise<string> =>
-    (await this.#recorder.type('reader', 'redis-cli GET x', { at: server })).output;
+    (await this.#recorder.runAndRecord('reader', 'redis-cli GET x', { at: server })).output;
 
   /**
    * Sets x to 2, followed by the configured WAIT command, if any. Returns whether the client treats it as acknowledged.
@@ -147,7 +147,7 @@ export class LiveRedis implements LiveCluster<Move> {
     const { waitCommand, waitCount, ignoresCount } = this.#config;
     const command =
       waitCommand === null ? 'redis-cli SET x 2' : `printf 'SET x 2\\n${waitCommand} 3000\\n' | redis-cli`;
-    const { output } = await this.#recorder.type('client', command, { at: server });
+    const { output } = await this.#recorder.runAndRecord('client', command, { at: server });
     const ackCount = Number(/\(integer\) (\d+)/.exec(output)?.[1] ?? 0);
     return output.startsWith('OK') && (ignoresCount || ackCount >= waitCount);
   }

@@ -21,7 +21,7 @@ export interface BystanderPorts {
 
 export interface Bystanders {
   /** Returns a snapshot of the servers' data, history, roles and settings, as text for comparison. */
-  readonly state: () => Promise<string>;
+  readonly takeSnapshot: () => Promise<string>;
   readonly stop: () => Promise<void>;
 }
 
@@ -73,7 +73,7 @@ export async function startBystanders(ports: BystanderPorts): Promise<Bystanders
     `${psql} -c '\\dt' -c 'select pg_postmaster_start_time()' -c 'table pg_prepared_xacts'`,
     'cat postgresql/postgresql.auto.conf',
   ].join('; ');
-  return { state: async () => `${await run(snapshotScript).catch(String)}${bytesReceived} bytes`, stop };
+  return { takeSnapshot: async () => `${await run(snapshotScript).catch(String)}${bytesReceived} bytes`, stop };
 }
 
 async function listen(port: number): Promise<Server> {

@@ -71,13 +71,13 @@ export async function runCommandLists(
     writeFileSync(join(folder, 'shop.py'), shopBlock?.lines.join('\n') ?? '');
     const terminal = { shell, folder, environment: buildLearnerEnvironment(ports, folder) };
     for (const { id, lines } of lists) {
-      const stateBefore = await bystanders.state();
+      const stateBefore = await bystanders.takeSnapshot();
       const filesBefore = listLeftoverFiles(folder);
       const output = await pasteIntoTerminal(lines, terminal);
       const errors = [
         (expectedStopMessage ?? expectedListOutputs[id])?.test(output) !== true &&
           `it does not show ${expectedStopMessage ?? expectedListOutputs[id]}`,
-        stateBefore !== (await bystanders.state()) && 'IT CHANGED A BYSTANDER',
+        stateBefore !== (await bystanders.takeSnapshot()) && 'IT CHANGED A BYSTANDER',
         !output.includes(TERMINAL_INTACT_MESSAGE) && 'it harmed the terminal',
         filesBefore !== listLeftoverFiles(folder) && 'it left files behind',
       ].filter(Boolean);

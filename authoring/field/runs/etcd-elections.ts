@@ -7,12 +7,12 @@ export const etcdElectionRuns: RunScripts = {
   election: async (recorder) => {
     const etcd = await startEtcd(recorder);
     const { A } = etcd;
-    await recorder.type('client', 'etcdctl put x 1', { at: A });
+    await recorder.runAndRecord('client', 'etcdctl put x 1', { at: A });
     await sleep(1000);
     const logsBefore = await etcd.readLastLogEntries();
-    const killedMs = recorder.atMs;
+    const killedMs = recorder.elapsedMs;
     await recorder.kill(A);
-    const B = etcd.nameLeader('B', await etcd.leader([etcd.B, etcd.C]));
+    const B = etcd.nameLeader('B', await etcd.waitForLeader([etcd.B, etcd.C]));
     await sleep(200);
 
     const survivorMessages = etcd.messagesSince(killedMs).filter(({ from, to }) => from !== 'A' && to !== 'A');
@@ -32,7 +32,7 @@ export const etcdElectionRuns: RunScripts = {
       `The new leader’s first message ${hasOneEntry ? 'carries one entry, which no client has asked for' : 'carries no entry'}.`,
     );
     recorder.messages(messages, logsBefore);
-    const { ok } = await recorder.type('client', 'etcdctl put x 2', { at: B });
+    const { ok } = await recorder.runAndRecord('client', 'etcdctl put x 2', { at: B });
     recorder.fact('goes-on', `With two of three members, writes ${ok ? 'succeed again' : 'still fail'}.`);
   },
 
@@ -40,27 +40,27 @@ export const etcdElectionRuns: RunScripts = {
     const etcd = await startEtcd(recorder);
     const { A } = etcd;
     const followers = [etcd.B, etcd.C];
-    await recorder.type('client', 'etcdctl put x 1', { at: A });
+    await recorder.runAndRecord('client', 'etcdctl put x 1', { at: A });
     await sleep(300);
-    const cutMs = recorder.atMs;
+    const cutMs = recorder.elapsedMs;
     etcd.cutOff(A);
-    const isolatedWrite = recorder.type('client 1', 'etcdctl put x lonely --command-timeout=4s', { at: A });
-    const isolatedRead = recorder.type('client 2', 'etcdctl get x --command-timeout=4s', { at: A });
+    const isolatedWrite = recorder.runAndRecord('client 1', 'etcdctl put x lonely --command-timeout=4s', { at: A });
+    const isolatedRead = recorder.runAndRecord('client 2', 'etcdctl get x --command-timeout=4s', { at: A });
     const pendingStepDownMs = waitFor('A to step down', async () => (await etcd.status(A)).leader === undefined).then(
       () => {
         recorder.event('A', 'no longer takes itself for the leader');
-        return recorder.atMs;
+        return recorder.elapsedMs;
       },
     );
-    const B = etcd.nameLeader('B', await etcd.leader(followers));
-    const electedMs = recorder.atMs;
+    const B = etcd.nameLeader('B', await etcd.waitForLeader(followers));
+    const electedMs = recorder.elapsedMs;
     recorder.event('B', 'is the new leader');
     const steppedDownMs = await pendingStepDownMs;
     recorder.time('new-leader', 'From the cut until B leads', electedMs - cutMs);
     recorder.time('old-leader', 'From the cut until A steps down', steppedDownMs - cutMs);
     recorder.time('two-leaders', 'Both believe that they lead', Math.max(0, steppedDownMs - electedMs));
 
-    const write = await recorder.type('client 3', 'etcdctl put x 2', { at: B });
+    const write = await recorder.runAndRecord('client 3', 'etcdctl put x 2', { at: B });
     recorder.fact('write-at-new-leader', `The new leader ${write.ok ? 'confirms' : 'does not confirm'} a write.`);
     recorder.fact(
       'write-at-old-leader',
@@ -70,14 +70,16 @@ export const etcdElectionRuns: RunScripts = {
       'read-at-old-leader',
       `The old leader ${(await isolatedRead).ok ? 'answers' : 'does not answer'} an ordinary read.`,
     );
-    const staleRead = await recorder.type('client 2', 'etcdctl get x --consistency=s --print-value-only', { at: A });
+    const staleRead = await recorder.runAndRecord('client 2', 'etcdctl get x --consistency=s --print-value-only', {
+      at: A,
+    });
     recorder.fact(
       'serializable-read',
       `A serializable read at the old leader returns ${staleRead.output}, when the others already have 2.`,
     );
     etcd.heal();
     await waitFor('x at A', async () => (await etcd.localValue(A, 'x')) === '2');
-    const finalRead = await recorder.type('client 2', 'etcdctl get x --print-value-only', { at: A });
+    const finalRead = await recorder.runAndRecord('client 2', 'etcdctl get x --print-value-only', { at: A });
     recorder.fact(
       'afterwards',
       `When the network works again, the old leader has ${finalRead.output}, and the write “lonely” is gone.`,
@@ -91,14 +93,14 @@ export const etcdElectionRuns: RunScripts = {
     const etcd = await startEtcd(recorder);
     const { A, B, C } = etcd;
     const { term } = await etcd.status(A);
-    await recorder.type('client', 'etcdctl put x 1', { at: A });
+    await recorder.runAndRecord('client', 'etcdctl put x 1', { at: A });
     etcd.cut(A, C);
     const writer = keepWriting(() => etcd.put(B, 'x', '2', 1000));
     await waitFor('three elections', () => etcd.newestTerm(C) >= term + 3);
     const { failureCount } = await writer.stop();
     const electionCount = etcd.newestTerm(C) - term;
     recorder.event('C', 'has called an election three times');
-    const wereRequestsIgnored = /ignored MsgVote from \w+ [^"]*lease is not expired/.test(etcd.log(B));
+    const wereRequestsIgnored = /ignored MsgVote from \w+ [^"]*lease is not expired/.test(etcd.readLogFile(B));
     const { leader } = await etcd.status(B);
     recorder.fact(
       'elections',
@@ -113,10 +115,10 @@ export const etcdElectionRuns: RunScripts = {
       `While C calls elections, ${leader === 'A' ? 'A goes on leading' : 'the leader changes'}, and ${failureCount === 0 ? 'no write fails' : 'writes fail'}.`,
     );
 
-    const healedMs = recorder.atMs;
+    const healedMs = recorder.elapsedMs;
     etcd.heal();
     await waitFor('a newer term', async () => (await etcd.status(B)).term > term);
-    recorder.time('deposed', 'From the repair of the link until a new term begins', recorder.atMs - healedMs);
+    recorder.time('deposed', 'From the repair of the link until a new term begins', recorder.elapsedMs - healedMs);
     recorder.event('A', 'hears of C’s newer term, and steps down');
     recorder.fact('deposed', 'The leader only steps down when the link is repaired.');
   },
@@ -125,16 +127,16 @@ export const etcdElectionRuns: RunScripts = {
     const etcd = await startEtcd(recorder);
     const { A } = etcd;
     const followers = [etcd.B, etcd.C];
-    await recorder.type('client', 'etcdctl put x 1', { at: A });
+    await recorder.runAndRecord('client', 'etcdctl put x 1', { at: A });
     const slowDisk = await slowDownDisk(recorder, A, 3);
-    const startedMs = recorder.atMs;
-    const write = recorder.type('client', 'etcdctl put x 2', { at: A });
-    const B = etcd.nameLeader('B', await etcd.leader(followers));
-    recorder.time('new-leader', 'From the write until another member leads', recorder.atMs - startedMs);
+    const startedMs = recorder.elapsedMs;
+    const write = recorder.runAndRecord('client', 'etcdctl put x 2', { at: A });
+    const B = etcd.nameLeader('B', await etcd.waitForLeader(followers));
+    recorder.time('new-leader', 'From the write until another member leads', recorder.elapsedMs - startedMs);
     recorder.event('B', 'is the new leader');
     await write;
     slowDisk.signal('SIGTERM');
-    const { ok } = await recorder.type('client', 'etcdctl put x 3', { at: B });
+    const { ok } = await recorder.runAndRecord('client', 'etcdctl put x 3', { at: B });
     recorder.fact(
       'deposed',
       'A leader whose disk is slow is replaced, although it has not crashed and the network works.',
@@ -147,9 +149,9 @@ export const etcdElectionRuns: RunScripts = {
     const etcd = await startEtcd(recorder, { flags: ['--election-timeout=5000'] });
     const { A, B, C } = etcd;
     const writeAndDescribeWait = async (value: number) => {
-      const startedMs = recorder.atMs;
-      await recorder.type('client', `etcdctl put x ${value}`, { at: A });
-      return recorder.atMs - startedMs < 2000 ? 'does not wait' : 'has to wait';
+      const startedMs = recorder.elapsedMs;
+      await recorder.runAndRecord('client', `etcdctl put x ${value}`, { at: A });
+      return recorder.elapsedMs - startedMs < 2000 ? 'does not wait' : 'has to wait';
     };
     const slowDisk = await slowDownDisk(recorder, C, 2);
     recorder.fact('hidden', `While A and B are up, a write ${await writeAndDescribeWait(1)} for the slow disk of C.`);
@@ -158,8 +160,8 @@ export const etcdElectionRuns: RunScripts = {
     slowDisk.signal('SIGTERM');
     await recorder.kill(C);
     await waitFor('A to step down', async () => (await etcd.status(A)).leader === undefined);
-    const status = await recorder.type('operator', 'etcdctl endpoint status', { at: A });
-    const health = await recorder.type('operator', 'etcdctl endpoint health --command-timeout=3s', { at: A });
+    const status = await recorder.runAndRecord('operator', 'etcdctl endpoint status', { at: A });
+    const health = await recorder.runAndRecord('operator', 'etcdctl endpoint health --command-timeout=3s', { at: A });
     recorder.fact('status', `Without a majority, \`endpoint status\` ${status.ok ? 'still succeeds' : 'fails'}.`);
     recorder.fact('health', `Without a majority, \`endpoint health\` ${health.ok ? 'still succeeds' : 'fails'}.`);
   },
@@ -181,10 +183,10 @@ async function playReturningFollower(recorder: Recorder, flags: readonly string[
   const etcd = await startEtcd(recorder, { flags });
   const { A, B, C } = etcd;
   const { term } = await etcd.status(A);
-  await recorder.type('client', 'etcdctl put x 1', { at: A });
+  await recorder.runAndRecord('client', 'etcdctl put x 1', { at: A });
   etcd.cutOff(C);
   await sleep(6000);
-  await recorder.type('client', 'etcdctl put x 2', { at: A });
+  await recorder.runAndRecord('client', 'etcdctl put x 2', { at: A });
   const hasRaisedTerm = etcd.newestTerm(C) > term;
   recorder.fact(
     'term',

@@ -27,20 +27,20 @@ export const etcdLockRuns: RunScripts = {
       'etcdctl get $ETCD_LOCK_KEY -w fields | grep ModRevision',
       'sleep $1',
     ]);
-    await recorder.type('client', 'cat job.sh');
-    const client1 = recorder.typeAndFollow('client 1', buildLockCommand('5'), anyMember);
-    await waitFor('client 1 to have the lock', () => client1.printed().includes('ModRevision'));
-    const client2 = recorder.typeAndFollow('client 2', buildLockCommand('0'), anyMember);
+    await recorder.runAndRecord('client', 'cat job.sh');
+    const client1 = recorder.startAndRecord('client 1', buildLockCommand('5'), anyMember);
+    await waitFor('client 1 to have the lock', () => client1.getOutput().includes('ModRevision'));
+    const client2 = recorder.startAndRecord('client 2', buildLockCommand('0'), anyMember);
     await waitFor('client 2 to queue', async () => {
       const queue = await recorder.run('etcdctl get job/ --prefix --keys-only | grep -c job', { at: anyMember });
       return queue.output === '2';
     });
-    await recorder.type('client 3', 'etcdctl put x 1', { at: anyMember });
+    await recorder.runAndRecord('client 3', 'etcdctl put x 1', { at: anyMember });
     await client2.exited;
     // Matches the numbers in `ETCD_LOCK_REV is 5` and `"ModRevision" : 5`.
     const parseRevisions = (output: string) => Array.from(output.matchAll(/(?:is|:) (\d+)/g), ([, number]) => number);
-    const [lockRevision, keyRevision] = parseRevisions(client1.printed());
-    const [laterLockRevision, laterKeyRevision] = parseRevisions(client2.printed());
+    const [lockRevision, keyRevision] = parseRevisions(client1.getOutput());
+    const [laterLockRevision, laterKeyRevision] = parseRevisions(client2.getOutput());
     const describeEquality = (a: string | undefined, b: string | undefined) => (a === b ? 'is' : 'is not');
     recorder.fact(
       'without-waiting',
@@ -65,20 +65,20 @@ const writeJobScript = ({ folder }: Recorder, lines: readonly string[]): void =>
 async function playPausedLockHolder(recorder: Recorder, writeLines: readonly string[]): Promise<void> {
   const { anyMember } = await startEtcd(recorder);
   writeJobScript(recorder, ['echo "has the lock"', 'sleep 1', ...writeLines]);
-  await recorder.type('client', 'cat job.sh');
-  const client1 = recorder.typeAndFollow('client 1', buildLockCommand('one'), anyMember);
-  await waitFor('client 1 to have the lock', () => client1.printed().includes('has the lock'));
+  await recorder.runAndRecord('client', 'cat job.sh');
+  const client1 = recorder.startAndRecord('client 1', buildLockCommand('one'), anyMember);
+  await waitFor('client 1 to have the lock', () => client1.getOutput().includes('has the lock'));
   recorder.pause('client 1', client1);
-  const pausedMs = recorder.atMs;
-  const client2 = recorder.typeAndFollow('client 2', buildLockCommand('two'), anyMember);
-  await waitFor('client 2 to have the lock', () => client2.printed().includes('has the lock'));
-  recorder.time('lock', 'From the pause of client 1 until client 2 has the lock', recorder.atMs - pausedMs);
+  const pausedMs = recorder.elapsedMs;
+  const client2 = recorder.startAndRecord('client 2', buildLockCommand('two'), anyMember);
+  await waitFor('client 2 to have the lock', () => client2.getOutput().includes('has the lock'));
+  recorder.time('lock', 'From the pause of client 1 until client 2 has the lock', recorder.elapsedMs - pausedMs);
   await client2.exited;
-  const readResult = () => recorder.type('reader', 'etcdctl get result --print-value-only', { at: anyMember });
+  const readResult = () => recorder.runAndRecord('reader', 'etcdctl get result --print-value-only', { at: anyMember });
   await readResult();
   recorder.resume('client 1', client1);
   await client1.exited;
-  const lateWriteOutcome = client1.printed().includes('FAILURE') ? 'refused' : 'accepted';
+  const lateWriteOutcome = client1.getOutput().includes('FAILURE') ? 'refused' : 'accepted';
   recorder.fact(
     'late-write',
     `The late write of client 1 is ${lateWriteOutcome}, after client 2 has had the lock and finished.`,

@@ -17,10 +17,14 @@ export const etcdMemberRuns: RunScripts = {
     const unreachablePeerFlag = '--peer-urls=http://127.0.0.1:9999';
     const killCAndProbe = async (memberId: string) => {
       await recorder.kill(C);
-      const write = await recorder.type('client', 'etcdctl put x 1 --command-timeout=4s', { at: A });
-      const removal = await recorder.type('operator', `etcdctl member remove ${memberId} --command-timeout=4s`, {
-        at: A,
-      });
+      const write = await recorder.runAndRecord('client', 'etcdctl put x 1 --command-timeout=4s', { at: A });
+      const removal = await recorder.runAndRecord(
+        'operator',
+        `etcdctl member remove ${memberId} --command-timeout=4s`,
+        {
+          at: A,
+        },
+      );
       return { write, removal };
     };
     const restartC = async () => {
@@ -31,7 +35,7 @@ export const etcdMemberRuns: RunScripts = {
     };
 
     await sleep(HEALTHY_DELAY_MS);
-    const addVoterResult = await recorder.type('operator', `etcdctl member add D ${unreachablePeerFlag}`, {
+    const addVoterResult = await recorder.runAndRecord('operator', `etcdctl member add D ${unreachablePeerFlag}`, {
       at: A,
       ...firstLineOnly,
     });
@@ -45,12 +49,16 @@ export const etcdMemberRuns: RunScripts = {
       `Then the new member ${voterOutcome.removal.ok ? 'can still be removed' : 'cannot be removed either'}.`,
     );
     await restartC();
-    await recorder.type('operator', `etcdctl member remove ${parseMemberId(addVoterResult)}`, { at: A });
+    await recorder.runAndRecord('operator', `etcdctl member remove ${parseMemberId(addVoterResult)}`, { at: A });
 
-    const addLearnerResult = await recorder.type('operator', `etcdctl member add D --learner ${unreachablePeerFlag}`, {
-      at: A,
-      ...firstLineOnly,
-    });
+    const addLearnerResult = await recorder.runAndRecord(
+      'operator',
+      `etcdctl member add D --learner ${unreachablePeerFlag}`,
+      {
+        at: A,
+        ...firstLineOnly,
+      },
+    );
     const learnerOutcome = await killCAndProbe(parseMemberId(addLearnerResult));
     recorder.fact(
       'learner',
@@ -70,7 +78,7 @@ export const etcdMemberRuns: RunScripts = {
       recorder.event('C', 'starts again');
       etcd.start(C);
       await waitFor('the last write at C', async () => (await etcd.localValue(C, 'last')) === `${writeCount}`);
-      const { output } = await recorder.type('operator', "grep -m1 -o 'sending database snapshot' A.log");
+      const { output } = await recorder.runAndRecord('operator', "grep -m1 -o 'sending database snapshot' A.log");
       return output === '' ? 'only sends it the missing entries' : 'sends it a snapshot of the whole database';
     };
     recorder.fact('near', `After 1,000 writes, the leader ${await restartAfterWrites(1000)}.`);

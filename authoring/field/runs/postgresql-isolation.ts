@@ -10,54 +10,54 @@ export const postgresqlIsolationRuns: RunScripts = {
   'write-skew': async (recorder) => {
     const { ann, ben, customer } = await startShop(recorder);
     await beginAndCheck('repeatable read', ann, ben);
-    await ann.type('update product set price = 35');
-    await ben.type('insert into coupon values (15)');
-    const annCommit = await ann.type('commit');
-    const benCommit = await ben.type('commit');
+    await ann.queryAndRecord('update product set price = 35');
+    await ben.queryAndRecord('insert into coupon values (15)');
+    const annCommit = await ann.queryAndRecord('commit');
+    const benCommit = await ben.queryAndRecord('commit');
     recorder.fact(
       'commits',
       `At Repeatable Read, ${annCommit === benCommit ? 'both transactions commit' : 'one fails'}.`,
     );
-    const amountToPay = await customer.type('select price - amount from product, coupon');
+    const amountToPay = await customer.queryAndRecord('select price - amount from product, coupon');
     recorder.fact('to-pay', `After that, a customer with the coupon pays ${amountToPay}.`);
   },
 
   'write-skew-refused': async (recorder) => {
     const { ann, ben } = await startShop(recorder);
     await beginAndCheck('serializable', ann, ben);
-    await ann.type('update product set price = 35');
-    await ben.type('insert into coupon values (15)');
-    await ann.type('commit');
-    const secondCommit = await ben.type('commit');
+    await ann.queryAndRecord('update product set price = 35');
+    await ben.queryAndRecord('insert into coupon values (15)');
+    await ann.queryAndRecord('commit');
+    const secondCommit = await ben.queryAndRecord('commit');
     recorder.fact(
       'refused',
       `At Serializable, the second commit ${secondCommit.includes('40001') ? 'fails with the code 40001' : 'succeeds'}.`,
     );
-    await ben.type('begin isolation level serializable');
-    const price = await ben.type('select price from product');
+    await ben.queryAndRecord('begin isolation level serializable');
+    const price = await ben.queryAndRecord('select price from product');
     recorder.fact('again', `When Ben starts again, he reads a price of ${price}.`);
-    await ben.type('rollback');
+    await ben.queryAndRecord('rollback');
   },
 
   'lock-then-read': async (recorder) => {
     const { database, ann, ben } = await startShop(recorder);
     const { primary } = database;
     const countCouponsAnnSees = async (level: string): Promise<string> => {
-      await ben.type(`begin isolation level ${level}`);
-      await ann.type(`begin isolation level ${level}`);
-      await ben.type('select price from product for update');
-      const annLockRequest = ann.type('select price from product for update');
+      await ben.queryAndRecord(`begin isolation level ${level}`);
+      await ann.queryAndRecord(`begin isolation level ${level}`);
+      await ben.queryAndRecord('select price from product for update');
+      const annLockRequest = ann.queryAndRecord('select price from product for update');
       await database.waitForQueryResult(
         primary,
         `select count(*) from pg_stat_activity where wait_event_type = 'Lock'`,
         '1',
       );
       recorder.event('Ann', 'waits for Ben’s lock');
-      await ben.type('insert into coupon values (15)');
-      await ben.type('commit');
+      await ben.queryAndRecord('insert into coupon values (15)');
+      await ben.queryAndRecord('commit');
       await annLockRequest;
-      const couponCount = await ann.type('select count(*) from coupon');
-      await ann.type('rollback');
+      const couponCount = await ann.queryAndRecord('select count(*) from coupon');
+      await ann.queryAndRecord('rollback');
       return couponCount;
     };
     const readCommittedCount = await countCouponsAnnSees('read committed');
@@ -76,14 +76,14 @@ export const postgresqlIsolationRuns: RunScripts = {
   'lost-update': async (recorder) => {
     const { ann, ben } = await startShop(recorder);
     const updatePriceConcurrently = async (level: string): Promise<string> => {
-      await ann.type(`begin isolation level ${level}`);
-      await ben.type(`begin isolation level ${level}`);
-      await ann.type('select price from product');
-      await ben.type('select price from product');
-      await ann.type('update product set price = 45');
-      await ann.type('commit');
-      const benUpdate = await ben.type('update product set price = 48');
-      await ben.type('commit');
+      await ann.queryAndRecord(`begin isolation level ${level}`);
+      await ben.queryAndRecord(`begin isolation level ${level}`);
+      await ann.queryAndRecord('select price from product');
+      await ben.queryAndRecord('select price from product');
+      await ann.queryAndRecord('update product set price = 45');
+      await ann.queryAndRecord('commit');
+      const benUpdate = await ben.queryAndRecord('update product set price = 48');
+      await ben.queryAndRecord('commit');
       return benUpdate;
     };
     const readCommittedOutput = await updatePriceConcurrently('read committed');
@@ -119,8 +119,8 @@ const describeCouponVisibility = (couponCount: string): string =>
 
 /** Ann checks for coupons before she lowers the price, and Ben checks the price before he adds a coupon. */
 async function beginAndCheck(level: string, ann: PsqlSession, ben: PsqlSession): Promise<void> {
-  await ann.type(`begin isolation level ${level}`);
-  await ben.type(`begin isolation level ${level}`);
-  await ann.type('select count(*) from coupon');
-  await ben.type('select price from product');
+  await ann.queryAndRecord(`begin isolation level ${level}`);
+  await ben.queryAndRecord(`begin isolation level ${level}`);
+  await ann.queryAndRecord('select count(*) from coupon');
+  await ben.queryAndRecord('select price from product');
 }

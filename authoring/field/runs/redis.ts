@@ -6,7 +6,8 @@ import { waitForReplicaSync, advanceRedisClock, startRedis, type RedisServer } f
 export const redisRuns: RunScripts = {
   'lock-expires': async (recorder) => {
     const server = await startRedis(recorder, 'A');
-    const runRedisCli = (who: string, command: string) => recorder.type(who, `redis-cli ${command}`, { at: server });
+    const runRedisCli = (who: string, command: string) =>
+      recorder.runAndRecord(who, `redis-cli ${command}`, { at: server });
     await runRedisCli('client 1', 'SET lock client-1 NX PX 1000');
     recorder.event('client 1', 'is paused, for example by its garbage collector');
     const isFree = async () => (await recorder.run('redis-cli EXISTS lock', { at: server })).output === '(integer) 0';
@@ -37,7 +38,10 @@ export const redisRuns: RunScripts = {
     const acquireLock = async (who: string, lockValue: string, targets: readonly RedisServer[]): Promise<number> => {
       let grantCount = 0;
       for (const server of targets) {
-        if ((await recorder.type(who, `redis-cli SET lock ${lockValue} NX PX 30000`, { at: server })).output === 'OK') {
+        if (
+          (await recorder.runAndRecord(who, `redis-cli SET lock ${lockValue} NX PX 30000`, { at: server })).output ===
+          'OK'
+        ) {
           grantCount += 1;
         }
       }
@@ -57,13 +61,13 @@ export const redisRuns: RunScripts = {
     const A = await startRedis(recorder, 'A');
     const link = await openProxyLink(recorder, 7000, A.port);
     const B = await startRedis(recorder, 'B', { follows: 7000 });
-    await recorder.type('shop', 'redis-cli RPUSH paid 10', { at: A });
+    await recorder.runAndRecord('shop', 'redis-cli RPUSH paid 10', { at: A });
     await waitForOutput(recorder, B, 'LLEN paid', '(integer) 1');
     link.cut();
     recorder.event('network', 'the link between A and B is cut');
-    await recorder.type('operator', 'redis-cli REPLICAOF NO ONE', { at: B });
-    const oldLeaderWrite = await recorder.type('shop', 'redis-cli RPUSH paid 20', { at: A });
-    const newLeaderWrite = await recorder.type('shop 2', 'redis-cli RPUSH paid 30', { at: B });
+    await recorder.runAndRecord('operator', 'redis-cli REPLICAOF NO ONE', { at: B });
+    const oldLeaderWrite = await recorder.runAndRecord('shop', 'redis-cli RPUSH paid 20', { at: A });
+    const newLeaderWrite = await recorder.runAndRecord('shop 2', 'redis-cli RPUSH paid 30', { at: B });
     const didBothAccept = oldLeaderWrite.output === '(integer) 2' && newLeaderWrite.output === '(integer) 2';
     recorder.fact(
       'two-leaders',
@@ -74,7 +78,7 @@ export const redisRuns: RunScripts = {
     await recorder.run(`redis-cli REPLICAOF 127.0.0.1 ${B.port}`, { at: A });
     recorder.event('operator', 'makes A a follower of B');
     await waitForReplicaSync(recorder, A);
-    const payments = await recorder.type('shop', 'redis-cli LRANGE paid 0 -1', { at: A });
+    const payments = await recorder.runAndRecord('shop', 'redis-cli LRANGE paid 0 -1', { at: A });
     recorder.fact(
       'lost',
       `The list ends as ${Array.from(payments.output.matchAll(/"(\d+)"/g), ([, amount]) => amount).join(', ')}. ${payments.output.includes('20') ? 'No payment is missing' : 'The payment of 20 is gone, although the old leader confirmed it'}.`,
@@ -88,18 +92,18 @@ export const redisRuns: RunScripts = {
     const C = await startRedis(recorder, 'C', { follows: 7000 });
     link.cut();
     recorder.event('network', 'the link between A and C is cut');
-    const write = await recorder.type('client', `printf 'SET x 1\\nWAIT 1 2000\\n' | redis-cli`, { at: A });
+    const write = await recorder.runAndRecord('client', `printf 'SET x 1\\nWAIT 1 2000\\n' | redis-cli`, { at: A });
     recorder.fact(
       'confirmed',
       `WAIT reports ${/\(integer\) (\d+)/.exec(write.output)?.[1]} follower that has the write.`,
     );
     await recorder.kill(A);
-    await recorder.type('reader', 'redis-cli GET x', { at: B });
-    await recorder.type('operator', 'redis-cli REPLICAOF NO ONE', { at: C });
+    await recorder.runAndRecord('reader', 'redis-cli GET x', { at: B });
+    await recorder.runAndRecord('operator', 'redis-cli REPLICAOF NO ONE', { at: C });
     await recorder.run(`redis-cli REPLICAOF 127.0.0.1 ${C.port}`, { at: B });
     recorder.event('operator', 'makes B a follower of C');
     await waitForReplicaSync(recorder, B);
-    const { output } = await recorder.type('reader', 'redis-cli GET x', { at: B });
+    const { output } = await recorder.runAndRecord('reader', 'redis-cli GET x', { at: B });
     recorder.fact(
       'lost',
       `After the other follower was promoted, x is ${output === '"1"' ? 'still there' : 'gone from both servers'}.`,

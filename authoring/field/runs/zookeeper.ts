@@ -26,20 +26,20 @@ export const zookeeperRuns: RunScripts = {
     const reader = new ZooKeeperClient(recorder, 'client 2', B);
     await writer.waitUntilConnected();
     await reader.waitUntilConnected();
-    await writer.type('create /x 1');
+    await writer.runAndRecord('create /x 1');
     await waitFor('x at B', async () => (await reader.run('get /x')).output === '1');
     const link = B.linkFrom.get(A.number);
     link?.hold();
     recorder.event('network', 'what A sends to B is delayed');
-    await writer.type('set /x 2');
-    const staleRead = await reader.type('get /x');
+    await writer.runAndRecord('set /x 2');
+    const staleRead = await reader.runAndRecord('get /x');
     recorder.fact('read', `After the write is done at A, a read at B returns ${staleRead.output}.`);
-    const pendingSync = reader.type('sync /x');
+    const pendingSync = reader.runAndRecord('sync /x');
     await sleep(1000);
     link?.release();
     recorder.event('network', 'A’s messages reach B');
     await pendingSync;
-    const freshRead = await reader.type('get /x');
+    const freshRead = await reader.runAndRecord('get /x');
     recorder.fact('sync', `After sync, a read at B returns ${freshRead.output}.`);
   },
 
@@ -50,19 +50,19 @@ export const zookeeperRuns: RunScripts = {
     await client1.waitUntilConnected();
     await client2.waitUntilConnected();
     await client2.run('create /result nothing');
-    await client1.type('create -e /lock');
+    await client1.runAndRecord('create -e /lock');
     recorder.pause('client 1', client1.process);
-    const pausedMs = recorder.atMs;
+    const pausedMs = recorder.elapsedMs;
     await waitFor('the end of the session', async () => !(await client2.run('stat /lock')).ok);
-    recorder.time('session', 'From the pause of client 1 until its lock is gone', recorder.atMs - pausedMs);
-    await client2.type('create -e /lock');
-    await recorder.type('client 2', 'echo "client 2" > result.txt');
-    await client2.type('set /result client-2');
+    recorder.time('session', 'From the pause of client 1 until its lock is gone', recorder.elapsedMs - pausedMs);
+    await client2.runAndRecord('create -e /lock');
+    await recorder.runAndRecord('client 2', 'echo "client 2" > result.txt');
+    await client2.runAndRecord('set /result client-2');
     recorder.resume('client 1', client1.process);
-    await recorder.type('client 1', 'echo "client 1" > result.txt');
-    const lateWrite = await client1.type('set /result client-1');
-    const fileRead = await recorder.type('reader', 'cat result.txt');
-    const nodeRead = await client2.type('get /result');
+    await recorder.runAndRecord('client 1', 'echo "client 1" > result.txt');
+    const lateWrite = await client1.runAndRecord('set /result client-1');
+    const fileRead = await recorder.runAndRecord('reader', 'cat result.txt');
+    const nodeRead = await client2.runAndRecord('get /result');
     recorder.fact('file', `The file has the late result of ${fileRead.output}.`);
     recorder.fact(
       'zookeeper',
@@ -99,7 +99,7 @@ async function passLockAlong(
   let notificationCount = 0;
   while (queue.length > 1) {
     const [holder, ...waiters] = queue;
-    await holder?.client.type(`delete ${holder.node}`);
+    await holder?.client.runAndRecord(`delete ${holder.node}`);
     await sleep(300);
     queue = waiters;
     const notifiedIndexes = waiters.flatMap(({ client }, index) =>

@@ -110,7 +110,7 @@ test('a map of models counts as a prediction, and its words count as figure word
   const workloadBefore = measureWorkload([section], module);
   section.screens[1]?.blocks.push(buildModelsBlock());
   const workloadAfter = measureWorkload([section], module);
-  expect(workloadAfter.tasks).toBe(workloadBefore.tasks + 1);
-  expect(workloadAfter.figureWords).toBeGreaterThan(workloadBefore.figureWords);
+  expect(workloadAfter.taskCount).toBe(workloadBefore.taskCount + 1);
+  expect(workloadAfter.figureWordCount).toBeGreaterThan(workloadBefore.figureWordCount);
   expect(countProseWords([buildModelsBlock()])).toBe(0);
 });

@@ -33,7 +33,7 @@ export async function missThenSolve(
   };
   await submitAnswer(false);
   if (marking.hasOneTry?.(ask)) await driver.press('Ask me again');
-  else await getActionAuthoring(ask).retry?.(driver, ask);
+  else await getActionAuthoring(ask).resetAfterWrongAnswer?.(driver, ask);
   await expect(page.locator('main :focus')).toBeAttached();
   await submitAnswer(true);
 }

@@ -34,7 +34,7 @@ export const enterAnswer = (page: Page, ask: StepAction, answer: unknown): Promi
 /** Does whatever a learner has to do after a miss before they can answer again. */
 export async function retryStep(page: Page, ask: StepAction): Promise<void> {
   if (getActionRules(ask).marking?.hasOneTry?.(ask)) await page.getByRole('button', { name: 'Ask me again' }).click();
-  else await getActionAuthoring(ask).retry?.(createStepDriver(page), ask);
+  else await getActionAuthoring(ask).resetAfterWrongAnswer?.(createStepDriver(page), ask);
 }
 
 const createStepDriver = (page: Page): StepDriver => ({

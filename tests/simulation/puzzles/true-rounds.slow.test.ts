@@ -101,7 +101,7 @@ test.each(roundsWithUnlistedCondition)(
     const play = { game, round: round as ProvenRound, start: resolveOpeningPath(game, round) };
     const isTicked = compileCondition({ all: round.parts.map(({ when }) => when) }, game);
     const { positions } = buildPositionGraph(play, 100_000)!;
-    expect(positions.filter(({ state, distance }) => isTicked(state) && distance > 0).length).toBe(0);
+    expect(positions.filter(({ state, movesToGoal }) => isTicked(state) && movesToGoal > 0).length).toBe(0);
   },
 );
 

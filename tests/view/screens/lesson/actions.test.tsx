@@ -116,7 +116,7 @@ describe.each(markedSampleAsks)('the marked action $kind', (sample) => {
     }
     const hasOneTry = marking.hasOneTry?.(ask) === true;
     expect(getPageText().includes(SAMPLE_WHY), 'only the last try gives the answer away').toBe(hasOneTry);
-    await (hasOneTry ? driver.press('Ask me again') : getActionAuthoring(ask).retry?.(driver, ask));
+    await (hasOneTry ? driver.press('Ask me again') : getActionAuthoring(ask).resetAfterWrongAnswer?.(driver, ask));
     await enter(true);
     await waitForVerdict('true');
     await waitForVerdictFocus();
