@@ -104,7 +104,7 @@ const BUNDLER_HELPERS = /vite\/preload-helper|@oxc-project.runtime/;
  * bytes, not counting CSS. Modules in a `design` folder never count as small, because only the design screens may load
  * them.
  */
-const MAX_SMALL_MODULE_BYTES = 7000;
+const MAX_SMALL_MODULE_BYTES = 8300;
 
 /**
  * A module that needs the simulator, the diagrams or the timeline is never small, because every page that shares its
