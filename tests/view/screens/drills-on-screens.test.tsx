@@ -280,7 +280,7 @@ test('a missed question in a deeper section offers a drill, and then the section
   if (!bank) throw new Error('The fixture has no check.');
   const items = bank.items.filter(({ kind }) => kind === 'single').slice(0, 2);
   const content = (await services.content.module('9.1'))!;
-  const model = { ...createLessonModel(services, content, content.sections[0]!), items };
+  const model = { ...createLessonModel(services, content, content.sections[0]!), quizItems: items };
   const View = () => <SectionQuestions bank={{ ...bank, drills: [] }} model={model} />;
   await renderScreen({ ...mixedScreen, View }, {}, services);
   fireEvent.click(await screen.findByRole('radio', { name: /Engines astern now/ }));

@@ -124,7 +124,7 @@ test('a review asks a different drill', async () => {
 
 test('a miss at the end of a deeper section offers a different drill', async () => {
   const content = (await services.content.module('9.1'))!;
-  const model = { ...createLessonModel(services, content, content.sections[0]!), items: bank.items.slice(0, 2) };
+  const model = { ...createLessonModel(services, content, content.sections[0]!), quizItems: bank.items.slice(0, 2) };
   const View = () => <SectionQuestions bank={{ ...bank, drills: [] }} model={model} />;
   await renderScreen({ ...mixedScreen, View }, {}, services);
   fireEvent.click(await screen.findByRole('radio', { name: /Engines astern now/ }));

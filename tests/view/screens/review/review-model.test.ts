@@ -223,7 +223,10 @@ test('on a new day, the open card stays and its buttons count from that day', as
   services.advanceTime({ days: 3 });
   await model.catchUp();
   expect(getOpenCardId(model)).toBe(card);
-  expect(model.state.value).toMatchObject({ isShown: true, preview: { today: toStudyDay(services.clock.now()) } });
+  expect(model.state.value).toMatchObject({
+    isAnswerRevealed: true,
+    preview: { today: toStudyDay(services.clock.now()) },
+  });
 });
 
 test('a finished review stays until its day ends, and is then replaced by the cards that have become due', async () => {
