@@ -15,8 +15,8 @@ export interface DueCards {
   /** The length of `own` plus the own cards that are waiting for the next weekly review. */
   readonly ownCount: number;
   /**
-   * The keys of the own-card texts that already have a card due, graded or postponed today. A text's other cards
-   * (siblings) have to wait.
+   * One of the learner's card texts can produce several cards (siblings), but only one is shown per day. These are the
+   * keys of the texts that already have a card due, graded or postponed today.
    */
   readonly usedTextKeys: ReadonlySet<string>;
   /** The missed questions to ask again. Their cards are in `course`. */
@@ -27,14 +27,14 @@ export interface DueCards {
 export const getDueCutoffDay = ({ settings, today }: Collection): StudyDay => getLastReviewDay(settings, today);
 
 /**
- * Returns the cards that are due on or before the day `dueBy`. An imported backlog can be huge, so imported cards are
- * only added while there are fewer than `backlogFillLimit` own cards.
+ * Returns the cards that can be reviewed today and were due on or before `cutoffDay`. An imported backlog can be huge,
+ * so imported cards are only added while there are fewer than `backlogFillLimit` own cards.
  */
 export function gatherDueCards(
   collection: Collection,
-  dueBy: StudyDay,
+  cutoffDay: StudyDay,
   backlogFillLimit: number,
-  missed = getDueMisses(collection, dueBy),
+  missed = getDueMisses(collection, cutoffDay),
 ): DueCards {
   const { today } = collection;
   const { due: dueOwnCards, usedTextKeys } = selectDueOwnCards(
@@ -43,7 +43,7 @@ export function gatherDueCards(
     today,
     backlogFillLimit,
   );
-  const isDueByCutoff = (row: ReviewCard): boolean => isDueBy(row, dueBy, today);
+  const isDueByCutoff = (row: ReviewCard): boolean => isDueBy(row, cutoffDay, today);
   return {
     course: listDueCourseCards(collection, missed).filter(isDueByCutoff),
     own: dueOwnCards.filter(isDueByCutoff),
@@ -56,11 +56,11 @@ export function gatherDueCards(
 export const sumDueCards = ({ course, own }: DueCards): number => course.length + own.length;
 
 /**
- * Counts the due cards regardless of the daily limit. Missed questions use the normal cutoff day, whatever `dueBy` is.
- * This scans the whole imported backlog, so it's too slow to call before showing the first card.
+ * Counts the cards due by `cutoffDay`, regardless of the daily limit. Missed questions always use `getDueCutoffDay`
+ * instead. This scans the whole imported backlog, so it's too slow to call before showing the first card.
  */
-export const countDueCards = (collection: Collection, dueBy = getDueCutoffDay(collection)): number =>
-  sumDueCards(gatherDueCards(collection, dueBy, Infinity, getDueMisses(collection, getDueCutoffDay(collection))));
+export const countDueCards = (collection: Collection, cutoffDay = getDueCutoffDay(collection)): number =>
+  sumDueCards(gatherDueCards(collection, cutoffDay, Infinity, getDueMisses(collection, getDueCutoffDay(collection))));
 
 /**
  * Returns the course's due cards in teaching order. A card with a missed question is due whatever its schedule says,
@@ -76,6 +76,7 @@ export function listDueCourseCards(collection: Collection, missed: readonly Miss
   });
 }
 
+/** Fills in the row of a card that has a missed question but no row of its own yet. */
 const unstartedCardDefaults = {
   memory: null,
   lastDay: null,

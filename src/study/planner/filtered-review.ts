@@ -25,8 +25,8 @@ export interface FilteredReview extends Review {
 }
 
 /**
- * `cardIds` are the cards that match the filter. `introducedCount` is how much of this review's new-card limit has
- * already been used today.
+ * Returns the review for the cards that match the filter (`cardIds`). `introducedCount` is how much of this review's
+ * new-card limit has already been used today.
  */
 export function buildFilteredReview(
   collection: Collection,

@@ -1,6 +1,7 @@
 /**
- * A missed question keeps coming back until the learner answers it correctly or suspends its card. It's tracked by its
- * own ID, and only uses its card to get a slot in the review.
+ * Works out which missed questions come back, and when. A question keeps coming back until the learner answers it
+ * correctly on a later day or suspends its card (`toOpenMiss` has the rarer exceptions). Each question is linked to a
+ * card, and the review asks it in place of that card.
  */
 import { getMajorRevision } from '#content/revision.ts';
 import type { MissedQuestion } from '#study/progress/projections/rows.ts';
@@ -10,46 +11,53 @@ import { type Collection, memoisePerCollection } from './collection.ts';
 
 /**
  * Returns every missed question that will come back, with its module and card in the current version of the course.
- * `day` is when the question was last missed, or when its card was last reviewed if that's later.
+ * Unlike in the stored row, `day` is the later of the last miss and the card's last review. The question is due the day
+ * after that.
  */
 export const getOpenMisses = memoisePerCollection((collection): readonly MissedQuestion[] =>
   (collection.studyRows.practice?.missed ?? []).flatMap((miss) => toOpenMiss(collection, miss) ?? []),
 );
 
 /**
- * Returns the missed questions that today's review asks instead of their cards: those whose `day` is before the
- * review's cutoff day (`dueBy`), unless their card is postponed.
+ * Returns the missed questions that today's review asks instead of their cards: those that are due by `cutoffDay`,
+ * unless their card is buried (postponed). A question is due the day after its `day`, hence the `<`.
  */
-export function getDueMisses(collection: Collection, dueBy: StudyDay): readonly MissedQuestion[] {
+export function getDueMisses(collection: Collection, cutoffDay: StudyDay): readonly MissedQuestion[] {
   const { rows, today } = collection;
   return getOpenMisses(collection).filter(
-    ({ card, day }) => day < dueBy && !isBuried(rows.get(card)?.buriedUntil ?? null, today),
+    ({ card, day }) => day < cutoffDay && !isBuried(rows.get(card)?.buriedUntil ?? null, today),
   );
 }
 
-/** Updates a logged miss to match the current course. Returns `undefined` if the question shouldn't come back. */
+/**
+ * Updates a logged miss to match the current course. Returns `undefined` if the question shouldn't come back. Misses
+ * that were answered correctly on a later day never get here, because `practiceProjection` removes them.
+ */
 function toOpenMiss(collection: Collection, miss: MissedQuestion): MissedQuestion | undefined {
   const { cards, rows, today } = collection;
   const link = findQuestionLink(collection, miss);
-  const card = cards.get(link?.card ?? miss.card);
-  if (!card) return undefined;
+  // The miss was logged against `miss.card`, but the course may since have linked the question to another card.
+  const currentCard = cards.get(link?.card ?? miss.card);
+  if (!currentCard) return undefined;
 
-  const rowWhenMissed = rows.get(miss.card);
-  // A retired question (one with no `link`) can't be answered any more, so recalling its card on a later day resolves
-  // the miss. For any other question, only a grade from version 1.7.0 or earlier does.
-  const resolvedDay = link ? rowWhenMissed?.legacyKnownDay : rowWhenMissed?.knownDay;
-  if ((resolvedDay ?? 0) > miss.day) return undefined;
+  const originalCardRow = rows.get(miss.card);
+  // Recalling the original card on a later day also clears the miss, in two cases:
+  // - The question is retired (no `link`), so it can't be answered any more. Any recall counts (`knownDay`).
+  // - The recall was logged by app version 1.7.0 or earlier, whose grades cleared misses (`legacyKnownDay`).
+  const lastClearingRecallDay = link ? originalCardRow?.legacyKnownDay : originalCardRow?.knownDay;
+  if ((lastClearingRecallDay ?? 0) > miss.day) return undefined;
 
-  const row = rows.get(card.id);
-  // The course may have retired the original card and linked the question to another one.
-  const wasSuspendedBeforeRetiring = rowWhenMissed?.isSuspended && !cards.has(miss.card);
-  if (row?.isSuspended || wasSuspendedBeforeRetiring) return undefined;
-  // If a newer device has revised the card, the log ignores this device's grades, so the review could never finish.
-  if (row && row.major > getMajorRevision(card)) return undefined;
+  const currentCardRow = rows.get(currentCard.id);
+  // If the learner suspended the original card and the course then retired it, the question stays suspended.
+  const wasSuspendedBeforeRetiring = originalCardRow?.isSuspended && !cards.has(miss.card);
+  if (currentCardRow?.isSuspended || wasSuspendedBeforeRetiring) return undefined;
+  // Another device has graded a newer major revision of the card than this device's course has. Our grades would be
+  // ignored, so the review could never finish.
+  if (currentCardRow && currentCardRow.major > getMajorRevision(currentCard)) return undefined;
 
   // Ignore days that are too far in the future, because they come from a wrong clock.
-  const plausibleDays = [miss.day, row?.reviewDay ?? 0].filter((day) => !isImpossibleDay(day, today));
-  return { ...miss, ...link, card: card.id, day: Math.max(0, ...plausibleDays) };
+  const plausibleDays = [miss.day, currentCardRow?.reviewDay ?? 0].filter((day) => !isImpossibleDay(day, today));
+  return { ...miss, ...link, card: currentCard.id, day: Math.max(0, ...plausibleDays) };
 }
 
 /** Returns the question's current module and card, or `undefined` if it's no longer in the course. */

@@ -32,9 +32,10 @@ export function allocateNewCards<Card>(
 ): readonly Card[] {
   const chosenCards = deadline.cards.slice(0, Math.max(0, deadline.perDay - deadline.introducedToday));
   const deadlineCount = deadline.introducedToday + chosenCards.length;
-  // The deadline's cards are charged at most half of the limit.
+  // The deadline's cards use up at most half of the limit here, so that the own cards keep their half.
   let courseShareUsed = Math.min(deadlineCount, Math.ceil(dailyLimit / 2)) + course.introducedToday;
   let ownCount = own.introducedToday;
+  // Unlike `courseShareUsed`, this counts every deadline card.
   let limitMinusCourseCards = dailyLimit - deadlineCount - course.introducedToday;
   const courseCards = course.cards.slice(0, dailyLimit);
   const ownCards = own.cards.slice(0, dailyLimit);

@@ -15,9 +15,9 @@ export const isFirstSitting = ({ studyRows, today }: Collection): boolean =>
   studyRows.cardRows.every(({ reviewDay }) => reviewDay !== today);
 
 /**
- * Whether a card can get a question: it's a main card that's been known for `MIN_DAYS_KNOWN` days and has no missed
- * question. Its module must also be passed, with no unfinished attempt worked on today, or the question would give away
- * the check.
+ * Whether a card can get a question: it's a main card that has no missed question, and has been recalled on at least
+ * `MIN_DAYS_KNOWN` days since its last Again or Hard. Its module must also be passed, with no unfinished attempt worked
+ * on today, or the question would give away the check.
  */
 export function isReadyForQuiz(collection: Collection, card: DeckCard): boolean {
   const { studyRows, rows, today } = collection;

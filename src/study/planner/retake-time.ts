@@ -19,6 +19,7 @@ export function findRetakeTime(module: ModuleSummary, overview: DayOverview): Re
   return hasEarlyRetake(module, overview) ? 'afterTwoDays' : 'afterOtherSteps';
 }
 
+/** Whether tomorrow's plan includes the module's check, assuming that the learner does nothing more today. */
 function isRequiredTomorrow({ id }: ModuleSummary, { rows, today }: DayOverview): boolean {
   const now = { at: dayStartMs(today + 1, rows.offset), offset: rows.offset };
   return buildDayPlan({ ...rows, standing: rows, cards: null, hasOwnCards: false, now })
@@ -39,6 +40,7 @@ function hasEarlyRetake(module: ModuleSummary, { modules, rows, today, plan: { d
     .flatMap((otherModule) => otherModule.sections)
     .filter(({ id }) => !rows.known.has(id));
   const modulesWithPendingCheck = otherModules.filter((otherModule) => findPendingCheckStep(otherModule, rows));
+  // Each course day takes one step, or the deadline's daily share if that's more.
   return (
     remainingSections.length + modulesWithPendingCheck.length >
     COURSE_DAYS_BEFORE_RETAKE * Math.max(1, deadline?.perDay ?? 1)

@@ -52,8 +52,9 @@ export const isFailedToday = (step: CourseStep, standing: Standing, now: Instant
   listFailureDays(step, standing, now).includes(toStudyDay(now));
 
 /**
- * Returns the day of each finished attempt at the step's check, or nothing for a section. They're all failures, because
- * a passed check is never a step. Only attempts whose `turn` (rank by recency) is above `afterTurn` count.
+ * Returns the day of each finished attempt at the step's check, or an empty list for a section. Callers only pass
+ * checks that haven't been passed, so these attempts are all failures. Only attempts whose `turn` (rank by recency) is
+ * above `afterTurn` count.
  */
 function listFailureDays(
   step: Pick<CourseStep, 'kind' | 'module'>,

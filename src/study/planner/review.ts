@@ -120,7 +120,7 @@ function orderCards(
   const { studyRows, settings, today } = collection;
   const isReturningFromBreak = isBackFromBreak(studyRows.days, today, isWeekly(settings, today));
   const missedCardIds = new Set(missed.map(({ card }) => card));
-  // Rank 0 sorts first. That's the missed questions' cards normally, and all the other cards after a break.
+  // Rank 0 sorts first. Normally, the missed questions' cards get rank 0. After a break, all the other cards do.
   const getRank = ({ card }: QueuedCard): number => Number(missedCardIds.has(card) === isReturningFromBreak);
   return interleaveGroups(groups, collection).toSorted((a, b) => getRank(a) - getRank(b));
 }
@@ -131,8 +131,8 @@ function orderCards(
  */
 function isRestDay(collection: Collection, due: DueCards): boolean {
   const { studyRows, today } = collection;
-  const dueBy = getDueCutoffDay(collection);
+  const cutoffDay = getDueCutoffDay(collection);
   const wasDueAndReviewedToday = (row: CardRow): boolean =>
-    row.reviewDay === today && (row.firstReview?.dueDay ?? today) <= dueBy;
-  return dueBy < today && sumDueCards(due) === 0 && !studyRows.cardRows.some(wasDueAndReviewedToday);
+    row.reviewDay === today && (row.firstReview?.dueDay ?? today) <= cutoffDay;
+  return cutoffDay < today && sumDueCards(due) === 0 && !studyRows.cardRows.some(wasDueAndReviewedToday);
 }

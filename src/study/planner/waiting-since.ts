@@ -36,7 +36,9 @@ function getDueDayThisMorning(row: CardRow, lastVisit: StudyDay, today: StudyDay
   if (row.reviewDay === today) return row.firstReview?.dueDay ?? 0;
   // The row doesn't record the previous due day for a grade given outside a review.
   if (row.lastDay === today) return 0;
+  // A new card was only waiting if it has since been postponed.
   if (row.dueDay === null) return isBuried(row.buriedUntil, today) ? 0 : today;
-  // A card that became due during the break may have been suspended only today.
+  // A suspended card that was already due at the last visit doesn't count as waiting. One that became due during the
+  // break still does, because it may have been suspended only today.
   return row.isSuspended && row.dueDay <= lastVisit ? today : row.dueDay;
 }

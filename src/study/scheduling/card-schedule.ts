@@ -88,8 +88,9 @@ export function computeDueDay(
 }
 
 /**
- * Returns the shortest interval for Good. A card that's recalled on a later day than its last grade gets at least one
- * day off. Otherwise, a few misses can leave its stability so low that Good means "tomorrow" ten times in a row.
+ * Returns the shortest interval for Good, in days. If a card is recalled on a later day than its last grade, that's 2,
+ * so it skips at least one day. Otherwise, a few misses can leave its stability so low that Good means "tomorrow" ten
+ * times in a row.
  */
 export const getMinDaysAfterGood = (daysSinceGrade: number): number => (daysSinceGrade > 0 ? 2 : 1);
 
@@ -125,9 +126,9 @@ export function computeMemoryDigest({ memory, lastDay, reps }: CardMemory): stri
 const toTenThousandths = (value: number): number => Math.round(value * 10_000);
 
 /**
- * Returns the study day on which a card was last seen, as of `day`. That's `latestDay`, unless it's impossibly far in
- * the future. Always using `lastDay` would be wrong if the clock was behind for a while, because a card seen yesterday
- * could then appear to have been remembered for years.
+ * Returns the study day of the card's last grade, as of `day`. That's `latestDay`, unless it's impossibly far in the
+ * future. `lastDay` is only the fallback, because a clock that was behind for a while pulls it into the past, and a
+ * card seen yesterday could then appear to have been remembered for years.
  */
 export function getLastSeenDay({ lastDay, latestDay }: CardMemory, day: StudyDay): StudyDay | null {
   return isImpossibleDay(latestDay, day) ? lastDay : latestDay;

@@ -56,7 +56,8 @@ export function answerCram(cram: CramState, isRecalled: boolean): CramState {
   if (index === undefined) return cram;
   const retry = getCurrentRetry(cram);
   const answered = cram.answered + 1;
-  // A card that's recalled on its first try gets `Infinity`, so it has no delay below and never returns.
+  // A card that's recalled on its first try gets `Infinity`. That, like a second recall in a row, is past the end of
+  // `ANSWERS_BEFORE_RETRY`, so the card doesn't return.
   const recallCount = isRecalled ? (retry?.known ?? Infinity) + 1 : 0;
   const retryDelay = ANSWERS_BEFORE_RETRY[recallCount];
   const otherRetries = cram.retries.filter((candidate) => candidate !== retry);
@@ -73,6 +74,7 @@ export function answerCram(cram: CramState, isRecalled: boolean): CramState {
   };
 }
 
+/** Whether a round is long enough to be split into batches, with a break between them. */
 export const hasCramBatches = (cardCount: number): boolean => cardCount >= CRAM_BATCH_SIZE + MIN_LAST_BATCH_SIZE;
 
 /**

@@ -24,6 +24,7 @@ const FUZZ_BANDS = [
  * to load the library. If the interval is longer than the time since the last grade, so is every interval in the range.
  */
 export function computeFuzzRange(intervalDays: number, elapsedDays: number): DayRange {
+  // Intervals of one or two days are below the first band, and get no fuzz.
   if (intervalDays < 2.5) return { minDays: intervalDays, maxDays: intervalDays };
   // The fuzz in each direction: one day, plus a fraction of the part of the interval that falls in each band.
   const fuzzDays = FUZZ_BANDS.reduce(

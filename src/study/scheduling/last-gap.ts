@@ -14,11 +14,11 @@ export interface ReviewGap {
   readonly memory: MemoryState;
 }
 
-/** A shorter jump can't be distinguished from travelling across the date line. */
+/** The shortest gap that's saved. A shorter jump can't be distinguished from travelling across the date line. */
 const MIN_GAP_DAYS = 3;
 /**
- * A gap this long replaces the saved gap even if that's longer. A shorter gap doesn't, because a clock can stay wrong
- * for a while.
+ * A new gap of at least this many days always replaces the saved gap. A shorter one only does if it's at least as long
+ * as the saved gap, because a clock can stay wrong for a while.
  */
 const LONG_GAP_DAYS = 7;
 
@@ -26,7 +26,7 @@ export const isInGap = ({ from, to }: ReviewGap, day: StudyDay): boolean => from
 
 /**
  * Returns the gap to save after a grade on `day`: the one that has just ended if it's long enough, and otherwise the
- * saved one.
+ * saved one. Returns `undefined` for a new card, or if neither gap qualifies.
  */
 export function updateLastGap(
   { memory, lastGap }: { readonly memory: MemoryState | null; readonly lastGap?: ReviewGap | undefined },

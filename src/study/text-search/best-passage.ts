@@ -8,9 +8,9 @@ import { stemText } from './tokenise.ts';
 const VISIBLE_WORD_COUNT = 14;
 
 /**
- * Returns the best-matching passage, starting at its best sentence. If the title already contains every term, the page
- * is best read from the top, so this returns the first passage without an ID. It does the same if no passage matches,
- * and returns `undefined` if there are no passages.
+ * Returns the best-matching passage, starting at its best sentence. If the title already contains every term, or no
+ * passage matches, it returns the first passage's text without an ID, so that the page opens at the top. Returns
+ * `undefined` if there are no passages.
  */
 export function findBestPassage(
   { title, passages }: SearchDocument,

@@ -9,7 +9,7 @@ import { pickMostFrequentWords, type Vocabulary } from './vocabulary.ts';
  * course never uses.
  */
 const MIN_COMMON_WORD_COUNT = 20;
-/** It's rarely a coincidence if two long words differ by only one letter, or two very long words by only two. */
+/** If a long word is one edit away from a course word, or a very long word is two edits away, it's probably a typo. */
 const LONG_WORD_LENGTH = 7;
 const VERY_LONG_WORD_LENGTH = 11;
 
@@ -28,6 +28,7 @@ const KEY_POSITIONS: ReadonlyMap<string, { readonly row: number; readonly column
  */
 export function findTypoCorrections(vocabulary: Vocabulary, word: string): readonly string[] {
   if (word.length < 4 || /\d/.test(word)) return [];
+  // Every spelling of the word with two adjacent letters swapped.
   const transpositions = Array.from(
     word.slice(1),
     (letter, index) => word.slice(0, index) + letter + word[index] + word.slice(index + 2),
@@ -45,8 +46,8 @@ export function findTypoCorrections(vocabulary: Vocabulary, word: string): reado
     ...findWithinDistance(2, word),
     ...transpositions.flatMap((variant) => findWithinDistance(1, variant)),
   ];
-  // Two edits that change the first letter, or that only add an ending, make a different word: "deadlock" isn't a typo
-  // for "Redlock".
+  // Two edits make a different word if they change the first letter ("deadlock" isn't a typo for "Redlock"), or only
+  // add letters around the candidate.
   const plausibleMatches = twoTypoMatches.filter((candidate) => candidate[0] === word[0] && !word.includes(candidate));
   return pickMostFrequentWords(vocabulary, plausibleMatches, 2);
 }
@@ -75,6 +76,7 @@ function isTypingSlip(typedWord: string, candidate: string): boolean {
   if (typedWord.length < candidate.length) return true;
   const mismatchIndex = typedWord.split('').findIndex((letter, index) => letter !== candidate[index]);
   const typedLetter = typedWord.charAt(mismatchIndex);
+  // An extra letter is a slip if its key is next to that of the letter before or after it.
   if (typedWord.length > candidate.length) {
     return [mismatchIndex - 1, mismatchIndex + 1].some((adjacentIndex) =>
       areAdjacentKeys(typedLetter, typedWord.charAt(adjacentIndex)),

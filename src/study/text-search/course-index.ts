@@ -34,7 +34,7 @@ export interface CourseSearchIndex {
 /** A slow phone can index this many documents in a frame or two. */
 const DOCUMENTS_PER_SLICE = 10;
 
-/** Yields regularly, so that the caller can keep the page responsive. */
+/** Returns the index. It's a generator that yields regularly, so that the caller can keep the page responsive. */
 export function* buildSearchIndex(
   documents: readonly SearchDocument[],
   synonyms: CourseSearchIndex['synonyms'],

@@ -17,6 +17,7 @@ import {
 /** Maps each form of one query word to a weight of up to 1. A form is a stem, or several stems separated by spaces. */
 export type QueryTerm = ReadonlyMap<string, number>;
 
+/** The weights of a prefix's completions and of synonyms. The typed word and its typo corrections have weight 1. */
 const COMPLETION_WEIGHT = 0.6;
 const SYNONYM_WEIGHT = 0.7;
 /** A form that ends with this marker matches every stem that starts with it. */
@@ -91,7 +92,8 @@ function parseWord({ vocabulary, synonyms }: CourseSearchIndex, word: string, is
     sameStemWords.some((candidate) => isInflectionOf(word, candidate)) ||
     (isLast && completions.length > 0) ||
     hasOwnWord(word);
-  // The course only has a much shorter word with this stem, which is a different word, so nothing should match.
+  // The course's most frequent word with this stem is much shorter, and therefore a different word, so nothing should
+  // match.
   if (!isFound && word.length - (sameStemWords[0] ?? word).length > MAX_SUFFIX_LENGTH) {
     return { word, forms: new Map<string, number>(), isMissing: true, replacement: undefined };
   }

@@ -28,11 +28,12 @@ export interface WeightedTerm {
   readonly rarity: number;
 }
 
+/** Multiplies a field's score, according to which part of the document it comes from. */
 const roleWeights: Record<IndexedField['role'], number> = { title: 1.3, keywords: 1.3, words: 0.8, passage: 1 };
 
 /**
- * Sections get a high weight, because an explanation is the best answer to a question. The other kinds are short, which
- * already boosts their scores.
+ * Multiplies a document's score, according to its kind. Sections get a high weight, because an explanation is the best
+ * answer to a question. Most other kinds are short, which already boosts their scores.
  */
 const kindWeights: Record<SearchDocument['kind'], number> = {
   section: 1,
@@ -83,12 +84,12 @@ export function searchCourse(
 ): SearchResults {
   const words = parseSearchQuery(index, query, ownTextSearch.hasWord);
   const queryTerms = words.map((word) => word.forms);
-  const matches: MatchScores = new Map();
+  const matchScores: MatchScores = new Map();
   const recordScore = (field: IndexedField, termIndex: number, score: number): void => {
-    const scoresByField = matches.get(field.searchDocument) ?? new Map<IndexedField, number[]>();
+    const scoresByField = matchScores.get(field.searchDocument) ?? new Map<IndexedField, number[]>();
     const scores = scoresByField.get(field) ?? queryTerms.map(() => 0);
     scores[termIndex] = score;
-    matches.set(field.searchDocument, scoresByField.set(field, scores));
+    matchScores.set(field.searchDocument, scoresByField.set(field, scores));
   };
   const terms = queryTerms.map((term, termIndex) => {
     const scores = scoreFields(index, term);
@@ -106,7 +107,7 @@ export function searchCourse(
       recordScore(field, termIndex, 2 * term.rarity * getTermWeight(field.stems, term.forms)),
     );
   }
-  return { matches: rankMatches(matches, query, terms), terms, words };
+  return { matches: rankMatches(matchScores, query, terms), terms, words };
 }
 
 /**
@@ -135,12 +136,16 @@ function scoreFields({ engine, fields }: CourseSearchIndex, term: QueryTerm): Re
 }
 
 /** Drops the weak matches, and sorts the rest by how well their title matches and then by score. */
-function rankMatches(matches: MatchScores, query: string, terms: readonly WeightedTerm[]): readonly SearchDocument[] {
+function rankMatches(
+  matchScores: MatchScores,
+  query: string,
+  terms: readonly WeightedTerm[],
+): readonly SearchDocument[] {
   const typedWords = tokeniseWords(query);
   const stemmedQuery = stemText(query);
   const queryTerms = terms.map(({ forms }) => forms);
   const isShortQuery = terms.length <= MAX_SHORT_QUERY_TERMS && !typedWords.some((word) => queryStopWords.has(word));
-  const results = [...matches]
+  const results = [...matchScores]
     .map(([searchDocument, scoresByField]) => ({
       searchDocument,
       ...scoreDocument(searchDocument, scoresByField, terms, typedWords.length > 1 ? stemmedQuery : null),
@@ -167,9 +172,11 @@ function rankMatches(matches: MatchScores, query: string, terms: readonly Weight
 }
 
 /**
- * A document's score adds the score of the whole page to the score of its best field, because an answer is usually in
- * one place. `coverage` is the fraction of the terms that the document matches, weighted by rarity. `stemmedQuery` is
- * `null` for a one-word query.
+ * Scores a document by adding up each term's score across the whole page, and then adding the total of its best single
+ * field, because an answer is usually in one place. The result is scaled by coverage and by the document's kind.
+ *
+ * `coverage` is the fraction of the terms that the document matches, weighted by rarity. `stemmedQuery` is `null` for a
+ * one-word query.
  */
 function scoreDocument(
   { kind }: SearchDocument,
@@ -197,8 +204,9 @@ function scoreDocument(
 }
 
 /**
- * Scores how closely the title matches the query, from 0 to 2. This outranks the other scores, because a learner who
- * types a title, or asks what it means, wants that page.
+ * Scores how closely the title matches the query: 2 if it has the same stems, up to 1 if it has the same terms, 0.5 if
+ * it starts with the query, and otherwise 0. This outranks the other scores, because a learner who types a title, or
+ * asks what it means, wants that page.
  */
 function scoreTitleMatch(
   { title, kind }: SearchDocument,

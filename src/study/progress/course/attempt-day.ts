@@ -20,7 +20,8 @@ export function getAttemptDay(attempt: CheckRow, { checks, days }: CheckHistory,
   const finishDays = days
     .flatMap(({ day, checksFinished }) => Array.from({ length: checksFinished }, () => day))
     .sort((a, b) => a - b);
-  // The two lists have different lengths if the same attempt was finished on two devices.
+  // The two lists have different lengths if the same attempt was finished on two devices. The fallback is used then,
+  // and also for an unfinished attempt.
   const loggedDay = finishTimes.length === finishDays.length ? finishDays[finishTimes.indexOf(attemptTime)] : undefined;
   return loggedDay ?? toStudyDay({ at: attemptTime, offset });
 }

@@ -10,9 +10,11 @@ export const isAddedSince = ({ addedAt }: SectionSummary, finishedAt: number): b
   addedAt !== undefined && finishedAt < addedAt + DAY_MS;
 
 /**
- * Ranks an unread section for a learner who has finished the course. Lower ranks are offered first: sections added
- * since they finished (0), step-by-step lessons (1), articles (2), and finally a section on the same topic as the
- * question for first-time visitors (3).
+ * Ranks an unread section for a learner who has finished the course. Lower ranks are offered first:
+ * - 0: added to the course since they finished
+ * - 1: a step-by-step lesson
+ * - 2: an article (`isText`)
+ * - 3: a topic that they've already met, in the question for first-time visitors (`isFamiliar`)
  */
 export function rankSectionFamiliarity(section: SectionSummary, finishedAt: number): number {
   if (isAddedSince(section, finishedAt)) return 0;

@@ -15,15 +15,19 @@ export type FinishedStep = { readonly module: ModuleSummary; readonly turn: numb
  * section's row only records its last visit, so a finished section that was merely reopened on that day is listed too.
  */
 export function listStepsFinishedOn(now: Instant, { modules, sections, checks }: Standing): readonly FinishedStep[] {
-  const isToday = (time: number): boolean => toStudyDay({ ...now, at: time }) === toStudyDay(now);
-  const rowsReadToday = sections.filter(({ isRead, isSkipped, lastAt }) => isRead && !isSkipped && isToday(lastAt));
+  const isOnThatDay = (time: number): boolean => toStudyDay({ ...now, at: time }) === toStudyDay(now);
+  const rowsReadThatDay = sections.filter(
+    ({ isRead, isSkipped, lastAt }) => isRead && !isSkipped && isOnThatDay(lastAt),
+  );
   return modules
     .flatMap((module): FinishedStep[] => {
       const steps = [...module.sections, ...module.deeper].flatMap((section): FinishedStep[] => {
-        const row = rowsReadToday.find((candidate) => candidate.section === section.id);
+        const row = rowsReadThatDay.find((candidate) => candidate.section === section.id);
         return row ? [{ kind: 'section', module, section, turn: row.turn }] : [];
       });
-      const lastAttempt = checks.findLast((row) => row.module === module.id && row.result && isToday(row.result.at));
+      const lastAttempt = checks.findLast(
+        (row) => row.module === module.id && row.result && isOnThatDay(row.result.at),
+      );
       return lastAttempt?.result
         ? [...steps, { kind: 'check', module, result: lastAttempt.result, turn: lastAttempt.turn }]
         : steps;

@@ -1,4 +1,9 @@
-/** Tracks which outages (published incidents) the learner has finished, and picks the next one to offer. */
+/**
+ * Tracks which outages (case studies of real incidents) the learner has finished, and picks the next one to offer.
+ *
+ * Progress is logged as `promptAnswered` events, which serve as a key-value store: `prompt` is the key, not a
+ * question's text. The keys are stored in logs, so their format must not change.
+ */
 import type { OutageSummary } from '#content/compiled.ts';
 import type { StudyDay } from '#study/scheduling/study-day.ts';
 import type { EventBody } from '#study/progress/log/event.ts';
@@ -6,10 +11,14 @@ import type { PromptRow } from '#study/progress/projections/rows.ts';
 
 export interface ListedOutage extends OutageSummary {
   readonly path: string;
+  /** Whether the learner has finished the outage. */
   readonly isDone: boolean;
 }
 
-/** An outage is finished once a prompt row exists with this key. Earlier releases stored the learner's guess there. */
+/**
+ * An outage is finished once a prompt row exists with this key. Don't test the row's `choice`, because earlier releases
+ * stored the learner's guess in it.
+ */
 export const outagePromptKey = (outageId: string): string => `incident:${outageId}`;
 
 /** Weeks start on Monday, and study day 0 was a Thursday. */
@@ -26,7 +35,7 @@ export const listOutages = (
   outages.map((outage) => ({
     ...outage,
     path: outagePath(outage),
-    isDone: prompts.some(({ prompt }) => prompt === outagePromptKey(outage.id)),
+    isDone: prompts.some(({ prompt: promptKey }) => promptKey === outagePromptKey(outage.id)),
   }));
 
 type PromptAnsweredEvent = Extract<EventBody, { kind: 'promptAnswered' }>;
@@ -39,8 +48,9 @@ export const buildOutageAnswerEvent = (
 ): PromptAnsweredEvent => ({ kind: 'promptAnswered', prompt: `${outagePromptKey(outageId)}#${questionId}`, ...answer });
 
 /**
- * A prompt's row doesn't say when it was last answered, so a second prompt records that an outage was finished this
- * week.
+ * Builds the two events that mark an outage as finished. A prompt's row doesn't say when it was last answered, so the
+ * second event records that an outage was finished this week. Only the rows' existence matters, and `isRight` is a
+ * placeholder.
  */
 export const buildOutageFinishEvents = (outageId: string, today: StudyDay): readonly PromptAnsweredEvent[] => [
   { kind: 'promptAnswered', prompt: outagePromptKey(outageId), choice: 'finished', isRight: false },
@@ -48,15 +58,16 @@ export const buildOutageFinishEvents = (outageId: string, today: StudyDay): read
 ];
 
 /**
- * Picks an unfinished outage, unless the learner has already finished one this week. The pick changes every week, even
- * if they ignored the previous one.
+ * Rotates through the unfinished outages by week number, so an ignored outage isn't offered forever while others are
+ * left. Returns `undefined` if the learner has already finished one this week, or has finished them all.
  */
 export function pickOutageOfWeek(
   outages: readonly OutageSummary[],
   prompts: readonly PromptRow[],
   today: StudyDay,
 ): ListedOutage | undefined {
-  if (prompts.some(({ prompt }) => prompt === getWeekPromptKey(today))) return undefined;
+  if (prompts.some(({ prompt: promptKey }) => promptKey === getWeekPromptKey(today))) return undefined;
   const unfinishedOutages = listOutages(outages, prompts).filter(({ isDone }) => !isDone);
+  // For an empty list, the index is `NaN`, which gives `undefined`.
   return unfinishedOutages[getWeekNumber(today) % unfinishedOutages.length];
 }

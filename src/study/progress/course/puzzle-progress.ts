@@ -25,7 +25,7 @@ export function computePuzzleProgress(puzzle: PuzzleSummary, rows: readonly Puzz
   return { rounds: solvedFlags, isTried: row !== undefined, isSolved };
 }
 
-/** Returns the goal of the first required round that isn't solved yet. */
+/** Returns the goal (`ask`) of the first required round that isn't solved yet, ignoring the repair stage. */
 export function findOpenGoal(puzzle: PuzzleSummary, rows: readonly PuzzleRow[]): string | undefined {
   const { rounds: solvedFlags } = computePuzzleProgress(puzzle, rows);
   return puzzle.rounds.find(({ isOptional }, index) => !isOptional && !solvedFlags[index])?.ask;

@@ -22,7 +22,7 @@ export interface Standing {
   /** Every attempt, in the order in which they were started. */
   readonly checks: readonly WithTurn<CheckRow>[];
   readonly prompts: readonly PromptRow[];
-  /** The lesson steps that have been played, from `getPlayedSteps(prompts)`. */
+  /** The lesson steps that have been answered or seen, in the form `section#step` (see `getPlayedSteps`). */
   readonly played: ReadonlySet<string>;
   /** The sections that have been read, skipped or covered by passing their module's check. */
   readonly known: ReadonlySet<string>;
@@ -61,6 +61,7 @@ export function computeStanding(modules: readonly ModuleSummary[], rows: Standin
     .filter((section) => sections.some((row) => row.section === section.id && isInProgress(section, row, played)))
     .map(({ id }) => id);
   const unpassedModules = modules.filter(({ id }) => !passed.has(id));
+  // `checks` is in start order, so each module's last attempt overwrites its earlier ones.
   const latestAttempts = new Map(checks.map((check) => [check.module, check]));
   const readingState = { sections, begun: new Set(startedSectionIds) };
   return {
@@ -76,6 +77,7 @@ export function computeStanding(modules: readonly ModuleSummary[], rows: Standin
       0,
       ...unpassedModules.map((module) => findLastWorkedSection(module, readingState)?.turn ?? 0),
     ),
+    // `items` is the number of questions in a module's check, so 0 means that it has no check.
     isCoursePassed: unpassedModules.length < modules.length && unpassedModules.every(({ items }) => items === 0),
   };
 }
@@ -133,8 +135,9 @@ function assignTurns({ sections = [], checks = [], order }: StandingRows): Pick<
 }
 
 /**
- * Whether the section is unfinished, and the learner has moved past its first step or played the open one. A saved
- * position isn't enough on its own, because older versions save one as soon as the section is opened.
+ * Whether the section is unfinished, and the learner has either moved past its first step or played the step that they
+ * were last on. A saved position isn't enough on its own, because older versions save one as soon as the section is
+ * opened.
  */
 function isInProgress(section: SectionSummary, row: SectionRow, played: ReadonlySet<string>): boolean {
   return !row.isRead && ((row.stepIndex ?? row.screen) > 0 || played.has(toSectionLogKey(section, row.step ?? '')));

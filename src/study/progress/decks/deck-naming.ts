@@ -94,7 +94,9 @@ function findUnusedName(name: string, usedNames: ReadonlySet<string>): string {
 /** Leaves room for a suffix such as " (2)" within the length limit for deck names. */
 const MAX_SUGGESTION_CHARACTERS = 70;
 
-/** Cuts at a space if there's one near the end, and never in the middle of a surrogate pair. */
+/**
+ * Shortens a long name and adds "…". It cuts at a space if there's one near the end, and never inside a surrogate pair.
+ */
 const truncateName = (name: string): string =>
   name.length <= MAX_SUGGESTION_CHARACTERS
     ? name
@@ -102,6 +104,7 @@ const truncateName = (name: string): string =>
 
 /** "on_call.txt" becomes "On call". */
 function fileNameToTitle(fileName: string): string {
+  // Drop the file extension, and turn underscores into spaces.
   const stem = fileName.replace(/\.[a-z][a-z\d]{1,7}$/i, '').replaceAll('_', ' ');
   // Hyphens become spaces, except in a date or in a name that already has spaces, where they're deliberate.
   const words = fileName.includes(' ')

@@ -15,7 +15,7 @@ const FORMATTING_PATTERNS = [/\(image:/, /\]\(|\*\*|\*\w[^*\n]*\*|~~|<\/[a-z]+>|
 
 /**
  * Like `applyWritingEdit`, but if an edit from release 1.0.0c would strip a side's formatting, the formatted version is
- * kept. Such an edit is recognised by its lack of a markup field.
+ * kept. Such an edit is recognised because it doesn't write the markup field, although the card has one.
  */
 export function applyCardEdit(row: WritingRow, edit: WritingEdit, event: EventOf<'textsWritten'>): WritingRow {
   const { texts = {}, replaces = [] } = edit;

@@ -1,7 +1,8 @@
 /**
  * Defines the log's total order. Clocks are sometimes wrong, so an event's position depends first on what was already
- * in the log when it was written, and only then on its timestamp. Nothing here reads a clock: `at` is the time that the
- * writing device reported.
+ * in the log when it was written, and only then on its timestamp. Events are sorted by their `tick`, a logical clock
+ * that follows the timestamp but moves ahead of it when needed to sort after the existing events. Nothing here reads a
+ * clock: `at` is the time that the writing device reported.
  */
 import type { EventHead, EventOf, LogEvent } from './event.ts';
 
@@ -9,8 +10,8 @@ import type { EventHead, EventOf, LogEvent } from './event.ts';
 const DAY_MS = 86_400_000;
 
 /**
- * Returns the largest tick allowed for an event written at time `at` (UTC ms). If the log is already further ahead than
- * this, a clock correction is written first.
+ * Returns the largest tick allowed for an event written at time `at` (UTC ms), which is about a day later. If the log
+ * is already further ahead than this, a clock correction is written first.
  */
 export const getMaxTick = (at: number): number => at + DAY_MS + 1;
 
@@ -80,7 +81,7 @@ function applyCorrections<Event extends LogEvent>(
     seqByEvent[index] = seq;
     order[index] = index;
   });
-  const unseenEvents = new Uint32Array(sortedEvents.length);
+  const unseenEventIndexes = new Uint32Array(sortedEvents.length);
   for (const { tick, seen } of [...corrections].sort(compareCorrections).reverse()) {
     const lastSeenSeqByDevice = Float64Array.from(deviceNumbers.keys(), (device) => seen.get(device) ?? 0);
     // A correction only moves events that sort after it, so the events before this index haven't moved yet.
@@ -92,9 +93,9 @@ function applyCorrections<Event extends LogEvent>(
       const eventIndex = order[index] ?? 0;
       if ((seqByEvent[eventIndex] ?? 0) <= (lastSeenSeqByDevice[deviceByEvent[eventIndex] ?? 0] ?? 0)) {
         order[writeIndex++] = eventIndex;
-      } else unseenEvents[unseenCount++] = eventIndex;
+      } else unseenEventIndexes[unseenCount++] = eventIndex;
     }
-    order.set(unseenEvents.subarray(0, unseenCount), writeIndex);
+    order.set(unseenEventIndexes.subarray(0, unseenCount), writeIndex);
   }
   return sortedEvents.map((_event, index) => sortedEvents[order[index] ?? 0] as Event);
 }

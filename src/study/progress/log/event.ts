@@ -75,7 +75,9 @@ interface CardAnswer {
 
 /** A change to one writing. These are built in `writing-edits.ts`. */
 export interface WritingEdit {
+  /** The key of the writing to change. */
   readonly key: string;
+  /** The new text for each field that changes. */
   readonly texts?: FieldTexts;
   /** The versions that the new texts replace. */
   readonly replaces?: readonly { readonly field: string; readonly version: string }[];

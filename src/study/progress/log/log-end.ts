@@ -22,11 +22,12 @@ export interface LogEnd {
 const MAX_DEVICES_PER_CORRECTION = 1000;
 
 /**
- * Whether the log is more than a day ahead of the clock. If so, the clock either was wrong earlier or is wrong now. We
- * can't tell which, but either way, the events being written now happened last.
+ * Whether writing `eventCount` more events would put the log more than a day ahead of the clock. If so, the clock
+ * either was wrong earlier or is wrong now. We can't tell which, but either way, the events being written now happened
+ * last.
  */
-export function isAheadOfClock({ nextTick }: LogEnd, nowMs: number, eventsToWrite: number): boolean {
-  return nextTick + eventsToWrite - 1 > getMaxTick(nowMs);
+export function isAheadOfClock({ nextTick }: LogEnd, nowMs: number, eventCount: number): boolean {
+  return nextTick + eventCount - 1 > getMaxTick(nowMs);
 }
 
 /**
@@ -53,16 +54,16 @@ export function buildClockCorrectionEvents(
  */
 export function stampEvents(
   { device, nextSeq, nextTick }: LogEnd,
-  corrections: readonly EventBody[],
+  correctionBodies: readonly EventBody[],
   bodies: readonly EventBody[],
   { at, offset }: Instant,
   nonce: string,
 ): { readonly events: readonly ProgressEvent[]; readonly end: LogEnd } {
   // Corrections take the tick `at`, and the other events follow on consecutive ticks.
-  const firstTick = corrections.length > 0 ? at + 1 : Math.max(at, nextTick);
-  const events = [...corrections, ...bodies].map((body, index) => {
+  const firstTick = correctionBodies.length > 0 ? at + 1 : Math.max(at, nextTick);
+  const events = [...correctionBodies, ...bodies].map((body, index) => {
     const seq = nextSeq + index;
-    const tick = index < corrections.length ? at : firstTick + index - corrections.length;
+    const tick = index < correctionBodies.length ? at : firstTick + index - correctionBodies.length;
     return { id: formatEventId({ device, seq, nonce }), device, seq, at, offset, tick, ...body };
   });
   return { events, end: { device, nextSeq: nextSeq + events.length, nextTick: firstTick + bodies.length } };

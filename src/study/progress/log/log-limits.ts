@@ -20,7 +20,10 @@ export interface TooManyEventsError {
 /** Larger backups aren't read. This is enough for a full log of answers, or more than ten of the largest imports. */
 export const MAX_BACKUP_BYTES = 400_000_000;
 
-/** Devices number their events from 1 and never get near this limit, so a larger number must be forged. */
+/**
+ * The largest sequence number (`seq`) that an event may have. Devices number their events from 1 and never get near
+ * this limit, so a larger number must be forged.
+ */
 export const MAX_SEQ = 1_000 * MAX_LOG_EVENTS;
 
 /** No time zone is further from UTC than this. */

@@ -13,7 +13,8 @@ const MAX_CARDS_TO_REVISIT = 3;
 
 /**
  * Returns the cards that the learner was sure about but got wrong, followed by the weak cards (see `isWeakCard`).
- * Within each group, the most often missed come first. Suspended and revised cards are left out.
+ * Within each group, the most often missed come first. Cards are left out if they're suspended, or have had a major
+ * revision since their last grade.
  */
 export function listDifficultCards(
   cards: readonly DeckCard[],
@@ -30,7 +31,7 @@ export function listDifficultCards(
     );
 }
 
-/** Picks the first few cards from `listDifficultCards`, with at most one per lesson step. */
+/** Picks the first few cards from `listDifficultCards`, with at most one per lesson step (`paragraph`). */
 export function pickCardsToRevisit(difficultCards: readonly DifficultCard[]): readonly DifficultCard[] {
   const pickedCards: DifficultCard[] = [];
   for (const candidate of difficultCards) {

@@ -6,7 +6,10 @@ import { applyEventToRow } from '#study/progress/projections/projections.ts';
 import { listEffectiveEvents } from '#study/progress/projections/replay.ts';
 import type { CardRow } from '#study/progress/projections/rows.ts';
 
-/** A card is rarely graded this often, and a longer table or curve would be hard to read. */
+/**
+ * Limits the history, because a longer table or curve would be hard to read. A card is rarely graded more often than
+ * this.
+ */
 const MAX_HISTORY_GRADES = 24;
 
 /** Replays a card's events like `replaySubject`, but returns its latest grades, each with the stability after it. */

@@ -45,8 +45,9 @@ export const checkProjection: Projection<'check'> = {
 };
 
 /**
- * Whether a finish counts as a pass. A perfect score overrides `passed`, because early releases marked it as a fail if
- * an update had added an objective while the attempt was open.
+ * Whether a finish counts as a pass, which always needs `MIN_CORRECT_TO_PASS` correct answers. A perfect score
+ * overrides `passed: false`, because early releases logged a fail if an update had added an objective while the attempt
+ * was open.
  */
 function isPass({ right, of, passed }: EventOf<'checkFinished'>): boolean {
   return right >= MIN_CORRECT_TO_PASS && (passed || right === of);

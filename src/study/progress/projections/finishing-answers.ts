@@ -21,8 +21,8 @@ export function selectFinishingAnswers(
 }
 
 /**
- * Returns the answer to `item` that the finishing device most likely counted. A device only answers an item if it
- * hasn't seen an answer to it, so that's its own answer if it has one, and otherwise the first.
+ * Returns the answer to `item` that the finishing device most likely counted: its own latest answer if it gave one, and
+ * otherwise the first answer in the log. A device only answers an item if it hasn't seen an answer to it.
  */
 function findLikeliestAnswer(
   loggedAnswers: readonly LoggedAnswer[],
@@ -47,8 +47,8 @@ function dropSurplusAnswers(
 }
 
 /**
- * The log doesn't record which tab gave an answer, so this swaps in other logged answers until the score matches the
- * finish event's.
+ * Swaps answers for other logged answers to the same items, until `correctCount` of them are correct or no swap is
+ * left. This is needed because the log doesn't record which tab gave an answer.
  */
 function reconcileWithScore(
   answers: readonly LoggedAnswer[],

@@ -76,6 +76,7 @@ function updateGroups(
   }));
   for (const [key, texts] of changedTexts) {
     if (existingIdsByKey.has(key)) continue;
+    // A text with an `import` field goes in that import's group, and any other in the group of cards added by hand.
     const groupVersion = texts.import ? version : '';
     if (!groups.some((group) => group.version === groupVersion)) {
       groups.splice(1, 0, { version: groupVersion, cards: [] });
@@ -99,5 +100,6 @@ function updateCardIds(
     prompt === undefined
       ? previousIds.filter((id) => id !== backId)
       : listPromptVariants(prompt).map((variant) => ownCardId(key, variant));
+  // The reversed card exists if the edit turns `reversed` on, or leaves it alone and the card existed before.
   return (reversed === undefined ? previousIds.includes(backId) : reversed !== '') ? [...ids, backId] : ids;
 }

@@ -22,7 +22,10 @@ export const practiceProjection: Projection<'practice'> = {
   },
 };
 
-/** A correct answer on the day of the miss doesn't clear it, because the learner has only just read the solution. */
+/**
+ * Adds a missed question to the list, or removes one that's answered correctly. A correct answer on the day of the miss
+ * doesn't remove it, because the learner has only just read the solution.
+ */
 function withAnswer(row: PracticeRow, event: EventOf<'checkAnswered' | 'questionAnswered'>): PracticeRow {
   const { item, module, card, isRight } = event;
   const day = toStudyDay(event);

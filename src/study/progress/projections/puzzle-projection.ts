@@ -3,6 +3,7 @@ import { getLogPosition } from '#study/progress/log/log-position.ts';
 import type { Projection } from './projection.ts';
 import type { PuzzleRound, PuzzleRow } from './rows.ts';
 
+/** How many of a round's latest solutions are kept. */
 const MAX_SOLVES = 8;
 const untriedRound: PuzzleRound = { prediction: null, open: null, solves: [], isSolved: false };
 

@@ -52,7 +52,8 @@ export function applyLegacySave(
           )
         : (origins[version]?.device ?? device) !== device ||
           otherDeviceSaves.some(({ checksums }) => checksums.includes(version));
-    // Text that came from a backup replaces nothing. It's only added again if it overwrote this device's own text.
+    // A copied blank changes nothing. Copied text is only added again if this device's previous text for the field is
+    // still a current version, and even then it replaces nothing.
     if (
       isCopied &&
       (text === '' || !currentVersions.some((existing) => lastSavedChecksums.includes(existing.version)))
@@ -61,7 +62,7 @@ export function applyLegacySave(
     }
     const replacedVersions = isCopied
       ? []
-      : currentVersions.filter((existing) => wasShown(existing) || isContainedInNewText(existing, text, origins));
+      : currentVersions.filter((existing) => wasShown(existing) || canReplaceWithoutLoss(existing, text, origins));
     if (text === '' && replacedVersions.length === 0) continue;
     const replaces = replacedVersions.map((existing) => ({ field, version: existing.version }));
     nextRow = applyWritingEdit(nextRow, { key: row.key, texts: { [field]: text }, replaces }, version, at);
@@ -89,6 +90,7 @@ export function applyLegacyDeletion(row: WritingRow, { id, device, at }: EventHe
   const shownVersions = saves.find((save) => save.device === device)?.stillShown ?? [];
   const seenVersions = row.versions.filter(({ version, text }) => text === '' || shownVersions.includes(version));
   const nextRow = applyWritingEdit(row, { key: row.key, deletes: seenVersions.map(({ version }) => version) }, id, at);
+  // Other devices may have restored this deletion, so none of their texts is known to be shown any more.
   const updatedSaves = saves.flatMap((save) => (save.device === device ? [save] : narrowStillShown([save], [])));
   return { ...nextRow, older: { saves: updatedSaves, origins } };
 }
@@ -101,8 +103,11 @@ const narrowStillShown = (saves: readonly LegacySave[], checksums: readonly stri
 const listDeletionsByDevice = ({ deletions }: WritingRow, device: string): readonly string[] =>
   deletions.map(({ version }) => version).filter((id) => id.startsWith(`${device}-`));
 
-/** A version can safely be replaced if it's empty, or if it came from a legacy save and the new text contains it. */
-const isContainedInNewText = (existing: TextVersion, text: string, origins: object): boolean =>
+/**
+ * Whether the new text can replace a version without losing anything: the version is empty, or it came from a legacy
+ * save and the new text contains it.
+ */
+const canReplaceWithoutLoss = (existing: TextVersion, text: string, origins: object): boolean =>
   existing.text === '' || (Object.hasOwn(origins, existing.version) && text.includes(existing.text));
 
 /**
