@@ -80,7 +80,9 @@ export interface RecordPages extends WithReferences {
   readonly removed: readonly RemovedRecord[];
 }
 
-/** A released record that has been removed, and the design model that its URL now leads to. */
+/**
+ * A recorded run that was released and later removed. `model` is the ID of the design model that its URL now leads to.
+ */
 export interface RemovedRecord {
   readonly id: string;
   readonly model: string;
@@ -300,13 +302,13 @@ export interface CheckBank {
   /** The module's key concepts, as shown on the check's start screen. */
   readonly conceptTiles: readonly Pick<Concept, 'id' | 'name' | 'meaning' | 'drawing'>[];
   /**
-   * The key concepts that an attempt should cover. A question on the concept itself covers it, and so does a drill on
-   * one of its sub-concepts, whose IDs are in `drilled`.
+   * The key concepts that an attempt should cover. A key concept is covered by a question on that concept, or by a
+   * drill on one of the sub-concepts whose IDs are in `drilled`.
    */
   readonly keyConcepts: readonly { readonly id: string; readonly drilled: readonly string[] }[];
   /** Includes the items taught by extra steps, which are needed for practice and for older attempts that drew them. */
   readonly items: readonly Item[];
-  /** Maps each `teaches` reference that points to an extra step to that step's log key. */
+  /** Maps `teaches` references (as in `Item.teaches`) to log keys, for those references that point to an extra step. */
   readonly extraSteps: Readonly<Record<string, string>>;
   /** The module's drill families. The bank for deeper sections has none. */
   readonly drills: readonly DrillFamilySummary[];

@@ -1,3 +1,4 @@
+/** The schemas that track released content: the ledger of IDs and revisions, and the tombstones of removed IDs. */
 import * as z from 'zod';
 import { revision, schemaKey, slug } from './ids.ts';
 import { sharedKeys } from './shared-keys.ts';

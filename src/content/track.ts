@@ -1,3 +1,8 @@
+/**
+ * The schemas for the course as a whole (the *track*), for its modules, and for its "Questions to ask", which learners
+ * apply to their own systems. The `describe` strings are help text for authors. In them, "the content check" is the
+ * linter, and a module's "check" is its exam.
+ */
 import * as z from 'zod';
 import { drawing } from './figures/drawing.ts';
 import { run } from './figures/figure.ts';
@@ -168,6 +173,7 @@ export const track = z.strictObject({
     ),
 });
 
+/** The schema for a module's `module.json`. */
 export const moduleFile = z.strictObject({
   ...schemaKey,
   id: moduleId.describe('The module’s number as it is printed, such as 5.1. Its folder has the same name.'),
@@ -180,6 +186,8 @@ export const moduleFile = z.strictObject({
     .enum(['complete', 'outline'])
     .default('complete')
     .describe('A complete module can be read and has a check. An outline only shows objectives, topics and concepts.'),
+  // An estimate rather than a limit. The linter ignores `least`, and only compares the reading time with `most` if
+  // `amounts.minutesWithExercises` is set.
   minutes: z
     .strictObject({
       least: z.int().describe('The smallest number that is allowed.'),
@@ -189,6 +197,7 @@ export const moduleFile = z.strictObject({
     .describe(
       'The planned reading time. An outline shows the middle of this range, and a complete module its computed times.',
     ),
+  // Size targets. The linter warns about counts outside these ranges, and about wordy figures.
   amounts: z
     .strictObject({
       sections: countRange.describe('The number of core sections.'),
@@ -220,6 +229,7 @@ export const moduleFile = z.strictObject({
     .describe('What learners can do afterwards. Each objective begins with a verb for something that can be observed.'),
   sections: z.array(slug).describe('The ids of the core sections, in reading order.'),
   deeper: z.array(slug).optional().describe('The ids of the optional sections. The check does not ask about them.'),
+  // If the first section is made of steps, its lesson doesn't show this field, but the module's overview does.
   openingCase: z
     .strictObject({
       title: sharedKeys.title,
@@ -283,6 +293,7 @@ export const question = z.strictObject({
     .array(trap)
     .default([])
     .describe('Answers that sound good and are not. A design review asks about each of them.'),
+  // For example, `pause` (a kind of fault), `staleRead` (a harm) or `lock/lostWrite` (one question of one model).
   findings: z
     .array(z.string().min(1))
     .optional()

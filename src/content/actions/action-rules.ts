@@ -9,7 +9,10 @@ import type { StepAction, PointTarget } from '#content/lessons/step.ts';
 
 /** `Answer` can have any shape, because only the action's own files inspect it. */
 export interface ActionRules<Action extends StepAction, Answer> {
-  /** `null` if learners assess their own answer. Such a step has no `text`, `why` or verdict. */
+  /**
+   * `null` if learners assess their own answer. Such a step has no facts (`Step.text`), explanation (`Step.why`) or
+   * verdict.
+   */
   readonly marking: Marking<Action, Answer> | null;
   readonly describe: (ask: Action) => ActionDescription;
   /** Lists every change that the action can make to the picture, so that the layout can reserve space for them all. */
@@ -17,8 +20,8 @@ export interface ActionRules<Action extends StepAction, Answer> {
   /** Lists the parts of the picture that the learner can tap. */
   readonly targets?: (ask: Action) => readonly PointTarget[];
   /**
-   * Converts the action to a block, which is what search and the content check then see. Only defined for an action
-   * that can also appear as a block in an article.
+   * Returns the equivalent article block, for the search index and the content linter. Only defined for an action that
+   * can also appear in an article.
    */
   readonly asBlock?: (ask: Action, id: string) => Block;
 }
@@ -41,7 +44,8 @@ export interface Marking<Action extends StepAction, Answer> {
   readonly toLog: (answer: Answer) => string;
   /**
    * Parses a string that `toLog` produced. The step may have been edited since the answer was logged, so this function
-   * and the widget have to cope with any string.
+   * and the widget have to cope with any string. `isRight` is the logged verdict, for an action such as `move` that
+   * can't work it out from the string.
    */
   readonly fromLog: (choice: string, isRight: boolean) => Answer;
   /** Returns the options, if the learner picks the answer from a list. */
@@ -60,8 +64,9 @@ export interface StepOption {
   readonly id: string;
   readonly text: string;
   readonly isRight?: boolean | undefined;
-  /** The feedback to show if this option is picked wrongly, or is correct and gets missed. */
+  /** The feedback to show if the learner picks this option and it's wrong, or leaves it out and it's correct. */
   readonly why?: string | undefined;
+  /** How the step's picture changes to show this option's effect. */
   readonly picture?: PictureChange | undefined;
 }
 
@@ -73,8 +78,8 @@ export interface ActionDescription {
   readonly answer: string;
   /** The points that a good answer covers, if learners assess their own answer. */
   readonly points?: readonly { readonly id: string; readonly text: string }[];
-  /** The change that the correct answer makes to the picture. It's applied before the step's `after`. */
+  /** The change that the correct answer makes to the picture. It's applied first, followed by `step.after`. */
   readonly change?: PictureChange | undefined;
-  /** A run to draw below the text. */
+  /** A run (a sequence of messages and other events on several nodes) to draw as a diagram below the text. */
   readonly diagram?: { readonly title: string; readonly run: Run };
 }

@@ -29,7 +29,10 @@ export function dialPositionsToOptions(ask: DialAction): readonly StepOption[] {
   }));
 }
 
-/** Returns the position's picture change. If the dial `varies` a key, the change also sets that key to `value`. */
+/**
+ * Returns the position's picture change. If the dial has `varies`, a path in the picture such as `timeout.value`, the
+ * change also sets that path to the position's `value`.
+ */
 function buildPositionChange(
   { name, varies }: DialAction,
   { label, value, picture }: DialAction['positions'][number],

@@ -10,7 +10,10 @@ export interface MoveAnswer {
    * would then have to load it.
    */
   readonly hasReachedGoal: boolean;
-  /** The step's feedback on the losing move, set only where the simulator is available to pick it. It isn't logged. */
+  /**
+   * The feedback on the move that put the goal out of reach. It's only set by callers that have the simulator, and it
+   * isn't logged.
+   */
   readonly reply?: string | undefined;
 }
 

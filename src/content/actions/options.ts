@@ -49,7 +49,10 @@ export function findFeedbackOption(
 export const listOptionPictureChanges = (options: readonly StepOption[]): readonly PictureChange[] =>
   options.flatMap(({ picture }) => picture ?? []);
 
-/** Lists the correct options in a sentence, adding a full stop unless it already ends in one or in a question mark. */
+/**
+ * Lists the correct options in a sentence, such as "A, B and C." No full stop is added if the last option already ends
+ * in one or in a question mark.
+ */
 export function describeCorrectOptions(options: readonly StepOption[], conjunction: 'and' | 'or'): string {
   const texts = options.flatMap(({ text, isRight }) => (isRight ? text : []));
   // Without quotation marks, several long phrases would run together into a garbled sentence.

@@ -1,4 +1,4 @@
-/** Applies changes to a step's picture. The content check has already verified that each result is a valid picture. */
+/** Applies changes to a step's picture. The content linter has already verified that each result is a valid picture. */
 import type { Picture, PictureChange, StepPicture } from './picture.ts';
 import type { Scene, SceneChange } from './scene.ts';
 
@@ -10,8 +10,8 @@ export const isStructuredPicture = (picture: StepPicture): picture is Picture =>
   picture.kind !== undefined && picture.kind !== 'pixels';
 
 /**
- * Returns a changed copy of the picture. For a structured picture, the order is `without`, `add`, `set`, so `set` can
- * refer to a part that was just added.
+ * Returns the picture with the change applied, without modifying the original. For a structured picture, the order is
+ * `without`, `add`, `set`, so `set` can refer to a part that was just added.
  */
 export function applyPictureChange(picture: StepPicture, change: PictureChange | undefined): StepPicture {
   if (!change) return picture;
@@ -64,8 +64,8 @@ function removeParts(
 }
 
 /**
- * Converts `key`, which is a column ID or a 1-based number, to an index into a row's cells or a series' values. Returns
- * -1 for any other key, such as `state`.
+ * Converts `key`, which is a column ID or a 1-based number, to an index into a row's cells or a series' values. A
+ * column ID takes priority, even if it's numeric. Returns -1 for any other key, such as `state`.
  */
 export const findCellIndex = (key: string, columnIds: readonly unknown[]): number =>
   /^\d+$/.test(key) && !columnIds.includes(key) ? Number(key) - 1 : columnIds.indexOf(key);

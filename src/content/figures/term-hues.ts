@@ -12,6 +12,7 @@ export const getTermHue = (term: number): string => HUES[(term + HUES.length - 1
 export function assignTermHues(terms: readonly number[]): Record<string, string> {
   const hues = new Map<number, string>();
   for (const term of [...new Set(terms)].toSorted((a, b) => a - b)) {
+    // The last three colours assigned. There are four in total, so at least one is always free.
     const recentHues = [...hues.values()].slice(1 - HUES.length);
     const freeOffset = HUES.findIndex((_, offset) => !recentHues.includes(getTermHue(term + offset)));
     hues.set(term, getTermHue(term + freeOffset));

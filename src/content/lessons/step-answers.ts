@@ -12,7 +12,10 @@ export const hasStepVerdict = ({ ask }: Step): boolean => ask !== undefined && g
 export const getStepTexts = ({ text, ask, why }: Step): readonly string[] =>
   [text, ask && `${ask.prompt} ${describeStepAnswer(ask)}`.trimEnd(), why].flatMap((passage) => passage ?? []);
 
-/** Finds the step that has this ID, or that replaces a released block that had it. */
+/**
+ * Finds the first step that has this ID, or that lists it in `replaces` (the IDs of released blocks that the step took
+ * over from).
+ */
 export const findStepById = <StepType extends Step>(
   steps: readonly StepType[] | undefined,
   id: string,

@@ -7,8 +7,8 @@ import type { CardText } from './own-card.ts';
 export const MAX_CARD_CHARACTERS = 40_000;
 
 /**
- * Returns the larger of the text's length and half its length as JSON (the `- 1` removes the two quotes). So a line
- * break (two characters in JSON) counts as one, and a control character (six) as three.
+ * Returns the larger of the text's length and half its length as JSON (the `- 1` removes the two quotes). For that
+ * half, a line break (two characters in JSON) counts as one, and a control character such as `\u0001` (six) as three.
  */
 export const measureStoredLength = (text: string): number =>
   Math.max(text.length, Math.ceil(JSON.stringify(text).length / 2) - 1);

@@ -37,6 +37,7 @@ export function parseClozes(text: string): readonly ClozeNode[] {
 
 /** `marker` is the opening marker, such as `{{c1,2::`. If the last node is text, its first `::` starts the hint. */
 function buildCloze(marker: string, nodes: readonly ClozeNode[]): Cloze {
+  // Drop the leading `{{c` and the trailing `::`.
   const numbers = marker.slice(3, -2).split(',').map(Number);
   const lastNode = nodes.at(-1);
   if (typeof lastNode !== 'string' || !lastNode.includes('::')) return { numbers, hint: '', children: nodes };
@@ -48,7 +49,10 @@ function buildCloze(marker: string, nodes: readonly ClozeNode[]): Cloze {
   };
 }
 
-/** Returns the cloze numbers in `text`, in ascending order. Each produces one card. `c0` doesn't, so it's left out. */
+/**
+ * Returns the distinct cloze numbers in `text`, in ascending order. Each produces one card, except for `c0`, which is
+ * left out.
+ */
 export function findClozeNumbers(text: string): readonly number[] {
   if (!text.includes('{{c')) return [];
   const collectNumbers = (nodes: readonly ClozeNode[]): number[] =>

@@ -30,6 +30,7 @@ export function markClozes(runs: readonly TextRun[], isRevealed: boolean): Marke
     // Replace any markers that the learner typed with similar-looking characters.
     const text = run.text.replaceAll(OPEN_MARKER, '⊢').replaceAll(CLOSE_MARKER, '⊣');
     if (!run.isCloze) return text;
+    // `push` returns the new length, so `- 1` gives the hint's index.
     return isRevealed ? wrapInMarkers(text, isAtLineStart) : `${OPEN_MARKER}${hints.push(text) - 1}${CLOSE_MARKER}`;
   };
   const chunks = runs.map((run) => {

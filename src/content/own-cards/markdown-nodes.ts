@@ -37,8 +37,8 @@ export type CardNode =
 const MAX_ELEMENT_DEPTH = 40;
 
 /**
- * Returns one node for each top-level block of the side. `isRevealed` says whether the cloze runs hold answers or
- * hints.
+ * Parses a side, given as `runs`, and returns one node for each top-level block. `isRevealed` says whether the cloze
+ * runs hold answers or hints.
  */
 export function parseCardMarkdown(runs: readonly TextRun[], isRevealed: boolean): readonly CardNode[] {
   const clozes = markClozes(runs, isRevealed);
@@ -48,6 +48,7 @@ export function parseCardMarkdown(runs: readonly TextRun[], isRevealed: boolean)
   const lineRanges = tokens.filter(({ level, nesting }) => level === 0 && nesting >= 0).map(({ map }) => map ?? []);
   return buildTree(tokens, clozes).map((block, i) => {
     if (!hasOnlyMarkers(block)) return block;
+    // Parse the block's source again as a plain paragraph, so that its markers are shown.
     const blockSource = lines.slice(...(lineRanges[i] ?? [])).join('\n');
     return createElement('p', buildTree(parseInline(blockSource.trim()), clozes));
   });
@@ -190,8 +191,8 @@ const isTappable = (node: CardNode): boolean =>
   node.kind === 'image' || (node.kind === 'element' && (node.tag === 'a' || node.children.some(isTappable)));
 
 /**
- * Builds a link, or a plain `span` if the URL isn't HTTP(S), a cloze starts or ends in it, or the label is tappable. An
- * empty label is replaced by the URL.
+ * Builds a link, or a plain `span` if the URL isn't HTTP(S), a cloze starts or ends in the URL, or the label contains
+ * an image or another link. An empty label is replaced by the URL.
  */
 function buildLink(href: string, children: readonly CardNode[], clozes: MarkedClozes): CardElement {
   if (!/^https?:\/\/[^/]/i.test(href) || clozes.hasClozeMarker(href) || children.some(isTappable)) {

@@ -43,8 +43,8 @@ export function tokeniseMarkdown(source: string): readonly Token[] {
 export const parseInline = (source: string): readonly Token[] => parser.parseInline(source, {});
 
 /**
- * Whether a table would have far more cells than its source has characters. The parser pads short rows, so this can
- * happen with a wide header above many rows.
+ * Whether any table would have more than two cells per character of its source (a rough estimate). The parser pads
+ * short rows, so this can happen with a wide header above many rows.
  */
 export const hasSparseTable = (source: string): boolean =>
   source.includes('|') &&

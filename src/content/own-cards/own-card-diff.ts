@@ -22,7 +22,7 @@ export interface CardSideDiffRuns {
   readonly sourceRuns?: readonly TextRun[];
 }
 
-/** Returns `side` with the words that aren't in `otherSide` marked. */
+/** Diffs `side` against `otherSide`, and returns `side` with its added or changed words marked. */
 export function diffCardSides(side: SideVersion, otherSide: SideVersion): CardSideDiffRuns {
   const tokens = tokeniseForDiff(toFilledMarkdown(side));
   const otherTokens = tokeniseForDiff(toFilledMarkdown(otherSide));
@@ -73,8 +73,8 @@ const tokeniseSource = ({ text }: SideVersion): readonly Token[] =>
   Array.from(text.matchAll(/[\p{L}\p{N}]+|[^]/gu), ([token]) => ({ text: token, isWord: true }));
 
 /**
- * Joins `tokens` into runs, marking the words that aren't in `otherTokens`. Consecutive changed words are merged into
- * one run, along with the single spaces between them.
+ * Joins `tokens` into runs, setting `isCloze` on the words that the diff against `otherTokens` reports as changed.
+ * Consecutive changed words are merged into one run, along with the single spaces between them.
  */
 function buildDiffRuns(tokens: readonly Token[], otherTokens: readonly Token[]): readonly TextRun[] {
   const words = tokens.filter(({ isWord }) => isWord);

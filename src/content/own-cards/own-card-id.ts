@@ -9,6 +9,7 @@ export const ownCardId = (key: string, variant: CardVariant): string => `own.${k
 
 export const isOwnCardId = (id: string): boolean => id.startsWith('own.');
 
+/** Returns the `key` that was passed to `ownCardId`. */
 export const getOwnCardKey = (id: string): string => id.slice('own.'.length, id.lastIndexOf('.'));
 
 export function getOwnCardVariant(id: string): CardVariant {

@@ -1,6 +1,6 @@
 /**
- * A guide gives a round named actions and explanations of mistakes. It doesn't change the moves themselves, so proofs,
- * links and attempts don't depend on it.
+ * The schema for a guide, which gives a puzzle round its buttons (named actions) and explanations of mistakes. A guide
+ * doesn't change the game's moves, so proofs, links and attempts don't depend on it.
  */
 import * as z from 'zod';
 import { condition } from './puzzle-system.ts';

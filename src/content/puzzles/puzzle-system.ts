@@ -111,5 +111,5 @@ export const puzzleSystem = z.strictObject({
 
 export type PuzzleSystem = z.infer<typeof puzzleSystem>;
 
-/** Substrings that select which phrases to mark on the board. */
+/** Text fragments. The board highlights each phrase that contains one of them. */
 export const textFragments = z.array(z.string().min(1)).min(1);

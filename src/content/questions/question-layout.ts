@@ -8,22 +8,23 @@ import { assignTermHues } from '#content/figures/term-hues.ts';
 import { splitFactsAndQuestion } from './question-text.ts';
 
 /**
- * Converts the item's grids to pictures and, if it's a single paragraph, splits its prompt into facts and question.
- * `boundary` is a global regex that matches the end of a sentence.
+ * Replaces the item's grid and its solution's grid with pictures. Where there's already a picture, the grid is dropped.
+ * If the item came with neither `text` nor `picture` and isn't a cloze, its prompt is also split into facts and a
+ * question. `sentenceEndPattern` must be a global regex.
  */
-export function normaliseItemLayout({ grid, solution, ...item }: Item, boundary: RegExp): Item {
+export function normaliseItemLayout({ grid, solution, ...item }: Item, sentenceEndPattern: RegExp): Item {
   const isOneParagraph = item.text === undefined && item.picture === undefined && item.kind !== 'cloze';
   return {
     ...item,
     ...(grid && !item.picture && { picture: gridToPicture(grid) }),
-    ...(isOneParagraph && splitFactsAndQuestion(item.prompt, boundary)),
+    ...(isOneParagraph && splitFactsAndQuestion(item.prompt, sentenceEndPattern)),
     ...(solution && {
       solution: { text: solution.text, picture: solution.picture ?? (solution.grid && gridToPicture(solution.grid)) },
     }),
   };
 }
 
-/** A grid whose caption starts like this is drawn as Raft logs. */
+/** A grid that's drawn as logs gets the Raft styling (see `buildRaftLogs`) if its caption starts with this text. */
 export const RAFT_TERMS_CAPTION = 'The term of each log entry';
 
 const TONE_BY_MARK = { current: 'strong', committed: 'good', removed: 'struck' } as const;
@@ -37,24 +38,25 @@ export const gridToTableRows = ({ rows }: Grid): PictureOf<'table'>['rows'] =>
   }));
 
 /**
- * Draws the grid as logs if every column heading is a number (or there are none), and otherwise as a table. Rows are
- * drawn as servers if they all have names like A or S1.
+ * Draws the grid as a table if any column heading isn't a number, or if it's a list of name/value pairs without
+ * headings. Otherwise, draws it as logs. Rows are drawn as servers if they all have names like A or S1.
  */
 function gridToPicture(grid: Grid): PictureOf<'table' | 'logs'> {
   const { caption, rows } = grid;
   const hasServerRows = rows.every(({ name }) => /^[A-Z]\d?$/.test(name));
-  // A list of named values gets one blank heading, which makes it a table. As a log, each value would look like a text
-  // field.
+  // Name/value pairs are drawn as a table, because a one-cell log looks like a text field. They get one blank heading,
+  // which fails the test for numbers below.
   const columns = grid.columns ?? (!hasServerRows && rows.every(({ cells }) => cells.length === 1) ? [''] : []);
-  const hasLogRows = columns.every((label) => /^\d+$/.test(label));
+  const isDrawnAsLogs = columns.every((label) => /^\d+$/.test(label));
   return {
-    kind: hasLogRows ? 'logs' : 'table',
+    kind: isDrawnAsLogs ? 'logs' : 'table',
+    // `meaning` is the picture's alt text.
     meaning: caption,
     caption,
     servers: hasServerRows ? 'rows' : 'none',
     columns: columns.map((label, index) => ({ id: `column-${index}`, label })),
     rows: gridToTableRows(grid),
-    ...(hasLogRows && caption.startsWith(RAFT_TERMS_CAPTION) && buildRaftLogs(grid)),
+    ...(isDrawnAsLogs && caption.startsWith(RAFT_TERMS_CAPTION) && buildRaftLogs(grid)),
   };
 }
 

@@ -11,27 +11,31 @@ export const getFullQuestionText = ({ text, prompt }: QuestionText): string =>
 export const SIMPLE_SENTENCE_BOUNDARY = /[.?!]”? (?=[\p{Lu}\d`*[“])/gu;
 
 /**
- * Splits a paragraph at the last `boundary` before its first question mark. An instruction has no question mark, so
- * it's split at the last boundary of all. Boundaries inside markup or quotes are ignored. If there's no boundary, the
- * whole paragraph is the `prompt`.
+ * Splits a paragraph into facts (`text`) and a question (`prompt`) at the last sentence end before its first question
+ * mark. If there's no question mark, as in an instruction, it splits at the last sentence end of all. Sentence ends
+ * inside markup or quotes are ignored. If none is left, the whole paragraph is the `prompt`.
  */
-export function splitFactsAndQuestion(paragraph: string, boundary: RegExp): QuestionText {
+export function splitFactsAndQuestion(paragraph: string, sentenceEndPattern: RegExp): QuestionText {
   // Mask code, emphasis, brackets and quotes, keeping their length so that the indexes still line up.
   const maskedText = paragraph.replaceAll(/`.*?`|(\*+).+?\1|\[.*?\]|“.*?(?=[.?!]?”)/g, (span) =>
     'X'.repeat(span.length),
   );
   const beforeQuestionMark = maskedText.split(/\?(?!”)/)[0] ?? '';
-  // The characters only differ if the boundary was masked or isn't before the question mark.
-  const lastBoundary = [...paragraph.matchAll(boundary)].findLast(
+  // A sentence end that was masked, or that isn't before the question mark, won't have the same character at its index
+  // in both strings.
+  const lastSentenceEnd = [...paragraph.matchAll(sentenceEndPattern)].findLast(
     ({ index }) => beforeQuestionMark[index] === paragraph[index],
   );
-  if (!lastBoundary) return { prompt: paragraph };
-  const promptStart = lastBoundary.index + lastBoundary[0].length;
+  if (!lastSentenceEnd) return { prompt: paragraph };
+  const promptStart = lastSentenceEnd.index + lastSentenceEnd[0].length;
   // The `- 1` drops the space between the two parts.
   return { text: paragraph.slice(0, promptStart - 1), prompt: paragraph.slice(promptStart) };
 }
 
-/** Returns a plain-text label for a question in a list: the idea that it tests, or else the question's own text. */
+/**
+ * Returns a plain-text label for a question in a list: the idea that it tests, or else the question's own text, with
+ * any cloze blanks shown as "[…]".
+ */
 export const getQuestionLabel = (item: QuestionText & Pick<Item, 'idea'>): string =>
   item.idea === undefined
     ? markupToPlainText(getFullQuestionText(item).replaceAll(/\{\{.*?\}\}/g, '[…]'))

@@ -1,6 +1,6 @@
 /**
- * Captures a prompt's facts and its final question. It doesn't match if markup from the earlier sentences could extend
- * into the question.
+ * Captures a prompt's facts (group 1) and its final question (group 2), such as "A crashes." and "Who leads?". It
+ * doesn't match if markup from the earlier sentences could extend into the question.
  */
 const FACTS_AND_QUESTION = /^(.*\.”?) (\p{Lu}(?:[^.*`[\]“”]|`[^`]+`|\*[^*.]+\*)*\?)$/su;
 

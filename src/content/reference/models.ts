@@ -22,8 +22,8 @@ const operation = z.strictObject({
 });
 
 /**
- * The clients' requests and the responses they got. The model that this history belongs to allows it, and each of the
- * next stronger models forbids it.
+ * A sequence of clients' requests and the responses they got. Each model has one history as an example: that model
+ * allows it, and each of the next stronger models forbids it.
  */
 const history = z.strictObject({
   operations: z

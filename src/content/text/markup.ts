@@ -1,7 +1,7 @@
 /**
  * Parses the Markdown subset that all of the course's text is written in. This file ships with the first page, so it's
  * small and doesn't use a schema library. Learners also use this markup when they reword a course card, so parsing has
- * to take linear time on any input. Unrecognised markup is left as plain text, and the content check reports it.
+ * to take linear time on any input. Unrecognised markup is left as plain text, and the content linter reports it.
  */
 export type MarkupNode =
   | { readonly kind: 'text' | 'code'; readonly text: string }
@@ -144,6 +144,7 @@ export function markupToPlainText(text: string): string {
   );
 }
 
+/** Counts the words of the plain text. A token with no letter or digit, such as a dash, isn't a word. */
 export function countWords(text: string): number {
   return markupToPlainText(text)
     .split(' ')

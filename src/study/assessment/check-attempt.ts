@@ -54,8 +54,8 @@ export const findOpenAttempt = ([latestAttempt]: readonly CheckAttempt[]): Check
 
 /**
  * Starts an attempt with items drawn from the bank. `attempts` are the module's earlier attempts, newest first, and the
- * draw avoids the items from the recent ones. If `createDrill` is given, withdrawn drills are skipped, and drills are
- * also kept apart from questions that start with the same words.
+ * draw avoids the items from the recent ones. If `createDrill` is given, drills that have been withdrawn are skipped,
+ * and a drill isn't put next to a question that starts with the same words unless that's unavoidable.
  */
 export function startAttempt(
   bank: CheckBank,
@@ -67,7 +67,9 @@ export function startAttempt(
   const seenIds = new Set(attempts.slice(0, RECENT_ATTEMPT_COUNT).flatMap(({ items }) => items));
   const drills = bank.drills
     .filter(({ isPracticeOnly }) => !isPracticeOnly)
+    // `>>> 0` makes the seed an unsigned 32-bit integer, because a drill's ID can't hold a negative or fractional seed.
     .map((family) => buildDrillMetadata(family, DRILL_LEVEL, seed >>> 0));
+  // Returns the bank's own item, or else generates the drill if `createDrill` is given.
   const resolveItem = (metadata: ItemMetadata): Item | undefined =>
     bank.items.find((item) => item === metadata) ?? createDrill?.(metadata, { isFresh: true });
   const getPrompt = (metadata: ItemMetadata): string =>
@@ -155,8 +157,9 @@ export function findNextItem({ items, answers }: CheckAttempt, bank: CheckBank):
 }
 
 /**
- * Finds an extra question on a missed item. It prefers a drill, unless only a written item tests the same fact. Written
- * items from this attempt or `seenIds` are excluded, along with their twins, so there may be nothing left.
+ * Finds a follow-up question for an item that the learner missed. It prefers a drill, unless only a written item tests
+ * the same fact. Written items from this attempt or `seenIds` are excluded, along with their twins. Returns `undefined`
+ * if nothing is left.
  */
 export function findFollowUpItem(
   missedItem: Item,

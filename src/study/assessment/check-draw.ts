@@ -12,8 +12,8 @@ import { pickOnePerTwinPair, addTwinIds } from './twins.ts';
 
 const MAX_DRILLS_PER_CHECK = 2;
 /**
- * Drills can use up all the slots in which a key concept could be asked, so a draw that misses a key concept is
- * retried.
+ * Drills can take all the slots in which a key concept could have been asked, so a draw that misses a key concept is
+ * retried. If every try misses one, the last draw is used.
  */
 const MAX_DRAW_TRIES = 40;
 /**
@@ -34,8 +34,8 @@ interface Bank<Question> {
  * bank is too small.
  *
  * `drills` has one drill from each family, and up to two of them are among the ten. An item in `seenItemIds` (from
- * recent attempts) is only used if no unseen item fits its slot. The same goes for its twin, because a miss reveals the
- * twin's answer. A check never has both twins of a pair, or a written item that an extra step teaches.
+ * recent attempts) is only used if no unseen item fits its slot. Its twin counts as seen too, because a miss reveals
+ * the twin's answer. A check never has both twins of a pair, or a written item that an extra step teaches.
  */
 export function drawCheckItems<Question extends ItemMetadata>(
   bank: Bank<Question>,

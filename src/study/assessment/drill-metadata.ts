@@ -2,7 +2,10 @@
 import type { DrillFamilySummary } from '#content/compiled.ts';
 import type { Item, ItemMetadata } from '#content/questions/item.ts';
 
-/** A level 1 drill applies a rule once, and a level 3 drill has the case that experienced engineers get wrong. */
+/**
+ * The difficulty levels. A level 1 drill applies a rule once, and a level 3 drill has the case that experienced
+ * engineers get wrong.
+ */
 export const drillLevels = [1, 2, 3] as const;
 export type DrillLevel = (typeof drillLevels)[number];
 
@@ -50,6 +53,7 @@ export function findDrillAfterMiss(
   );
   const closestFamily =
     parseDrillId(missedItem.id, families)?.family ?? families.find(({ cards }) => cards.includes(missedItem.card));
+  // This family drills the missed fact itself, so the drill keeps the missed item's card.
   if (closestFamily) return { ...buildDrillMetadata(closestFamily, 1, seed), card: missedItem.card };
   const relatedFamily =
     families.find(({ teaches }) => teaches === missedItem.teaches) ??

@@ -39,4 +39,8 @@ export type ItemAnswer<Kind extends ItemKind> = Parameters<(typeof itemRules)[Ki
 /** An answer in the form that the log stores. */
 export type ItemResponse = { [Kind in ItemKind]: { readonly kind: Kind } & ItemAnswer<Kind> }[ItemKind];
 
+/**
+ * Returns the rules for the item's kind. Only call them with that same item and a response of its kind, because the
+ * cast hides that link from the compiler.
+ */
 export const getItemRules = ({ kind }: Item) => itemRules[kind] as ItemRules<Item, ItemResponse>;

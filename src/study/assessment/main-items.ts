@@ -1,13 +1,17 @@
 import type { CheckBank } from '#content/compiled.ts';
 import type { ItemMetadata } from '#content/questions/item.ts';
 
-interface Bank<Question> {
-  readonly items: readonly Question[];
+interface Bank<BankItem> {
+  readonly items: readonly BankItem[];
+  /** Maps each `teaches` reference that points to an optional ("extra") step to that step's log key. */
   readonly extraSteps?: CheckBank['extraSteps'];
 }
 
-/** Returns the items that a learner can answer without having done any extra steps. */
-export const selectMainStepItems = <Question extends ItemMetadata>({
+/**
+ * Drops the items that are taught in a lesson's optional ("extra") steps. An item's `teaches` refers to the step or
+ * paragraph that teaches its answer.
+ */
+export const selectMainStepItems = <BankItem extends ItemMetadata>({
   items,
   extraSteps = {},
-}: Bank<Question>): readonly Question[] => items.filter(({ teaches }) => !(teaches in extraSteps));
+}: Bank<BankItem>): readonly BankItem[] => items.filter(({ teaches }) => !(teaches in extraSteps));

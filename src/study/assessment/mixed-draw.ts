@@ -16,9 +16,9 @@ export const getItemSectionId = ({ teaches }: Pick<ItemMetadata, 'teaches'>): st
 /**
  * Draws five items, or fewer if there aren't enough. Up to two of them come from `drills`.
  *
- * Consecutive items never start with the same words, are on different concepts unless there's only one, and come from
- * different sections if possible. A round never has both twins of a pair. Items in `seenItemIds` and their twins are
- * only used if there aren't enough others.
+ * Consecutive items never start with the same words. They're on different concepts, unless all the items and drills
+ * share one concept, and they come from different sections if possible. A round never has both twins of a pair. Items
+ * in `seenItemIds` and their twins are only used if a full round can't be drawn without them.
  */
 export function drawMixedItems(
   items: readonly ItemMetadata[],

@@ -33,8 +33,9 @@ export function addTwinIds(ids: Iterable<string>, items: readonly ItemMetadata[]
 }
 
 /**
- * Removes the twins of missed questions, unless they were missed too, so that a missed question comes back unchanged.
- * Its twin's correct answer is often exactly the wrong answer that the learner gave.
+ * Removes the twin of each missed question, unless the twin was missed too, so that the missed question comes back
+ * unchanged. Asking the twin instead could reward the mistake, because its correct answer is often exactly the wrong
+ * answer that the learner gave.
  */
 export const excludeTwinsOf = <Question extends ItemMetadata>(
   missedIds: readonly string[],

@@ -9,7 +9,10 @@ interface OrderingAnswer {
 
 export const orderingRules: ItemRules<ItemOf<'ordering'>, OrderingAnswer> = {
   arrange: ({ steps }, random) => ({ parts: shuffleOutOfOrder(steps.map(toItemChoice), random) }),
-  /** The fraction of adjacent pairs in the solution whose two steps the learner put in the correct relative order. */
+  /**
+   * Takes each two consecutive steps of the solution, and returns the fraction of those pairs that the learner put in
+   * the correct relative order. For the solution A, B, C, the answer B, A, C scores 0.5.
+   */
   score: ({ steps }, { order }) => {
     const positionById = new Map(order.map((id, index) => [id, index]));
     // A step that's missing from the answer gets `NaN`, which fails every comparison.

@@ -1,3 +1,4 @@
+/** A `predict` item shows the start of a run, and asks the learner to choose what happens next. */
 import type { ItemOf } from '#content/questions/item.ts';
 import type { ItemAuthoring, ItemRules } from '../item-rules.ts';
 import { findFirstOptionId, type SingleChoiceAnswer } from './options.ts';
