@@ -59,6 +59,7 @@ function getSimilarPattern(separator: string): RegExp | undefined {
  * previous `question` doesn't start that way. A lower-case start doesn't count if the question has one too.
  */
 const continuesText = (line: string, question: string): boolean =>
+  // The patterns match an indent, a bullet or `#`, a list number, and a lower-case word followed by another word.
   [/^\s/, /^[-*•#]/, /^\d+[.)] /, /^\p{Ll}+,? \p{L}/u].some(
     (startPattern) => startPattern.test(line) && !startPattern.test(question),
   ) && !(/^\p{Ll}/u.test(line) && /^\p{Ll}/u.test(question));

@@ -29,6 +29,7 @@ const MAX_ROW_LINES = 4096;
  * quotation mark doesn't corrupt other rows.
  */
 export function parseQuotedRow(lines: readonly string[], firstLineIndex: number, separator: string): QuotedRow {
+  // Only a row with a misplaced quotation mark is parsed again, this time keeping the marks that are part of its text.
   const legacyRow = readRow(lines, firstLineIndex, separator, false);
   return legacyRow.hasStray
     ? { ...readRow(lines, firstLineIndex, separator, true), formerCells: legacyRow.cells }
@@ -157,6 +158,7 @@ function scanPaddedRow(
   separator: string,
   shouldKeepQuotations: boolean,
 ): ScanResult {
+  // Captures a separator (or the start of the text) and a quoted cell, but not the spaces between them.
   const paddedCellPattern = new RegExp(`(^|${separator}) *("[^"]*(?:""[^"]*)*(?:" *(?=${separator}|\\n|$)|$))`, 'g');
   // We don't know how many lines the row has, so keep doubling the count until no quoted cell is left open.
   for (let lineCount = 1; ; lineCount *= 2) {

@@ -149,7 +149,8 @@ async function convertRow(
   const { prompt, answer } = cardContent;
   const isCloze = listPromptVariants(prompt)[0] !== 'front';
   const isUnanswered = answer === '' && !isCloze;
-  // The question if it's empty, or else the answer if it's missing, or else `false`.
+  // The side that makes the card unusable: the question if it's empty, or else the answer if it's missing. `false` if
+  // the card has both.
   const emptySide = prompt === '' ? sides[0] : isUnanswered && sides[1];
   const lostMedia = sides.flatMap((side) => side.lost);
   if (emptySide && emptySide.lost.length > 0) return { remarks: [createMediaWarning(row, 'onlyMedia', lostMedia)] };

@@ -1,7 +1,7 @@
 import { hasBothSideNames } from './column-names.ts';
 import { findMostCommon, dropBlankCells, containsCloze, parseDelimitedRows, fractionWhere } from './source-rows.ts';
 
-/** Keyed by the names used in Anki's file headers. The dash is only used in pasted lists. */
+/** Anki's names for separators in its file headers, plus our own `dash`, which is common in pasted lists. */
 export const standardSeparators: ReadonlyMap<string, string> = new Map([
   ['tab', '\t'],
   ['comma', ','],
@@ -19,8 +19,8 @@ export const isCustomSeparator = (separator: string): boolean =>
 const standardSeparatorSet: ReadonlySet<string> = new Set(standardSeparators.values());
 
 /**
- * Multipliers for each separator's regularity score. Sentences contain commas, dashes and colons, but not tabs. The
- * weights close to 1 break near-ties.
+ * The separators that `guessSeparator` tries, each with a multiplier for its regularity score. Tabs are rare in prose,
+ * so they're favoured. Dashes and colons are common, so they're penalised. Near-ties go to `;`, then `,`, then `|`.
  */
 const separatorWeights = [
   ['\t', 2],
@@ -37,7 +37,10 @@ const SAMPLE_LINE_CHARACTERS = 5000;
 export const sampleLines = (lines: readonly string[], firstLineIndex: number): readonly string[] =>
   lines.slice(firstLineIndex, firstLineIndex + SAMPLE_LINES).map((line) => line.slice(0, SAMPLE_LINE_CHARACTERS));
 
-/** Returns the standard separator that produces the most regular table, or a tab if none scores highly enough. */
+/**
+ * Returns the candidate in `separatorWeights` with the highest weighted score, or a tab if that score is too low. The
+ * colon isn't tried in a list of clozes, because cloze syntax contains colons.
+ */
 export function guessSeparator(lines: readonly string[], firstLineIndex: number): string {
   const sample = sampleLines(lines, firstLineIndex);
   const isClozeList = fractionWhere(dropBlankCells(sample), containsCloze) > 0.5;
@@ -46,11 +49,12 @@ export function guessSeparator(lines: readonly string[], firstLineIndex: number)
     .map(([separator, weight]) => ({ separator, score: weight * scoreRegularity(sample, separator) }))
     .sort((a, b) => b.score - a.score);
   const best = scores[0];
-  // A cloze sentence doesn't need a second cell, so its commas may be just punctuation. A list of clozes therefore
-  // needs a higher score, unless quoted cells or a header row show that it's a table.
+  // The score normally has to exceed 0.1. But a cloze sentence doesn't need a second cell, so its commas may be just
+  // punctuation. A list of clozes therefore has to exceed 0.55, which a dash never can, unless quoted cells or a header
+  // row show that it's a table.
   const isQuoted = sample.some((line) => line.startsWith('"'));
-  const hasNames = best !== undefined && hasBothSideNames(sample[0]?.split(best.separator) ?? []);
-  return best && best.score > (isClozeList && !isQuoted && !hasNames ? 0.55 : 0.1) ? best.separator : '\t';
+  const hasHeaderRow = best !== undefined && hasBothSideNames(sample[0]?.split(best.separator) ?? []);
+  return best && best.score > (isClozeList && !isQuoted && !hasHeaderRow ? 0.55 : 0.1) ? best.separator : '\t';
 }
 
 /** Scores how table-like the lines are when split at `separator`, from 0 to 1. */
@@ -66,7 +70,8 @@ function scoreRegularity(lines: readonly string[], separator: string): number {
   const splitRows = rows.filter(({ length }) => length > 1);
   // A few sentences with a comma don't make the lines around them a table.
   if (splitRows.length < rows.length / 3 && splitRows.every((cells) => cells.some(isProse))) return 0;
-  // A row scores 1, reduced for an unusual width, for looking like prose and for being split in the wrong place.
+  // A row that didn't split scores 0. Any other row starts at 1, which is multiplied by 0.7 for an unusual width, by
+  // 0.5 for looking like prose and by 0.3 for being split in the wrong place.
   const scores = rows.map((cells) => {
     if (cells.length < 2) return 0;
     return (

@@ -30,6 +30,7 @@ export function buildSideWarnings(
     ),
   );
   const colours = sides.flatMap((side) => [...(side.colours ?? [])]);
+  // Several colours on one side are reported with the words in each. Otherwise, the colours are only named.
   if (sides.some((side) => (side.colours?.size ?? 0) > 1)) {
     warnings.push({ row, kind: 'colours', detail: colours.map(([hue, words]) => `${hue}: ${words}`).join('; ') });
   } else if (colours.length > 0) {

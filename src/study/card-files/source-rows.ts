@@ -55,6 +55,7 @@ export function* parseMarkdownRows(lines: readonly string[], firstLineIndex: num
     const cells = (
       overflowingRow ? addOuterEmptyCells(text, overflowingRow.cells) : text.replaceAll('\\|', '\0').split('|')
     ).map(restorePipes);
+    // Earlier releases also treated quotation marks as CSV quoting here, so parse the line that way for `formerCells`.
     const legacyRow = parseQuotedRow([text.replaceAll('\\|', '\0')], 0, '|');
     const formerCells = (legacyRow.formerCells ?? legacyRow.cells).map(restorePipes);
     yield { number: lineIndex + 1, line: lineIndex, cells, formerCells, isJoined: overflowingRow?.isJoined === true };

@@ -60,6 +60,7 @@ function extractDefinitions(tex: string, macros: Map<string, Macro>): string {
     if (bodyArgument === null) break;
     // Remove the empty clozes that were inserted as escapes (see `cloze-escapes.ts`).
     const rawBody = bodyArgument.text.replaceAll('{{c0::}}', '');
+    // `\DeclareMathOperator{\rank}{rank}` defines `\rank` as `\operatorname{rank}`.
     const body = operator ? `\\${operator.replace('Operator', 'operatorname')}{${rawBody}}` : rawBody;
     macros.set(name, { parameterCount: Number(parameterCount ?? parameterMarkers.length / 2), body });
     remainingTex += tex.slice(copiedUpTo, index);

@@ -40,6 +40,10 @@ export function buildDrill(family: DrillFamily, level: DrillLevel, seed: number,
   );
 }
 
+/**
+ * Generates the data behind a drill. The family and level are hashed along with the seed, so the same seed gives
+ * unrelated situations in different families and levels.
+ */
 export const generateSituation = <Situation>(
   family: DrillFamily<Situation>,
   level: DrillLevel,

@@ -33,16 +33,16 @@ export function sampleWithMistakes<Situation>(
   isAcceptable: (situation: WithMistakes<Situation>) => boolean = () => true,
 ): WithMistakes<Situation> {
   const smallerCount = randomIntBetween(random, 0, MISTAKE_COUNT);
-  const measure = (value: Answer[1]) => (typeof value === 'number' ? value : value.length + random());
+  const getSize = (value: Answer[1]) => (typeof value === 'number' ? value : value.length + random());
   return sampleUntil(
     () => {
       const situation = draw(smallerCount);
       const answers = listAnswers(situation);
-      const correctSize = measure(answers[0][1]);
+      const correctSize = getSize(answers[0][1]);
       const wrongAnswers = answers.filter(
         ([, value], index) => index > 0 && value !== '' && answers.findIndex((other) => other[1] === value) === index,
       );
-      const smallerAnswers = wrongAnswers.filter(([, value]) => measure(value) < correctSize);
+      const smallerAnswers = wrongAnswers.filter(([, value]) => getSize(value) < correctSize);
       const largerAnswers = wrongAnswers.filter((answer) => !smallerAnswers.includes(answer));
       const pickedAnswers = [
         ...smallerAnswers.slice(0, smallerCount),

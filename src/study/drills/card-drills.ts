@@ -12,9 +12,9 @@ interface DueCard {
 }
 
 /**
- * Once a card is known, every second review of it can be a drill, one level harder each time, up to level 3. A drill
- * takes much longer than a card, so only the first eligible card in a review gets one. Returns that drill's metadata,
- * whose `card` is the card being replaced, or `undefined` if no card is eligible.
+ * Once a card is known, every second review of it can be a drill: level 1 when `daysKnown` is 1 or 2, level 2 at 3 or
+ * 4, and level 3 after that. A drill takes much longer than a card, so only the first eligible card in a review gets
+ * one. Returns that drill's metadata, whose `card` is the card being replaced, or `undefined` if no card is eligible.
  */
 export function chooseCardDrill(
   dueCards: readonly DueCard[],

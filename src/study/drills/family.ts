@@ -28,7 +28,10 @@ export interface DrillFamily<Situation = unknown> extends Pick<DrillFamilySummar
 
 type DrillKind = 'single' | 'multiple' | 'ordering' | 'hot-spot' | 'predict';
 
-/** The part of an item that varies between drills. Where possible, a wrong option's ID names its misconception. */
+/**
+ * The part of an item that varies between drills: an item of any `DrillKind`, without its metadata and with a required
+ * solution. Where possible, a wrong option's ID names its misconception.
+ */
 export type DrillQuestion = {
   [Kind in DrillKind]: Omit<ItemOf<Kind>, keyof DrillFamilySummary | 'card' | 'style'> & {
     readonly solution: NonNullable<Item['solution']>;

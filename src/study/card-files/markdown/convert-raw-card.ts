@@ -30,6 +30,10 @@ export interface RawCardResult {
   readonly remarks: readonly ImportWarning[];
 }
 
+/**
+ * `row` is the card's position in its file, for the preview and the warnings. Fields named `former…` record what
+ * earlier releases made of the same source, so that a re-import can recognise their cards.
+ */
 export async function convertRawCard(input: RawCard, row: SourceRow, context: RawCardContext): Promise<RawCardResult> {
   const { findImage, isVault, referenceTargets } = context;
   const rawCard = extractTrailingTags(input, isVault);
@@ -134,6 +138,8 @@ function parseSchedules(
 ): { readonly schedules: readonly PartSchedule[]; readonly unread: readonly string[] } {
   const variants = listCardVariants(text);
   const logseqMemory = parseLogseqSchedule(blocks, now);
+  // Logseq has one schedule for all of a card's variants. An Obsidian comment has one per variant, and takes
+  // precedence.
   let memories = variants.map(() => logseqMemory ?? null);
   const unread = logseqMemory === undefined ? ['card-next-schedule'] : [];
   for (const comment of new Set(blocks.flatMap(({ lineNumber }) => file.comments.get(lineNumber) ?? []))) {
@@ -186,6 +192,7 @@ function findMissingWords({ blocks, labels = [] }: RawCard, { prompt, answer, ta
  */
 function extractTrailingTags(rawCard: RawCard, isVault: boolean): RawCard {
   const [trailingTags = ''] = /(?:\s+#\p{L}[\p{L}\p{N}_/-]*)+$/u.exec(rawCard.answer.slice(-200)) ?? [];
+  // Outside an Obsidian or Logseq vault, the line of tags also needs a blank line above it.
   const isOnOwnLine = (isVault ? /^\s*\n/ : /^\s*\n\s*\n/).test(trailingTags) && rawCard.blocks.some(isTagLine);
   if (!isOnOwnLine && !/#flashcards?\b/i.test(trailingTags)) return rawCard;
   const tags = [...(rawCard.tags ?? []), ...parseTags(trailingTags)];

@@ -13,8 +13,8 @@ const DECK_KEYWORD_PATTERN = /card|anki|deck|question|quiz/i;
 /** Most answers in a deck are far shorter than this, and most sections of an article are longer. */
 const LONG_ANSWER_CHARACTERS = 1200;
 /**
- * A file with more cards than this per clue is a deck that just has an introduction or a list of sources. A clue is a
- * boilerplate heading or the name README. With only one clue, `isDocument` uses a lower limit.
+ * A clue that a file is a document is either a boilerplate heading or the name README. A file with more cards than this
+ * per clue may be a deck that just has an introduction or a list of sources. With only one clue, the limit is 3.
  */
 const CARDS_PER_DOCUMENT_CLUE = 7;
 

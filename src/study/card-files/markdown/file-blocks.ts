@@ -76,6 +76,7 @@ export class BlockCollector {
   private addCode(leaf: MarkdownLeaf): void {
     const source = this.lines.slice(leaf.from, leaf.to).join('\n');
     if (leaf.isUnclosedFence) this.addOpenMark(leaf.from, '```');
+    // A label directly before the fence, as in "A: ```js", becomes a text block of its own.
     const label = LABEL_BEFORE_FENCE.exec(this.getLine(leaf.from))?.[0] ?? '';
     if (label !== '') this.add(leaf.from, leaf, { source: label.trim(), words: label.trim() });
     this.add(leaf.from, leaf, { kind: 'code', source: source.slice(label.length) });
@@ -125,6 +126,7 @@ export class BlockCollector {
         : listItemLines.filter((item) => measureIndent(this.getLine(item)) < measureIndent(line));
     // The parser also won't start a list in the middle of a paragraph unless the first number is 1.
     const listNumber = index === from ? undefined : /^\d{1,3}[.)] +/.exec(overrides.words ?? '')?.[0];
+    // The bullet or number of the list item that starts on this line, or '' if none does.
     const marker = listItemLines.at(-1) === index || listNumber ? (/[-*+]|\d+[.)]/.exec(line)?.[0] ?? '') : '';
     const words = (overrides.words ?? '').slice(listNumber?.length ?? 0);
     this.blocks.push({
@@ -187,6 +189,8 @@ function isUnderlinedHeading({ content, level }: MarkdownLeaf, above: MarkdownBl
     content.length > MAX_UNDERLINED_HEADING_CHARACTERS ||
     /[.!:;,]$|::|==|^\W*(?:[QA]|Question|Answer)\W*:/.test(content);
   if (looksLikeSide || above === undefined) return !looksLikeSide;
+  // Text below a subheading, a question, a divider (`?`, `??` or `. . .`) or a label such as "A:" is probably an
+  // answer.
   const isAnswerExpected =
     above.level > 1 || looksLikeQuestion(above.words) || /^(?:\?\??|\. \. \.|\S+:\W*)$/.test(above.maskedText);
   return !isAnswerExpected;
@@ -217,7 +221,10 @@ function extractComments(content: string): { text: string; comments: ReadonlyMap
   return { text: content.replaceAll(/`[^`\n]+`|<!--([^]*?)(-->|$)/g, extractComment), comments };
 }
 
-/** Replaces inline code and formulas with the same number of NUL characters, so that offsets stay valid. */
+/**
+ * Replaces inline code and formulas with the same number of NUL characters, so that offsets stay valid. The result is
+ * cut off at `MAX_CARD_CHARACTERS`.
+ */
 const maskCodeAndFormulas = (words: string): string =>
   words
     .slice(0, MAX_CARD_CHARACTERS)

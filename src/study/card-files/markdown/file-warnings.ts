@@ -23,7 +23,10 @@ export function blocksToSourceRow(blocks: readonly MarkdownBlock[], fileName: st
   return { number, line: number - 1, cells: previewBlocks.map(({ source }) => source.slice(0, 500)), file: fileName };
 }
 
-/** Warns about unclosed delimiters, ambiguous lines, comments, and every passage that isn't on a card. */
+/**
+ * Warns about unclosed delimiters, ambiguous lines, and any comment or passage of prose that isn't on a card. A file
+ * with no cards only gets the delimiter warnings and `unknownFile`.
+ */
 export function* buildFileWarnings(
   fileName: string,
   file: MarkdownFile,
@@ -80,8 +83,8 @@ function isProse(block: MarkdownBlock): boolean {
 }
 
 /**
- * Browsers don't reveal a selected file's folder, so two images with the same name can't be told apart. `images` pairs
- * each image's path with the row that uses it.
+ * Warns about images that have the same name in different folders. Browsers don't reveal a selected file's folder, so
+ * such images can't be told apart. `images` pairs each image's path with the row that uses it.
  */
 export function buildImageNameWarnings(images: readonly (readonly [SourceRow, string])[]): readonly ImportWarning[] {
   const foldersByName = new Map<string, Set<string>>();

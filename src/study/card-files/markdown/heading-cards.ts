@@ -11,6 +11,7 @@ export const findHeadingCards = (blocks: readonly MarkdownBlock[]): readonly Raw
 /** A question line is treated as a heading one level deeper than any real heading. */
 const QUESTION_LINE_LEVEL = 7;
 
+/** Finds the cards in a file whose questions are list items, bold lines or plain lines instead of headings. */
 export const findLineCards = (blocks: readonly MarkdownBlock[]): readonly RawCard[] =>
   findCardsBelowLines(blocks, findQuestionLines(blocks));
 
@@ -49,6 +50,7 @@ const BACK_TO_TOP_PATTERN = /^[*_]{0,2}\[[^\]]{0,20}\b(?:top|contents)\]\(#[\w-]
 /** `restOfLine` is the text that follows the question on the same line. */
 function buildAnswer(heading: MarkdownBlock, restOfLine: string, blocks: readonly MarkdownBlock[]): string {
   const body = blocks.filter(({ words }) => !BACK_TO_TOP_PATTERN.test(words));
+  // In an outline, the question is a list item and its answer consists of the items nested below it.
   const isOutline = heading.marker !== '' && body[0]?.marker !== '' && body.every(({ depth }) => depth > heading.depth);
   const bodyMarkdown = isOutline ? outlineToMarkdown(body) : blocksToMarkdown(unnestBlocks(heading, body));
   return stripAnswerLabel([restOfLine, bodyMarkdown].filter(Boolean).join('\n'));
@@ -71,7 +73,8 @@ function guessQuestionLevel(blocks: readonly MarkdownBlock[]): number {
     };
   });
   const best = levels.toSorted((a, b) => b.questionCount - a.questionCount || b.distinctCount - a.distinctCount)[0];
-  // The file's title isn't a card, so if it's tied with a single heading below it, use the deepest level.
-  const isTitle = best?.questionCount === 0 && best.distinctCount === 1;
-  return (isTitle ? levels.findLast(({ distinctCount }) => distinctCount > 0) : best)?.level ?? 0;
+  // If the best level has just one distinct title and no questions, that's probably the file's title, so use the
+  // deepest level that has headings instead.
+  const isProbablyFileTitle = best?.questionCount === 0 && best.distinctCount === 1;
+  return (isProbablyFileTitle ? levels.findLast(({ distinctCount }) => distinctCount > 0) : best)?.level ?? 0;
 }

@@ -55,6 +55,10 @@ function classifyText({ name, text }: TextFile): 'rows' | 'markdown' | 'plainQui
   return isPlainQuiz(cardFindersByStyle.lines(blocks, ''), blocks) ? 'plainQuiz' : 'rows';
 }
 
+/**
+ * Whether the block is a convincing heading, a `?` divider, a line with a `#flashcards` tag or the start of
+ * `<details>`.
+ */
 function suggestsMarkdown(block: MarkdownBlock): boolean {
   const { level, words, maskedText } = block;
   // Some programs put a row of dashes below their column names, which makes the first line parse as a heading.
@@ -63,12 +67,16 @@ function suggestsMarkdown(block: MarkdownBlock): boolean {
   return isHeading || isObsidianDivider(block) || hasDeckTag(block) || /^<details\b/i.test(maskedText);
 }
 
-/** Whether any card has explicit syntax, or most of the text parses as Obsidian cards or as questions with answers. */
+/**
+ * Whether any answered card is in the `labels`, `slides` or `tagged` style, or most of the text parses as Obsidian
+ * cards or as questions with answers.
+ */
 function hasMarkdownCards(blocks: readonly MarkdownBlock[]): boolean {
   const findAnsweredCards = (style: keyof typeof cardFindersByStyle) =>
     cardFindersByStyle[style](blocks, '').filter(({ answer }) => answer !== '');
   if ((['labels', 'slides', 'tagged'] as const).some((style) => findAnsweredCards(style).length > 0)) return true;
-  // Table rows can also contain clozes, and tags with `::` after a comma, so those don't count.
+  // Table rows can look like Obsidian cards too. So only count a cloze card that comes from `==highlights==` and not
+  // from `{{c1::…}}`, and any other card only if its question has no sign of CSV, such as `a,b` or a quotation mark.
   const obsidianCards = cardFindersByStyle
     .obsidian(blocks, '')
     .filter(({ question, blocks: cardBlocks }) =>

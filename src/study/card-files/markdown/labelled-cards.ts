@@ -9,7 +9,7 @@ export function findLabelledCards(blocks: readonly MarkdownBlock[]): readonly Ra
   const blocksByCard: MarkdownBlock[][] = [];
   let currentBlocks: MarkdownBlock[] | undefined;
   let isInAnswer = false;
-  const hasClozes = blocks.some(isClozeCard);
+  const hasHashcardsClozes = blocks.some(startsHashcardsCloze);
   // Each section runs from one question label to the next. It either starts a card or continues the current one.
   for (const section of splitBlocksAt(blocks, (block) => parseSideLabel(block, 'question') !== null)) {
     if (currentBlocks === undefined || startsCard(section, blocksByCard[0]?.[0] ?? section[0])) {
@@ -20,7 +20,8 @@ export function findLabelledCards(blocks: readonly MarkdownBlock[]): readonly Ra
     const hasAnswer = section.some(isAnswerLabel);
     for (const block of section) {
       const isLabel = isAnswerLabel(block);
-      const startsClozeCard = hasClozes && startsWithC(block) && (hasBlankLineAbove(block) || hasBrackets(block));
+      const startsClozeCard =
+        hasHashcardsClozes && startsWithC(block) && (hasBlankLineAbove(block) || hasBrackets(block));
       // A card can't end before its answer label, if it has one. Blocks after its end are dropped until the next card.
       if (
         currentBlocks?.[0] &&
@@ -60,6 +61,7 @@ function endAtClosingDetails(rawCard: RawCard, areTagsCommon: boolean): RawCard 
   return { ...buildLabelledCard(cardBlocks, areTagsCommon), questionForKey: question, formerAnswer: answer };
 }
 
+/** Whether the line starts with "C: ", which may be a Hashcards cloze card, a quiz option or part of an answer. */
 const startsWithC = ({ maskedText }: MarkdownBlock): boolean => maskedText.startsWith('C: ');
 /** Whether the line has `[text]` that's neither a link nor an index such as `a[0]`. */
 const hasBrackets = ({ maskedText }: MarkdownBlock): boolean => /(?:^|\W)\[[^[\]]+\](?!\()/.test(maskedText);
@@ -68,7 +70,7 @@ const hasBrackets = ({ maskedText }: MarkdownBlock): boolean => /(?:^|\W)\[[^[\]
  * The Hashcards app starts a cloze card with `C:` and puts the clozes in brackets. In other files, a line that starts
  * with `C:` is part of an answer.
  */
-const isClozeCard = (block: MarkdownBlock, index: number): boolean =>
+const startsHashcardsCloze = (block: MarkdownBlock, index: number): boolean =>
   startsWithC(block) && hasBrackets(block) && (index === 0 || hasBlankLineAbove(block));
 
 const isAnswerLabel = (block: MarkdownBlock): boolean => parseSideLabel(block, 'answer') !== null;
@@ -127,8 +129,8 @@ export const parseTagField = (block: MarkdownBlock | undefined): readonly string
   block?.words.slice('Tags:'.length).match(/[^\s,#]+/g) ?? [];
 
 /**
- * Splits a card's blocks into its question, answer and tags. Unless most cards have tags, a line of prose such as
- * "Tags: names that never move" stays in the card's text.
+ * Splits a card's blocks into its question, answer and tags. `areTagsCommon` says that most of the file's cards have a
+ * "Tags:" line. Otherwise, a line of prose such as "Tags: names that never move" stays in the card's text.
  */
 function buildLabelledCard(cardBlocks: readonly MarkdownBlock[], areTagsCommon: boolean): RawCard {
   const isProse = ({ words }: MarkdownBlock): boolean => /(?: \p{L}+){3}/u.test(words);

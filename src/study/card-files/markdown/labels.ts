@@ -46,8 +46,8 @@ export function parseSideLabel(
 export const hasQuizOptions = (text: string): boolean => /^[\s>*_-]{0,40}B[*_]{0,2}[:.)]/m.test(text);
 
 /**
- * Whether lines start with other letters too, as in "A: Atomicity" followed by "C: Consistency". The "A:" is then part
- * of the answer and not a label.
+ * Whether the text has quiz options, or a line with another one-letter label apart from "Q:", as in "A: Atomicity"
+ * followed by "C: Consistency". The "A:" is then part of the answer and not a label.
  */
 export const isLetteredList = (text: string): boolean =>
   hasQuizOptions(text) || /^[*_]{0,2}[C-PR-Z][*_]{0,2}:\W/m.test(text);

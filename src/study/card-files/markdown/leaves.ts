@@ -96,7 +96,7 @@ function readLeaf(
     case 'tr_open':
       return { kind: tokens[index - 1]?.type === 'thead_open' ? 'head' : 'row', cells: readRowCells(tokens, index) };
     case 'fence':
-      return { kind: 'code', isUnclosedFence: isOpenFence(token) };
+      return { kind: 'code', isUnclosedFence: isFenceUnclosed(token) };
     case 'code_block':
       return { kind: 'code' };
     case 'hr':
@@ -121,7 +121,9 @@ function readRowCells(tokens: readonly Token[], start: number): readonly string[
  * Whether a code fence is unclosed. That includes a fence that contains another's opening line, such as "```js",
  * because it was only closed by that other fence's closing line.
  */
-function isOpenFence({ content, markup, map }: Token): boolean {
+function isFenceUnclosed({ content, markup, map }: Token): boolean {
+  // `content` ends with a newline, so splitting it gives one extra element, which stands for the opening line. If that
+  // accounts for all the lines in `map`, there's no closing line.
   const isMissingClosingFence = map !== null && content.split('\n').length === map[1] - map[0];
   return isMissingClosingFence || new RegExp(`^${markup.slice(0, 20)}[a-z]+$`, 'm').test(content);
 }

@@ -34,7 +34,7 @@ export function escapeLiteralSymbols(text: string, maskedText: string): string {
 const CODE_OR_URL_PATTERN =
   /(?<fence>```+|~~~+)[^\n`]*\n[^]*?(?:\k<fence>|$)|(?<ticks>`{1,3})[^`][^]{0,2000}?\k<ticks>|https?:\/\/[^\s*)<|]+/;
 const FORMULA_PATTERN = /\$\$(?<display>[^$]+)\$\$|\$(?<tex>(?!\s)(?:\\[^]|[^\\$]){1,5000})\$(?!\d)/;
-/** Matches an escaped character, the start of a cloze or a lone dollar sign. */
+/** Matches an escaped backslash, dollar sign or backtick, the start of a cloze, or a lone dollar sign. */
 const OTHER_TOKEN_PATTERN = /(?<escape>\\[\\$`])|(?<gap>\{\{c[\d,]+::)|\$/;
 const TOKEN_PATTERN = new RegExp(
   [CODE_OR_URL_PATTERN, FORMULA_PATTERN, OTHER_TOKEN_PATTERN].map(({ source }) => source).join('|'),
@@ -55,10 +55,12 @@ function maskCodeAndFormulas(text: string): { readonly prose: string; readonly d
     const { 0: matchedText, groups: { display, tex, escape, gap: clozeStart } = {}, index } = match;
     if (escape !== undefined) continue;
     if (display !== undefined && isProse(display)) {
+      // All four dollar signs are literal.
       dollarOffsets.push(index, index + 1, tokenPattern.lastIndex - 2, tokenPattern.lastIndex - 1);
       hasFalseFormula = true;
       continue;
     }
+    // A `$` that comes after whitespace, or in a later paragraph, can't close a formula.
     const isClosed = tex !== undefined && !/\s$|\n\s*\n/.test(tex);
     const isFalseFormula =
       isClosed && !isFormula(tex, text[index - 1], text.slice(tokenPattern.lastIndex, tokenPattern.lastIndex + 3));
@@ -188,8 +190,11 @@ function isEmphasis(prose: string, opener: DelimiterRun, closer: DelimiterRun): 
 
 /** Whether two single asterisks are wildcards, as in `*.*`, `count(*)`, `"*"` or `a.*b.*c`. */
 function areWildcards(before: string, inside: string, after: string): boolean {
+  // The asterisks enclose only symbols or digits (`*.*`), or the first one is in quotation marks (`"*"`).
   if (/^[!-/:-@]+$/.test(inside) || (/^["']/.test(inside) && before.endsWith(inside.charAt(0)))) return true;
+  // The text between them starts with punctuation, as in `count(*) and sum(*)`.
   if (/^[.,/)\];]/.test(inside) && (/[^\s"“]$/.test(before) || /[(/.[]$/.test(inside))) return true;
+  // They're in the middle of a path, a call or a regular expression, as in `a.*b.*c`.
   return /\/$|\w[.(]$/.test(before) && /^[./)]?[\w/]/.test(after);
 }
 

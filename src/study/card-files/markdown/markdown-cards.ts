@@ -34,18 +34,22 @@ export interface MarkdownReadOptions {
   readonly doubtfulLines?: AmbiguousLinesChoice | undefined;
   readonly findImage: FindImage;
   readonly now: Instant;
-  /** Yields to the event loop and reports progress. */
+  /** Yields to the event loop, and reports the progress of the whole read as a fraction from 0 to 1. */
   readonly pause: YieldWithProgress;
 }
 
 export interface StyleGuess {
   /** The styles that we guessed for the files. Empty if no style fits any of them. */
   readonly guessed: readonly MarkdownStyle[];
-  /** The number of cards that each style would produce. Styles that produce none are omitted. */
+  /**
+   * The styles to offer the learner, with the number of cards that each would produce. Omits styles that produce none,
+   * and omits `paragraphs` if a style was guessed, unless the learner has chosen `paragraphs`.
+   */
   readonly counts: ReadonlyMap<MarkdownStyle, number>;
 }
 
 export interface MarkdownCards extends FileCards {
+  /** The styles that were guessed, and the alternatives to offer. */
   readonly styles: StyleGuess;
 }
 
@@ -58,7 +62,8 @@ interface ScannedFile {
 }
 
 /**
- * Fails with `tooMany` if the files exceed `MAX_IMPORT_CARDS`, and with `unknownMarkdown` if no style finds any cards.
+ * Scans each file to choose its style and find its raw cards, and then converts them all. Fails with `tooMany` if the
+ * files hold more than `MAX_IMPORT_CARDS` cards in total, and with `unknownMarkdown` if no style finds any cards.
  */
 export async function readMarkdownCards(
   files: readonly TextFile[],
@@ -69,22 +74,23 @@ export async function readMarkdownCards(
   const scannedFiles: ScannedFile[] = [];
   let remainingCards = MAX_IMPORT_CARDS;
   for (const [index, { name, text }] of files.entries()) {
-    // Scanning is the first half of the progress bar, and converting the cards is the second.
+    // Scanning is the first half of the progress bar, and converting the cards is the second. This `pause` takes the
+    // progress within one file.
     const pause: YieldWithProgress = (fraction) => options.pause((index + fraction) / files.length / 2);
     const file = openMarkdownFile(text);
     if (!(await parseWithinCardLimit(remainingCards, name, file, { ...options, pause }))) return failed('tooMany');
-    const markedCardsByStyle = await findCardsInEachStyle(name, file, () => pause(1));
-    // "Marked" cards leave out plain lines that have no question mark. Such lines are weak evidence, so they only
-    // decide the style if nothing else does.
+    const explicitCardsByStyle = await findCardsInEachStyle(name, file, () => pause(1));
+    // Guess from the explicit cards first, which leave out bare lines with no question mark, such as "Name three logs".
+    // Those lines are weak evidence, so they only decide the style if no style matches without them.
     const guessedStyle =
-      guessMarkdownStyle(name, file, markedCardsByStyle) ??
-      (isPlainQuiz(markedCardsByStyle.lines, file.blocks) ? 'lines' : null);
+      guessMarkdownStyle(name, file, explicitCardsByStyle) ??
+      (isPlainQuiz(explicitCardsByStyle.lines, file.blocks) ? 'lines' : null);
     const style = options.style ?? guessedStyle;
-    const mayBeLines = guessedStyle === null || guessedStyle === 'lines' || style === 'lines';
-    const lineCards = mayBeLines
-      ? addUnmarkedCards(markedCardsByStyle.lines, file.blocks, options.doubtfulLines)
-      : markedCardsByStyle.lines;
-    const cardsByStyle = { ...markedCardsByStyle, lines: lineCards };
+    const shouldFindUnmarkedCards = guessedStyle === null || guessedStyle === 'lines' || style === 'lines';
+    const lineCards = shouldFindUnmarkedCards
+      ? addUnmarkedCards(explicitCardsByStyle.lines, file.blocks, options.doubtfulLines)
+      : explicitCardsByStyle.lines;
+    const cardsByStyle = { ...explicitCardsByStyle, lines: lineCards };
     const rawCards = style === null ? [] : cardsByStyle[style];
     remainingCards -= countResultingCards(rawCards);
     if (remainingCards < 0) return failed('tooMany');
@@ -94,12 +100,12 @@ export async function readMarkdownCards(
     }
     scannedFiles.push({ name, file, rawCards: addTopicTags(rawCards, file.blocks), isVault: isFromVault(file, style) });
   }
-  // Any text has paragraphs, so that style is only offered if nothing else fits or the learner has already chosen it.
+  // The `paragraphs` style matches any text, so offer it only as a last resort or if the learner has already chosen it.
   if (guessed.size > 0 && options.style !== 'paragraphs') counts.delete('paragraphs');
-  const styles = { guessed: [...guessed], counts: new Map([...counts].filter(([, count]) => count > 0)) };
-  return styles.counts.size === 0
+  const styleGuess = { guessed: [...guessed], counts: new Map([...counts].filter(([, count]) => count > 0)) };
+  return styleGuess.counts.size === 0
     ? failed('unknownMarkdown')
-    : ok({ ...(await convertFiles(scannedFiles, options)), styles });
+    : ok({ ...(await convertFiles(scannedFiles, options)), styles: styleGuess });
 }
 
 const BLOCKS_BEFORE_FIRST_COUNT = 5000;
@@ -135,16 +141,17 @@ async function parseWithinCardLimit(
 async function findCardsInEachStyle(
   name: string,
   { blocks }: MarkdownFile,
-  pause: () => Promise<void>,
+  yieldToEventLoop: () => Promise<void>,
 ): Promise<RawCardsByStyle> {
   const entries: (readonly [MarkdownStyle, readonly RawCard[]])[] = [];
   for (const style of markdownStyles) {
-    await pause();
+    await yieldToEventLoop();
     entries.push([style, cardFindersByStyle[style](blocks, name)]);
   }
   return Object.fromEntries(entries) as RawCardsByStyle;
 }
 
+/** Converts the raw cards of all the files and collects their warnings. This is the second half of the progress bar. */
 async function convertFiles(
   files: readonly ScannedFile[],
   { findImage, now, pause }: MarkdownReadOptions,
@@ -172,6 +179,7 @@ async function convertFiles(
       if (result.card) cards.push(result.card);
       warnings.push(...result.remarks);
     }
+    // Push these one at a time, because spreading a very long list into `push` could overflow the stack.
     for (const warning of buildFileWarnings(name, file, rawCards)) warnings.push(warning);
   }
   const titles = files.flatMap(({ file, rawCards }) => (rawCards.length > 0 ? findFileTitle(file, rawCards) : []));

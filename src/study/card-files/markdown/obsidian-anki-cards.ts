@@ -28,6 +28,7 @@ export const findObsidianAnkiCards = (blocks: readonly MarkdownBlock[]): readonl
     return { blocks: noteBlocks, tags: parseTagField(tagField), isReversed, ...extractNoteSides(fields) };
   });
 
+/** Matches a field's name at the start of a line, such as "Front: " or "Back Extra: ". */
 const FIELD_NAME_PATTERN = /^\p{L}[\p{L}\p{N} ]{0,30}:(?: |$)/u;
 
 /** Uses the answer label if there is one, then named fields, and finally a one-line split at " A: ". */

@@ -52,6 +52,7 @@ export function findObsidianCards(blocks: readonly MarkdownBlock[]): readonly Ra
   const remainingDeckTags = blocks.filter(hasDeckTag).reverse();
   let deckTag = remainingDeckTags.at(-1);
   return parsePassages(splitIntoPassages(blocks)).map((rawCard) => {
+    // Advance to the last deck tag at or above this card. The list is reversed, so `pop` takes the tags in file order.
     while ((remainingDeckTags.at(-1)?.lineNumber ?? Infinity) <= (rawCard.blocks[0]?.lineNumber ?? 0)) {
       deckTag = remainingDeckTags.pop();
     }
@@ -78,6 +79,7 @@ function parsePassages(passages: readonly Passage[]): readonly RawCard[] {
   const isTableAfterBlankLine = (index: number): boolean => {
     const blockAbove = passages[index - 1]?.at(-1);
     const firstBlock = passages[index]?.[0];
+    // Exactly one line separates the two blocks if their line numbers differ by 2.
     return firstBlock?.maskedText.startsWith('|') === true && blockAbove?.lineNumber === firstBlock.lineNumber - 2;
   };
   const getUnusedPassage = (index: number): Passage =>

@@ -11,8 +11,9 @@ import { type UnmarkedQuestion, findUnmarkedQuestions } from './unmarked-questio
 export type AmbiguousLinesChoice = 'questions' | 'answers';
 
 /**
- * Returns the cards of the `lines` style, with extra cards for plain questions that have no question mark.
- * `markedCards` are the cards without those extras, which were the only ones that releases up to 1.4.0 found.
+ * Returns the cards of the `lines` style, with extra cards for plain questions that have no question mark. Such
+ * questions are called "unmarked". `markedCards` are the cards without those extras, which were the only ones that
+ * releases up to 1.4.0 found.
  */
 export function addUnmarkedCards(
   markedCards: readonly RawCard[],
@@ -42,6 +43,8 @@ export function addUnmarkedCards(
   return findCardsBelowLines(blocks, questionLines).map((rawCard) => {
     const firstBlock = rawCard.blocks[0] as MarkdownBlock;
     const questionBlocks = questionBlocksByFirstLine.get(firstBlock) ?? [firstBlock];
+    // The card that earlier releases made from this question's last line, if any. Its question and answer are recorded
+    // where they differ, so that a re-import can recognise that card.
     const legacyCard = markedCardsByLine.get(questionBlocks.at(-1) ?? firstBlock);
     const sides = questionBlocks.length > 1 ? splitSides(rawCard, questionBlocks.length) : rawCard;
     return {
@@ -69,6 +72,7 @@ export function isPlainQuiz(markedCards: readonly RawCard[], blocks: readonly Ma
   const rawCards = addUnmarkedCards(markedCards, blocks).filter(({ answer }) => answer !== '');
   const lineCount = rawCards.reduce((sum, rawCard) => sum + rawCard.blocks.length, 0);
   return (
+    // There are at least two answered cards, and more of them than there are marked cards.
     rawCards.length > Math.max(1, markedCards.length) &&
     lineCount >= 0.8 * blocks.length &&
     lineCount <= MAX_LINES_PER_CARD * rawCards.length &&

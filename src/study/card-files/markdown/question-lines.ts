@@ -47,9 +47,11 @@ const lineFindersByFormat: Readonly<Record<string, (blocks: readonly MarkdownBlo
   },
   bold: (blocks) => {
     const lines = blocks.filter((block) => isTopLevelText(block) && splitQuestionLine(block)[0] !== block.words);
+    // Bold text that ends in a colon, such as `**Note:**`, isn't a question line.
     const boldLines = lines.filter((block) => BOLD_LINE_PATTERN.test(block.words) && !block.words.includes(':*'));
     const areMostlyQuestions = boldLines.filter(isQuestion).length >= boldLines.length / 2;
-    // If most bold lines are questions, a short one such as "Example" is part of an answer.
+    // If at least half the bold lines are questions, any other bold line of one or two words, such as "Example", is
+    // part of an answer.
     return boldLines.filter(
       (block) => !areMostlyQuestions || isQuestion(block) || splitQuestionLine(block)[0].split(' ').length > 2,
     );
@@ -57,6 +59,8 @@ const lineFindersByFormat: Readonly<Record<string, (blocks: readonly MarkdownBlo
   bulleted: (blocks) =>
     blocks.filter((block, index) => {
       const next = blocks[index + 1];
+      // A bullet counts towards its own depth, so the next block is nested if it's an item at depth 2 or more, or other
+      // text at depth 1 or more.
       const hasNestedContent = next !== undefined && next.depth > Number(next.marker !== '');
       return isTopLevelText(block) && /^[-*+]/.test(block.marker) && (isQuestion(block) || hasNestedContent);
     }),

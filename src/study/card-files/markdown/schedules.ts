@@ -36,13 +36,13 @@ export function parseObsidianSchedules(comment: string, now: Instant): readonly 
       const dueDay = parseStudyDay(due, now);
       const intervalDays = Number(interval);
       const lastReviewDay = isFsrs ? parseStudyDay(values.at(-1) ?? '', now) : Number.NaN;
-      const strength = isFsrs
+      const schedulerParameters = isFsrs
         ? { ease: 0, stability: Number(easeOrStability), difficulty: Number(difficulty) }
         : { ease: Number(easeOrStability) / 100 };
       // `undefined` marks an invalid entry, which makes the whole comment invalid. `null` is a new card.
-      if (![dueDay, intervalDays, ...Object.values(strength)].every(Number.isFinite)) return undefined;
+      if (![dueDay, intervalDays, ...Object.values(schedulerParameters)].every(Number.isFinite)) return undefined;
       return toImportedMemory(
-        { dueDay, intervalDays, lastDay: lastReviewDay || dueDay - intervalDays, ...strength },
+        { dueDay, intervalDays, lastDay: lastReviewDay || dueDay - intervalDays, ...schedulerParameters },
         toStudyDay(now),
       );
     });

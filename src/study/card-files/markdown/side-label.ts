@@ -21,6 +21,7 @@ const LABEL_START_PATTERN = new RegExp(
 
 /**
  * Splits `**Q1:** Why?` into "Q1" and "Why?". Returns the text unchanged if it has no label, or nothing but a label.
+ * `isOtherSideLabelled` only matters for an answer (see `isPartOfAnswer`).
  */
 export function splitSideLabel(text: string, side: 'question' | 'answer', isOtherSideLabelled = false): LabelledSide {
   const unlabelled = { label: '', text };
@@ -37,6 +38,7 @@ export function splitSideLabel(text: string, side: 'question' | 'answer', isOthe
   // Neither `a:hover` nor `A:\` begins with a label.
   const isSetApart = isFormatted || punctuation === '：' || /^(?:\s|<br)/.test(rest);
   const isOnOwnLine = openMarks.length > 0 && name.length > 1 && /^ *(?:\n|<br)/.test(rest);
+  // Without punctuation, only a formatted word on its own line is a label, as in `**Answer**` or `## Answer`.
   const isLabel = punctuation === '' ? isOnOwnLine : isSetApart;
   const isLiteralText = side === 'answer' && isPartOfAnswer(name, punctuation, text, isOtherSideLabelled);
   const content = rest.replace(/^(?: |<br ?\/?>)*\n*/, '');

@@ -53,6 +53,7 @@ export async function parseMarkdownSide(cell: string, findImage: FindImage): Pro
     missingImages,
     unsupportedEffects,
   });
+  // The cell is plain text if it has nothing that Markdown would need escaped, or no symbol that starts formatting.
   const isPlain = plainTextToMarkdown(rewritten) === rewritten || !/[*_$<[\\~&]/.test(rewritten);
   const text = isPlain ? rewritten : escapeLeadingBlockMarker(rewritten);
   return {
@@ -110,6 +111,7 @@ export async function rewriteSideMarkdown(
   let copiedUpTo = 0;
   for (let match = pattern.exec(side); match; match = pattern.exec(side)) {
     const { 0: matchedText, groups = {}, index } = match;
+    // `name` ends up as the tag's name for a single tag, a container such as `<table>`, or a styled `<span>`.
     const { styled, container = styled, name = container } = groups;
     // A word in angle brackets is plain text, unless a closing tag follows or it doesn't need one.
     const isClosed = (lastClosingOffsets.get(name ?? '') ?? -1) > index;
@@ -122,10 +124,10 @@ export async function rewriteSideMarkdown(
     if (container !== undefined) pattern.lastIndex = findElementEnd(side, container, index);
     const sourceText = side.slice(index, pattern.lastIndex);
     const isWrapped = groups['wrap'] !== undefined && isWrappedAt(side, index);
-    const earlyReplacement = isWrapped
+    const wrapOrHtmlReplacement = isWrapped
       ? matchedText.replace('\n', ' ')
       : await rewriteHtmlOrImage(sourceText, groups, context);
-    const replacement = earlyReplacement ?? rewriteSyntax(groups, side[pattern.lastIndex] ?? '\n') ?? matchedText;
+    const replacement = wrapOrHtmlReplacement ?? rewriteSyntax(groups, side[pattern.lastIndex] ?? '\n') ?? matchedText;
     const isAuthorText = replacement === matchedText || isWrapped || groups['highlight'] !== undefined;
     chunks.push(side.slice(copiedUpTo, index), replacement);
     maskedChunks.push(
@@ -164,6 +166,8 @@ function isRealSyntax({ 0: matchedText, groups = {}, index, input }: RegExpExecA
   if (highlight !== undefined) return isVault && isHighlight(input, index, highlight);
   if (page === undefined && embedded === undefined) return true;
   if (/\[\[[\s:]/.test(matchedText)) return false;
+  // `[[page]]` is only a link in a vault, and not directly after an expression. `![[name]]` also counts outside a vault
+  // if the name has a file extension.
   return page === undefined ? isVault || /\.\w+$/.test(embedded ?? '') : isVault && !canEndExpression(input[index - 1]);
 }
 
@@ -192,7 +196,7 @@ const isStandaloneTag = ({ name, slash, attributes = '' }: MatchGroups): boolean
 
 /**
  * Returns the offset after the closing tag of the element that opens at `from`, allowing for nested elements of the
- * same name.
+ * same name. Returns the end of the side if the element is never closed.
  */
 function findElementEnd(side: string, name: string, from: number): number {
   const tagPattern = new RegExp(`<(/?)${name}(?:\\s[^<>]*)?>`, 'g');
@@ -222,12 +226,15 @@ function createIndentedCodeTest(side: string): (index: number) => boolean {
   };
 }
 
-/** Whether the line is long enough at `index` for a line break there to be a hard wrap. */
+/**
+ * Whether at least `MIN_WRAP_COLUMN` characters precede `index` on its line, so a line break there may be a hard wrap.
+ */
 const isWrappedAt = (side: string, index: number): boolean =>
   index >= MIN_WRAP_COLUMN && !side.slice(index - MIN_WRAP_COLUMN, index).includes('\n');
 
 /**
  * Rewrites whole HTML elements and local images, and returns `undefined` for anything else. A missing image gives ''.
+ * Adds to the context's `missingImages` and `unsupportedEffects`.
  */
 async function rewriteHtmlOrImage(
   sourceText: string,

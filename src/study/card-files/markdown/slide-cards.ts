@@ -32,6 +32,7 @@ function splitIntoSlides(
  */
 function splitAtHeadings(slide: RawCard): readonly RawCard[] {
   const { blocks, question, answer } = slide;
+  // The question's heading: the last heading before the pause, or else the first heading that's a question.
   const title =
     takeBlocksUntil(blocks, isPause).findLast(({ level }) => level > 0) ??
     blocks.find(({ level, words }) => level > 0 && isMarkdownQuestion(words));

@@ -29,7 +29,8 @@ function createRowParser(columnNames: readonly string[], topic: string): (row: M
   const findColumn = (...candidateRoles: ColumnRole[]): number | undefined =>
     candidateRoles.map((role) => roles.indexOf(role)).find((index) => index >= 0);
   const namedAnswerColumn = findColumn('answer', 'meaning');
-  // Default to the first column, or to the second if the first is the answer or something like an ID.
+  // Default to the first column. Use the second instead if the first is the answer, or if the first is something like
+  // an ID and there are at least three columns.
   const questionColumn =
     findColumn('question', 'term') ??
     Number(namedAnswerColumn === 0 || (columnNames.length > 2 && roles[0] === 'other'));

@@ -20,6 +20,7 @@ export interface UnmarkedQuestion {
  * Consecutive blocks that are treated as a unit: a line, a paragraph or a group of paragraphs, depending on the layout.
  */
 type Passage = readonly [MarkdownBlock, ...MarkdownBlock[]];
+/** The lines that are already known to be questions, usually because they end in a question mark. */
 type MarkedQuestions = ReadonlySet<MarkdownBlock>;
 
 /** The fraction of a file that must follow a layout before we rely on that layout. */
@@ -29,8 +30,8 @@ const MIN_WRAPPED_LINE_CHARACTERS = 60;
 const MAX_QUESTION_CHARACTERS = 300;
 
 /**
- * Works out which layout the file uses, and returns the extra questions that this layout implies. `markedLines` are the
- * lines that are already known to be questions, because they end in a question mark.
+ * Works out which layout the file uses, and returns the questions that this layout implies in addition to
+ * `markedLines`.
  */
 export function findUnmarkedQuestions(
   blocks: readonly MarkdownBlock[],
@@ -90,7 +91,7 @@ function isOneCardPerGroup(passages: readonly Passage[], markedLines: MarkedQues
     passages.some((group, index) => isTextPassage(group) && isTextPassage(passages[index - 1])) &&
     // Few groups contain more than one known question.
     groupsWithQuestion.length >= MIN_LAYOUT_FRACTION * markedLines.size &&
-    // Most groups have room for both a question and an answer. The first is skipped.
+    // Most groups after the first have room for both a question and an answer.
     fractionWhere(groups.slice(1), ({ length }) => length > 1) >= MIN_LAYOUT_FRACTION
   );
 }
@@ -117,6 +118,7 @@ function findInGroups(groups: readonly Passage[], markedLines: MarkedQuestions):
         ? { blocks: [firstLine, ...questionContinuation, blockAfterQuestion], confidence: 'likely' }
         : [];
     }
+    // Nothing in the group follows the question, so only its wording can show that it's a question.
     if (!blockAfterQuestion) return isWordedAsQuestion(firstLine) ? { blocks: [firstLine], confidence: 'likely' } : [];
     return {
       blocks: [firstLine, ...questionContinuation],
@@ -147,7 +149,7 @@ function findInParagraphs(paragraphs: readonly Passage[], markedLines: MarkedQue
       return [];
     }
     if (isOnlyUnmarkedPairs && couldBeQuestion(firstLine)) return { blocks: [firstLine], confidence: 'certain' };
-    if (isWordedAsQuestion(firstLine)) return promptToQuestion(firstLine);
+    if (isWordedAsQuestion(firstLine)) return toUnmarkedQuestion(firstLine);
     if (!couldBeQuestion(firstLine)) return [];
     return {
       blocks: [firstLine],
@@ -197,7 +199,7 @@ function findInEvenlySpaced(passages: readonly Passage[], markedLines: MarkedQue
       addAlternatingQuestions();
       cardPassages = isTextPassage(passage) ? [passage] : [];
     } else if (cardPassages.length > 0) cardPassages.push(passage);
-    if (isUnmarkedQuestion) questions.push(promptToQuestion(firstLine));
+    if (isUnmarkedQuestion) questions.push(toUnmarkedQuestion(firstLine));
   }
   addAlternatingQuestions();
   return questions;
@@ -224,7 +226,11 @@ const isWordedAsQuestion = ({ maskedText }: MarkdownBlock): boolean =>
   maskedText.length <= MAX_QUESTION_CHARACTERS &&
   (PROMPT_PATTERN.test(maskedText) || QUESTION_WITH_NOTE_PATTERN.test(maskedText) || isMarkdownQuestion(maskedText));
 
-const promptToQuestion = (line: MarkdownBlock): UnmarkedQuestion => ({
+/**
+ * For a line that's worded as a question. It's `certain` if it ends in a question mark, with or without a note after
+ * it.
+ */
+const toUnmarkedQuestion = (line: MarkdownBlock): UnmarkedQuestion => ({
   blocks: [line],
   confidence:
     QUESTION_WITH_NOTE_PATTERN.test(line.maskedText) || isMarkdownQuestion(line.maskedText) ? 'certain' : 'likely',

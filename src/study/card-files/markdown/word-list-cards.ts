@@ -32,8 +32,8 @@ export function findWordListCards(blocks: readonly MarkdownBlock[]): readonly Ra
 }
 
 /**
- * Answers under headings can contain settings and formulas too, so a file only counts as a word list if it has little
- * else.
+ * Whether the file is a word list, given the result of `findWordListCards`. Answers under headings can contain settings
+ * and formulas too, so a file only counts if nearly every line is a card.
  */
 export function isWordList(blocks: readonly MarkdownBlock[], rawCards: readonly RawCard[]): boolean {
   const headings = blocks.filter(({ level }) => level > 0);

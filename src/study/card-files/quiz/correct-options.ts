@@ -20,8 +20,8 @@ export interface QuizSolution {
 
 /**
  * Returns a function that finds an item's correct options. That function returns no solutions if the key matches no
- * option, and several if the file leaves the notation ambiguous. `preferredNotation` is the learner's choice, which
- * only breaks ties.
+ * option or if most of the file's keys don't, and several if the file leaves the notation ambiguous.
+ * `preferredNotation` is the learner's choice, which only breaks ties.
  */
 export function createQuizSolver(
   items: readonly QuizItem[],

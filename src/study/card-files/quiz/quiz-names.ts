@@ -11,6 +11,7 @@ export const normaliseQuizName = (name: string): string =>
 const LIST_NAMES_SOURCE =
   '(?:answer|possible|all|multiple)?(?:options|choices|answers)(?:list)?|alternatives|alternativas|variants|optionen|antworten|opciones|respuestas|choix|réponses';
 const LIST_NAME_PATTERN = new RegExp(`^(?:${LIST_NAMES_SOURCE})$`);
+/** Matches a normalised name such as "b", "optionb" or "answer2", and captures its letter or digit. */
 const OPTION_NAME_PATTERN = new RegExp(
   `^(?:${LIST_NAMES_SOURCE})?(?:option|opt|choice|answer|ans)?([a-h]|\\d)(?:correct)?$`,
 );

@@ -21,8 +21,9 @@ export function createQuizItemParser(names: readonly string[]): (values: readonl
     parseOptionLabel(name) ? { label: parseOptionLabel(name), index } : [],
   );
   if (listColumn < 0 && optionColumns.length < 2) return () => undefined;
-  // A row with no answer key or flags is still a quiz if its columns have names like "options", "choices" or A, B, C.
-  // Otherwise it needs a key, because "answers" may all be correct, and "options" next to a description are a command's
+  // `needsKey` says whether a row only counts as a quiz if it has an answer key or options flagged as correct or not.
+  // That's usually required, because the "answers" in a list may all be correct. Columns named like "options",
+  // "choices" or A, B, C are evidence enough, unless there's also a description column, as in a table of a command's
   // options.
   const needsKey =
     names.some((name) => findColumnRole(name) === 'meaning') ||
@@ -67,6 +68,7 @@ export const parseQuizItem = ({ keys, values }: JsonContainer): QuizItem | undef
 const isAnswerText = (name = '', value: JsonValue = ''): boolean =>
   !isJsonContainer(value) && !/option|choice/i.test(name) && !value.includes('|');
 
+/** Booleans reach this parser as the strings 'true' and 'false'. */
 const isBoolean = (value: JsonValue | undefined): boolean => value === 'true' || value === 'false';
 
 /**

@@ -17,8 +17,8 @@ export interface QuizRow {
 }
 
 /**
- * Returns an entry for each row whose cells can't be used as they are. Only the first column mapping in `columnsByType`
- * is used.
+ * Returns the rewritten cells for each multiple-choice row, and for each other row whose answer cell is blank. The map
+ * is empty if the table has no multiple-choice rows. Only the first column mapping in `columnsByType` is used.
  */
 export function resolveQuizRows(
   table: CardTable,
@@ -75,8 +75,10 @@ const notationDescriptions: Readonly<Record<AnswerKeyNotation, string>> = {
   fromOne: 'counts from 1',
 };
 
+/** Matches a question that makes no sense without its options, such as "Which of the following…?" */
 const ASKS_ABOUT_OPTIONS_PATTERN =
   /\bof (?:the following|these)\b|\bwhich (?:statement|option|one|(?:is|are) (?:true|false|correct|not))|all that apply|\bexcept\W*$/i;
+/** Matches an answer that refers to other options, such as "All of the above" or "Both A and C". */
 const REFERS_TO_OPTIONS_PATTERN =
   /\b(?:all|none|both|neither) of (?:the above|these|them)\b|^(?:both )?[a-d] and [b-e]\W*$/i;
 

@@ -1,7 +1,9 @@
 /**
- * A subject is the small part of a design model (such as the lock or PostgreSQL model) that a module's main steps
- * teach, worded as in those steps. It doesn't say which configurations are safe: `npm run content:drills` searches each
- * one and stores the results, so drills don't have to load a model.
+ * A subject is the scenario behind a design drill: the subset of a design model (such as the lock or PostgreSQL model)
+ * that a module's main steps teach, in their wording. It doesn't say which configurations are safe.
+ *
+ * `npm run content:drills` model-checks every configuration ahead of time and stores the results, so drills needn't
+ * load the model.
  */
 
 export interface DrillSubject<Threat extends string = string> {
@@ -15,6 +17,7 @@ export interface DrillSubject<Threat extends string = string> {
   readonly fixed: DrillConfig;
   /** The settings that vary between drills. */
   readonly settings: readonly SubjectSetting[];
+  /** The things that can go wrong, keyed by threat ID. */
   readonly threats: Readonly<Record<Threat, SubjectThreat>>;
 }
 
@@ -31,7 +34,9 @@ interface SubjectSetting {
 }
 
 export interface SubjectChoice {
+  /** The setting's value in the model. */
   readonly value: string;
+  /** The label that the grid shows for this value. */
   readonly text: string;
   /**
    * How a colleague would word this choice as a suggestion. A choice without a proposal is never offered as an option.
@@ -40,7 +45,7 @@ export interface SubjectChoice {
   /** Whether the choice prevents one harm but causes another, so it must never be the correct answer. */
   readonly isBadAdvice?: boolean;
   /**
-   * Whether the choice is only safe from the faults that a question happens to ask about. A drill whose answer endorses
+   * Whether the choice survives the faults in a drill but is unsafe in general. A drill whose correct answer recommends
    * it is withdrawn (see `DrillFamily.isWithdrawn`).
    */
   readonly isFragile?: boolean;
@@ -55,13 +60,16 @@ export interface SubjectThreat {
   /** One sentence that explains what it takes to be safe from this threat. */
   readonly rule: string;
   /**
-   * Whether the answer would depend on something that the question doesn't show. Such configurations are never asked
-   * about.
+   * Whether the answer is ambiguous for this configuration, because it depends on something that the question doesn't
+   * show. Such configurations are never asked about.
    */
   readonly isUnclearIn?: (config: DrillConfig) => boolean;
 }
 
-/** Lists every combination of the subject's choices, in the order in which their runs are stored. */
+/**
+ * Lists every combination of the subject's choices. The stored results (see `stored-run.ts`) are indexed by position in
+ * this list, so they no longer match if settings or choices are reordered.
+ */
 export const listSubjectConfigs = ({ settings }: DrillSubject): readonly DrillConfig[] =>
   settings.reduce<readonly DrillConfig[]>(
     (configs, { id, choices }) => configs.flatMap((config) => choices.map(({ value }) => ({ ...config, [id]: value }))),

@@ -32,6 +32,7 @@ interface Requirement<Threat extends string = string> {
 export interface ChangeCase extends PairedCase {
   /** The configuration that the question shows. */
   readonly setUp: DrillConfig;
+  /** The requirement that the question states. */
   readonly demand: Requirement;
   /** The two changes on offer, in the order of `pair`. */
   readonly changes: readonly ProposedChange[];
@@ -85,8 +86,9 @@ const findViolatingRun = (subject: DrillSubject, config: DrillConfig, { threats 
   threats.map((threat) => findStoredRun(subject, config, threat)).find((run) => run !== undefined);
 
 /**
- * Returns a case for each pair of changes that makes a fair question: no configuration involved is unclear, and either
- * the requirement is already met or exactly one change meets it, and that change isn't bad advice.
+ * Returns a case for each pair of changes that makes a fair question. None of the three configurations may be
+ * ambiguous. Unless the requirement is already met, exactly one of the two changes must meet it, and that change
+ * mustn't be bad advice.
  */
 function listCases(subject: DrillSubject, config: DrillConfig, requirement: Requirement): readonly ChangeCase[] {
   const isMet = (candidateConfig: DrillConfig) => findViolatingRun(subject, candidateConfig, requirement) === undefined;
@@ -105,6 +107,7 @@ function listCases(subject: DrillSubject, config: DrillConfig, requirement: Requ
   });
 }
 
+/** Lists the single-setting changes that could be offered for this configuration (see `Requirement.mayWeaken`). */
 const listProposedChanges = (
   { settings }: DrillSubject,
   config: DrillConfig,

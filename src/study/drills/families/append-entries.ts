@@ -90,6 +90,7 @@ function findRejectionReason({ log, currentTerm, term, prevLogIndex, prevLogTerm
 
 /** Returns the follower's log if it accepts the message. */
 const applyEntries = ({ log, prevLogIndex, entries }: Delivery): TermLog => [...log.slice(0, prevLogIndex), ...entries];
+/** Builds a candidate answer whose value lists the log's terms, as in "1, 1, 4". */
 const createAnswer = (id: string, log: TermLog, why: string) => [id, log.join(', '), why] as const;
 
 function listAnswers(delivery: Delivery): CandidateAnswers {

@@ -18,6 +18,7 @@ interface Queue {
   readonly backlog: number;
 }
 
+/** A wrong way to compute the time until the backlog clears, with the time that it gives. */
 interface Mistake {
   readonly id: string;
   readonly seconds: number;
@@ -33,7 +34,8 @@ export const clearTheBacklog: DrillFamily<WithMistakes<Queue>> = {
   id: 'clear-the-backlog',
   title: 'When will this backlog clear?',
 
-  // "Never" is always offered, along with two times. Each of the three options is correct equally often.
+  // "It never clears" is always offered, along with two times. The correct answer is equally often "never", the shorter
+  // time or the longer time.
   draw(random, level) {
     const correctAnswer = pickRandom(random, ['never', 'shorter', 'longer'] as const);
     const mistakeCount = correctAnswer === 'never' ? 2 : 1;
@@ -53,7 +55,7 @@ export const clearTheBacklog: DrillFamily<WithMistakes<Queue>> = {
   ask(queue) {
     const seconds = computeSecondsToClear(queue);
     const doesClear = Number.isFinite(seconds);
-    const finiteOption = {
+    const correctTimeOption = {
       id: 'spare-capacity',
       text: formatSeconds(seconds),
       isRight: true,
@@ -68,9 +70,9 @@ export const clearTheBacklog: DrillFamily<WithMistakes<Queue>> = {
       prompt: 'How long until the backlog clears?',
       picture: buildPicture(queue),
       options: [
-        ...(doesClear ? [finiteOption] : []),
+        ...(doesClear ? [correctTimeOption] : []),
         ...mistakeOptions,
-        { id: 'never-clears', text: 'It never clears', isRight: !doesClear, why: explainNeverClears(queue) },
+        { id: 'never-clears', text: 'It never clears', isRight: !doesClear, why: explainNeverOption(queue) },
       ],
       solution: { text: describeSolution(queue) },
     };
@@ -157,7 +159,7 @@ function listMistakes(queue: Queue): readonly Mistake[] {
   );
 }
 
-function explainNeverClears(queue: Queue): string {
+function explainNeverOption(queue: Queue): string {
   const { level, workers, arrivalsPerSecond } = queue;
   const capacity = computeCapacity(queue);
   const capacityText = `The ${level > 1 ? `${workers} ` : ''}workers finish ${capacity} jobs a second`;

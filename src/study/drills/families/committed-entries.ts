@@ -33,7 +33,8 @@ export const committedEntries: DrillFamily<WithMistakes<Cluster>> = {
         sampleUntil(
           () => drawCluster(random, level),
           // In every drill, an uncommitted entry from an earlier term has reached a majority. From level 2, that entry
-          // stays uncommitted in a third of the drills: those where the correct answer is to be the smallest option.
+          // stays uncommitted in the third of the drills where `smallerCount` is 0, so the correct answer is the
+          // smallest option. In all other drills, an entry from the current term has reached a majority too.
           (cluster) =>
             findMajorityIndex(cluster) > cluster.commitIndex &&
             (computeCommitIndex(cluster) !== findMajorityIndex(cluster)) === (level > 1 && smallerCount === 0),
@@ -97,7 +98,7 @@ const getMajority = ({ logs }: Cluster): number => (logs.length + 1) / 2;
 /** Returns the index of the last entry in the leader's log that's on a majority of the servers. */
 const findMajorityIndex = (cluster: Cluster): number => findLastReplicatedIndex(cluster, getMajority(cluster));
 
-/** Raft only advances the commit index to an entry from the leader's current term. */
+/** Returns the leader's new commit index. Raft only advances it to an entry from the leader's current term. */
 function computeCommitIndex(cluster: Cluster): number {
   const index = findMajorityIndex(cluster);
   return cluster.logs[0][index - 1] === cluster.term ? index : cluster.commitIndex;
@@ -107,6 +108,7 @@ function listAnswers(cluster: Cluster): CandidateAnswers {
   const { logs, term, commitIndex } = cluster;
   const newCommitIndex = computeCommitIndex(cluster);
   const majority = getMajority(cluster);
+  // The highest index that a majority of the logs reach, whichever terms their entries have.
   const indexIgnoringTerms = logs.map((log) => log.length).toSorted((a, b) => b - a)[majority - 1] ?? 0;
   const createMinorityAnswer = (id: string, index: number) =>
     [

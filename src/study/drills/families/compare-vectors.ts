@@ -26,7 +26,8 @@ export const compareVectors: DrillFamily<Versions> = {
         const ann = Array.from({ length: level + 1 }, () => randomIntBetween(random, 2, 7));
         return { ann, ben: ann.map((count) => count + randomIntBetween(random, -2, 2)) };
       },
-      // The sums must differ, so that a learner who wrongly compares sums always has an answer to pick.
+      // Each vector has `level + 1` entries. Their sums must differ, so that a learner who wrongly compares sums always
+      // has an answer to pick.
       (versions) => findVersionToKeep(versions) === targetOutcome && sum(versions.ann) !== sum(versions.ben),
     );
   },
@@ -57,7 +58,7 @@ export const compareVectors: DrillFamily<Versions> = {
         },
       ],
       solution: {
-        text: `Compare the vectors entry by entry: ${describeLead(versions, 'ann')}, and ${describeLead(versions, 'ben')}.`,
+        text: `Compare the vectors entry by entry: ${describeEntriesAhead(versions, 'ann')}, and ${describeEntriesAhead(versions, 'ben')}.`,
         grid: buildGrid(versions, true),
       },
     };
@@ -78,7 +79,7 @@ function findVersionToKeep(versions: Versions): (typeof outcomes)[number] {
   return listEntriesAhead(versions, 'ann').length === 0 ? 'ben' : 'both';
 }
 
-function describeLead(versions: Versions, person: keyof Versions): string {
+function describeEntriesAhead(versions: Versions, person: keyof Versions): string {
   const entriesAhead = listEntriesAhead(versions, person);
   return `${displayNames[person]}’s version is ${entriesAhead.length > 0 ? `ahead in ${entriesAhead.length > 1 ? 'entries' : 'entry'} ${formatList(entriesAhead)}` : 'not ahead in any entry'}`;
 }
@@ -88,18 +89,18 @@ function explainKeepingOnly(versions: Versions, person: keyof Versions): string 
   if (findVersionToKeep(versions) === person) {
     return `It includes every change in ${displayNames[otherPerson]}’s version.`;
   }
-  const lossText = `${describeLead(versions, otherPerson)}, so dropping it would lose a change.`;
+  const lossText = `${describeEntriesAhead(versions, otherPerson)}, so dropping it would lose a change.`;
   return sum(versions[person]) > sum(versions[otherPerson]) ? `Its entries add up to more, but ${lossText}` : lossText;
 }
 
-const buildGrid = (versions: Versions, shouldMarkLeads: boolean) => ({
+const buildGrid = (versions: Versions, shouldMarkEntriesAhead: boolean) => ({
   caption: 'The version vectors',
   columns: versions.ann.map((_, replica) => serverName(replica)),
   rows: (['ann', 'ben'] as const).map((person) => ({
     name: displayNames[person],
     cells: versions[person].map((count, replica) => ({
       text: `${count}`,
-      ...(shouldMarkLeads &&
+      ...(shouldMarkEntriesAhead &&
         listEntriesAhead(versions, person).includes(serverName(replica)) && { mark: 'current' as const }),
     })),
   })),

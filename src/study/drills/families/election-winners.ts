@@ -9,8 +9,8 @@ const SERVER_COUNT = 5;
 const MAJORITY = 3;
 
 /**
- * Asks which Raft servers could win an election. A situation consists of the logs of the servers that are up. A log's
- * array also identifies its server, so no two servers may share one.
+ * Asks which Raft servers could win an election. The situation lists the logs of the servers that are up. Servers are
+ * told apart by comparing their logs with `===`, so no two servers may share the same array.
  */
 export const electionWinners: DrillFamily<readonly TermLog[]> = {
   id: 'election-winners',
@@ -63,6 +63,7 @@ const getLastTerm = (log: TermLog): number => log.at(-1) ?? 0;
 /** Raft's election rule. The result is positive if `a` is more up to date than `b`. */
 const compareLogs = (a: TermLog, b: TermLog): number => getLastTerm(a) - getLastTerm(b) || a.length - b.length;
 
+/** A server can win if a majority, including itself, have logs that are no more up to date than its own. */
 const findPossibleWinners = (logs: readonly TermLog[]): readonly TermLog[] =>
   logs.filter((log) => logs.filter((voter) => compareLogs(log, voter) >= 0).length >= MAJORITY);
 

@@ -59,6 +59,10 @@ export const fencedWrite: DrillFamily<readonly LockEvent[]> = {
   },
 };
 
+/**
+ * Puts "Write x" between "First write" and "Write y". Level 2 adds a new lock grant, and level 3 also adds a read, with
+ * these middle events in random order.
+ */
 function drawEvents(random: Random, level: DrillLevel): readonly LockEvent[] {
   const newestToken = randomIntBetween(random, 14, 60);
   const middleNames = (['Write x', 'Lock granted', 'Read'] as const).slice(0, level);

@@ -37,6 +37,7 @@ export const findTheStaleRead: DrillFamily<StoreComparison> = {
             : store.readQuorum - countStaleReplicas(store) === (isStale ? 0 : 1),
       );
     const stores = sampleUntil(
+      // One correct option and two wrong ones, which must all differ.
       () => [asksForStale, !asksForStale, !asksForStale].map(drawMatchingStore),
       (candidates) => new Set(candidates.map((store) => JSON.stringify(store))).size === candidates.length,
     );

@@ -15,6 +15,7 @@ interface Write {
   /** The colour of an earlier write that this write's server had already received, if any. */
   readonly received: string | null;
 }
+/** A question about three servers that each write to the same row, which holds the colour of a banner. */
 interface Banner {
   /**
    * How conflicts are resolved: by the servers' own clocks, by a version check on one leader, or by hybrid logical
@@ -25,6 +26,7 @@ interface Banner {
   readonly showsVersions: boolean;
   /** The row's version before the first write. */
   readonly version: number;
+  /** In the order in which they really happen. */
   readonly writes: readonly Write[];
 }
 
@@ -119,8 +121,9 @@ const isAccepted = ({ version, writes }: Banner, index: number) =>
   writes[index]?.readVersion === computeVersionAfter(version, writes.slice(0, index));
 
 /**
- * Returns the later of the server's clock time and one tick after the write that the server had received. The 0.25
- * represents one tick of a hybrid logical clock's counter.
+ * Returns the time on the server's own clock or, if that's not later, one tick after the timestamp of the write that
+ * the server had received. A tick of the hybrid logical clock's counter is represented as 0.25, so the ticks never add
+ * up to a whole second.
  */
 function computeTimestamp(banner: Banner, { second, skewSeconds, received }: Write): number {
   const receivedWrite = banner.writes.find(({ colour }) => colour === received);

@@ -12,7 +12,7 @@ interface Operation {
 }
 
 /**
- * The value starts at `first`, and each write increments it. `reads` has one read per person, in the order of
+ * `first` is the initial value, and each write increments it. `reads` has one read per person, in the order of
  * `readers`.
  */
 interface History {
@@ -76,6 +76,7 @@ export const linearizableReads: DrillFamily<History> = {
   },
 };
 
+/** Returns one stale read and two valid ones, in random order. At level 1, the stale read doesn't overlap a write. */
 function drawReads(random: Random, level: DrillLevel, writes: readonly Operation[]): readonly Operation[] {
   const sampleRead = (predicate: (read: Operation) => boolean) =>
     sampleUntil(() => drawRead(random, writes), predicate);

@@ -35,6 +35,7 @@ export const mergeTheCarts: DrillFamily<Carts> = {
 
   draw(random, level) {
     const products = shuffle(['tea', 'jam', 'oil', 'ham'], random).slice(0, 2);
+    // Choose the correct answer first, so that each of the four possible carts is equally likely.
     const targetCart = products.filter(() => random() < 0.5);
     const steps = sampleUntil(
       () => drawSteps(random, level, products),
@@ -100,8 +101,8 @@ function drawSteps(random: Random, level: DrillLevel, products: readonly string[
 }
 
 /**
- * An OR-Set tag is identified by the index of the step that added it. This value is for a tag that existed from the
- * start.
+ * An OR-Set tag is identified by the index of the step that added it. A product that was in the set from the start has
+ * this tag.
  */
 const INITIAL_TAG = -1;
 

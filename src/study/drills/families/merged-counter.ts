@@ -90,6 +90,10 @@ export const mergedCounter: DrillFamily<WithMistakes<Counter>> = {
   },
 };
 
+/**
+ * Level 1 has two replicas and one merge, and level 2 has three replicas and two merges. Level 3 is like level 1, but
+ * counts sales from a limited stock.
+ */
 function drawCounter(random: Random, level: DrillLevel): Counter {
   const ownCounts = Array.from({ length: level === 2 ? 3 : 2 }, () =>
     level === 3 ? randomIntBetween(random, 3, 5) : randomIntBetween(random, 7, 9),
@@ -127,7 +131,10 @@ const takeMaximum = (local: Counts, incoming: Counts): Counts =>
 const formatTotal = (total: number, stock?: number): string =>
   stock === undefined ? `${total} likes` : `${Math.abs(stock - total)} ${total > stock ? 'oversold' : 'in stock'}`;
 
-/** Returns the receiver's new state. `from` is the sender's index. The wrong answers come from incorrect rules. */
+/**
+ * A way to merge two states, which may be deliberately incorrect to produce a wrong answer. Returns the receiver's new
+ * state. `from` is the sender's index.
+ */
 type MergeRule = (local: Counts, incoming: Counts, from: number) => Counts;
 
 /** Returns replica A's final state if every merge follows this rule. */

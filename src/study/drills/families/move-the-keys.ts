@@ -118,6 +118,7 @@ const anticlockwiseDistance: DistanceFunction = (key, point) => clockwiseDistanc
 const shortestDistance: DistanceFunction = (key, point) =>
   Math.min(clockwiseDistance(key, point), anticlockwiseDistance(key, point));
 
+/** Returns the `count` points that are closest to the key, as measured by `distance`. */
 const findNearestPoints = (
   key: number,
   points: readonly number[],
@@ -139,6 +140,8 @@ function listAnswers(ring: Ring): CandidateAnswers {
   const { staying, changing, keys, copies: replicationFactor } = ring;
   const countKeys = (distance: DistanceFunction, replicaCount = replicationFactor) =>
     findAffectedKeys(ring, distance, replicaCount).length;
+  // The next server clockwise from each changing point, and the keys that those servers store when the joining or
+  // leaving server isn't on the ring.
   const neighbours = changing.flatMap((point) => findNearestPoints(point, staying, clockwiseDistance, 1));
   const neighbourKeys = keys.filter((key) =>
     findNearestPoints(key, staying, clockwiseDistance, replicationFactor).some((point) => neighbours.includes(point)),

@@ -106,8 +106,8 @@ function buildPicture(chat: Chat, shouldShowTimestamps: boolean): PictureOf<'seq
 const getLaneId = (server: number): string => serverName(server).toLowerCase();
 
 /**
- * Draws one message per level, and inserts local saves at random. The last two arrivals (or the only one) are always
- * asked about.
+ * Draws as many messages as the level's number, and inserts local saves at random. The last two arrivals (or the only
+ * one) are always asked about.
  */
 function drawChat(random: Random, level: DrillLevel): Chat {
   const serverCount = level === 1 ? 2 : 3;
@@ -161,8 +161,9 @@ function assignTimestamps({ counts: initialClocks, events }: Chat): readonly Sta
 }
 
 /**
- * Every server must have between one and `MAX_EVENTS_PER_SERVER` events, and the asked events must have distinct
- * timestamps. From level 2, one message must be ahead of its receiver's clock, and at level 3 another must be behind.
+ * Whether the chat makes a good question. Every server must have between one and `MAX_EVENTS_PER_SERVER` events, and
+ * the asked events must have distinct timestamps. From level 2, one message's timestamp must be ahead of its receiver's
+ * clock, and at level 3 another's must be behind.
  */
 function isWorthAsking(chat: Chat, level: DrillLevel): boolean {
   const eventCounts = chat.counts.map((_, server) => chat.events.filter((event) => event.server === server).length);

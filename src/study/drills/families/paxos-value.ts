@@ -37,6 +37,8 @@ export const paxosValue: DrillFamily<Attempt> = {
       ballot: newerProposal.ballot + 1,
       value: pickRandom(random, [preferredValue, firstValue]),
     };
+    // Level 1 has at most one reported proposal, and level 2 has two that conflict. At level 3, the value that's
+    // reported most often usually isn't the one with the highest ballot.
     const reports = {
       1: [null, pickRandom(random, [null, oldProposal, newerProposal])],
       2: [null, oldProposal, newerProposal],

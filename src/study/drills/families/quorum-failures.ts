@@ -29,8 +29,8 @@ export const quorumFailures: DrillFamily<Comparison> = {
     const asksForSurvivor = random() < 0.5;
     const losesZone = level > 1;
     const clusters: Cluster[] = [];
-    // The third cluster is a second wrong option. Each cluster has a different size, and is left with either a bare
-    // majority or one member too few.
+    // Draw one cluster that survives and one that doesn't, and then a third as a second wrong option. Each cluster has
+    // a different size, and is left with either a bare majority or one member too few.
     for (const shouldSurvive of [true, false, !asksForSurvivor]) {
       const isAcceptable = (cluster: Cluster) => {
         const { memberCount, runningCount, majority } = computeQuorum(cluster, losesZone);
@@ -85,7 +85,10 @@ const drawCluster = (random: Random, level: DrillLevel): Cluster =>
 
 const countMembers = ({ zones }: Cluster): number => zones.reduce((total, count) => total + count);
 
-/** Counts the members still running after the failures. The zone that fails is the largest. */
+/**
+ * Returns the cluster's size, its majority and how many members are still running after the failures. With `losesZone`,
+ * the largest zone fails.
+ */
 function computeQuorum(cluster: Cluster, losesZone: boolean) {
   const memberCount = countMembers(cluster);
   const runningCount = memberCount - cluster.crashes - (losesZone ? Math.max(...cluster.zones) : 0);

@@ -65,6 +65,10 @@ export const readDuringACut: DrillFamily<Partition> = {
   },
 };
 
+/**
+ * Level 1 has an odd number of members and states that the write was acknowledged. From level 2, the number may be even
+ * and the learner has to work out the write's outcome. Level 3 adds a crash on the read's side.
+ */
 function drawPartition(random: Random, level: DrillLevel): Partition {
   const clusterSize = pickRandom(random, level === 1 ? [3, 5, 7] : [4, 5, 6, 7]);
   const minSideSize = level === 3 ? 2 : 1;

@@ -42,7 +42,7 @@ export const readInASession: DrillFamily<WithMistakes<Thread>> = {
     const { promised: guaranteedKinds, reader, steps, mistakes } = thread;
     const isDevice = reader !== 'Ann';
     const readerText = isDevice ? `her ${reader.toLowerCase()}` : reader;
-    const decisiveStep = findBindingSteps(thread).at(-1) as SessionOperation;
+    const decisiveStep = findGuaranteedSteps(thread).at(-1) as SessionOperation;
     const buildGrid = (highlightedStep?: SessionOperation) => ({
       caption: 'A busy thread; replicas get comments in order',
       columns: ['', ''],
@@ -67,6 +67,10 @@ export const readInASession: DrillFamily<WithMistakes<Thread>> = {
   },
 };
 
+/**
+ * Draws a write and a read for each of two sessions, in random order. Level 1 omits the other session's read. At level
+ * 3, the sessions are Ann's two devices.
+ */
 function drawThread(random: Random, level: DrillLevel): Thread {
   const [reader, otherSession] = (level === 3 ? shuffle(['Phone', 'Laptop'], random) : ['Ann', 'Ben']) as [
     string,
@@ -86,7 +90,7 @@ function drawThread(random: Random, level: DrillLevel): Thread {
       kind,
       comment: Math.max(
         newestComment - lag,
-        getHighestComment(findBindingSteps({ promised: guaranteedKinds, reader: session, steps })),
+        getHighestComment(findGuaranteedSteps({ promised: guaranteedKinds, reader: session, steps })),
       ),
     });
   }
@@ -95,14 +99,15 @@ function drawThread(random: Random, level: DrillLevel): Thread {
 
 const getHighestComment = (steps: readonly SessionOperation[]) => Math.max(0, ...steps.map(({ comment }) => comment));
 /** Returns the reader's own steps that its next read is guaranteed to reflect. */
-const findBindingSteps = ({ promised: guaranteedKinds, reader, steps }: Thread) =>
+const findGuaranteedSteps = ({ promised: guaranteedKinds, reader, steps }: Thread) =>
   steps.filter(({ session, kind }) => session === reader && guaranteedKinds.includes(kind));
 
 function listAnswers(thread: Thread): CandidateAnswers {
   const { promised: guaranteedKinds, reader, steps } = thread;
-  const minComments = getHighestComment(findBindingSteps(thread));
+  const minComments = getHighestComment(findGuaranteedSteps(thread));
+  // The wrong answer that comes from looking only at the reader's own write, or only at its own read.
   const createOwnStepAnswer = (kind: OperationKind, verb: string, otherVerb: string) => {
-    const comment = getHighestComment(findBindingSteps({ reader, steps, promised: [kind] }));
+    const comment = getHighestComment(findGuaranteedSteps({ reader, steps, promised: [kind] }));
     const reason =
       comment > minComments
         ? `the forum doesn’t guarantee *${guarantees[kind]}*`

@@ -11,7 +11,7 @@ import type { DrillLevel } from '#study/assessment/drill-metadata.ts';
 import type { DrillFamily } from '../family.ts';
 
 interface Change {
-  /** Whether the change is to the actual number of pods or to the desired number. */
+  /** Whether the change is to the actual number of pods (`pods`) or to the desired number (`wanted`). */
   readonly of: 'pods' | 'wanted';
   /** The amount of the change, which is negative for a decrease. */
   readonly by: number;
@@ -47,6 +47,7 @@ export const reconcileThePods: DrillFamily<WithMistakes<Scenario>> = {
       () =>
         sampleUntil(
           () => drawScenario(random, level),
+          // The question asks how many pods to create, so the controller mustn't see a surplus.
           (scenario) => computeShortfall(getVisibleChanges(scenario)) >= 0,
         ),
       listAnswers,

@@ -19,9 +19,14 @@ interface Server {
   readonly heardAt: readonly number[];
 }
 interface Cluster {
+  /**
+   * Whether to ask who is suspected now (`now`), wrongly suspected now (`wrongly`) or was ever wrongly suspected
+   * (`ever`).
+   */
   readonly question: keyof typeof questions;
-  /** In seconds, like `now`. */
+  /** In seconds. */
   readonly timeout: number;
+  /** The current time, in seconds. */
   readonly now: number;
   readonly servers: readonly Server[];
 }
@@ -69,7 +74,8 @@ export const suspectAServer: DrillFamily<WithMistakes<Cluster>> = {
 function drawCluster(random: Random, level: DrillLevel): Cluster {
   const timeout = randomIntBetween(random, 4, 8);
   const now = randomIntBetween(random, 40, 59);
-  // No silence is exactly as long as the timeout, because either answer would then be defensible.
+  // Returns a silence that's longer than the timeout with this probability, and otherwise shorter. It's never exactly
+  // as long, because either answer would then be defensible.
   const drawSilence = (timeoutProbability: number) =>
     timeout + randomIntBetween(random, 1, 3) * (random() < timeoutProbability ? 1 : -1);
   const servers = Array.from({ length: 4 }, (_, serverIndex): Server => {

@@ -68,6 +68,7 @@ function drawPage(random: Random, level: DrillLevel): Page {
   return {
     calls: sampleUntil(
       () => names.map(drawCall),
+      // The slowest chain must have two or three calls.
       (calls) => [2, 3].includes(findSlowestChain(calls).length),
     ),
   };
