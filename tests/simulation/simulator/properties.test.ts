@@ -24,11 +24,11 @@ const system = systemOf(config);
 const arbitraryPicks = fc.array(fc.nat(30), { maxLength: 30 });
 
 /** Plays a run in which each number selects one of the moves that are possible at that point. */
-function playChoices(picks: readonly number[]) {
+function playPicks(picks: readonly number[]) {
   let replay = startReplay(system);
-  for (const choice of picks) {
+  for (const pick of picks) {
     const moveCount = system.moves(lastState(replay)).length;
-    replay = (moveCount > 0 && extendReplay(system, replay, choice % moveCount)) || replay;
+    replay = (moveCount > 0 && extendReplay(system, replay, pick % moveCount)) || replay;
   }
   return replay;
 }
@@ -43,7 +43,7 @@ describe('properties of the simulator', () => {
   it('a move does not mutate the world that it is applied to', () => {
     fc.assert(
       fc.property(arbitraryPicks, (picks) => {
-        const world = lastState(playChoices(picks));
+        const world = lastState(playPicks(picks));
         const before = serialiseWorld(world);
         for (const move of listPossibleMoves(config, world)) applyMove(config, world, move);
         expect(serialiseWorld(world)).toBe(before);
@@ -51,12 +51,12 @@ describe('properties of the simulator', () => {
     );
   });
 
-  it('two worlds have the same key only if they are equal', () => {
+  it('two worlds have the same key if and only if they are equal', () => {
     const contentByKey = new Map<string, string>();
     const keyByContent = new Map<string, string>();
     fc.assert(
       fc.property(arbitraryPicks, (picks) => {
-        for (const world of playChoices(picks).states) {
+        for (const world of playPicks(picks).states) {
           const key = system.key(world);
           const content = serialiseWorld(world);
           expect(contentByKey.get(key) ?? content).toBe(content);
@@ -66,15 +66,16 @@ describe('properties of the simulator', () => {
         }
       }),
     );
+    // Make sure that the runs visited enough different worlds for the test to mean something.
     expect(contentByKey.size).toBeGreaterThan(100);
   });
 
   it('if histories are not compared, worlds that differ only in their history have the same key', () => {
     const keyWithoutHistory = createWorldKeyFunction({ ...config, comparesHistory: false });
     const world = initialWorld(config);
-    const worldAfterRequest = lastState(playChoices([0]));
+    const worldAfterRequest = lastState(playPicks([0]));
     expect(keyWithoutHistory({ ...world, history: worldAfterRequest.history })).toBe(keyWithoutHistory(world));
-    expect(createWorldKeyFunction(config)({ ...world, history: lastState(playChoices([2])).history })).toBeTypeOf(
+    expect(createWorldKeyFunction(config)({ ...world, history: lastState(playPicks([2])).history })).toBeTypeOf(
       'string',
     );
   });
@@ -85,7 +86,7 @@ describe('properties of the simulator', () => {
 });
 
 describe('the timed driver', () => {
-  const timed = { link: { latency: [1, 9], loss: 0.2, duplication: 0.1 }, thinkTime: [0, 20] } as const;
+  const scheduleOptions = { link: { latency: [1, 9], loss: 0.2, duplication: 0.1 }, thinkTime: [0, 20] } as const;
   const fourClientConfig = toyConfig(4, { comparesHistory: true, budget: faultBudget });
   const faultPlan = [
     { at: 5, move: { kind: 'crash', node: 0 } },
@@ -94,7 +95,7 @@ describe('the timed driver', () => {
     { at: 60, move: { kind: 'heal', between: [0, 1] } },
   ] as const;
   const recordTrace = (seed: number) =>
-    [...schedule(fourClientConfig, seed, { ...timed, faults: faultPlan })].map(({ at, move }) =>
+    [...schedule(fourClientConfig, seed, { ...scheduleOptions, faults: faultPlan })].map(({ at, move }) =>
       JSON.stringify([at, move]),
     );
 
@@ -110,12 +111,12 @@ describe('the timed driver', () => {
     Object.keys(noFaults).map((kind) => [kind, Infinity]),
   ) as unknown as FaultBudget;
   const unlimitedConfig = toyConfig(3, { budget: unlimitedBudget, comparesHistory: true });
-  const node = fc.nat(3);
-  const fault = fc.oneof(
-    fc.record({ kind: fc.constantFrom('crash', 'restart', 'pause', 'resume'), node }),
+  const arbitraryNode = fc.nat(3);
+  const arbitraryFault = fc.oneof(
+    fc.record({ kind: fc.constantFrom('crash', 'restart', 'pause', 'resume'), node: arbitraryNode }),
     fc.record({ kind: fc.constantFrom('cut', 'heal'), between: fc.constantFrom([0, 1] as const, [0, 2] as const) }),
   );
-  const arbitraryFaults = fc.array(fc.record({ at: fc.nat(60), move: fault }), { maxLength: 12 });
+  const arbitraryFaults = fc.array(fc.record({ at: fc.nat(60), move: arbitraryFault }), { maxLength: 12 });
   /**
    * Returns the first 150 moves of a run with faults. It needs a limit, because a run with ticking clocks never ends.
    */
@@ -125,7 +126,7 @@ describe('the timed driver', () => {
     isTicking = false,
   ) => {
     const timedMoves: TimedMove<ToyProtocol>[] = [];
-    const options = { ...timed, faults: scheduledFaults, ...(isTicking && { clockRates: [1, 0.5, 2, 1] }) };
+    const options = { ...scheduleOptions, faults: scheduledFaults, ...(isTicking && { clockRates: [1, 0.5, 2, 1] }) };
     for (const timedMove of schedule(unlimitedConfig, seed, options)) if (timedMoves.push(timedMove) >= 150) break;
     return timedMoves;
   };

@@ -5,6 +5,7 @@ import type { ScheduleOptions } from '#simulation/simulator/schedule-options.ts'
 import { probeConfig, type ProbeProtocol } from './probe-protocol.ts';
 
 const linkWithLatency = (latency: number) => ({ latency: [latency, latency], loss: 0, duplication: 0 }) as const;
+/** Node 0 sends a message to nodes 1 and 2, and node 1 sends one to node 0. */
 const config = probeConfig([[[send(1, 'x'), send(2, 'x')]], [[send(0, 'x')]], []]);
 
 /** Returns the time at which each timer fires and each message arrives, during the first 30 time units. */
@@ -20,6 +21,7 @@ function recordEventTimes(options: Partial<ScheduleOptions<ProbeProtocol>>): Rec
 }
 
 test('a timer uses its node’s clock, so it fires early if that clock is fast', () => {
+  // Each probe node sets a timer for 10 time units when it boots.
   expect(recordEventTimes({ clockRates: [2, 1, 0.5] })).toMatchObject({
     'timer of 0': 5,
     'timer of 1': 10,

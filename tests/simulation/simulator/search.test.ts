@@ -52,6 +52,7 @@ describe('the search', () => {
           return;
         }
         expect(result.path).toHaveLength(distances[goal] as number);
+        // Follow the path. A step that isn't an edge gives -1, which has no edges, so the goal is never reached.
         expect(result.path.reduce((node, to) => (graph[node]?.includes(to) ? to : -1), 0)).toBe(goal);
       }),
       { numRuns: chooseSweepSize(400, 2_000) },
@@ -77,12 +78,12 @@ describe('the search', () => {
     const system = systemOf(config);
     const serialiseWorld = (world: World<ToyProtocol>) => canonicalJson(system.toJson?.(world));
     const visitedWorlds = new Set([serialiseWorld(system.init())]);
-    let edges = 0;
+    let edgeCount = 0;
     for (let layer = [system.init()]; layer.length > 0;) {
       const nextLayer: World<ToyProtocol>[] = [];
       for (const world of layer) {
         for (const move of system.moves(world)) {
-          edges++;
+          edgeCount++;
           const nextWorld = system.apply(world, move);
           const content = serialiseWorld(nextWorld);
           if (visitedWorlds.has(content)) continue;
@@ -95,7 +96,7 @@ describe('the search', () => {
     expect(search(system, () => false, { limit: 100_000 })).toMatchObject({
       kind: 'impossible',
       states: visitedWorlds.size,
-      edges,
+      edges: edgeCount,
     });
   });
 
@@ -128,6 +129,7 @@ describe('the search', () => {
       limit: 1_000,
       allow: ({ action }) => action === 'RMChooseToAbort',
     });
+    // Each of the three resource managers has either aborted or not, which gives 2³ states.
     expect(result).toMatchObject({ kind: 'impossible', states: 8, depth: 3 });
   });
 });

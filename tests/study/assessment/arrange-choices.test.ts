@@ -28,6 +28,7 @@ test.each(allItemKinds)(
 );
 
 test('options appear in every possible order, and none is ever missing', () => {
+  // Three options have 3! = 6 possible orders.
   const orders = Array.from({ length: 200 }, (_, seed) => idsOf(arrangeItemChoices(sampleItems.single, seed).parts));
   expect(new Set(orders.map((order) => order.join())).size).toBe(6);
   for (const order of orders) expect(order.toSorted()).toEqual(['right', 'wrong-1', 'wrong-2']);

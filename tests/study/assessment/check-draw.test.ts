@@ -22,7 +22,7 @@ const toBank = (items: readonly Item[], objectives: typeof OBJECTIVES) => ({ ite
 const itemCounts = fc.array(fc.integer({ min: 2, max: 9 }), { minLength: 4, maxLength: 5 });
 const seeds = fc.integer();
 
-test('a check has ten different items, and at least two for each objective', () => {
+test('a check has ten different items (or the whole bank if it’s smaller), and at least two for each objective', () => {
   fc.assert(
     fc.property(itemCounts, seeds, (countsPerObjective, seed) => {
       const items = buildItems(...countsPerObjective);

@@ -6,17 +6,14 @@ test.each([
   [7, 10, false],
   [1, 1, false],
   [0, 0, false],
-])(
-  'with %i of %i answers correct, passed is %s, even if both misses have the same objective',
-  (correctCount, answerCount, passed) => {
-    // Each consecutive pair of answers shares an objective.
-    const answers = Array.from({ length: answerCount }, (_, index) => ({
-      objective: `${index >> 1}`,
-      isRight: index < correctCount,
-    }));
-    expect(computeCheckResult(answers)).toEqual({ right: correctCount, of: answerCount, passed });
-  },
-);
+])('with %i of %i answers correct, passed is %s', (correctCount, answerCount, passed) => {
+  // Each consecutive pair of answers shares an objective, so 8 of 10 passes even though both misses share one.
+  const answers = Array.from({ length: answerCount }, (_, index) => ({
+    objective: `${index >> 1}`,
+    isRight: index < correctCount,
+  }));
+  expect(computeCheckResult(answers)).toEqual({ right: correctCount, of: answerCount, passed });
+});
 
 const correctAnswer = { isRight: true, confidence: 'sure', isIntroduced: true, isDue: true } as const;
 

@@ -4,6 +4,7 @@ import { markResponse } from '#study/assessment/mark.ts';
 import type { ItemResponse } from '#study/assessment/item-kinds.ts';
 import { sampleItems } from './sample-items.ts';
 
+/** Marks the response against the sample item of its kind, and expects this score. Only a score of 1 is correct. */
 function expectScore(response: ItemResponse, score: number): void {
   expect(markResponse(sampleItems[response.kind], response)).toEqual({ isRight: score === 1, score });
 }
@@ -66,6 +67,7 @@ test('a matching item scores the share of correct pairs, and right-hand sides wi
 });
 
 test('a number is correct if it’s within the tolerance, including the bounds', () => {
+  // The sample's answer is 0.3, with a tolerance of 0.2.
   expectScore({ kind: 'numeric', value: 0.3 }, 1);
   expectScore({ kind: 'numeric', value: 0.1 }, 1);
   expectScore({ kind: 'numeric', value: 0.5 }, 1);

@@ -25,7 +25,8 @@ const bank: CheckBank = {
 };
 
 /**
- * Answers up to `count` items correctly. Before each one, the stored attempt is reread, as it would be after a reload.
+ * Answers the next `count` items correctly, stopping early if none is left, so a count of 99 answers them all. Removed
+ * items are replaced before each answer, as they would be after a reload.
  */
 function answerItems(storedAttempt: CheckRow, currentBank: CheckBank, count: number): CheckRow {
   const item = count > 0 ? findNextItem(replaceRemovedItems(storedAttempt, currentBank), currentBank) : undefined;
@@ -152,6 +153,7 @@ test('an attempt with five drills can still be passed and keeps its score, where
   const ids = bank.items.map(({ id }) => id);
   const newAttempt: CheckRow = {
     ...startAttempt(bank, [], 0, 0),
+    // A drill's ID is `<family>/<level>/<seed>`.
     items: [...ids.slice(0, 5), ...families.map(({ id }) => `${id}/2/7`)],
   };
   const idSubsets = fc.subarray(ids, { maxLength: 9 });

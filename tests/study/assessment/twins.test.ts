@@ -47,6 +47,7 @@ test('a check, a retake or a Mixed five round never includes both twins of a pai
   forAllSeeds((seed) => {
     const firstAttempt = startAttempt(bank, [], seed, 0);
     const retake = startAttempt(bank, [firstAttempt], seed + 1, 1);
+    // Each attempt asks about 10 of the 14 pairs, and the retake includes the 4 that the first attempt left out.
     expect([findPairs(firstAttempt.items).size, findPairs(retake.items).size]).toEqual([10, 10]);
     expect(findPairs([...firstAttempt.items, ...retake.items]).size).toBe(14);
     expect(retake.items.filter((id) => firstAttempt.items.includes(id))).toEqual([]);

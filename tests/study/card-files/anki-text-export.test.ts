@@ -142,12 +142,14 @@ test('any formatted text has the same Markdown after an export and re-import', a
 });
 
 test('no cell starts a spreadsheet formula, whichever separator the file is split on', () => {
+  // Looks for a separator, then any spaces or quotes, then a character that starts a formula.
   const hasNoFormulaCell = (cardTexts: CardText[]) => !/[\t\n;,|][ "]*[=+\-@＝]/.test(exportToText(cardTexts));
   fc.assert(fc.property(cardTextLists, hasNoFormulaCell), runOptions);
 });
 
 test('code is exported as HTML, and the note type column is only added if a card needs it', () => {
   const basicCard = { ...emptyCardText, prompt: 'Is `a<b`?', answer: '=1\nyes' };
+  // Skip the header lines.
   expect(exportToText([basicCard]).split('\n').slice(6)).toEqual([
     'quorum-own.key0\tQuorum\tIs <code>a&lt;b</code>?\t&#61;1<br>yes\t',
     '',

@@ -19,6 +19,7 @@ test.each([...symbolSeparators, ...symbolSeparators.map((symbol) => ` ${symbol} 
   },
 );
 
+// Each warning is its kind followed by its row number.
 test('an answer can span several lines or contain the separator, and both get a warning', async () => {
   expect(
     await summariseCardFile('Term---Definition\nLease---a lock\nthat ends, soon\nRule---three dashes: ---, typed'),

@@ -35,6 +35,7 @@ const wrapWith =
   });
 const wrapInTag = (tag: string, mark?: string) => wrapWith(`<${tag}>`, `</${tag}>`, mark);
 
+/** Short runs of text with many characters that are special in Markdown or HTML. */
 const plainText = fc
   .array(fc.constantFrom('word', 'é', '日', '1', ' ', ' ', '1. ', '&lt;', '<b>', ...'*_~[]()<>&#$|!-+=.:"'), {
     minLength: 1,
@@ -44,6 +45,7 @@ const plainText = fc
   .map((tokens) => tokens.join('').replaceAll(/:+/g, ':').replace(/:$/, ':.'))
   .map((text): Sample => ({ html: escapeCardHtml(text), characters: toMarkedCharacters(text) }));
 const MARKS = ['b', 'i', 'u', 's', 'sup', 'mark'];
+/** Generates a sequence of the inner samples, some of them wrapped in a formatting tag. */
 const withMarks = (innerSamples: fc.Arbitrary<Sample>) =>
   sequenceOf(
     fc.oneof(
@@ -58,6 +60,10 @@ const formattedText = withMarks(
     plainText.map(wrapWith('<a href="https://a.example/">', '</a>', 'a')),
   ),
 );
+/**
+ * A line of formatted text, which may contain clozes. Each cloze starts and ends with an x, and its characters get the
+ * mark `gap`.
+ */
 const line = fc.oneof(
   formattedText,
   withMarks(
@@ -90,6 +96,7 @@ const marksByTag: Readonly<Record<string, string>> = {
   a: 'a',
   ...Object.fromEntries(MARKS.map((mark) => [mark, mark])),
 };
+/** Lists each character that the node shows, with its marks. `marks` are those inherited from the node's ancestors. */
 function listRenderedCharacters(node: CardNode, marks: readonly string[]): Sample['characters'] {
   if (node.kind === 'words') return toMarkedCharacters(node.text, node.isCloze ? [...marks, 'gap'] : marks);
   if (node.kind !== 'element') return [[node.kind]];

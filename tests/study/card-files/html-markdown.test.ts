@@ -89,6 +89,7 @@ test('whatever the tags, no word is lost and the Markdown has the same clozes as
   );
   await fc.assert(
     fc.asyncProperty(fc.array(htmlFragment, { maxLength: 12 }), async (fragments) => {
+      // Put a unique word, such as `w3w`, after each fragment, to search for in the result.
       const { plain, markdown = plain } = await parseSide(
         fragments.map((fragment, index) => `${fragment}w${index}w`).join(''),
       );
@@ -105,6 +106,7 @@ test('unclosed tags can’t overflow the stack', async () => {
 
 test('an unclosed formula can’t overflow the stack', () => {
   const html = `\\(${'a'.repeat(15_000_000)}`;
+  // Compare with `===`, so that a failure doesn't print 15 million characters.
   expect(convertFormulasToTags(html) === html).toBe(true);
 });
 
@@ -112,5 +114,6 @@ test('a table keeps its rows and columns if a cell contains another table', asyn
   const innerTable = '<table><tr><td>1</td><td>2</td></tr><tr><td>3</td></tr></table>';
   const html = `<table><tr><td>a</td><td>b</td></tr><tr><td>c</td><td>${innerTable}</td></tr></table>`;
   const { markdown } = await parseHtmlSide(html, async () => undefined);
+  // Skip the header row and the line of dashes below it.
   expect(markdown?.text.split('\n').slice(2)).toEqual(['| a | b |', '| c | 1 2<br>3 |']);
 });

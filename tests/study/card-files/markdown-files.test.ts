@@ -6,6 +6,7 @@ import { markdownStyles } from '#study/card-files/markdown/card-styles.ts';
 import { readMarkdownText } from '#tests/support/card-files.ts';
 
 const IMAGE_ID = 'a'.repeat(32);
+/** Reads Markdown notes in which the only images that can be found are those whose names end in `here.png`. */
 const readNotes = (text: string) =>
   readMarkdownText(text, { findImage: async (name) => (name.endsWith('here.png') ? IMAGE_ID : undefined) });
 /** Reads the Markdown and formats each card as "question → answer", or with ↔ if it's also asked in reverse. */
@@ -240,6 +241,7 @@ test('headings and Obsidian tags become tags, and skipped text or images are rep
   expect(tagsResult?.cards.map(({ text }) => text.tags)).toEqual([['aws::vpc'], ['k8s']]);
 });
 
+/** Formats each warning as its line number, its kind and any detail. */
 const readWarnings = async (text: string) =>
   (await readNotes(text))?.remarks.map(({ row, kind, detail = '' }) => `${row.number} ${kind} ${detail}`.trim());
 
@@ -301,6 +303,7 @@ test('the learner can choose another style, and sees how many cards each style g
   ]);
 });
 
+/** Converts an ISO date to the number of days since 1 January 1970. */
 const toDayNumber = (date: string) => Date.parse(date) / 86_400_000;
 // Each schedule has the card's variant, its stability, the date of its last review and its due date.
 test.each([
@@ -386,7 +389,8 @@ test('in any style, every word of a file ends up on a card, in a tag or in a pas
         result.cards.map((card) => card.text),
         result.remarks.map(({ detail }) => detail),
       ]);
-      // Each entry is `[firstLine, isSkipped]`. A skipped passage extends no further than the next card.
+      // Each entry is `[firstLine, isSkipped]`. Warnings such as `noAnswer` and `noCard` mark the start of a skipped
+      // passage, which extends no further than the next card.
       const passageStarts = [
         ...result.cards.map(({ row }) => [row.number, false] as const),
         ...result.remarks.flatMap(({ row, kind }) => (/^no[A-Z]/.test(kind) ? [[row.number, true] as const] : [])),

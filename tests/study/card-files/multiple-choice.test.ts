@@ -7,8 +7,10 @@ const letteredOptions = { A: 'Follower', B: 'Leader', C: 'Client' };
 /** Maps each of the `options` to one quiz format's representation. The second option, Leader, is the correct one. */
 const mapOptions = (toOption: (text: string, isCorrect: boolean, index: number) => unknown) =>
   options.map((text, index) => toOption(text, index === 1, index));
+/** Builds a JSON list of the items. Their question is "Who?" unless they have their own. */
 const buildQuizJson = (...items: object[]): string =>
   JSON.stringify(items.map((item) => ({ question: 'Who?', ...item })));
+/** Returns each card's answer. A card whose question isn't "Who?" is returned in full, as "question → answer". */
 const readAnswers = async (...args: Parameters<typeof summariseCardFile>) =>
   (await summariseCardFile(...args)).cards?.map((card) => card.replace('Who? → ', ''));
 

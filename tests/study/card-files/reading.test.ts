@@ -7,6 +7,7 @@ import { readGuessedTableCards } from '#tests/support/card-files.ts';
 
 const readCardSummaries = async (fileText: string) =>
   (await readGuessedTableCards(fileText)).cards.map(({ text }) => `${text.prompt} → ${text.answer}`);
+/** Formats each warning as its row number, its kind and any detail. */
 const readWarnings = async (fileText: string) =>
   (await readGuessedTableCards(fileText)).remarks.map(({ row, kind, detail }) =>
     `${row.number} ${kind} ${detail ?? ''}`.trim(),
@@ -238,6 +239,7 @@ test('whatever a row’s HTML, each of its words ends up on the card or in a war
   );
   await fc.assert(
     fc.asyncProperty(fc.array(htmlFragment, { maxLength: 8 }), async (fragments) => {
+      // Put a unique word, such as `w3w`, after each fragment, to search for in the result.
       const html = fragments.map((fragment, index) => `${fragment} w${index}w `).join('');
       const { cards, remarks } = await readGuessedTableCards(`#html:true\n#separator:tab\nWhy?\tSo ${html}<br>`);
       const outputText = JSON.stringify([cards[0]?.text, remarks.map(({ detail }) => detail)]);
@@ -254,11 +256,13 @@ test('too many rows, too many columns and an overlong header are each reported',
   const parseTable = (text: string) => readTable(text, {}, async () => {});
   expect(await parseTable(`Why?\tSo${'\nmore'.repeat(100_000)}`)).toEqual({ ok: false, error: 'tooManyRows' });
   expect(await parseTable(`#tags:${'a '.repeat(501)}\nWhy?\tSo`)).toEqual({ ok: false, error: 'longHeader' });
+  // The `x` is in column 100 here, and in column 101 on the next line.
   expect(await parseTable(`Why?\tSo${'\t'.repeat(98)}x\t`)).toMatchObject({ value: { hasMoreColumns: false } });
   expect(await parseTable(`Why?\tSo${'\t'.repeat(99)}x`)).toMatchObject({ value: { hasMoreColumns: true } });
 });
 
 test('the import limit counts cards, and one row can produce several', async () => {
+  // Each row has 100 clozes, so 200 rows give 20,000 cards, which is exactly the limit.
   const row = `${Array.from({ length: 100 }, (_, index) => `{{c${index + 1}::x}}`).join('')}\n`;
   expect((await readGuessedTableCards(row.repeat(200))).cards).toHaveLength(200);
   await expect(readGuessedTableCards(`${row.repeat(200)}One\tmore`)).rejects.toThrow('too many cards');

@@ -36,6 +36,7 @@ const allImporters: typeof inlineImporters = {
   Logseq: (answer) => readMarkdownText(`- Why? #card\n\t- ${answer}\n`),
 };
 
+/** Expects each importer to show the answer exactly as it was typed, without any warning. */
 async function expectAnswerUnchanged(answer: string, importers = allImporters): Promise<void> {
   for (const [format, importAnswer] of Object.entries(importers)) {
     const result = await importAnswer(answer);

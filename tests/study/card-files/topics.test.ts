@@ -3,6 +3,7 @@ import { readMarkdownText } from '#tests/support/card-files.ts';
 
 const readTags = async (text: string) => (await readMarkdownText(text))?.cards.map((card) => card.text.tags.join());
 
+// Each `%` stands for the card's number.
 test.each([
   ...['Card %', 'Flashcard #%', '**Card % of 2**', 'Question %', 'Q%', '%.'].map((heading) => [heading, 'Raft']),
   ['Card %: Logs', 'Raft::Logs'],

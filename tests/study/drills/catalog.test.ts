@@ -18,6 +18,8 @@ test('the same seed gives the same drill again', () => {
 test('the guessers detect drills whose shortest option is always correct', () => {
   const drills = Array.from({ length: 60 }, (_, seed) => sampleDrill(compareVectors, 1, seed));
   const points = scoreGuessers(drills.filter((drill) => getCorrectAnswerTexts(drill).includes('Both versions')));
+  // With three options, chance scores 100/3. Always being correct is 200/3 points above that, and never being correct
+  // is 100/3 below.
   expect(points['shortest']).toBeCloseTo(200 / 3);
   expect(points['longest']).toBeCloseTo(-100 / 3);
 });

@@ -51,6 +51,7 @@ test('the level goes up after two correct answers in a row, and down after a mis
   expect(answers.map(({ level }) => level).join('')).toBe('111223333221');
 });
 
+// Each row lists what's asked after 0, 1, 2… days known: the card itself, or a drill's ID (`<family>/<level>/<seed>`).
 test.each([
   ['a2', ['card', 'a/1/9', 'card', 'a/2/9', 'card', 'a/3/9', 'card', 'a/3/9']],
   ['a1', ['card', 'card', 'a/1/9', 'card', 'a/2/9', 'card', 'a/3/9', 'card']],

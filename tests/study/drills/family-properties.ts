@@ -35,6 +35,7 @@ export function testFamily<Situation>(
     let drills: readonly Item[] = [];
     beforeAll(() => {
       drills = Array.from({ length: Math.max(SEED_COUNT, 200) }, (_, seed) => sampleDrill(family, level, seed));
+      // Vitest runs the returned function after the tests, which frees the drills.
       return () => void (drills = []);
     }, 600_000);
 
@@ -71,6 +72,7 @@ export function testFamily<Situation>(
 
 const listOptionTexts = (drill: Item): readonly string[] => arrangeItemChoices(drill, 0).parts.map(({ text }) => text);
 
+/** Returns a description of each layout, wording or schema problem that the drill has. */
 function findDrillProblems(drill: Item): readonly string[] {
   const { parts } = arrangeItemChoices(drill, 0);
   // Skip a network diagram's `places`, whose dots mark empty positions and would be mistaken for full stops.

@@ -34,7 +34,10 @@ export function getCorrectAnswerTexts(item: Item): readonly string[] {
 export const normaliseDrillAnswer = (item: Item, texts: readonly string[]): string =>
   (item.kind === 'ordering' ? texts : texts.toSorted()).join(' | ');
 
-/** Returns how many percentage points each guesser scores above chance. A negative number is below chance. */
+/**
+ * Returns how many percentage points each guesser scores above chance, averaged over the items. A negative number is
+ * below chance.
+ */
 export function scoreGuessers(items: readonly Item[]): Readonly<Record<string, number>> {
   const points: Record<string, number> = {};
   for (const [seed, item] of items.entries()) {
@@ -52,8 +55,8 @@ export function scoreGuessers(items: readonly Item[]): Readonly<Record<string, n
       const isRight =
         normaliseDrillAnswer(item, pickedTexts.slice(0, correctTexts.length)) ===
         normaliseDrillAnswer(item, correctTexts);
-      // Ties for the highest rank are broken at random. Their order mustn't decide, because some options are always
-      // last.
+      // With one correct option, a tie for the highest rank counts as a random pick among the tied options. Taking the
+      // first of them would be biased, because some options are always last.
       const topOptions = rankedOptions.filter(({ rank }) => rankedOptions.every((option) => option.rank <= rank));
       const expectedScore =
         correctTexts.length === 1

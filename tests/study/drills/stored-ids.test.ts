@@ -7,6 +7,7 @@ import { generateSituation } from '#study/drills/build-drill.ts';
 import { getCorrectAnswerTexts } from './guessers.ts';
 import { sampleDrill } from './sample-drill.ts';
 
+/** The families that ask about a design, which are those whose situation has a `setUp`. */
 const designFamilies = drillFamilies.filter((family) =>
   Object.hasOwn(generateSituation(family, 1, 0) as object, 'setUp'),
 );

@@ -33,6 +33,7 @@ describe('the course task', () => {
 
   test('is completed by a failed check, whose retake is offered from the next day and is required last, or once its module is reread', async () => {
     await learner.skip('5.1');
+    // The second argument of `learner.check` is the number of correct answers, and 8 out of 10 is a pass.
     await learner.check('5.1', 6);
     const secondModulePath = sectionPath(coreSections.find(({ module }) => module === '5.2')!);
     expect([await readTaskKinds(), await readOffers()]).toEqual([
@@ -59,11 +60,13 @@ describe('the course task', () => {
 
   test('offers an attempt started after the task was done, requires it tomorrow, and ignores an attempt with no answers', async () => {
     await learner.finishDay();
+    // The third argument is the number of questions answered. With fewer than ten, the attempt stays open.
     await learner.check('5.3', 0, 0);
     expect(await readOffers()).not.toContain('/check/5.3/');
     await learner.check('5.2', 3, 3);
     expect([await readTaskKinds(), (await readOffers())[0]]).toEqual([['courseDone'], '/check/5.2/']);
     learner.wait(1);
+    // Seven questions are left, at two a minute, rounded up.
     expect((await readPlan()).open.at(-1)).toMatchObject({ step: { open: { module: '5.2' } }, minutes: 4 });
   });
 

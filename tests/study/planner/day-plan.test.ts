@@ -191,6 +191,7 @@ describe('the review', () => {
   test('stays open for a concept that a new learner has kept, after both a card and a section', async () => {
     await learner.log({ kind: 'conceptKept', concept: 'raft' });
     await learner.review(1);
+    // One of the day's ten new cards has been answered.
     expect((await readPlan()).open[0]).toMatchObject({ kind: 'review', cards: 9 });
     await learner.take((await readPlan()).step!);
     await expectCountdown();
@@ -266,5 +267,6 @@ test('a review’s label only says “up to” if its cards fill over half of th
   const getLabel = async () => describeTask((await readPlan()).open[0]!, (await learner.day()).rows).label;
   expect(await getLabel()).toMatch(/^Review \d+ cards$/);
   await changeSetting('reviewMinutesPerDay', 3);
+  // A card takes 20 seconds, so nine fit into three minutes.
   expect(await getLabel()).toBe('Review up to 9 cards');
 });

@@ -33,7 +33,7 @@ const readReviewCards = async () => buildReview((await learner.day()).collection
 const changeSetting = (name: SettingName, value: string | number) =>
   learner.log({ kind: 'settingChanged', name, value });
 const postponeCard = (card: string) => learner.log({ kind: 'cardBuried', card, until: learner.today() + 1 });
-/** Imports 12 of 30 cards. The files overlap, so some cards belong to several imports. */
+/** Imports up to 12 of 30 cards. The files overlap, so some cards belong to several imports. */
 const importFile = (seed: number) =>
   importCards(
     { ...learner.services, newSeed: () => seed },
@@ -117,8 +117,9 @@ const anyLearnerProfile = fc.noBias(
 );
 
 /**
- * Simulates random learners for eight visits each. `check` is called before the day's tasks and after each action that
- * follows them, with whether the tasks left the day finished. If `endDay` is given, it has to advance the clock.
+ * Simulates `runCount` random learners for eight visits each. `check` is called with `false` before the day's tasks.
+ * It's called again after each action that follows the tasks, with whether the tasks left the day finished. If `endDay`
+ * is given, it has to advance the clock.
  */
 function forAnyLearner(
   runCount: number,
@@ -137,11 +138,13 @@ function forAnyLearner(
       await changeSetting('readyByWeekdays', profile.weekdays);
       if (profile.deadline > 0) await changeSetting('readyBy', learner.today() + profile.deadline);
       for (const { id } of profile.hasPassed ? modules : []) await learner.check(id, 10);
+      // A learner who has passed the course starts on the day after their checks.
       learner.wait(Number(profile.hasPassed));
       for (const { imported, before, after, daysLater } of days) {
         if (profile.hasImports && imported !== null) await importFile(imported);
         for (const [actionIndex, seed] of before) await actions[actionIndex]!(seed);
         await check(false);
+        // A third of the learners fail the checks in their tasks with 6 out of 10, and the rest pass with 9.
         await learner.finishDay(undefined, profile.seed % 3 === 0 ? 6 : 9);
         const { isDone } = await learner.day();
         for (const [actionIndex, seed] of after) {
@@ -164,6 +167,7 @@ test('a finished day stays finished, whatever is studied next, even with a deadl
     checkCounts.all++;
     checkCounts.underDeadline += Number(deadline !== null);
   });
+  // Make sure that the random learners reached both cases often enough for the test to mean something.
   expect([checkCounts.all > 400, checkCounts.underDeadline > 60]).toEqual([true, true]);
 });
 
@@ -188,6 +192,7 @@ test('the decks’ counts add up to the card total and to Today’s review, and 
       filterCards(cardList, emptyCardFilter).length,
     ]);
     expect(filterCards(cardList, { ...emptyCardFilter, show: 'due' })).toHaveLength(todayCount);
+    // The empty ID means no deck filter.
     for (const [id, count] of [
       ['', todayCount],
       ...deckIds.map((deckId) => [deckId, countsByDeck.get(deckId)?.today ?? 0] as const),
@@ -257,12 +262,12 @@ test.each([...new Set([SUNDAY_ONLY, ...sampleCases(allWeekdayMasks, 3)])])(
   async (weekdayMask) => {
     const chosenWeekdays = [0, 1, 2, 3, 4, 5, 6].filter((weekday) => hasWeekday(weekdayMask, weekday));
     for (const days of [7, 14, 28]) {
-      for (const first of sampleCases(chosenWeekdays, 2)) {
+      for (const firstWeekday of sampleCases(chosenWeekdays, 2)) {
         learner = await createDailyLearner(content);
-        learner.wait(first);
+        learner.wait(firstWeekday);
         await changeSetting('readyBy', learner.today() + days - 1);
         await changeSetting('readyByWeekdays', weekdayMask);
-        for (let day = first; day < first + days; day++) {
+        for (let day = firstWeekday; day < firstWeekday + days; day++) {
           if (hasWeekday(weekdayMask, day % 7)) await learner.finishDay();
           learner.wait(1);
         }
@@ -270,7 +275,12 @@ test.each([...new Set([SUNDAY_ONLY, ...sampleCases(allWeekdayMasks, 3)])])(
         const unread = coreSections.filter(
           ({ section }) => !sections.some((row) => row.section === section && row.isRead),
         );
-        expect({ days, first, isCoursePassed, unread }).toEqual({ days, first, isCoursePassed: true, unread: [] });
+        expect({ days, first: firstWeekday, isCoursePassed, unread }).toEqual({
+          days,
+          first: firstWeekday,
+          isCoursePassed: true,
+          unread: [],
+        });
       }
     }
   },
@@ -299,6 +309,8 @@ test('a deadline’s daily share depends on the current settings and the remaini
       }
       await setDeadline(finalDeadline);
       const sharesAfterVisits = await getShares();
+      // Create a second learner who reads the same sections in one day, without any earlier deadlines, and skips to the
+      // same date.
       const today = learner.today();
 
       learner = await createDailyLearner(content);

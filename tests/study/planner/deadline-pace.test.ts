@@ -8,12 +8,14 @@ const WEEKEND = 0b110_0000;
 
 test('work is spread evenly up to and including the deadline', () => {
   const getShare = (day: number) => getDailyShare({ readyBy: 100, readyByWeekdays: 0 }, day, 31);
+  // The 31 remaining items are divided over 3, 2 and 1 days and rounded up. Day 101 is past the deadline.
   expect([98, 99, 100, 101].map(getShare)).toEqual([11, 16, 31, 0]);
 });
 
 test('only the chosen weekdays count, plus the current day', () => {
   const getShare = (days: number) =>
     getDailyShare({ readyBy: MONDAY + 13, readyByWeekdays: WEEKEND }, MONDAY + days, 60);
+  // On the first Monday, the 60 items are divided over five days: that day and two weekends.
   expect([0, 5, 6, 7, 12, 13].map(getShare)).toEqual([12, 15, 20, 20, 30, 60]);
 });
 

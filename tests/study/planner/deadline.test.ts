@@ -203,6 +203,7 @@ describe('a deadline', () => {
     await learner.finishDay();
     await changeSetting('readyBy', learner.today());
     await changeSetting('readyByModule', '5.2');
+    // The sum starts with five minutes for the check.
     const minutes = modules[1]!.sections.reduce((sum, section) => sum + section.minutes, 5);
     expect((await readPlan()).open.at(-1)).toMatchObject({ step: { module: { id: '5.2' } }, minutes });
     learner.wait(1);

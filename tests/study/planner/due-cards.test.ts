@@ -20,6 +20,7 @@ test('the day’s review takes 45 of 100 due cards, and studying more asks exact
       ),
     );
   };
+  /** Grades every card in the queue Good. Returns how many were asked, and how many are still due. */
   const runReview = async (buildQueue = buildReview) => {
     const { entries } = buildQueue(await unwrapValue(readCollection(services)));
     await gradeAllGood(entries.map(({ card }) => card));
@@ -29,6 +30,7 @@ test('the day’s review takes 45 of 100 due cards, and studying more asks exact
   await gradeAllGood((await services.content.deck()).cards.slice(0, 100).map(({ id }) => id));
   services.advanceTime({ days: 60 });
 
+  // The default limit of 15 minutes has room for 45 cards, at 20 seconds each.
   expect(await runReview()).toEqual({ asked: 45, due: 55 });
   expect(await runReview()).toEqual({ asked: 0, due: 55 });
   expect(await runReview(buildStudyMoreReview)).toEqual({ asked: 45, due: 10 });

@@ -40,7 +40,7 @@ test('two cards of the same concept are only adjacent if no other concept is lef
   );
 });
 
-test('if no concept has more than half of the cards, cards of the same concept are never adjacent', () => {
+test('if no concept has more than half of the cards (rounded up), cards of the same concept are never adjacent', () => {
   fc.assert(
     fc.property(anyCards, anyLookAlikes, (cards, lookAlikes) => {
       const largestGroupSize = Math.max(
@@ -81,7 +81,7 @@ test('without look-alikes, the concepts take turns', () => {
   expect(toLetters(interleaveConcepts(buildCards('aaabbbccc'), new Map()))).toBe('abcabcabc');
 });
 
-test('if one concept has half of the cards, they are spread over the whole queue', () => {
+test('if one concept has four of the seven cards, they are spread over the whole queue', () => {
   expect(
     toLetters(
       interleaveConcepts(

@@ -43,6 +43,7 @@ describe('days with nothing due', () => {
    */
   async function returnLate(lateDays: number) {
     for (let index = 0; index < 6; index++) await learner.addCard(`own${index}`);
+    // Grade the cards Easy four times, to push their due days over two weeks ahead.
     for (const gapDays of [3, 10, 1, 0]) {
       for (const card of (await learner.day()).collection!.ownCardIds) await learner.grade(card, 'review', 'easy');
       learner.wait(gapDays);

@@ -6,6 +6,7 @@ import { fsrs } from '#study/scheduling/fsrs.ts';
 
 const today = 20_500;
 const permanentMemory = { stability: 1e9, difficulty: 1 };
+/** A scheduling model in which every interval is `days` long. */
 const modelWithInterval = (days: number) => ({ ...fsrs, next: () => permanentMemory, intervalDays: () => days });
 const askOnceModel = modelWithInterval(1000);
 const buildDueCards = (length: number) =>

@@ -17,6 +17,7 @@ let forgottenCards: readonly string[];
 
 beforeEach(async () => {
   forgottenCards = [];
+  // The learner misses each of `forgottenCards` on the day's first try, and gets everything else correct.
   learner = await createDailyLearner(content, (row, today) =>
     row && forgottenCards.includes(row.card) && row.lastDay !== today ? 'again' : 'good',
   );

@@ -20,6 +20,7 @@ beforeEach(resetLearner);
 
 describe('a failed check', () => {
   beforeEach(async () => {
+    // The learner has skipped the sections of module 5.1, and failed its check yesterday with 6 out of 10.
     await learner.skip('5.1');
     await learner.check('5.1', 6);
     learner.wait(1);
@@ -118,6 +119,7 @@ describe('an attempt that can no longer be passed', () => {
 
   test('is replaced by a new one if the check is the next step', async () => {
     await learner.skip('5.1');
+    // Three answers, all wrong, make 8 out of 10 impossible.
     await learner.check('5.1', 0, 3);
     expect(describeCourseStep((await readPlan()).step!, (await learner.day()).rows)).toMatchObject(restartDescription);
   });

@@ -37,11 +37,13 @@ function createLearner() {
     append(
       createCardGradedEvent(await unwrapValue(previewGrades(services, card, 1, forgetting)), cardGrade, 'review', 3000),
     );
+  /** Grades every card that's planned for the collection's day as Good. */
   const review = async (currentCollection: Collection) => {
     for (const card of listPlannedCards(currentCollection)) {
       await grade(card, 'good', buildReview(currentCollection).forgetting);
     }
   };
+  /** Grades the card Again, and logs a wrong answer to a question about it. */
   const miss = async (card: string) => {
     await grade(card, 'again');
     await append({ kind: 'questionAnswered', item: `about-${card}`, module: '9.1', card, isRight: false });
@@ -73,6 +75,7 @@ const anyHistory = fc.record({
   imported: fc.array(fc.integer({ min: -9, max: 12 }), { maxLength: 12 }),
   steps: fc.array(
     fc.oneof(
+      // A `pass` step lets this many days go by.
       fc.record({ kind: fc.constant('pass'), days: fc.integer({ min: 1, max: 4 }) }),
       fc.record({ kind: fc.constant('review') }),
       fc.record({ kind: fc.constant('grade'), card: anyCardId, grade: fc.constantFrom(...grades) }),
@@ -128,6 +131,7 @@ test('each day has the cards that were announced for it, if the learner does not
     }
     const findFirstDayWith = (id: string) => futureDays.find((day) => listPlannedCards(day).includes(id));
 
+    // First, the predicted next review has to be the first one that actually has cards.
     const predictedReview = findNextReview(startCollection);
     const actualReview = futureDays.find((day) => buildReview(day).entries.length > 0);
     if (actualReview) {
@@ -137,6 +141,7 @@ test('each day has the cards that were announced for it, if the learner does not
       ]);
     } else expect(predictedReview?.today ?? Infinity).toBeGreaterThan(startCollection.today + futureDays.length);
 
+    // Second, both messages about the missed card have to name the day on which it returns, unless no day is promised.
     const messageAfterMiss = describeCardReturn(startCollection, missedCard);
     const actualReturn = findFirstDayWith(missedCard);
     if (messageAfterMiss !== 'in a later review') {
@@ -145,6 +150,8 @@ test('each day has the cards that were announced for it, if the learner does not
       );
     }
 
+    // Third, no card returns before its predicted day. A course card returns exactly then if the time limit is long
+    // enough.
     for (const row of startCollection.rows.values()) {
       const predictedDay = findCardReturnDay(startCollection, row, startCollection.today + 1);
       const firstAppearance = findFirstDayWith(row.card);

@@ -97,12 +97,15 @@ test('a deadline spreads the new cards evenly over the remaining days, and has n
   const services = createServicesWithCards(30);
   const value = toStudyDay(services.clock.now()) + 9;
   await appendTestEvents(services, sectionRead, { kind: 'settingChanged', name: 'readyBy', value });
+  // 30 cards over ten days, including today.
   expect(await readQueuedCards(services)).toHaveLength(3);
   services.advanceTime({ days: 4 });
+  // The same 30 cards over the six remaining days.
   expect(await readQueuedCards(services)).toHaveLength(5);
   for (const card of ['watch-1', 'watch-2']) await appendGrade(services, card, 'easy');
   expect(await readQueuedCards(services)).toHaveLength(3);
   services.advanceTime({ days: 6 });
+  // The deadline has passed, so the default of ten new cards a day applies again.
   expect(getReviewQueue(await unwrapValue(readCollection(services))).entries.filter(({ isNew }) => isNew)).toHaveLength(
     10,
   );
@@ -192,6 +195,7 @@ test('the queue never takes longer than the learner’s daily time limit', async
         const minutes = estimateReviewMinutes(entries.length);
         expect(minutes).toBeLessThanOrEqual(reviewMinutes);
         expect(minutes > 0).toBe(entries.length > 0);
+        // A card takes 20 seconds, so three fit into a minute.
         expect(entries).toHaveLength(Math.min(newCards, reviewMinutes * 3));
       },
     ),

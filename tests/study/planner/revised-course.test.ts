@@ -22,6 +22,7 @@ import { unwrapValue } from '#tests/support/stores.ts';
 const now = { at: Date.UTC(2026, 11, 26, 12), offset: 0 };
 const sectionLocation = { section: 'two-harbours', module: '9.1' };
 
+/** Switches the learner to a copy of the fixture course with this change applied, and returns that course. */
 const updateCourse = (learner: ScriptedLearner, change: (fixture: CourseFixture) => void): ContentService =>
   (learner.services.content = fixtureContent(change));
 const loadCollection = (learner: ScriptedLearner) => unwrapValue(readCollection(learner.services));

@@ -14,14 +14,16 @@ import { withManyCards } from '#tests/support/many-cards.ts';
 import { unwrapValue } from '#tests/support/stores.ts';
 
 /**
- * Creates a learner who has chosen to review on Sundays. It's a Sunday, and they've just answered ten of thirty cards.
+ * Creates a learner who has chosen to review on Sundays. It's a Sunday, and they've just answered ten (the default
+ * daily limit for new cards) of the course's thirty cards.
  */
 async function createWeeklyLearner() {
   const services = fakeServices(fixtureContent(withManyCards(30)));
   const append = (...bodies: EventBody[]) => unwrapValue(services.progress.append(bodies, services.clock.now()));
-  const collection = () => unwrapValue(readCollection(services));
-  const review = async () => {
-    for (const { card } of buildReview(await collection()).entries) {
+  const loadCollection = () => unwrapValue(readCollection(services));
+  const completeReview = async () => {
+    for (const { card } of buildReview(await loadCollection()).entries) {
+      // The 1 is the card's major revision, and 3000 is the time taken to answer, in milliseconds.
       await append(createCardGradedEvent(await unwrapValue(previewGrades(services, card, 1)), 'good', 'review', 3000));
     }
   };
@@ -29,11 +31,18 @@ async function createWeeklyLearner() {
     { kind: 'sectionRead', section: 'two-harbours', module: '9.1' },
     { kind: 'settingChanged', name: 'reviewOn', value: 'sunday' },
   );
-  await review();
-  return { services, append, collection, review, count: async () => buildReview(await collection()).entries.length };
+  await completeReview();
+  return {
+    services,
+    append,
+    collection: loadCollection,
+    review: completeReview,
+    count: async () => buildReview(await loadCollection()).entries.length,
+  };
 }
 
 test.each(weekdays)('the reviews of a learner who has chosen %s fall on that weekday', (reviewOn) => {
+  // Any seven consecutive days would do. A `readyBy` of 0 means that there's no deadline.
   for (let day = 20_500; day < 20_507; day++) {
     const lastReviewDay = getLastReviewDay({ reviewOn, readyBy: 0 }, day);
     const nextReviewDay = getNextReviewDay({ reviewOn, readyBy: 0 }, day);
@@ -45,47 +54,50 @@ test.each(weekdays)('the reviews of a learner who has chosen %s fall on that wee
   }
 });
 
-test('nothing is asked or counted as due until the chosen day, which has the week’s cards plus new ones', async () => {
-  const { services, collection, count } = await createWeeklyLearner();
+test('nothing is asked or counted as due until the review day, which has the ten waiting cards and ten new ones', async () => {
+  const { services, collection: loadCollection, count: countReviewCards } = await createWeeklyLearner();
   for (let day = 1; day < 7; day++) {
     services.advanceTime({ days: 1 });
-    expect([await count(), countDueCards(await collection())]).toEqual([0, 0]);
+    expect([await countReviewCards(), countDueCards(await loadCollection())]).toEqual([0, 0]);
   }
   services.advanceTime({ days: 1 });
-  expect(await count()).toBe(20);
+  expect(await countReviewCards()).toBe(20);
 });
 
 test('a missed weekly review stays open until it’s done', async () => {
-  const { services, review, count } = await createWeeklyLearner();
+  const { services, review: completeReview, count: countReviewCards } = await createWeeklyLearner();
   services.advanceTime({ days: 9 });
-  expect(await count()).toBe(20);
-  await review();
+  expect(await countReviewCards()).toBe(20);
+  await completeReview();
   services.advanceTime({ days: 3 });
-  expect(await count()).toBe(0);
+  expect(await countReviewCards()).toBe(0);
 });
 
 test('a weekly review gets the whole week’s minutes', async () => {
-  const { services, append, count } = await createWeeklyLearner();
+  const { services, append, count: countReviewCards } = await createWeeklyLearner();
   await append({ kind: 'settingChanged', name: 'reviewMinutesPerDay', value: 1 });
   services.advanceTime({ days: 7 });
-  expect(await count()).toBe(20);
+  // One minute only has room for three cards, but seven minutes have room for all twenty.
+  expect(await countReviewCards()).toBe(20);
 });
 
 test('waiting cards can be reviewed early, and setting a deadline or changing the setting restores daily reviews', async () => {
-  const { services, append, count } = await createWeeklyLearner();
+  const { services, append, count: countReviewCards } = await createWeeklyLearner();
   services.advanceTime({ days: 4 });
   expect(buildStudyMoreReview(await unwrapValue(readCollection(services))).entries).toHaveLength(10);
   await append({ kind: 'settingChanged', name: 'readyBy', value: toStudyDay(services.clock.now()) + 9 });
-  expect(await count()).toBe(12);
+  // The ten waiting cards, plus two new ones, because the twenty unstarted cards are spread over ten days.
+  expect(await countReviewCards()).toBe(12);
   await append(
     { kind: 'settingChanged', name: 'readyBy', value: 0 },
     { kind: 'settingChanged', name: 'reviewOn', value: 'everyDay' },
   );
-  expect(await count()).toBe(20);
+  expect(await countReviewCards()).toBe(20);
 });
 
-test('a grade button shows the review in which the card will return, while the card keeps its own due day', async () => {
+test('a grade button shows the next weekly review, although the card is due earlier', async () => {
   const { services } = await createWeeklyLearner();
+  // The learner hasn't seen this card yet.
   const preview = await unwrapValue(previewGrades(services, 'watch-25', 1));
   expect(describeNextReview(preview, 'good')).toBe('in 7 days');
   expect(preview.dueDays.good - preview.today).toBeLessThan(7);

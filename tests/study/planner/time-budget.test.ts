@@ -38,6 +38,7 @@ function dueCard(card: string, overrides: Partial<ReviewCard> = {}): ReviewCard 
 const defaultRequest = {
   cards: [] as ReviewCard[],
   newCards: [] as string[],
+  /** The number of cards that there's time for. */
   slots: 90,
   lastStudyDay: (TODAY - 1) as number | null,
 };
@@ -120,6 +121,7 @@ test('after a break of several days, the three easiest cards come first', () => 
     dueCard('clock-3', { lastDay: TODAY - 8 }),
     dueCard('quorum-6', { lastDay: TODAY - 7 }),
   ];
+  // Four days without study count as a break, but three don't.
   expectQueue({ cards, lastStudyDay: TODAY - 5 }, ['quorum-6', 'clock-3', 'lock-1', 'lease-0', 'quorum-2']);
   expectQueue({ cards, lastStudyDay: TODAY - 4 }, ['quorum-2', 'lease-0', 'lock-1', 'clock-3', 'quorum-6']);
 });

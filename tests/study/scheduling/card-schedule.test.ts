@@ -133,6 +133,7 @@ test('Good chooses the day with the fewest cards, and breaks ties by closeness t
 
   expect(computeDueDay(fsrs, card, TODAY, 'good', 0.9, new Map())).toBe(TODAY + idealInterval);
   expect(computeDueDay(fsrs, card, TODAY, 'good', 0.9, evenLoad)).toBe(TODAY + idealInterval);
+  // The lightest day wins even if it's the furthest from the ideal. Of two equally close days, the earlier one wins.
   expect(computeDueDay(fsrs, card, TODAY, 'good', 0.9, new Map([...evenLoad, [TODAY + maxDays, 19]]))).toBe(
     TODAY + maxDays,
   );
@@ -192,6 +193,7 @@ test('Hard doesn’t count as forgetting, so it never lowers the stability', () 
 });
 
 test('a new card that’s graded Good comes back in two days, as FSRS specifies', () => {
+  // 2.3065 is FSRS's default initial stability for Good.
   expect(computeNextMemory(fsrs, newCard, TODAY, 'good').stability).toBeCloseTo(2.3065, 6);
   expect(computeDueDays(newCard, 0.9, undefined)).toMatchObject({ again: TODAY + 1, hard: TODAY + 1, good: TODAY + 2 });
 });

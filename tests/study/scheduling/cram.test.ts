@@ -33,6 +33,7 @@ test('a round ends when every card has been known on the first try, or twice in 
         const answerPattern = asked
           .flatMap((answer) => (answer.place === index ? [answer.isKnown ? 'k' : 'm'] : []))
           .join('');
+        // A card is finished by a `k` on the first try, or else by its first `kk`.
         expect(answerPattern).toMatch(/^(k|(mk?)*mkk)$/);
         expect(cram.missed.includes(index)).toBe(answerPattern !== 'k');
       }

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { adjustRetention, computeForgettingRatio } from '#study/scheduling/forgetting-ratio.ts';
 
+/** Returns the forgetting ratio of a learner with `real` misses, where the model expected `expected`. */
 const computeRatio = (real: number, expected: number) => computeForgettingRatio([{ misses: { real, expected } }]);
 
 test('a learner who forgets as expected needs no correction', () => {

@@ -13,6 +13,7 @@ import {
 
 /** Starts a session with one card for each letter. */
 const createSession = (cards: string): Session => startSession([...cards].map((card) => ({ card, isNew: false })));
+/** Returns the waiting cards' letters in order, starting with the current card. */
 const formatQueue = (session: Session): string => session.waiting.map(({ card }) => card).join('');
 
 const anyMove = fc.oneof(fc.constantFrom(...grades), fc.constantFrom('remove a', 'remove c', 'remove f'));
@@ -43,6 +44,7 @@ test('if fewer than three cards are left, a forgotten card returns at the end', 
 });
 
 test('at the time limit, each missed card gets one last try and the unasked cards are dropped', () => {
+  // The session has 100 seconds, and each answer below takes 20.
   let session = startSession(createSession('abcdef').waiting, 100_000);
   const queues = [];
   for (const grade of ['again', 'good', 'again', 'again', 'again'] as const) {
@@ -96,7 +98,7 @@ test('the session records which step an undo would reverse', () => {
   expect(createSession('ab').past).toBeNull();
 });
 
-test('no card is in a session twice, and a card leaves only when it is graded or removed', () => {
+test('no card is in a session twice, a move removes at most one card, and Again removes none', () => {
   fc.assert(
     fc.property(fc.array(anyMove, { maxLength: 30 }), (moves) => {
       let session = createSession('abcdef');

@@ -4,6 +4,7 @@ import { dayStartMs, describeDue, toLocalDate, toStudyDay } from '#study/schedul
 
 const MINUTE_MS = 60_000;
 const HOUR_MS = 60 * MINUTE_MS;
+/** A time zone's offset, in minutes ahead of UTC. */
 const anyOffset = fc.integer({ min: -12 * 60, max: 14 * 60 });
 const anyDay = fc.integer({ min: -200_000, max: 200_000 });
 
@@ -46,7 +47,7 @@ test('a traveller’s study day follows their local calendar', () => {
   const sanFrancisco = toUtcMs('2026-05-01T15:00', -420);
   expect(sanFrancisco - tokyo).toBe(19 * HOUR_MS);
   expect(toStudyDay({ at: sanFrancisco, offset: -420 })).toBe(toStudyDay({ at: tokyo, offset: 540 }));
-  // A flight in the other direction can skip a study day, but never goes back to an earlier one.
+  // Flying the other way, from San Francisco to Tokyo, can skip a study day.
   expect(getStudyDay('2026-05-03T06:00', 540) - getStudyDay('2026-05-01T20:00', -420)).toBe(2);
 });
 

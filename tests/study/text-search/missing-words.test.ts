@@ -16,7 +16,10 @@ const documents = texts.map((text, textIndex): SearchDocument => ({
 }));
 const searchIndex = buildIndexAtOnce(documents, [['harbour', 'safe haven']]);
 
-/** Searches the index, and returns the number of results and each missing word with its suggested replacement. */
+/**
+ * Searches the index, and returns the number of results and each missing word with its suggested replacement. `ownText`
+ * stands in for the learner's own writing.
+ */
 function runSearch(query: string, ownText = '') {
   const ownTexts = { hasWord: (word: string) => hasWord(ownText, word), findCandidates: () => [] };
   const { matches, words } = searchCourse(searchIndex, query, ownTexts);

@@ -30,7 +30,7 @@ const sampleDocuments = [
   buildDocument('Lease'),
 ];
 
-test('an exact title comes first, then titles that begin with the query, titles that contain it, keywords, and descriptions', () => {
+test('an exact title comes first, then titles that begin with the query, titles that contain it, keywords, and body text', () => {
   expect(getTitles(search(sampleDocuments, 'lease'))).toEqual([
     'Lease',
     'Lease renewal',

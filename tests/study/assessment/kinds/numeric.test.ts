@@ -11,11 +11,13 @@ const localCallsItem: ItemOf<'numeric'> = {
   traps: [0.1, 0.03, 15, 60].map((value) => ({ value, why: `Why not ${value}.` })),
 };
 
+/** Expects `value` to match the trap whose value is `trapValue`, or to match no trap if that's `undefined`. */
 function expectTrap(value: number, trapValue: number | undefined, item = localCallsItem): void {
   expect(findTrap(item, value)?.value).toBe(trapValue);
 }
 
 test('a trap matches its own value and nearby values, using the correct answer’s relative tolerance', () => {
+  // The tolerance is 1 in 30, so the trap 15 matches within 0.5 and the trap 60 within 2.
   expectTrap(0.1, 0.1);
   expectTrap(15.4, 15);
   expectTrap(58, 60);

@@ -8,6 +8,7 @@ const MAX_SIMULATED_MS = 700_000;
 
 // Simulates the workers taking one job after another, until one of them finds that the next job hasn't arrived yet.
 testFamily(clearTheBacklog, ({ workers, workMs, arrivalsPerSecond, backlog }) => {
+  // Stagger the workers evenly over one job's duration, so that jobs are taken at a steady rate.
   const freeAtMs = Array.from({ length: workers }, (_, worker) => (worker * workMs) / workers);
   for (let takenCount = 0; ; takenCount++) {
     const nowMs = freeAtMs[takenCount % workers]!;

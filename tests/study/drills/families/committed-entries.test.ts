@@ -10,6 +10,7 @@ import { getCorrectAnswerTexts } from '../guessers.ts';
 import { buildRaftServer } from '../raft-server.ts';
 import { sampleDrill } from '../sample-drill.ts';
 
+// Tells a simulated Raft leader how much of its log each follower has, and returns the resulting commit index.
 testFamily(committedEntries, ({ term, commitIndex, logs: [leaderLog, ...followerLogs] }) => {
   const leader = { ...buildRaftServer(0, followerLogs.length + 1, term, leaderLog), commitIndex };
   becomeLeader(leader);
@@ -27,6 +28,7 @@ testFamily(committedEntries, ({ term, commitIndex, logs: [leaderLog, ...follower
 
 /** Applies the commit rule from figure 2 of the Raft paper, using only the prompt and grid that the learner sees. */
 function deriveCommitIndex(prompt: string, { rows }: Grid): number {
+  // The prompt's first number is the term. Its second, if it has one, is the current commit index.
   const [term, commitIndex = 0] = Array.from(prompt.matchAll(/\d+/g), ([digits]) => Number(digits));
   const logs = rows.map(({ cells }) => cells.map(({ text }) => Number(text)));
   const [leaderLog = []] = logs;

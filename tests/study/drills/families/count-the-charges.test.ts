@@ -3,6 +3,7 @@ import { requestResponse, serverNode } from '#simulation/protocols/request-respo
 import { testFamily } from '../family-properties.ts';
 import { createIsolatedNode } from '../isolated-node.ts';
 
+// Sends each attempt whose request isn't lost to the simulator's payment server, and counts the charges.
 testFamily(countTheCharges, ({ attempts, forgetsKeys }) => {
   const provider = createIsolatedNode(requestResponse({ retries: 0 }), serverNode, 2);
   const keys = attempts.map(({ key }) => Number.parseInt(key, 16));

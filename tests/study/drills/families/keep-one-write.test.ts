@@ -5,6 +5,8 @@ import type { MessageOf } from '#simulation/simulator/protocol.ts';
 import { testFamily } from '../family-properties.ts';
 import { createIsolatedNode } from '../isolated-node.ts';
 
+// Applies the writes as compare-and-swap operations for the `version` rule, and with the last-writer-wins protocol for
+// the other rules. Returns the colour that's left.
 testFamily(keepOneWrite, ({ rule, version, writes }) => {
   if (rule === 'version') {
     let row = { version, colour: '' };
@@ -22,6 +24,7 @@ testFamily(keepOneWrite, ({ rule, version, writes }) => {
     node.request({ kind: 'write', value: colour }, second + skewSeconds);
     network.push(...node.handle({ kind: 'timer', timer: 'sync' }));
   }
+  // An extra node receives every message, so it ends up with the winning write.
   const observer = createIsolatedNode(protocol, 3, 4);
   for (const message of network) observer.receive(message, 0);
   return [observer.durable.register?.value ?? ''];

@@ -5,6 +5,8 @@ import { testFamily } from '../family-properties.ts';
 
 const { empty, update, merge } = orSet();
 
+// Replays the steps on two OR-sets. A sync gives both people the merged cart, and a send only gives it to the other
+// person.
 testFamily(mergeTheCarts, ({ products, steps }, optionTexts) => {
   const initialCart = products.reduce((cart, element) => update(cart, { kind: 'add', element }, 0), empty(2));
   const carts = { Ann: initialCart, Ben: initialCart };

@@ -9,6 +9,7 @@ import type { MessageOf } from '#simulation/simulator/protocol.ts';
 import { testFamily } from '../family-properties.ts';
 import { createIsolatedNode } from '../isolated-node.ts';
 
+// Replays the events on the simulator's Lamport clocks, and sorts the options by their timestamps.
 testFamily(orderByLamport, ({ counts, events }, optionTexts) => {
   const nodes = counts.map((count, server) => {
     const node = createIsolatedNode(clocks({ kind: 'lamport' }), server, counts.length);
@@ -25,6 +26,7 @@ testFamily(orderByLamport, ({ counts, events }, optionTexts) => {
     } else network.push(...node.request({ name, to: verb === 'sends' ? 0 : null }));
     stamps.set(`${serverName(server)} ${verb} ${name}`, node.volatile.stamp[0]);
   }
+  // No two options may have the same timestamp, or their order would be ambiguous.
   expect(new Set(optionTexts.map((text) => stamps.get(text))).size).toBe(optionTexts.length);
   return optionTexts.toSorted((a, b) => Number(stamps.get(a)) - Number(stamps.get(b)));
 });
@@ -34,6 +36,8 @@ test.each(drillLevels)('the diagram shows each server’s clock and its events i
     const chat = generateSituation(orderByLamport, level, seed);
     const { picture } = orderByLamport.ask(chat);
     assert(picture?.kind === 'sequence', 'the drill has a sequence diagram');
+    // List the events in the order they're drawn. A message arrives straight after it's sent, unless `arrivesAfter`
+    // names another event.
     const drawnEvents = picture.events.flatMap((event) => [
       event.at ? `${event.at} ${event.label}` : `${event.from} sends ${event.label}`,
       ...picture.events

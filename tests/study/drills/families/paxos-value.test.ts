@@ -5,6 +5,7 @@ import { testFamily } from '../family-properties.ts';
 
 const { newDisk, step } = paxos();
 
+// Gives the promises to a simulated Paxos proposer, and returns the value that it proposes, if any.
 testFamily(paxosValue, ({ acceptors: size, ballot, wish, reports }) => {
   const disk = { ...newDisk(0, size), ballot, wants: { operation: 0, value: wish } };
   let volatile: PaxosVolatile = { phase: 'preparing', answers: [], proposal: null, chosen: null };

@@ -4,6 +4,8 @@ import { becomeLeader } from '#simulation/protocols/raft/server.ts';
 import { testFamily } from '../family-properties.ts';
 import { buildRaftServer } from '../raft-server.ts';
 
+// Gives a simulated Raft leader its followers' replies in order of arrival, and returns the time until every write is
+// committed. In a chain, each write waits for the previous one to commit.
 testFamily(quorumLatency, ({ followers, writes, isChain }) => {
   const leader = buildRaftServer(0, followers.length + 1, 1, []);
   becomeLeader(leader);

@@ -12,6 +12,7 @@ testFamily(reconcileThePods, ({ trouble, start, changes }) => {
   // The real controller creates one pod at a time, so keep running it until it stops writing.
   const node = createIsolatedNode(replicaSet(controllerView), controllerNode, 3);
   const pods = Array.from({ length: controllerView.pods }, (_, pod) => `old-${pod}`);
+  // Each pass creates one pod, so `version` is also the number of pods created so far.
   for (let version = 0; ; version++) {
     const [write] = node.receive({ kind: 'cached', version, pods }, cacheNode);
     if (write?.kind !== 'write') return [`${version}`];

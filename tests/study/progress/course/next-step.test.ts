@@ -39,6 +39,7 @@ const secondModule = buildModule('5.2', ['c']);
 const outlineModule = buildModule('5.3', [], { status: 'outline', items: 0 });
 const modules = [firstModule, secondModule, outlineModule];
 
+/** Builds the row of an unfinished section. `lastAt` is the time at which it was last open. */
 const openSection = (section: string, screen = 1, lastAt = 0): SectionRow => ({
   section,
   module: '',
@@ -224,6 +225,7 @@ test('a check attempt can’t be resumed if it was abandoned, or if it can no lo
   });
   const findStepAfter = (...checks: CheckRow[]) =>
     findNextStep(modules, [readSection('a'), { ...readSection('b'), lastAt: 9 }], checks);
+  // A pass needs 8 out of 10, so it's still possible after two misses, but not after three.
   expect(findStepAfter(attemptWithMisses(2))).toMatchObject({ kind: 'check', open: expect.anything() });
   expect(findStepAfter(attemptWithMisses(3))).toMatchObject({ kind: 'check', open: undefined });
   expect(

@@ -21,6 +21,7 @@ test('a learner who visits every day gets one outage a week, and each outage onl
     outageIdByDay.set(days, id);
     prompts.push(...buildOutageFinishEvents(id, monday + days));
   }
+  // The learner starts on a Wednesday, and then gets an outage on each of the next two Mondays.
   expect([...outageIdByDay.keys()]).toEqual([2, 7, 14]);
   expect(new Set(outageIdByDay.values()).size).toBe(3);
 });

@@ -11,6 +11,7 @@ import {
 
 const FORMATTED_ANSWER = `A **lock** ![](image:${'a'.repeat(32)})`;
 let versionCount = 0;
+/** Returns the row after one event that contains all these edits. */
 const applyEdits = (row: WritingRow, ...edits: (WritingEdit | null)[]) =>
   applyTextsWritten(row, {
     of: 'ownCard',

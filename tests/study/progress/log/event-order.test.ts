@@ -33,11 +33,11 @@ const hostileLogs: fc.Arbitrary<readonly LogEvent[]> = fc
     { selector: formatEventId, maxLength: 14 },
   )
   .map((events) =>
-    events.map(({ nonce, seen, ...head }) => ({
-      id: formatEventId({ ...head, nonce }),
-      at: head.tick,
+    events.map(({ nonce, seen, ...commonFields }) => ({
+      id: formatEventId({ ...commonFields, nonce }),
+      at: commonFields.tick,
       offset: 0,
-      ...head,
+      ...commonFields,
       ...(seen === null ? { kind: 'cardSung' } : { kind: 'clockCorrected', seen }),
     })),
   );
@@ -48,6 +48,7 @@ const hostileLogs: fc.Arbitrary<readonly LogEvent[]> = fc
  * by its own position.
  */
 function sortByDefinition(log: readonly LogEvent[]): readonly LogEvent[] {
+  /** Each entry is an event or a correction. At the same tick, `rank` puts events (0) before corrections (1). */
   type SortKey = readonly (readonly [tick: number, rank: number, name: string, seq: number, id: string])[];
   const buildSortKey = (event: LogEvent): SortKey => {
     const movingCorrections = findClockCorrections(log).filter(
@@ -144,6 +145,7 @@ test('if the clock is corrected more than once, events stay in the order in whic
   }
   const concepts = sortEvents(log).flatMap((event) => ('concept' in event ? [event.concept] : []));
   expect(concepts).toEqual(times.map((_, index) => `concept-${index}`));
+  // The clock goes back by more than a day three times.
   expect(findClockCorrections(log)).toHaveLength(3);
 });
 
@@ -166,6 +168,7 @@ test('a correction that lists more devices than fit in one event is split into s
     return { id: `${device}-1-x`, device, seq: 1, at: tick, offset: 0, tick, kind: 'conceptKept', concept: 'lease' };
   });
   const newEvents = buildNextEvents(log, 'a', { kind: 'conceptDropped', concept: 'lease' }, NOW_MS);
+  // A correction event lists at most 1,000 devices, so there are three of them, followed by the event itself.
   expect(newEvents).toHaveLength(4);
   expect(sortEvents([...newEvents, ...log]).filter(({ kind }) => kind !== 'clockCorrected')).toEqual([
     ...log,

@@ -6,6 +6,7 @@ import { historyArbitrary } from '#tests/support/histories.ts';
 
 const threeLogs = historyArbitrary.map(({ logs: [a = [], b = [], c = []] }) => [a, b, c] as const);
 
+/** Merges two logs, and throws if they conflict. */
 function union(a: readonly LogEvent[], b: readonly LogEvent[]): readonly LogEvent[] {
   const result = mergeLogs(a, b);
   if (!result.ok) throw new Error(`conflict over ${result.error.ids.join()}`);
@@ -42,8 +43,8 @@ test('merging never loses or invents an event', () => {
 });
 
 test('two different events with the same ID are a conflict, whichever log is merged into the other', () => {
-  const head = { device: 'a', seq: 1, at: 5, offset: 0, tick: 5, kind: 'conceptKept' };
-  const events: LogEvent[] = ['a-1-x', 'a-1-y'].map((id) => ({ ...head, id, concept: 'lease' }));
+  const commonFields = { device: 'a', seq: 1, at: 5, offset: 0, tick: 5, kind: 'conceptKept' };
+  const events: LogEvent[] = ['a-1-x', 'a-1-y'].map((id) => ({ ...commonFields, id, concept: 'lease' }));
   const changedEvents = events.map((event) => ({ ...event, concept: 'quorum' }));
   const conflict = { ok: false, error: { kind: 'conflict', ids: ['a-1-x', 'a-1-y'] } };
   expect(mergeLogs(events, changedEvents)).toEqual(conflict);

@@ -90,6 +90,7 @@ function createDevice(name: string) {
   return {
     events,
     merge: services.progress.merge,
+    /** Moves the clock by this many days, which can be negative, plus a minute. */
     wait: (days: number) => void (nowMs += days * DAY_MS + 60_000),
     act: async (kind: Exclude<ActionKind, 'merge'>, card: string) => {
       const event = await buildEvent(kind, card);
@@ -111,6 +112,7 @@ function createDevice(name: string) {
 }
 
 const getStrengthRank = (level?: ConceptLevel) => strengths.indexOf(level?.strength ?? 'learning');
+/** True if `a` is better than `b` in either respect: it's stronger, or `b` is fading and `a` isn't. */
 const isBetter = (a?: ConceptLevel, b?: ConceptLevel) =>
   getStrengthRank(a) > getStrengthRank(b) || (b?.isFading === true && !a?.isFading);
 
@@ -130,6 +132,7 @@ test('neither a miss nor the passing of time improves a level, a recall never wo
         if ([...recallGrades, 'pass'].includes(cause)) {
           expect(isBetter(before.level, after.level), failureMessage).toBe(false);
         }
+        // The causes that start with `card` are `cardSuspended` and `cardResumed`.
         if (cause.startsWith('card')) expect(after.held, failureMessage).toEqual(before.held);
         coveredStates.add(formatConceptLevel(after.level));
         if (after.level && isRecallLow(after.level)) {
@@ -150,6 +153,7 @@ test('neither a miss nor the passing of time improves a level, a recall never wo
     }
   });
   await fc.assert(property, { seed: 1, numRuns: chooseSweepSize(60, 1000), endOnFailure: true });
+  // Make sure that the random visits reached every level, and low recall.
   expect([...coveredStates].sort()).toEqual([
     'Fading',
     'Familiar',

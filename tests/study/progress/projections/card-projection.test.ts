@@ -253,6 +253,8 @@ test('a grade’s study day depends on the time zone it was given in, not the on
     replayRow([
       buildNextEvent([], 'a', buildGradeEvent([], card, 'again', lateInTokyo, { offset }), lateInTokyo, offset),
     ]).lastDay;
+  // The offsets are minutes ahead of UTC. 18:30 UTC is 03:30 in Tokyo (+540), but 04:30 at +600, where the next study
+  // day has begun.
   expect(getGradeDay(540)).toBe(FIRST_DAY);
   expect(getGradeDay(600)).toBe(FIRST_DAY + 1);
   expect(getGradeDay(-480)).toBe(FIRST_DAY);
@@ -299,5 +301,6 @@ test('a clock that jumps back to before the last gap between grades doesn’t we
 
 test('a due day that had already passed when the grade was given is recomputed', () => {
   const lateGrade = buildNextEvent([], 'a', buildGradeEvent([], card, 'good', NOON_MS), NOON_MS + 3 * DAY_MS);
+  // The grade is logged on day 3, and a new card that's graded Good returns two days later.
   expect(replayRow([lateGrade]).dueDay).toBe(FIRST_DAY + 5);
 });

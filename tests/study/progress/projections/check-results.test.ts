@@ -50,6 +50,7 @@ const concurrentAttempts = (anyDevices: fc.Arbitrary<string[]>) =>
       devices: anyDevices,
       shared: fc.nat(9),
       marks: fc.tuple(anyMarks, anyMarks, anyMarks),
+      // Enough turns for three takers to write ten answers and a result each.
       turns: fc.array(fc.nat(5), { minLength: 33, maxLength: 33 }),
     })
     .map(({ devices, shared, marks, turns }) => {
@@ -60,11 +61,16 @@ const concurrentAttempts = (anyDevices: fc.Arbitrary<string[]>) =>
           .map((item, index) => buildAnswer(item, marks[takerIndex]![shared + index]!, `by-${takerIndex}`));
         const { right, of, passed } = computeCheckResult([...sharedAnswers, ...ownAnswers]);
         /** The events that this taker hasn't written yet. */
-        const left: EventBody[] = [
+        const pendingEvents: EventBody[] = [
           ...ownAnswers.map(toAnswerEvent),
           { kind: 'checkFinished', ...attemptFields, right, of, passed },
         ];
-        return { device, left, answers: [...sharedAnswers, ...ownAnswers], result: { right, of, passed } };
+        return {
+          device,
+          left: pendingEvents,
+          answers: [...sharedAnswers, ...ownAnswers],
+          result: { right, of, passed },
+        };
       });
       const deviceEvents = sharedAnswers.map((answer) => ['phone', toAnswerEvent(answer)] as const) as [
         string,

@@ -145,6 +145,7 @@ test('a day counts everything that was done on it, and at most one minute for ea
     puzzlesSolved: 0,
     questions: 0,
     hasOtherAnswers: true,
+    // 4 seconds for the first grade, plus the one-minute limit for the slow one.
     reviewMs: 64_000,
   });
 });

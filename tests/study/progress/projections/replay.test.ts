@@ -67,6 +67,7 @@ test('undoing a grade restores every row exactly, including the due day', () => 
 
 test('an undo works even if it sorts before the grade that it undoes', () => {
   const gradeEvent = buildNextEvent([], 'a', buildGradeEvent([], 'lease', 'good', 1e12), 1e12);
+  // The study day starts at 04:00.
   const day = Math.floor((1e12 - 4 * 3_600_000) / 86_400_000);
   const undo = buildNextEvent([], 'b', { kind: 'gradeUndone', target: gradeEvent.id, card: 'lease', day }, 5e11);
   expect(replayRows([undo, gradeEvent])).toEqual(new Map());
@@ -74,6 +75,7 @@ test('an undo works even if it sorts before the grade that it undoes', () => {
 
 test('an undo that names the wrong card or day changes nothing', () => {
   const gradeEvent = buildNextEvent([], 'a', buildGradeEvent([], 'lease', 'good', 1e12), 1e12);
+  // The study day starts at 04:00.
   const day = Math.floor((1e12 - 4 * 3_600_000) / 86_400_000);
   for (const wrongFields of [
     { card: 'quorum', day },

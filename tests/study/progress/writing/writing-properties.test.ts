@@ -30,6 +30,7 @@ const anyHistory = fc.array(
     device: fc.nat(2),
     /** The device to merge from, if the action is `merge`. */
     other: fc.nat(2),
+    // `choose` resolves a conflict by typing over all of the field's versions. Repeated actions are picked more often.
     action: fc.constantFrom('type', 'type', 'type', 'clear', 'delete', 'choose', 'merge', 'merge'),
     field: fc.constantFrom('prompt', 'answer'),
     /** How wrong the device's clock is, in hours. */
@@ -47,10 +48,10 @@ test.each(writingKinds)(
         const typedTexts: string[] = [];
         const replacedTexts = new Set<string>();
         const deletedTexts = new Set<string>();
-        for (const { device, other, action, field, clockHours } of history) {
+        for (const { device, other: sourceDevice, action, field, clockHours } of history) {
           const row = rowOn(device);
           const text = action === 'clear' ? '' : `Text ${typedTexts.length}.`;
-          if (action === 'merge') merge(device, other);
+          if (action === 'merge') merge(device, sourceDevice);
           else if (action === 'delete') {
             for (const visibleText of listVisibleTexts(row)) deletedTexts.add(visibleText);
             if (hasWritingContent(row)) write(device, buildDeleteEdit(row), clockHours);
@@ -108,9 +109,9 @@ test.each(['designReview', 'wording'] as const)(
         const { logOf, append, merge, exchange } = createWritingDevices(kind);
         const typedTexts: string[] = [];
         const removedTexts = new Set<string | undefined>();
-        for (const { device, other, action, field } of history) {
+        for (const { device, other: sourceDevice, action, field } of history) {
           const form = getLegacyForm(logOf(device));
-          if (action === 'merge') merge(device, other);
+          if (action === 'merge') merge(device, sourceDevice);
           else if (action === 'delete') {
             for (const visibleText of Object.values(form)) removedTexts.add(visibleText);
             if (Object.values(form).some((visibleText) => visibleText !== '')) {
