@@ -1,6 +1,7 @@
 /**
- * Writes a backup or an import to the log, off the main thread. This worker opens the database itself, because sending
- * it the whole log would block the page. It announces changes on the broadcast channel that the tabs use.
+ * Restores a backup, or appends an import's events, to the progress log off the main thread. This worker opens the
+ * database itself, because sending it the whole log would block the page. It announces changes on the broadcast channel
+ * that the tabs use.
  */
 import type { Result } from '#base/result.ts';
 import type { EventBody, EventHead } from '#study/progress/log/event.ts';
@@ -35,7 +36,10 @@ export type RestoreReply =
   | ProgressReply
   | { readonly kind: 'restored'; readonly restored: Result<RestoreReport, RestoreError> };
 
-/** Only the events' heads are sent back, because the page already has their bodies. */
+/**
+ * `received` acknowledges a batch. `appended` only has each event's head (its ID, device, counters and time), because
+ * the page already has the bodies.
+ */
 export type AppendReply =
   | ProgressReply
   | { readonly kind: 'received' }
@@ -43,6 +47,7 @@ export type AppendReply =
 
 const reply = (message: RestoreReply | AppendReply): void => postMessage(message);
 const onProgress = (fraction: number): void => reply({ kind: 'progress', fraction });
+/** This is never cleared, because the page starts a new worker for each append. */
 const receivedBatches: (readonly EventBody[])[] = [];
 
 async function withStore<Value>(names: LogNames, operation: (store: ProgressStore) => Promise<Value>): Promise<Value> {
@@ -75,8 +80,8 @@ async function handleRequest(request: RestoreRequest | AppendRequest): Promise<R
   return { kind: 'appended', heads: { ok: true, value: heads } };
 }
 
-// A rejected promise in a worker doesn't reach the page, but an error passed to `reportError` does. The page then does
-// the work itself.
+// The page wouldn't see an unhandled rejection, so we pass failures to `reportError`. The page then falls back to doing
+// the work on the main thread.
 addEventListener('message', ({ data }: MessageEvent<RestoreRequest | AppendRequest>) => {
   handleRequest(data).then(reply, reportError);
 });

@@ -60,6 +60,8 @@ export async function* searchProtocol(
     return { kind: 'failed', why: `${entry.name}: ${describeVariationError(exampleResult.error)}.` };
   }
   const answer = yield* searchWithShownFaults(exampleResult.value, limit, shownMoves, sliceSize);
+  // `broken` names a protocol rule that was deliberately disabled. If the search found a violation, add that rule's
+  // description.
   const brokenRuleDescription = entry.brokenRules[variation.broken ?? ''];
   return answer.kind === 'found' && brokenRuleDescription !== undefined
     ? { ...answer, missing: brokenRuleDescription }
@@ -68,7 +70,8 @@ export async function* searchProtocol(
 
 /**
  * Searches the example as it is and, if its invariants hold, again with the faults that the learner has seen. The first
- * search is small enough for any phone. If the second reaches the limit, we return the first one's answer.
+ * search is small enough for any phone. If the second reaches the limit, we return the first one's answer, marked with
+ * `hasFewerFaults`.
  */
 async function* searchWithShownFaults(
   example: ProtocolExample<AnyProtocol>,

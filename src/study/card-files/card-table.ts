@@ -64,8 +64,8 @@ export interface CardTable extends Required<Omit<TableChoices, 'notation'>>, Pic
   /** The name of each column, or '' for a column without one. */
   readonly names: readonly string[];
   /**
-   * Only set for a header row that releases up to 1.6.0 imported as a card. The cells below it are still parsed the way
-   * those releases parsed them.
+   * The question and answer columns. Only set for a header row that releases up to 1.6.0 imported as a card. The cells
+   * below it are still parsed the way those releases parsed them.
    */
   readonly sideColumns: SideColumns | undefined;
   /** For a JSON file, the name of the deck that contains its cards. */
@@ -87,6 +87,7 @@ const COMPARISON_ROW_COUNT = 50;
 
 export type TableError = 'tooManyRows' | 'longHeader';
 
+/** Parses delimited text or a Markdown table, guessing whatever the learner hasn't chosen. */
 export async function readTable(
   text: string,
   choices: TableChoices,
@@ -255,7 +256,10 @@ function findAmbiguousFirstRow(
     : undefined;
 }
 
-/** Rows copied from a chat or a README may still be inside a code fence, so this blanks out the fence lines. */
+/**
+ * Splits the text into lines, without any byte order mark or NULs. Rows copied from a chat or a README may still be
+ * inside a code fence, so the fence lines are blanked out.
+ */
 function splitIntoLines(text: string): readonly string[] {
   const lines = text
     .replace(/^\uFEFF+/, '')
@@ -267,8 +271,8 @@ function splitIntoLines(text: string): readonly string[] {
 }
 
 /**
- * If a spreadsheet re-saves a file, it keeps the headers but may change the separator, so we check that the declared
- * one is actually used.
+ * Returns the declared separator if the rows use it, and otherwise a guess. We have to check, because a spreadsheet
+ * that re-saves a file keeps the headers but may change the separator.
  */
 function chooseStandardSeparator(lines: readonly string[], headers: FileHeaders): string {
   const declaredSeparator = getDeclaredSeparator(headers);
@@ -281,6 +285,7 @@ function chooseStandardSeparator(lines: readonly string[], headers: FileHeaders)
 /** Finds the index of the first row below any title (`firstRowIndex`), and whether it's a header row (`hasNames`). */
 function findTableStart(rows: readonly SourceRow[], headers: FileHeaders, hasNamesChoice: boolean | undefined) {
   const topRows = rows.slice(0, MAX_HEADER_SEARCH_ROWS).map(({ cells }) => cells.slice(0, MAX_IMPORT_COLUMNS));
+  // A first row with one of Quorum's GUIDs is a card from our own export, whatever its cells say.
   const hasQuorumGuid = topRows[0]?.[getDeclaredColumn(headers, 'guid')]?.startsWith('quorum-') === true;
   // Ignore these columns, so that a note of type "Cloze" in the deck "Definitions" isn't mistaken for a header row.
   const metadataColumns = (['notetype', 'deck', 'tags'] as const).map((role) => getDeclaredColumn(headers, role));
@@ -309,9 +314,9 @@ function findTableStart(rows: readonly SourceRow[], headers: FileHeaders, hasNam
 }
 
 /**
- * Guesses whether the cells are HTML. Old Anki exports don't declare their HTML, so one row with a tag is enough for a
- * possible export. In a spreadsheet, an occasional tag is more likely to be literal text, so we require 30% of the
- * rows, and at least three.
+ * Guesses whether the cells are HTML, from the first 1,000 rows. Old Anki exports don't declare their HTML, so one row
+ * with a tag is enough for a possible export. In a spreadsheet, an occasional tag is more likely to be literal text, so
+ * we require 30% of the rows, and at least three.
  */
 function isProbablyHtml(rows: readonly SourceRow[], headers: FileHeaders, mayBeAnkiExport: boolean): boolean {
   const sample = rows.slice(0, 1000);

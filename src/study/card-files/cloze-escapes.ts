@@ -19,8 +19,8 @@ export function getClozeBreak(before: string, after: string): string {
 }
 
 /**
- * Inserts a break between repeated colons or closing braces, and after one at the end, in case the next text starts
- * with another.
+ * Inserts a break inside each `::` and `}}`. It also adds one after a final `:` or `}`, in case the text that follows
+ * starts with the same character.
  */
 export const insertClozeBreaks = (text: string): string => text.replaceAll(/([:}])(?=\1|$)/g, `$1${CLOZE_BREAK}`);
 

@@ -31,8 +31,9 @@ export async function readCollapsibleQuestion(
 }
 
 /**
- * `expanded` has the collapsed content visible in its question, as in releases up to 1.5.0. If there's nothing to move,
- * it's returned unchanged.
+ * Returns the sides with the question's collapsed content appended to the answer, unless the answer already contains
+ * it. `expanded` is the card with that content still in its question, as in releases up to 1.5.0. It's returned
+ * unchanged if there's nothing to move.
  */
 export function moveCollapsedToAnswer(expanded: CardSides, question: CollapsibleQuestion | null): CardSides {
   if (!question || question.folded.length === 0) return expanded;
@@ -42,7 +43,7 @@ export function moveCollapsedToAnswer(expanded: CardSides, question: Collapsible
     ...question.folded,
   ]);
   const prompt = texts[0]?.text ?? '';
-  // CSS may hide the whole collapsible section.
+  // The question is the same either way if CSS hides the whole collapsible section, so there's nothing to move.
   if (prompt === expanded.prompt) return expanded;
   const [answer = '', ...collapsedTexts] = texts.slice(1).map(({ unescaped }) => unescaped);
   const normalisedAnswer = normaliseForComparison(answer);

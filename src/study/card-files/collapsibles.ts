@@ -15,7 +15,7 @@ export interface CollapsibleSplit {
 export const isClosedDetails = ({ name, attributes }: HtmlElement): boolean =>
   name === 'details' && !('open' in attributes);
 
-/** Returns `null` if `findCollapsibles` finds no collapsed content in the side. */
+/** Splits a side into its visible part and its collapsed content. Returns `null` if `findCollapsibles` finds none. */
 export function splitAtCollapsibles(side: string): CollapsibleSplit | null {
   const collapsibles = /<details/i.test(side) ? findCollapsibles(side) : [];
   if (collapsibles.length === 0) return null;

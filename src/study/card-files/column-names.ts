@@ -55,7 +55,10 @@ export function findColumnRole(cell: string): ColumnRole | undefined {
   return ROLES_BY_NAME.get(name) ?? (name.length > 3 ? ROLES_BY_NAME.get(name.replace(/[sn]$/, '')) : undefined);
 }
 
-/** Whether a row names both sides of a card. That's enough evidence to accept it as a header even below a title. */
+/**
+ * Whether the cells include a name for the front of a card and one for its back, such as "Term" and "Definition".
+ * That's enough to accept the row as a header row, even below a title.
+ */
 export function hasBothSideNames(cells: readonly string[]): boolean {
   const roles = cells.map(findColumnRole);
   const hasAnyRole = (...expectedRoles: ColumnRole[]) => expectedRoles.some((role) => roles.includes(role));
@@ -70,7 +73,7 @@ export function isHeaderRow(cells: readonly string[], rowsBelow: readonly (reado
   const nonEmptyCells = dropBlankCells(cells);
   const recognisedCells = nonEmptyCells.filter((cell) => cell.trim().length > 1 && findColumnRole(cell) !== undefined);
   if (hasBothSideNames(cells)) return true;
-  // In a deck about languages, every row contains language names.
+  // A row of language names is a card if most of the rows below have one too, as in a deck about languages.
   if (looksLikeColumnNames(cells) && hasLanguageName(cells) && fractionWhere(rowsBelow, hasLanguageName) > 0.5) {
     return false;
   }

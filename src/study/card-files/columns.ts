@@ -76,7 +76,7 @@ export function guessColumns(table: CardTable, sample: readonly SourceRow[]): Co
 export function guessPlainColumns(table: CardTable, sample: readonly SourceRow[]): ColumnMapping {
   const fieldColumns = listFieldColumns(table);
   const getCells = (column: number) => dropBlankCells(sample.map(({ cells }) => cells[column]?.slice(-500) ?? ''));
-  // If there's a column called "Answer", one called "A" is a quiz's first option, so one-letter names sort last.
+  // One-letter names sort last, because next to a column called "Answer", a column called "A" is a quiz's first option.
   const rankedFields = fieldColumns.toSorted(
     (a, b) => Number(table.names[a]?.length === 1) - Number(table.names[b]?.length === 1),
   );
@@ -175,10 +175,14 @@ const hasWords = (cell: string): boolean => cell.replaceAll(/<img[^>]*>|\[sound:
 
 /** Whether the cells are neither serial numbers nor a few repeated values. */
 const isVaried = (cells: readonly string[]): boolean =>
+  // A serial number looks like "12", "12." or "Q-12".
   fractionWhere(cells, (cell) => /^\s*[a-z]{0,3}[-_]?\d+\.?\s*$/i.test(cell)) < 0.9 &&
   new Set(cells).size > cells.length / 2;
 
-/** Tags aren't sentences, and they either repeat or look like identifiers. */
+/**
+ * Whether a column looks like tags: its cells aren't sentences or just numbers, and its words either repeat or look
+ * like identifiers.
+ */
 function looksLikeTags(cells: readonly string[]): boolean {
   if (cells.length === 0 || fractionWhere(cells, (cell) => /[<>?!。]|\.\s*$/.test(cell)) > 0.05) return false;
   const words = cells.flatMap((cell) => cell.trim().split(/[\s,]+/));

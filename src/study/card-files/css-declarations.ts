@@ -49,7 +49,8 @@ function expandShorthand(property: string, value: string): CssStyle {
     };
   }
   if (property !== 'margin' && property !== 'padding') return {};
-  // With fewer than four values, left and right are equal, which makes a box rather than an indent.
+  // Only the fourth value, which is the left side, counts. With fewer values, left and right are equal, so it isn't an
+  // indent.
   return { [`${property}-left`]: value.split(/\s+/)[3] ?? '0' };
 }
 

@@ -35,6 +35,7 @@ export const emptyStyleContext: StyleContext = { sheets: [], outer: [] };
 const MAX_RULES_PER_KEY = 60;
 const MAX_SELECTOR_LENGTH = 200;
 
+/** Parses the supported rules, and indexes each by the last key of its selector, such as `.back` for `p div.back`. */
 export function parseCardStylesheet(css: string): ParsedStylesheet {
   const sheet = new Map<string, CssRule[]>();
   for (const [order, { selector, declarations }] of findTopLevelBlocks(css).flatMap(parseBlockRules).entries()) {
@@ -55,7 +56,10 @@ interface CssBlock {
   readonly body: string;
 }
 
-/** Skips blocks that are nested or contain other blocks, such as `@media` and the rules inside it. */
+/**
+ * Returns the stylesheet's top-level rule blocks. At-rules that contain other blocks, such as `@media`, are skipped
+ * along with their content.
+ */
 function findTopLevelBlocks(css: string): readonly CssBlock[] {
   const blocks: CssBlock[] = [];
   let depth = 0;

@@ -52,8 +52,10 @@ export function rankSeparators(
       !areOverlapping(candidate, bestCandidate),
   );
   const customSeparators = [bestCandidate, ...equallyPlausible].map(({ separator }) => separator);
-  // If one separator splits far more lines than the other, it usually wins outright.
+  // If one separator splits far more lines than the other, it wins outright. The exception, below, is a standard
+  // separator that looks like punctuation and doesn't split nearly all lines.
   if (standardCandidate.coverage < HIGH_COVERAGE * bestCandidate.coverage) return customSeparators;
+  // A comma or semicolon that's usually followed by a space is probably just punctuation.
   const isStandardInProse =
     ',;'.includes(standardSeparator) &&
     fractionWhere(sample, (line) => line.includes(`${standardSeparator} `)) > standardCandidate.coverage / 2;
@@ -91,6 +93,7 @@ function findCandidates(sample: readonly string[]): readonly SeparatorCandidate[
     }
   }
   const hasClozes = maskedLines.some(containsCloze);
+  // Being distinctive outweighs coverage, and surrounding spaces break near-ties.
   const getScore = (candidate: SeparatorCandidate): number =>
     candidate.coverage + Number(isDistinctive(candidate)) + Number(candidate.separator.includes(' ')) / 10;
   // Of the most common runs, the first filter rules out `_`, `$` and `<` (single or in pairs), a lone `:`, `;` or `|`,
@@ -137,7 +140,8 @@ function measureSeparator(lines: readonly string[], separator: string): Separato
 
 /**
  * Whether `run`, such as the `;;` in `a;;b`, is two standard separators around an empty cell rather than one custom
- * separator. We assume so if the file also uses the standard separator on its own.
+ * separator. We assume so if a line has the standard separator but no `run`, or if most lines also have it outside
+ * `run` and with no space after it.
  */
 const hasEmptyColumn = (lines: readonly string[], run: string, standardSeparator: string): boolean =>
   lines.some((line) => line.includes(standardSeparator) && !line.includes(run)) ||

@@ -28,7 +28,7 @@ const FENCE_PATTERN = /^\s*(?:`{3,}|~{3,}) ?(\w*)\s*$/;
 const MAX_SURROUNDING_LINES = 40;
 const MAX_SAMPLE_LINES = 200;
 
-/** Returns `null` if this isn't such a reply, so the whole text should be parsed. */
+/** Returns the fenced cards, or `null` if this isn't such a chat reply and the whole text should be parsed. */
 export function findFencedCards(text: string): FencedCards | null {
   // Give up early if there's no fence, and no line after the first starts with `[` or `{`.
   if (!/```|~~~|[\r\n][[{]/.test(text)) return null;
@@ -64,8 +64,8 @@ export function findFencedCards(text: string): FencedCards | null {
 }
 
 /**
- * Finds the outermost fences. Fenced Markdown may contain its own code blocks, which we recognise by their language,
- * and a truncated reply is missing its closing fence.
+ * Finds the outermost fences. Inside a fence, a fence line with a language opens a nested code block, and one without
+ * closes the innermost block. An unclosed fence, as in a truncated reply, runs to the end of the text.
  */
 function findFences(lines: readonly string[]): readonly Fence[] {
   const fences: Fence[] = [];
@@ -90,7 +90,10 @@ function findUnfencedJson(lines: readonly string[]): readonly Fence[] {
   return hasIntroduction ? [{ language: 'unfenced', from, to }] : [];
 }
 
-/** Whether the lines are a JSON list or a table with names such as "question" and "answer". */
+/**
+ * Whether the lines are a JSON list or a table with names such as "question" and "answer". A JSON list of quiz
+ * questions counts too.
+ */
 function hasSideNames(lines: readonly string[]): boolean {
   const sample = lines.join('\n').slice(0, 20_000).trim();
   if (!/^[[{]/.test(sample)) return hasBothSideNames((lines[0] ?? '').replaceAll('"', '').split(/[,;|\t]/, 100));
@@ -112,6 +115,8 @@ function mayBeCards({ language }: Fence, lines: readonly string[]): boolean {
  */
 function hasCardsOutside(linesBefore: readonly string[], linesAfter: readonly string[], fenceCount: number): boolean {
   const isQuestion = (line: string): boolean => looksLikeQuestion(line.replaceAll('*', ''));
+  // Card syntax: tab-separated cells, `::`, `#card`, `<details>`, a heading with a question mark, or a label such as
+  // "Q:".
   const hasCardMarker = (line: string): boolean =>
     /\S\t+\S|::|#card|<details|^#.*\?|^\W{0,9}(?:Q|A|Question|Answer|Front|Back)\W{0,2}:/.test(line);
   // After an odd number of quotes, the fence is probably inside a quoted CSV cell.

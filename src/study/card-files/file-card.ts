@@ -25,7 +25,10 @@ export interface IncomingCard {
   /** For a reversed card text, the identity that its reverse has if an earlier parser imported that separately. */
   readonly backIdentity?: string;
   readonly text: CardText;
-  /** The sides that earlier releases produced, if they may have dropped part of the row or merged later slides. */
+  /**
+   * The sides as earlier releases parsed them, if they may differ, for example by dropping part of the row or merging
+   * later slides.
+   */
   readonly formerText?: Pick<CardText, 'markup' | 'prompt' | 'answer'>;
   /** Whether the card refers to an image or sound that didn't come with the file. */
   readonly lacksPictures?: boolean;

@@ -2,7 +2,10 @@
 import { standardSeparators } from './separator.ts';
 
 export interface FileHeaders {
-  /** The number of lines up to and including the last header, or 0 if there are no headers. */
+  /**
+   * The number of lines up to and including the last header, or 0 if there are no headers. It's also the index of the
+   * first line after them.
+   */
   readonly lines: number;
   /** Whether any of the headers is an Anki header. Only then does a row starting with `#` count as a comment. */
   readonly isAnki: boolean;
@@ -10,6 +13,7 @@ export interface FileHeaders {
   readonly values: ReadonlyMap<string, string>;
 }
 
+/** Matches an Anki header such as `#deck:Birds`, and captures its key and value. The line may start with a quote. */
 const HEADER_PATTERN =
   /^"?#\s*(separator|html|tags|columns|notetype|deck|if matches|match scope|(?:guid|notetype|deck|tags) column)\s*:(.*)$/i;
 
@@ -19,7 +23,8 @@ export function readHeaders(lines: readonly string[]): FileHeaders {
   let lineCount = 0;
   let isAnki = false;
   for (const [index, line] of lines.entries()) {
-    // The first line may also be `tags:…`, without the `#`.
+    // The first line may also be a bare tags header, such as `tags:birds owls`. It doesn't count if it looks like a
+    // card: `tags::answer`, or a line with a tab, comma or semicolon.
     const [, key, value = ''] =
       HEADER_PATTERN.exec(line) ?? (index === 0 ? /^(tags):(?!:)([^\t,;]*)$/.exec(line) : null) ?? [];
     const excelSeparator = /^"?sep=(.)"?[,;\t]*$/i.exec(line)?.[1];
@@ -34,8 +39,8 @@ export function readHeaders(lines: readonly string[]): FileHeaders {
 }
 
 /**
- * Returns a header's value, or '' if it's missing. Strips the trailing separators and quotes that a spreadsheet adds
- * when it re-saves the file.
+ * Returns a header's value, or '' if it's missing. The value ends at its last character that isn't a double quote,
+ * comma, semicolon or whitespace, because a spreadsheet appends those when it re-saves the file.
  */
 export const getHeaderValue = ({ values }: FileHeaders, key: string): string =>
   /^[^]*[^"\s,;]/.exec(values.get(key) ?? '')?.[0].trim() ?? '';
@@ -48,6 +53,8 @@ export function getDeclaredColumn(headers: FileHeaders, role: 'guid' | 'notetype
 
 /** Returns the standard separator that the headers declare, either by name ("comma") or as the character itself. */
 export function getDeclaredSeparator(headers: FileHeaders): string | undefined {
+  // Use the raw value, because the separator may itself be a tab, space, comma or semicolon, which `getHeaderValue`
+  // strips. If the value is all whitespace, its first character is the separator.
   const value = headers.values.get('separator') ?? '';
   const character = value.trim()[0] ?? value[0] ?? '';
   return (

@@ -12,7 +12,10 @@ export interface FieldContext {
   readonly images: ReadonlyMap<string, string>;
   /** Whether to treat newlines as line breaks. Set when the HTML has no line-break tags. */
   readonly preservesNewlines: boolean;
-  /** Set inside a code block, which can only hold plain lines, or a table cell, which can't hold a code block. */
+  /**
+   * `code` inside a code block, which can only hold plain lines. `cell` inside a table cell, which can't hold a code
+   * block.
+   */
   readonly within?: 'code' | 'cell';
 }
 
@@ -127,7 +130,8 @@ function layOutNode(node: HtmlNode, parentStyle: TextStyle, context: FieldContex
   if (context.within !== 'code' && STRUCTURAL_BLOCK_PATTERN.test(name)) {
     return collector.addLine({ kind: 'block', element: node, textStyle });
   }
-  // Treat multi-line `<code>` as a block and keep its spaces, because Anki's text export omits the CSS that did so.
+  // Treat multi-line `<code>` as a block and keep its spaces. Anki's text export omits the CSS that displayed it that
+  // way.
   if (name === 'code' && parentStyle.kind !== 'code' && extractVerbatimText(children).trim().includes('\n')) {
     return collector.addLine({
       kind: 'block',

@@ -180,9 +180,9 @@ function buildListChunks(block: BlockLine, context: FieldContext): readonly Chun
 }
 
 /**
- * Markdown only supports numbers that count upwards. Any other marker becomes the first word of a bulleted item,
- * followed by a no-break space. `markdown-nodes.ts` shows that word instead of the bullet, and older releases show
- * both.
+ * Converts one list. Markdown only supports bullets and numbers that count upwards, so any other marker (such as "C.")
+ * becomes the first word of a bulleted item, followed by a no-break space. `markdown-nodes.ts` shows that word instead
+ * of the bullet, and older releases show both.
  */
 function listToMarkdown(
   items: readonly HtmlListItem[],
@@ -226,6 +226,7 @@ function tableToMarkdown({ element, textStyle }: BlockLine, context: FieldContex
       ? ''
       : nodesToMarkdown(cell.children, computeTextStyle(cell, textStyle), { ...context, within: 'cell' })
           .replaceAll(/\n+/g, '<br>')
+          // Escape each pipe that isn't already escaped, because it would end the cell.
           .replaceAll(/\\[^]|\|/g, (match) => (match === '|' ? '\\|' : match));
   const rows = [
     grid.head.map(cellToMarkdown),

@@ -32,6 +32,7 @@ export function buildTableGrid(table: HtmlElement): TableGrid | null {
   }
   const remainingSpans: number[] = [];
   const body = rows.map((cells) => placeCells(cells, remainingSpans));
+  // The first row is the header if its last cell is a `<th>`.
   const head = rows[0]?.at(-1)?.name === 'th' ? body.shift() : [];
   return { head: Array.from(remainingSpans, (_, column) => head?.[column] ?? null), body };
 }

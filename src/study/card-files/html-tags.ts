@@ -3,6 +3,7 @@
  * unescaped, and a browser would swallow them. Anything inside a real tag is left alone.
  */
 
+/** The names of block elements, as regex alternatives. `INLINE_TAG_PATTERN` has the other names that we recognise. */
 export const BLOCK_TAG_PATTERN =
   'div|p|li|ul|ol|dl|dt|dd|tr|table|h[1-6]|hr|pre|blockquote|section|details|summary|center|figure';
 const INLINE_TAG_PATTERN =
@@ -37,9 +38,9 @@ export function escapeNonTags(html: string): string {
 }
 
 /**
- * Escapes each tag without attributes that's never closed. Use it on text that we've only guessed is HTML. As in
- * Markdown, a word in angle brackets is literal text unless its closing tag follows or it doesn't need one. List items
- * and table cells don't need one inside their list or table.
+ * Escapes each tag that has no attributes and is never closed, such as the `<b>` in "the <b> tag". Use it on text that
+ * we've only guessed is HTML. `<br>`, `<wbr>` and `<hr>` need no closing tag, and for a list item or table cell, the
+ * end of a list or table is enough.
  */
 export function escapeUnclosedTags(html: string): string {
   const lastClosingOffsets = new Map(

@@ -48,7 +48,7 @@ export function parseField(field: string, isHtml: boolean): FieldText {
   );
 }
 
-/** `nodes` are the visible nodes of `html`. */
+/** Converts a field to the plain text that its card shows. `nodes` are the visible nodes of `html`. */
 export const htmlToPlainText = (html: string, nodes: readonly HtmlNode[]): FieldText =>
   toFieldText(/[<&]/.test(html) ? renderPlainText(html, nodes, []) : html, []);
 
@@ -141,6 +141,7 @@ const createChildContext = (element: HtmlElement, parent: ParentContext): Parent
   itemCount: 0,
 });
 
+/** The elements that `rewriteElement` may give a plain-text notation. */
 const REWRITTEN_TAG_PATTERN = /^(?:pre|code|sup|sub|rt|anki-mathjax|a)$/;
 
 /**
@@ -172,5 +173,6 @@ function rewriteElement({ name, attributes }: HtmlElement, isInCode: boolean, in
   return /^https?:/.test(url) && !url.includes(innerText.trim()) ? `${innerText} (${url})` : null;
 }
 
+/** Returns the name to show in a warning for media with this `src`. */
 export const getMediaName = (source = ''): string =>
   source === '' || source.startsWith('data:') ? 'without a name' : source;

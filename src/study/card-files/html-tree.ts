@@ -31,7 +31,7 @@ export const isHiddenElement = ({ name, attributes }: HtmlElement): boolean =>
 /** Whether the HTML has a `<br>` or a block tag. If a field has neither, its newlines are meant as line breaks. */
 export const hasLineBreakTags = (html: string): boolean => LINE_BREAK_TAG_REGEX.test(html);
 
-/** `escape` runs first, to escape any `<` that doesn't start a real tag. */
+/** Returns the top-level nodes. `escape` runs on the HTML first, to escape any `<` that doesn't start a real tag. */
 export function parseHtml(html: string, escape = escapeNonTags): readonly HtmlNode[] {
   const root: HtmlNode[] = [];
   const childrenStack = [root];

@@ -205,6 +205,9 @@ function getRenderedChildren(element: HtmlElement): readonly HtmlNode[] {
   return name === 'q' ? ['“', ...children, '”'] : children;
 }
 
+/**
+ * Describes the element's unsupported effect, if any, unless it's part of a template or we've already listed enough.
+ */
 function findUnsupportedEffect(element: HtmlElement, { selectorPath, undrawn }: WalkState): string | undefined {
   if (TEMPLATE_ATTRIBUTE in element.attributes || undrawn.length >= MAX_UNSUPPORTED_EFFECTS) return undefined;
   return describeUnsupportedEffect(
@@ -269,7 +272,10 @@ function applyDisplayStyle(element: HtmlElement): HtmlElement {
   };
 }
 
-/** Only keeps the first few words in each hue, which is enough to find them again. */
+/**
+ * Adds `words` to the sample for this hue. Only the first 40 characters are kept, which is enough to find the text
+ * again.
+ */
 function recordColouredWords(colours: Map<string, string>, hue: string, words: string): void {
   const existingWords = colours.get(hue) ?? '';
   if (existingWords.length < 40) colours.set(hue, `${existingWords} ${words.trim()}`.trim().slice(0, 40));

@@ -32,6 +32,7 @@ export function findLanguageCode(cell: string): string | undefined {
   if (cell.length > 40) return undefined;
   codesByName ??= buildCodesByName();
   const name = cell.trim().toLowerCase().normalize();
+  // Split a two-part name, such as "word_de", "text (en)" or "en-gb".
   const [, prefix = '', suffix = ''] = /^([^_(]+?)(?:_| ?\(|-(?=\w\w$))([^()]+)\)?$/.exec(name) ?? [];
   return codesByName.get(name) ?? codesByName.get(prefix) ?? codesByName.get(suffix);
 }

@@ -69,6 +69,9 @@ export function latexToHtml(latex: string): string {
   return chunks.join('') + latex.slice(offset);
 }
 
+/**
+ * Converts one match of `TOKEN_PATTERN`. Opening braces push their closing text onto `closingStack`, and `}` pops it.
+ */
 function tokenToHtml(token: string, groups: Partial<Record<string, string>>, closingStack: string[]): string {
   const {
     math: mathEnvironment,

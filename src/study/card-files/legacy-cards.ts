@@ -58,13 +58,16 @@ export function linkLegacyCards(
   });
 }
 
+/**
+ * Whether the identity contains the question up to its first comma, semicolon, double quote, backslash or line break.
+ */
 const identityHasQuestionStart = (question: string, identity: string): boolean =>
   identity.includes(/^[^,;"\\\n]+/.exec(question)?.[0] ?? question);
 
 /**
  * Releases up to 1.5.0 skipped a multiple-choice question if an earlier one had the same wording and answer key. This
- * gives such a question an identity based on its full text. Cards that share an identity are numbered, so adding it
- * under the shared identity would change the keys of the later cards.
+ * gives such a question its own identity, based on its full text. It can't keep the shared identity, because keys
+ * depend on a card's position among those that share one, so the later cards' keys would change.
  */
 export function disambiguateQuizIdentities(cards: readonly FileCard[]): readonly FileCard[] {
   const firstContentByLegacyContent = new Map<string, string>();

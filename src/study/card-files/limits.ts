@@ -1,3 +1,4 @@
+/** The size limit for text files. Anki packages have their own limit, `MAX_PACKAGE_BYTES`. */
 export const MAX_IMPORT_FILE_MEGABYTES = 20;
 export const MAX_IMPORT_FILE_BYTES = MAX_IMPORT_FILE_MEGABYTES * 2 ** 20;
 export const MAX_PACKAGE_BYTES = 2_000_000_000;

@@ -41,5 +41,5 @@ const MARKUP_PATTERN = new RegExp(
   'gi',
 );
 
-/** Only removes things that are definitely markup. */
+/** Replaces markup with spaces. Anything that might be text is left in. */
 export const stripHtmlMarkup = (html: string): string => html.replaceAll(MARKUP_PATTERN, ' ');

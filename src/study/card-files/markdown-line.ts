@@ -87,7 +87,7 @@ function renderRuns(runs: readonly LineRun[], depth: number, before: string, aft
   return joinRuns(chunks);
 }
 
-/** A formatted run is assumed to start with a delimiter, so it gives `*`. */
+/** Returns the character that the run's output is expected to start with. For a formatted run, we assume it's `*`. */
 function getFirstCharacter(run: LineRun | undefined): string | undefined {
   if (run === undefined) return undefined;
   return Object.values(run.marks).some(Boolean) ? '*' : run.text.charAt(0);

@@ -47,6 +47,7 @@ export function classifyFileRows(incoming: readonly IncomingCard[], stored: Stor
   for (const [index, incomingCard] of incoming.entries()) {
     const card = unsplitIfStoredWhole(incomingCard, stored);
     const wholeKey = parseLegacyPartKey(incomingCard.identity);
+    // Skip a part of a stored card text: either a row of an old export, or one piece of a note that's stored whole.
     if (stored.has(wholeKey) || card.identity !== incomingCard.identity) {
       partialMatchKeys.add(wholeKey);
       knownPartIndexes.push(index);
@@ -67,7 +68,7 @@ export function parseExportedKey(identity: string): string | undefined {
   return /^[a-z0-9-]{1,40}$/.test(key) ? key : undefined;
 }
 
-/** The key of the first row with this identity, unless that row comes from Quorum's own export. */
+/** The key of the first row with this identity (occurrence 0), except that it ignores any key in an exported GUID. */
 const computeFirstKey = (identity: string): string => computeChecksum(`0 ${identity}`);
 
 /**
@@ -130,8 +131,8 @@ export function createCandidateFinder(
 }
 
 /**
- * Returns the unsplit note if the learner already has this Anki note as a single card text, because a cloze that moved
- * to another card text would lose its schedule. Otherwise returns `card`.
+ * Returns the unsplit note if the learner already has this Anki note as a single card text. Otherwise returns `card`.
+ * Splitting a stored note would move clozes to other card texts, and they'd lose their schedules.
  */
 function unsplitIfStoredWhole(card: IncomingCard, stored: StoredTexts): IncomingCard {
   if (card.split === undefined) return card;

@@ -17,6 +17,7 @@ export interface PlanChoices {
   readonly includesCourseCards?: boolean;
   /** Whether to import rows that have no answer, as suspended cards. */
   readonly includesUnanswered?: boolean;
+  /** The answer to "Is this a newer version of an earlier import?". See `ImportContext` for this and `updates`. */
   readonly continues?: ImportContext['continues'];
   readonly updates?: ImportContext['updates'];
 }
@@ -93,7 +94,7 @@ export async function previewCards<ReadError>(
 
   // A note can produce several card texts. Its warnings apply as long as at least one of them is imported.
   const plannedTextsByRow = new Map(plan.value.texts.map((text) => [incoming[text.index]?.row, text]));
-  // A warning about missing media doesn't apply if the stored card already has that many images to keep.
+  // Drop a warning about missing media if the stored card keeps at least as many images as the warning lists.
   const isMediaAlreadyStored = ({ row, kind, media = [] }: ImportWarning): boolean =>
     kind === 'media' && (plannedTextsByRow.get(row)?.keptImageCount ?? 0) >= media.length;
   const shouldKeepWarning = (warning: ImportWarning): boolean =>
@@ -122,7 +123,7 @@ export async function previewCards<ReadError>(
   });
 }
 
-/** An image given only as a URL is never fetched, whatever kind of file it's in. */
+/** Warns about each Markdown card that gives an image as a web URL, because we never fetch those images. */
 const buildWebImageWarnings = (cards: readonly FileCard[]): readonly ImportWarning[] =>
   cards
     .filter(({ text }) => text.markup !== '' && /!\[[^[\]]*\]\(<?https?:/i.test(`${text.prompt} ${text.answer}`))

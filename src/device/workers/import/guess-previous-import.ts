@@ -36,7 +36,7 @@ export function guessPreviousImport(
     const hasSameName =
       name !== PASTED_IMPORT_NAME &&
       normaliseFileName(name) === normaliseFileName(parseImportLabelName(previousImport.label));
-    // `isFirst` sorts an import ahead of the others, whatever their scores.
+    // An import with the same name and any overlap (`isFirst`) sorts ahead of the others, whatever their scores.
     return {
       previousImport,
       score,
@@ -51,8 +51,8 @@ export function guessPreviousImport(
 }
 
 /**
- * Ignores the extension, and the number that browsers add to a repeated download, as in "deck (1).apkg". An import's
- * label only stores the first 60 characters of the name.
+ * Prepares a name for comparison by removing its case, its extension and the number that browsers add to a repeated
+ * download, as in "deck (1).apkg". It's cut to 60 characters, because an import's label stores no more than that.
  */
 const normaliseFileName = (name: string): string =>
   name

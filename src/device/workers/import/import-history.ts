@@ -76,7 +76,7 @@ export function buildTextHistories(
   events: readonly LogEvent[],
 ): ReadonlyMap<string, TextHistory> {
   const knownEvents = events.filter(isKnownEvent);
-  // A version is the ID that an import's events share. These IDs tell imports and their undos from other edits.
+  // Each edit has a `version`, an ID that all the events of one import share. We use it to recognise imports and undos.
   const undoneVersions = new Set(knownEvents.flatMap((event) => (event.kind === 'importUndone' ? event.version : [])));
   const importOrUndoVersions = new Set([
     ...knownEvents.flatMap((event) => (event.kind === 'rowsImported' ? event.version : [])),

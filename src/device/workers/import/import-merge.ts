@@ -50,7 +50,8 @@ export function mergeText(versions: MergeVersions): MergedText {
     };
   }
   if (!hasSameSidesAs(mineAsMarkdown)) return { texts, conflicts };
-  // The learner's card stays exactly as it is, unless they choose one of the file's sides.
+  // Both merged sides are the learner's, so keep them unconverted. If a side is in conflict, choosing the file's
+  // version has to switch the whole card to Markdown, so `conflicts` gets both sides and the markup.
   const hasSideConflict = SIDES.some((side) => side in conflicts);
   return {
     texts: { ...texts, ...pickSidesAndMarkup(mine) },
@@ -58,7 +59,10 @@ export function mergeText(versions: MergeVersions): MergedText {
   };
 }
 
-/** A plain-text card that the learner hasn't edited takes the file's markup, even if it reads the same. */
+/**
+ * Whether the card is plain text and its sides are as last imported. Such a card takes the file's markup, even if it
+ * reads the same.
+ */
 const isUneditedPlainCard = ({ lastRow, mine }: MergeVersions): boolean =>
   !mine[MARKUP_FIELD] && SIDES.every((side) => computeChecksum(mine[side] ?? '') === lastRow.checksums[side]);
 
@@ -113,8 +117,8 @@ function mergeTags(last: string, file = '', mine = ''): string {
 }
 
 /**
- * Adds the tags and reverse card of the `last` row to `text`. A row can add either to a card text that's shared with
- * another import, but can't remove them.
+ * Adds the tags and reverse card of the last imported row to `text`. Use it for a card text that's shared with another
+ * import, where a row may add tags or a reverse card but mustn't remove them.
  */
 export const keepTagsAndReversal = (text: CardText, last: ImportedRow): CardText => ({
   ...text,

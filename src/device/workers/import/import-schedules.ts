@@ -56,7 +56,10 @@ export const planSchedules = (
     };
   });
 
-/** An older package mustn't overwrite a schedule that was imported from a newer one. */
+/**
+ * Whether the file's memory state should replace the last imported one: there's none, or the file's has a later review,
+ * or the same review day but a different due day. This stops an older package overwriting a newer one's schedule.
+ */
 const isNewerMemory = (memory: ImportedMemory, lastImported: ImportedMemory | null | undefined): boolean =>
   !lastImported ||
   memory.lastDay > lastImported.lastDay ||

@@ -17,7 +17,7 @@ const LEGACY_END_PATTERN = /\n(?:C|Tags): |\|/;
 /** A quiz question's options may have been parsed as its answer, so both sides are compared as one string. */
 const joinSides = ({ prompt, answer }: ComparableText): string => `${prompt}\n${answer}`;
 
-/** Returns the part of a card that every release was able to read. */
+/** Returns the part of a card that every release was able to read, stripped of markup and whitespace for comparison. */
 export const toLegacyComparisonKey = (text: ComparableText): string =>
   toLegacyText(joinSides(text).split(LEGACY_END_PATTERN, 1)[0] ?? '');
 

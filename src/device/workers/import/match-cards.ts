@@ -67,7 +67,9 @@ interface MatchState {
   readonly matchesByIndex: Map<number, Pick<MatchedCard, 'key' | 'foundBy'>>;
   /** The keys of the stored card texts that appear in the file, as far as we've matched it. */
   readonly inFile: Set<string>;
-  /** Call this for each row or card text. It periodically yields, so that the page stays responsive. */
+  /**
+   * Await this for each row or card text. It periodically yields to the event loop, so that the page stays responsive.
+   */
   readonly step: () => Promise<void> | undefined;
 }
 
@@ -143,7 +145,8 @@ async function buildIdentityGroups(
   const { writings, stored } = state.existing;
   if (stored.size === 0) return [];
   const findCandidates = createCandidateFinder(writings, stored, imports);
-  // An identity's stem is the identity without the number in front of its question, which starts on its second line.
+  // An identity without a GUID has the question on its second line. Its stem is the identity without the question's
+  // number, so "1. What is X?" and "2. What is X?" have the same stem.
   const getStem = (identity: string): string =>
     identity.replace(/\n.*/, (line) => `\n${stripLeadingNumber(line.slice(1))}`);
   // Built lazily, because it's only needed for rows that have changed.
@@ -160,6 +163,7 @@ async function buildIdentityGroups(
   return groups;
 }
 
+/** Records the row's match, and marks the card text as present in the file so that no other row claims it. */
 function recordMatch(
   { matchesByIndex, inFile }: MatchState,
   { index }: FileRow,
@@ -355,7 +359,8 @@ function matchChangedRows(
   // One row and one card text belong together, unless their shared identity only reflects a position.
   if (rows.length === 1 && distinctKeys.length === 1 && !isNumbered()) return [[firstRow, firstKey]];
 
-  // Otherwise we need more evidence. There are four kinds, and the first one to claim a row or a key wins.
+  // Otherwise we need more evidence. In order of priority: the row's text as an earlier release parsed it, the same
+  // answer, the same text up to where an old parser stopped, or the same question. Each row and key is used only once.
   const keyByText = new Map(unmatchedKeys.map((key) => [getComparisonKey(getLastText(key)), key]));
   const byFormerText = unmatchedRows.flatMap((row): RowAndKey[] => {
     const key = row.card.formerText && keyByText.get(getComparisonKey(row.card.formerText));

@@ -43,10 +43,17 @@ export interface ImportVersionDiff {
   readonly changedById: number;
   /** How many of the `changedById` card texts would get both a new question and a new answer. */
   readonly replacedCount: number;
-  /** Whether any of the import's cards matches a row by more than just its question or ID. */
+  /**
+   * Whether there's evidence that the file really is a newer version: at least one of the import's cards matches a row
+   * by more than just its question or ID.
+   */
   readonly hasMatch: boolean;
 }
 
+/**
+ * Compares the matched file with `previousImport`, assuming that the file is a newer version of it. `imports` is all of
+ * the learner's imports, which shows which card texts are shared.
+ */
 export async function diffAgainstImport(
   matching: CardMatchResult,
   previousImport: DeckImport,

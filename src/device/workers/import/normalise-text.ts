@@ -42,6 +42,7 @@ function stripFormatting(markdown: string): string {
  */
 const normaliseSide = (side: string, markup: ComparableText['markup']): string =>
   (markup === 'markdown' ? stripFormatting(side) : side)
+    // Collapse whitespace after a non-space character, which leaves indentation alone.
     .replaceAll(/(\S)(?:[^\S\n]{2,}|[^\S\n ])/g, '$1 ')
     .replaceAll(/ ?\n+/g, '\n')
     .trim();

@@ -19,7 +19,7 @@ interface Candidate extends CardPairing {
 
 /** A term that occurs in more old cards than this is too common to identify any of them. */
 const MAX_CARDS_PER_TERM = 30;
-/** Only the start of a card is indexed: half this many words from each side. */
+/** Only the start of a card is indexed by word: half this many words from each side. */
 const MAX_WORDS_PER_CARD = 100;
 const MAX_CANDIDATES_PER_CARD = 5;
 /** A card's best match must beat the runner-up's similarity by at least this much. */

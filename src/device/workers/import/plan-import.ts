@@ -58,9 +58,15 @@ export interface ImportContext {
 export interface PossibleUpdate
   extends Pick<DeckImport, 'id'>, Pick<ImportVersionDiff, 'changedById' | 'lacking' | 'hasMatch'> {
   readonly deckName: string;
-  /** How many card texts would change only if the learner confirms the update, because a row has their identity. */
+  /**
+   * How many stored card texts have a row with the same identity but different content. They only change if the learner
+   * confirms the update.
+   */
   readonly changed: number;
-  /** How many card texts would change only if the learner confirms the update, because a row looks like a rewording. */
+  /**
+   * How many stored card texts have a row that looks like a rewording. They only change if the learner confirms the
+   * update.
+   */
   readonly reworded: number;
   /** Whether any of the file's rows has an ID (a GUID). */
   readonly hasIds: boolean;
@@ -250,7 +256,10 @@ function isWrittenByHand(key: string, { stored }: ExistingCards): boolean {
   return writing !== undefined && findImportLabel(writing) === undefined;
 }
 
-/** Returns a list of one, or an empty list if the card text is deleted or has no content. */
+/**
+ * Describes a card text that's missing from the file. Returns a list of one, or an empty list if the card text is
+ * deleted or has no content.
+ */
 function buildUnmatchedText(key: string, { stored, rows: cardRows }: ExistingCards): readonly UnmatchedText[] {
   const writing = stored.get(key);
   if (!hasWritingContent(writing)) return [];
@@ -267,6 +276,7 @@ interface PlanningContext {
   readonly keysInOtherImports: ReadonlySet<string>;
 }
 
+/** Plans each card. Those that exceed the length limits get no plan, and their indexes are listed in `tooLong`. */
 async function planTexts(
   cards: readonly MatchedCard[],
   pairs: readonly RewordedPair[],
@@ -300,9 +310,9 @@ function planMatch(
 }
 
 /**
- * Returns the text to import for a card that's shared with another import. If the row has the same content, the stored
- * Markdown keeps its emphasis. The exception is a row with an ID (such as an Anki note) or an image, which may contain
- * more than the export that was imported before.
+ * Returns the text to import for a card that's shared with another import. If the row was matched by content and the
+ * last import was Markdown, we keep that Markdown so that its emphasis isn't lost. We don't if the row has an ID (as an
+ * Anki note does) or an image, because it may then contain more than the export that was imported before.
  */
 function buildSharedText({ key, card, foundBy }: MatchedCard, existing: ExistingCards): CardText {
   const text = keepTagsAndReversal(card.text, getLastImportedRow(existing.histories.get(key), key));

@@ -59,6 +59,7 @@ export interface PlannedText {
   readonly suspensionChanges: readonly PlannedSchedule[];
   /** How many existing images the card keeps even though the file came without them. */
   readonly keptImageCount?: number;
+  /** Set if the row was matched to this card text despite having a different identity. */
   readonly pair?: RowPairing;
 }
 
@@ -146,6 +147,7 @@ function alignWithStoredCard(
   history: TextHistory | undefined,
   isPaired: boolean,
 ): RestoreImagesResult {
+  // A row from Quorum's own export has its own import history, and its cloze numbers are left as they are.
   const isOwnExport = card.identity === OWN_CARD_GUID_PREFIX + key;
   const lastSides = getLastImportedSides(history, isOwnExport ? card.identity : key);
   const clozeHistory = { lastPrompt: lastSides.prompt, allPrompts: history?.sideVersions.prompt ?? [], isPaired };
@@ -181,6 +183,7 @@ function isTooLong(text: CardText, { mine, outcome, alternativeOutcome, row }: E
 /** The part of a `PlannedText` that concerns the card's text, rather than its schedules. */
 type EditPlan = Omit<PlannedText, 'key' | 'index' | 'cards' | 'schedules' | 'suspensionChanges'>;
 
+/** Plans a new card text. `writing` is any leftover with the same key, such as one from an undone import. */
 const planNew = (key: string, writing: WritingRow | undefined, { text }: IncomingCard, label: string): EditPlan => ({
   outcome: {
     kind: 'added',
@@ -205,7 +208,8 @@ function planMerge(
   const hasRowChanged =
     lastRow.tags !== newRow.tags ||
     Object.entries(newRow.checksums).some(([field, checksum]) => lastRow.checksums[field] !== checksum);
-  // If the file has changed a side but the card doesn't take it, the row records that side, as no other event would.
+  // If the file has changed a side but the card doesn't take the change, no edit would log the file's text. So we store
+  // that text in the imported row.
   const unappliedSides = SIDES.filter(
     (side) => texts[side] !== file[side] && lastRow.checksums[side] !== newRow.checksums[side],
   );
@@ -232,7 +236,11 @@ function planMerge(
   };
 }
 
-/** `keepMineEdit` resolves every conflict in the learner's favour, and `takeFileEdit` in the file's. */
+/**
+ * Returns the default outcome for a card that isn't deleted. It adds an alternative if there's a conflict, or if the
+ * card would get much shorter. `keepMineEdit` resolves every conflict in the learner's favour, and `takeFileEdit` in
+ * the file's.
+ */
 function buildMergeOutcomes(
   { file, mine, texts, conflicts }: Readonly<Record<'file' | 'mine' | 'texts' | 'conflicts', FieldTexts>>,
   keepMineEdit: WritingEdit | null,

@@ -24,8 +24,8 @@ export function sendPreviewChunks<ReadError>(
   }
   for (let start = 0, end = 0; start < remarks.length; start = end) {
     end = start + ITEMS_PER_CHUNK;
-    // Warnings only share their `row` object within one message, and the page counts distinct row objects, so we never
-    // split a row's warnings across chunks.
+    // The page counts affected rows by comparing `row` objects, and objects that arrive in different messages are never
+    // identical. So all of a row's warnings have to go in the same chunk.
     while (end < remarks.length && remarks[end]?.row.number === remarks[end - 1]?.row.number) end++;
     send({ kind: 'part', texts: [], remarks: remarks.slice(start, end) });
   }

@@ -71,6 +71,7 @@ export function computeSimilarity(oldCard: CardTokens, newCard: CardTokens): num
 
 /** "t" is the last token of a contraction such as "doesn't". The last four words are German. */
 const NEGATION = /^(?:not|no|never|cannot|without|t|nicht|nie|kein\w*|ohne)$/i;
+/** Prefixes that can turn a word into its opposite, as in "unsafe" and "async". */
 const NEGATING_PREFIX = /^(?:un|non|in|im|dis|a)/i;
 
 /**
@@ -86,7 +87,7 @@ export function mayDifferInMeaning({ question: oldWords }: CardTokens, { questio
     NEGATING_PREFIX.test(word) && lowercaseWords.has(word.replace(NEGATING_PREFIX, '').toLowerCase());
   if (changedWords.some(isOpposite)) return true;
   const toLowercaseText = (words: readonly string[]): string => words.filter(isWord).join(' ').toLowerCase();
-  // The questions only count as different here if the changes are just symbols or case.
+  // The changed words have no negation or number, so they're only suspicious if they differ just in symbols or case.
   if (changedWords.length > 0) return toLowercaseText(removed) === toLowercaseText(added);
   // No content words have changed, so check whether their order has.
   const joinSharedWords = (words: readonly string[], otherWords: readonly string[]): string => {
@@ -136,7 +137,7 @@ const hasDigit = (word: string): boolean => /\p{N}/u.test(word);
 
 /**
  * Whether two words differ by one letter, or by swapping two adjacent letters. Short words and numbers don't count. A
- * different first letter makes a different word, as in "sync" and "async".
+ * different first letter makes a different word, as in "sync" and "async", unless only its case differs.
  */
 function isTypo(a: string, b: string): boolean {
   const maxLength = Math.max(a.length, b.length);

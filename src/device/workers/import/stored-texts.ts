@@ -73,6 +73,8 @@ export function sortByMatchPreference(
   existing: ExistingCards,
 ): readonly string[] {
   if (keys.length < 2) return keys;
+  // Lower ranks win: 0 or 1 if reviewed or edited, 2 or 3 if not, and 4 if removed. Being paired gives the lower of the
+  // two.
   const getRank = (key: string): number => {
     if (wasRemovedWithImport(key, existing)) return 4;
     return (isReviewedOrEdited(key, existing) ? 0 : 2) + (pairedKeys.has(key) ? 0 : 1);

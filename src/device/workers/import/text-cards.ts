@@ -72,6 +72,10 @@ export interface TextCards extends FileCards {
 
 export type TextImportError = TableError | JsonError | 'tooMany' | 'unknownMarkdown';
 
+/**
+ * Parses the files and finds their images. Where an earlier release parsed the same text differently, each card is
+ * linked to the card that release would have made.
+ */
 export async function readTextCards(
   options: TextReadOptions,
   readMediaFile: ReadMediaFile,
@@ -130,8 +134,8 @@ export async function readTextCards(
  * Decides whether cards take the identities that earlier releases gave them. They never do if the learner has chosen
  * the columns.
  *
- * `outsideFenceWarnings` lists the text outside a chat reply's code fences. If there's none, 1.5.0 parsed the cards
- * correctly.
+ * `outsideFenceWarnings` lists the text outside a chat reply's code fences. If there's no such text, release 1.5.0
+ * parsed the cards correctly.
  */
 function chooseLegacyKeyPolicy(
   { choices }: TextReadOptions,
@@ -154,6 +158,7 @@ function wasMisreadByOldReleases({ kind, files: [file] }: TextReadOptions, guess
 
 type CardsResultPromise = Promise<Result<Omit<TextCards, 'images' | 'largeImages'>, TextImportError>>;
 
+/** Parses the text as a table with `parse`, chooses the columns for each note type, and builds the cards. */
 async function readTableCards(
   parse: typeof readTable | typeof readJsonTable,
   text: string,

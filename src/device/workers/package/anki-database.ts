@@ -41,6 +41,7 @@ export async function openCollection(bytes: Uint8Array, now: Instant): Promise<O
   const offsetMinutes = -readSetting('creationOffset', -now.offset);
   return {
     firstDay: Math.floor((toNumber(createdAtSeconds) * 1000 + offsetMinutes * 60_000) / DAY_MS),
+    // The rollover hour is when Anki's day ends. We assume 04:00 if the collection doesn't say.
     rolloverHour: readSetting('rollover', 4) % 24,
     noteTypes: isLegacy ? parseLegacyNoteTypes(legacyNoteTypes) : readNoteTypes(selectRows),
     deckNames: new Map(
@@ -51,6 +52,7 @@ export async function openCollection(bytes: Uint8Array, now: Instant): Promise<O
           ])
         : selectRows('SELECT id, name FROM decks').map(([id, name]) => [
             toNumber(id),
+            // Schema 18 separates the levels of a deck's name with U+001F.
             toText(name).replaceAll('\x1f', '::'),
           ]),
     ),
@@ -183,6 +185,7 @@ function* readNotes(database: Database, deckIds: ReadonlySet<number>): Generator
       factor,
       lastReviewAt,
       isOnlyScheduledManually: manuallyScheduledIds.has(id ?? null),
+      // Queue -1 is Anki's queue of suspended cards.
       isSuspended: queue === -1,
       data: toText(data),
     });

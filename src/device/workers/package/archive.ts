@@ -108,6 +108,7 @@ async function readEntry(entry: FileEntry, hasZstd: boolean, maxBytes: number): 
     throw error;
   }
   const bytes = new Uint8Array(length);
+  // Copy the chunks into one array, end to end.
   chunks.reduce((offset, chunk) => (bytes.set(chunk, offset), offset + chunk.length), 0);
   return bytes;
 }

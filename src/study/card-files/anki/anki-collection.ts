@@ -1,13 +1,18 @@
 /**
- * The contents of an Anki package, in the same form for all three generations of the format. The worker reads this from
- * the package's database, and the other files in this folder convert it to cards. The names follow Anki's source code.
+ * Collection-wide metadata from an Anki package.
+ *
+ * The types in this file are the same for all three generations of the package format. The worker reads them from the
+ * package's database, and the other files in this folder convert them to cards. Some names (`ord`, `due`, `factor`) are
+ * Anki's own.
  */
 export interface AnkiCollection {
   /** The study day from which Anki counts its due days. */
   readonly firstDay: number;
   /** The hour at which Anki's day ends. */
   readonly rolloverHour: number;
+  /** Each deck's full name, such as `Birds::Owls`, by deck ID. */
   readonly deckNames: ReadonlyMap<number, string>;
+  /** The note types by ID. */
   readonly noteTypes: ReadonlyMap<number, NoteType>;
 }
 
@@ -15,6 +20,7 @@ export interface NoteType {
   readonly name: string;
   readonly isCloze: boolean;
   readonly css: string;
+  /** The names of the fields, in the same order as a note's `fields`. */
   readonly fields: readonly string[];
   readonly templates: readonly AnkiTemplate[];
 }
@@ -29,6 +35,7 @@ export interface PackageNote {
   readonly guid: string;
   /** The ID of its note type. */
   readonly type: number;
+  /** All the tags in one string, separated by spaces. */
   readonly tags: string;
   /** The HTML of each field. */
   readonly fields: readonly string[];
@@ -48,11 +55,11 @@ export interface AnkiCard {
    * new card, it's a position in the queue.
    */
   readonly due: number;
-  /** 0 is new, 1 is learning, 2 is review and 3 is relearning. */
+  /** The card's learning state: 0 is new, 1 is learning, 2 is review and 3 is relearning. */
   readonly type: number;
   readonly isSuspended: boolean;
   readonly intervalDays: number;
-  /** The SM-2 ease factor. 2500 means that each interval is 2.5 times the previous one. */
+  /** The SM-2 ease factor, in thousandths. 2500 means that each interval is 2.5 times the previous one. */
   readonly factor: number;
   /** JSON that holds the card's memory state if the learner uses FSRS. */
   readonly data: string;

@@ -43,8 +43,8 @@ export function convertAnkiSchedule(
     decay = 0.5,
   } = parseCardData(card.data);
   const reviewedAt = lastReviewSeconds === undefined ? card.lastReviewAt : lastReviewSeconds * 1000;
-  // Without a review time, assume that it was one interval before the due day, or one day for a card that's in
-  // learning.
+  // Without a review time, assume that the last review was one interval before the due day, or one day before it for a
+  // card that's in learning or relearning.
   const lastDay = reviewedAt > 0 ? toAnkiDay(reviewedAt) : dueDay - (card.type === 2 ? intervalDays : 1);
   const stability =
     storedStability ??
@@ -56,8 +56,8 @@ export function convertAnkiSchedule(
 }
 
 /**
- * Stability is defined as the interval at 90% retention, whatever the decay. So the retention and decay are only needed
- * if Anki hasn't stored the stability.
+ * Returns interval ÷ stability on the FSRS forgetting curve, for a card that's scheduled at this retention. It's 1 at
+ * 90% retention, because that's how stability is defined. We only need it if Anki hasn't stored the stability.
  */
 const computeIntervalToStabilityRatio = (retention: number, decay: number): number =>
   (retention ** (-1 / decay) - 1) / (0.9 ** (-1 / decay) - 1);

@@ -60,6 +60,7 @@ export function renderCardHtml(
   };
 }
 
+/** Whether a field has nothing but whitespace and `<br>` or `<div>` tags. */
 export const isEmptyField = (html: string): boolean => html.replaceAll(/<\/?(?:br|div) ?\/?>/gi, '').trim() === '';
 
 /**
@@ -76,6 +77,7 @@ function renderField(
         return clozeNumber === undefined || findClozeNumbers(html).includes(clozeNumber) ? html : '';
       }
       if (filter === 'text') {
+        // Strip comments, styles, scripts and tags.
         return html.replaceAll(/<!--[^]*?(?:-->|$)|<(style|script)\b[^]*?(?:<\/\1>|$)|<[^<>]*>/gi, '');
       }
       if (filter.startsWith('tts ')) return html.trim() && `[sound:${SPOKEN_TEXT}]`;

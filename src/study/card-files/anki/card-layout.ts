@@ -167,7 +167,7 @@ function removeRepeatedFront(
     if (fieldIndex >= 0 && dividerIndex < 0) questionFieldsToMatch.splice(fieldIndex, 1);
   }
   if (dividerIndex >= 0 && !hasNewField) lastRepeatedIndex = dividerIndex;
-  // The back of "{{A}} or {{B}}?" may consist of just one of those fields, which is then the answer, not a repetition.
+  // For a question like "{{A}} or {{B}}?", the back may show just one of those fields. That's the answer, so keep it.
   const isEitherOrQuestion =
     dividerIndex < 0 &&
     copyStart < 0 &&
@@ -180,6 +180,7 @@ function removeRepeatedFront(
       .slice(lastRepeatedIndex + 1)
       .flatMap((leaf) => (isFrontSidePlaceholder(leaf.replacement) ? [] : [[leaf, leaf.segments] as const])),
   );
+  // If the repetition ended with a field, also drop any repeated text that follows the field.
   const lastRepeatedLeaf = leaves[lastRepeatedIndex];
   if (lastRepeatedLeaf?.replacement && lastRepeatedIndex !== copyStart) {
     dropRepeatedEnding(

@@ -67,7 +67,7 @@ export async function readNoteCards(
     // Each card text gets its own row object, because later steps tell rows apart by object identity.
     const cardRow = { ...row };
     const cardText = buildCardText(noteText, note, noteType, context);
-    // The same card with its collapsed sections left in the question, as earlier releases imported it.
+    // The same card with its collapsed sections left in the question, which is how earlier releases imported it.
     const expandedText = noteText.collapsibleQuestion
       ? buildCardText({ ...noteText, collapsibleQuestion: null }, note, noteType, context)
       : cardText;
@@ -120,7 +120,10 @@ function listFormerIdentities(
     .flatMap((front) => [`${noteType.name}\n${front}`, `\n${front}`]);
 }
 
-/** For a note that earlier releases imported as a single card text, returns the data needed to keep it that way. */
+/**
+ * If earlier releases imported this note as a single card text, returns that text and the identities of the later texts
+ * that the note now produces (see `IncomingCard.split`). Otherwise returns `undefined`.
+ */
 async function buildSplit(
   noteTexts: readonly ParsedNoteText[],
   note: PackageNote,
@@ -170,8 +173,8 @@ function findUnshownFields(
 }
 
 /**
- * Parses the HTML of both sides. If the first template leaves a side blank without its scripts, this uses the note's
- * fields directly instead.
+ * Parses the HTML of both sides. We don't run scripts, so if the first template has one and a side comes out blank,
+ * this builds the card from the note's fields instead. A cloze note's back is allowed to be blank.
  */
 async function parseNoteText(
   noteText: NoteText,

@@ -69,6 +69,7 @@ const normaliseClozeNumbers = (field: string): string =>
 /** Anki creates just one card for all clozes with this number or higher. */
 const MAX_ANKI_CLOZE_NUMBER = 500;
 
+/** Renders the note's cards, and returns one `NoteText` per template or, for a cloze note, per group of clozes. */
 export function buildNoteTexts(
   note: PackageNote,
   noteType: NoteType,
@@ -76,6 +77,7 @@ export function buildNoteTexts(
 ): readonly NoteText[] {
   const { templates, ...design } = parseNoteType(noteType);
   const fields = noteType.isCloze ? note.fields.map(normaliseClozeNumbers) : note.fields;
+  // Card 500 stands for every cloze from 500 up, so it takes the first such number in the note.
   const getClozeNumber = ({ ord }: AnkiCard): number =>
     ord + 1 === MAX_ANKI_CLOZE_NUMBER
       ? (findClozeNumbers(fields.join(' ')).find((clozeNumber) => clozeNumber >= MAX_ANKI_CLOZE_NUMBER) ??

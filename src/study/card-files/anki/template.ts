@@ -15,8 +15,8 @@ type Token = TemplateSegment | { readonly condition: string; readonly sign: '#' 
 export type ParsedTemplate = readonly Token[];
 
 /**
- * Replaces each script. Fields inside a script are never shown here, and some scripts are so long that parsing them
- * again for every note would take minutes.
+ * The replacement for each script in a template. Fields inside a script are never shown here, and some scripts are so
+ * long that parsing them again for every note would take minutes.
  */
 const EMPTY_SCRIPT = '<script></script>';
 

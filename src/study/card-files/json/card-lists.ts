@@ -27,8 +27,8 @@ interface CandidateList extends JsonCardList {
   /** The field names of the list's first few items. Empty if the items are arrays. */
   readonly fieldNames: readonly string[];
   /**
-   * How much the list looks like cards. It starts at `STRONG_SCORE`, at 2 if the sides have weaker names such as "term"
-   * and "meaning", or else at 0. A key such as "cards" adds 1.
+   * How much the list looks like cards: `STRONG_SCORE` if it has a question field and another side, 2 if its sides have
+   * weaker names such as "term" and "meaning", and otherwise 0. Being under a key such as "cards" adds 1.
    */
   readonly score: number;
 }
@@ -51,6 +51,8 @@ export function findCardLists(topLevel: JsonContainer): JsonCardLists {
   );
   if (!bestList) return { cardLists: [], otherLists: [] };
   const bestNames = new Set(bestList.fieldNames);
+  // A list resembles the best one if it names both sides and scores nearly as well, or has more than half of the same
+  // field names. If the best list's items are arrays, any list of arrays resembles it.
   const resemblesBest = (list: CandidateList): boolean =>
     list === bestList ||
     (hasBothSideNames(list.fieldNames) && list.score >= bestList.score - 1) ||
@@ -137,14 +139,18 @@ function getListItems(container: JsonContainer, key: string): readonly JsonValue
     isJsonContainer(value) && !value.keys && value.values.some(isJsonContainer);
   if (keys === null) return values.some(holdsLists) ? [] : values;
   if (!CARDS_KEY_PATTERN.test(key)) return [];
+  // A single quiz question.
   if (keys.some((fieldName) => findColumnRole(fieldName) === 'question') && parseQuizItem(container)) {
     return [container];
   }
+  // Cards by ID.
   if (values.every((value) => isJsonContainer(value) && value.keys)) return values;
   if (values.some(holdsLists)) return [];
+  // A single card.
   if (hasBothSideNames(keys) && keys.filter((fieldName) => findColumnRole(fieldName)).length >= keys.length / 2) {
     return [container];
   }
   if (values.some(isJsonContainer)) return [];
+  // Answers by question, so each entry becomes a two-item array.
   return keys.map((question, index) => ({ keys: null, values: [question, values[index] ?? ''], line }));
 }

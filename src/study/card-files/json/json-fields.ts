@@ -8,7 +8,8 @@ export type JsonField = readonly [name: string, text: string];
 
 /**
  * Returns a field for each value. An array's values are named by their position, counting from 1. A nested object's
- * fields get both names, as in "question text", unless only the inner name is a known column name.
+ * fields get both names, as in "question text". If only the inner name is a known column name, it's normally used
+ * alone.
  */
 export function flattenJsonFields({ keys, values }: JsonContainer): readonly JsonField[] {
   const names = keys?.map(normaliseKey);

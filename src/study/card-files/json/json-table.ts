@@ -83,6 +83,7 @@ function isBackupLine(value: JsonValue | undefined): boolean {
   return isEvent || getJsonValue(value, 'format') === 'quorum-backup';
 }
 
+/** Shows the start of the list in a made-up row. */
 const createOtherListWarning = ({ name, items, line }: JsonCardList): ImportWarning => ({
   row: { number: 0, line, cells: items.slice(0, 3).flatMap(collectJsonStrings).slice(0, 10) },
   kind: 'otherList',

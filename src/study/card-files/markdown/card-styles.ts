@@ -118,8 +118,11 @@ export function guessMarkdownStyle(
 }
 
 /**
- * Whether the `lines` style fits better than `headings`. Answers contain lists and bold lines too, so `lines` only wins
- * if it finds more questions than there are heading cards, or if there's at most one heading card (probably the title).
+ * Whether the `lines` style fits better than `headings`. Answers contain lists and bold lines too, so `lines` needs
+ * good evidence:
+ * - If the heading cards are mostly questions, there must be just one, and `lines` must find more than two questions.
+ * - Otherwise `lines` must find more questions than there are heading cards. If there's at most one heading card
+ * (probably the title), any three answered cards are enough.
  */
 function shouldPreferLineCards({ headings, lines }: RawCardsByStyle): boolean {
   if (countQuestionsIfMajority(headings) > 0) return headings.length === 1 && countQuestionsIfMajority(lines) > 2;
@@ -135,8 +138,9 @@ function countQuestionsIfMajority(rawCards: readonly RawCard[]): number {
 }
 
 /**
- * Returns the best of the styles whose syntax is only ever used for cards. It must find more than a quarter as many
- * answered cards as headings or lines would, unless the file has Obsidian's deck tag or `?` dividers.
+ * Of the styles whose syntax is only ever used for cards, returns the one with the most answered cards. It must find
+ * more than a quarter as many as headings or lines would, or else the result is `undefined`. If the file has Obsidian's
+ * deck tag or `?` dividers, one card is enough.
  */
 function findExplicitStyle(
   { blocks, frontMatter }: MarkdownFile,
@@ -181,6 +185,6 @@ function isMostlyObsidian(blocks: readonly MarkdownBlock[], cardsByStyle: RawCar
   );
 }
 
-/** In "Use std::move to cast.", the colons are part of a name rather than a card separator. */
+/** Whether the card is really a sentence such as "Use std::move to cast.", where `::` is part of a name. */
 const isProse = ({ blocks: [block], answer }: RawCard): boolean =>
   /(?:^|\s)[a-z_]+::[a-z_]/.test(block?.maskedText ?? '') && /\s/.test(answer) && answer.endsWith('.');
