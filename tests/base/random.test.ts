@@ -37,6 +37,7 @@ test('a shuffle produces every permutation about equally often', () => {
     counts.set(order, (counts.get(order) ?? 0) + 1);
   }
   expect(counts.size).toBe(6);
+  // There are six permutations, so each should come up about 1,000 times in 6,000 draws.
   for (const count of counts.values()) expect(Math.abs(count - 1000)).toBeLessThan(120);
 });
 

@@ -64,6 +64,7 @@ test('the pictures of Figure 8 show an entry being overwritten even though a maj
   expect(getPictureLogs('every-later-leader-has-it', false)).toEqual(replaySteps([]).logs);
   expect(getPictureLogs('figure-eight', false)).toEqual(replaySteps(stepsToThirdReplica).logs);
   expect(getPictureLogs('figure-eight', true)).toEqual(logs);
+  // `committed` lists the terms of the committed entries, so only the entry from term 1 is committed.
   expect(committed).toBe('1');
 });
 
@@ -77,6 +78,7 @@ const stepsByFollowerCount = [[], [s2], [s2, s3], [s2, s3, s4]].map((followers):
     .map((follower) => ({ action: 'replicate', leader: s1, follower }) as const),
 ]);
 
+/** Returns the indexes of the servers that could win the next election after these steps. An index can repeat. */
 function listPossibleWinners(steps: readonly RaftStep[]): readonly number[] {
   const finalState = steps.reduce((state, step) => system.apply(state, step), system.init());
   return system.moves(finalState).flatMap((step) => (step.action === 'elect' ? [step.leader] : []));
@@ -86,6 +88,7 @@ test('the dial’s answer is the fewest replicas of the term 4 entry that stop S
   const minFollowers = stepsByFollowerCount.findIndex((steps) => !listPossibleWinners(steps).includes(s5));
   const ask = getStepAsk('why-a-current-entry-helps');
   const correctPositions = ask?.kind === 'dial' ? ask.positions.filter(({ isRight }) => isRight) : [];
+  // The leader's own copy counts as a replica too.
   expect(minFollowers + 1).toBe(3);
   expect(correctPositions.map(({ label }) => parseInt(label))).toEqual([minFollowers + 1]);
   expect(getPictureLogs('why-a-current-entry-helps', true)).toEqual(

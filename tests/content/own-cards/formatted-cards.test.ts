@@ -12,6 +12,10 @@ import { type CardText, emptyCardText } from '#content/own-cards/own-card.ts';
 
 const IMAGE_ID = '0123456789abcdef0123456789abcdef';
 
+/**
+ * Renders one of the learner's own cards as HTML. A numeric `variant` is the number of the cloze that the card asks
+ * for.
+ */
 function renderPrompt(
   prompt: string,
   variant: CardVariant = 'front',
@@ -192,6 +196,7 @@ test('no input reveals a hidden cloze, leaks a cloze marker or produces a link t
   );
   fc.assert(
     fc.property(fuzzedText, fuzzedText, fuzzedText, fc.boolean(), (before, inside, after, isRevealed) => {
+      // The middle run is the cloze. While it's hidden, its text is a single space.
       const runs = [before, isRevealed ? `secret${inside}` : ' ', after].map((text, index) => ({
         text,
         isCloze: index === 1,

@@ -74,7 +74,7 @@ describe('anything else stays plain text, and is reported:', () => {
   });
 });
 
-test('the parser accepts any text, and never loses a word', () => {
+test('the parser accepts any text, and if the text contains “word”, so do its nodes', () => {
   const arbitraryFragments = fc.array(
     fc.constantFrom(
       '**',

@@ -7,6 +7,11 @@ import { rankAnswers } from '#simulation/design/risks.ts';
 import { completeSettings } from '#simulation/design/model-settings.ts';
 import { faultListModel } from './fault-list-model.ts';
 
+/**
+ * In `faultListModel`, each setting lists the faults that cause one harm. For example, `loss: 'cut+cut,crash A'` means
+ * that either two cuts or a crash of A lose data. `passing` is a temporary effect, and every setting defaults to
+ * `never`.
+ */
 const buildConfig = (settings: SettingValues, ruledOut: FaultKind[] = []) => ({
   model: faultListModel.id,
   settings: completeSettings(faultListModel, settings),

@@ -11,6 +11,8 @@ type CreateFinder = typeof createHarmFinder;
 
 /** Returns everything that affects a question's search. A test checks this against uncached searches. */
 function getSearchInput(model: string, settings: SettingValues, question: string): unknown {
+  // A setting is replaced with `null` where the search doesn't read it, so that those configurations share a cache
+  // entry.
   if (model === 'postgresql' && question !== 'staleRead') return { ...settings, reads: null };
   if (model !== 'kafka') return settings;
   if (question === 'consumersStop') return toConsumerGroupConfig(settings);
@@ -24,7 +26,7 @@ export function withCachedSearches(createFinder: CreateFinder): CreateFinder {
     const finder = createFinder(model, config);
     const resultsByQuestion = new Map<string, Map<string, unknown>>();
 
-    function getResultCache(question: string): Map<string, unknown> {
+    function openResultCache(question: string): Map<string, unknown> {
       const input = JSON.stringify([model.id, question, getSearchInput(model.id, config.settings, question)]);
       const results = resultsByInput.get(input) ?? new Map<string, unknown>();
       resultsByInput.set(input, results);
@@ -33,7 +35,7 @@ export function withCachedSearches(createFinder: CreateFinder): CreateFinder {
     }
 
     function searchOnce<Result>(question: string, limits: readonly unknown[], search: () => Result): Result {
-      const results = resultsByQuestion.get(question) ?? getResultCache(question);
+      const results = resultsByQuestion.get(question) ?? openResultCache(question);
       const key = [...limits, ...config.ruledOut].join();
       if (!results.has(key)) results.set(key, search());
       return results.get(key) as Result;

@@ -8,6 +8,9 @@ import type { SettingValues } from '#simulation/design/model.ts';
 import { completeSettings } from '#simulation/design/model-settings.ts';
 import { faultListModel } from './fault-list-model.ts';
 
+/**
+ * Creates a rule that applies the settings in `set` if `when` matches. `against` lists the questions that it targets.
+ */
 const createRule = (id: string, when: SettingCondition, set: SettingValues, against = ['outage']): ChangeRule => ({
   id,
   against,
@@ -23,6 +26,7 @@ function listCombinations(settings: SettingValues, ...rules: ChangeRule[]) {
   );
 }
 
+/** Neither of these rules fixes an outage alone: `cure` only applies once `prepare` has changed `passing`. */
 const prepareRule = createRule('prepare', {}, { passing: 'cut+cut' }, ['passing']);
 const cureRule = createRule('cure', { passing: ['cut+cut'] }, { outage: 'never' });
 

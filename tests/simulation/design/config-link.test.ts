@@ -2,6 +2,10 @@ import { expect, test } from 'vitest';
 import { lockModel } from '#simulation/design/models/lock/model.ts';
 import { toConfigFragment, parseConfigFragment } from '#simulation/design/config-link.ts';
 
+/**
+ * The fragment of a link to the lock model. `without` lists the faults that are ruled out, and `v` is the format
+ * version.
+ */
 const link = 'service=consensus&lease=60&work=1&renewal=never&fencing=checked&without=pause,cut&v=1';
 
 const getParseError = (fragment: string) => {

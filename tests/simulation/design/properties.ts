@@ -28,12 +28,15 @@ export function expectDesignProperties(model: DesignModel, settings: SettingValu
     expect(graph.canReach(graph.start, system.hasSucceeded), `${label} can succeed without a fault`).toBe(true);
   }
   const { answers } = computeDesignAnswers(model, config);
+  // `servers` is the run with the fewest faults and no lost zone, `zone` is a run with one, and `others` has the other
+  // single-fault runs.
   for (const { question, servers, others, zone } of answers) {
     for (const finding of [servers, ...others, zone]) {
       if (finding) checkReplay(model, searches[question.id] as AnyHarmSearch, finding, `${label} ${question.id}`);
     }
   }
   checkImplications(answers, label);
+  // If data loss takes two faults, the pair in the displayed run must be among the listed pairs.
   for (const { question, servers, pairs } of answers.filter((answer) => answer.question.severity === 'loss')) {
     if (servers?.faults.length === 2) {
       expect(
@@ -77,7 +80,10 @@ function checkImplications(answers: readonly DesignAnswer[], label: string): voi
   }
 }
 
-/** Checks each alternative against a full search, because `findAlternatives` only runs a partial one. */
+/**
+ * Checks each alternative against a full search, because `findAlternatives` only runs a partial one. No alternative may
+ * make data loss easier.
+ */
 function checkAlternatives(
   model: DesignModel,
   config: DesignConfig,
@@ -90,6 +96,8 @@ function checkAlternatives(
     answers,
     readDesignText(model).advice ?? [],
   )) {
+    // Advice must leave the operating settings alone. One that only applies after the change gets its `unarranged`
+    // value.
     for (const { id, operating } of model.settings) {
       if (operating && id in settings) {
         expect(settings[id], `${label}: ${changes.join()} leaves ${id} alone`).toBe(
@@ -108,6 +116,7 @@ function checkAlternatives(
         countFindingFaults(before ? getEasiestFinding(before) : null),
       );
     }
+    // Each claimed gain must be real: the harm disappears, takes more faults, or loses one of its causes.
     for (const { before, scope, question } of gains) {
       const message = `${label}: ${changes.join()} helps against ${question} (${scope})`;
       expect(before[scope], message).not.toBeNull();

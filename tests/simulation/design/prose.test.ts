@@ -20,6 +20,7 @@ test.each(allDesignModels)(
       assumptionList.map(({ text }) => markupToPlainText(text)),
     );
     expect(texts.length).toBeGreaterThanOrEqual(model.questions.length);
+    // Look for texts with more than 28 words, or with a second sentence.
     expect(texts.filter((text) => text.split(' ').length > 28 || /[.?!] [A-Z]/.test(text))).toEqual([]);
   },
 );

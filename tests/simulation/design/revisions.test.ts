@@ -12,11 +12,13 @@ const links = readFileSync('tests/released/samples/design-links.txt', 'utf8').sp
 test.each(allDesignModels)(
   'the released links for $id get the answers recorded for its current revision',
   async (model) => {
+    // Only the model's last five links are checked.
     const fragments = links.flatMap((link) => link.split(`/design/${model.id}/#`)[1] ?? []).slice(-5);
     const summaries = fragments.map((fragment) => {
       const parseResult = parseConfigFragment(model, fragment);
       if (!parseResult.ok) return expect.fail(`${fragment} no longer opens.`);
       const { answers } = computeDesignAnswers(model, parseResult.value);
+      // Each question is recorded as "<faults without a lost zone>/<faults with one>".
       const faultCounts = answers.map(
         ({ question, servers, zone }) => `${question.id} ${countFindingFaults(servers)}/${countFindingFaults(zone)}`,
       );

@@ -175,6 +175,7 @@ test.each([
     const finder = createHarmFinder(model, { model: id, settings, ruledOut: ['lostZone'] });
     const lossQuestions = listLossQuestions(model).filter((question) => question.id in finder.searches);
     return Math.min(
+      // The search stops at two faults.
       ...lossQuestions.map((question) => countFindingFaults(getEasiestFinding(computeAnswer(finder, question, 2)))),
     );
   };

@@ -8,11 +8,13 @@ const listPlacements = (servers: string, firstServer?: string) =>
     .map(({ value }) => value);
 
 test('identical servers can be spread over up to three zones, and each placement is listed once', () => {
+  // A placement lists the number of servers in each zone.
   expect(listPlacements('5')).toEqual(['5', '4+1', '3+2', '3+1+1', '2+2+1']);
 });
 
 test('placements with the primary in a different zone are distinct', () => {
   expect(listPlacements('3', 'The primary')).toEqual(['3', '2+1', '1+2', '1+1+1']);
+  // The result is each server's zone index.
   expect(parseZonePlacement('1+2')).toEqual([0, 1, 1]);
 });
 

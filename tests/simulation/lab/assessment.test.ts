@@ -21,6 +21,7 @@ const register = await protocolCatalog['quorum-register']!();
 const raft = await protocolCatalog['raft']!();
 const rangeFromOne = (max: number) => Array.from({ length: max }, (_, index) => index + 1);
 
+/** Every R and W for one to seven replicas, each with five combinations of the other options. */
 const quorumSettings = rangeFromOne(7).flatMap((size) =>
   rangeFromOne(size).flatMap((r) =>
     rangeFromOne(size).flatMap((w) =>
@@ -101,6 +102,7 @@ test('the unsafe run keeps the configuration, opens at the start, and can be sha
     rounds: 9,
   });
   model.showUnsafeRun();
+  // A cursor of -1 is the position before the first move.
   expect(model.cursor.value).toBe(-1);
   expect(model.settings.value).toMatchObject({ size: 5, options: { r: 2, w: 3 } });
   model.seek(Infinity);
@@ -128,6 +130,7 @@ test.each([
   expect((await openLabModel({ protocol: 'raft', seed: 1, options })).error.value).toBe(error);
 });
 
+/** Runs the lab until the given time, and returns Raft's `committed` observation. */
 async function countCommittedBy(until: number, settings: LabSettings) {
   const run = createLabRun(await loadTestLabConfig(settings));
   run.advance(until, () => true);
@@ -167,6 +170,7 @@ test.each([3, 4, 5, 6, 7])(
           world = applyMove(example.config, world, move);
         }
       };
+      // Node 0 wins an election, and then commits an entry without delivering it to the last node.
       applyMatchingMoves((move) => move.kind === 'fire' && move.node === 0, 1);
       applyMatchingMoves(({ kind }) => kind === 'deliver');
       applyMatchingMoves((move) => move.kind === 'request' || (move.kind === 'deliver' && move.packet.to !== lastNode));

@@ -40,6 +40,7 @@ test('a reconnected node reaches every node except those that are still cut off'
   expect(findCutOffNodes({ cuts }, nodes)).toEqual([3, 4]);
   const reconnectedWorld = removeCuts(cuts, findLinksToReconnect({ cuts }, 3, nodes));
   expect(findCutOffNodes(reconnectedWorld, nodes)).toEqual([4]);
+  // Node 4 is still cut off from each of the other four.
   expect(reconnectedWorld.cuts).toHaveLength(4);
 });
 

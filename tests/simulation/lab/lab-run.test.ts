@@ -15,6 +15,7 @@ test('the same settings give the same run, however many frames it’s spread ove
   const slicedRun = createLabRun(labConfig);
   uninterruptedRun.advance(3000, alwaysContinue);
   let continueChecks = 0;
+  // Advance 10 ms at a time. Every third check interrupts the run, and the inner loop resumes it.
   for (let until = 10; until <= 3000; until += 10) while (!slicedRun.advance(until, () => ++continueChecks % 3 !== 0));
   expect(slicedRun.moveCount()).toBe(uninterruptedRun.moveCount());
   expect(slicedRun.world()).toEqual(uninterruptedRun.world());
@@ -42,6 +43,7 @@ test('no protocol violates an invariant in the lab, even with three rounds of re
 }, 60_000);
 
 test('a run stops when an invariant is violated and says which one, but can be continued', async () => {
+  // Try seeds until one violates linearizability, and check only that run.
   for (let seed = 1; seed < 200; seed++) {
     const run = createLabRun(
       await loadTestLabConfig({
@@ -60,6 +62,7 @@ test('a run stops when an invariant is violated and says which one, but can be c
     expect(violation.why).toMatch(/^a read returned \w+, although (the write of|an earlier read)/);
     expect(history?.explanation).toMatch(/no other order explains the read that returned /);
     expect(history?.operations).toContain(history?.cannotPlace);
+    // The operations that can be ordered are numbered 1, 2, 3 and so on.
     expect([...(history?.order.values() ?? [])]).toEqual(
       Array.from({ length: history?.order.size ?? 0 }, (_, index) => index + 1),
     );

@@ -127,7 +127,9 @@ test('a cut-off leader’s entry is narrated and drawn as overwritten, however l
     4400,
   );
   const overwriteSentence = listNarration(startedRun).find((text) => text.includes('overwrites'));
+  // The grid is limited to seven columns.
   const { columns, rows } = layOutLogGrid(getLabMoment(startedRun, null), 7);
+  // Only B, the old leader, has an overwritten entry.
   expect(rows.map(({ overwritten }) => overwritten.size)).toEqual([0, 1, 0, 0, 0]);
   const [index, cell] = [...rows[1]!.overwritten][0]!;
   expect(cell.tag).toBe('1');

@@ -6,6 +6,7 @@ import { formatBrokenRuleTranscript, expectGolden, SETTLING_SEED_COUNT } from '.
 
 /** Returns the distinct numbers of customers, out of three, that are served across the seeded runs. */
 function listServedCounts(broken?: string): readonly number[] {
+  // Four nodes: the shop and three customers.
   const { config, timed } = busyServerEntry.example(broken, 4);
   const servedCounts = Array.from({ length: SETTLING_SEED_COUNT }, (_, seed) => {
     for (const { at, world } of schedule(config, seed, timed)) {

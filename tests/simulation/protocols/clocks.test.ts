@@ -78,6 +78,7 @@ describe('clocks', () => {
   });
 
   it('match the recorded transcript', () => {
+    // The timed run uses seed 1, and shows up to 20 moves.
     expectGolden(clocksEntry, [
       formatTitledTranscript(
         'Lamport clocks: each receipt moves past the stamp of its message',
@@ -91,6 +92,7 @@ describe('clocks', () => {
 
 describe('a hybrid timestamp', () => {
   it('takes the physical time if that is later, and otherwise increments its counter', () => {
+    // A hybrid timestamp is `[time, counter]`. The last two arguments are the node and its physical time.
     expect(nextTimestamp('hybrid', [5, 2], 0, 7)).toEqual([7, 0]);
     expect(nextTimestamp('hybrid', [5, 2], 0, 5)).toEqual([5, 3]);
     expect(nextTimestamp('hybrid', mergeTimestamps('hybrid', [5, 2], [9, 4]), 0, 7)).toEqual([9, 5]);

@@ -41,6 +41,7 @@ describe('conflict-free replicated data types', () => {
 
   it.each(proofs)('$name matches the recorded transcript', ({ entry }) => {
     const { config, timed } = entry.example();
+    // The timed run uses seed 5, and shows up to 20 moves.
     expectGolden(entry, [
       formatTitledTranscript('Losses and duplicates, and all agree', config, takeTimedMoves(config, 5, timed, 20)),
       ...Object.keys(entry.brokenRules).map((rule) => formatBrokenRuleTranscript(entry, rule)),
@@ -136,6 +137,7 @@ function arbitraryReplicaStates<State, Update>(
   );
 }
 
+/** Checks that `merge` is commutative, associative and idempotent, and that an update never moves a state down. */
 function checkJoin<State, Update>(crdt: StateBasedCrdt<State, Update>, updates: fc.Arbitrary<Update>): void {
   const { merge, update } = crdt;
   fc.assert(

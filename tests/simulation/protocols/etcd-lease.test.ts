@@ -54,6 +54,7 @@ describe('a lock in etcd', () => {
     const slowLink = { between: [0, 2], link: { latency: [2, 3], loss: 0, duplication: 0 } } as const;
     const link = { latency: [1, 2], loss: 0, duplication: 0 } as const;
     const timed = { link, links: [slowLink], thinkTime: [0, 0], faults } as const;
+    // The timed run uses seed 1, and shows up to 40 moves.
     expectGolden(etcdLeaseEntry, [
       formatTitledTranscript(
         'An owner is paused past its lease; its write is refused',

@@ -31,6 +31,7 @@ describe('an etcd watch', () => {
   });
 
   it('matches the recorded transcript', () => {
+    // The timed run uses seed 8, and shows up to 12 moves.
     expectGolden(etcdWatchEntry, [
       formatTitledTranscript(
         'Told “compacted”, the watcher lists, then watches',

@@ -77,6 +77,7 @@ describe('gossip', () => {
   });
 
   it('matches the recorded transcript', () => {
+    // The timed run uses seed 2, and shows up to 40 moves.
     expectGolden(gossipEntry, [
       formatTitledTranscript(
         'Eight nodes hear a rumour',

@@ -20,6 +20,7 @@ const example = heartbeatsEntry.example();
 const proof = searchForViolation(example);
 const brokenRules = Object.keys(heartbeatsEntry.brokenRules);
 
+/** Builds two nodes, where A (node 0) only watches, and B sends heartbeats and can be paused `pauses` times. */
 const buildWatcherConfig = (options: Parameters<typeof heartbeats>[0], pauses = 0): RunConfig<Heartbeats> => ({
   protocol: heartbeats({ silentNodes: [0], ...options }),
   size: 2,
@@ -83,6 +84,7 @@ describe('heartbeats', () => {
     ];
     const run = { config: example.config, timed: { ...example.timed, faults }, invariants: [] };
     for (let seed = 0; seed < 20; seed++) {
+      // B is still paused at time 40, and has resumed by time 50.
       expect(runTimed(run, seed, 40)).toSatisfy(hasWrongSuspicion);
       expect(runTimed(run, seed, 50)).not.toSatisfy(hasWrongSuspicion);
     }
@@ -90,6 +92,7 @@ describe('heartbeats', () => {
 
   it('stop suspecting a slow node after a few mistakes if the timeout adapts', () => {
     const slowNetwork = { link: { latency: [1, 9], loss: 0, duplication: 0 }, clockRates: [1, 1] } as const;
+    /** Whether a live node is suspected at any point between times 500 and 1,000. */
     const makesLateMistakes = (adaptsTimeout: boolean) => {
       let hasLateMistake = false;
       for (const { at, world } of schedule(buildWatcherConfig({ timeout: 3, adaptsTimeout }), 1, slowNetwork)) {
@@ -103,6 +106,7 @@ describe('heartbeats', () => {
 
   it('match the recorded transcript', () => {
     const earlyCrash = { ...example.timed, faults: [{ at: 2.5, move: { kind: 'crash', node: 1 } as const }] };
+    // The timed run uses seed 1, and shows up to 34 moves.
     expectGolden(heartbeatsEntry, [
       formatTitledTranscript(
         'B crashes, and its silence is noticed',

@@ -67,6 +67,7 @@ describe('leader election with a Kubernetes Lease', () => {
   });
 
   it('matches the recorded transcript', () => {
+    // The timed run uses seed 1, and shows up to 90 moves.
     expectGolden(leaseElectionEntry, [
       formatTitledTranscript(
         'A leader is paused; the other takes the Lease',

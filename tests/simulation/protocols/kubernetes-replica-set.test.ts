@@ -41,6 +41,7 @@ describe('a Kubernetes controller and its cache', () => {
     const slowCacheLink = { between: [0, 1], link: { latency: [12, 14], loss: 0, duplication: 0 } } as const;
     const timed = { link: { latency: [1, 2], loss: 0, duplication: 0 }, links: [slowCacheLink] } as const;
     const config = { ...brokenExample.config, requests: [] };
+    // The two timed runs use seeds 1 and 3, and show up to 45 and 32 moves.
     expectGolden(replicaSetEntry, [
       formatTitledTranscript(
         'A pod is lost, and replaced',

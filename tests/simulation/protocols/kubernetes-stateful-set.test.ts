@@ -36,6 +36,7 @@ describe('a Kubernetes StatefulSet', () => {
     const faults = [{ at: 60, move: { kind: 'cut', between: [0, 1] } }] as const;
     const run = takeTimedMoves(example.config, 1, { ...example.timed, faults }, 300);
     const finalWorld = run.at(-1)?.world;
+    // Only the original db-0, whose UID is 1, is running.
     expect(finalWorld && [isDb0Stuck(finalWorld), listRunningDb0Uids(finalWorld)]).toEqual([true, [1]]);
   });
 
@@ -63,6 +64,7 @@ describe('a Kubernetes StatefulSet', () => {
       { at: 65, move: { kind: 'heal', between: [0, 1] } },
     ] as const;
     const timed = { link: { latency: [1, 2], loss: 0, duplication: 0 }, faults } as const;
+    // The timed run uses seed 1, and shows up to 50 moves.
     expectGolden(statefulSetEntry, [
       formatTitledTranscript(
         'Node A is cut off: its db-0 is marked for deletion, and waited for',

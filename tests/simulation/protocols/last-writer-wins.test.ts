@@ -36,6 +36,7 @@ describe('last writer wins', () => {
 
   it('matches the recorded transcript', () => {
     const { clockRates: _, ...stoppedClocks } = example.timed;
+    // The timed run uses seed 3, and shows up to 20 moves.
     expectGolden(lastWriterWinsEntry, [
       formatTitledTranscript(
         'Two write at the same time by their clocks, and one write is gone',

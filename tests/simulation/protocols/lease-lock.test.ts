@@ -12,6 +12,7 @@ import {
 } from '../../support/protocol-runs.ts';
 
 const example = leaseLockEntry.example();
+/** An exhaustive search for a run that violates an invariant. Its `kind` is `impossible` if there's no such run. */
 const proof = searchForViolation(example);
 const twoHoldersSearch = search(systemOf(example.config), (world) => findBelievedLockHolders(world).length === 2, {
   limit: 50_000,
@@ -22,7 +23,8 @@ describe('a lock with a lease', () => {
     expect(proof.kind).toBe('impossible');
   });
 
-  it('never lets two clients believe that they hold it as long as no clock advances', () => {
+  it('never has two clients that both believe they hold the lock, as long as no clock advances', () => {
+    // The fault budget allows six timer firings. It doesn't mention `ticks`, so no clock can tick.
     const stoppedClocksConfig = leaseLockConfig({ duration: 2 }, ['x', 'y'], { fires: 6 });
     const result = search(systemOf(stoppedClocksConfig), (world) => findBelievedLockHolders(world).length === 2, {
       limit: 50_000,
@@ -30,7 +32,9 @@ describe('a lock with a lease', () => {
     expect(result.kind).toBe('impossible');
   });
 
-  it('can let two clients believe that they hold it even if all clocks agree, if one works past the end of its lease', () => {
+  it('can have two clients that both believe they hold the lock without any clock skew, when one writes past the end of its lease', () => {
+    // `clocksApart` is the largest clock skew in ticks. `overstayers` counts the clients that are still writing
+    // although their lease has expired by their own clock.
     const { clocksApart, overstayers } = leaseLockEntry.observations ?? {};
     const tickingConfig = leaseLockConfig({ duration: 1 }, ['x', 'y'], { ticks: 3, fires: 1 });
     const result = search(
@@ -39,10 +43,12 @@ describe('a lock with a lease', () => {
         findBelievedLockHolders(world).length === 2 && overstayers?.(world) === 1 && clocksApart?.(world) === 0,
       { limit: 50_000 },
     );
+    // The shortest such run has ten moves.
     expect(result.kind === 'found' && result.path.length).toBe(10);
   });
 
   it('shows who was granted the lock, who believes that they hold it, and which tokens the store has seen', () => {
+    // A client's “timer to look” makes it check on its own clock that its lease is still valid, before it writes.
     expectSummaries(leaseLockEntry.example('noFencingToken', undefined, { duration: 1 }).config, [
       ['Client 1 asks: write x under the lock', 'Client 1: wants to write x'],
       [
@@ -76,21 +82,23 @@ describe('a lock with a lease', () => {
   });
 
   it('matches the recorded transcript', () => {
-    const reliableNetwork = { ...example.timed, link: { latency: [0.1, 0.3], loss: 0, duplication: 0 } } as const;
+    const losslessSchedule = { ...example.timed, link: { latency: [0.1, 0.3], loss: 0, duplication: 0 } } as const;
+    // Node 3 is Client 2, because nodes 0 and 1 are the lock service and the store.
     const pauseFaults = [
       { at: 0.85, move: { kind: 'pause', node: 3 } },
       { at: 4.5, move: { kind: 'resume', node: 3 } },
     ] as const;
+    // Both timed runs use seed 1, and they show up to 29 and 48 moves.
     expectGolden(leaseLockEntry, [
       formatTitledTranscript(
         'One after the other',
         example.config,
-        takeTimedMoves(example.config, 1, { ...reliableNetwork, faults: [] }, 29),
+        takeTimedMoves(example.config, 1, { ...losslessSchedule, faults: [] }, 29),
       ),
       formatTitledTranscript(
         'The first holder pauses, and its token is too old',
         example.config,
-        takeTimedMoves(example.config, 1, { ...reliableNetwork, faults: pauseFaults }, 48),
+        takeTimedMoves(example.config, 1, { ...losslessSchedule, faults: pauseFaults }, 48),
       ),
       ...(twoHoldersSearch.kind === 'found'
         ? [

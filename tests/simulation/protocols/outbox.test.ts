@@ -22,6 +22,7 @@ describe('an outbox', () => {
   });
 
   it('matches the recorded transcript', () => {
+    // The timed run uses seed 1, and shows up to 20 moves.
     expectGolden(outboxEntry, [
       formatTitledTranscript(
         'An order, and a shop that crashes',

@@ -17,6 +17,7 @@ import {
 } from '../../support/protocol-runs.ts';
 
 const example = paxosEntry.example();
+/** The requests of each node: A proposes x, B proposes nothing, and C proposes z. */
 const duellingRequests = [['x'], [], ['z']];
 const brokenRules = Object.keys(paxosEntry.brokenRules);
 /**
@@ -78,16 +79,17 @@ describe('Paxos', () => {
   });
 
   it('matches the recorded transcript', () => {
-    const reliableNetwork = {
+    const losslessSchedule = {
       ...example.timed,
       link: { latency: [5, 15], loss: 0, duplication: 0 },
       faults: [],
     } as const;
+    // The timed run uses seed 1, and shows up to 40 moves.
     expectGolden(paxosEntry, [
       formatTitledTranscript(
         'Two proposers, and one value',
         example.config,
-        takeTimedMoves(example.config, 1, reliableNetwork, 40),
+        takeTimedMoves(example.config, 1, losslessSchedule, 40),
       ),
       ...(duelSearch.kind === 'found'
         ? [
@@ -104,6 +106,7 @@ describe('Paxos', () => {
 });
 
 it('an acceptor that has accepted a ballot rejects lower ones, even if it never saw the Prepare', () => {
+  // The acceptor is node 0 of three. The second argument of `receive` is the sender.
   const acceptor = createIsolatedNode(paxos(), 0, 3);
   expect(acceptor.receive({ kind: 'Accept', ballot: 5, value: 'new' }, 1)).toEqual([{ kind: 'Accepted', ballot: 5 }]);
   expect(acceptor.receive({ kind: 'Accept', ballot: 3, value: 'old' }, 2)).toEqual([

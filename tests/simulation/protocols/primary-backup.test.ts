@@ -93,6 +93,7 @@ describe('primary and backups', () => {
 
   it('match the recorded transcript', () => {
     const earlyCrash = { ...example.timed, faults: [{ at: 12, move: { kind: 'crash', node: 0 } as const }] };
+    // The timed run uses seed 126, and shows up to 18 moves.
     expectGolden(primaryBackupEntry, [
       formatTitledTranscript(
         'The primary crashes, and a majority brings the write along',

@@ -8,6 +8,10 @@ import type { World } from '#simulation/simulator/world.ts';
 
 /** Returns the value of the named observation in the current world. */
 type Observe = (name: string) => number | boolean | string | undefined;
+/**
+ * A statement, the ID of its protocol, the changes to the protocol's example, a goal, and whether any run reaches that
+ * goal.
+ */
 type Claim = readonly [
   claim: string,
   id: string,

@@ -131,6 +131,7 @@ describe('a quorum register', () => {
   });
 
   it('matches the recorded transcript', () => {
+    // The timed run uses seed 1, and shows up to 30 moves.
     expectGolden(quorumRegisterEntry, [
       formatTitledTranscript(
         'A write, and reads that store what they found',

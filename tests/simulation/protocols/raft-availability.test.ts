@@ -27,6 +27,7 @@ const explain = (world: World<Raft>) => explainRaftAvailability(world, 5);
 
 test('there is nothing to explain while all servers are up and connected to each other', () => {
   expect(raftEntry.explainStatus?.(electedWorld, 5)).toBeNull();
+  // Node 5 is the client, so this cut doesn't separate any servers.
   expect(explain(applyMoves(electedWorld, cut(0, 5)))).toBeNull();
 });
 

@@ -48,23 +48,23 @@ function replay({ messages = [], logsBefore = [] }: RecordedRun) {
     const durable = { currentTerm: lastLogTerm, votedFor: null, log };
     return { durable, volatile: protocol.boot(durable, { self, size: 3, clock: 0 }).volatile };
   });
-  const ours: Reply[] = [];
-  const etcds: Reply[] = [];
+  const ourReplies: Reply[] = [];
+  const etcdReplies: Reply[] = [];
   for (const recordedMessage of messages) {
     const message = toRaftMessage(recordedMessage);
     const from = names.indexOf(recordedMessage.from);
     const to = names.indexOf(recordedMessage.to);
-    if (message?.kind === 'Vote' || message?.kind === 'AppendEntriesReply') etcds.push({ from, to, message });
+    if (message?.kind === 'Vote' || message?.kind === 'AppendEntriesReply') etcdReplies.push({ from, to, message });
     if (message?.kind !== 'RequestVote' && message?.kind !== 'AppendEntries') continue;
     const { durable, volatile } = servers[to]!;
     const context = { self: to, size: 3, clock: 0 };
     const step = protocol.step(durable, volatile, { kind: 'message', from, message }, context);
     servers[to] = step;
     for (const effect of step.effects) {
-      if (effect.kind === 'send') ours.push({ from: to, to: effect.to, message: effect.message });
+      if (effect.kind === 'send') ourReplies.push({ from: to, to: effect.to, message: effect.message });
     }
   }
-  return { ourReplies: sortByLink(ours), etcdReplies: sortByLink(etcds) };
+  return { ourReplies: sortByLink(ourReplies), etcdReplies: sortByLink(etcdReplies) };
 }
 
 describe('our Raft implementation, given the messages recorded on etcd', () => {

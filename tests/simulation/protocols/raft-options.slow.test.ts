@@ -41,11 +41,15 @@ function startCluster(options: Options, seed: number, values: readonly string[] 
   const changeLinks = (kind: 'cut' | 'heal', node: number, ...peers: number[]) => {
     for (const peer of peers) run.injectMove({ kind, between: [Math.min(node, peer), Math.max(node, peer)] });
   };
+  /** Advances the run to `time`, and returns whether the first leader still leads in the same term. */
   const stillLeads = (time: number) =>
     findRaftLeaders(advanceTo(time)).some(({ node, term }) => node === leader!.node && term === leader!.term);
   return { leader: leader!.node, otherFollower, cutFollower, advanceTo, changeLinks, stillLeads };
 }
 
+/**
+ * Cuts a follower off from 1,500 to 3,000 ms, and returns whether the leader still leads in the same term at 4,000 ms.
+ */
 function survivesFollowerReturn(options: Options, seed: number, values?: readonly string[]): boolean {
   const { leader, otherFollower, cutFollower, advanceTo, changeLinks, stillLeads } = startCluster(
     options,
@@ -90,6 +94,7 @@ test('a leader that is cut off steps down within two timeouts, but only with Che
     for (const seed of seeds) {
       const { leader, otherFollower, cutFollower, changeLinks, stillLeads } = startCluster({ checkQuorum }, seed);
       changeLinks('cut', leader, otherFollower, cutFollower);
+      // The leader is cut off at 1,500 ms, so this allows two timeouts of 150 ms.
       expect(stillLeads(1500 + 2 * 150)).toBe(!checkQuorum);
     }
   }

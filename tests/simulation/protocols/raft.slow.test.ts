@@ -76,6 +76,7 @@ describe('Raft', () => {
       limit: 50_000,
       representative: withoutIdlePackets,
     });
+    // The shortest such run has ten moves.
     expect(result.kind === 'found' && result.path.length).toBe(10);
   });
 
@@ -120,6 +121,7 @@ describe('Raft', () => {
   it('matches the recorded transcript', () => {
     const { config, timed } = timedExample;
     const correctRun = buildFigure8Run();
+    // The timed run uses seed 1, and shows up to 75 moves.
     expectGolden(raftEntry, [
       formatTitledTranscript(
         'An election, then three requests',
@@ -146,6 +148,7 @@ describe('Raft', () => {
 it('a candidate counts a vote once, however often the network delivers it', () => {
   const candidate = createIsolatedNode(raft({ servers: 5 }), 0, 5);
   candidate.handle({ kind: 'timer', timer: 'election' });
+  // The candidate needs three of five votes, including its own. Node 1's vote arrives three times, and then node 2's.
   const rolesAfter = [1, 1, 1, 2].map((voter) => {
     candidate.receive({ kind: 'Vote', term: 1, voteGranted: true }, voter);
     return candidate.volatile.role;

@@ -25,6 +25,7 @@ const proof = searchForViolation({
 });
 const brokenRules = Object.keys(requestResponseEntry.brokenRules);
 
+/** Builds a shop (node 0) and a customer (node 1), who pays 20 and never crashes or pauses. */
 const buildPurchase = (
   options: Parameters<typeof requestResponse>[0],
   budget: Partial<FaultBudget>,
@@ -82,6 +83,7 @@ describe('request and response', () => {
   });
 
   it('matches the recorded transcript', () => {
+    // The timed run uses seed 3, and shows up to 20 moves.
     expectGolden(requestResponseEntry, [
       formatTitledTranscript(
         'The question is lost, then the answer; the second retry finds its key',

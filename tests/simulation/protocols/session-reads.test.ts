@@ -23,6 +23,7 @@ describe('reads from followers', () => {
     const [readYourWrites, monotonicReads] = brokenExample.invariants.map((invariant) =>
       searchForViolation({ ...brokenExample, invariants: [invariant] }, brokenExample.withoutIdlePackets),
     );
+    // The shortest run that hides a post has six moves.
     expect(readYourWrites?.kind === 'found' && readYourWrites.path.length).toBe(6);
     expect(monotonicReads?.kind).toBe('impossible');
   });
@@ -33,6 +34,7 @@ describe('reads from followers', () => {
       searchForViolation({ ...brokenExample, invariants: [invariant] }, brokenExample.withoutIdlePackets),
     );
     expect(readYourWrites?.kind).toBe('impossible');
+    // The shortest run that goes backwards has ten moves.
     expect(monotonicReads?.kind === 'found' && monotonicReads.path.length).toBe(10);
   });
 
@@ -47,6 +49,7 @@ describe('reads from followers', () => {
   });
 
   it('match the recorded transcript', () => {
+    // The timed run uses seed 3, and shows up to 30 moves.
     expectGolden(sessionReadsEntry, [
       formatTitledTranscript(
         'A post, and who is behind keeps silent',

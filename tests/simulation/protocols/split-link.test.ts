@@ -85,6 +85,7 @@ describe('a split link', () => {
   });
 
   it('matches the recorded transcript', () => {
+    // The timed run uses seed 1, and shows up to 24 moves.
     expectGolden(splitLinkEntry, [
       formatTitledTranscript(
         'The link is cut, and B refuses',

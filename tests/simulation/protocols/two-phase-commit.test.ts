@@ -72,6 +72,7 @@ describe('two-phase commit', () => {
   it('matches the recorded transcript', () => {
     const reliableNetwork = { link: { latency: [5, 15], loss: 0, duplication: 0 } } as const;
     const oneVotesNoConfig = twoPhaseCommitConfig(2, { unwilling: [2] }, {});
+    // Both timed runs use seed 1, and show up to 20 moves.
     expectGolden(twoPhaseCommitEntry, [
       formatTitledTranscript('All vote yes', example.config, takeTimedMoves(example.config, 1, reliableNetwork, 20)),
       formatTitledTranscript(

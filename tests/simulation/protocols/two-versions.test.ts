@@ -27,6 +27,7 @@ describe('two versions of a service that share an order', () => {
   });
 
   it('match the recorded transcript', () => {
+    // The timed run uses seed 2, and shows up to 20 moves.
     expectGolden(twoVersionsEntry, [
       formatTitledTranscript(
         'Both change the order',

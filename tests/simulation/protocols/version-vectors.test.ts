@@ -60,6 +60,7 @@ describe('version vectors', () => {
     expect(search(systemOf(example.config), (world) => countFalseSiblings(world) > 0, { limit: 100_000 }).kind).toBe(
       'impossible',
     );
+    // Check that the observation can detect a false sibling: after Ann has overwritten x with xy, put x back by hand.
     const writtenSearch = search(systemOf(conflictConfig), ({ requestsMade }) => requestsMade[0] === 3, {
       limit: 100_000,
     });
@@ -89,6 +90,7 @@ describe('version vectors', () => {
   });
 
   it('match the recorded transcript', () => {
+    // The timed run uses seed 2, and shows up to 24 moves.
     expectGolden(versionVectorsEntry, [
       formatTitledTranscript(
         'Siblings, and who has read them writes over them',

@@ -11,10 +11,12 @@ import {
 } from '../../support/protocol-runs.ts';
 
 const example = zooKeeperEntry.example();
+/** The IDs of the protocol's rules that can be switched off. */
 const brokenRules = Object.keys(zooKeeperEntry.brokenRules);
 
 describe('ZooKeeper’s lock recipe', () => {
-  it('can make two clients believe that they hold the lock if a session expires while its client holds it', () => {
+  it('can make two clients believe that they hold the lock', () => {
+    // `findClientsWithLock` lists the clients that believe they hold the lock, even if their session has expired.
     expect(
       search(systemOf(example.config, example.within), (world) => findClientsWithLock(world).length > 1, {
         limit: 50_000,
@@ -22,9 +24,16 @@ describe('ZooKeeper’s lock recipe', () => {
     ).toBe('found');
   });
 
-  it('shows which client has which lock node, and which one it watches', () => {
-    const herdConfig = zooKeeperEntry.example('everyoneWatchesTheLock', undefined, { holder: 3 }).config;
-    const config = { ...herdConfig, requests: [[], ['lock' as const], ['lock' as const], ['unlock' as const]] };
+  it('shows each client’s lock node, and the lock node that the client is watching', () => {
+    // Client 3 holds the lock at the start, and the broken rule makes every waiting client watch the holder's lock
+    // node.
+    const thunderingHerdConfig = zooKeeperEntry.example('everyoneWatchesTheLock', undefined, { holder: 3 }).config;
+    // `requests` is indexed by node: ZooKeeper is node 0, followed by clients 1 to 3.
+    const config = {
+      ...thunderingHerdConfig,
+      requests: [[], ['lock' as const], ['lock' as const], ['unlock' as const]],
+    };
+    // In the summaries, `Client 3:1 current` means that Client 3 owns lock-1, which is first in the queue.
     expectSummaries(config, [
       ['Client 1 asks: lock'],
       ['Client 2 asks: lock'],
@@ -56,23 +65,25 @@ describe('ZooKeeper’s lock recipe', () => {
   });
 
   it('matches the recorded transcript', () => {
+    // Client 1 is paused for long enough that its session expires.
     const faults = [
       { at: 12, move: { kind: 'pause', node: 1 } },
       { at: 57, move: { kind: 'resume', node: 1 } },
     ] as const;
     const config = { ...example.config, size: 3, requests: [[], ['lock' as const], ['lock' as const]] };
     const slowLink = { between: [0, 2], link: { latency: [2, 3], loss: 0, duplication: 0 } } as const;
-    const timed = {
+    const scheduleOptions = {
       link: { latency: [1, 2], loss: 0, duplication: 0 },
       links: [slowLink],
       thinkTime: [0, 0],
       faults,
     } as const;
+    // The timed run uses seed 4, and shows up to 51 moves.
     expectGolden(zooKeeperEntry, [
       formatTitledTranscript(
         'The holder is paused past its session; the next one holds the lock, and both believe it',
         config,
-        takeTimedMoves(config, 4, timed, 51),
+        takeTimedMoves(config, 4, scheduleOptions, 51),
       ),
       ...brokenRules.map((rule) => formatBrokenRuleTranscript(zooKeeperEntry, rule)),
     ]);

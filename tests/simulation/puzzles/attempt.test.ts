@@ -33,6 +33,7 @@ async function startRound(round: ProvenRound) {
 const move = (index: number): AttemptAction => ({ kind: 'move', index });
 const readHint: AttemptAction = { kind: 'readHint' };
 const useHelp: AttemptAction = { kind: 'useHelp' };
+/** Rewinds the attempt so that only its first `length` moves remain. */
 const goBack = (length: number): AttemptAction => ({ kind: 'goBack', length });
 /**
  * Claims that the round is impossible, giving one of its reasons. Only the first reason of `withKeyRound` is correct.

@@ -7,8 +7,9 @@ import { loadGame } from '#simulation/puzzles/load-game.ts';
 import { canonicalJson } from '#simulation/simulator/digest.ts';
 import { createShopGame, playSentences, playChoices } from './shop-game.ts';
 
-const getGameError = (system: Partial<PuzzleSystem>) => {
-  const result = createGameSync({ protocol: 'request-response', ...system });
+/** Returns the error from creating a game with these changes to the `request-response` protocol, if there is one. */
+const getGameError = (configOverrides: Partial<PuzzleSystem>) => {
+  const result = createGameSync({ protocol: 'request-response', ...configOverrides });
   return result.ok ? undefined : result.error;
 };
 
@@ -31,7 +32,8 @@ describe('a game', () => {
     );
   });
 
-  test('is loaded on demand, whether it is a protocol or written by hand', async () => {
+  test('is loaded on demand from a hand-written system or a protocol, and an unknown ID is rejected', async () => {
+    // `gossip-rounds` is a hand-written system, `request-response` is a protocol, and `smoke-signals` doesn't exist.
     const result = await loadGame({ protocol: 'gossip-rounds', size: 4 });
     expect(result.ok && result.value.names).toEqual(['A', 'B', 'C', 'D']);
     expect((await loadGame({ protocol: 'request-response' })).ok).toBe(true);
@@ -39,6 +41,7 @@ describe('a game', () => {
   });
 
   test('says which part of an invalid system is wrong', () => {
+    // The protocol has no rule called `noShop`, no option or observation called `patience`, and only two nodes.
     expect(getGameError({ broken: 'noShop' })?.path).toBe('broken');
     expect(getGameError({ size: 9 })?.path).toBe('size');
     expect(getGameError({ options: { retries: 'many' } })?.path).toBe('options');
@@ -46,14 +49,18 @@ describe('a game', () => {
     expect(getGameError({ requests: [[], [], [1]] })?.path).toBe('requests');
     expect(getGameError({ sheltered: [5] })?.path).toBe('sheltered');
     expect(getGameError({ within: { atLeast: 1, of: 'patience' } })?.path).toBe('within');
+    // The protocol's example doesn't say which nodes are interchangeable, or which packets are idle.
     expect(getGameError({ symmetric: true })?.path).toBe('symmetric');
     expect(getGameError({ withoutIdle: true })?.path).toBe('withoutIdle');
+    // A hand-written system can't have `requests`.
     expect(getGameError({ protocol: 'gossip-rounds', requests: [] })?.path).toBe('requests');
+    // A move that names a node would tell apart the nodes that `symmetric` treats as interchangeable.
     expect(getGameError({ protocol: 'quorum-register', symmetric: true, moves: ['deliver to A'] })?.path).toBe('moves');
   });
 });
 
-const systems: readonly PuzzleSystem[] = [
+/** Every protocol, both intact and with each rule broken, and every hand-written system. */
+const puzzleConfigs: readonly PuzzleSystem[] = [
   ...[...loadedProtocols].flatMap(([protocol, { brokenRules }]) => [
     { protocol },
     ...Object.keys(brokenRules).map((broken) => ({ protocol, broken })),
@@ -61,10 +68,10 @@ const systems: readonly PuzzleSystem[] = [
   ...Object.keys(gameCatalog).map((protocol) => ({ protocol })),
 ];
 
-test.each(systems.map((system) => [system.protocol, system.broken ?? 'all its rules', system] as const))(
-  'in %s with %s, equal states give equal observations, and every move has a name',
-  (_, _brokenRule, system) => {
-    const result = createGameSync(system);
+test.each(puzzleConfigs.map((config) => [config.protocol, config.broken ?? 'all its rules', config] as const))(
+  'in %s (%s), states with the same key give equal observations, and every move has a name',
+  (_, _brokenRule, config) => {
+    const result = createGameSync(config);
     if (!result.ok) throw new Error(result.error.reason);
     const { system: gameSystem, observations, listMoveNames } = result.value;
     const observationsByKey = new Map<string, string>();

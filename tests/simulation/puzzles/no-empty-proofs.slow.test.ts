@@ -135,7 +135,7 @@ const controls: Readonly<Record<string, Control>> = {
   },
 };
 
-function expectReached(game: Game, goal: Condition): void {
+function expectReachable(game: Game, goal: Condition): void {
   const { searchSystem, representative } = game;
   const result = search(searchSystem, compileCondition(goal, game), {
     limit: 100_000,
@@ -144,6 +144,7 @@ function expectReached(game: Game, goal: Condition): void {
   expect(result.kind).toBe('found');
 }
 
+/** Returns the game's cluster size and fault budget, or an empty list if it isn't a simulated cluster. */
 const getLimits = ({ picture }: Game) =>
   picture.kind === 'worlds' ? [picture.config.size, picture.config.budget] : [];
 
@@ -160,7 +161,7 @@ describe.each(sampleUntilRelease(impossibleRounds, 6, ([, , round]) => isQuickTo
   (puzzleId, roundId, round) => {
     const { good, weaker } = controls[`${puzzleId}/${roundId}`] as Control;
 
-    test('the good outcome is reachable within the same limits', () => expectReached(buildRoundGame(round), good));
+    test('the good outcome is reachable within the same limits', () => expectReachable(buildRoundGame(round), good));
 
     test('a weaker version can be solved within the same limits', () => {
       const { goal = round.goal, entry, options, ...systemChanges } = weaker;
@@ -170,7 +171,7 @@ describe.each(sampleUntilRelease(impossibleRounds, 6, ([, , round]) => isQuickTo
       const customGame = entry && gameOfEntry(entry, system);
       const game = customGame?.ok ? customGame.value : buildRoundGame({ system });
       expect(getLimits(game)).toEqual(getLimits(buildRoundGame(round)));
-      expectReached(game, goal);
+      expectReachable(game, goal);
     });
   },
 );

@@ -65,7 +65,7 @@ test('an acceptance that has been replaced stays on the board, because it still 
   expect(boards.at(-2)?.notes).toEqual(['z chosen by A and C', 'earlier, A accepted x in ballot 1']);
 });
 
-test('no board has more than two notes, and each fits on a line', async () => {
+test('no board along a round’s solution or near miss has more than two notes, or a note that’s too long for a line', async () => {
   for (const id of roundsById.keys()) {
     for (const { notes = [] } of await loadBoards(id)) {
       expect(notes.length, id).toBeLessThanOrEqual(2);
@@ -78,6 +78,8 @@ test('no board has more than two notes, and each fits on a line', async () => {
 });
 
 test('every failed Paxos repair ends with both chosen values in the notes, even if no node still holds the first', async () => {
+  // A repair's `kit` has switches that the player combines. Each key in `proofs` contains the IDs of the enabled
+  // switches.
   const { system, kit } = puzzles.find(({ id }) => id === 'two-values-chosen')!.repair!;
   const counterexamples = Object.entries(kit!.proofs!).flatMap(([key, { truth }]) =>
     truth?.kind === 'possible' ? [{ key, path: truth.path }] : [],

@@ -56,7 +56,8 @@ function buildPosition(game: Game, { goal, parts }: Round, hides: readonly strin
 }
 
 /**
- * Finds two positions that look the same but behave differently, and returns the path to each. Empty if there are none.
+ * Looks for two positions that look the same but behave differently, and returns the path to each. Returns an empty
+ * list if there are none among the first `MAX_POSITIONS` positions.
  */
 function findLookalikes(round: Round, hides: readonly string[]) {
   const game = buildRoundGame(round);

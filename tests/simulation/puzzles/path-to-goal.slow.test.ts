@@ -9,6 +9,7 @@ import { sampleUntilRelease } from '#tests/support/sweep.ts';
 import { playChoices } from './shop-game.ts';
 import { buildRoundGame, courseRounds } from './course-rounds.ts';
 
+/** Runs the sliced search to completion, starting from the position after `playedMoves`. */
 function findPathToGoal(
   game: Game,
   goal: Condition,
@@ -68,6 +69,7 @@ const smallRounds = sampledRounds.flatMap(([puzzleId, roundId, round]) => {
 });
 
 test('enough rounds are small enough to explore in full', () => {
+  // Expect more than 20 if every candidate was tried, and more than 3 in a sample.
   expect(smallRounds.length).toBeGreaterThan(sampledRounds.length === candidates.length ? 20 : 3);
 });
 

@@ -54,10 +54,11 @@ test('a play can resume from saved moves, which can be undone too', () => {
   expect(getState(restart(playMove(system, play, 0)))).toBe('');
 });
 
-test('only the six latest paths are kept', () => {
+test('only six alternative paths are kept', () => {
   let play = playMoves(0, 0, 0, 0);
   for (let turn = 0; turn < 20; turn++) {
     play = restart(play);
+    // The first three moves are the turn's digits in base 3, so every turn takes a different path.
     for (const digit of [turn % 3, Math.floor(turn / 3) % 3, Math.floor(turn / 9), 1]) {
       play = playMove(system, play, digit);
     }

@@ -22,6 +22,7 @@ test('the remaining deliveries are all ordinary delivery moves, and add no extra
   expect(offers.length).toBeGreaterThan(5);
   for (const { name, game, isGoal, path, position, deliveries } of offers) {
     const { replay } = replayAll(game.system, [...path.slice(0, position), ...deliveries]);
+    // The first `position` moves were made before the offer, so they needn't be deliveries.
     const deliveryChecks = replay.moves.map(
       (move, index) => game.listMoveNames(move)[0] === 'deliver' || index < position,
     );

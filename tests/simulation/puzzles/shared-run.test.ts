@@ -58,6 +58,7 @@ test('text that is not a valid link is rejected', () => {
   for (const text of ['', 'a.b', 'a.b.1-2.12345', 'a.b.1--2.12345678', 'a.b.-1.12345678', 'A.b.1.12345678']) {
     expect(parseSharedRun(text), text).toBeUndefined();
   }
+  // A link can have at most 500 moves.
   expect(parseSharedRun(`a.b.${Array.from({ length: 501 }, () => 0).join('-')}.12345678`)).toBeUndefined();
   expect(parseSharedRun('a.b..12345678')).toEqual({ puzzle: 'a', round: 'b', moves: [], end: '12345678' });
 });

@@ -74,6 +74,8 @@ describe.each(sampleUntilRelease(courseRounds, 16))('%s / %s', (_, _roundId, rou
         ...forbiddenMoves.map(({ handle }) => handle),
       ];
       for (const { key, noun, to, from } of messages) {
+        // A message needs no explanation if its receiver isn't up, or if its sender and receiver both show a problem,
+        // such as being cut off.
         const isHeld =
           nodes[to]?.status !== 'up' || [from, to].every((node) => (nodes[node]?.troubles.length ?? 0) > 0);
         if (!isHeld && !handles.some((handle) => handle.on === 'message' && handle.key === key)) {

@@ -44,6 +44,7 @@ test('each key concept has a puzzle with a repair round', () => {
   const conceptsWithRepair = coursePuzzles
     .filter(({ repair }) => repair)
     .map(({ concept }) => courseConcepts.find(({ id }) => id === concept));
+  // A key concept is one that isn't `below` another.
   const keyConceptIds = courseConcepts.filter(({ below }) => below === undefined).map(({ id }) => id);
   expect(new Set(conceptsWithRepair.map((concept) => concept?.below ?? concept?.id))).toEqual(new Set(keyConceptIds));
 });

@@ -54,6 +54,7 @@ function replayManualMoves(
   const run = startTimedRun(config, seed, options);
   const timedMoves: TimedMove<ToyProtocol>[] = [];
   for (let scheduledCount = 0; timedMoves.length < length;) {
+    // So far, `timedMoves.length - scheduledCount` manual moves have been made, so that's the index of the next one.
     const manualMove = manualMoves[timedMoves.length - scheduledCount];
     const timedMove = manualMove?.after === scheduledCount ? run.injectMove(manualMove.move) : run.next(Infinity);
     if (timedMove === undefined) break;

@@ -21,6 +21,7 @@ const links = [
   [B, C],
 ] as const;
 const firstRequestOfA: readonly ProbeEffect[] = [send(B, 'x'), send(C, 'y'), setTimer('retry', 2, 5)];
+/** The requests of A, B and C. In the probe protocol, a request is the list of effects that its node emits. */
 const config = probeConfig([[firstRequestOfA, []], [[send(A, 'z'), respond(1, 'done')], []], []]);
 const applyMoves = (world: ProbeWorld, ...moves: readonly ProbeMove[]) =>
   moves.reduce((currentWorld, move) => applyMove(config, currentWorld, move), world);
@@ -108,6 +109,7 @@ describe('the possible moves', () => {
         'packet' in move && move.kind !== 'drop' ? move.packet.to : [],
       );
     const pausedWorld = applyMoves(initialWorld(config), { kind: 'request', node: A }, { kind: 'pause', node: B });
+    // Each message is listed twice, because it can be delivered or duplicated.
     expect(listReceivers(pausedWorld)).toEqual([C, C]);
     expect(listReceivers(applyMoves(pausedWorld, { kind: 'resume', node: B }))).toEqual([B, B, C, C]);
   });
@@ -139,6 +141,7 @@ describe('applying a move', () => {
     ...world,
     nodes: world.nodes.map((node, index) => (index === id ? { ...node, ...change } : node)),
   });
+  /** Uses up one of the two faults of this kind in the budget. */
   const withFaultSpent = (world: ProbeWorld, fault: keyof FaultBudget): ProbeWorld => ({
     ...world,
     budget: { ...twoOfEachFault, [fault]: 1 },

@@ -7,6 +7,10 @@ import { readDesignText } from '../configs.ts';
 import { countMinFaults } from '../verdict.ts';
 
 // The comments cite pages of https://cassandra.apache.org/doc/latest/, unless they give another URL.
+/**
+ * Returns the fewest faults that cause the question's harm, or `Infinity` if three aren't enough. Uses three replicas
+ * unless `settings` says otherwise.
+ */
 const countFaults = (
   settings: SettingValues,
   question: string,

@@ -4,6 +4,7 @@ import { etcdModel } from '#simulation/design/models/etcd/model.ts';
 import { validateDesignSettings } from '#simulation/design/model-settings.ts';
 import { computeAdvice, computeDesignAnswer, countMinFaults } from '../verdict.ts';
 
+/** Returns the fewest faults that cause the question's harm, or `Infinity` if three aren't enough. */
 const countFaults = countMinFaults.bind(null, etcdModel);
 const transientFaults = { only: ['crash', 'powerLoss', 'pause', 'cut'] } as const;
 

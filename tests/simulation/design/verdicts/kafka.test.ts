@@ -14,6 +14,10 @@ const typicalSettings = {
 };
 const buildCluster = (settings: SettingValues): SettingValues =>
   completeSettings(kafkaModel, { ...typicalSettings, ...settings });
+/**
+ * Returns the fewest faults that cause the question's harm, or `Infinity` if three aren't enough. `settings` overrides
+ * `typicalSettings`.
+ */
 const countFaults = (
   settings: SettingValues,
   question: string,

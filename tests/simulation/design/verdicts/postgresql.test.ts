@@ -9,7 +9,10 @@ import { completeSettings } from '#simulation/design/model-settings.ts';
 import { readDesignText } from '../configs.ts';
 import { computeDesignAnswer, countMinFaults } from '../verdict.ts';
 
-/** Returns a function that counts the fewest faults for a question, optionally limited to some kinds of fault. */
+/**
+ * Returns a function that counts the fewest faults that cause the question's harm, optionally limited to some kinds of
+ * fault. The count is `Infinity` if three faults aren't enough.
+ */
 const createFaultCounter =
   (question: string) =>
   (settings: SettingValues, ...only: FaultKind[]): number =>

@@ -5,6 +5,7 @@ import { redisModel } from '#simulation/design/models/redis/model.ts';
 import { readDesignText } from '../configs.ts';
 import { computeAdvice, computeDesignAnswer, countMinFaults } from '../verdict.ts';
 
+/** Returns the fewest faults that cause the question's harm, or `Infinity` if three aren't enough. */
 const countFaults = countMinFaults.bind(null, redisModel);
 const listAdviceIds = (settings: SettingValues) =>
   computeAdvice(redisModel, settings).map(({ changes }) => changes.join());

@@ -35,7 +35,10 @@ function partition(model: LabModel, ...sideNames: readonly string[]): void {
   });
 }
 
-/** Opens a run of five servers led by B, in which the learner has cut off the named server for a while. */
+/**
+ * Opens a run of five servers led by B, in which the named server is cut off at 900 ms. The run has then been advanced
+ * to 2,000 ms.
+ */
 async function openWithCutOffServer(name: string): Promise<LabModel> {
   const model = await openLabModel({ ...initialLabSettings, time: 900 });
   partition(model, name);
@@ -43,6 +46,7 @@ async function openWithCutOffServer(name: string): Promise<LabModel> {
   return model;
 }
 
+/** Opens a run in which follower D was cut off at 900 ms, and has just been reconnected at 2,000 ms. */
 async function openWithReturningFollower(): Promise<LabModel> {
   const model = await openWithCutOffServer('D');
   model.applyAction({ moves: toHealMoves(getRunProgress(model).run.world().cuts) });
@@ -66,6 +70,7 @@ async function openWithEvenSplit(): Promise<LabModel> {
 /** Returns the description of each lane's last segment. */
 const listFinalClauses = ({ lanes }: LabTimeline): readonly string[] =>
   lanes.map(({ segments }) => segments.at(-1)?.clause ?? '');
+/** Matches a displayed total that doesn't start with 0. */
 const NON_ZERO = expect.stringMatching(/^[1-9]/);
 const UNABLE_TO_COMMIT = 'Unable to commit a write';
 
@@ -207,6 +212,7 @@ test('in a larger cluster, the fault still hits the leader, and cuts it off from
   model.watchComparedRun(comparison, 'changed', getFirstFaultMark(comparison.changed));
   const { setUp, run } = getRunProgress(model);
   expect(findNodesInCharge(setUp, run.world())).toEqual([1]);
+  // B is cut off from the six other servers and the client.
   expect(run.world().cuts).toHaveLength(7);
 });
 
@@ -256,6 +262,7 @@ test.each([
   const model = await openLabModel(parseLabFragment(`protocol=raft&size=4&seed=1&${change}`)!);
   expect(model.error.value).toBe('The change in this link can’t be applied, so this is the run without it.');
   expect(model.comparison.value).toBeNull();
+  // The link's four servers, plus the client.
   expect(getRunProgress(model).setUp.names).toHaveLength(5);
 });
 

@@ -18,6 +18,7 @@ test('every protocol is in the catalog under its own id and names its source', a
   expect(new Set(catalogEntries.map(([, entry]) => entry))).toEqual(new Set(exportedEntries));
   for (const [id, entry] of catalogEntries) {
     expect(entry.id).toBe(id);
+    // A source has to include a year, or refer to documentation.
     expect(entry.source).toMatch(/\d{4}|documentation|docs/i);
   }
 });

@@ -8,7 +8,7 @@ import type { World } from '#simulation/simulator/world.ts';
 
 const MAX_MOVES = 80;
 
-/** Returns the worlds of one run of the timed driver. */
+/** Returns the initial world and the worlds after each of the first `MAX_MOVES` moves of a timed run with seed 7. */
 function listWorlds({ example }: CatalogEntry, broken: string | undefined): World<AnyProtocol>[] {
   const { config, timed } = example(broken);
   const worlds = [initialWorld(config)];

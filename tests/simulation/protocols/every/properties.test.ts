@@ -105,6 +105,7 @@ describe.each(uniqueEntries.map((entry) => [entry.id, entry] as const))(
               keyByContent.set(content, key);
               replay = nextReplay ?? replay;
             }
+            // Replaying the moves gives the same worlds, and so does rewinding and redoing them.
             const keys = replay.states.map(system.key);
             expect(
               replayAll(system, findMoveIndexes(system, replay.moves) ?? []).replay.states.map(system.key),

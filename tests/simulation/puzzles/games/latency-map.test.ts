@@ -46,6 +46,7 @@ describe('the latency map', () => {
 
   it('makes a leader wait for its k-th fastest replica, where the leader itself is the first', () => {
     const farPlacement: ReplicaPlacement = { ...atlanticPlacement, followers: [2, 3] };
+    // The followers are in Ireland and Singapore, which are 74 and 223 ms from the leader.
     expect([1, 2, 3].map((replicas) => quorumWaitMs('cables', farPlacement, replicas))).toEqual([0, 74, 223]);
   });
 
@@ -81,6 +82,7 @@ describe('the latency map', () => {
   it('shows each customer’s latency and the median as soon as there is a leader', () => {
     const { board, system } = latencyMapGame.game();
     expect(board(system.init()).distances?.waits).toEqual([]);
+    // `median` is the index of the site that has the median latency.
     expect(board({ ...atlanticPlacement, read: null }).distances?.waits).toEqual([
       { name: 'reads', times: [74, 0, 74, 223, 165], median: 0, isLowerBound: true },
       { name: 'writes', times: [148, 74, 148, 297, 239], median: 0, isLowerBound: false },

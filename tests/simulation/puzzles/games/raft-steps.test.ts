@@ -50,6 +50,7 @@ describe('Raft, with a whole election or replication as one step,', () => {
   it('can get from Figure 8 (a) to the leader in (d), with the same five servers', () => {
     const system = raftSteps({ servers: 5, terms: 5, entries: 3, start: figure8State, broken: 'commitsOldTerms' });
     const result = search(system, isLeaderMissingCommittedEntry, { limit: 100_000 });
+    // The shortest such run has six steps.
     expect(result.kind === 'found' && result.path.length).toBe(6);
   });
 

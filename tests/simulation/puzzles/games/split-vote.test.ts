@@ -8,6 +8,7 @@ import {
 } from '#simulation/puzzles/games/split-vote.ts';
 import { search } from '#simulation/simulator/search.ts';
 
+/** Each of the three servers has a range of election timeouts, as `[min, max]` in ticks. */
 const sameTimeouts: SplitVoteOptions = {
   timeouts: [
     [3, 4],
@@ -32,6 +33,7 @@ const searchForFailedTerms = (options: SplitVoteOptions, terms: number) =>
 describe('elections, tick by tick', () => {
   it('can fail term after term if the servers’ timeouts can be equal', () => {
     const result = searchForFailedTerms(sameTimeouts, 3);
+    // The shortest run with three failed terms has 12 moves.
     expect(result.kind === 'found' && result.path.length).toBe(12);
   });
 
@@ -65,6 +67,7 @@ describe('elections, tick by tick', () => {
     [[3, 4, 5], 0],
     [[3, 3, 5], 0],
   ])('with timeouts of %j fail in %i terms at worst', (timeouts, maxFailedTerms) => {
+    // Messages are delayed by at most one tick, and the search stops counting at three failed terms.
     expect(findMaxLeaderlessTerms(timeouts, 1, 3)).toBe(maxFailedTerms);
   });
 });

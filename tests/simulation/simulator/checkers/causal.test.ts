@@ -16,6 +16,7 @@ it('two writes are concurrent unless the second writer had already read the firs
     op(2, 'read', 'x', 1),
     op(2, 'write', 'y', 3),
   ]);
+  // `isBefore` takes two indexes into the list of operations.
   expect([isBefore(0, 1), isBefore(1, 0)]).toEqual([false, false]);
   expect([isBefore(0, 3), isBefore(3, 0)]).toEqual([true, false]);
 });
@@ -113,6 +114,7 @@ it(`the checker gives the same answer as trying every order of the causes on ${L
     if ((violation === null) !== isCausalByBruteForce(log)) expect.fail(JSON.stringify({ violation, log }));
     if (violation) violationCount++;
   }
+  // Make sure that both outcomes are common, so that the comparison means something.
   expect(violationCount).toBeGreaterThan(LOG_COUNT / 10);
   expect(violationCount).toBeLessThan((LOG_COUNT * 9) / 10);
 });

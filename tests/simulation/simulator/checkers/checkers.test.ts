@@ -23,6 +23,7 @@ describe('invariants', () => {
   const countedOnce: Invariant<World<ToyProtocol>> = {
     name: 'Counted once',
     violation: ({ nodes }) =>
+      // The three clients add 1, 2 and 3, so the total can't exceed 6 unless a request counts twice.
       (nodes[0]?.durable.total ?? 0) > 6 ? `The total is ${nodes[0]?.durable.total}, of 6 asked.` : null,
   };
 

@@ -35,6 +35,7 @@ it('a read that begins after a write has returned must see that write', () => {
 });
 
 it('a write that timed out may take effect much later or never, but at most once', () => {
+  // An `info` event means that the operation's outcome is unknown.
   const timedOutWrite = [event(0, 'invoke', write(1)), event(0, 'info', write(1))];
   const reads = (...values: (number | null)[]) =>
     values.flatMap((value) => [event(1, 'invoke', read()), event(1, 'ok', read(value))]);
@@ -89,10 +90,12 @@ function expectAgreementWithBruteForce<State, Op, SpecState>(
     verdictCounts[result.kind]++;
     if (!isCorrectResult(source.spec, log, result)) expect.fail(JSON.stringify({ result, log }));
   }
+  // Make sure that both verdicts are common, so that the comparison means something.
   expect(verdictCounts.linearizable).toBeGreaterThan(HISTORY_COUNT / 5);
   expect(verdictCounts.violation).toBeGreaterThan(HISTORY_COUNT / 10);
 }
 
+/** Whether the brute-force checker confirms the verdict, and the order or prefix that comes with it is valid. */
 function isCorrectResult<State, Op>(
   spec: SequentialSpec<State, Op>,
   log: readonly RecordedEvent<Op>[],

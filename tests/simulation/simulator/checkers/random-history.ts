@@ -29,6 +29,8 @@ export const registerSource = (
       step: (state, op) => {
         if (op.kind === 'write') return op.value;
         if (op.kind === 'read') return op.value === undefined || op.value === state ? state : undefined;
+        // A compare-and-set whose result is unknown is valid in any state. Otherwise, its result has to match the
+        // state.
         if (op.succeeded === undefined) return state === op.from ? op.to : state;
         if (op.succeeded) return state === op.from ? op.to : undefined;
         return state === op.from ? undefined : state;
@@ -122,6 +124,8 @@ export function randomHistory<State, Op>(
     return answeredOp;
   };
   while (operationsLeft > 0 || invokedOps.length > 0 || appliedOps.length > 0) {
+    // The roll picks the next action: invoke an operation, apply one, apply a delayed one, or return one. If that
+    // action isn't possible, a later branch gets the turn.
     const roll = random();
     if (roll < 0.34 && operationsLeft > 0 && idleProcesses.length > 0) {
       const process = takeRandom(idleProcesses);
@@ -129,6 +133,8 @@ export function randomHistory<State, Op>(
       operationsLeft--;
       events.push({ process, kind: 'invoke', op });
       if (random() < unknown) {
+        // Of these operations, 30% fail outright. The rest have an unknown outcome, which may or may not be logged as
+        // `info`.
         if (random() < 0.3) {
           events.push({ process, kind: 'fail', op });
           idleProcesses.push(process);
