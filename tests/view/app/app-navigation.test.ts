@@ -14,6 +14,7 @@ test('a new version is offered once it is ready and no screen is holding updates
   updateReady.value = true;
   expect(updates.isOffered.value).toBe(false);
   releaseFirstHold();
+  // Releasing the same hold twice must not release the other one.
   releaseFirstHold();
   expect(updates.isOffered.value).toBe(false);
   releaseSecondHold();
@@ -22,6 +23,8 @@ test('a new version is offered once it is ready and no screen is holding updates
 
 /**
  * Creates a navigation with an update ready. The new service worker only takes over when the test calls `switchNow`.
+ * `steps` records the activation and the reload, and `isSafe` says whether a reload would keep all of the learner's
+ * answers.
  */
 function setUpSlowUpdate(isSafe = () => true) {
   const steps: string[] = [];

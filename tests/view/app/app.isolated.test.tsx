@@ -84,6 +84,7 @@ test('the old page keeps its scroll position and its focus until the new one is 
   link.focus();
   fireEvent.click(link);
   await waitFor(() => expect(location.pathname).toBe('/questions/'));
+  // Let any pending render finish, to show that the page still hasn't changed.
   await act(async () => {});
   expect(screen.getByRole('heading', { level: 1 }).textContent).toBe('Practise');
   expect(document.activeElement).toBe(link);
@@ -106,6 +107,7 @@ function captureHistoryEntry() {
 test('going back focuses the link that was followed, even if it only appears after loading', async () => {
   const sectionReadEvent = { kind: 'sectionRead', section: 'two-harbours', module: '9.1' } as const;
   await services.progress.append([sectionReadEvent], services.clock.now());
+  // Reads of the progress rows wait for `gate`, so replacing it below delays the list's data.
   let gate = Promise.resolve();
   const rows = (async (kind) => gate.then(() => services.progress.rows(kind))) as Services['progress']['rows'];
   await startApp('/cards/', { progress: { ...services.progress, rows } });
@@ -154,11 +156,13 @@ test('each history entry has its own state, and an outgoing screen can’t write
   const readEntryValues = () => [navigation.entryState(storedKey), navigation.entryState(inMemoryKey)];
   const { content, finishLoading } = delayQuestions();
   await startApp('/practise/', { content });
+  // The numbers 1 to 4 only identify the writes.
   navigation.setEntryState(storedKey, 1);
   navigation.setEntryState(inMemoryKey, 2);
   const goBack = captureHistoryEntry();
   navigation.setNextEntryState(storedKey, 3);
   navigation.go('/questions/');
+  // The outgoing screen is still shown, so these two late changes must not reach either history entry.
   navigation.setEntryState(storedKey, 4);
   navigation.rewriteUrl({ fragment: 'late' });
   finishLoading();
@@ -215,6 +219,7 @@ test('a lesson that was opened from a review leads back to the card as the learn
   history.pushState(null, '', '#source-harbour-1999');
   fireEvent(window, new PopStateEvent('popstate'));
   await act(async () => {});
+  // Fake the two entries that going back passes through: the lesson without its fragment, and then the review.
   const entries = [
     { state: null, url: lessonUrl },
     { state: reviewState, url: '/review/' },
@@ -230,7 +235,7 @@ test('a lesson that was opened from a review leads back to the card as the learn
   await waitFor(() => expect(screen.queryByRole('button', { name: 'Back to the review' })).toBeNull());
 });
 
-test('pages other than lessons don’t show the "Back to the review" button', async () => {
+test('leaving a review for a page that isn’t a lesson doesn’t show the "Back to the review" button', async () => {
   await startApp('/review/');
   followLink('Practise');
   await findHeading('Practise');
@@ -311,7 +316,7 @@ test('a progress bar is shown while the learner’s progress is being rebuilt', 
   await waitFor(() => expect(screen.queryByRole('progressbar', { name: 'Progress read' })).toBeNull());
 });
 
-test('the page has a skip link and exactly one live region', async () => {
+test('the page has a skip link, exactly one live region and the main navigation links', async () => {
   await startApp('/practise/');
   expect(screen.getByRole('link', { name: 'Skip to content' }).getAttribute('href')).toBe('#main');
   expect(screen.getByRole('main').id).toBe('main');

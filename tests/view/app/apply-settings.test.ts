@@ -21,6 +21,7 @@ test('settings are applied when the app starts, and again whenever they change',
   await vi.waitFor(() => expect(savedFirstPaints).toEqual([{ ...defaultSettings, theme: 'dark' }]));
   await services.progress.append([{ kind: 'settingChanged', name: 'shortcuts', value: false }], services.clock.now());
   await vi.waitFor(() => expect(shortcutsEnabled.value).toBe(false));
+  // An event that isn't a setting change must not apply the settings a third time.
   await services.progress.append([{ kind: 'conceptKept', concept: 'crossing' }], services.clock.now());
   expect(savedFirstPaints).toHaveLength(2);
 });
@@ -55,7 +56,7 @@ test('after the learner has deleted everything, the page has the default setting
   expect(savedFirstPaints.at(-1)).toEqual({ ...defaultSettings });
 });
 
-test('if the settings cannot be read, the page stays as it is', async () => {
+test('if the settings cannot be read, nothing is saved for the next first paint', async () => {
   const services = fakeServices();
   const savedFirstPaints: unknown[] = [];
   services.breakStorage({ kind: 'denied' });

@@ -36,6 +36,7 @@ test('if there’s only a text field nearby, the screen’s title takes the focu
 
 test('the focus isn’t moved while a screen is about to set it, however late that screen’s frame is', async () => {
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+  // A screen sets `data-awaits-focus` when it's going to set the focus itself in the next frame.
   document.body.innerHTML = '<main data-awaits-focus><button>Start</button><a href="/">Back</a></main>';
   document.querySelector('button')!.focus();
   await Promise.resolve();

@@ -8,6 +8,7 @@ afterEach(() => document.body.replaceChildren());
 test('if several collapsible sections have the same title, only the one that was open is reopened', () => {
   const page = `<main><h1>Review</h1>${'<details><summary>Examples</summary></details>'.repeat(3)}</main>`;
   const listDetails = () => [...document.querySelectorAll('details')];
+  // Setting `innerHTML` again below simulates coming back to a freshly rendered page.
   document.body.innerHTML = page;
   listDetails()[1]!.open = true;
   const pagePosition = capturePagePosition(null);

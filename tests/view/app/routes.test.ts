@@ -19,7 +19,7 @@ test.each(['/nowhere/', '/learn/5.1/leases/more/', '/review/5.1/'])('%s has no r
   expect(matchRoute(path)).toBeUndefined();
 });
 
-test('every route opens a screen', async () => {
+test('every route opens a screen, and its path ends with a slash', async () => {
   for (const { open, path } of routes) {
     const screen = await open();
     expect(screen.load, path).toBeTypeOf('function');

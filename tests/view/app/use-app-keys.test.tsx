@@ -22,6 +22,7 @@ const buildPrimaryButton = (onClick: () => void) => (
 
 test('Enter presses the primary button of a study screen', () => {
   const save = vi.fn<() => void>();
+  // `data-frame` marks a study screen.
   pressEnterOn(<div data-frame>{buildPrimaryButton(save)}</div>);
   expect(save).toHaveBeenCalledOnce();
 });

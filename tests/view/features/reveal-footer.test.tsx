@@ -15,6 +15,7 @@ function AnsweredQuestion() {
   return <div data-foot />;
 }
 
+// The viewport is 740 px high and the footer is 100 px high, so a footer at 700 px is cut off by 60 px.
 test.each([
   ['are cut off', 700, [[0, 60]]],
   ['are in view', 600, []],

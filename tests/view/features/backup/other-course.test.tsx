@@ -11,6 +11,7 @@ import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { unwrapValue } from '#tests/support/stores.ts';
 import { appendTestEvents } from '#tests/support/studying.ts';
 
+/** The fixture course has the section `two-harbours`. Any other section ID here stands for another course. */
 const sectionReadEvent = (section: string): EventBody => ({ kind: 'sectionRead', section, module: '9.1' });
 const passedCheckEvents = (item: string): EventBody[] => [
   { kind: 'checkStarted', attempt: 'one', module: '9.1', items: [item] },
@@ -18,6 +19,7 @@ const passedCheckEvents = (item: string): EventBody[] => [
 ];
 const ferriesCourse = { id: 'ferries', title: 'Ferries' };
 
+/** Creates fake services for the fixture course under this ID and title, with `events` already in the log. */
 async function createDevice(course: { id: string; title: string }, ...events: EventBody[]) {
   const services = fakeServices(fixtureContent(({ track }) => void Object.assign(track, course)));
   if (events.length > 0) await appendTestEvents(services, ...events);
@@ -92,17 +94,21 @@ test('a backup from another course is only restored after a warning that names t
 });
 
 test.each([
+  // Each row has the backup's course, the section that was read in it, and the text expected in the dialog.
   ['has a new title', { id: 'ferries', title: 'Boats' }, 'two-harbours', 'Restore this backup?'],
   ['has a new id', { id: 'course', title: 'Ferries' }, 'two-harbours', 'Restore this backup?'],
   ['is a copy with the same name', ferriesCourse, 'changing-shape', 'This backup is from another course'],
   ['is a copy with the same id', { id: 'ferries', title: 'Tea' }, 'green-tea', 'from the course “Tea”'],
-])('a course that %s is recognised', async (_, course, section, expectedText) => {
-  const dialog = await chooseBackupFile(
-    await createDevice(ferriesCourse),
-    (await createBackup(course, sectionReadEvent(section))).text,
-  );
-  expect(dialog.textContent).toContain(expectedText);
-});
+])(
+  'when a backup’s course %s, the restore dialog works out whether it’s this course',
+  async (_, course, section, expectedText) => {
+    const dialog = await chooseBackupFile(
+      await createDevice(ferriesCourse),
+      (await createBackup(course, sectionReadEvent(section))).text,
+    );
+    expect(dialog.textContent).toContain(expectedText);
+  },
+);
 
 test('a snapshot of another course’s progress gets the same warning', async () => {
   const services = await createDevice(ferriesCourse);

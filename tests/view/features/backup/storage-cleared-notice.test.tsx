@@ -32,6 +32,7 @@ test('one tap restores the snapshot with the most events, and keeps the answers 
   const { acceptLog, onClose } = renderNotice(services);
   fireEvent.click(await screen.findByRole('button', { name: 'Restore 2 answers and changes' }));
   await screen.findByText('Progress restored (2 answers and changes).');
+  // The snapshot's two concepts, plus the one that was added since.
   expect(await unwrapValue(services.progress.rows('concept'))).toHaveLength(3);
   expect(acceptLog).toHaveBeenCalled();
   fireEvent.click(screen.getByRole('button', { name: 'Dismiss' }));

@@ -12,6 +12,7 @@ import { formatMistakeReport, formatReportSubject, buildReportUrl } from '#view/
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 
 test('a new cloze gets the next number, and any “::” or closing brace in the selection stays outside it', () => {
+  // The two numbers are the start and end of the selection.
   expect(insertCloze('{{c1::a}} b c', 9, 12)).toBe('{{c1::a}} {{c2::b}} c');
   expect(insertCloze('std::move', 0, 9)).toBe('{{c1::std}}::{{c1::move}}');
   expect(insertCloze('{$&}', 0, 4)).toBe('{{c1::{$&}}}');
@@ -19,6 +20,7 @@ test('a new cloze gets the next number, and any “::” or closing brace in the
 
 test('selecting a few words makes a cloze in their sentence, and selecting a whole sentence makes an answer', () => {
   expect(
+    // The arguments are the text before the selection, the selection itself, and the text after it.
     createCardFromSelection('It is late. Version 3.5 needs ', 'two boats', ' to cross. Then it rests.').prompt,
   ).toBe('Version 3.5 needs {{c1::two boats}} to cross.');
   expect(createCardFromSelection('It is late. ', 'Boats sink.', ' Then it rests.')).toMatchObject({
@@ -58,7 +60,7 @@ test('a mistake report names the card and its revision, and pre-fills an email o
   });
 });
 
-test('adding an image to a plain-text card leaves its text as it was typed', () => {
+test('adding an image to a plain-text card turns it into escaped Markdown, but it’s still edited as it was typed', () => {
   const imageMarkdown = `![A log](image:${'0'.repeat(32)})`;
   const plainCard = { ...emptyCardText, prompt: '3*5*7?', answer: `__init__\n${imageMarkdown}\n# of nodes` };
   expect(toMarkdownIfHasImages(plainCard)).toMatchObject({

@@ -16,6 +16,7 @@ const figure: AnswerFigure = {
 const content = fixtureContent(({ cards }) => Object.assign(cards[0] ?? {}, { figure }));
 const { cards } = await content.deck();
 
+/** Renders a card's question. `loads` counts the requests for the figures, and `reveal` shows the answer. */
 function renderCard(hasFigure: boolean, cardFigures = content.cardFigures) {
   const card = cards.find(({ figureId }) => (figureId !== undefined) === hasFigure) ?? { prompt: '' };
   const loads = { count: 0 };
@@ -32,6 +33,7 @@ function renderCard(hasFigure: boolean, cardFigures = content.cardFigures) {
 test('a figure loads during the question, but only appears with the answer, and has a text description', async () => {
   const { loads, container, reveal } = renderCard(true);
   await waitFor(() => expect(loads.count).toBe(1));
+  // Wait for the figure's code, so that the next assertion can't pass just because it's still loading.
   await import('#view/figures/pictures/answer-figure.tsx');
   expect(container.querySelector('svg')).toBeNull();
   reveal();

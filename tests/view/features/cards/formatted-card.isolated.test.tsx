@@ -42,6 +42,7 @@ test('a card renders its list, formula and image, and says when an image is miss
 test.each(['\\href{https://example.org}{a}', '\\includegraphics{a.png}', '\\def\\a#1{\\a{#1#1}}\\a{x}', '\\frac{'])(
   'the formula %s isn’t rendered',
   (tex) => {
+    // A valid formula does render, so the `null` below is due to `tex`.
     expect(renderTex('x^2', false)).not.toBeNull();
     expect(renderTex(tex, false)).toBeNull();
   },
@@ -73,6 +74,7 @@ test.each([
 
 test('a card is limited to 40,000 characters, but a longer card that’s already stored can keep its length', () => {
   const buildSides = (totalLength: number) => ({ prompt: 'Q', answer: 'a'.repeat(totalLength - 1) });
+  // The second argument is the card's stored text, if it has any.
   expect(checkCardLength(buildSides(40_000), undefined)).toBeNull();
   expect(checkCardLength(buildSides(40_001), undefined)).toContain('40,001');
   expect(checkCardLength(buildSides(89_000), buildSides(89_000))).toBeNull();

@@ -35,9 +35,10 @@ const typeInto = async (name: RegExp, value: string): Promise<boolean> =>
 const isDisabled = (name: string | RegExp): boolean =>
   screen.getByRole('button', { name }).hasAttribute('aria-disabled');
 const getPageText = (): string => document.body.textContent;
-const findPrompt = async () => within(await screen.findByRole('dialog', { name: 'Not saved yet' }));
+const findNotSavedDialog = async () => within(await screen.findByRole('dialog', { name: 'Not saved yet' }));
 
-async function openSettings(...buttons: readonly string[]): Promise<void> {
+/** Renders the Settings screen, and then presses these buttons in order. */
+async function openSettingsAndPress(...buttons: readonly string[]): Promise<void> {
   await renderScreen(settingsScreen, {}, services);
   await screen.findByRole('group', { name: 'Theme' });
   await press(...buttons);
@@ -59,7 +60,7 @@ interface ExportCase {
 const exportCases: Readonly<Record<string, ExportCase>> = {
   'the backup before deleting everything': {
     file: 'quorum-ferries-2026-11-22.jsonl',
-    open: () => openSettings('Delete everything…'),
+    open: () => openSettingsAndPress('Delete everything…'),
     button: 'Save a backup first',
     success: /Saved your progress/,
   },
@@ -72,7 +73,7 @@ const exportCases: Readonly<Record<string, ExportCase>> = {
   'the card export': {
     file: 'quorum-cards.txt',
     open: async () => {
-      await openSettings('Cards for Anki');
+      await openSettingsAndPress('Cards for Anki');
       fireEvent.click(await screen.findByRole('checkbox', { name: /^Include/ }));
     },
     button: /^Export \d+ cards/,
@@ -80,7 +81,7 @@ const exportCases: Readonly<Record<string, ExportCase>> = {
   },
   'the review log': {
     file: 'quorum-reviews.csv',
-    open: () => openSettings(),
+    open: () => openSettingsAndPress(),
     button: 'Review log (CSV)',
     success: /Saved your ratings/,
   },
@@ -123,6 +124,7 @@ test.each(Object.entries(exportCases))(
     const sheet = fakeShareSheet(INSTALLED_IPHONE);
     await open();
     await press(button);
+    // `AbortError` means that the learner closed the share sheet without sharing.
     await sheet.reject('AbortError');
     await waitFor(() => expect(isDisabled(button)).toBe(false));
     await press(button);
@@ -136,9 +138,10 @@ test.each(Object.entries(exportCases))(
 
 test('if the tap’s permission to share expires, a button shares the same file, and deleting waits for the result', async () => {
   const sheet = fakeShareSheet(INSTALLED_IPHONE);
-  await openSettings('Delete everything…', 'Save a backup first');
+  await openSettingsAndPress('Delete everything…', 'Save a backup first');
+  // `NotAllowedError` is how the browser rejects a share once the tap's user activation has expired.
   const file = await sheet.reject('NotAllowedError');
-  const shareButton = (await findPrompt()).getByRole('button', { name: 'Share file' });
+  const shareButton = (await findNotSavedDialog()).getByRole('button', { name: 'Share file' });
   fireEvent.click(shareButton);
   // The share must start synchronously, or this tap's user activation could expire too.
   expect(sheet.pending).toHaveLength(1);
@@ -156,13 +159,13 @@ test.each([
   ['Download', 1],
 ])('if sharing keeps failing, %s doesn’t claim that the file was saved', async (name, downloadCount) => {
   const sheet = fakeShareSheet(INSTALLED_IPHONE);
-  await openSettings('Save a backup', 'Send to another device');
+  await openSettingsAndPress('Save a backup', 'Send to another device');
   await sheet.reject('NotAllowedError');
   await press('Share file');
   await sheet.reject('NotAllowedError');
-  const prompt = await findPrompt();
-  prompt.getByRole('button', { name: 'Try again' });
-  fireEvent.click(prompt.getByRole('button', { name }));
+  const dialog = await findNotSavedDialog();
+  dialog.getByRole('button', { name: 'Try again' });
+  fireEvent.click(dialog.getByRole('button', { name }));
   await waitFor(() => expect(isDisabled('Save a backup')).toBe(false));
   expect(getPageText()).not.toMatch(/Saved as|Sent\./);
   expect(services.savedFiles).toHaveLength(downloadCount);
@@ -172,6 +175,7 @@ test('the second tap of a double tap is not reported as a failure', async () => 
   const sheet = fakeShareSheet(INSTALLED_IPHONE);
   renderView(<SaveSyncCodeButtons pairing={{ key: buildSyncKey(1), access }} />);
   await press('Save as a file');
+  // The browser rejects a share with `InvalidStateError` while an earlier one is still open.
   await sheet.reject('InvalidStateError');
   await vi.dynamicImportSettled();
   expect(screen.queryByRole('dialog')).toBeNull();
@@ -180,6 +184,7 @@ test('the second tap of a double tap is not reported as a failure', async () => 
 test.each([
   ['Safari on an iPhone', { ...INSTALLED_IPHONE, standalone: false }, 1],
   ['the installed app on a Mac', { standalone: true, userAgent: 'Macintosh', maxTouchPoints: 0 }, 1],
+  // An iPad's user agent says "Macintosh" too, so only its touch points tell it apart.
   ['the installed app on an iPad', { standalone: true, userAgent: 'Macintosh', maxTouchPoints: 5 }, 0],
 ])(
   'only an installed app on iOS shares the file instead of downloading it: %s',
@@ -193,7 +198,7 @@ test.each([
 
 test('the installed iPhone app downloads the reminder, but doesn’t report it as saved or dismiss the offer', async () => {
   const sheet = fakeShareSheet(INSTALLED_IPHONE);
-  await openSettings('Create calendar file');
+  await openSettingsAndPress('Create calendar file');
   await waitFor(() => expect(getPageText()).toMatch(/If nothing opens, create a repeating event in Calendar/));
   expect(getPageText()).not.toMatch(/Saved as|Saved\./);
   expect([services.savedFiles.length, sheet.pending.length, isDismissed('reminderDismissed')]).toEqual([1, 0, false]);

@@ -4,8 +4,8 @@ import type { PuzzleRow } from '#study/progress/projections/rows.ts';
 import { fixturePuzzle } from '#tests/support/fixture-puzzle.ts';
 
 /**
- * Formats the count for a set of puzzles. Each character of `ids` and `solvedIds` is a puzzle ID, and x and y are
- * extras.
+ * Formats the count for a set of puzzles. Each character of `ids` and `solvedIds` is a puzzle ID. The puzzles x and y
+ * are marked as extras.
  */
 function formatCountFor(ids: string, solvedIds: string): string {
   const rounds = [{ id: 'only', ask: '' }];

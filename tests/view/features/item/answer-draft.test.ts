@@ -21,6 +21,7 @@ test.each(Object.values(sampleItems))('a $kind item that the learner has not tou
 });
 
 test('a multiple-choice answer is complete when the number of chosen options equals the number of correct ones', () => {
+  // The sample item has three correct options.
   expect(draftToResponse(multiple, { ...emptyAnswerDraft, chosen: ['right-1', 'wrong-1'] })).toBeUndefined();
   expect(draftToResponse(multiple, { ...emptyAnswerDraft, chosen: ['right-1', 'wrong-1', 'right-2'] })).toBeDefined();
   expect(

@@ -29,8 +29,8 @@ const itemWithGrid = normaliseItemLayout(
 const options = ['D', 'B', 'C'].map((text) => ({ id: text.toLowerCase(), text, why: 'So it is.' }));
 
 /**
- * Renders the question, and returns an array that collects its `onChange` calls. `isAnswered` gives it a correct
- * answer.
+ * Renders the question, and returns an array that collects its `onChange` calls. If `isAnswered` is true, the question
+ * is shown with a correct answer already given.
  */
 function ask(item: Item, isAnswered = false) {
   const changes: Partial<AnswerDraft>[] = [];
@@ -143,6 +143,7 @@ test.each(Object.values(sampleItems))('the verdict on a wrong answer to a $kind 
   expect(renderWrongAnswer(item)).toMatch(/The correct answer is: .+Reason \d+\./);
 });
 
+/** An item with a twin: a second item that differs in one fact and has a different answer. */
 const itemWithTwin: Item = {
   ...sampleItems.single,
   options: [
@@ -152,7 +153,7 @@ const itemWithTwin: Item = {
   twin: { id: 'other', fact: 'It must be fresh.', instead: 'It may be old.', answer: 'A nearby copy' },
 };
 
-test('a missed twin is read out with both reasons, and the changed fact and its answer are collapsed', () => {
+test('a missed question with a twin is read out with both reasons, and the twin’s fact and answer are collapsed', () => {
   expect(renderWrongAnswer(itemWithTwin).replaceAll(/\s+/g, ' ')).toBe(
     'Not quite. Your answer: A nearby copy. Reason 1. The correct answer is: The leader. Reason 2. ',
   );

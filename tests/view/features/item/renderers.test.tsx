@@ -8,7 +8,7 @@ import { getItemRenderer } from '#view/features/item/renderers.ts';
 import { sampleItems } from '#tests/study/assessment/sample-items.ts';
 import { buildItemResponse } from '#tests/support/responses.ts';
 
-/** Renders the item either unanswered or with a wrong answer, and returns its text. */
+/** Renders the item's answer controls, either unanswered or with a wrong answer, and returns their text. */
 function renderItemText(item: Item, isAnswered: boolean): string {
   const { Answer } = getItemRenderer(item);
   const { container } = render(

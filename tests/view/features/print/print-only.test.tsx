@@ -11,14 +11,14 @@ import { appendTestEvents } from '#tests/support/studying.ts';
 /** Waits for the print view's code to load. */
 const waitForPrintView = () => act(async () => {});
 /** Fires `beforeprint` and waits one microtask, because a browser lays out the page straight after that. */
-const firePrintEvent = async () => {
+const fireBeforePrint = async () => {
   window.dispatchEvent(new Event('beforeprint'));
   await Promise.resolve();
 };
 /** Keeps firing `beforeprint` until the print view has loaded and rendered. */
 const printScreen = () =>
   waitFor(async () => {
-    await firePrintEvent();
+    await fireBeforePrint();
     expect(queryPrintView()).not.toBeNull();
   });
 const queryPrintView = () => document.querySelector<HTMLElement>('[data-print="only"], [data-print="also"]');
@@ -31,7 +31,7 @@ test('the print view only exists while the browser is printing', async () => {
   render(<PrintOnly load={load} props={{ words: 'Print' }} />);
   await waitForPrintView();
   expect(screen.queryByText('Print')).toBeNull();
-  await firePrintEvent();
+  await fireBeforePrint();
   expect(screen.getByText('Print')).toBeTruthy();
   window.dispatchEvent(new Event('afterprint'));
   await Promise.resolve();
@@ -41,7 +41,7 @@ test('the print view only exists while the browser is printing', async () => {
 test('if the print view’s code can’t be loaded, the screen itself is printed', async () => {
   render(<PrintOnly load={() => Promise.reject(new Error('offline'))} props={{}} />);
   await waitForPrintView();
-  await firePrintEvent();
+  await fireBeforePrint();
   expect(queryPrintView()).toBeNull();
 });
 
@@ -73,6 +73,7 @@ test('a printed module has its own page, and then every section', async () => {
   await renderScreen(moduleScreen, { module: '9.1' }, fakeServices());
   expect(screen.getByRole('button', { name: 'Print this module' })).toBeTruthy();
   await printScreen();
+  // "also" means that the screen is printed as well as the print view.
   expect(queryPrintView()?.dataset['print']).toBe('also');
   expect(withinPrintView().getByRole('heading', { level: 2, name: 'Two harbours' })).toBeTruthy();
   expect(withinPrintView().getByRole('heading', { level: 3, name: 'On the water' })).toBeTruthy();

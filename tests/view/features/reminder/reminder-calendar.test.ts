@@ -4,6 +4,7 @@ import { defaultSettings } from '#study/progress/log/settings.ts';
 import { foldCalendarLine, buildReminderCalendar } from '#view/features/reminder/reminder-calendar.ts';
 
 const reminder = {
+  // 22 November 2026, in days since 1 January 1970.
   day: 20_779,
   hour: 7,
   settings: defaultSettings,
@@ -71,6 +72,7 @@ test('a folded line has at most 75 octets per part, and unfolds to the original'
 test('a later file has a higher revision, so that calendars accept its new time', () => {
   const getRevision = (at: number) => Number(/^SEQUENCE:(\d+)/m.exec(buildReminderCalendar({ ...reminder, at }))?.[1]);
   expect(getRevision(reminder.at + 1000)).toBeGreaterThan(getRevision(reminder.at));
+  // iCalendar's SEQUENCE is a signed 32-bit integer.
   expect(getRevision(Date.UTC(2080, 0))).toBeLessThan(2 ** 31);
   expect(getRevision(0)).toBe(0);
 });
@@ -82,8 +84,8 @@ test('if a link would open a browser without the progress, the reminder points t
 });
 
 /**
- * Returns the scheduling lines of a reminder for weekly reviews on Mondays. The reminder is created on Sunday 22
- * November.
+ * Returns the start, duration and recurrence lines of a reminder for weekly reviews on Mondays. The reminder is created
+ * on Sunday 22 November. `readyBy` is the learner's deadline as a study day, or 0 for no deadline.
  */
 const buildMondaySchedule = (hour: number, readyBy = 0) =>
   unfoldLines(
@@ -91,14 +93,17 @@ const buildMondaySchedule = (hour: number, readyBy = 0) =>
   ).filter((line) => /^(DTSTART|RRULE|DURATION)/.test(line));
 
 test('with a weekly review, the reminder falls on that weekday and lasts for the whole week’s minutes', () => {
+  // 105 minutes is seven days at the default 15 minutes a day.
   expect(buildMondaySchedule(7)).toEqual(['DTSTART:20261123T070000', 'DURATION:PT105M', 'RRULE:FREQ=WEEKLY']);
 });
 
 test('a weekly reminder in the small hours falls on the night after the weekday, when the review is open', () => {
+  // A study day ends at 04:00, so 02:00 on Tuesday the 24th still belongs to Monday.
   expect(buildMondaySchedule(2)).toContain('DTSTART:20261124T020000');
 });
 
 test('a deadline adds a daily reminder up to that date, and the weekly reminder starts after it', () => {
+  // The daily reminder runs from 22 to 25 November, which is four days.
   expect(buildMondaySchedule(7, reminder.day + 3).join(' ')).toBe(
     'DTSTART:20261130T070000 DURATION:PT105M RRULE:FREQ=WEEKLY DTSTART:20261122T070000 DURATION:PT15M RRULE:FREQ=DAILY;COUNT=4',
   );

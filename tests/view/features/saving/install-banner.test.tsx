@@ -15,6 +15,7 @@ test.each([
   (install, expectedVisibility) => {
     localStorage.clear();
     const services = fakeServices();
+    // Visit twice without progress and then twice with it, dismissing the banner whenever it appears.
     const visibility = [false, false, true, true].map((hasProgress) => {
       renderWithServices(
         { ...services, device: { ...services.device, install: signal(install) } },

@@ -8,10 +8,11 @@ import { unwrapValue } from '#tests/support/stores.ts';
 
 const lostError: StorageError = { kind: 'lost' };
 
+/** Creates a write queue. `errors` collects each status that it reports, where `null` means no error. */
 function openQueue(services: FakeServices = fakeServices()) {
   const errors: (StorageError | null)[] = [];
   const queue = createWriteQueue(services, (error) => errors.push(error));
-  /** Queues a `conceptKept` event. The tests use the concept ID as a label for the write. */
+  /** Queues a `conceptKept` event, and resolves to whether it was written. The concept ID just labels the write. */
   const writeConcept = (concept: string) => queue.write([{ kind: 'conceptKept', concept }]);
   return { services, queue, writeConcept, errors };
 }

@@ -6,6 +6,8 @@ import { applyWritingEdit } from '#study/progress/writing/writing-edits.ts';
 import { createEmptyWriting } from '#study/progress/writing/writing.ts';
 import { fakeServices, renderWithServices } from '#tests/support/fake-services.tsx';
 
+// "Keep both" joins the versions with two line breaks. The result must fit in 5,000 characters for a wording, or 40,000
+// for a note.
 test.each([
   ['wording', 'answer', 2499, true],
   ['wording', 'answer', 2500, false],

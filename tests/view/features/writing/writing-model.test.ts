@@ -13,6 +13,7 @@ import { unwrapValue } from '#tests/support/stores.ts';
 
 const flushTasks = () => new Promise((resolve) => setTimeout(resolve, 0));
 
+/** Opens the note with the key "here" in a writing model, and waits for it to load. */
 async function openNote(services: FakeServices = fakeServices()) {
   const model = createWritingModel(services, 'note', 'here');
   const stop = model.watch();

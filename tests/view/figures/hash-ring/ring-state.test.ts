@@ -10,6 +10,7 @@ import { describeRingChange, placeKeys, initialRingState, toggleServer } from '#
 
 const buildRingBlock = (prefix: string) =>
   ({ kind: 'hash-ring', id: 'ring', title: 'Ring', keyPrefix: `${prefix}:`, serverPrefix: prefix }) as const;
+/** Each prefix gives the keys and servers different hashes, so the tests can average over many rings. */
 const prefixes = Array.from({ length: 100 }, (_, index) => `shop${index}`);
 const mean = (values: readonly number[]) => values.reduce((sum, value) => sum + value, 0) / values.length;
 /** Places the keys after a fourth server, D, has joined the ring. */
@@ -41,6 +42,8 @@ test('on a ring, a key belongs to the next point clockwise, and only the changed
 });
 
 test.each<[PlacementRule, number]>([
+  // With the remainder rule, a key only stays if its hash gives the same server modulo 3 and modulo 4, which a quarter
+  // do. On a ring, only the new server's quarter moves.
   ['remainder', 0.75],
   ['one-point', 0.25],
   ['many-points', 0.25],

@@ -13,6 +13,10 @@ afterEach(() => {
   announce('');
 });
 
+/**
+ * Builds a model with an example history that it allows. `forbiddenBy` lists the models that forbid that history, and
+ * `why` explains the verdict.
+ */
 const buildModel = (
   id: string,
   implies: readonly string[],
@@ -51,7 +55,8 @@ const renderMap = () =>
   );
 const getModelButton = (name: string) => screen.getByRole('button', { name: new RegExp(`^${name} implies`) });
 const press = (name: string) => fireEvent.click(screen.getByRole('button', { name }));
-const listModelLabels = () => screen.getAllByRole('button', { name: / implies / }).map((button) => button.textContent);
+const listModelButtonTexts = () =>
+  screen.getAllByRole('button', { name: / implies / }).map((button) => button.textContent);
 
 test('models are shown in layers with the strongest first, and each says what it implies and what implies it', () => {
   renderMap();
@@ -60,7 +65,7 @@ test('models are shown in layers with the strongest first, and each says what it
     ['Sequential'],
     ['Reads', 'Writes'],
   ]);
-  expect(listModelLabels()).toEqual([
+  expect(listModelButtonTexts()).toEqual([
     'Linear implies Sequential',
     'Sequential implies Reads and Writes, implied by Linear',
     'Reads implies none of the others, implied by Sequential',
@@ -88,7 +93,7 @@ test('the first answer is final, and reveals the verdict, the reason and whether
   press('Forbidden');
   expect(document.activeElement?.textContent).toBe('Not quite: Linear allows it.');
   expect(screen.getByText('It is the top.')).toBeTruthy();
-  expect(listModelLabels().every((name) => name?.endsWith('allows the history'))).toBe(true);
+  expect(listModelButtonTexts().every((text) => text?.endsWith('allows the history'))).toBe(true);
   expect(screen.getByRole<HTMLButtonElement>('button', { name: 'Allowed' }).disabled).toBe(true);
 });
 
@@ -103,7 +108,7 @@ test('the next history comes from a weaker model, and the selected model forbids
   expect(screen.getByText(/^Sequential allows it, and next above it Linear forbids it\./).textContent).toContain(
     'Real time is not kept.',
   );
-  expect(listModelLabels().map((name) => name?.split('; ').at(-1))).toEqual([
+  expect(listModelButtonTexts().map((text) => text?.split('; ').at(-1))).toEqual([
     'forbids the history',
     'allows the history',
     'allows the history',
@@ -140,6 +145,7 @@ test('a history is shown both as a diagram and as text', () => {
   press('As text');
   const steps = within(screen.getByRole('list', { name: 'Steps as text' })).getAllByRole('listitem');
   expect(steps.map((step) => step.textContent)).toEqual([
+    // Each item starts with its step number.
     '1A, from 0 to 1: write x = 1.',
     '2B, in T1, from 2 to 3: read x: 0.',
   ]);

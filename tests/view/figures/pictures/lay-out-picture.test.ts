@@ -17,6 +17,7 @@ import { DEFAULT_PICTURE_WIDTH_PX } from '#view/figures/pictures/sketch.ts';
 import { layOutTable } from '#view/figures/pictures/table-layout.ts';
 import { getPinnedCourse } from '#tests/support/pinned-course.ts';
 
+/** Every structured picture in the lesson steps, with each state it can be in and the parts that can be tapped. */
 const pictures = allSections(getPinnedCourse()).flatMap(({ value: { id, steps = [] } }) =>
   steps.flatMap((step) => {
     const openingPicture = buildOpeningPicture(steps, step);
@@ -61,7 +62,7 @@ test('a table keeps its column widths and its number of rows in every state', ()
   }
 });
 
-test('with larger text, labels only grow as far as they can without colliding', () => {
+test('when a narrow width is preferred, as with larger text, a picture gets one at which nothing collides', () => {
   for (const { name, states, targets } of drawnPictures) {
     const widthPx = findFittingWidthPx(states, targets, 213);
     expect(widthPx, name).toBeLessThanOrEqual(NARROW_PICTURE_WIDTH_PX);
@@ -83,6 +84,7 @@ test('an arrow ends outside a tappable node’s ring, whichever side it comes fr
     const [x, y] = scene.wires![index]!.to as readonly [number, number];
     // The ring is pill-shaped, so measure from the line between the centres of its two rounded ends.
     const xBeyondStraightPart = Math.max(0, Math.abs(x - centre[0]) - (size[0] - size[1]) / 2);
+    // The arrow's tip should be about 3 px outside the ring.
     expect(Math.hypot(xBeyondStraightPart, y - centre[1]) - size[1] / 2, target.id).toBeCloseTo(3, 0);
   }
 });
@@ -104,13 +106,13 @@ test('spans and bars are to scale', () => {
 
 test('the labels of two lines never collide, wherever the lines end relative to a limit', () => {
   const heights = [0, 10, 100, 140, 280, 300, 310, 560, 600];
-  for (const sentHeight of heights) {
-    for (const servedHeight of heights.filter((height) => height <= sentHeight)) {
+  for (const upperLineHeight of heights) {
+    for (const lowerLineHeight of heights.filter((height) => height <= upperLineHeight)) {
       const chart: Picture = {
         kind: 'chart',
         meaning: '',
         most: 600,
-        series: [sentHeight, servedHeight].map((value, index) => ({
+        series: [upperLineHeight, lowerLineHeight].map((value, index) => ({
           id: `line-${index}`,
           label: `line ${index}`,
           values: [value, value],
@@ -120,7 +122,7 @@ test('the labels of two lines never collide, wherever the lines end relative to 
       };
       expect(
         findSceneCollisions(layOutPicture(chart, [chart], [], NARROW_PICTURE_WIDTH_PX)),
-        `${sentHeight} and ${servedHeight}`,
+        `${upperLineHeight} and ${lowerLineHeight}`,
       ).toEqual([]);
     }
   }

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import type { Picture } from '#content/figures/picture.ts';
 import { PictureView } from '#view/figures/pictures/picture-view.tsx';
 
-/** Returns the text nodes that a screen reader can reach. Its user needs one key press to move to each. */
+/** Returns the non-blank text nodes that a screen reader can reach. Moving to each one costs a key press. */
 function listSpokenTexts(node: Node): readonly string[] {
   if (node instanceof Element && node.getAttribute('aria-hidden') === 'true') return [];
   if (node.nodeType === Node.TEXT_NODE) return node.textContent?.trim() ? [node.textContent.trim()] : [];

@@ -7,8 +7,8 @@ const createStubGame = (sentences: readonly string[]): Game =>
   ({
     system: { moves: () => sentences.map((_, index) => index), apply: () => null },
     isWithin: () => true,
-    describeMove: (_: unknown, step: number) => sentences[step],
-    handles: (_: unknown, step: number) => [{ on: 'node', node: step, verb: sentences[step] }],
+    describeMove: (_: unknown, moveIndex: number) => sentences[moveIndex],
+    handles: (_: unknown, moveIndex: number) => [{ on: 'node', node: moveIndex, verb: sentences[moveIndex] }],
   }) as unknown as Game;
 
 const listMoveSentences = (sentences: readonly string[]) =>
@@ -23,7 +23,8 @@ test('moves with the same description are numbered', () => {
 });
 
 test('a move that exceeds one of the puzzle’s limits is only offered if it reaches the goal', () => {
-  const system = { moves: () => [0, 1, 2], apply: (_: unknown, step: number) => step };
+  // Each move leads to the state with the same number, and state 1 is outside the limits.
+  const system = { moves: () => [0, 1, 2], apply: (_: unknown, moveIndex: number) => moveIndex };
   const game = {
     ...createStubGame(['A ticks', 'A ticks too far', 'B ticks']),
     system,

@@ -7,6 +7,7 @@ import { resolveOpeningPath } from '#simulation/puzzles/round-paths.ts';
 import { lastState, replayAll } from '#simulation/simulator/replay.ts';
 import { loadGameOrThrow } from '#tests/support/loaded-game.ts';
 
+/** Plays the moves that these sentences describe from the initial state, and checks that all of them were made. */
 async function playMoves(system: PuzzleSystem, sentences: string[]) {
   const game = await loadGameOrThrow(system);
   const { replay } = replayAll(game.system, resolveOpeningPath(game, { start: sentences }));
@@ -14,7 +15,7 @@ async function playMoves(system: PuzzleSystem, sentences: string[]) {
   return { game, replay, board: game.board(lastState(replay)) };
 }
 
-const bothTriesArrive = [
+const bothTriesArriveMoves = [
   'Customer pays 20',
   'Customer’s request times out',
   'Customer’s request to pay 20 (try 1) reaches Shop',
@@ -23,12 +24,14 @@ const bothTriesArrive = [
 
 test('the winning board shows the decisive messages even though they’ve arrived, and counts the others', async () => {
   const system = { protocol: 'request-response', broken: 'noIdempotencyKey', options: { answersLater: false } };
-  const { game, replay } = await playMoves(system, bothTriesArrive);
+  const { game, replay } = await playMoves(system, bothTriesArriveMoves);
+  // The last argument is the evidence: phrases that pick out the decisive messages.
   const { state, hiddenMessageCount } = buildFinalBoard(game, replay, ['pay 20', 'pay 20']);
   expect(state.messages).toMatchObject([
     { brief: 'pay 20, try 1', hasArrived: true },
     { brief: 'pay 20, try 2', hasArrived: true },
   ]);
+  // The shop's two responses are still in flight, and aren't part of the evidence.
   expect(hiddenMessageCount).toBe(2);
   expect(buildFinalBoard(game, replay).state.messages.map(({ brief }) => brief)).toEqual([
     'charged, try 1',
@@ -37,7 +40,10 @@ test('the winning board shows the decisive messages even though they’ve arrive
 });
 
 test('a shop that recognises a key it hasn’t saved yet shows that key in its memory', async () => {
-  const { board } = await playMoves({ protocol: 'request-response', broken: 'keyNotSavedWithWork' }, bothTriesArrive);
+  const { board } = await playMoves(
+    { protocol: 'request-response', broken: 'keyNotSavedWithWork' },
+    bothTriesArriveMoves,
+  );
   expect(board.nodes[0]?.summary.facts).toEqual([
     { name: 'saved keys', value: 'none', isOnDisk: true },
     { name: 'knows key', value: 'k1' },
@@ -52,16 +58,19 @@ test('messages have kinds and fade once they no longer matter, and a read says w
     'Client 2’s query (request 2) reaches A',
     'A’s answer “nothing” (request 2) reaches Client 2',
   ]);
+  // Each entry is a message's kind, followed by whether it's faded (`isIdle`).
   const messageStyles = new Set(board.messages.map(({ kind, isIdle = false }) => `${kind} ${isIdle}`));
   expect(messageStyles).toEqual(new Set(['data false', 'question true']));
   expect(board.nodes.at(-1)?.timing).toBe('began during “write x”');
 });
 
 test('a cause is only marked on the machines that sent the evidence', async () => {
-  const { game, replay } = await playMoves({ protocol: 'request-response' }, bothTriesArrive);
+  const { game, replay } = await playMoves({ protocol: 'request-response' }, bothTriesArriveMoves);
   const { state, senders } = buildFinalBoard(game, replay, ['pay 20']);
   const marking = { phrases: ['charges'], causes: { phrases: ['try'], senders }, meaning: 'broken' } as const;
-  expect(Object.fromEntries(state.nodes.map(({ name }, self) => [name, getNodeMarks(self, marking)]))).toEqual({
+  expect(
+    Object.fromEntries(state.nodes.map(({ name }, nodeIndex) => [name, getNodeMarks(nodeIndex, marking)])),
+  ).toEqual({
     Shop: ['charges'],
     Customer: ['charges', 'try'],
   });

@@ -16,6 +16,7 @@ const electionMove = 'S1 wins an election with the votes of S1 and S2';
 test('a follower’s log grows when the entry arrives, and not when it is sent', async () => {
   const moves = [electionMove, 'S1 appends a new entry to its log', 'S1 copies an entry to S2'];
   const { events } = await playToRun({ protocol: 'raft-steps' }, moves);
+  // Node IDs count from 0, so S1 is `n0` and S2 is `n1`.
   const entryMessage = events.find((event) => event.kind === 'message');
   const logGrowthEvent = events.find((event) => event.kind === 'local' && event.node === 'n1');
   expect(entryMessage).toMatchObject({ from: 'n0', to: 'n1', label: 'entry' });

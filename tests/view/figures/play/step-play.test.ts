@@ -21,6 +21,9 @@ import { buildActionButtons } from '#view/figures/timeline/action-buttons.ts';
 import { assignButtonSlots } from '#view/figures/timeline/slots.ts';
 import { buildTrayButtons } from '#view/figures/timeline/tray-buttons.ts';
 
+/**
+ * The main steps in which the learner makes moves on a board. `ask` is the step's action, with its goal and solution.
+ */
 const boardSteps = loadCompiledContent(join(import.meta.dirname, '../../../..'))
   .files.flatMap(({ name, json }) => (name.startsWith('module-') ? (JSON.parse(json) as ModuleContent).sections : []))
   .flatMap(({ module, steps, mainSteps }) => steps.slice(0, mainSteps).map(({ id, ask }) => ({ module, id, ask })))
@@ -43,7 +46,7 @@ function listReachablePaths(play: StepPlay, learnerMoves: MovePath = []): readon
   ];
 }
 
-/** Joins all the text that the step can show, in any reachable position. */
+/** Joins the timeline labels, board targets, move sentences and captions from every reachable position. */
 function collectAllText(play: StepPlay): string {
   const boardConfig = buildStepBoardConfig(play);
   return listReachablePaths(play)
@@ -66,7 +69,7 @@ describe.each(boardSteps)('the board of $id', ({ module, ask }) => {
     expect(ask.moves).toBeGreaterThan(ask.solution!.length);
   });
 
-  test('offers a move towards the goal in every undecided position, and has exactly one button per move', () => {
+  test('offers a move that doesn’t lose in every undecided position, and has exactly one button per move', () => {
     for (const path of listReachablePaths(play).filter(
       (candidate) => computeStepGoalStatus(play, candidate) === 'open',
     )) {
@@ -82,7 +85,7 @@ describe.each(boardSteps)('the board of $id', ({ module, ask }) => {
     }
   });
 
-  test('keeps each button in its slot after a move, and never puts two buttons in one slot', () => {
+  test('keeps each button in its slot after the first move, and never puts two buttons in one slot', () => {
     const openingBoard = buildStepBoard(play, []);
     const openingButtons = assignButtonSlots(buildTrayButtons(openingBoard, {}), []);
     for (const { index } of openingBoard.moves) {

@@ -12,6 +12,9 @@ const spots = [
   { id: 'again', node: 'you', at: 14, text: 'sending again', why: 'That is what a client must do.' },
 ];
 
+/**
+ * Renders the picture and its list. `chosen` is the selected spot's ID, and `chosenIds` collects the learner's choices.
+ */
 function renderQuestion(chosen: string | null, isAnswered: boolean) {
   const chosenIds: string[] = [];
   const sharedProps = { spots, chosen, isAnswered, onChoose: (id: string) => chosenIds.push(id) };
@@ -64,7 +67,7 @@ test('a spot can be chosen in the list or in the picture', () => {
   expect(chosenIds).toEqual(['second', 'again']);
 });
 
-test('after the answer, every spot shows its explanation, and the picture no longer responds to taps', () => {
+test('after the answer, the correct spot is explained, the spots are marked, and the picture ignores taps', () => {
   const { chosenIds, container } = renderQuestion('first', true);
   expect(screen.getByText('Nobody wanted it.')).toBeTruthy();
   expect(container.querySelector('[data-spot="second"]')?.getAttribute('data-look')).toBe('right');

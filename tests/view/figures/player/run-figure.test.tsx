@@ -18,6 +18,7 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
+/** Renders the replay dialog. `from` is the index of the first step to play, which defaults to the last one. */
 function renderDialog(run: Figure = sampleFigure, from = run.events.length - 1) {
   const services = fakeServices();
   const view = renderWithServices(services, <RunDialog run={run} title={run.title} from={from} onClose={() => {}} />);
@@ -26,7 +27,7 @@ function renderDialog(run: Figure = sampleFigure, from = run.events.length - 1) 
 
 const getDiagramLabel = () => screen.getByRole('img').getAttribute('aria-label');
 const press = (name: string) => fireEvent.click(screen.getByRole('button', { name }));
-/** Advances the timers by the time it takes to play this many steps. */
+/** Advances the timers by this many playback steps. 1100 ms is the player's `STEP_MS`. */
 const advancePlayback = (stepCount: number) => {
   for (let step = 0; step < stepCount; step++) void act(() => void vi.advanceTimersByTime(1100));
 };
@@ -38,6 +39,7 @@ test('before the prediction, only the first events are shown, and the run cannot
   );
   expect(screen.queryByRole('button', { name: 'Replay' })).toBeNull();
   press('As text');
+  // Each item starts with its step number.
   expect(screen.getAllByRole('listitem').map((item) => item.textContent)).toEqual([
     '1You send a charge.',
     '2Payments charges the card.',

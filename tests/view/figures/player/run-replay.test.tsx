@@ -22,7 +22,7 @@ const renderReplay = () =>
         />,
       ),
   );
-/** Advances the timers by the time it takes to play this many steps. */
+/** Advances the timers by this many playback steps. 1100 ms is the player's `STEP_MS`. */
 const advancePlayback = (stepCount: number) => {
   for (let step = 0; step < stepCount; step++) void act(() => void vi.advanceTimersByTime(1100));
 };
@@ -34,6 +34,7 @@ test('the page scrolls to the run when it starts, and to the explanation when it
   });
   void renderReplay();
   expect(scrolledTo).toEqual([expect.stringMatching(/^What happened/)]);
+  // The run has five steps and opens on the first, so four more finish it.
   advancePlayback(4);
   expect(scrolledTo.slice(1)).toEqual(['That is partial failure.']);
   scrollSpy.mockRestore();

@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 /**
- * The page around a run can re-render just as the run ends, for example because the answer was saved. These tests check
- * that the ending is still announced correctly.
+ * The page around an animated run can re-render just as the run ends, for example because the answer was saved. These
+ * tests check that the last step and the run's outcome are still announced correctly.
  */
 import { act, cleanup, fireEvent, render, screen } from '@testing-library/preact';
 import type { ComponentChild } from 'preact';
@@ -11,7 +11,9 @@ import { announce, LiveRegion } from '#view/ui/layout/live-region.tsx';
 import { sampleFigure } from '../sample-figure.ts';
 
 beforeEach(() => {
+  // Fake the playback timer, so that the run only advances when a test seeks.
   vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
+  // Clear the previous test's announcement.
   announce('');
 });
 afterEach(() => {
@@ -46,7 +48,7 @@ function renderRun(buildRun: () => ComponentChild) {
     });
 }
 
-test('a replay’s explanation is read out after its last step', async () => {
+test('a replay’s outcome is read out after its last step', async () => {
   await renderRun(buildReplay)();
   expect(getAnnouncement()).toBe(`${LAST_STEP_TEXT} ${OUTCOME_TEXT}`);
 });

@@ -3,7 +3,7 @@ import { render, screen, waitFor } from '@testing-library/preact';
 import { expect, test } from 'vitest';
 import { StepList } from '#view/figures/player/step-list.tsx';
 
-test('a long step list fills in after a moment, and an added step appears immediately', async () => {
+test('a long step list eventually renders in full, and adding a step keeps the existing items', async () => {
   const steps = Array.from({ length: 300 }, (_, index) => `Beat ${index}.`);
   const buildList = (until: number) => <StepList steps={steps} until={until} current={until - 1} onChoose={() => {}} />;
   const { rerender } = render(buildList(299));

@@ -10,6 +10,9 @@ import { fakeServices, renderWithServices } from '#tests/support/fake-services.t
 
 beforeEach(() => announce(''));
 
+/**
+ * Renders the panel with a fake search service. `endSearch` ends the latest search and waits for the panel to update.
+ */
 function renderPanel() {
   const services = fakeServices();
   const { unmount } = render(
@@ -97,6 +100,7 @@ test('if an invariant can break, the answer shows the moves that lead there, and
   await endSearch({ ...violationOutcome, missing: 'A retry carries nothing by which the server could know it.' });
   expect(withinPanel().getByText('Yes, and the shortest sequence takes 2 steps.')).toBeTruthy();
   const steps = within(screen.getByRole('list', { name: 'Shortest sequence' })).getAllByRole('listitem');
+  // Each item starts with its step number.
   expect(steps.map(({ textContent }) => textContent)).toEqual(['1Customer pays 20', '2Customer’s request times out']);
   expect(getPanelText()).toContain('One rule is missing: A retry carries nothing by which the server could know it.');
   expect(getPanelText()).toContain('This breaks “Charged at most once”: a payment of 20 was charged more than once.');

@@ -5,13 +5,15 @@ import type { CatalogEntry } from '#simulation/protocols/kit/catalog-entry.ts';
 import { raftEntry } from '#simulation/protocols/raft/entry.ts';
 import { requestResponseEntry } from '#simulation/protocols/request-response/entry.ts';
 
-const entry = requestResponseEntry as CatalogEntry;
+/** The request-response protocol, in which node 0 is the shop and node 1 is the customer. */
+const catalogEntry = requestResponseEntry as CatalogEntry;
 const chargeOnceMoves = [
   'Customer asks: pay 20',
   'Deliver Pay(20, try 1) from Customer to Shop',
   'Shop’s timer to answer fires',
 ];
-const chargeTwiceMoves = [
+/** The response is lost and the customer retries. This only charges twice if the idempotency key is switched off. */
+const retryMoves = [
   ...chargeOnceMoves,
   'Lose Paid from Shop to Customer',
   'Customer’s retry timer fires',
@@ -19,13 +21,14 @@ const chargeTwiceMoves = [
 ];
 
 const simulatePayment = (simulation: Omit<Simulation, 'protocol'>) =>
-  simulate(entry, { protocol: entry.id, ...simulation });
+  simulate(catalogEntry, { protocol: catalogEntry.id, ...simulation });
 
 function expectSteps(simulation: Omit<Simulation, 'protocol'>, expectedTexts: readonly string[]) {
   const result = simulatePayment(simulation);
   expect(result.ok ? result.value.events.map(({ text }) => text) : result.error).toEqual(expectedTexts);
 }
 
+/** Expects the simulation to be rejected. `path` names the field at fault, and `reason` is part of the message. */
 function expectError(simulation: Omit<Simulation, 'protocol'>, path: string, reason: string) {
   const result = simulatePayment(simulation);
   expect(result.ok ? 'no error' : result.error).toMatchObject({ path, reason: expect.stringContaining(reason) });
@@ -40,6 +43,7 @@ test('a script is played move by move', () => {
 });
 
 test('an author can rewrite the sentence of one step, and everything else stays the same', () => {
+  // In `says`, `of` is the generated sentence and `text` replaces it.
   const says = [{ of: 'Shop: charged 20.', text: 'The shop takes the money.' }];
   expectSteps({ moves: chargeOnceMoves, hides: ['roles', 'operations'], says }, [
     'Customer sends Pay(20, try 1) to Shop.',
@@ -49,7 +53,7 @@ test('an author can rewrite the sentence of one step, and everything else stays 
 });
 
 test('if several steps have the same sentence, an author can rewrite one of them by its number', () => {
-  const moves = [...chargeTwiceMoves, 'Shop’s timer to answer fires', 'Deliver Paid from Shop to Customer'];
+  const moves = [...retryMoves, 'Shop’s timer to answer fires', 'Deliver Paid from Shop to Customer'];
   const says = [{ of: 'Shop: charged 20.', nth: 2, text: 'The shop takes the money again.' }];
   const result = simulatePayment({
     broken: 'noIdempotencyKey',
@@ -110,12 +114,12 @@ describe('a simulation is rejected if it has', () => {
   });
 
   test('a claim that an invariant breaks, when it holds', () => {
-    expectError({ moves: chargeTwiceMoves, breaks: 'Charged at most once' }, 'breaks', 'does not break');
+    expectError({ moves: retryMoves, breaks: 'Charged at most once' }, 'breaks', 'does not break');
   });
 
   test('a broken invariant that it doesn’t declare', () => {
     expectError(
-      { broken: 'noIdempotencyKey', moves: chargeTwiceMoves },
+      { broken: 'noIdempotencyKey', moves: retryMoves },
       'breaks',
       'a payment of 20 was charged more than once',
     );

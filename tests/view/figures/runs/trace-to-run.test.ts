@@ -11,9 +11,10 @@ import type { Move } from '#simulation/simulator/move.ts';
 import type { AnyProtocol } from '#simulation/simulator/protocol.ts';
 import { schedule, type TimedMove } from '#simulation/simulator/schedule.ts';
 
-const options = { scale: 10, showsClocks: true, showsTimers: ['retry timer', 'watch timer'] };
+const runOptions = { scale: 10, showsClocks: true, showsTimers: ['retry timer', 'watch timer'] };
 const MAX_MOVES = 120;
 
+/** Simulates up to `MAX_MOVES` moves with this seed, and converts them to a run. */
 function simulateRun<P extends AnyProtocol>({ config, timed }: ProtocolExample<P>, seed: number): Run {
   const start = initialWorld(config);
   const timedMoves: TimedMove<P>[] = [];
@@ -21,7 +22,7 @@ function simulateRun<P extends AnyProtocol>({ config, timed }: ProtocolExample<P
     if (timedMoves.length === MAX_MOVES) break;
     timedMoves.push(timedMove);
   }
-  return traceToRun(config, start, timedMoves, options);
+  return traceToRun(config, start, timedMoves, runOptions);
 }
 
 const entries: readonly CatalogEntry[] = await Promise.all(Object.values(protocolCatalog).map((load) => load()));
@@ -39,6 +40,7 @@ test.each(entries)('the diagram of any run of $name only shows things that can h
 
 test('a lost response is drawn as lost, even though the charge itself went through', () => {
   const example = requestResponseEntry.example('noIdempotencyKey');
+  // Try enough seeds for at least one run to lose a message.
   const runs = Array.from({ length: 40 }, (_, seed) => simulateRun(example, seed));
   const runWithLoss = runs.find(({ events }) =>
     events.some((event) => event.kind === 'message' && event.isLost === true),
@@ -53,13 +55,15 @@ test('if a message arrives twice, the first arrival is described as a copy', () 
   const start = initialWorld(config);
   let world = start;
   const timedMoves = ['request', 'duplicate', 'deliver'].map((kind, index) => {
+    // Node 0 is the shop, and node 1 is the customer.
     const packet = world.network.find(({ to }) => to === 0);
     const move = kind === 'request' ? { kind, node: 1 } : { kind, packet };
     world = applyMove(config, world, move as Move<typeof config.protocol>);
     return { at: index + 1, move: move as Move<typeof config.protocol>, world };
   });
-  const { events } = traceToRun(config, start, timedMoves, { ...options, showsClocks: false });
+  const { events } = traceToRun(config, start, timedMoves, { ...runOptions, showsClocks: false });
   const arrivals = events.filter((event) => event.kind === 'message' && event.to === 'n0');
+  // Both arrows start at 10, because the request was sent at time 1 and `scale` is 10.
   expect(arrivals.map((event) => 'label' in event && [event.at, event.label])).toEqual([
     [10, 'copy of Pay(20, try 1)'],
     [10, 'Pay(20, try 1)'],

@@ -23,6 +23,7 @@ test.each([296, 336, 600])(
     for (const row of rows) {
       for (const from of row) {
         for (const to of row.filter((node) => node !== from)) {
+          // An arrow without a bend is straight. Otherwise, check the line from each end to the bend.
           const bend = findBendPoint([from, to], seats) ?? positionOf(to);
           for (const thirdNode of row.filter((node) => node !== from && node !== to)) {
             for (const end of [from, to]) {

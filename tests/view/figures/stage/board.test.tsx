@@ -35,15 +35,19 @@ function renderShopBoard(overrides: Partial<PuzzleSystem> = {}) {
 
 /** Returns the props for a board that only displays a state, and has no moves. */
 const buildStaticProps = (state: BoardState) => ({ state, scenery: buildScenery([{ board: state }]) });
+/**
+ * Lists the inboxes. A chip stands for a message in flight, and tapping an inbox delivers the selected chip's message.
+ */
 const listInboxes = () => [...document.querySelectorAll<HTMLElement>('[data-inbox]')];
 const PAYMENT_CHIP_TEXT = 'pay 20, try 1, key k1 Customer → Shop';
 
 /**
- * Lists the buttons on and beside the stage. They're only for tapping, so keyboards and screen readers can't reach
- * them.
+ * Lists the buttons on and beside the stage, which is the board's drawing area. They're only for tapping, so keyboards
+ * and screen readers can't reach them.
  */
 const listBoardButtons = () => [...document.querySelectorAll<HTMLElement>('[aria-hidden=true] button')];
 const listButtonLabels = () => listBoardButtons().map(({ textContent }) => textContent);
+/** Clicks the first tap-only button whose text matches. A string is treated as a regular expression too. */
 function tap(name: string | RegExp): void {
   const button = listBoardButtons().find(({ textContent }) => (textContent ?? '').match(name)?.[0]);
   if (!button) throw new Error(`“${name}” is none of: ${listButtonLabels().join('; ')}`);
@@ -53,7 +57,8 @@ function tap(name: string | RegExp): void {
 const getMoveList = () => screen.getByRole('group', { name: 'Possible moves' });
 const listMoveButtons = () => within(getMoveList()).queryAllByRole('button');
 const listMoveSentences = () => listMoveButtons().map(({ firstChild }) => firstChild?.textContent);
-const pressMove = (name: RegExp) => fireEvent.click(within(getMoveList()).getByRole('button', { name }));
+/** Clicks a move in the accessible "Possible moves" list. */
+const pressListedMove = (name: RegExp) => fireEvent.click(within(getMoveList()).getByRole('button', { name }));
 const PAYMENT_REQUEST_TEXT = 'Customer’s request to pay 20 (try 1)';
 
 /** Returns the data attributes of the element that animates a message's journey. */
@@ -110,7 +115,7 @@ test('notes about facts that no node knows are shown below the stage', () => {
 
 test('a second tap on a chip closes its menu', () => {
   renderShopBoard();
-  pressMove(/pays 20/);
+  pressListedMove(/pays 20/);
   tap(PAYMENT_CHIP_TEXT);
   tap(PAYMENT_CHIP_TEXT);
   expect(listButtonLabels()).not.toContain('Drop');
@@ -118,8 +123,8 @@ test('a second tap on a chip closes its menu', () => {
 
 test('a message that cannot arrive says why', () => {
   renderShopBoard({ budget: { crashes: 1, drops: 0 }, sheltered: [1], moves: ['request', 'deliver', 'crash'] });
-  pressMove(/pays 20/);
-  pressMove(/Shop crashes/);
+  pressListedMove(/pays 20/);
+  pressListedMove(/Shop crashes/);
   tap(PAYMENT_CHIP_TEXT);
   expect(screen.getByText(`${PAYMENT_REQUEST_TEXT} can’t arrive while Shop is down.`)).toBeTruthy();
   expect(listButtonLabels()).not.toContain('Deliver');
@@ -170,13 +175,13 @@ test('a forbidden move is shown with its rule, on its machine and in the list, a
   render(<Board {...buildStaticProps(partitionedState)} forbidden={forbidden} onMove={onMove} />);
   fireEvent.click(screen.getByTitle('A'));
   expect(document.querySelector('[data-menu] [data-forbidden]')?.textContent).toBe(`Not allowed: Commit. ${rule}`);
-  pressMove(/^Not allowed: Commit\. The entry/);
+  pressListedMove(/^Not allowed: Commit\. The entry/);
   expect(onMove).not.toHaveBeenCalled();
 });
 
 test('every move on the board is also in the list, which is all that keyboards and screen readers can reach', () => {
   renderShopBoard();
-  pressMove(/pays 20/);
+  pressListedMove(/pays 20/);
   expect(listMoveSentences()).toEqual([
     `${PAYMENT_REQUEST_TEXT} reaches Shop`,
     `${PAYMENT_REQUEST_TEXT} is lost on its way to Shop`,
@@ -184,6 +189,7 @@ test('every move on the board is also in the list, which is all that keyboards a
   ]);
   expect(screen.getAllByRole('button')).toEqual(listMoveButtons());
   expect(listBoardButtons().map(({ tabIndex }) => tabIndex)).toEqual(listBoardButtons().map(() => -1));
+  // Replace the text's brackets with wildcards, so that the regular expression doesn't read them as a group.
   expect(screen.getByText(new RegExp(`In flight: ${PAYMENT_REQUEST_TEXT.replaceAll(/[()]/g, '.')}\\.$`))).toBeTruthy();
 });
 
@@ -198,15 +204,15 @@ test('a tap on the board doesn’t move the focus', () => {
 
 test('the focus keeps its position in the list, moves up if the list shrinks, and moves to a notice if it’s empty', () => {
   renderShopBoard({ moves: ['request', 'deliver', 'drop', 'fire: retry timer'] });
-  pressMove(/pays 20/);
+  pressListedMove(/pays 20/);
   listMoveButtons()[2]?.focus();
-  pressMove(/times out/);
+  pressListedMove(/times out/);
   expect(document.activeElement).toBe(listMoveButtons()[2]);
   cleanup();
   renderShopBoard({ moves: ['request', 'deliver to Shop', 'drop'] });
-  pressMove(/pays 20/);
+  pressListedMove(/pays 20/);
   listMoveButtons()[1]?.focus();
-  pressMove(/is lost/);
+  pressListedMove(/is lost/);
   expect(listMoveSentences()).toEqual([]);
   expect(document.activeElement).toBe(screen.getByText('No move is possible.'));
 });
@@ -237,6 +243,7 @@ test('number keys make moves, and the arrow keys, Home and End navigate the list
     return listMoveButtons().indexOf(document.activeElement as HTMLElement);
   });
   expect(focusedIndexes).toEqual([1, 2, 2, 1, 0, 2]);
+  // Move 2 in the list loses the request, which leaves only the timeout.
   pressKey('2');
   expect(listMoveSentences()).toEqual(['Customer’s request times out']);
 });

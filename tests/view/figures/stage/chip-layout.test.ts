@@ -1,3 +1,4 @@
+/** Tests the layout of chips, which are the tappable labels for messages in flight on a board's stage. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { layOutSeats } from '#view/figures/stage/board-layout.ts';
@@ -10,6 +11,7 @@ import type { BoardMessage, BoardNode, BoardState } from '#simulation/simulator/
 
 const buildNodes = (count: number): BoardNode[] =>
   Array.from('ABCDEFGH'.slice(0, count), (name) => ({ name, status: 'up', role: null, troubles: [], summary: {} }));
+/** Builds a message between two node indexes. `brief` is its short label, and `noun` is its full description. */
 const buildMessage = (from: number, to: number, brief: string, noun = brief): BoardMessage => ({
   key: `${from} ${to} ${noun}`,
   from,
@@ -43,9 +45,9 @@ test('messages that look the same on one link also show what distinguishes them'
 
 /**
  * Generates random stages. Each `sent` tuple is a sender, an offset that picks a different node as the receiver, and a
- * label.
+ * label. `choice` picks the selected chip.
  */
-const layoutInputs = fc
+const layoutInputArbitrary = fc
   .record({
     count: fc.integer({ min: 2, max: 8 }),
     width: fc.integer({ min: 300, max: 600 }),
@@ -76,6 +78,8 @@ const layoutInputs = fc
       stuckKeys: [],
       hasCollapsedMessages: false,
       obstacles: [],
+      // Estimate a chip's width from its label. Without a chip, this is the size of the button for the collapsed
+      // messages.
       sizeOf: (chip) => [chip ? 40 + 6 * chip.label.length : 62, TAP_TARGET_SIZE],
       previousBoxes: new Map(),
     };
@@ -84,7 +88,7 @@ const seededRunOptions = { seed: 50, numRuns: 60 };
 
 test('no chip covers a node, another chip or the selected chip’s inboxes, and chips that don’t fit are collapsed', () => {
   fc.assert(
-    fc.property(layoutInputs, (input) => {
+    fc.property(layoutInputArbitrary, (input) => {
       const layout = layOutChips(input);
       const selectedChip = input.chips.find(({ key }) => key === input.selected)!;
       const inboxes = selectedChip.messages.map(({ to }): StageBox => [
@@ -104,7 +108,7 @@ test('no chip covers a node, another chip or the selected chip’s inboxes, and 
 
 test('when another chip is removed, the selected chip doesn’t move', () => {
   fc.assert(
-    fc.property(layoutInputs, (input) => {
+    fc.property(layoutInputArbitrary, (input) => {
       const previousLayout = layOutChips(input);
       const removedChip = input.chips.find(({ key }) => key !== input.selected);
       const layout = layOutChips({
@@ -145,6 +149,7 @@ test('when space is short, undeliverable chips are collapsed first, followed by 
   const input = buildShortStage('a', 'b', 'c', 'd', 'e', 'f', 'g');
   const [oldestKey, ...otherKeys] = input.chips.map(({ key }) => key) as [string, ...string[]];
   expect(layOutChips(input).has(oldestKey)).toBe(false);
+  // `stuckKeys` are the chips that can't be delivered.
   expect(layOutChips({ ...input, stuckKeys: otherKeys }).has(oldestKey)).toBe(true);
   const previousLayout = layOutChips({ ...input, chips: input.chips.slice(0, 1), selected: oldestKey });
   expect(layOutChips({ ...input, previousBoxes: previousLayout }).has(oldestKey)).toBe(true);

@@ -33,6 +33,7 @@ if (!gameResult.ok) throw new Error(gameResult.error.reason);
 const game = gameResult.value;
 const openingPath = resolveOpeningPath(game, overtakeAction);
 
+/** Replaces any earlier board with the position after `path`, and returns its moves and an `onMove` spy. */
 function renderBoard(scenery: Scenery, path = openingPath) {
   cleanup();
   const { replay } = replayAll(game.system, path);

@@ -51,6 +51,7 @@ const config: RunConfig<VotingProtocol> = {
 };
 const startWorld = initialWorld(config);
 
+/** Returns a copy of the world in which node A has these overrides. */
 const withFirstNode = (
   world: World<VotingProtocol>,
   overrides: Partial<World<VotingProtocol>['nodes'][number]>,
@@ -70,6 +71,7 @@ interface RenderOptions {
   readonly canCrash?: boolean;
 }
 
+/** Replaces any earlier board with one that shows this world, and returns `screen` for queries. */
 function renderBoard(
   world: World<VotingProtocol>,
   { before, hides, marks, messages = [], canCrash = true }: RenderOptions = {},
@@ -89,7 +91,8 @@ function renderBoard(
 }
 
 /**
- * Lists the visible tags in a container, which by default is the area beside node A. Screen readers can't reach them.
+ * Lists the visible tags in a container, which by default is the area beside node A. Screen readers can't reach these
+ * tags. A tag that's marked as being on disk gets the prefix "disk: ".
  */
 const listVisibleTags = (containerSelector = '[data-machine="0"] > :not([data-spare])') =>
   [...document.querySelectorAll(`${containerSelector} [data-tag]`)].map(

@@ -13,6 +13,7 @@ test('every button gets its own slot, however the moves are spread over the node
       key: `${index}`,
       label: '',
       isDisabled: false,
+      // Pick either the shared group or one node's group.
       group: SHARED_GROUP + randomIntBelow(nodeCount + 1),
     }));
     expect(new Set(placeButtonsOnGrid(assignButtonSlots(buttons, []), grid).map(({ slot }) => slot)).size).toBe(

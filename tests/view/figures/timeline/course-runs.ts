@@ -1,4 +1,4 @@
-/** Builds test runs for every puzzle round, repair and lesson board in the course that's played on a timeline. */
+/** Builds test runs for the puzzle rounds, repairs and lesson boards in the course that are played on a timeline. */
 import { join } from 'node:path';
 import { createGameSync } from '#authoring/loaded-protocols.ts';
 import { hashText, createRandom } from '#base/random.ts';
@@ -27,6 +27,7 @@ export interface CourseRun {
   readonly game: Game;
   readonly replay: Replay<unknown, unknown>;
   readonly timelineOptions: TimelineOptions;
+  /** The model that the timeline draws: its lanes and their events. */
   readonly story: Story;
 }
 
@@ -50,6 +51,7 @@ const allRounds = puzzles.flatMap((puzzle) =>
   })),
 );
 
+/** The rounds that are played on a timeline. The others, `stageRounds`, are played on a stage. */
 export const timelineRounds = allRounds.filter(({ game }) => hasTimeline(game));
 export const stageRounds = allRounds.filter(({ game }) => !hasTimeline(game));
 
@@ -57,8 +59,9 @@ export const getTimelineRound = (id: string): (typeof timelineRounds)[number] =>
   timelineRounds.find((round) => round.id === id)!;
 
 /**
- * Builds the run that's shown when a round ends. If `usesTimelineOptions` is false, only the puzzle's `hides` list is
- * applied, as in an earlier release's course. The run's ID then ends in "without edits".
+ * Builds the run that's shown when a round ends: its solution, or its near miss if the goal is impossible. If
+ * `usesTimelineOptions` is false, only the puzzle's `hides` list is applied, as in an earlier release's course. The
+ * run's ID then ends in "without edits".
  */
 export function buildEndingRun(id: string, usesTimelineOptions = true): CourseRun {
   const { puzzle, round, game } = getTimelineRound(id);
@@ -77,6 +80,7 @@ export function buildEndingRun(id: string, usesTimelineOptions = true): CourseRu
   return { id: usesTimelineOptions ? id : `${id} without edits`, game, replay, timelineOptions, story };
 }
 
+/** Builds the run that follows `path` from the initial state. The path is appended to the run's ID. */
 export function buildCourseRun(id: string, game: Game, path: MovePath, timelineOptions: TimelineOptions): CourseRun {
   const { replay } = replayAll(game.system, path);
   return {
@@ -90,7 +94,9 @@ export function buildCourseRun(id: string, game: Game, path: MovePath, timelineO
 
 const MAX_WALK_MOVES = 14;
 
-/** Extends `start` with random moves, seeded by `id`. Returns one path, or 25 in a full sweep. */
+/**
+ * Extends `start` with up to `MAX_WALK_MOVES` random moves, seeded by `id`. Returns one path, or 25 in a full sweep.
+ */
 export function generateRandomWalks(id: string, game: Game, start: MovePath): readonly MovePath[] {
   const random = createRandom(hashText(id));
   return Array.from({ length: chooseSweepSize(1, 25) }, () => {

@@ -1,4 +1,7 @@
-/** Lists the course's fixed runs, which are drawn without a board, and provides layout checks that apply to any run. */
+/**
+ * Lists the course's fixed runs, and provides layout checks that apply to any run. A fixed run is scripted or recorded,
+ * so the learner watches it instead of choosing moves on a board.
+ */
 import { runSimulation } from '#authoring/parse/run-simulation.ts';
 import { expandRuns } from '#authoring/parse/expand-runs.ts';
 import type { Run } from '#content/figures/figure.ts';
@@ -19,6 +22,7 @@ export interface NamedRun {
 export const listFixedRuns = (): readonly NamedRun[] =>
   [...getPinnedCourse().writtenFiles].flatMap(([path, json]) => {
     const toNamedRun = (run: Run, index: number): NamedRun => ({ name: `${path.split('/').at(-1)} ${index + 1}`, run });
+    // A record has at most one run.
     if (path.includes('/records/')) return [recordToRun(json as never) ?? []].flat().map(toNamedRun);
     const expandResult = expandRuns(filterPinnedJson(json), runSimulation);
     if (!expandResult.ok) throw new Error(`A simulation in ${path} fails.`);
@@ -34,6 +38,7 @@ function findRuns(json: unknown): readonly Run[] {
 
 export const PHONE_TIMELINE_WIDTH = 294;
 
+/** Lays out the run as it looks when its first `visibleCount` events are shown. */
 export const layOutFixedRun = (run: Run, width = PHONE_TIMELINE_WIDTH, visibleCount = run.events.length): StoryLayout =>
   createPlaybackLayout(runToStory(run, visibleCount), width)(visibleCount);
 
@@ -51,10 +56,14 @@ export function listLabelCollisions({ scene, shapes, width, height }: StoryLayou
   );
 }
 
-/** Finds pairs of events on the same lane that aren't drawn in the order they happened. */
+/**
+ * Finds pairs of events on the same lane that aren't drawn in the order they happened, as "earlier / later" strings.
+ */
 export function findMisorderedEvents(run: Run): readonly string[] {
   const story = runToStory(run);
   const { eventYs } = layOutFixedRun(run);
+  // Give each event one point for each place where it touches a lane, with its time (`at`) and its drawn position
+  // (`y`).
   const points = run.events.flatMap((event, index) => {
     const drawnEvents = story.events.flatMap((storyEvent, storyIndex) =>
       storyEvent.move === index + 1 && storyEvent.kind !== 'sending'

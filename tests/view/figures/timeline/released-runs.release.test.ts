@@ -8,6 +8,7 @@ afterEach(() => void vi.unstubAllEnvs());
 test.skipIf(isGitHistoryMissing(...releases)).each(releases)(
   'the runs in the course from %s are laid out in order, without collisions',
   (release) => {
+    // Get the path of that release's course. `listFixedRuns` reads the course that `COURSE` points to.
     vi.stubEnv('COURSE', ensureCommitCourse(release));
     const runs = listFixedRuns();
     expect(runs).not.toEqual([]);

@@ -53,11 +53,14 @@ const buildRun = (events: RunEvent[]): Run => ({
 function generateTangledRun(seed: number): NamedRun {
   const random = createRandom(hashText(`tangle ${seed}`));
   const randomIntBelow = (limit: number): number => Math.floor(random() * limit);
+  // Every fourth seed gives five operations (spans). The others give three operations, two local events and seven
+  // messages, the first of which is lost.
   const events = Array.from({ length: seed % 4 ? 12 : 5 }, (_, index): RunEvent => {
     const at = randomIntBelow(20);
     const lane = randomIntBelow(4);
     const duration = 1 + randomIntBelow(8);
     const node = 'ABCD'[lane]!;
+    // Pick any lane except the sender's.
     const to = 'ABCD'[(lane + 1 + randomIntBelow(3)) % 4]!;
     const commonFields = { at, label: `e${index}`, text: `e${index}` };
     if (seed % 4 === 0 || index < 3) return { ...commonFields, kind: 'span', node, until: at + duration };
@@ -91,6 +94,7 @@ const listShapes = (run: Run, ...kinds: readonly string[]) =>
   layOutFixedRun(run).shapes.filter(({ kind }) => kinds.includes(kind));
 
 test('each lane shows its events in the order in which they happened', () => {
+  // Guard against passing with hardly any runs.
   expect([courseRuns.length > 50, gameRuns.length > 0]).toEqual([true, true]);
   for (const { name, run } of runs) expect.soft(findMisorderedEvents(run), name).toEqual([]);
 });
@@ -104,7 +108,10 @@ test('two operations share a vertical range exactly when they overlapped in time
         if (laterIndex <= index || span.until === laterSpan.at) return false;
         const upper = bars[index]!;
         const lower = bars[laterIndex]!;
+        // Positions and sizes are [x, y] pairs.
         const overlaps = upper.at[1] + upper.size[1] > lower.at[1];
+        // A pair is wrong if the drawing and the times disagree about the overlap, or if overlapping bars share an x
+        // position.
         return overlaps !== span.until > laterSpan.at || (overlaps && upper.at[0] === lower.at[0]);
       }),
     );
@@ -138,6 +145,7 @@ test('before a prediction, the drawing is the same whatever happens next, and ho
     const visibleCount = Math.ceil(run.events.length / 2);
     const now = run.events[visibleCount - 1]!.at;
     const nextEventTime = run.events[visibleCount]!.at;
+    // Build a different future: open operations end much later, and the next event is a crash.
     const prolongedEvents = run.events
       .slice(0, visibleCount)
       .map((event) => ('until' in event && event.until > now ? { ...event, until: 400 } : event));
@@ -192,7 +200,7 @@ test('before a prediction, a message is only drawn as delivered if no hidden eve
   expect([4, 5, 6].map(getMessageOutcome)).toEqual(['flight', 'arrival', 'arrival']);
 });
 
-test('each playback step shows its event, moves nothing, and adds nothing above the events already shown', () => {
+test('each playback step shows its event, moves nothing vertically, and adds nothing above the events already shown', () => {
   for (const { name, run } of [...courseRuns, ...gameRuns]) {
     const story = runToStory(run);
     const layoutAt = createPlaybackLayout(story, PHONE_TIMELINE_WIDTH);
@@ -205,6 +213,7 @@ test('each playback step shows its event, moves nothing, and adds nothing above 
         currentAreas.has(event) && !previousAreas.has(event) ? eventYs[index]! : [],
       );
       const movedAreas = [...currentAreas].filter(([event, { y }]) => areas.has(event) && areas.get(event)!.y !== y);
+      // Expect an event from this step, no area that differs from its final y, and no new event above the earlier ones.
       expect
         .soft(
           [[...currentAreas.keys()].some(({ move }) => move === until), movedAreas, addedYs.filter((y) => y < maxY)],
@@ -262,6 +271,7 @@ describe.each([276, PHONE_TIMELINE_WIDTH, 400])('on a time axis that is %i units
 });
 
 describe('a partition', () => {
+  /** Builds a cut from time 1 to 5 between two nodes, such as "AC" for A and C. */
   const buildCut = (link: string): RunEvent => ({
     kind: 'cut',
     at: 1,
@@ -284,6 +294,7 @@ describe('a partition', () => {
   });
 
   test('between distant lanes does not separate the lanes between them', () => {
+    // Expect two narrow shapes instead of one wide gap.
     expect(listShapes(buildRun([buildCut('AD')]), 'partition').map(({ size }) => size[0] < 10)).toEqual([true, true]);
   });
 

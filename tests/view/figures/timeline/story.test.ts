@@ -4,10 +4,14 @@ import { describeStory, findTurningPoints } from '#view/figures/timeline/describ
 import type { Story } from '#view/figures/timeline/story.ts';
 import { buildEndingRun, timelineRounds } from './course-runs.ts';
 
+/**
+ * Builds the timeline that's shown when a round ends. `false` ignores the puzzle's timeline options, apart from
+ * `hides`, to imitate an earlier release's course.
+ */
 const buildEndingStory = (id: string, usesTimelineOptions = true): Story =>
   buildEndingRun(id, usesTimelineOptions).story;
 
-/** Joins the timeline's labels, from top to bottom. */
+/** Joins the timeline's labels with spaces, from top to bottom, on a canvas that's 600 units wide. */
 const joinLabels = (story: Story): string =>
   layOutStory(story, 600)
     .scene.notes!.toSorted((a, b) => a.at[1] - b.at[1])
@@ -17,13 +21,15 @@ const joinLabels = (story: Story): string =>
 describe.each([true, false])('with the puzzle’s timeline options: %s', (usesTimelineOptions) => {
   const endings = timelineRounds.map(({ id }) => ({ id, story: buildEndingStory(id, usesTimelineOptions) }));
 
-  test('only messages that have arrived get an arrow without an envelope, and the arrows are in move order', () => {
+  test('each delivered message has one completed arrow, in move order', () => {
     for (const { id, story } of endings) {
       const { scene, inFlight } = layOutStory(story, 300);
+      // Messages in flight have arrows too, so leave those out. Points are [x, y] pairs.
       const arrows = scene.wires!.filter(({ hasArrow, to }) => hasArrow && inFlight.every(({ y }) => y !== to[1]));
-      const heights = arrows.map(({ to }) => Number(to[1]));
+      const arrowheadYs = arrows.map(({ to }) => Number(to[1]));
       expect(arrows, id).toHaveLength(story.events.filter(({ kind }) => kind === 'arrival').length);
-      expect(heights, id).toEqual([...new Set(heights)].toSorted((a, b) => a - b));
+      // The y positions must be strictly increasing.
+      expect(arrowheadYs, id).toEqual([...new Set(arrowheadYs)].toSorted((a, b) => a - b));
     }
   });
 
@@ -47,6 +53,7 @@ test.each([
 test('an ending labels each charge once, and leaves out the messages that its last move sent', () => {
   const labels = joinLabels(buildEndingStory('charged-twice/without-a-key'));
   expect(labels.match(/charges:/g)).toHaveLength(2);
+  // The `$` checks that no message is labelled after the second charge.
   expect(labels).toMatch(/charges: 20, 20$/);
 });
 
@@ -66,7 +73,7 @@ test('a screen reader gets each move with its effect, the messages that haven’
   ]);
 });
 
-test('erased facts and an ending’s highlights are turning points, at the height where they’re drawn', () => {
+test('erased facts and an ending’s highlights are turning points, and an erased fact’s point is level with its label', () => {
   const [paxosPoints, paymentPoints] = ['two-values-chosen/promises-forgotten', 'charged-twice/without-a-key'].map(
     (id) => {
       const story = buildEndingStory(id);
@@ -82,6 +89,7 @@ test('erased facts and an ending’s highlights are turning points, at the heigh
 });
 
 test('no two rounds of a puzzle open with the same goal and reminder', () => {
+  // `ask` is the round's goal, `rule` is its reminder, and `parts` are the parts of the goal.
   const goals = timelineRounds.map(({ puzzle, round: { ask, rule, parts } }) =>
     JSON.stringify([puzzle.id, ask, rule, parts]),
   );

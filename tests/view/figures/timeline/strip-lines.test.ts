@@ -10,12 +10,16 @@ const follower: BoardNode = {
   summary: { facts: [{ name: 'log from', value: 'term 0' }], row: { name: 'log', cells: [] } },
 };
 
-const readStrip = (...phrases: readonly (readonly [when: string, says: string])[]): readonly string[] => {
+/**
+ * Returns the follower's lines in the status strip. Each phrase pairs a pattern for a fact with the text to show for
+ * it.
+ */
+const buildStripTexts = (...phrases: readonly (readonly [when: string, says: string])[]): readonly string[] => {
   const strip = phrases.map(([when, says]) => ({ when: [when], says }));
   return buildStripLines(follower, undefined, { timelineOptions: { strip }, showsDisk: false }).map(({ text }) => text);
 };
 
 test('a phrase for one fact doesn’t match another fact whose name starts the same way', () => {
-  expect(readStrip(['log empty', 'empty log'], ['log {v}', 'has {v}'])).toEqual(['empty log']);
-  expect(readStrip(['log from term {n}', 'since {n}'])).toEqual(['since\u00A00']);
+  expect(buildStripTexts(['log empty', 'empty log'], ['log {v}', 'has {v}'])).toEqual(['empty log']);
+  expect(buildStripTexts(['log from term {n}', 'since {n}'])).toEqual(['since\u00A00']);
 });

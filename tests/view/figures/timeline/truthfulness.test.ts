@@ -28,6 +28,7 @@ const listNodeEvents = ({ events }: Story, node: number): readonly StoryEvent[] 
 const listNodeLabels = (story: Story, name: string, ...kinds: readonly StoryEvent['kind'][]): readonly string[] =>
   listNodeEvents(story, story.names.indexOf(name)).flatMap(({ kind, label }) => (kinds.includes(kind) ? label : []));
 
+/** Returns the x position of a node's lane. The lanes are centred in columns of equal width. */
 const getLaneX = ({ lanes }: Story, node: number, width: number): number =>
   ((lanes.indexOf(node) + 0.5) * width) / lanes.length;
 
@@ -46,7 +47,7 @@ describe('facts that stop being true', () => {
     expect(describeStory(story).at(-2)).toMatch(/reaches A; A: steps down\b/);
   });
 
-  test('a machine that loses its crown without a crash says so in the same move', () => {
+  test('a machine that stops being in charge without a crash says so in the same move', () => {
     const crownLosses = runs.flatMap(({ id, game, replay, story }) =>
       replay.states.slice(1).flatMap((state, index) => {
         const previousNodes = game.board(replay.states[index]).nodes;
@@ -60,6 +61,7 @@ describe('facts that stop being true', () => {
       }),
     );
     for (const { id, labels } of crownLosses) expect.soft(labels.join(), id).toMatch(/steps down|stops using its lock/);
+    // Check that the runs cover both cases: a leader and a lock holder.
     expect(crownLosses.map(({ labels }) => labels).join()).toMatch(/steps down.*its lock|its lock.*steps down/);
   });
 
@@ -70,6 +72,7 @@ describe('facts that stop being true', () => {
       eventYs[story.events.findIndex((event) => event.label === label) + offset]!;
     const findBarEnds = (label: string) =>
       shapes.flatMap(({ at, size }) => (at[1] === getEventY(label) ? at[1] + size[1] : []));
+    // A precision of -1 allows a difference of less than 5 units.
     expect(findBarEnds('leads term 1')).toEqual([expect.closeTo(getEventY('steps down', -1), -1)]);
     expect(findBarEnds('leads term 2')).toEqual([expect.closeTo(height, -1)]);
   });
@@ -105,6 +108,7 @@ describe('Lamport counts', () => {
     expect(lamportRuns).not.toEqual([]);
     for (const { id, story } of lamportRuns) {
       for (const name of story.names) {
+        // A label shows its Lamport count in brackets, such as "(3)".
         const counts = [
           ...listNodeLabels(story, name, 'fact')
             .join()
@@ -149,6 +153,7 @@ const isolatedEvents = new Map(
   runs.flatMap(({ id, story }) =>
     story.events.map((event) => {
       const receivers = event.kind === 'sending' ? event.waiting.map(({ to }) => to) : [];
+      // Blank out the move number and the IDs, so that identical events share a key.
       const key = JSON.stringify([story.lanes, { ...event, move: 0, id: '', sending: '', waiting: receivers }]);
       return [key, { id, event, story: { ...story, events: [event] } }] as const;
     }),
@@ -225,8 +230,10 @@ describe('where lines start and end', () => {
       for (const { node, waiting } of story.events.filter((event) => event.kind === 'sending')) {
         for (const { key, to } of waiting) {
           const { y } = inFlight.find(({ keys }) => keys.includes(key))!;
-          const isOnItsWay = ([x, height]: Point): boolean =>
-            height === y &&
+          // A point is on its way if it's level with the message, on the receiver's side of the sender, and short of
+          // the next lane.
+          const isOnItsWay = ([x, pointY]: Point): boolean =>
+            pointY === y &&
             (x - getNodeX(node)) * (getNodeX(to) - getNodeX(node)) > 0 &&
             Math.abs(x - getNodeX(node)) < 0.7 * laneSpacing;
           const arrowTips = scene.wires!.filter(({ hasArrow }) => hasArrow).map((wire) => wire.to as Point);
@@ -256,6 +263,7 @@ describe('where lines start and end', () => {
         getLabelAtY(to[1]),
       ]),
     ).toEqual([
+      // The lanes are in the order C, A, B, so their x positions are 150, 450 and 750.
       [450, 'A crashes', 'A restarts'],
       [750, 'B pauses', 'B continues'],
       [150, 'C crashes', 'bottom'],

@@ -18,6 +18,7 @@ const listStepTexts = () => screen.getAllByRole('listitem').map((step) => step.t
 
 test('each step shows who typed which command, and the server’s response', () => {
   renderTranscript();
+  // `textContent` joins a step's sender, receiver, command, output and note without spaces.
   expect(listStepTexts()).toEqual([
     'client →to old leaderetcdctl put x 1OK',
     'The old leader is cut off',

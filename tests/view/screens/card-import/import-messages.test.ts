@@ -9,16 +9,19 @@ const buildWarning = (kind: ImportWarning['kind'], media: string[] = []): Import
   media,
 });
 
-test('missing images and lost text come before colours and scripts, both in the summary and in the list', () => {
+test('losses are ordered as images, text, sounds, colours and scripts, both in the summary and in the list', () => {
   const worstFirst = [
     buildWarning('media', ['a.png']),
+    // `missing` means lost text. Lost images and sounds are both `media`.
     buildWarning('missing'),
     buildWarning('media', ['a.mp3']),
     buildWarning('colours'),
     buildWarning('script'),
   ];
   const warnings = worstFirst.toReversed();
+  // A lower rank is more serious.
   expect(warnings.toSorted((a, b) => getWarningRank(a) - getWarningRank(b))).toEqual(worstFirst);
+  // The import includes no images (0), and no image is too large (the empty set).
   expect(summariseImportLosses(warnings, 0, { kind: 'package' } as ImportSource, new Set())).toMatch(
     /^1 note has an image that is missing.* text that isn’t.* sound.* colours.* scripts/,
   );

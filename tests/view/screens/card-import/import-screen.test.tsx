@@ -25,6 +25,7 @@ const readOwnCards = async () =>
 /** Returns the learner's own cards as sorted "question → answer" lines. */
 const readOwnCardLines = async () => (await readOwnCards()).map(({ text }) => `${text.prompt} → ${text.answer}`).sort();
 
+/** Opens a fresh import screen, pastes the rows, and previews them. */
 async function pasteRows(value: string): Promise<void> {
   cleanup();
   await renderScreen(importScreen, {}, services);
@@ -66,6 +67,7 @@ test('a deck is named in the preview, and importing the same rows again can rena
 
 test('an overlong name blocks the import, and an empty one falls back to the suggestion', async () => {
   await pasteRows('Lease?,A lock');
+  // The limit is 80 characters, so the first press must import nothing.
   await typeDeckName('x'.repeat(81));
   await press('Import 1 card');
   await typeDeckName(' ');
@@ -77,6 +79,7 @@ test('an overlong name blocks the import, and an empty one falls back to the sug
 test('the learner can swap the sides, and import the header row as a card', async () => {
   await pasteRows('Term\tDefinition\tOwner\nLease\tA timed lock\tAna');
   await screen.findByText(/Column “Owner” isn’t imported/);
+  // Take the question from the second column.
   fireEvent.change(screen.getByLabelText('Question'), { target: { value: '1' } });
   fireEvent.click(screen.getByLabelText('First row contains column names'));
   await press('Import 2 cards');
@@ -89,6 +92,7 @@ test('the learner says whether a first row in any language is a card, and can im
   await screen.findByRole('radio', { name: 'A card', checked: true });
   fireEvent.click(screen.getByRole('radio', { name: 'Column names' }));
   await screen.findByText(/Column “Mfano” isn’t imported/);
+  // -2 is `ALL_OTHER_COLUMNS`.
   fireEvent.change(screen.getByLabelText('Below the answer'), { target: { value: '-2' } });
   await screen.findByText(/It barks/);
   await press('Import 1 card');
@@ -216,6 +220,7 @@ test('importing a current or legacy Quorum export duplicates no cards, unless th
   const otherCards = [...collection.deck.cards, ...ownCards.filter((card) => !clozeCards.includes(card))];
   const legacyClozeRows = clozeCards.map(({ id }) => `quorum-${id}\tQuorum\t[…] of ${id}\t<b>a</b> b\t\n`);
   await pasteRows(exportCards(otherCards, collection.rows).buildText(new Map()) + legacyClozeRows.join(''));
+  // The skipped rows are the three course cards and the two legacy cloze rows.
   await findHeadline('Found 1 card: 1 unchanged. 5 rows are skipped.');
   await pasteRows(
     exportCards(
@@ -297,6 +302,7 @@ test('a new deck gets the name that its file declares, but an update keeps the d
   await screen.findByText('Added 1 card to your reviews.');
   expect(await readDeckNames()).toEqual(['Garden Birds']);
 
+  // Without a file name, `importCards` uses team.csv, so this deck is called "Team".
   await importCards(services, [incomingCard({ prompt: 'Oak?', answer: 'Acorns' }, '\nOak?')]);
   await pasteRows('#deck:Trees\nOak?\tAcorns\nPine?\tCones');
   fireEvent.click(await screen.findByRole('radio', { name: 'Yes, update those cards' }));

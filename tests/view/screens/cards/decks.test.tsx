@@ -88,6 +88,7 @@ test('once the day’s review is done, no deck has cards for today, and the butt
   screen.getByText(/^Tomorrow: \d+ cards\.$/);
   expect((await findDeckLines()).join()).not.toContain('today');
   await openPath(await findLinkPath(/^Queues/));
+  // The default limit of 10 new cards a day is shared between the two decks.
   expect(await findCounts()).toEqual(['0 today', '5 started', '15 cards']);
   await findLinkPath('Study 5 more cards');
 });
@@ -180,6 +181,7 @@ test('deleted cards don’t count in their deck, and a deck with no other cards 
   });
   await deleteCard(services, 'Mine 2?');
   await openPath('/cards/');
+  // Without a file name, `importCards` uses team.csv, so the deck would be called "Team".
   expect((await findDeckLines()).join()).not.toContain('Team');
 });
 
@@ -219,6 +221,7 @@ test('a deck can be renamed, but not to an empty or overlong name, and the renam
   await press('Save');
   await findHeading('etcd_v3 <b>.md');
   await press('Undo');
+  // "Team" is the original name, from the default file name team.csv.
   await findHeading('Team');
 });
 
@@ -252,6 +255,7 @@ test('a deck’s name finds its cards, and is shown in their details', async () 
   await appendTestEvents(services, buildDeckNamedEvent(importRecord, 'Field Botany', 'named'));
   const list = await unwrapValue(readCardList(services));
   const queries = ['botany', 'botany 2?', 'deck:"field botany"', '-deck:field*', 'tag:field*'];
+  // The deck has 2 cards, "Mine 1?" and "Mine 2?", and the course has 3.
   expect(queries.map((query) => filterCards(list, { ...emptyCardFilter, q: query }).length)).toEqual([2, 1, 2, 3, 0]);
   await openPath('/cards/?q=botany');
   fireEvent.click(await screen.findByRole('button', { name: /^Mine 1/ }));

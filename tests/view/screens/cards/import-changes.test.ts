@@ -50,6 +50,7 @@ test('legacy labels with the same file name share a row that can be split, and e
   expect(list.imports.map(({ combinesUnrecordedImports }) => combinesUnrecordedImports)).toEqual([true, false, false]);
 
   const split = buildSplitChange(list.imports[0]!, list);
+  // The argument is a version ID for the change, and `undo` must be given the same one.
   await appendEvents(services, split.events('split'));
   expect((await readImportRows(services)).rows).toEqual([
     'README.md, 2026-03-04 09:30: 1',
@@ -88,6 +89,7 @@ test('removing an import keeps the cards that another import also has, and can b
     list.imports.find(({ label }) => label.startsWith('one'))!,
     list,
   );
+  // Cards a and b are deleted, and c is shared with two.csv.
   expect([removal.deletedCards.length, removal.sharedCount]).toEqual([2, 1]);
   await appendEvents(services, removal.events('gone'));
   expect([await readCardLines(services), (await readImportRows(services)).rows.length]).toEqual([

@@ -39,6 +39,7 @@ test('new decks that would share a name are numbered, and the first one keeps it
     PASTED_IMPORT_NAME,
     PASTED_IMPORT_NAME,
   ].entries()) {
+    // Each import has one card of its own. The final '' says that it isn't a newer version of another import.
     await importCards(device, numberedCards(index + 1).slice(index), 'mine', file, '');
   }
   expect((await readDisplayedNames(device)).toReversed()).toEqual([

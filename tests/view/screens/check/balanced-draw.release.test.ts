@@ -20,12 +20,17 @@ const getCompiledFile = (name: string): unknown => files.get(name);
 
 const drawCache = new Map<string, ReturnType<typeof drawChecks>>();
 
+/** Returns the result of `drawChecks`, which is cached because several tests use the same sample. */
 function getDrawnChecks(module: string, isRetake: boolean) {
   const key = `${module} ${isRetake}`;
   if (!drawCache.has(key)) drawCache.set(key, drawChecks(module, isRetake));
   return drawCache.get(key)!;
 }
 
+/**
+ * Draws many checks for a module, one per seed. Each retake knows about all of the earlier attempts, whereas first
+ * attempts are independent. Returns the question bank and each check's items.
+ */
 function drawChecks(module: string, isRetake: boolean) {
   // First attempts always use the full sample. Some questions come up nearly as often as the limit allows, so a smaller
   // sample could exceed it by chance.
@@ -33,6 +38,7 @@ function drawChecks(module: string, isRetake: boolean) {
   const bank = getCompiledFile(`check-${module}`) as CheckBank;
   const attempts: CheckRow[] = [];
   for (let seed = 0; seed < attemptCount; seed++) {
+    // `startAttempt` expects the newest attempt first.
     attempts.unshift(startAttempt(bank, isRetake ? attempts : [], seed, 0));
   }
   return { bank, checks: attempts.map(({ items }) => items.flatMap((id) => findItemMetadata(id, bank) ?? [])) };
@@ -52,6 +58,7 @@ describe.each([false, true])('when attempts are retakes: %s', (isRetake) => {
   test('every check of 5.2 asks about FLP, and no question about Paxos counts for that objective', () => {
     for (const items of getDrawnChecks('5.2', isRetake).checks) {
       const flpItems = items.filter(({ objective }) => objective === 'state-what-flp-forbids');
+      // Each check should have two questions for this objective, both from the same section.
       expect(flpItems.map(getItemSectionId)).toEqual(['agreeing-on-one-value', 'agreeing-on-one-value']);
       expect(flpItems.some(({ concept }) => concept === 'flp' || concept === 'partial-synchrony')).toBe(true);
     }
@@ -102,6 +109,7 @@ test('a practice-only drill family is left out of new checks, but an earlier att
   );
   expect(checks.flat().filter(({ id }) => parseDrillId(id, practiceOnlyFamilies))).toEqual([]);
   for (const family of practiceOnlyFamilies) {
+    // A drill's ID is "family/level/seed".
     expect(findItemMetadata(`${family.id}/2/7`, bank)).toEqual(buildDrillMetadata(family, 2, 7));
   }
 });

@@ -19,6 +19,7 @@ let services: FakeServices;
 let bank: CheckBank;
 let model: CheckModel;
 
+/** Replaces `bank` and `model` with fresh ones, as if the page had been opened with this URL fragment. */
 const loadModel = async (fragment = '') => {
   const loadedBank = await services.content.check('9.1');
   if (!loadedBank) throw new Error('The fixture has no check.');
@@ -49,9 +50,10 @@ const answerOpenItem = async (isRight: boolean, confidence: Confidence = 'think'
   await waitForSave();
   return item;
 };
-const answerAll = async (isRight: (index: number) => boolean) => {
+/** Answers all ten items of a new attempt. `shouldBeRight` says which ones to answer correctly. */
+const answerAll = async (shouldBeRight: (index: number) => boolean) => {
   for (let index = 0; index < 10; index++) {
-    await answerOpenItem(isRight(index));
+    await answerOpenItem(shouldBeRight(index));
     model.next();
   }
 };
@@ -99,12 +101,14 @@ test('a correct answer grades a due card as Good, unless it was a guess', async 
   if (!card) throw new Error('The item names no card.');
   const preview = await unwrapValue(previewGrades(services, card.id, getMajorRevision(card)));
   await services.progress.append([createCardGradedEvent(preview, 'good', 'recall', 1000)], services.clock.now());
+  // Skip far enough ahead for the card to be due.
   services.advanceTime({ days: 400 });
   model.begin();
   await answerOpenItem(true, 'guess');
   model.next();
   await answerOpenItem(true, 'think');
   const outcomes = (await readLog()).flatMap((event) => ('outcome' in event ? [event.outcome?.grade ?? null] : []));
+  // Only the second answer grades the card, because the first was a guess.
   expect(outcomes).toEqual([null, 'good']);
 });
 
@@ -151,6 +155,7 @@ test('after a wrong answer, the learner can try a similar item, which is not sav
   expect(model.state.value.attempt?.items).not.toContain(variant.id);
   model.askVariant(variant);
   model.updateDraft(responseToDraft(buildItemResponse(variant, false)));
+  // `answer` must be ignored for a variant, which is submitted with `answerVariant` instead.
   model.answer('sure');
   model.answerVariant();
   await waitForSave();
@@ -263,7 +268,7 @@ test('a drill is the same after a reload, and missing it has the same consequenc
 
 /**
  * Continues the attempt in a new model, as if in another tab. The old model isn't told about any changes. Returns a
- * function that switches back to it.
+ * function that switches back to the old model.
  */
 async function continueInAnotherTab() {
   const staleModel = model;

@@ -10,6 +10,7 @@ const item = {
   answer: 30,
   tolerance: 1,
   unit: 'million calls',
+  // A trap is a predictable wrong answer that has its own explanation.
   traps: [
     { value: 0.1, why: 'That is the count for half a millisecond.' },
     { value: 15, why: 'No halving is needed.' },
