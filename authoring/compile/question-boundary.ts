@@ -1,7 +1,7 @@
 /**
  * Matches the sentence break before a question or an instruction. A full stop may belong to an abbreviation, so the
- * lookbehind rejects common ones (Dr, Mr, e.g.), and the next word must be one that questions and instructions
- * typically start with. That word may be wrapped in `*` for emphasis.
+ * lookbehind rejects common ones, such as `Dr.` and `e.g.`. The next word must be one that questions and instructions
+ * typically start with, and may be wrapped in `*` for emphasis. The `g` flag makes `test` and `exec` stateful.
  *
  * The app must not import this file, because Safari before 16.4 can't parse a lookbehind.
  */

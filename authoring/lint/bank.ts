@@ -11,8 +11,9 @@ import { checkGuessableBank } from './guessable-banks.ts';
 import { listCompleteModules, type LintIndex, type LintRule } from './lint-index.ts';
 
 /**
- * A module's *bank* is the pool of questions that its check draws from, and it must be large enough to fill a check.
- * The pass mark is fixed, so a shorter check would be hard or impossible to pass.
+ * A module's *bank* is the pool of questions that its check (the exam at the end of the module) draws from, and it must
+ * be large enough to fill a check. The pass mark is fixed, so a shorter check would be hard or impossible to pass.
+ * Modules that are only outlines are skipped.
  */
 export const checkBankSizes: LintRule = (course) =>
   listCompleteModules(course).flatMap((module) => {
@@ -22,8 +23,8 @@ export const checkBankSizes: LintRule = (course) =>
   });
 
 /**
- * A bank must cover everything that its module teaches, and its questions must not be answerable without understanding
- * the module.
+ * A bank must cover everything that its module teaches. Its questions must not be answerable without understanding the
+ * module, and must not repeat each other or the lessons.
  */
 export const checkBankFairness: LintRule = (course, lintIndex) =>
   listCompleteModules(course).flatMap((module) => {
@@ -61,9 +62,7 @@ function checkBankCoverage(module: CourseModule, keyConceptIds: readonly string[
 
 /** An item duplicates a question in a lesson if they share at least this fraction of their words. */
 const LESSON_SIMILARITY_THRESHOLD = 0.8;
-/**
- * Variants of an item may differ by a single word, so two items in a bank are only duplicates if all their words match.
- */
+/** Two different items may differ by a single word, so items in a bank are only duplicates if all their words match. */
 const ITEM_SIMILARITY_THRESHOLD = 1;
 
 interface LocatedPrompt {
@@ -86,14 +85,14 @@ function checkDuplicateQuestions(module: CourseModule, lintIndex: LintIndex): re
       return prediction ? [{ where: `the prediction of ${section.id}#${block.id}`, prompt: prediction.prompt }] : [];
     }),
   ]);
-  const addWords = (locatedPrompt: LocatedPrompt) => ({
+  const withWords = (locatedPrompt: LocatedPrompt) => ({
     ...locatedPrompt,
     words: extractMeaningfulWords([locatedPrompt.prompt]),
   });
-  const lessonEntries = lessonPrompts.map(addWords);
+  const lessonEntries = lessonPrompts.map(withWords);
   const bankEntries = items.map((item) => ({
     item,
-    ...addWords({
+    ...withWords({
       where: `the item ${item.value.id}`,
       prompt: `${item.value.picture?.meaning ?? ''} ${getFullQuestionText(item.value)}`,
     }),

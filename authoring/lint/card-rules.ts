@@ -8,7 +8,7 @@ import { findSemanticErrors } from '#authoring/pictures/semantic-errors.ts';
 import { findPictureProblems, type PictureProblems } from '#authoring/pictures/picture-problems.ts';
 import type { LintRule } from './lint-index.ts';
 
-/** Aim for fewer than 12 words in an answer. With more than 20, the card is no longer asking for a single fact. */
+/** An answer with more words than this is no longer a single fact. (Authors should aim for fewer than 12.) */
 const MAX_ANSWER_WORDS = 20;
 const MAX_ANSWER_LIST_ITEMS = 4;
 const MAX_SEQUENCE_ROWS = 7;
@@ -17,7 +17,9 @@ const MAX_SEQUENCE_ROWS = 7;
 export const checkCards: LintRule = (course) =>
   allCards(course).flatMap((card) => [...checkCardFormat(card), ...markAsStyle(checkSingleFact(card))]);
 
-/** Checks the picture that's shown with a card's answer. `drawing-rules.ts` checks figures of the kind `drawing`. */
+/**
+ * Checks the `figure` that's shown with a card's answer. Figures of the kind `drawing` are left to `drawing-rules.ts`.
+ */
 export const checkCardFigures: LintRule = (course) =>
   allCards(course).flatMap((card) => {
     const { figure } = card.value;
@@ -28,12 +30,15 @@ export const checkCardFigures: LintRule = (course) =>
     return [...errors.map(toFigureIssue), ...markAsFlaw(flaws.map(toFigureIssue))];
   });
 
-/** A figure converted from a legacy format was designed for a different layout, so its layout isn't checked. */
+/**
+ * A figure converted from a legacy format was designed for a different layout, so its layout isn't checked. It's only
+ * checked for semantic errors, and only if it's a `sequence`.
+ */
 function findFigureProblems(figure: AnswerFigure, isLegacy: boolean): Pick<PictureProblems, 'errors' | 'flaws'> {
   if (figure.kind === 'drawing') return { errors: [], flaws: [] };
   if (isLegacy) return { errors: figure.kind === 'sequence' ? findSemanticErrors(figure, []) : [], flaws: [] };
   const { errors, shortRows, flaws } = findPictureProblems([], { id: 'figure', picture: figure });
-  // An event with `isBeside` doesn't start a new row.
+  // An event with `isBeside` shares the previous event's row.
   const rowCount = figure.kind === 'sequence' ? figure.events.filter(({ isBeside }) => !isBeside).length : 0;
   const lengthFlaws =
     rowCount > MAX_SEQUENCE_ROWS ? [`it has ${rowCount} rows; at most ${MAX_SEQUENCE_ROWS} fit below an answer`] : [];
@@ -81,7 +86,8 @@ const LEADING_AUXILIARY_VERB =
   /^(is|are|was|were|does|do|did|can|could|will|would|should|has|have|had|must|may|might)(n[’']t)? /i;
 
 /**
- * True if the answer starts with "yes" or "no", or the prompt ends with a question such as "Is it safe?" with no "or".
+ * True if the answer starts with "yes" or "no", or the prompt ends with a question such as "Is it safe?". A question
+ * that offers a choice, such as "Is it safe or live?", doesn't count.
  */
 export function isYesNoQuestion(prompt: string, answer: string): boolean {
   // Phrases such as "no one" and "no longer" don't count as a "no".
@@ -91,8 +97,8 @@ export function isYesNoQuestion(prompt: string, answer: string): boolean {
 }
 
 /**
- * Counts the items in the text's longest list, so "a, b, c and d" has four. Commas only make a list if it ends with
- * "and" or "or", but semicolons always do. Returns 1 if there's no list.
+ * Counts the items in the text's longest list, so "a, b, c and d" has four. A comma list needs at least one comma and a
+ * final "and" or "or". All the semicolons in the text count as one list. Returns 1 if there's no list.
  */
 export function measureLongestList(text: string): number {
   const clauses = text.match(/[^.;:()]+/g) ?? [];

@@ -1,3 +1,7 @@
+/**
+ * Lint rules for pictures. `findPictureProblems` reports `errors` (the picture is inconsistent), `flaws` (its layout is
+ * poor) and `shortRows` (rows with missing cells). `markAsFlaw` is separate from these: it sets an issue's severity.
+ */
 import type { Item } from '#content/questions/item.ts';
 import type { Section } from '#content/lessons/section.ts';
 import type { Step } from '#content/lessons/step.ts';
@@ -12,9 +16,10 @@ import type { LintRule } from './lint-index.ts';
 /** Checks that the pictures in steps and summaries are consistent, and that they lay out correctly on a small phone. */
 export const checkSectionPictures: LintRule = (course) =>
   allSections(course)
-    .flatMap(inspectSectionPictures)
+    .flatMap(classifySectionPictureIssues)
     .flatMap(({ issues, tolerated }) => (isStrict(course) ? [...issues, ...markAsFlaw(tolerated)] : issues));
 
+/** Checks the picture of each item (a question in a check), and that of its solution. */
 export const checkQuestionPictures: LintRule = (course) => allItems(course).flatMap(checkItemPictures);
 
 const checkItemPictures = memoiseByObject((item: Located<Item>): readonly ContentIssue[] => {
@@ -30,14 +35,14 @@ const checkItemPictures = memoiseByObject((item: Located<Item>): readonly Conten
 });
 
 /**
- * Returns the issues that earlier releases accepted, as warnings. In a strict course, `checkSectionPictures` reports
- * them instead.
+ * Returns the kinds of issue that are only warnings, so that courses written for earlier releases still pass. In a
+ * strict course, `checkSectionPictures` reports them instead.
  */
 export const findPictureWarnings = (course: Course): readonly ContentIssue[] =>
   isStrict(course)
     ? []
     : allSections(course)
-        .flatMap(inspectSectionPictures)
+        .flatMap(classifySectionPictureIssues)
         .flatMap(({ tolerated }) => tolerated);
 
 const isStrict = ({ track }: Course): boolean => track.value.isStrict === true;
@@ -51,7 +56,7 @@ interface PictureFindings {
   readonly tolerated: readonly ContentIssue[];
 }
 
-const inspectSectionPictures = memoiseByObject((section: Located<Section>): readonly PictureFindings[] => {
+const classifySectionPictureIssues = memoiseByObject((section: Located<Section>): readonly PictureFindings[] => {
   const { steps = [], summary } = section.value;
   const inspectPicture = (path: string, step: Step, possibleBaseSteps: readonly Step[]): PictureFindings => {
     const { errors, shortRows, flaws, isInPixels } = findPictureProblems(possibleBaseSteps, step);
@@ -73,8 +78,7 @@ const inspectSectionPictures = memoiseByObject((section: Located<Section>): read
 
 /**
  * Returns extra parse gaps (see `parse-gaps.ts`) for pictures that are `basedOn` an unreliable step. A step is
- * unreliable if a gap prevents its picture's layout, or its own base is unreliable. A `basedOn` that matches no step
- * counts too if a step's ID couldn't be read, since it might have meant that step.
+ * unreliable if a gap prevents its picture's layout, or if its own base is unreliable.
  */
 export const findInheritedParseGaps = (course: Course, gaps: readonly FileParseGap[]): readonly FileParseGap[] =>
   allSections(course).flatMap(({ file, value: { steps = [] } }) => {
@@ -82,6 +86,7 @@ export const findInheritedParseGaps = (course: Course, gaps: readonly FileParseG
     const unreliableStepIds = new Set<string>();
     return steps.flatMap(({ id, picture }, index): readonly FileParseGap[] => {
       const baseId = picture && 'basedOn' in picture ? picture.basedOn : undefined;
+      // If some step's ID is unreadable, a `basedOn` with no match might refer to that step.
       const mayHaveLostBase =
         !steps.some((step) => step.id === baseId) && fileGaps.some(({ path }) => /^steps\[\d+\](\.id)?$/.test(path));
       const inheritsGap = baseId !== undefined && (unreliableStepIds.has(baseId) || mayHaveLostBase);

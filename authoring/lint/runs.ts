@@ -1,4 +1,4 @@
-/** A run is a sequence of timed events on several nodes, drawn with one lane per node. */
+/** Lint rules for runs. A run is a sequence of timed events on several nodes, drawn with one lane per node. */
 import { allItems, type Course } from '../course.ts';
 import { type ContentIssue, type Located, issueAt, issueIf, locateChild } from '../issue.ts';
 import { joinJsonPaths } from '../json-path.ts';
@@ -10,8 +10,8 @@ import type { LintRule } from './lint-index.ts';
 type LintError = readonly [path: string, reason: string];
 
 /**
- * Checks that every event in the runs of figures, items and the hook could have happened, and that each figure's
- * prediction can be answered.
+ * Checks that every event could have happened in the runs of figures, items and the course's opening example (`hook`).
+ * Also checks that each figure's prediction can be answered.
  */
 export const checkRuns: LintRule = (course) => [
   ...listRuns(course).flatMap((run) => findRunErrors(run.value).map(([path, reason]) => issueAt(run, path, reason))),
@@ -21,9 +21,8 @@ export const checkRuns: LintRule = (course) => [
 function listRuns(course: Course): readonly Located<Run>[] {
   const figureRuns = allBlocks(course).flatMap((block) => {
     if (block.value.kind !== 'figure') return [];
-    // `again` is a figure's optional second run.
-    const { again } = block.value;
-    return [locateChild(block, '', block.value), ...(again ? [locateChild(block, 'again', again)] : [])];
+    const { again: secondRun } = block.value;
+    return [locateChild(block, '', block.value), ...(secondRun ? [locateChild(block, 'again', secondRun)] : [])];
   });
   const itemRuns = allItems(course).flatMap((item) =>
     'run' in item.value ? [locateChild(item, 'run', item.value.run)] : [],
@@ -59,7 +58,7 @@ function findEventErrors(event: RunEvent, index: number, run: Run, nodeIds: Read
   if (event.arrives <= event.at) errors.push(['arrives', 'a message must arrive after it was sent']);
   if (event.from === event.to) errors.push(['to', 'a message must go to another lane']);
   if (isDown(run, event.from, event.at)) errors.push(['from', `${event.from} has crashed and cannot send`]);
-  // The remaining checks only apply to a message that arrives.
+  // The remaining checks only apply to a message that arrives, not to one that's lost or still in flight.
   if (event.isLost === true || event.isUnderWay === true) return errors;
   if (isDown(run, event.to, event.arrives)) errors.push(['to', `${event.to} has crashed, so the message must be lost`]);
   if (isCut(run, event.from, event.to, event.arrives)) {
@@ -98,11 +97,10 @@ function isCut(run: Run, from: string, to: string, time: number): boolean {
 
 function checkFigurePrediction(block: Located<Block>): readonly ContentIssue[] {
   if (block.value.kind !== 'figure') return [];
-  // `shownBefore` is the number of events that the learner sees before the question.
-  const { shownBefore, events, prediction } = block.value;
+  const { shownBefore: eventCountBeforeQuestion, events, prediction } = block.value;
   const hasAnswer = prediction.options.some((option) => option.id === prediction.answer);
   return [
-    ...issueIf(shownBefore >= events.length, block, 'shownBefore', 'nothing is left to predict'),
+    ...issueIf(eventCountBeforeQuestion >= events.length, block, 'shownBefore', 'nothing is left to predict'),
     ...issueIf(!hasAnswer, block, 'prediction.answer', `there is no option ${prediction.answer}`),
   ];
 }

@@ -15,9 +15,11 @@ import { expandValidRuns, type RunSimulation } from './expand-runs.ts';
 /** Everything that parsing a file needs from outside that file. */
 export interface ParseContext {
   readonly runSimulation: RunSimulation;
-  /** The runs recorded on real servers, whose facts a file can quote. */
+  /** The runs recorded on real servers, for `{record:…}` placeholders. */
   readonly records: readonly RecordedRun[];
-  /** `undefined` if `queues.json` itself has errors. */
+  /**
+   * The results of the queueing models, for `{queue:…}` placeholders. `undefined` if `queues.json` itself has errors.
+   */
   readonly queues: QueueResults | undefined;
 }
 
@@ -52,27 +54,31 @@ export function parseContentFile<Value, Entry>(
   context: ParseContext,
 ): FileParseResult<Entry> {
   const withFilePath = <Fields>(fields: Fields) => ({ file: file.path, ...fields });
+  // The empty path is the whole file, and `parts` means that a structure was lost (see `ParseGap`).
   const unreadableResult = { entries: [], gaps: [withFilePath({ path: '', lost: 'parts' } as const)] };
   const json = parseJson(file);
   if (!json.ok) return { ...unreadableResult, json: undefined, ignored: [], issues: [json.error] };
-  const ignored = checkDuplicateKeys(file);
+  const duplicateKeyIssues = checkDuplicateKeys(file);
   const { value, errors, gaps } = resolveAndValidate(file.text, json.value, schema, context);
-  const extractEntries = () => entriesOf({ value, file: file.path, path: '' }, context);
-  const extracted = errors.length + gaps.length === 0 ? extractEntries() : tryDespiteParseGaps(extractEntries);
-  if (!extracted) return { ...unreadableResult, json: json.value, ignored, issues: errors.map(withFilePath) };
+  const extract = () => entriesOf({ value, file: file.path, path: '' }, context);
+  const extracted = errors.length + gaps.length === 0 ? extract() : tryDespiteParseGaps(extract);
+  if (!extracted)
+    return { ...unreadableResult, json: json.value, ignored: duplicateKeyIssues, issues: errors.map(withFilePath) };
+  // Drop the issues that may only be side effects of a gap.
   const issues = findReliableIssues(() => extracted.issues ?? [], 'entry', gaps.map(withFilePath));
   return {
     json: json.value,
-    ignored,
+    ignored: duplicateKeyIssues,
     entries: extracted.entries,
     issues: [...errors.map(withFilePath), ...issues],
-    // Treat each extraction issue as a gap too, so that the lint rules don't report its side effects.
+    // Treat each extraction issue as a gap too, so that the lint rules don't report its side effects. It's the mildest
+    // kind of gap (`choice`), since the value itself was read.
     gaps: [...gaps, ...issues.map(({ path }) => ({ path, lost: 'choice' }) as const)].map(withFilePath),
   };
 }
 
 /**
- * Fills in the quoted queue results and record facts, expands the runs, and then validates the result against the
+ * Fills in the `{queue:…}` and `{record:…}` placeholders, expands the runs, and then validates the result against the
  * schema. If validation fails, `value` is whatever could be salvaged.
  */
 function resolveAndValidate<Value>(
@@ -89,6 +95,7 @@ function resolveAndValidate<Value>(
   const withFacts = text.includes('{record:')
     ? interpolateRecordFacts(withQueueResults.value, records)
     : withQueueResults.value;
+  // These keys must cover every kind of run that `expandValidRuns` handles.
   const withRuns = /"(simulation|lanes|events)"/.test(text)
     ? expandValidRuns(withFacts, runSimulation)
     : toUnchangedResult(withFacts);
@@ -102,7 +109,8 @@ function resolveAndValidate<Value>(
     : parsed.error.filter(({ path }) => !unresolvedPaths.some((unresolvedPath) => isWithinPath(path, unresolvedPath)));
   return {
     value,
-    // Without `queues`, every quote fails, and the real error has already been reported for `queues.json`.
+    // Without `queues`, every `{queue:…}` placeholder fails, and the real error has already been reported for
+    // `queues.json`.
     errors: [...(queues ? withQueueResults.errors : []), ...withRuns.errors, ...schemaErrors],
     gaps: [...gaps, ...unresolvedPaths.map((path) => ({ path, lost: 'parts' }) as const)],
   };

@@ -51,12 +51,12 @@ export function parseCourse(
   );
   const issues = [...reader.issues, ...idIssues];
   if (issues.length === 0) return ok(course);
-  // Mark both uses of a duplicate ID as gaps. Files are read in alphabetical order, so the first use might be the newer
-  // one, which has to change.
-  const ambiguousIdLocations = [...idIssues, ...duplicates.map(({ first }) => issueAt(first, 'id', ''))];
+  // Treat every ID that has an issue as a gap. For a duplicate, include the first use too, because we can't tell which
+  // of the two is the mistake.
+  const badIdLocations = [...idIssues, ...duplicates.map(({ first }) => issueAt(first, 'id', ''))];
   const gaps = [
     ...reader.gaps,
-    ...ambiguousIdLocations.map(({ file, path }): FileParseGap => ({ file, path, lost: 'text' })),
+    ...badIdLocations.map(({ file, path }): FileParseGap => ({ file, path, lost: 'text' })),
   ];
   return { ...failed(issues), draft: { course, gaps } };
 }
@@ -93,6 +93,7 @@ function readCourse(reader: CourseReader, drillTitles: ReadonlyMap<string, strin
       file: `${reader.folder}released.json`,
       path: '',
     },
+    // Each file's raw JSON, as the author wrote it.
     writtenFiles: reader.writtenFiles,
     ignored: reader.ignored,
   };
@@ -106,7 +107,7 @@ function readCourse(reader: CourseReader, drillTitles: ReadonlyMap<string, strin
   return { track, modules: sortedModules.map((module) => buildCourseModule(module, moduleContent)), ...otherContent };
 }
 
-/** If the track doesn't list its modules, orders them by number. */
+/** If the track doesn't list its modules, sorts them by ID, comparing digits as numbers (so m2 comes before m10). */
 function withDefaultModuleOrder(track: Located<Track>, modules: readonly Located<Module>[]): Located<Track> {
   const { path } = track.value;
   if (path.modules.length > 0) return track;
@@ -136,14 +137,14 @@ function buildCourseModule(module: Located<Module>, { sections, cards, items }: 
   const isDeeperItem = ({ value }: Located<Item>) => isDeeper(value.teaches.split('#')[0]);
   const isExtraItem = ({ value }: Located<Item>) =>
     moduleSections.some((section) => refersToExtraStep(section.value, value.teaches));
-  const coreItems = items.filter((item) => isInModuleFolder(item) && !isDeeperItem(item));
+  const nonDeeperItems = items.filter((item) => isInModuleFolder(item) && !isDeeperItem(item));
   return {
     module,
     sections: moduleSections.filter(({ value }) => !isDeeper(value.id)),
     deeper: moduleSections.filter(({ value }) => isDeeper(value.id)),
     cards: cards.filter(isInModuleFolder),
-    items: coreItems.filter((item) => !isExtraItem(item)),
-    extraItems: coreItems.filter(isExtraItem),
+    items: nonDeeperItems.filter((item) => !isExtraItem(item)),
+    extraItems: nonDeeperItems.filter(isExtraItem),
     deeperItems: items.filter((item) => isInModuleFolder(item) && isDeeperItem(item)),
   };
 }

@@ -1,16 +1,23 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 
-/** Returns Quorum's licence, followed by those of the packages that the modules come from. Throws if one is missing. */
+/**
+ * Returns Quorum's licence, then the licence of each package that the bundled modules come from. Throws if a package
+ * has no licence text.
+ */
 export function buildLicenceNotices(root: string, moduleIds: readonly string[]): string {
   const folders = new Set(moduleIds.flatMap((id) => findPackageFolder(id) ?? []));
+  // The same package can be installed in several folders, so remove duplicate notices too.
   const notices = new Set(Array.from(folders, (folder) => buildPackageNotice(root, resolve(root, folder))));
   const quorumNotice = `Quorum\n\n${readText(join(root, 'LICENSE'))}\n\nQuorum includes the following software and fonts.`;
   return `${[quorumNotice, ...[...notices].toSorted()].join(`\n\n${'='.repeat(80)}\n`)}\n`;
 }
 
-/** Licence texts for packages that have no licence file, or that embed code which their licence file doesn't cover. */
-const suppliedLicences: Readonly<Record<string, string>> = {
+/**
+ * The paths of the licence files that we add for packages that have none, or that embed code which their own licence
+ * file doesn't cover.
+ */
+const extraLicencePaths: Readonly<Record<string, string>> = {
   '@sqlite.org/sqlite-wasm': 'build/licences/sqlite-wasm.txt',
   temml: 'build/licences/temml.txt',
 };
@@ -26,12 +33,12 @@ function findPackageFolder(id: string): string | undefined {
 
 function buildPackageNotice(root: string, folder: string): string {
   const { name, version } = JSON.parse(readText(join(folder, 'package.json'))) as { name: string; version: string };
-  const suppliedFile = suppliedLicences[name];
+  const extraLicencePath = extraLicencePaths[name];
   const files = readdirSync(folder)
     .filter((file) => /^(?:third-party-)?(?:licen[cs]e|copying|notice)/i.test(file))
     .toSorted()
     .map((file) => join(folder, file));
-  if (suppliedFile) files.push(join(root, suppliedFile));
+  if (extraLicencePath) files.push(join(root, extraLicencePath));
   if (files.length === 0) {
     throw new Error(`${name} is bundled but has no licence file. Supply its licence in build/licences/notices.ts.`);
   }

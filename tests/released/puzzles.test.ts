@@ -1,6 +1,6 @@
 /**
- * Some rounds open with a few moves already played, but the positions that earlier releases stored and shared are still
- * counted from the very first move.
+ * Checks that puzzle links and progress from earlier releases still work. They count moves from the initial state, even
+ * in rounds that now open with a few moves already played.
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
@@ -22,7 +22,7 @@ const puzzles = readdirSync(folder).map((file) =>
 );
 const getPuzzle = (id: string) => puzzles.find((candidate) => candidate.id === id)!;
 
-async function loadRoundInPlay(puzzleId: string, roundId: string) {
+async function loadPlayableRound(puzzleId: string, roundId: string) {
   const round = getPuzzle(puzzleId).rounds.find(({ id }) => id === roundId) as ProvenRound;
   const game = await loadGameOrThrow(round.system);
   return { round, game, start: resolveOpeningPath(game, round) };
@@ -30,31 +30,33 @@ async function loadRoundInPlay(puzzleId: string, roundId: string) {
 
 const events = releases.flatMap((release) =>
   linesOf(sample(`backup-${release}.jsonl`))
+    // Skip the header line.
     .slice(1)
     .map((line) => JSON.parse(line) as ProgressEvent),
 );
-const links = allLinks
+const sharedRuns = allLinks
   .filter((link) => /^\/puzzles\/.*#/.test(link))
   .map((link) => parseSharedRun(link.split('#')[1]!)!);
 
 test('a released link opens the same position, even in a round that now starts later', async () => {
-  const laterStartLinks = links.filter((link) =>
+  const laterStartLinks = sharedRuns.filter((link) =>
     getPuzzle(link.puzzle).rounds.some(({ id, start }) => id === link.round && start),
   );
+  // Make sure that the loop below has plenty of cases.
   expect(laterStartLinks.length).toBeGreaterThan(40);
   for (const link of laterStartLinks) {
-    const attempt = startSharedAttempt(await loadRoundInPlay(link.puzzle, link.round), link.moves);
+    const attempt = startSharedAttempt(await loadPlayableRound(link.puzzle, link.round), link.moves);
     expect(attempt.play.replay.indexes, link.round).toEqual(link.moves);
   }
 });
 
-test('a stored attempt resumes where it was left, and can be undone back to the released start', async () => {
+test('a stored attempt resumes where it was left, and can be undone back to the initial state', async () => {
   const attempts = events.flatMap((event) => (event.kind === 'puzzleAttempted' ? [event] : []));
-  // The sample attempts are all in first rounds, so the links are used as attempts at later rounds.
-  const linkAttempts = links.map((link) => ({ ...link, path: link.moves, hints: 0, wrongClaims: 0 }));
+  // The backups only have attempts at first rounds. To cover later rounds, treat each shared link as a saved attempt.
+  const linkAttempts = sharedRuns.map((link) => ({ ...link, path: link.moves, hints: 0, wrongClaims: 0 }));
   expect(attempts).not.toEqual([]);
   for (const savedAttempt of [...attempts, ...linkAttempts]) {
-    const roundInPlay = await loadRoundInPlay(savedAttempt.puzzle, savedAttempt.round);
+    const roundInPlay = await loadPlayableRound(savedAttempt.puzzle, savedAttempt.round);
     const attempt = startRoundAttempt(roundInPlay, savedAttempt);
     expect(attempt.play.replay.indexes, savedAttempt.round).toEqual(savedAttempt.path);
     const { replay } = applyAttemptAction(roundInPlay, attempt, { kind: 'goBack', length: 0 }).play;
@@ -62,15 +64,20 @@ test('a stored attempt resumes where it was left, and can be undone back to the 
   }
 });
 
-test('a solved round still exists, and its recorded solution is still as short as the par', () => {
+test('every solved round still exists, and its par equals the recorded number of moves', () => {
   const solves = events.flatMap((event) => (event.kind === 'puzzleSolved' ? [event] : []));
   expect(solves.map(({ round }) => round)).toContain(REPAIR_ROUND_ID);
   for (const solve of solves) {
     const { rounds, repair } = getPuzzle(solve.puzzle);
-    const truth = rounds.find(({ id }) => id === solve.round)?.truth;
-    // A repair round, or a round whose goal is impossible, is solved without any moves.
+    const provenOutcome = rounds.find(({ id }) => id === solve.round)?.truth;
+    // A repair round, or a round whose goal is impossible, is solved in 0 moves. If the round no longer exists, the
+    // `&&` gives `undefined` instead, which fails the assertion.
     const currentPar =
-      solve.round === REPAIR_ROUND_ID ? repair && 0 : truth?.kind === 'possible' ? truth.par : truth && 0;
+      solve.round === REPAIR_ROUND_ID
+        ? repair && 0
+        : provenOutcome?.kind === 'possible'
+          ? provenOutcome.par
+          : provenOutcome && 0;
     expect(currentPar, solve.round).toBe(solve.moves);
   }
 });
@@ -79,7 +86,7 @@ test.each([
   ['reading-the-past', ['one-of-three', 'two-and-one', 'they-overlap']],
   ['the-stand-in', ['sloppy', 'strict', 'handed-off']],
   ['acknowledged-and-lost', ['asynchronous', 'semi-synchronous', 'quorum']],
-])('%s was released without a repair, and stays solved without it', (id, releasedRoundIds) => {
+])('%s stays solved for learners who finished it before it gained a repair round', (id, releasedRoundIds) => {
   const [summary] = buildPuzzleIndex([getPuzzle(id) as ProvenPuzzle]).puzzles;
   const solvedRound = { prediction: null, open: null, solves: [], isSolved: true };
   const rounds = Object.fromEntries(releasedRoundIds.map((round) => [round, solvedRound]));

@@ -2,7 +2,10 @@ import type { Snapshot } from '#device/services/snapshots/snapshot.ts';
 import type { SnapshotService } from '#device/services/snapshots/snapshot-service.ts';
 
 export interface FakeSnapshots extends SnapshotService {
-  /** Adds a snapshot to the device. `text` is the backup text that `read` returns for it. */
+  /**
+   * Adds a snapshot to the device. `text` is the backup text that `read` returns for it. Add the latest snapshot first,
+   * because this fake's `list` doesn't sort.
+   */
   readonly add: (snapshot: Omit<Snapshot, 'digest'>, text: string) => void;
   /** Simulates a full device, so that `take` fails from now on. */
   readonly fill: () => void;
@@ -19,6 +22,7 @@ export function fakeSnapshots(): FakeSnapshots {
   const takeReasons: string[] = [];
   return {
     add: (snapshot, text) => {
+      // The text doubles as its digest.
       entries = [...entries, [{ ...snapshot, digest: text }, text]];
     },
     fill: () => {

@@ -12,10 +12,11 @@ import { measureCpuMs } from './cpu-time.ts';
 import { CPU_SLOWDOWN_FACTOR } from './throttle.ts';
 import { OWN_CARD_COUNT, createYearLearnerBackup } from './year-learner.ts';
 
-export function benchImport(bench: BenchContext): AsyncIterable<BenchResult> {
-  const cardCount = OWN_CARD_COUNT * bench.effort.scale;
+/** Measures importing a CSV file. */
+export function benchImport(context: BenchContext): AsyncIterable<BenchResult> {
+  const cardCount = OWN_CARD_COUNT * context.effort.scale;
   return measureImport(
-    bench,
+    context,
     `a sheet of ${formatRoundedNumber(cardCount)} cards`,
     'team.csv',
     Buffer.from(buildLargeSheet(cardCount)),
@@ -23,12 +24,12 @@ export function benchImport(bench: BenchContext): AsyncIterable<BenchResult> {
 }
 
 /**
- * Measures importing an Anki package. The cards' due dates are spread over a year, and a tenth of the cards are
- * overdue.
+ * Measures importing an Anki package. The cards' due dates are spread over 365 days, of which 36 are in the past, so
+ * about a tenth of the cards are overdue.
  */
-export function benchPackages(bench: BenchContext): AsyncIterable<BenchResult> {
+export function benchPackages(context: BenchContext): AsyncIterable<BenchResult> {
   const ankiToday = Math.floor(Date.now() / DAY_MS) - ANKI_CREATION_DAY;
-  const notes = Array.from({ length: OWN_CARD_COUNT * bench.effort.scale }, (_, index) => ({
+  const notes = Array.from({ length: OWN_CARD_COUNT * context.effort.scale }, (_, index) => ({
     fields: [
       `What is <b>service ${index}</b> for, and who gets paged when it fails?`,
       'It keeps a part of the state. '.repeat(5),
@@ -36,33 +37,35 @@ export function benchPackages(bench: BenchContext): AsyncIterable<BenchResult> {
     // In Anki, type 2 is a review card, `ivl` is the interval in days, and `factor` is the ease × 1,000.
     cards: [{ deck: `Topic ${index % 50}`, type: 2, due: ankiToday - 36 + (index % 365), ivl: 365, factor: 2500 }],
   }));
-  const what = `a package of ${formatRoundedNumber(notes.length)} cards with schedules`;
-  return measureImport(bench, what, 'team.colpkg', buildAnkiPackage(notes, 3, {}));
+  const label = `a package of ${formatRoundedNumber(notes.length)} cards with schedules`;
+  // 3 is the generation of Anki's package format, and `{}` means that there are no media files.
+  return measureImport(context, label, 'team.colpkg', buildAnkiPackage(notes, 3, {}));
 }
 
 async function* measureImport(
-  bench: BenchContext,
-  what: string,
+  context: BenchContext,
+  label: string,
   fileName: string,
   buffer: Buffer,
 ): AsyncIterable<BenchResult> {
   const previewTimes: number[] = [];
-  yield* await measureBulkWrite(bench, distFolder, `${what}: saving`, async (page, url) => {
+  yield* await measureBulkWrite(context, distFolder, `${label}: saving`, async (page, url) => {
     await openApp(page, `${url}cards/import/`);
     await page.getByRole('button', { name: 'Choose a file', disabled: false }).waitFor();
     previewTimes.push(await measureCpuMsUntilText(page, 'Found', () => chooseFile(page, fileName, buffer)));
     return measureCpuMsUntilText(page, 'Added', () => page.getByRole('button', { name: /^Import \d+ cards/ }).click());
   });
   yield {
+    // The leading spaces indent this result below the previous one.
     what: '  its preview, which writes nothing',
     measured: formatBenchMs(CPU_SLOWDOWN_FACTOR * median(previewTimes)),
     budget: '',
   };
 }
 
-export async function benchRestore(bench: BenchContext): Promise<readonly BenchResult[]> {
-  const backup = Buffer.from(await createYearLearnerBackup(bench));
-  return measureBulkWrite(bench, distFolder, 'restoring the backup of a year', async (page, url) => {
+export async function benchRestore(context: BenchContext): Promise<readonly BenchResult[]> {
+  const backup = Buffer.from(await createYearLearnerBackup(context));
+  return measureBulkWrite(context, distFolder, 'restoring the backup of a year', async (page, url) => {
     await openApp(page, `${url}you/settings/`);
     await chooseFile(page, 'quorum.jsonl', backup);
     const button = page.getByRole('dialog').getByRole('button', { name: 'Restore progress' });

@@ -10,7 +10,7 @@ const RESULT_TIMEOUT_MS = 1_800_000;
  */
 export async function runBenchmarks(
   benchmarks: readonly (readonly [string, Benchmark])[],
-  bench: BenchContext,
+  context: BenchContext,
   print: (text: string) => void,
 ): Promise<readonly string[]> {
   const failedNames: string[] = [];
@@ -18,7 +18,7 @@ export async function runBenchmarks(
     const startedMs = performance.now();
     print(`\n${name}`);
     try {
-      await runBenchmark(benchmark, bench, print);
+      await runBenchmark(benchmark, context, print);
       print(`  (${((performance.now() - startedMs) / 1000).toFixed(0)} s)`);
     } catch (error) {
       failedNames.push(name);
@@ -28,9 +28,10 @@ export async function runBenchmarks(
   return failedNames;
 }
 
-async function runBenchmark(benchmark: Benchmark, bench: BenchContext, print: (text: string) => void): Promise<void> {
+async function runBenchmark(benchmark: Benchmark, context: BenchContext, print: (text: string) => void): Promise<void> {
+  // Whatever kind of iterable or promise the benchmark returns, turn it into one async iterator.
   const results = (async function* () {
-    yield* await benchmark(bench);
+    yield* await benchmark(context);
   })();
   // Pull the results one at a time, so that the timeout applies to each result instead of the whole benchmark.
   for (let count = 0; ; count++) {

@@ -7,6 +7,11 @@ async function triggerUpdate(page: Page, { publishNewVersion }: SceneHost): Prom
   await page.evaluate(async () => (await navigator.serviceWorker.ready).update());
 }
 
+/**
+ * Scenes for concepts, reference pages, design reviews, search, settings, sources, the not-found page and the update
+ * prompt. `study: noExtraStudy` is a learner who has done the standard three weeks of study. Without `study`, it's a
+ * first visit.
+ */
 export const otherScenes: readonly ScreenshotScene[] = [
   { name: 'concepts', path: 'concepts/', study: noExtraStudy, readyText: 'Partial failure' },
   { name: 'concept', path: 'concepts/partial-failure/', study: noExtraStudy, readyText: 'The catch' },

@@ -1,4 +1,9 @@
-/** Runs that show how etcd's leadership reacts to crashes, network partitions and slow disks, keyed by record ID. */
+/**
+ * Scripts, keyed by record ID, that record how etcd's leadership reacts to crashes, network partitions and slow disks.
+ *
+ * The recorder's `time`, `fact`, `event` and `messages` methods each add to the recording. `nameLeader('B', leader)`
+ * swaps two members' names if necessary, so that the new leader is called B whichever follower wins.
+ */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { startEtcd } from '../etcd.ts';
 import { waitFor, type Recorder, type RunningProcess, type RunScripts, type FieldServer } from '../recorder.ts';
@@ -10,12 +15,12 @@ export const etcdElectionRuns: RunScripts = {
     await recorder.runAndRecord('client', 'etcdctl put x 1', { at: A });
     await sleep(1000);
     const logsBefore = await etcd.readLastLogEntries();
-    const killedMs = recorder.elapsedMs;
+    const killedAtMs = recorder.elapsedMs;
     await recorder.kill(A);
     const B = etcd.nameLeader('B', await etcd.waitForLeader([etcd.B, etcd.C]));
     await sleep(200);
 
-    const survivorMessages = etcd.messagesSince(killedMs).filter(({ from, to }) => from !== 'A' && to !== 'A');
+    const survivorMessages = etcd.messagesSince(killedAtMs).filter(({ from, to }) => from !== 'A' && to !== 'A');
     const firstRequestVoteIndex = survivorMessages.findIndex(({ kind }) => kind === 'RequestVote');
     const messages = survivorMessages.slice(firstRequestVoteIndex).filter(({ kind }) => !kind.startsWith('Heartbeat'));
     const [voteRequest, vote, firstAppend] = messages;
@@ -24,7 +29,7 @@ export const etcdElectionRuns: RunScripts = {
     recorder.time(
       'silence',
       'From the death of the leader until B asks for votes',
-      (voteRequest?.atMs ?? 0) - killedMs,
+      (voteRequest?.atMs ?? 0) - killedAtMs,
     );
     recorder.fact('vote', `B asks C for its vote, and C ${isGranted ? 'grants it' : 'refuses'}.`);
     recorder.fact(
@@ -42,23 +47,24 @@ export const etcdElectionRuns: RunScripts = {
     const followers = [etcd.B, etcd.C];
     await recorder.runAndRecord('client', 'etcdctl put x 1', { at: A });
     await sleep(300);
-    const cutMs = recorder.elapsedMs;
+    const cutAtMs = recorder.elapsedMs;
     etcd.cutOff(A);
     const isolatedWrite = recorder.runAndRecord('client 1', 'etcdctl put x lonely --command-timeout=4s', { at: A });
     const isolatedRead = recorder.runAndRecord('client 2', 'etcdctl get x --command-timeout=4s', { at: A });
-    const pendingStepDownMs = waitFor('A to step down', async () => (await etcd.status(A)).leader === undefined).then(
-      () => {
-        recorder.event('A', 'no longer takes itself for the leader');
-        return recorder.elapsedMs;
-      },
-    );
+    const pendingSteppedDownAtMs = waitFor(
+      'A to step down',
+      async () => (await etcd.status(A)).leader === undefined,
+    ).then(() => {
+      recorder.event('A', 'no longer takes itself for the leader');
+      return recorder.elapsedMs;
+    });
     const B = etcd.nameLeader('B', await etcd.waitForLeader(followers));
-    const electedMs = recorder.elapsedMs;
+    const electedAtMs = recorder.elapsedMs;
     recorder.event('B', 'is the new leader');
-    const steppedDownMs = await pendingStepDownMs;
-    recorder.time('new-leader', 'From the cut until B leads', electedMs - cutMs);
-    recorder.time('old-leader', 'From the cut until A steps down', steppedDownMs - cutMs);
-    recorder.time('two-leaders', 'Both believe that they lead', Math.max(0, steppedDownMs - electedMs));
+    const steppedDownAtMs = await pendingSteppedDownAtMs;
+    recorder.time('new-leader', 'From the cut until B leads', electedAtMs - cutAtMs);
+    recorder.time('old-leader', 'From the cut until A steps down', steppedDownAtMs - cutAtMs);
+    recorder.time('two-leaders', 'Both believe that they lead', Math.max(0, steppedDownAtMs - electedAtMs));
 
     const write = await recorder.runAndRecord('client 3', 'etcdctl put x 2', { at: B });
     recorder.fact('write-at-new-leader', `The new leader ${write.ok ? 'confirms' : 'does not confirm'} a write.`);
@@ -94,6 +100,7 @@ export const etcdElectionRuns: RunScripts = {
     const { A, B, C } = etcd;
     const { term } = await etcd.status(A);
     await recorder.runAndRecord('client', 'etcdctl put x 1', { at: A });
+    // Only the link between A and C is cut, so B can still reach both.
     etcd.cut(A, C);
     const writer = keepWriting(() => etcd.put(B, 'x', '2', 1000));
     await waitFor('three elections', () => etcd.newestTerm(C) >= term + 3);
@@ -115,10 +122,10 @@ export const etcdElectionRuns: RunScripts = {
       `While C calls elections, ${leader === 'A' ? 'A goes on leading' : 'the leader changes'}, and ${failureCount === 0 ? 'no write fails' : 'writes fail'}.`,
     );
 
-    const healedMs = recorder.elapsedMs;
+    const healedAtMs = recorder.elapsedMs;
     etcd.heal();
     await waitFor('a newer term', async () => (await etcd.status(B)).term > term);
-    recorder.time('deposed', 'From the repair of the link until a new term begins', recorder.elapsedMs - healedMs);
+    recorder.time('deposed', 'From the repair of the link until a new term begins', recorder.elapsedMs - healedAtMs);
     recorder.event('A', 'hears of C’s newer term, and steps down');
     recorder.fact('deposed', 'The leader only steps down when the link is repaired.');
   },
@@ -129,10 +136,10 @@ export const etcdElectionRuns: RunScripts = {
     const followers = [etcd.B, etcd.C];
     await recorder.runAndRecord('client', 'etcdctl put x 1', { at: A });
     const slowDisk = await slowDownDisk(recorder, A, 3);
-    const startedMs = recorder.elapsedMs;
+    const startedAtMs = recorder.elapsedMs;
     const write = recorder.runAndRecord('client', 'etcdctl put x 2', { at: A });
     const B = etcd.nameLeader('B', await etcd.waitForLeader(followers));
-    recorder.time('new-leader', 'From the write until another member leads', recorder.elapsedMs - startedMs);
+    recorder.time('new-leader', 'From the write until another member leads', recorder.elapsedMs - startedAtMs);
     recorder.event('B', 'is the new leader');
     await write;
     slowDisk.signal('SIGTERM');
@@ -149,9 +156,9 @@ export const etcdElectionRuns: RunScripts = {
     const etcd = await startEtcd(recorder, { flags: ['--election-timeout=5000'] });
     const { A, B, C } = etcd;
     const writeAndDescribeWait = async (value: number) => {
-      const startedMs = recorder.elapsedMs;
+      const startedAtMs = recorder.elapsedMs;
       await recorder.runAndRecord('client', `etcdctl put x ${value}`, { at: A });
-      return recorder.elapsedMs - startedMs < 2000 ? 'does not wait' : 'has to wait';
+      return recorder.elapsedMs - startedAtMs < 2000 ? 'does not wait' : 'has to wait';
     };
     const slowDisk = await slowDownDisk(recorder, C, 2);
     recorder.fact('hidden', `While A and B are up, a write ${await writeAndDescribeWait(1)} for the slow disk of C.`);
@@ -209,17 +216,20 @@ async function playReturningFollower(recorder: Recorder, flags: readonly string[
   recorder.time('writes', 'The longest time without a successful write', longestPauseMs);
 }
 
-/** Writes in a loop, as a busy client would. `stop` returns the failure count and the longest gap between successes. */
+/**
+ * Writes in a loop, as a busy client would. `stop` returns the failure count and the longest wait for a successful
+ * write. A wait that's still going on when `stop` is called only counts if the write in progress succeeds.
+ */
 function keepWriting(write: () => Promise<boolean>) {
   const stopController = new AbortController();
   let failureCount = 0;
   let longestPauseMs = 0;
   const writeLoop = (async () => {
-    let lastSuccessMs = performance.now();
+    let lastSuccessAtMs = performance.now();
     while (!stopController.signal.aborted) {
       if (await write()) {
-        longestPauseMs = Math.max(longestPauseMs, performance.now() - lastSuccessMs);
-        lastSuccessMs = performance.now();
+        longestPauseMs = Math.max(longestPauseMs, performance.now() - lastSuccessAtMs);
+        lastSuccessAtMs = performance.now();
       } else failureCount += 1;
       await sleep(5);
     }

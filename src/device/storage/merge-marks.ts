@@ -1,16 +1,18 @@
 /**
- * The merge marks, in the log's head, record the highest sequence number (seq) of each device's events. They let a
- * merge recognise new events without searching the log.
+ * The merge marks, in the log's metadata record (`LogHead`), hold the highest sequence number (seq) of each device's
+ * events. They let a merge recognise new events without searching the log. They also count the merges, so that one
+ * merge can tell if another has happened in the meantime.
  */
 import type { LogEvent } from '#study/progress/log/event.ts';
 import type { LogHead, MergeMarks } from './schema.ts';
 
 /**
- * The head is read for every grade, so it has to stay small. With more devices than this, every merge searches the log.
+ * The head is read each time the learner grades a card, so it has to stay small. With more devices than this, we drop
+ * the sequence numbers, and every merge searches the log.
  */
 const MAX_MARKED_DEVICES = 200;
 
-/** Returns true if the head alone proves that none of these events are in the log. */
+/** Returns true if the head alone proves that none of these events are in the log. False means that we can't tell. */
 export function areAllEventsNew({ device: thisDevice, merges }: LogHead, events: readonly LogEvent[]): boolean {
   if (!merges?.lastSeqs) return false;
   const lastSeqs = new Map(merges.lastSeqs);
@@ -19,8 +21,9 @@ export function areAllEventsNew({ device: thisDevice, merges }: LogHead, events:
 }
 
 /**
- * Returns the marks after a merge. `events` can be the whole log, each device's last event, or just the added events if
- * they passed `areAllEventsNew`.
+ * Returns the marks after a merge. `events` must include each device's latest event, unless the existing marks already
+ * cover it. Otherwise a mark ends up too low, and a duplicate looks new. So pass the whole log, each device's last
+ * event, or just the added events if they passed `areAllEventsNew`.
  */
 export function updateMergeMarks({ merges }: LogHead, events: readonly LogEvent[]): MergeMarks {
   const lastSeqs = new Map(merges?.lastSeqs);

@@ -6,7 +6,10 @@ import { findXmlElementText, parseResponseJson, type HttpResponse, decodeRespons
 import type { RemoteAccess } from './pairing.ts';
 import type { RemoteError } from './remote.ts';
 
-/** Applies the rules for this kind of remote, then falls back on the status code, which must be 400 or above. */
+/**
+ * Classifies a response whose status is 400 or above. The rules for this kind of remote take priority over the status
+ * code.
+ */
 export function classifyErrorResponse(response: HttpResponse, access: RemoteAccess, nowMs: number): RemoteError {
   const isBucket = access.kind === 's3';
   const message =
@@ -45,6 +48,7 @@ function classifyBucketError(response: HttpResponse, message: string, nowMs: num
   if (/invalid signature|no such key:/i.test(message)) return { kind: 'bad-token' };
   if (/date is too old/i.test(message)) return { kind: 'wrong-clock' };
   if (/storage cap exceeded|quota is reached/i.test(message)) return { kind: 'storage-full' };
+  // This must follow the previous test, because it also matches "storage cap exceeded".
   if (/cap exceeded/i.test(message)) return { kind: 'daily-cap' };
   return ERRORS_BY_S3_CODE.get(code);
 }
@@ -64,7 +68,10 @@ function classifyRepositoryError(response: HttpResponse, message: string, nowMs:
   return [404, 422].includes(status) && WRITE_CONFLICT_PATTERN.test(message) ? { kind: 'busy', status } : undefined;
 }
 
-/** The fallback, based on what each status means on any server. */
+/**
+ * The fallback, based on what each status means on any server. `busy` covers any temporary failure, including a timeout
+ * or a conflict. A status with no rule is `refused` if the server sent a message, and `unexpected` if it didn't.
+ */
 function classifyStatus(response: HttpResponse, message: string, nowMs: number): RemoteError {
   const { status } = response;
   if (status === 401) return { kind: 'bad-token' };
@@ -78,13 +85,16 @@ function classifyStatus(response: HttpResponse, message: string, nowMs: number):
   return { kind: message === '' ? 'unexpected' : 'refused', status };
 }
 
-/** GitHub asks clients to wait a minute if it doesn't give a time. None of its limits last longer than an hour. */
+/**
+ * Always wait at least a minute, which is GitHub's advice for when it gives no time. None of its limits lasts longer
+ * than an hour.
+ */
 const MIN_RATE_LIMIT_WAIT_MS = 60_000;
 const MAX_RATE_LIMIT_WAIT_MS = 3_600_000;
 
 /**
- * Takes the wait from `retry-after` (in seconds), or else from `x-ratelimit-reset` (a Unix time in seconds), and clamps
- * it. A browser can only read these headers if the server exposes them.
+ * Takes the wait from `retry-after` (in seconds) or, if the quota is used up, from `x-ratelimit-reset` (a Unix time in
+ * seconds), and clamps it. A browser can only read these headers if the server exposes them.
  */
 function toRateLimitError({ headers }: HttpResponse, nowMs: number): RemoteError {
   const isQuotaExhausted = headers.get('x-ratelimit-remaining') === '0';

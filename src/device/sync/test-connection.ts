@@ -6,7 +6,7 @@ import { seal } from './sealing.ts';
 import { toDeviceSyncError, type SyncError, type SyncDependencies } from './sync-types.ts';
 
 export interface ConnectionTestResult {
-  /** The access details with the server's corrections, if the remote supports `locate`. */
+  /** The access details with the server's corrections, such as a bucket's region, if the remote supports `locate`. */
   readonly correctedAccess: RemoteAccess | undefined;
 }
 
@@ -15,8 +15,9 @@ export const testConnection = (dependencies: SyncDependencies): Promise<Result<C
   withRetries(dependencies.network, () => testOnce(dependencies), shouldRetryOnce);
 
 /**
- * The remote may already work for other devices, so one rejection isn't enough to call the sync code invalid. Every
- * error is retried at least once, unless the server can't be reached or has rate-limited us.
+ * Allows one retry for errors that `withRetries` wouldn't otherwise retry, unless the server can't be reached or has
+ * rate-limited us. The remote may already work for other devices, so a single rejection doesn't prove that the access
+ * details are wrong.
  */
 const shouldRetryOnce = ({ kind }: SyncError): boolean => !['offline', 'unreachable', 'rate-limit'].includes(kind);
 
@@ -24,18 +25,21 @@ async function testOnce({ log, remote, key }: SyncDependencies): Promise<Result<
   const locateResult = await remote.locate?.();
   if (locateResult?.ok === false) return locateResult;
   const success = ok({ correctedAccess: locateResult?.value });
+  // Look for problems that listing and writing wouldn't reveal, such as a public repository.
   const checkResult = await remote.check?.();
   if (checkResult?.ok === false) return checkResult;
   const remoteFiles = await remote.list();
   if (!remoteFiles.ok) return remoteFiles;
-  const logFiles = partitionFilesByKey(remoteFiles.value, key.id);
-  if (!logFiles.ok) return logFiles;
+  // This fails if there are log files and they all belong to other keys.
+  const keyCheck = partitionFilesByKey(remoteFiles.value, key.id);
+  if (!keyCheck.ok) return keyCheck;
   const summary = await log.summary();
   if (!summary.ok) return failed(toDeviceSyncError(summary.error));
   // Test writing by creating the device's first file, with no events. If it exists, the device has connected before, so
   // leave it alone.
   const name = formatSyncFileName({ keyId: key.id, device: summary.value.device, number: 1 });
   if (remoteFiles.value.some((file) => file.name === name)) return success;
+  // `null` means that this creates a file instead of replacing a version of one.
   const writeResult = await remote.write(name, await seal(key, name, ''), null);
   return writeResult.ok ? success : writeResult;
 }

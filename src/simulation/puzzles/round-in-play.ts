@@ -4,6 +4,7 @@ import type { MovePath } from './play.ts';
 
 /** A puzzle round, together with the game that it's played on. */
 export interface RoundInPlay {
+  /** The round, with the solver's result for it. */
   readonly round: ProvenRound;
   readonly game: Game;
   /** The moves that have already been made when the round opens. */

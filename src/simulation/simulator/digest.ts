@@ -1,7 +1,8 @@
 /**
- * Digests of states, which we store in proofs and share links. They don't depend on the order of an object's fields, or
- * on the order in which a search finds the states. They do depend on field names, so renaming a field in a protocol's
- * state or messages changes them.
+ * Digests of states, which we store in proofs and share links. They don't depend on the order of an object's fields.
+ * They do depend on field names, so renaming a field in a protocol's state or messages changes them.
+ *
+ * A set of states is digested by summing with `addDigests`, so the order of the states doesn't matter.
  */
 
 /** A 64-bit number stored as two 32-bit halves, because BigInt arithmetic is slow. */
@@ -12,7 +13,10 @@ export interface Digest {
 
 export const zeroDigest: Digest = { high: 0, low: 0 };
 
-/** Serialises a value as JSON, with every object's keys sorted. */
+/**
+ * Serialises a value as JSON, with every object's keys sorted. It only supports plain objects, arrays and primitives: a
+ * `Map`, `Set` or `Date` becomes `{}`.
+ */
 export const canonicalJson = (value: unknown): string => toSortedJson(value, canonicalJson);
 
 /**
@@ -44,8 +48,10 @@ function toSortedJson(value: unknown, serialiseChild: (child: unknown) => string
 }
 
 /**
- * Computes two 32-bit hashes of a string, the first of which is FNV-1a. It then mixes their bits, so that similar
- * strings get very different digests.
+ * Computes two 32-bit hashes of a string, and then mixes their bits so that similar strings get very different digests.
+ * The first hash is FNV-1a. The second is seeded with the FNV prime and uses MurmurHash2's multiplier.
+ *
+ * Any change here invalidates the stored proofs and share links.
  */
 export function hash64(text: string): Digest {
   let high = 0x811c9dc5;
@@ -77,8 +83,11 @@ export function addDigests(a: Digest, b: Digest): Digest {
 export const formatDigest = ({ high, low }: Digest): string =>
   high.toString(16).padStart(8, '0') + low.toString(16).padStart(8, '0');
 
-/** Returns the first eight hex digits of the state's digest, using the system's `toJson` if it has one. */
+/**
+ * Returns the first eight hex digits of the state's digest. If `serialiser` has a `toJson`, its result is digested
+ * instead.
+ */
 export const shortDigest = <State>(
-  system: { readonly toJson?: ((state: State) => unknown) | undefined },
+  serialiser: { readonly toJson?: ((state: State) => unknown) | undefined },
   state: State,
-): string => formatDigest(hash64(canonicalJson(system.toJson?.(state) ?? state))).slice(0, 8);
+): string => formatDigest(hash64(canonicalJson(serialiser.toJson?.(state) ?? state))).slice(0, 8);

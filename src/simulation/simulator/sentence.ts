@@ -26,7 +26,7 @@ export function moveSentence<P extends AnyProtocol>(
         `${toPossessive(getName(move.node))} ${labels.timer(move.timer)} runs out`
       );
     case 'request': {
-      // The client's next request.
+      // A request move doesn't carry its request, so look up this node's next one. It exists if the move is legal.
       const request = config.requests[move.node]?.[world.requestsMade[move.node] ?? 0] as RequestOf<P>;
       return labels.requestSentence(request, getName(move.node));
     }

@@ -28,13 +28,13 @@ export function App(props: AppProps) {
 
 /** Shows the page for the current URL. The old page stays on screen until the new one has loaded. */
 function CurrentPage({ services, navigation, firstPage }: AppProps) {
-  const lastMove = navigation.lastNavigation.value;
-  const targetPath = lastMove?.path ?? firstPage.path;
+  const lastNavigation = navigation.lastNavigation.value;
+  const targetPath = lastNavigation?.path ?? firstPage.path;
   const [page, setPage] = useState(firstPage);
   /** The path of the last screen whose scroll position and focus were set. It's empty until the first one. */
   const lastSettledPath = useRef('');
   /** The element that had the focus when the navigation started. */
-  const focusOnLeaving = useRef<Element>(null);
+  const focusBeforeNavigation = useRef<Element>(null);
   const [cameFrom, setCameFrom] = useState<string>();
   const [renderError, resetRenderError] = useErrorBoundary((error) => console.error(error));
   // Once the learner leaves a screen, its services can no longer change the history entry.
@@ -50,11 +50,11 @@ function CurrentPage({ services, navigation, firstPage }: AppProps) {
   useLayoutEffect(() => {
     if (targetPath === page.path) return;
     let isCurrent = true;
-    focusOnLeaving.current = document.activeElement;
+    focusBeforeNavigation.current = document.activeElement;
     void Promise.all([openPage(targetPath, services.content), loadPageStyles(targetPath)]).then(([nextPage]) => {
       if (!isCurrent) return;
       resetRenderError();
-      if (lastMove?.isNewEntry) window.scrollTo(0, 0);
+      if (lastNavigation?.isNewEntry) window.scrollTo(0, 0);
       setPage(nextPage);
     });
     return () => {
@@ -62,37 +62,39 @@ function CurrentPage({ services, navigation, firstPage }: AppProps) {
     };
   }, [targetPath]);
 
-  // This runs before a screen's own effects, so a screen with several views can set a more specific title.
+  // This runs before a screen's `useEffect`s (but after its layout effects), so a screen with several views can set a
+  // more specific title in a `useEffect`.
   useLayoutEffect(() => void (document.title = formatDocumentTitle(page.title)), [page]);
 
   // Set the scroll position and the focus after each navigation.
   useEffect(() => {
-    // The new page is still loading, so the old one is on screen.
+    // Wait until the new page has loaded.
     if (page.path !== targetPath) return;
     const { fragment } = navigation.currentUrl();
     const isNewScreen = targetPath !== lastSettledPath.current;
     if (isNewScreen) {
-      // If the learner left a review, a check or practice questions to look up a paragraph (a link with a fragment),
-      // record that in the history entry, so that the layout can show a button to go back. Each `.` in these patterns
-      // matches a slash, as in `/practise/mixed/`.
-      const previousScreen = /^.practise.(mixed|drills)/.test(lastSettledPath.current)
+      // If the learner left an activity (a review, check or quiz) to look up a paragraph (a link with a fragment),
+      // record the activity in the history entry, so that the layout can offer a way back. Each `.` in these patterns
+      // stands in for a slash, as in `/practise/mixed/`.
+      const interruptedActivity = /^.practise.(mixed|drills)/.test(lastSettledPath.current)
         ? 'questions'
         : /^.(review|check)/.exec(lastSettledPath.current)?.[1];
-      if (lastMove?.isNewEntry && previousScreen && fragment) navigation.setEntryState(CAME_FROM, previousScreen);
+      if (lastNavigation?.isNewEntry && interruptedActivity && fragment)
+        navigation.setEntryState(CAME_FROM, interruptedActivity);
       lastSettledPath.current = targetPath;
       setCameFrom(navigation.entryState(CAME_FROM));
     }
     // This runs after the first paint, so a screen whose data loaded quickly may already have moved the focus.
-    if (isNewScreen && isFocusTaken(focusOnLeaving.current)) return;
+    if (isNewScreen && isFocusTaken(focusBeforeNavigation.current)) return;
     // The browser restores the scroll position itself when going back or forward within one screen, such as between its
     // footnotes. We only step in if the target is hidden in a closed `<details>` element.
-    if (!isNewScreen && !lastMove?.isNewEntry && !lastMove?.hasQueryChanged) {
+    if (!isNewScreen && !lastNavigation?.isNewEntry && !lastNavigation?.hasQueryChanged) {
       return isInClosedDetails(fragment) ? scrollToFragment(fragment) : undefined;
     }
-    if (lastMove?.pagePosition) return restorePagePosition(lastMove.pagePosition);
-    // With no `lastNavigation`, this is the first page, which is left alone unless its URL has a fragment.
-    if (lastMove || fragment) scrollToFragment(fragment);
-  }, [page, lastMove]);
+    if (lastNavigation?.pagePosition) return restorePagePosition(lastNavigation.pagePosition);
+    // Scroll after any navigation. On the first load, only scroll if the URL has a fragment.
+    if (lastNavigation || fragment) scrollToFragment(fragment);
+  }, [page, lastNavigation]);
 
   return (
     <Layout cameFrom={cameFrom} tab={page.tab} isFocused={page.screen?.isFocused} updates={navigation.updates}>

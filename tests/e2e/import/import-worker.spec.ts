@@ -1,15 +1,21 @@
-/** A worker builds an import's preview. The main thread can do it too, so these tests check which of them did. */
+/**
+ * An import's preview is built in a worker, or on the main thread if there are no workers. These tests check where it
+ * was built.
+ */
 import type { Page } from '@playwright/test';
 import { buildLargeSheet } from '#tests/support/card-files.ts';
 import { expect, waitForInstall, open, test } from '../support/app-test.ts';
 
 const importSummary = (page: Page) => page.locator('main p:focus');
 
-/** 600 cards, followed by more rows without an answer than the worker sends in one message. */
+/**
+ * 600 valid cards, then 600 rows with no answer. Both exceed the 500 items that the worker sends in one message
+ * (`ITEMS_PER_CHUNK`).
+ */
 const sheet = `${buildLargeSheet(600)}\n${Array.from({ length: 600 }, (_, index) => `Open ${index}?,,`).join('\n')}`;
 
 /** Imports the sheet, then previews it again. Resolves to true if the main thread loaded the parsers itself. */
-async function importTwice(page: Page): Promise<boolean> {
+async function importAndDetectMainThreadParsing(page: Page): Promise<boolean> {
   const requestedUrls: string[] = [];
   page.on('request', (request) => requestedUrls.push(request.url()));
   const file = { name: 'team.csv', mimeType: 'text/csv', buffer: Buffer.from(sheet) };
@@ -20,6 +26,7 @@ async function importTwice(page: Page): Promise<boolean> {
   await page.getByRole('button', { name: 'Import other cards' }).tap();
   await page.locator('[type=file]').setInputFiles(file);
   await expect(importSummary(page)).toContainText(/600 cards.*(unchanged|already)/);
+  // The parsers are in the chunk that's built from `text-preview.ts`.
   return requestedUrls.some((url) => url.includes('text-preview-'));
 }
 
@@ -28,11 +35,11 @@ test('offline, the worker parses a sheet and compares it with the learner’s ca
   await waitForInstall(page);
   await context.setOffline(true);
   await open(page, 'cards/import/');
-  expect(await importTwice(page)).toBe(false);
+  expect(await importAndDetectMainThreadParsing(page)).toBe(false);
 });
 
 test('a browser without workers gives the same preview', async ({ page }) => {
   await page.addInitScript(() => Reflect.deleteProperty(globalThis, 'Worker'));
   await open(page, 'cards/import/');
-  expect(await importTwice(page)).toBe(true);
+  expect(await importAndDetectMainThreadParsing(page)).toBe(true);
 });

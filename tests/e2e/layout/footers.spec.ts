@@ -1,4 +1,4 @@
-/** Answering never moves or restyles a footer's secondary actions, and their labels fit. */
+/** Footer layout: secondary buttons keep their position and style after an answer, labels fit, and Done is centred. */
 import type { Page } from '@playwright/test';
 import { expect, open, test } from '../support/app-test.ts';
 import { LAPTOP_VIEWPORT } from '#tests/e2e/support/wide-layout.ts';
@@ -11,7 +11,8 @@ const button = (page: Page, name: string) => page.getByRole('button', { name, ex
 
 /**
  * Returns a string that describes the button's position in the footer and its style. Fails if any label in the footer
- * is clipped or would have to break inside a word.
+ * is clipped or would have to break inside a word. To measure that, it turns off word breaking in the footer, and
+ * leaves it off.
  */
 async function readButtonAppearance(page: Page, name: string): Promise<string> {
   const { appearance, clippedLabels } = await button(page, name).evaluate((element) => {
@@ -45,10 +46,12 @@ async function expectUnchangedAfterAnswer(page: Page, ...buttonNames: string[]):
 for (const size of [{ width: 320, height: 640 }, { width: 640, height: 360 }, LAPTOP_VIEWPORT]) {
   test(`footers stay the same after an answer at ${size.width} × ${size.height}`, async ({ page }) => {
     await page.setViewportSize(size);
+    // Here, an action is a kind of question that a lesson step asks.
     for (const kind of listUsedActions().filter((action) => action !== 'own-words')) {
       await openStep(page, ({ ask }, index) => index > 0 && ask?.kind === kind);
       await expectUnchangedAfterAnswer(page, 'Back');
     }
+    // Continue from the last step that the loop opened.
     await button(page, 'Read as one page').click();
     await button(page, 'Go to flashcards').click();
     await expectUnchangedAfterAnswer(page, 'Back');
@@ -57,16 +60,16 @@ for (const size of [{ width: 320, height: 640 }, { width: 640, height: 360 }, LA
     const appearances = new Set<string>();
     await playOutage(
       page,
-      async (state) => void (state !== 'step 1' && appearances.add(await readButtonAppearance(page, 'Back'))),
+      async (checkpoint) => void (checkpoint !== 'step 1' && appearances.add(await readButtonAppearance(page, 'Back'))),
     );
     expect([...appearances]).toHaveLength(1);
   });
 }
 
-test('on a phone, a step’s actions are spaced apart, and each fits on one line', async ({ page }) => {
+test('on a phone, a step’s footer buttons are spaced apart, and each label fits on one line', async ({ page }) => {
   await page.setViewportSize({ width: 360, height: 740 });
   await openStep(page, ({ ask }, index) => index > 0 && ask?.kind === 'dial');
-  const labels = await page.locator('[data-foot] button').evaluateAll((buttons) =>
+  const buttonMetrics = await page.locator('[data-foot] button').evaluateAll((buttons) =>
     buttons.map((element) => {
       const range = document.createRange();
       range.selectNodeContents(element);
@@ -74,8 +77,9 @@ test('on a phone, a step’s actions are spaced apart, and each fits on one line
       return { left, right, lines: range.getClientRects().length };
     }),
   );
-  expect(labels.map(({ lines }) => lines)).toEqual([1, 1, 1]);
-  for (const [i, { left }] of labels.slice(1).entries()) expect(left - labels[i]!.right).toBeGreaterThanOrEqual(12);
+  expect(buttonMetrics.map(({ lines }) => lines)).toEqual([1, 1, 1]);
+  for (const [i, { left }] of buttonMetrics.slice(1).entries())
+    expect(left - buttonMetrics[i]!.right).toBeGreaterThanOrEqual(12);
 });
 
 test('the Done button is centred at the end of a review', async ({ page }) => {

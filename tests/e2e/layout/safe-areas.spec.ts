@@ -5,13 +5,13 @@ import { expect, open, test } from '../support/app-test.ts';
 import { findStep } from '../support/open-step.ts';
 import { findHorizontalOverflow } from '../support/overflow.ts';
 
-const INSET_PX = 59;
+const SIDE_INSET_PX = 59;
 
-/** Returns any text that's visible inside the left or right safe-area inset. */
+/** Returns any text that's visible inside the left or right safe-area inset. The bottom inset isn't checked. */
 const findTextInInsets = (page: Page): Promise<readonly string[]> =>
   page.evaluate((inset) => {
     const walker = document.createTreeWalker(document.querySelector('#app')!, NodeFilter.SHOW_TEXT);
-    const coveredTexts: string[] = [];
+    const textsInInsets: string[] = [];
     const range = document.createRange();
     while (walker.nextNode()) {
       range.selectNode(walker.currentNode);
@@ -19,11 +19,11 @@ const findTextInInsets = (page: Page): Promise<readonly string[]> =>
       const isVisibleAt = (x: number): boolean =>
         document.elementFromPoint(x, top + height / 2) === walker.currentNode.parentElement;
       if ((left < inset && isVisibleAt(left + 1)) || (right > innerWidth - inset && isVisibleAt(right - 1))) {
-        coveredTexts.push(walker.currentNode.textContent ?? '');
+        textsInInsets.push(walker.currentNode.textContent ?? '');
       }
     }
-    return coveredTexts;
-  }, INSET_PX);
+    return textsInInsets;
+  }, SIDE_INSET_PX);
 
 for (const [width, height] of [
   [852, 393],
@@ -33,7 +33,7 @@ for (const [width, height] of [
     await page.setViewportSize({ width, height });
     const devTools = await page.context().newCDPSession(page);
     await devTools.send('Emulation.setSafeAreaInsetsOverride', {
-      insets: { left: INSET_PX, right: INSET_PX, bottom: 21 },
+      insets: { left: SIDE_INSET_PX, right: SIDE_INSET_PX, bottom: 21 },
     });
     const expectNothingCovered = async (description: string): Promise<void> => {
       expect.soft(await findTextInInsets(page), description).toEqual([]);

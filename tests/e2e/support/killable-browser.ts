@@ -5,9 +5,9 @@ interface KillableBrowser extends Pick<DebuggableChromium, 'kill'> {
   readonly context: BrowserContext;
 }
 
-/** Starts Chromium with the profile in `folder`, so that a test can kill all its processes at once. */
-export async function startKillableBrowser(folder: string): Promise<KillableBrowser> {
-  const { devToolsUrl, kill } = await startDebuggableChromium(folder);
+/** Starts Chromium with its profile in `profileFolder`. The returned `kill` ends all of its processes at once. */
+export async function startKillableBrowser(profileFolder: string): Promise<KillableBrowser> {
+  const { devToolsUrl, kill } = await startDebuggableChromium(profileFolder);
   try {
     const [context] = (await chromium.connectOverCDP(devToolsUrl)).contexts();
     if (context === undefined) throw new Error('the browser has no profile');

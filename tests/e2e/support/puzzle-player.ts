@@ -1,4 +1,7 @@
-/** Plays a puzzle with the keyboard. Used by the browser tests and the benchmarks. */
+/**
+ * Plays a puzzle, using the keyboard for everything but the radio buttons of a legacy claim. Used by the browser tests
+ * and the benchmarks.
+ */
 import { expect, type Locator, type Page } from '@playwright/test';
 import type { ProvenRound } from '#content/compiled.ts';
 import { judgeClaimAnswer } from '#simulation/puzzles/judge.ts';
@@ -11,7 +14,7 @@ import { replayAll } from '#simulation/simulator/replay.ts';
 
 const buttonNamed = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 
-/** Whether the round opened straight onto its live board, rather than behind a Start button. */
+/** Whether the board is playable without pressing Start. */
 export async function isBoardLive(page: Page): Promise<boolean> {
   await buttonNamed(page, 'Start').or(buttonNamed(page, 'Impossible')).waitFor();
   // Wait for two frames, because a round measures the available space just before it's painted.
@@ -22,8 +25,8 @@ export async function isBoardLive(page: Page): Promise<boolean> {
 }
 
 /**
- * Presses Start if necessary, which is when the round's situation text and its live board don't fit on the screen
- * together.
+ * Presses Start if it's shown. It only appears if the round's situation text and its board don't both fit on the
+ * screen.
  */
 export async function startRound(page: Page): Promise<void> {
   if (!(await isBoardLive(page))) await buttonNamed(page, 'Start').press('Enter');
@@ -48,15 +51,15 @@ export async function openRound(page: Page, url: string, index: number): Promise
 /** Opens a round's board through a link to a shared run. This works even if the puzzle no longer lists the round. */
 export async function openRoundByLink(
   page: Page,
-  puzzle: string,
+  puzzleId: string,
   { id }: ProvenRound,
   { system }: Game,
 ): Promise<void> {
-  const emptyRun = createSharedRun(system, { puzzle, round: id }, replayAll(system, []).replay);
+  const emptyRun = createSharedRun(system, { puzzle: puzzleId, round: id }, replayAll(system, []).replay);
   // If the puzzle is already open, changing the hash is enough, which avoids a page load for each round.
-  if (page.url().endsWith(`/puzzles/${puzzle}/`)) {
+  if (page.url().endsWith(`/puzzles/${puzzleId}/`)) {
     await page.evaluate((hash) => location.assign(`#${hash}`), encodeSharedRun(emptyRun));
-  } else await openApp(page, `puzzles/${puzzle}/#${encodeSharedRun(emptyRun)}`);
+  } else await openApp(page, `puzzles/${puzzleId}/#${encodeSharedRun(emptyRun)}`);
   await startRound(page);
 }
 
@@ -65,6 +68,10 @@ export async function expectMoves(page: Page, count: number): Promise<void> {
   await page.getByText(new RegExp(`^${count} moves?$`)).waitFor();
 }
 
+/**
+ * Returns the element to press to answer the claim's question correctly. That's a fact on the board if the claim has
+ * `facts`, and otherwise a rule's button.
+ */
 export async function findCorrectClaimTarget(page: Page, claim: Claim): Promise<Locator> {
   // Only wrong answers have a `why`.
   if (!claim.facts) return buttonNamed(page, claim.rules.find(({ why }) => why === undefined)!.text);
@@ -81,6 +88,7 @@ export async function makeCorrectClaim(page: Page, { claim, reasons = [] }: Prov
     await buttonNamed(page, 'Keep trying').waitFor();
     return pressWithKeyboard(page, await findCorrectClaimTarget(page, claim));
   }
+  // A round from an earlier release has no `claim`, and asks for a reason in a dialog. Only wrong reasons have a `why`.
   await page
     .getByRole('dialog')
     .getByRole('radio')

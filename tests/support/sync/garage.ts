@@ -1,4 +1,7 @@
-/** Runs a real single-node Garage server on loopback. Garage sends no telemetry unless it's configured to. */
+/**
+ * Runs Garage, an S3-compatible object store, as a single node on loopback. Garage sends no telemetry unless it's
+ * configured to.
+ */
 import { execFile } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { mkdtempSync, writeFileSync } from 'node:fs';
@@ -9,7 +12,7 @@ import { createBucketFactory } from './buckets.ts';
 import { installServer } from './install-servers.ts';
 import { findFreePorts, LOOPBACK, runServer, type StorageServer } from './storage-server.ts';
 
-/** Garage rejects any other region, and this one can't be inferred from the URL. */
+/** Clients must sign their requests with this region, and they can't infer it from the URL. */
 const region = 'garage';
 
 const buildConfig = (folder: string, s3Port: number, rpcPort: number): string => `
@@ -26,6 +29,7 @@ api_bind_addr = "${LOOPBACK}:${s3Port}"
 `;
 
 const createAccessKey = () => ({
+  // A Garage key ID is "GK" followed by 24 hex digits.
   accessKeyId: `GK${randomBytes(12).toString('hex')}`,
   secret: randomBytes(32).toString('hex'),
 });
@@ -38,6 +42,7 @@ export async function startGarage(origin = 'https://quorum.example'): Promise<St
   const env = { HOME: folder, GARAGE_CONFIG_FILE: join(folder, 'garage.toml') };
   writeFileSync(env.GARAGE_CONFIG_FILE, buildConfig(folder, s3Port, rpcPort));
   const runGarage = async (...args: readonly string[]) => (await promisify(execFile)(program, args, { env })).stdout;
+  // The server is ready once `garage status` prints something.
   const stop = await runServer([program, 'server'], { folder, env }, async () => (await runGarage('status')) !== '');
   const [nodeId = ''] = (await runGarage('node', 'id', '--quiet')).split('@');
   await runGarage('layout', 'assign', '--zone', 'here', '--capacity', '1G', nodeId);

@@ -11,6 +11,7 @@ import { type CardFileError, readFileText } from './card-file-text.ts';
 /** Pasted text, or a list of files that may include images. */
 export type ImportInput = string | readonly File[];
 
+/** `package` is an Anki package, and `table` is delimited text such as CSV or TSV. */
 export type ImportSource =
   | { readonly kind: 'package'; readonly name: string; readonly file: File }
   | {
@@ -39,8 +40,8 @@ export type ImportSourceError =
 const isImageFile = ({ name }: File): boolean => /\.(?:png|jpe?g|gif|webp|avif|bmp|svg)$/i.test(name);
 
 /**
- * Works out what kind of source the input is, and reads its text. An Anki package isn't parsed yet. `encoding` is used
- * for any file that isn't Unicode.
+ * Works out what kind of source the input is, and reads its text. An Anki package is returned unopened, for the caller
+ * to parse. `encoding` is used for any chosen file that isn't Unicode, but not for a file inside a ZIP.
  */
 export async function openImportSource(
   input: ImportInput,
@@ -80,9 +81,11 @@ async function openArchiveSource(file: File): Promise<Result<ImportSource, Impor
   if (error !== null) return failed(error);
   const archive = archiveResult.ok && archiveResult.value;
   if (!archive) return ok({ kind: 'package', name: file.name, file });
+  // `archive.text` is the card file inside the ZIP.
   const textResult = await readFileText(archive.text);
   if (!textResult.ok) return failed(textResult.error === 'archive' ? 'severalFiles' : textResult.error);
-  // The archive looks up an image by its ID, which is the file name without the extension.
+  // The archive looks up an image by its ID, which is the file name without the extension. It applies its own size
+  // limit instead of `maxBytes`, so an image that's too large is reported as missing (`undefined`).
   const readMediaFile: ReadMediaFile = async (name) => (await archive.image(name.replace(/\.\w+$/, '')))?.bytes;
   return ok({
     kind: 'table',
@@ -117,7 +120,7 @@ function createTextSource(
 ): Result<ImportSource, 'empty'> {
   if (files.every(({ text }) => text.trim() === '')) return failed('empty');
   const imagesByName = new Map(imageFiles.map((file) => [file.name.normalize(), file]));
-  // Quorum's own exports refer to an image by its ID, without the file extension.
+  // Quorum's own exports refer to an image by its ID (32 hex digits), without the file extension.
   for (const file of imageFiles) if (/^[0-9a-f]{32}\./.test(file.name)) imagesByName.set(file.name.slice(0, 32), file);
   // Browsers don't reveal which folder a selected file is in, so we match on the file name alone.
   // Resolves with `undefined` if there's no such file, and with `null` if it's too large.

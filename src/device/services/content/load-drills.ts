@@ -1,6 +1,9 @@
 import type { DrillFactory } from '#study/assessment/drill-metadata.ts';
 
-/** Loads the drill generators. Resolves with `null` if their code is neither cached nor available from the network. */
+/**
+ * Loads the function that builds drills. Resolves with `null` in a build without the lab, or if the import fails (for
+ * example, when offline).
+ */
 export const loadDrills = (): Promise<DrillFactory | null> =>
   import.meta.env.WITHOUT_LAB
     ? Promise.resolve(null)

@@ -4,9 +4,9 @@ import { href } from '#device/services/device/navigation-service.ts';
 const MIN_CONSECUTIVE_FAILURES = 3;
 
 /**
- * Some hosts modify files in transit, which stops any new version from installing. Returns the path, relative to the
- * app's root, of the last file that failed the service worker's check. Returns `null` if there have been fewer than
- * `minFailures` failures.
+ * Returns the path, relative to the app's root, of the last file that the service worker rejected while installing a
+ * new version. Returns `null` if there have been fewer than `minFailures` failures in a row. Repeated failures happen
+ * on hosts that modify files in transit.
  */
 export async function findRefusedFile(minFailures = MIN_CONSECUTIVE_FAILURES): Promise<string | null> {
   try {
@@ -16,7 +16,7 @@ export async function findRefusedFile(minFailures = MIN_CONSECUTIVE_FAILURES): P
     const { url, failures } = (await response.json()) as { readonly url: string; readonly failures: number };
     return failures < minFailures ? null : new URL(url).pathname.slice(href('/').length);
   } catch {
-    // Storage access is denied, so no version can be saved on this device anyway.
+    // This usually means that storage access is denied, in which case no version can be saved on this device anyway.
     return null;
   }
 }

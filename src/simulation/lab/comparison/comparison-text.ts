@@ -1,4 +1,8 @@
-/** The text that explains a comparison to the learner. */
+/**
+ * The text that explains a comparison to the learner. It compares their own run (`own` is its timeline, and
+ * `original.setUp` its config) with a changed run (`changed` and `setUp`). A timeline's segments each describe a state
+ * in a `clause`, and two states count as the same if their clauses are equal.
+ */
 import { formatList } from '#base/format-list.ts';
 import type { NodeId } from '#simulation/simulator/protocol.ts';
 import { findNetworkSplits } from '../cut-links.ts';
@@ -34,7 +38,8 @@ export interface ComparisonSummary {
 
 /**
  * Reports, in order of priority: an invariant violation, an effect that clients notice, a difference in how the runs
- * end, or a difference inside the cluster.
+ * end, or a difference inside the cluster. Unless there's a violation, it starts with a warning if the nodes' roles
+ * make the comparison unfair.
  */
 export function summariseComparison(comparison: RunComparison): ComparisonSummary {
   const violationSummary = summariseViolation(comparison);
@@ -55,8 +60,8 @@ function summariseDifference(comparison: RunComparison): ComparisonSummary {
   const { side } = divergence;
   const divergenceText = describeDivergence(comparison, divergence);
   const cause = divergence[side].cause && `At that moment in ${runNouns[side]}: ${divergence[side].cause}`;
-  // The divergence is the headline if it never ends, or if no metric changed and the runs end differently. Otherwise,
-  // it's only given as the cause.
+  // The divergence goes in `sentence`, after any metric change, if it never ends, or if no metric changed and the runs
+  // end differently. Otherwise, it's only given as the cause.
   const isDivergenceTheResult = divergence.endsAt === null || (metricText === null && !haveSameEnding(comparison));
   if (isDivergenceTheResult) {
     return { sentence: joinSentences(metricText, divergenceText), cause, side, mark: divergence };
@@ -95,6 +100,7 @@ function describeMetricChange(comparison: RunComparison): string | null {
 function selectRelevantMetrics(comparison: RunComparison): readonly ComparisonMetric[] {
   const { change, divergence, own, changed } = comparison;
   const metrics = computeComparisonMetrics(comparison);
+  // `badTime` measures time spent in a bad state, and `inside` metrics aren't visible to clients.
   const badTime = metrics.find(({ kind }) => kind === 'badTime');
   if (badTime === undefined || isNetworkChange(change)) {
     return metrics.filter(({ kind }) => kind !== 'inside' || divergence !== null);
@@ -144,7 +150,8 @@ function describeCommonResult(comparison: RunComparison): string {
         : `${originalText} in your run and ${changedText} in the changed run`;
     return `: ${badTime.subject.toLowerCase()} is ${durationsText}`;
   }
-  // Otherwise, report the final value, provided that all the nodes that end with one agree on it.
+  // Otherwise, report the final value, provided that all the nodes that end with one (tone `held`) agree on it. Reading
+  // `own` is enough, because the callers have established that the runs end alike.
   const lanesWithValue = own.lanes.filter(
     ({ name, segments }) => setUp.names.includes(name) && segments.at(-1)?.tone === 'held',
   );
@@ -165,15 +172,16 @@ export function listComparisonCaveats({
   roleMismatch,
   missedMoveCount,
 }: RunComparison): readonly string[] {
-  const sides = groupNodesByPartition(original);
+  const partitionGroups = groupNodesByPartition(original);
+  // For each added node, `joins` names the existing node whose side of a partition it's on.
   const addedNodeNotes = joins.map(
-    (joinedNode, index) =>
-      `${change.added[index]} is on the same side as ${formatNodeList(original.setUp, sides.find((side) => side.includes(joinedNode)) ?? [])}.`,
+    (existingNode, index) =>
+      `${change.added[index]} is on the same side as ${formatNodeList(original.setUp, partitionGroups.find((group) => group.includes(existingNode)) ?? [])}.`,
   );
   const formatSubjectAndVerb = (names: readonly string[]): string =>
     `${formatList(names) || 'nobody'} ${names.length > 1 ? 'are' : 'is'}`;
   return [
-    ...(sides.length > 1 ? addedNodeNotes : []),
+    ...(partitionGroups.length > 1 ? addedNodeNotes : []),
     ...(change.group === 'number' && change.note ? [change.note] : []),
     ...(roleMismatch
       ? [
@@ -225,7 +233,10 @@ export interface ComparisonTotal {
   readonly changed: string;
 }
 
-/** Builds the rows of the totals table. Known facts about the configurations come before the two runs' results. */
+/**
+ * Builds the rows of the totals table: "Known to be unsafe" and "Guarantee violated" if they apply to either run, and
+ * then the metrics.
+ */
 export function listComparisonTotals(comparison: RunComparison): readonly ComparisonTotal[] {
   const { original, setUp, own, changed } = comparison;
   const formatUnsafe = (labConfig: LabConfig): string => (getUnsafeReason(labConfig) === null ? 'no' : 'yes');
@@ -248,8 +259,8 @@ export interface LabTimelineEntry extends TimelineMark {
 }
 
 /**
- * Describes one run's timeline in chronological order, with one sentence per point in time. States and takeovers from
- * before the visible time range are left out.
+ * Describes one run's timeline in chronological order, with one sentence per point in time. It leaves out states that
+ * ended, and takeovers that happened, before the visible time range.
  */
 export function listTimelineEntries(
   { original, setUp, span: [startTime], ...timelines }: RunComparison,

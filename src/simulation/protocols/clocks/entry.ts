@@ -12,6 +12,7 @@ export function* compareEventPairs(kind: ClockKind, { nodes }: World<Clocks>) {
   const events = nodes.flatMap(({ durable }) => durable.events);
   for (const [index, eventA] of events.entries()) {
     for (const eventB of events.slice(index + 1)) {
+      // `past` is an event's true vector clock, whichever kind of clock is being simulated.
       const truth = compareTimestamps('vector', eventA.past, eventB.past);
       const [first, second] = truth === 'after' ? [eventB, eventA] : [eventA, eventB];
       yield {
@@ -35,10 +36,11 @@ export const hasOrderedConcurrentEvents = (kind: ClockKind, world: World<Clocks>
   );
 
 /**
- * Returns the result of `compareEventPairs` when the kind of clock isn't known. Only a vector timestamp has an entry
- * for each node, and all other kinds compare the same way as Lamport timestamps.
+ * Calls `compareEventPairs`, inferring the kind of clock from the length of its timestamps. A vector timestamp has an
+ * entry for each node, and all other kinds compare the same way as Lamport timestamps. This needs at least three nodes,
+ * because a hybrid timestamp has two entries.
  */
-function listEventPairs(world: World<Clocks>) {
+function compareEventPairsInferringKind(world: World<Clocks>) {
   const isVector = world.nodes.some(({ durable }) => durable.stamp.length === world.nodes.length);
   return [...compareEventPairs(isVector ? 'vector' : 'lamport', world)];
 }
@@ -47,7 +49,7 @@ function listEventPairs(world: World<Clocks>) {
 const createPairCounter =
   (isCounted: (truth: CausalOrder, claim: CausalOrder) => boolean) =>
   (world: World<Clocks>): number =>
-    listEventPairs(world).filter(({ truth, claim }) => isCounted(truth, claim)).length;
+    compareEventPairsInferringKind(world).filter(({ truth, claim }) => isCounted(truth, claim)).length;
 
 /** Lamport 1978, the Clock Condition: if a happened before b, then C(a) < C(b). */
 export const clockCondition = (kind: ClockKind): Invariant<World<Clocks>> => ({
@@ -78,13 +80,14 @@ export const clocksEntry: CatalogEntry<Clocks> = {
   source: 'Lamport 1978, Time, Clocks, and the Ordering of Events in a Distributed System',
   brokenRules: {
     physicalClocks: 'Events are stamped with whatever the machine’s own clock shows.',
+    // IR1 and IR2b are implementation rules in Lamport's paper.
     receiptDoesNotAdvance: 'A receipt does not move the clock past the stamp of its message (IR2b).',
     eventsDoNotAdvance: 'The clock does not move between two events of one process (IR1).',
     clockIsNotSaved: 'The clock is kept in memory only: a restarted process begins anew.',
   },
   options: defaultOptions,
   notes: (world) => {
-    const pairs = listEventPairs(world);
+    const pairs = compareEventPairsInferringKind(world);
     const reversedPair = pairs.find(({ truth, claim }) => truth === 'before' && claim === 'after');
     if (reversedPair) return [`“${reversedPair.second.name}” is stamped before its cause “${reversedPair.first.name}”`];
     const falselyOrderedPair = pairs.find(
@@ -116,6 +119,8 @@ export const clocksEntry: CatalogEntry<Clocks> = {
     const config: RunConfig<Clocks> = {
       protocol: clocks({
         kind,
+        // Only pass these when they're false. Their defaults depend on `broken`, which an explicit `true` would
+        // override.
         ...(!catchesUp && { catchesUp }),
         ...(!isSaved && { isSaved }),
         // `physicalClocks` has already been applied through `kind`. The protocol itself has no such rule.
@@ -129,6 +134,7 @@ export const clocksEntry: CatalogEntry<Clocks> = {
           { name: 'note', to: 2 },
         ],
         [{ name: 'answer', to: 2 }],
+        // With `to: null`, this is a local event that sends no message.
         [{ name: 'look', to: null }],
       ],
       comparesHistory: false,

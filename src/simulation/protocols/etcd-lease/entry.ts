@@ -4,7 +4,10 @@ import type { NodeId } from '#simulation/simulator/protocol.ts';
 import { noFaults, type World } from '#simulation/simulator/world.ts';
 import { etcdLeaseNode, etcdLease, type EtcdLease, type EtcdLeaseBrokenRule } from './protocol.ts';
 
-/** Returns the clients that still believe they hold the lock, although their key has been deleted. */
+/**
+ * Returns the clients that still believe they hold the lock, although their key has been deleted. `holds` is the
+ * revision of the lock that a client believes it holds, and `etcdLeaseNode` is the etcd server's ID.
+ */
 export const findStaleLockHolders = ({ nodes }: World<EtcdLease>): readonly NodeId[] =>
   nodes.flatMap(({ volatile }, node) =>
     volatile && volatile.holds !== null && volatile.holds !== nodes[etcdLeaseNode]?.durable.lock?.revision
@@ -12,10 +15,13 @@ export const findStaleLockHolders = ({ nodes }: World<EtcdLease>): readonly Node
       : [],
   );
 
-/** Whether an old owner's result was written after a newer owner's. */
+/**
+ * Whether an old holder's result was written after a newer holder's. `results` has the lock revision of each write, in
+ * order.
+ */
 export const isOverwrittenByOldOwner = ({ nodes }: World<EtcdLease>): boolean => {
-  const results = nodes[etcdLeaseNode]?.durable.results ?? [];
-  return results.some((revision, index) => revision < (results[index - 1] ?? 0));
+  const resultRevisions = nodes[etcdLeaseNode]?.durable.results ?? [];
+  return resultRevisions.some((revision, index) => revision < (resultRevisions[index - 1] ?? 0));
 };
 
 const resultsLandInOrder: Invariant<World<EtcdLease>> = {
@@ -37,10 +43,10 @@ export const etcdLeaseEntry: CatalogEntry<EtcdLease> = {
   brokenRules,
   notes: (world, names) => {
     if (isOverwrittenByOldOwner(world)) return ['the old owner’s result landed after the new one’s'];
-    const results = world.nodes[etcdLeaseNode]?.durable.results ?? [];
+    const resultRevisions = world.nodes[etcdLeaseNode]?.durable.results ?? [];
     // A client whose result has already been written no longer relies on the lock.
     return findStaleLockHolders(world)
-      .filter((node) => !results.includes(world.nodes[node]?.volatile?.holds ?? 0))
+      .filter((node) => !resultRevisions.includes(world.nodes[node]?.volatile?.holds ?? 0))
       .map((node) => `${names[node]} relies on a lock that is gone`);
   },
   observations: {
@@ -50,7 +56,7 @@ export const etcdLeaseEntry: CatalogEntry<EtcdLease> = {
     /** Whether the lock's key exists in etcd. */
     keyExists: ({ nodes }) => nodes[etcdLeaseNode]?.durable.lock != null,
     resultsWritten: ({ nodes }) => nodes[etcdLeaseNode]?.durable.results.length ?? 0,
-    /** Whether an old owner's result was written after a newer owner's. */
+    /** Whether an old holder's result was written after a newer holder's. */
     oldResultAfterNew: isOverwrittenByOldOwner,
     /** How many clients have learned that etcd rejected their result because they no longer held the lock. */
     resultsRefused: ({ history }) =>
@@ -63,6 +69,7 @@ export const etcdLeaseEntry: CatalogEntry<EtcdLease> = {
       size: 3,
       budget: noFaults,
       requests: [[], ['work'], ['work']],
+      // The etcd server never fails.
       sheltered: [etcdLeaseNode],
       comparesHistory: false,
     },

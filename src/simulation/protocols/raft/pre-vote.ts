@@ -2,10 +2,10 @@
  * Pre-Vote as implemented in etcd (etcd-io/raft, raft.go; Ongaro 2014, §9.6). Before starting an election, a server
  * asks whether it could win. Neither the request nor a granted pre-vote changes any server's term or vote.
  *
- * This follows etcd at commit cdfbeed, with three exceptions that preserve the paper's rules for plain Raft:
+ * This follows etcd at commit cdfbeed, except that our real elections keep the paper's rules. Unlike in etcd:
  * - A candidate that's rejected by a majority waits for its timer, instead of becoming a follower immediately.
  * - A vote request from an older term is rejected rather than ignored.
- * - A server that knows its term's leader may still grant its vote if it hasn't used it.
+ * - A server that knows the current leader can still grant a real vote, if it hasn't voted in this term.
  */
 import { send } from '#simulation/simulator/effects.ts';
 import type { NodeId } from '#simulation/simulator/protocol.ts';
@@ -26,8 +26,8 @@ export function startPreVote(server: ServerDraft): void {
 /** A granted pre-vote carries the proposed term, and a rejection carries the server's current term. */
 export function receivePreVote(server: ServerDraft, from: NodeId, request: RaftMessageOfKind<'PreVote'>): void {
   const { currentTerm, votedFor, leader } = server;
-  // If the proposed term is the server's current one, it can only back the sender if it already voted for the sender,
-  // or if it has neither voted nor heard from a leader.
+  // For its current term, the server only grants a pre-vote if it has already voted for the sender, or has neither
+  // voted nor heard from a leader.
   const isVoteAvailable = votedFor === from || (votedFor === null && leader === undefined);
   const canVote = request.term > currentTerm || (request.term === currentTerm && isVoteAvailable);
   const voteGranted = canVote && isCandidateLogUpToDate(server, request);
@@ -39,6 +39,7 @@ export function receivePreVote(server: ServerDraft, from: NodeId, request: RaftM
 export function receivePreVoteReply(server: ServerDraft, from: NodeId, reply: RaftMessageOfKind<'PreVoteReply'>): void {
   const { role, currentTerm, votes } = server;
   if (role !== 'pre-candidate' || !reply.voteGranted || reply.term !== currentTerm + 1 || votes.includes(from)) return;
+  // Keep the votes sorted, so that the state doesn't depend on the order of the replies.
   server.votes = [...votes, from].toSorted((a, b) => a - b);
   if (isQuorum(server.options, server.votes.length)) startElection(server);
 }

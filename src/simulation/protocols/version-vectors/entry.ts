@@ -10,9 +10,10 @@ export const listSiblingValues = ({ nodes }: Pick<World<VersionVectors>, 'nodes'
 
 /**
  * Returns the acknowledged writes that have disappeared from every replica, without being overwritten by a client that
- * had read them. A search that uses this needs `comparesHistory`.
+ * had read them. This reads `history`, so a search must set `comparesHistory`, or it would merge worlds that differ.
  */
 export function findLostUnreadWrites({ nodes, history }: World<VersionVectors>): readonly string[] {
+  // The `values` of a `written` response are the ones that the write replaced, not the one that it wrote.
   const knowinglyOverwrittenValues = new Set(
     history.flatMap((event) =>
       event.kind === 'returned' && event.response.kind === 'written' ? event.response.values : [],
@@ -26,8 +27,8 @@ export function findLostUnreadWrites({ nodes, history }: World<VersionVectors>):
 }
 
 /**
- * Returns the values that are still stored as siblings of a newer value, even though its writer had read them and meant
- * to overwrite them. A search that uses this needs `comparesHistory`.
+ * Returns the values that a write should have replaced, but that are still stored beside the value that it wrote. This
+ * also reads `history`, so a search must set `comparesHistory`.
  */
 function findFalseSiblings({ nodes, history }: World<VersionVectors>): readonly string[] {
   const completedWrites = history.flatMap((event) => {
@@ -61,6 +62,7 @@ const noLostWrites: Invariant<World<VersionVectors>> = {
 const brokenRules: Record<VersionVectorsBrokenRule, string> = {
   clientsShareAnId:
     'Two writers number their writes under one id, as copies of one profile would: different writes look the same.',
+  // A dot is the (replica, counter) pair that identifies a single write.
   noDot: 'A write’s vector counts all earlier writes of its replica as read: concurrent ones look ordered.',
 };
 

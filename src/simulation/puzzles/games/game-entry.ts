@@ -18,13 +18,13 @@ export interface GamePresentation<State, GameMove> {
    */
   readonly explainMove?: (before: State, move: GameMove, after: State) => string | null;
   readonly board: (state: State) => BoardState;
-  /** Returns the places on the board where the player can make a move. */
+  /** Returns the places on the board where the player can make this move. */
   readonly handles: (state: State, move: GameMove) => readonly MoveHandle[];
   /** Lists the moves that a rule currently forbids. The board shows each one with its rule. */
   readonly forbidden?: (state: State) => readonly ForbiddenMove[];
   /**
-   * Lists the names that a puzzle can use to allow or forbid a move. Each starts with the move's kind, as in `fire` and
-   * `fire: retry timer`.
+   * Lists the names that a puzzle can use to allow or forbid a move. Each starts with the move's kind. For example,
+   * firing the retry timer has the names `fire` and `fire: retry timer`.
    */
   readonly listMoveNames: (move: GameMove) => readonly string[];
 }
@@ -36,11 +36,14 @@ export interface GameRules<State, GameMove> extends GamePresentation<State, Game
   readonly nodes: readonly string[];
   /** Descriptions of the limits that keep the system finite, one per limit. */
   readonly bounds: readonly string[];
+  /** Named measurements of a state, which a puzzle's conditions can refer to. */
   readonly observations: Observations<State>;
   readonly invariants: readonly Invariant<State>[];
+  /** Lists the events that a move adds to the diagram. */
   readonly draw: (before: State, move: GameMove, after: State) => readonly GameDiagramEvent[];
 }
 
+/** Describes a hand-written game and its variants, and creates the rules for a variant. */
 export interface GameEntry<State = unknown, GameMove = unknown> {
   readonly id: string;
   readonly name: string;

@@ -8,13 +8,15 @@ interface OutageState {
   readonly hasWritten: boolean;
 }
 
-type OutageStep = { readonly kind: 'crash'; readonly site: number } | { readonly kind: 'write' };
+type OutageMove = { readonly kind: 'crash'; readonly site: number } | { readonly kind: 'write' };
 
 /** Sites are indexes into `latencySites`, and `write` and `read` are the quorum sizes W and R. */
 const defaultOptions = { network: 'cables' as LatencySource, leader: 1, followers: [0, 2], write: 3, read: 1 };
 
-/** A completed placement on the latency map, where one follower may fail before the customers write. */
-export const latencyOutageGame: GameEntry<OutageState, OutageStep> = {
+/**
+ * The latency map with its replicas already placed. The player may crash one follower, and then the customers write.
+ */
+export const latencyOutageGame: GameEntry<OutageState, OutageMove> = {
   id: 'latency-outage',
   name: 'A map of delays, with an outage',
   source: latencyMapGame.source,
@@ -33,23 +35,24 @@ export const latencyOutageGame: GameEntry<OutageState, OutageStep> = {
       Number.isFinite(getMedianWriteMs(state))
         ? `the median write takes ${getMedianWriteMs(state)} ms`
         : 'no write finishes';
-    const describeMove = (state: OutageState, step: OutageStep): string =>
-      step.kind === 'crash'
-        ? `The replica in ${latencySites[step.site]} fails`
+    const describeMove = (state: OutageState, move: OutageMove): string =>
+      move.kind === 'crash'
+        ? `The replica in ${latencySites[move.site]} fails`
         : `The customers write, and ${describeOutcome(state)}`;
-    const getStepSite = (step: OutageStep): number => (step.kind === 'crash' ? step.site : leader);
+    const getMoveSite = (move: OutageMove): number => (move.kind === 'crash' ? move.site : leader);
     return {
       system: {
         init: () => ({ down: null, hasWritten: false }),
         key: ({ down, hasWritten }) => `${down} ${hasWritten}`,
         moves: ({ down, hasWritten }) => {
-          const crashes = down === null ? followers.map((site): OutageStep => ({ kind: 'crash', site })) : [];
+          const crashes = down === null ? followers.map((site): OutageMove => ({ kind: 'crash', site })) : [];
           return hasWritten ? [] : [...crashes, { kind: 'write' }];
         },
-        apply: (state, step) =>
-          step.kind === 'crash' ? { ...state, down: step.site } : { ...state, hasWritten: true },
+        apply: (state, move) =>
+          move.kind === 'crash' ? { ...state, down: move.site } : { ...state, hasWritten: true },
       },
       nodes: latencySites,
+      // This has to match the wording of the bound in `latencyMapGame`.
       bounds: [...mapGame.bounds.filter((bound) => bound !== 'no faults'), 'one follower can fail, but not the leader'],
       describeMove,
       listMoveNames: ({ kind }) => [kind],
@@ -71,9 +74,9 @@ export const latencyOutageGame: GameEntry<OutageState, OutageStep> = {
         trails: state.hasWritten ? withoutFailedFollower(state).followers.map((site) => [leader, site]) : [],
         notes: [describeOutcome(state)],
       }),
-      handles: (state, step) => [{ on: 'node', node: getStepSite(step), verb: describeMove(state, step) }],
-      draw: (before, step) => [
-        { kind: 'local', node: getStepSite(step), label: step.kind === 'crash' ? 'fails' : describeOutcome(before) },
+      handles: (state, move) => [{ on: 'node', node: getMoveSite(move), verb: describeMove(state, move) }],
+      draw: (before, move) => [
+        { kind: 'local', node: getMoveSite(move), label: move.kind === 'crash' ? 'fails' : describeOutcome(before) },
       ],
     };
   },

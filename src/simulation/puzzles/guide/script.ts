@@ -1,4 +1,4 @@
-/** Plays the moves that a guide identifies by their sentences. */
+/** Plays a guide's script, which is a list of phrases. Each phrase selects the move whose description it matches. */
 import type { RoundInPlay } from '../round-in-play.ts';
 import { compileCondition } from '../game-condition.ts';
 import { matchPhrase, type PhraseValues } from '../phrases.ts';
@@ -18,7 +18,10 @@ export interface GuideScriptResult {
   readonly values: PhraseValues;
 }
 
-/** Returns `undefined` if there's no such move, or if it exceeds the round's limits without reaching the goal. */
+/**
+ * Applies the move at `index`. Returns `undefined` if there's no such move, or if it exceeds the round's limits without
+ * reaching the goal.
+ */
 export function tryGuideStep({ game, round }: RoundInPlay, before: unknown, index: number): GuideStep | undefined {
   const move = game.system.moves(before)[index];
   if (move === undefined) return undefined;
@@ -33,12 +36,12 @@ export function runGuideScript(
   roundInPlay: RoundInPlay,
   startState: unknown,
   phrases: readonly string[],
-  boundValues: PhraseValues = {},
+  placeholderValues: PhraseValues = {},
 ): GuideScriptResult {
   const isGoal = compileCondition(roundInPlay.round.goal, roundInPlay.game);
   const steps: GuideStep[] = [];
   let state = startState;
-  let values = boundValues;
+  let values = placeholderValues;
   for (const phrase of phrases) {
     const match = isGoal(state) ? undefined : findStepByPhrase(roundInPlay, state, phrase, values);
     if (!match) continue;
@@ -52,10 +55,10 @@ function findStepByPhrase(
   roundInPlay: RoundInPlay,
   state: unknown,
   phrase: string,
-  boundValues: PhraseValues,
+  placeholderValues: PhraseValues,
 ): { readonly step: GuideStep; readonly values: PhraseValues } | undefined {
   for (const [index, move] of roundInPlay.game.system.moves(state).entries()) {
-    const values = matchPhrase(roundInPlay.game.describeMove(state, move), phrase, boundValues);
+    const values = matchPhrase(roundInPlay.game.describeMove(state, move), phrase, placeholderValues);
     const step = values && tryGuideStep(roundInPlay, state, index);
     if (values && step) return { step, values };
   }

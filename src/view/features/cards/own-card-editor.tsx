@@ -52,9 +52,10 @@ interface OwnCardEditorProps {
  */
 export function OwnCardEditor({ initialText, storedRow, concepts, onClose }: OwnCardEditorProps) {
   const services = useServices();
-  const { save, isSaving, notice } = useSaveEvents();
+  const { save, isSaving, notice: saveNotice } = useSaveEvents();
   const form = useOwnCardDraft(initialText, storedRow);
-  const { fields, shown: originalRow } = form.value;
+  // Saving won't replace a later version than the one that the draft started from, because the learner hasn't seen it.
+  const { fields, shown: rowAtDraftStart } = form.value;
   const [statusMessage, setStatusMessage] = useState('');
   const fieldRefs = { prompt: useRef<HTMLTextAreaElement>(null), answer: useRef<HTMLTextAreaElement>(null) };
   const questionRef = fieldRefs.prompt;
@@ -72,16 +73,18 @@ export function OwnCardEditor({ initialText, storedRow, concepts, onClose }: Own
     questionRef.current?.focus();
   };
   const hasCloze = findClozeNumbers(fields.prompt).length > 0;
-  /** The card as it would be saved. */
-  const text = toMarkdownIfHasImages({
+  const cardToSave = toMarkdownIfHasImages({
     ...fields,
     prompt: fields.prompt.trim(),
     answer: fields.answer.trim(),
     isReversed: fields.isReversed && !hasCloze,
     tags: parseTags(fields.tags),
   });
-  /** The cards that this text generates: one for each cloze number, or else the front and optionally its reverse. */
-  const variants = listCardVariants(text);
+  /**
+   * The cards that saving would generate: one per cloze number. Without clozes, there's the front, plus the reverse if
+   * requested.
+   */
+  const variants = listCardVariants(cardToSave);
 
   /** Turns the words that are selected in the question into a cloze. */
   const hideSelection = () => {
@@ -111,31 +114,35 @@ export function OwnCardEditor({ initialText, storedRow, concepts, onClose }: Own
   });
   const submit = () => {
     const error =
-      checkRequiredSides(text, hasCloze) ??
-      checkCardLength(text, storedRow && initialText) ??
-      checkTagsLength(text.tags);
+      checkRequiredSides(cardToSave, hasCloze) ??
+      checkCardLength(cardToSave, storedRow && initialText) ??
+      checkTagsLength(cardToSave.tags);
     if (error !== null) return setStatusMessage(error);
     const version = createVersionId(services);
-    // If the text contains no Markdown syntax, the markup makes no difference, so keep the card's original one.
-    const markup = hasFormatting({ ...text, markup: 'markdown' }) ? text.markup : initialText.markup;
+    // Without Markdown syntax, plain text and Markdown look the same, so leave the card's format (`markup`) unchanged.
+    const markup = hasFormatting({ ...cardToSave, markup: 'markdown' }) ? cardToSave.markup : initialText.markup;
     // A new card uses its first version's ID as its key.
-    const writingEdit = buildWritingEdit(storedRow?.key ?? version, originalRow, cardTextToFields({ ...text, markup }));
+    const writingEdit = buildWritingEdit(
+      storedRow?.key ?? version,
+      rowAtDraftStart,
+      cardTextToFields({ ...cardToSave, markup }),
+    );
     save(buildTextsWrittenEvents('ownCard', [writingEdit], version), () => {
       form.remove();
-      close(
+      closeEditor(
         storedRow
           ? 'Changes saved.'
           : `Added ${formatCount(variants.length, 'card')} to the deck “${WRITTEN_DECK_NAME}”.`,
       );
     });
   };
-  const close = (savedMessage: string | null) => {
+  const closeEditor = (savedMessage: string | null) => {
     draftImages.removeUnused();
     onClose(savedMessage);
   };
 
   return (
-    <Dialog title={storedRow ? 'Edit your card' : 'New card'} isOpen onClose={() => close(null)}>
+    <Dialog title={storedRow ? 'Edit your card' : 'New card'} isOpen onClose={() => closeEditor(null)}>
       <UnsavedDrafts drafts={form.offered} onChoose={resumeDraft} />
       <DraftNotice draft={form} />
       <TextField label="Question" {...getSideProps('prompt')} />
@@ -150,7 +157,7 @@ export function OwnCardEditor({ initialText, storedRow, concepts, onClose }: Own
         />
         Use Markdown
       </label>
-      <DraftPreview text={text} />
+      <DraftPreview text={cardToSave} />
       <Disclosure summary="Tags, concept and more">
         <label class="field">
           <span>Tags, separated by spaces</span>
@@ -184,7 +191,7 @@ export function OwnCardEditor({ initialText, storedRow, concepts, onClose }: Own
           with the same number are hidden together.
         </p>
       </Disclosure>
-      {notice}
+      {saveNotice}
       <SaveRow statusMessage={statusMessage}>
         <DiscardButton draft={form} />
         <Button variant="go" isDisabled={isSaving || draftImages.isAdding} onClick={submit}>
@@ -203,8 +210,9 @@ const createPreviewCard = (text: CardText, variant: CardVariant) => ({
 });
 
 /**
- * Previews cloze cards and formatted cards. It shows up to three questions, or just one if it's long and formatted. A
- * plain card needs no preview, because it looks the same as it's typed.
+ * Previews cloze cards and formatted cards. It shows up to three variants of the question (only one if the question is
+ * long and the card is formatted), and the answer if the card is formatted. A plain card needs no preview, because it
+ * looks the same as it's typed.
  */
 function DraftPreview({ text }: { readonly text: CardText }) {
   const variants = listPromptVariants(text.prompt);

@@ -21,7 +21,7 @@ interface ShareDialogProps {
 /** Sends or copies a link. The link is also displayed, for browsers that can do neither. */
 export function ShareDialog({ heading, path, title, isOpen, onClose, children }: ShareDialogProps) {
   const url = isOpen ? fullHref(path) : '';
-  // Errors are ignored, because closing the native share sheet also rejects, and the link is still on screen.
+  // Ignore errors: `share()` rejects even if the learner just cancels, and the link is still on screen.
   const send = (): void => void navigator.share({ title, url }).catch(() => {});
   return (
     <Dialog

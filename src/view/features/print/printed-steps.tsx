@@ -19,15 +19,15 @@ interface PrintedStepsProps {
   readonly content: Pick<ModuleContent, 'records' | 'questions'>;
   readonly heading: 'h2' | 'h3';
   /**
-   * Renders extra content below each step on screen. Steps only get anchor IDs if this is set, so that a printed copy
-   * on the same page doesn't duplicate them.
+   * Renders extra content on screen below each step that has no `page`. Passing it also gives those steps anchor IDs. A
+   * printed copy on the same page leaves it out, and so doesn't duplicate the IDs.
    */
   readonly renderBelowStep?: (block: Block) => ComponentChildren;
 }
 
 /**
- * A step with a `page` was written as part of an article, so it's rendered as that article's blocks. The first
- * `mainSteps` steps are required, and the rest go under "Go deeper".
+ * Renders the main steps, and then the optional ones under "Go deeper". A step with a `page` was written as part of an
+ * article, so it's rendered as that article's blocks.
  */
 export function PrintedSteps({
   section,
@@ -35,7 +35,7 @@ export function PrintedSteps({
   heading: Heading,
   renderBelowStep,
 }: PrintedStepsProps) {
-  const { steps, mainSteps, extraTitle, summary } = section;
+  const { steps, mainSteps: mainStepCount, extraTitle: extraStepsTitle, summary } = section;
   const hasAnchorId = renderBelowStep !== undefined;
   const renderBlock = (block: ScreenBlock) => <PrintedBlock key={block.id} {...{ block, records }} />;
   const renderStep = (step: LessonStep) =>
@@ -67,9 +67,9 @@ export function PrintedSteps({
   return (
     <>
       {summary && <Heading class="subhead">Steps</Heading>}
-      {steps.slice(0, mainSteps).map(renderStep)}
-      {extraTitle && <Heading class="subhead">Go deeper: {extraTitle}</Heading>}
-      {steps.slice(mainSteps).map(renderStep)}
+      {steps.slice(0, mainStepCount).map(renderStep)}
+      {extraStepsTitle && <Heading class="subhead">Go deeper: {extraStepsTitle}</Heading>}
+      {steps.slice(mainStepCount).map(renderStep)}
     </>
   );
 }
@@ -122,7 +122,10 @@ export function PrintedBlock({ block, records }: PrintedBlockProps) {
   }
 }
 
-/** Prints only a recorded run's title, because the transcript is long and can be printed from its own page. */
+/**
+ * Prints only the title of a recording from real servers, because its transcript is long and can be printed from its
+ * own page.
+ */
 const PrintedRecord = ({ record }: { readonly record: RecordSummary | undefined }) =>
   record && (
     <p>

@@ -10,15 +10,18 @@ interface SectionRecapProps {
   /** The heading level for the takeaway. */
   readonly heading: 'h1' | 'h2' | 'h3';
   readonly id?: string;
-  /** A concept card that replaces the picture. It comes first in the DOM, so screen readers read it first. */
+  /**
+   * A concept card that replaces the picture. Unlike the picture, it precedes the takeaway in the DOM, so screen
+   * readers read it first.
+   */
   readonly card?: ComponentChildren;
   /**
    * Whether `card` already states the main idea. If so, the takeaway and any points that repeat the card are left out.
    */
   readonly isTakeawayOnCard?: boolean;
   /**
-   * Rendered after the points. Only the standalone summary page passes this, and there the picture can go beside the
-   * text.
+   * Rendered after the points. Passing it also lets the picture sit beside the text (through `data-diagram`), as it
+   * does on the standalone summary page.
    */
   readonly below?: ComponentChildren;
   /** Rendered between the takeaway and the points. */

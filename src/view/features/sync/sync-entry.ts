@@ -1,4 +1,7 @@
-/** The entry point for sync. The Today screen imports it, so everything except reading the status is lazy-loaded. */
+/**
+ * The entry point for sync. The Today screen imports this file, so keep it small: only the status helpers and `useSync`
+ * are exported directly, and the rest is lazy-loaded.
+ */
 export { syncNeedsAttention, needsNewToken, parseSyncStatus } from '#device/services/sync/sync-status.ts';
 export { useSync } from './use-sync.ts';
 

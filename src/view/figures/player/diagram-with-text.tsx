@@ -20,7 +20,7 @@ interface DiagramWithTextProps {
   readonly onSelect?: (eventIndex: number) => void;
   /** Shown below the diagram while the list is hidden. */
   readonly caption?: ComponentChildren;
-  /** Renders the content below the diagram, which must include a `Button` with these props. */
+  /** Renders the controls below the caption or the list. They must include a `Button` with the given props. */
   readonly children: (textToggleProps: ButtonProps) => ComponentChildren;
 }
 

@@ -23,11 +23,14 @@ interface FactTableProps {
   /** A log or other list with more entries than this only shows its last ones. */
   readonly maxCells: number;
   readonly showsDisk: boolean;
-  /** Whether the marked facts show what went wrong or what prevented it. */
+  /** The meaning of the marked facts: they either caused the failure or prevented it. */
   readonly meaning: BoardMarking['meaning'] | undefined;
 }
 
-/** Characters vary in width, so a row reserves space for several of its longest contents instead of just one. */
+/**
+ * The value with the most characters may not be the widest, so a row reserves space for this many of its longest
+ * values.
+ */
 const SPACER_COUNT = 3;
 
 /**
@@ -93,11 +96,12 @@ export function FactTable({ columns, rows, headingWidth, maxCells, showsDisk, me
 interface CellContentProps extends Pick<FactTableProps, 'maxCells'> {
   readonly tags: readonly NodeTag[];
   readonly row: FactRow;
-  /** The name of the server that the tags belong to. Tags without an owner can't be targets. */
+  /** The name of the server that the tags belong to. It's omitted for spacers, so that they aren't tappable. */
   readonly owner?: string;
 }
 
 function CellContent({ tags, row, maxCells, owner }: CellContentProps) {
+  // A server with nothing to report in the state row is running normally.
   if (tags.length === 0 && row.heading === STATE_HEADING) return <div class={styles.nothing}>up</div>;
   if (tags.length === 0) {
     return (
@@ -110,7 +114,7 @@ function CellContent({ tags, row, maxCells, owner }: CellContentProps) {
   return (
     <div>
       {tags.map((tag) => {
-        const { kind, name, value = name, brief = value, row: cellRow, isNew, isMarked } = tag;
+        const { kind, name, value = name, brief: shortValue = value, row: cellRow, isNew, isMarked } = tag;
         return (
           <BoardTarget key={`${kind} ${name}`} label={formatTagWithOwner(owner, tag)}>
             <span
@@ -128,7 +132,7 @@ function CellContent({ tags, row, maxCells, owner }: CellContentProps) {
                   <span class="hidden-text">{describeCellRow(cellRow)}</span>
                 </>
               ) : (
-                brief
+                shortValue
               )}
               {isNew && <span class="hidden-text"> (just changed)</span>}
               {isMarked && <span class="hidden-text"> (marked)</span>}{' '}

@@ -7,6 +7,7 @@ import styles from './timeline.module.css';
 export interface InFlightTapHandlers {
   /** Receives the keys of all messages that were sent together, and the tap's x position as a fraction of the width. */
   readonly onTap: (keys: readonly string[], xFraction: number) => void;
+  /** Only controls which messages are faded. `onTap` is called either way. */
   readonly canTap: (key: string) => boolean;
 }
 

@@ -21,7 +21,8 @@ export function describeHistoryOutlook(
   if (dueCount === 0) return dueDatesText;
   const backlogText = `${dueDatesText} ${formatCount(dueCount, 'card is', 'cards are')} due now`;
   const limitMinutes = getReviewMinutes(settings, today);
-  // The count is doubled because course cards can take up to half of the review time.
+  // Course cards can take up to half of the review time, so the imported cards only fit for sure if twice as many
+  // would.
   if (estimateReviewMinutes(2 * dueCount) <= limitMinutes) return `${backlogText}.`;
   const limitText = `${formatCount(limitMinutes, 'minute')} ${isWeekly(settings, today) ? 'a review' : 'a day'}`;
   return `${backlogText}. Catching up may take a while, because your limit is ${limitText} and the course keeps up to half of that.`;
@@ -32,6 +33,7 @@ export function describeNewCardPace(settings: Settings, today: StudyDay): string
   if (settings.newCardsPerDay === 0) {
     return 'Your reviews won’t include any new cards, because your limit in Settings is 0.';
   }
+  // With weekly reviews, new cards only come on the review day, so the daily limit is also the weekly one.
   const period = isWeekly(settings, today) ? 'week' : 'day';
   return `Your reviews include up to ${formatCount(settings.newCardsPerDay, 'new card')} a ${period}.`;
 }

@@ -1,4 +1,4 @@
-/** Saves the learner's position in unfinished cram rounds. They're stored in localStorage, outside the log. */
+/** Saves the learner's position in unfinished cram rounds. It's stored in localStorage, not in the progress log. */
 import { type CramState, getCurrentCramIndex } from '#study/scheduling/cram.ts';
 import { writeWebStorage, readWebStorage } from '#device/services/device/web-storage.ts';
 
@@ -8,8 +8,8 @@ export interface CramRound {
   /** The learner's progress through `ids`. */
   readonly cram: CramState;
   /**
-   * Whether the round covers whatever its URL's filter selects. If so, only the IDs of the cards asked so far are
-   * saved, and the rest are looked up again each time the round is resumed.
+   * True if the cards come from the URL's filter rather than a fixed list. In that case, only the IDs of the cards
+   * asked so far are saved, and the rest are looked up again each time the round is resumed.
    */
   readonly followsFilter?: boolean;
   /** Whether the round leaves out the cards from optional sections. */
@@ -40,7 +40,10 @@ export function saveCramRound(query: string, round: CramRound | null): void {
   );
 }
 
-/** Returns the saved rounds, most recent first, ignoring malformed data. */
+/**
+ * Returns the saved rounds, most recent first. It skips a round whose fields are invalid, but returns no rounds at all
+ * if the stored value has the wrong shape, such as a round without `cram`.
+ */
 function readSavedRounds(): readonly SavedRound[] {
   try {
     return (JSON.parse(readWebStorage('localStorage', 'cramRounds') ?? '[]') as readonly SavedRound[]).filter(

@@ -6,19 +6,19 @@ import type { ConceptModel } from './concept-model.ts';
 
 /**
  * Starts or stops adding the concept's cards to the reviews. Renders nothing if the concept hasn't been added and has
- * no untaught cards.
+ * no cards from lessons that the learner hasn't done (`untaughtCardCount`).
  */
 export function ConceptReviewToggle({ model }: { readonly model: ConceptModel }) {
   const state = model.state.value;
-  const isKept = state?.isKept === true;
-  const { buttonRef, wasToggled } = useFocusAfterToggle(isKept);
+  const isAddedToReviews = state?.isKept === true;
+  const { buttonRef, wasToggled } = useFocusAfterToggle(isAddedToReviews);
   const toggle = async () => {
     if (state === null) return;
     wasToggled.current = true;
-    const isWritten = await (isKept ? model.stopAddingCards() : model.addToReviews());
-    if (isWritten) announce(isKept ? 'No more new cards will be added.' : 'Added to your reviews.');
+    const wasSaved = await (isAddedToReviews ? model.stopAddingCards() : model.addToReviews());
+    if (wasSaved) announce(isAddedToReviews ? 'No more new cards will be added.' : 'Added to your reviews.');
   };
-  if (isKept) {
+  if (isAddedToReviews) {
     return (
       <div class="stack roomy">
         <p class="quiet">
@@ -46,15 +46,15 @@ export function ConceptReviewToggle({ model }: { readonly model: ConceptModel })
 }
 
 /**
- * Toggling replaces the pressed button with its opposite, so this moves the focus to the new button. The caller sets
- * `wasToggled` first, so that loading or a change in another tab doesn't take the focus.
+ * Toggling replaces the pressed button with its opposite, so this moves the focus to the new button. The focus only
+ * moves if the caller has set `wasToggled`, because `isAddedToReviews` also changes on load and from other tabs.
  */
-function useFocusAfterToggle(isKept: boolean) {
+function useFocusAfterToggle(isAddedToReviews: boolean) {
   const buttonRef = useRef<HTMLElement>(null);
   const wasToggled = useRef(false);
   useLayoutEffect(() => {
     if (wasToggled.current) buttonRef.current?.focus({ preventScroll: true });
     wasToggled.current = false;
-  }, [isKept]);
+  }, [isAddedToReviews]);
   return { buttonRef, wasToggled };
 }

@@ -1,6 +1,10 @@
 /**
- * Describes how an alternative changes the settings and the verdict. A gain is a harm that gets harder to cause, and a
- * setback is one that gets easier. Backticks in the text mark code.
+ * Describes how an alternative changes the settings and the verdict. A gain means that a harm gets harder to cause, and
+ * a setback means that one gets easier. Backticks in the text mark code.
+ *
+ * Each harm has a `question`, and the search's answers to it `before` and `after` the change. An answer has two
+ * findings (harmful runs): `servers` involves no lost zone, and `zone` involves one. Either can be `null`, which
+ * `countFindingFaults` counts as one more than the search limit.
  */
 import { formatList } from '#base/format-list.ts';
 import type { DesignPage } from '#content/compiled.ts';
@@ -61,7 +65,7 @@ export const formatAlternativeTitle = (page: DesignPage, alternative: Alternativ
 
 /**
  * Lists the settings that get a new value, so that nothing changes silently, especially the placement of a new server.
- * Leaves out settings that no longer apply, and those about how a team operates.
+ * Leaves out settings that no longer apply, and operating procedures (such as how a team restarts a server).
  */
 export function listSettingDifferences(
   design: ModelAndPage,
@@ -123,8 +127,8 @@ export const formatCostClause = ({ setbacks }: VerdictEffect): string =>
   setbacks.length === 0 ? '' : `it gets easier to ${formatList(setbacks.map(({ after }) => after.question.effect))}`;
 
 /**
- * Returns one passage for each harm in `gains`, based on its gain without a lost zone if it has one. A combination of
- * changes may also help with harms that aren't in `gains`.
+ * Returns one passage per harm in `gains`. If a harm has several gains, it uses the one that involves no lost zone.
+ * Harms that aren't in `gains` aren't described, even if the changes help with them.
  */
 export const buildGainTexts = (page: DesignPage, { gains, settings }: VerdictEffect): readonly GainText[] =>
   [...new Set(gains.map(({ question }) => question))].flatMap((questionId) => {
@@ -133,44 +137,54 @@ export const buildGainTexts = (page: DesignPage, { gains, settings }: VerdictEff
     return mainGain ? { result: formatGainClause(mainGain), limits: formatGainLimits(page, settings, mainGain) } : [];
   });
 
-export const describeGains = (page: DesignPage, effect: VerdictEffect): string =>
-  buildGainTexts(page, effect)
+export const describeGains = (page: DesignPage, verdictEffect: VerdictEffect): string =>
+  buildGainTexts(page, verdictEffect)
     .map(({ result, limits }) => `In the model, ${result}${limits}`)
     .join('\n');
 
 /**
- * Returns the `result` of a `GainText`. The search for `after` only went up to the old fault count (or 1), so the
- * clause never claims more than that.
+ * Returns the `result` of a `GainText`. The new settings were only searched with as many faults as the harm took before
+ * (at least one), so the clause claims nothing about more faults.
  */
 function formatGainClause({ scope, before, after }: Gain): string {
-  const { effect } = before.question;
+  const { effect: harmPhrase } = before.question;
   const faultsBefore = countFindingFaults(before[scope]);
   // At most one fault used to be enough, and now no single fault is.
   if (faultsBefore <= 1 && listSufficientFaults(after).length === 0) {
-    return `the search found no single fault${countFindingFaults(before.zone) === 1 ? ', not even a lost zone,' : ''} that can ${effect}`;
+    return `the search found no single fault${countFindingFaults(before.zone) === 1 ? ', not even a lost zone,' : ''} that can ${harmPhrase}`;
   }
-  if (faultsBefore === 0) return `it takes at least one fault to ${effect}`;
+  if (faultsBefore === 0) return `it takes at least one fault to ${harmPhrase}`;
   if (faultsBefore === 1) {
     // Some single faults are still enough, so name the kinds that no longer are.
-    return `${formatAnyOfFaults(listSufficientFaults(before).filter((kind) => !listSufficientFaults(after).includes(kind)))} can no longer ${effect}`;
+    return `${formatAnyOfFaults(listSufficientFaults(before).filter((kind) => !listSufficientFaults(after).includes(kind)))} can no longer ${harmPhrase}`;
   }
-  if (scope === 'zone' && before.zone) return `${formatFindingCause(before.zone)} can no longer ${effect}`;
+  // From here on, the harm took at least two faults before the change.
+  if (scope === 'zone' && before.zone) return `${formatFindingCause(before.zone)} can no longer ${harmPhrase}`;
   if (!after.servers) {
-    return `the search found no ${formatFaultCount(faultsBefore)}${after.zone ? ', apart from a lost zone,' : ''} that can ${effect}`;
+    return `the search found no ${formatFaultCount(faultsBefore)}${after.zone ? ', apart from a lost zone,' : ''} that can ${harmPhrase}`;
   }
   // The harm takes as many faults as before, so name a pair of faults that no longer causes it.
   const zoneClause = before.zone && !after.zone ? ', nor can a lost zone alone' : '';
-  return `${formatFaultList(subtractFaultPairs(before, after)[0] ?? [])} can no longer ${effect}${zoneClause}`;
+  return `${formatFaultList(subtractFaultPairs(before, after)[0] ?? [])} can no longer ${harmPhrase}${zoneClause}`;
 }
 
 /**
  * Returns the `limits` of a `GainText`: the assumption that the gain depends on, and the faults that still cause the
  * harm. It starts with a comma, because it continues the sentence in `result`.
  */
-function formatGainLimits(page: DesignPage, settings: SettingValues, { question, before, after }: Gain): string {
-  const { asLongAs, fewestFaults, text: assumptionText = '' } = findMatchingAssumption(page, settings, question) ?? {};
+function formatGainLimits(
+  page: DesignPage,
+  settings: SettingValues,
+  { question: questionId, before, after }: Gain,
+): string {
+  const {
+    asLongAs,
+    fewestFaults,
+    text: assumptionText = '',
+  } = findMatchingAssumption(page, settings, questionId) ?? {};
   const remainingCauses = formatCauseList(after);
-  // The usual `asLongAs` condition rules out cancelled waits, so it would be circular for a gain against them.
+  // `asLongAs` usually assumes that no wait is cancelled. If the gain is about cancelled waits, leave it out, or the
+  // text would assume what it claims.
   if (remainingCauses && subtractFaultPairs(before, after)[0]?.includes('cancelledWait')) {
     return joinSentences(`, but it can still happen with ${remainingCauses}.`, stripMarkupExceptCode(assumptionText));
   }
@@ -187,14 +201,14 @@ export const describeSetbacks = ({ setbacks }: VerdictEffect): string =>
   setbacks.length === 0 ? '' : `With this change, ${setbacks.map(formatSetbackClause).join(', and ')}.`;
 
 /**
- * Says what can now cause the harm. In order of preference, that's the crash of a particular server, a new kind of
- * single fault, or a run's fault count.
+ * Says what can now cause the harm: the servers whose crash is enough, or else the new kinds of single fault, or else
+ * how many faults it takes.
  */
 function formatSetbackClause({ before, after, criticalServers }: Setback): string {
-  const { effect } = after.question;
-  if (criticalServers.length > 0) return `a crash of ${criticalServers.join(' or ')} alone can ${effect}`;
+  const { effect: harmPhrase } = after.question;
+  if (criticalServers.length > 0) return `a crash of ${criticalServers.join(' or ')} alone can ${harmPhrase}`;
   const newFaultKinds = listSingleFaults(after).filter((kind) => !before || !listSingleFaults(before).includes(kind));
-  if (newFaultKinds.length > 0) return `${formatAnyOfFaults(newFaultKinds)} can ${effect}`;
+  if (newFaultKinds.length > 0) return `${formatAnyOfFaults(newFaultKinds)} can ${harmPhrase}`;
   const finding =
     before && countFindingFaults(after.servers) < countFindingFaults(before.servers)
       ? after.servers

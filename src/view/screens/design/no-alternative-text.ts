@@ -14,10 +14,11 @@ const NONE_LISTED_MESSAGE =
 
 /** Returns the message to show in place of the alternatives for `risk`, including while the search is still running. */
 export function explainNoAlternative(page: DesignPage, report: DesignReport, risk: RiskRef): string {
-  const { answers, combinations, hasFailed } = report;
+  const { answers: searchResult, combinations, hasFailed } = report;
   if (!page.advice?.length) return 'This course has no other configurations to compare for this model.';
-  if (!answers || !combinations) return hasFailed ? SEARCH_FAILED_MESSAGE : 'Comparing other configurations…';
-  const answer = answers.answers.find(({ question }) => question.id === risk.question);
+  if (!searchResult || !combinations) return hasFailed ? SEARCH_FAILED_MESSAGE : 'Comparing other configurations…';
+  const answer = searchResult.answers.find(({ question }) => question.id === risk.question);
+  // `servers` and `zone` are the harmful runs that the search found, without and with a lost zone.
   if (!answer?.servers && !answer?.zone) {
     return 'The search didn’t find this harm, so it has no fault count to compare.';
   }
@@ -26,8 +27,8 @@ export function explainNoAlternative(page: DesignPage, report: DesignReport, ris
 }
 
 /**
- * Returns a note that comparisons never change the settings about how a team operates, so that the learner doesn't
- * conclude that those don't matter. It names the ones that apply, and is '' if the model has no such settings.
+ * Returns a note that comparisons leave operating procedures (restarting, promoting and fencing) alone, although they
+ * can affect the result. It names the ones that apply, and is '' if the model has no such settings.
  */
 export function describeOperationsCaveat(model: DesignModel, settings: SettingValues): string {
   const operatingSettings = model.settings.filter(({ operating }) => operating);
@@ -38,9 +39,12 @@ export function describeOperationsCaveat(model: DesignModel, settings: SettingVa
   return `We don’t compare ways to restart, promote or fence a server, because the model can’t see everything they can lose.${dependencyNote}`;
 }
 
-/** Names the form fields that affect the risk although no listed change covers them. Returns '' if there are none. */
+/**
+ * Names the settings that affect this risk but that none of our suggested changes touches. Returns '' if there are
+ * none.
+ */
 function describeUnlistedChanges(unlistedChanges: readonly UnlistedChange[], risk: RiskRef): string {
-  const relevantChanges = unlistedChanges.filter(({ against }) => belongsToRisk(against, risk));
+  const relevantChanges = unlistedChanges.filter(({ against: affectedRisk }) => belongsToRisk(affectedRisk, risk));
   const labels = [...new Set(relevantChanges.map(({ label }) => `“${label}”`))];
   if (labels.length === 0) return '';
   return `In the model, the fault count also depends on ${labels.join(' and ')}. You can test other values in Quorum, but we haven’t checked what changing them does to a system that already has data.`;

@@ -30,7 +30,7 @@ export interface ActiveWhatIf {
 
 export type LabState = ReturnType<typeof createLabState>;
 
-export function createLabState(entries: readonly CatalogEntry[], initialSettings: LabSettings) {
+export function createLabState(catalog: readonly CatalogEntry[], initialSettings: LabSettings) {
   const settings = signal(initialSettings);
   /**
    * A message for the learner, such as why the settings are invalid or why a link no longer leads to the same moment.
@@ -48,14 +48,16 @@ export function createLabState(entries: readonly CatalogEntry[], initialSettings
   const time = signal(0);
   /** Whether the learner asked for the next event and none happened. */
   const isQuiet = signal(false);
-  /** The settings that restore the learner's own run, while a what-if question has another cluster on the board. */
+  /**
+   * The settings of the learner's own run, saved while a what-if question replaces that run so that it can be restored.
+   */
   const ownRunSettings = signal<LabSettings | null>(null);
   /** Whether the lab is showing its introduction, with a run that the learner hasn't touched. */
   const isIntro = signal(false);
 
   /** The comparison that the run on the board belongs to. */
   const comparison = signal<RunComparison | null>(null);
-  /** Whether a link opened the comparison dialog itself, and the learner hasn't closed it yet. */
+  /** True while the comparison dialog is open because the URL asked for it. */
   const isComparisonLinked = signal(false);
 
   /** Returns the moment being viewed, without subscribing to any signal. */
@@ -80,7 +82,8 @@ export function createLabState(entries: readonly CatalogEntry[], initialSettings
   const viewHistoryEntry = (index: number): void => {
     const history = progress.peek()?.run.history() ?? [];
     viewedIndex.value = index >= history.length - 1 ? null : Math.max(-1, index);
-    // Without an entry, the time is 0, or that of the oldest entry if earlier ones have been dropped from the history.
+    // Before the first entry, use the start of the retained history: 0, or the oldest entry's time if earlier ones have
+    // been dropped. For the latest moment, `publishRun` overwrites the time.
     time.value = history[index]?.at ?? (history.length < (progress.peek()?.moveCount ?? 0) ? (history[0]?.at ?? 0) : 0);
     publishRun();
   };
@@ -92,8 +95,9 @@ export function createLabState(entries: readonly CatalogEntry[], initialSettings
     ownRunSettings.value = null;
     isIntro.value = false;
     viewedIndex.value = null;
-    const startResult = startRunWithComparison(entries, nextSettings);
+    const startResult = startRunWithComparison(catalog, nextSettings);
     comparison.value = startResult.comparison;
+    // `changed` is a location in the changed run. A link that has one opens that run instead of the dialog.
     isComparisonLinked.value = startResult.comparison !== null && nextSettings.changed === undefined;
     error.value = startResult.error;
     settings.value = startResult.settings;
@@ -102,7 +106,7 @@ export function createLabState(entries: readonly CatalogEntry[], initialSettings
 
   startRun(initialSettings);
   return {
-    entries,
+    entries: catalog,
     settings,
     error,
     progress,

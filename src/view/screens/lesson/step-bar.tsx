@@ -19,15 +19,16 @@ interface StepBarProps {
 }
 
 /**
- * The lesson's progress bar. It shows either the main steps and the wrap-up, or the wrap-up and the extra steps. The
- * other group of steps is collapsed into one button of small dots.
+ * The lesson's progress bar. It shows a dot for each step in the current group (main or extra), and one for the
+ * wrap-up. The other group collapses into one button of small dots. The learner sees extra steps as "optional" steps.
  */
-export function StepBar({ model, turnPage }: StepBarProps) {
+export function StepBar({ model, turnPage: clearFragmentThen }: StepBarProps) {
   const state = model.state.value;
   const { section, at: position, repeated: retryIndexes } = state;
   const missedDescriptionId = useId();
   const isInExtraSteps = isExtraStep(section, position);
-  // After the steps, and during a retry round, every step's dot is lit.
+  // Once the learner is past the last step (so `position` isn't an index), and during a retry round, every step's dot
+  // is lit.
   const lastLitIndex = typeof position === 'number' && retryIndexes.length === 0 ? position : section.steps.length;
   const missedIndexes = listMissedSteps(state);
   const stepDots = section.steps.map((_, index): StepDot => {
@@ -44,12 +45,12 @@ export function StepBar({ model, turnPage }: StepBarProps) {
   });
   const mainDots = stepDots.slice(0, section.mainSteps);
   const extraDots = stepDots.slice(section.mainSteps);
-  const isAtWrapUp = typeof position !== 'number';
+  const isPastSteps = typeof position !== 'number';
   const wrapUpDot: StepDot = {
     name: 'Go to wrap-up',
     isSquare: true,
     isLit: hasLessonEnded(state),
-    isCurrent: isAtWrapUp,
+    isCurrent: isPastSteps,
     navigate: model.goToEnd,
   };
   const visibleDots = isInExtraSteps ? [wrapUpDot, ...extraDots] : [...mainDots, wrapUpDot];
@@ -59,7 +60,13 @@ export function StepBar({ model, turnPage }: StepBarProps) {
     ? `Optional step ${currentIndex} of ${extraDots.length}`
     : `Step ${currentIndex + 1} of ${mainDots.length}`;
   const renderCollapsedDots = (name: string, count: number, navigate: () => void) => (
-    <button type="button" class={styles.dots} title={name} aria-label={name} onClick={() => turnPage(navigate)}>
+    <button
+      type="button"
+      class={styles.dots}
+      title={name}
+      aria-label={name}
+      onClick={() => clearFragmentThen(navigate)}
+    >
       {Array.from({ length: count }, (_, index) => (
         <i key={index} />
       ))}
@@ -69,7 +76,7 @@ export function StepBar({ model, turnPage }: StepBarProps) {
     <nav class={styles.bar} aria-label="Steps in this section" data-step-bar>
       {isInExtraSteps && renderCollapsedDots('Go to main steps', mainDots.length, () => model.goTo(0))}
       <div class={styles.steps}>
-        <ProgressDots dots={visibleDots} currentIndex={currentIndex} label={isAtWrapUp ? 'Wrap-up' : label} />
+        <ProgressDots dots={visibleDots} currentIndex={currentIndex} label={isPastSteps ? 'Wrap-up' : label} />
         <span hidden id={missedDescriptionId}>
           Missed on the first try
         </span>
@@ -80,9 +87,10 @@ export function StepBar({ model, turnPage }: StepBarProps) {
               type="button"
               title={dot.name}
               aria-label={dot.name}
+              // A hollow dot marks a missed step.
               aria-describedby={dot.isHollow ? missedDescriptionId : undefined}
               aria-current={dot.isCurrent ? 'step' : undefined}
-              onClick={() => turnPage(dot.navigate)}
+              onClick={() => clearFragmentThen(dot.navigate)}
             />
           ))}
         </div>

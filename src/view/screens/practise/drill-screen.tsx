@@ -23,7 +23,10 @@ interface DrillData {
   readonly bank: CheckBank;
 }
 
-/** Lets the learner practise one drill family for as long as they like, in sets of five. */
+/**
+ * Lets the learner practise one drill family (generated questions on one topic) for as long as they like, in sets of
+ * five.
+ */
 export const drillScreen: Screen<DrillData> = {
   isFocused: true,
   load: async (params, content) => {
@@ -39,9 +42,9 @@ function DrillView({ data: { family, bank } }: { readonly data: DrillData }) {
   const services = useServices();
   const model = useMemo(() => createDrillModel(services, family, bank), []);
   const { open: currentDrill, work: questionProgress, answers, error } = model.state.value;
-  // The index of this set's first answer. `number` is 1-based, so `number - 1` of the set's answers come before the
-  // current drill. Rounding down discards the drill's own answer, if it has one.
-  const setStartIndex =
+  // `answers` spans every set. Subtract this set's earlier drills (`number` is 1-based), and then round down to a set
+  // boundary, in case the current drill has already been answered.
+  const firstAnswerIndexOfSet =
     DRILLS_PER_SET * Math.floor((answers.length - (currentDrill?.number ?? 0) + 1) / DRILLS_PER_SET);
   const isDrillOpen = currentDrill !== null;
   const collection = useCollection();
@@ -61,7 +64,7 @@ function DrillView({ data: { family, bank } }: { readonly data: DrillData }) {
         currentDrill && (
           <QuestionProgressDots
             count={DRILLS_PER_SET}
-            answers={answers.slice(setStartIndex).map(({ isRight }) => isRight)}
+            answers={answers.slice(firstAnswerIndexOfSet).map(({ isRight }) => isRight)}
             currentIndex={currentDrill.number - 1}
             label={`Question ${currentDrill.number} of ${DRILLS_PER_SET}`}
           />
@@ -91,8 +94,8 @@ function DrillView({ data: { family, bank } }: { readonly data: DrillData }) {
 interface BetweenSetsProps extends DrillData {
   readonly model: DrillModel;
   /**
-   * A phrase such as "tomorrow" that says when the family's card comes back after a miss, or `null` if there's nothing
-   * to report.
+   * A phrase such as "tomorrow" that says when the family's first card comes back after a miss, or `null` if there's
+   * nothing to report.
    */
   readonly cardReturnText: string | null;
 }

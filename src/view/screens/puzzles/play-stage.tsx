@@ -51,9 +51,12 @@ interface MoveHint {
 }
 
 /**
- * A round in progress, from its opening to its last move. The situation (the round's background text) and the goal are
- * above the board, and the buttons below it. While the player is claiming that the round is impossible, the example
- * attempt or the claim's question is shown instead.
+ * A round in progress. The situation (the round's background text) and the goal are above the board, and the buttons
+ * below it. While the player is claiming that the round is impossible, the example attempt or the claim's question is
+ * shown instead.
+ *
+ * There are two ways to claim. A round with a `claim` uses `useClaim` and `ClaimStage`. Rounds from earlier releases
+ * have `reasons` instead, and use `useRefutation` and `ClaimDialog`.
  */
 export function PlayStage(stageProps: PuzzleStageProps): VNode {
   const { model, roundInPlay, attempt } = stageProps;
@@ -69,7 +72,7 @@ export function PlayStage(stageProps: PuzzleStageProps): VNode {
   const { submitClaim, refutation } = useRefutation(stageProps);
   const { activeClaim, isWatchingExample, setWatchingExample, claimButton, openClaim, endClaim } = useClaim(stageProps);
   const goalParts = evaluateGoalParts(game, round, replay);
-  const isSplit = useIsSplit();
+  const isSplitLayout = useIsSplit();
   const { placement: situationPlacement, dismissSituation } = useSituation(stageProps, {
     isDeadEnd: deadEndReason !== undefined,
     isClaiming: activeClaim !== undefined,
@@ -87,8 +90,8 @@ export function PlayStage(stageProps: PuzzleStageProps): VNode {
   if (activeClaim) {
     return <ClaimStage {...stageProps} claim={activeClaim} onWatch={() => setWatchingExample(true)} onEnd={endClaim} />;
   }
-  const usesStageBoard = !hasTimeline(game);
-  const Board = usesStageBoard ? CustomGameBoard : RoundTimeline;
+  const usesCustomBoard = !hasTimeline(game);
+  const Board = usesCustomBoard ? CustomGameBoard : RoundTimeline;
   const closeDialog = (): void => setOpenDialog(null);
   const openGuessDialog = model.state.value.isTooLateToGuess ? undefined : () => setOpenDialog('guess');
   const showsGuessPrompt = situationPlacement === 'first' || situationPlacement === 'pinned';
@@ -114,8 +117,9 @@ export function PlayStage(stageProps: PuzzleStageProps): VNode {
       </>
     );
   }
-  // At a dead end, a timeline shows how the mistake plays out, and the goal has to describe that same moment.
-  const displayedReplay = deadEndReason === undefined || usesStageBoard ? replay : playOutMistake(roundInPlay, attempt);
+  // At a dead end, a timeline plays on to show the consequences, so evaluate the goal at that later position.
+  const displayedReplay =
+    deadEndReason === undefined || usesCustomBoard ? replay : playOutMistake(roundInPlay, attempt);
   const keepPlaying = (): void => {
     setDismissedDeadEnd(replay.indexes);
     announce(describeLastTap(stageProps, board));
@@ -127,7 +131,7 @@ export function PlayStage(stageProps: PuzzleStageProps): VNode {
         round={round}
         parts={displayedReplay === replay ? goalParts : evaluateGoalParts(game, round, displayedReplay)}
         counter={formatRoundCounter(stageProps, board, displayedReplay)}
-        canCollapse={usesStageBoard && !isAtRoundStart(roundInPlay, attempt)}
+        canCollapse={usesCustomBoard && !isAtRoundStart(roundInPlay, attempt)}
       />
       {guessControls}
       <Board
@@ -136,7 +140,7 @@ export function PlayStage(stageProps: PuzzleStageProps): VNode {
         caption={deadEndReason ? <DeadEndFeedback why={deadEndReason} /> : renderCaption(stageProps, board, refutation)}
         showsMistake={deadEndReason !== undefined}
       />
-      {isSplit && usesStageBoard && (
+      {isSplitLayout && usesCustomBoard && (
         <aside class={styles.history} aria-label="Messages over time">
           <RunSoFar {...stageProps} />
         </aside>
@@ -196,7 +200,7 @@ function renderCaption(stageProps: PuzzleStageProps, board: RoundBoard, refutati
   );
 }
 
-/** The box is neutral, because in an impossible round the failure is the lesson. */
+/** The box isn't styled as wrong, because in an impossible round the player is meant to reach a dead end. */
 const DeadEndFeedback = ({ why }: { readonly why: string }): VNode => (
   <FeedbackBox isRight={undefined}>
     <p data-lost>
@@ -205,8 +209,8 @@ const DeadEndFeedback = ({ why }: { readonly why: string }): VNode => (
   </FeedbackBox>
 );
 
-const describeHintedMove = ({ moves, shown }: RoundBoard): string =>
-  `A good next move: ${moves.find(({ index }) => index === shown)?.sentence}.`;
+const describeHintedMove = ({ moves, shown: hintedMoveIndex }: RoundBoard): string =>
+  `A good next move: ${moves.find(({ index }) => index === hintedMoveIndex)?.sentence}.`;
 
 const describeOpening = (openingMoveCount: number): string =>
   openingMoveCount === 0 ? '' : `The round starts with ${formatCount(openingMoveCount, 'move')} already made.`;

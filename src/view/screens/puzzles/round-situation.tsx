@@ -16,10 +16,10 @@ import type { PuzzleStageProps } from './stage-props.ts';
 
 /** The background that a player needs before the goal makes sense. */
 export function RoundSituation({ model }: Pick<PuzzleStageProps, 'model'>): VNode {
-  const { round, arrival } = model.state.value;
+  const { round, arrival: visitStart } = model.state.value;
   return (
     <div class={classNames(styles.told, playStyles.situation)} role="note" aria-label="Situation" data-situation>
-      {arrival?.round === round && arrival.hasSkippedLessonRounds && (
+      {visitStart?.round === round && visitStart.hasSkippedLessonRounds && (
         <p class={playStyles.skipped}>{describeSkippedRounds(model.puzzle, round)}</p>
       )}
       {getSituationTexts(model).map((text) => (
@@ -29,7 +29,10 @@ export function RoundSituation({ model }: Pick<PuzzleStageProps, 'model'>): VNod
   );
 }
 
-/** A round opens with the focus on the puzzle's title or on the goal, so this announces the rest to screen readers. */
+/**
+ * When a round opens, reads out the situation, the goal (unless it has the focus) and the reminder that the round may
+ * be impossible.
+ */
 export function useOpeningAnnouncement({ model, roundInPlay, attempt }: PuzzleStageProps): void {
   useEffect(() => {
     if (!isAtRoundStart(roundInPlay, attempt)) return;
@@ -43,14 +46,14 @@ export function useOpeningAnnouncement({ model, roundInPlay, attempt }: PuzzleSt
 }
 
 /**
- * Returns the situation's paragraphs. The first round uses the puzzle's `intro`, or else its story and the rules. A
- * later round only says what has changed (`change`), unless the visit started there. That player hasn't read the
- * earlier rounds, so they get the story and the rules.
+ * Returns the situation's paragraphs. The first round, which has no `change`, uses the puzzle's `intro`, or else the
+ * story and the round's `rules`. A later round only says what has changed. But a player who starts at a later round
+ * hasn't read the earlier ones, so they get the story and the `rules`, or `change` if the round has none.
  */
 function getSituationTexts({ puzzle: { intro, story }, state }: PuzzleModel): readonly string[] {
-  const { round, arrival } = state.value;
+  const { round, arrival: visitStart } = state.value;
   const { change, rules } = round;
-  if (change !== undefined) return arrival?.round === round ? [...story, rules ?? change] : [change];
+  if (change !== undefined) return visitStart?.round === round ? [...story, rules ?? change] : [change];
   return intro === undefined ? [...story, ...(rules === undefined ? [] : [rules])] : [intro];
 }
 

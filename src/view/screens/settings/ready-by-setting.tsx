@@ -19,7 +19,10 @@ interface ReadyBySettingProps {
   readonly plan: OutlookInput;
   /** The progress towards the deadline, or `null` if no deadline is in effect. */
   readonly deadline: Deadline | null;
-  /** The ID of the module that the deadline applies to, or an empty string for the whole course. */
+  /**
+   * The state of the module picker. `value` is the ID of the module that the deadline applies to, or '' for the whole
+   * course.
+   */
   readonly module: { readonly value: string; readonly onChange: (value: string) => void };
   readonly weekdays: WeekdaysSettingProps;
   /** The deadline's date, or 0 if none is set. */
@@ -28,32 +31,43 @@ interface ReadyBySettingProps {
 }
 
 /**
- * Sets the date by which the learner wants to have started every card in the course or a module, and shows what's left.
+ * The deadline picker. The goal is to have started every card in the course (or in one module) by that date. It also
+ * shows the remaining work.
  */
-export function ReadyBySetting({ plan, deadline, module, weekdays, value, onChange }: ReadyBySettingProps) {
+export function ReadyBySetting({
+  plan,
+  deadline: deadlineProgress,
+  module: moduleField,
+  weekdays,
+  value: deadlineDay,
+  onChange,
+}: ReadyBySettingProps) {
   const id = useId();
   const inputRef = useRef<HTMLInputElement>(null);
-  const [draftText, setDraftText] = useDraftValue(value, toDateInputValue);
+  const [draftText, setDraftText] = useDraftValue(deadlineDay, toDateInputValue);
   const { content } = useServices();
   const [modules, setModules] = useState<readonly ModuleSummary[]>([]);
   useEffect(
     () =>
       void content.track().then(
         (track) => setModules(track.modules),
+        // If the course can't be loaded, the picker only offers "The whole course".
         () => {},
       ),
     [],
   );
-  const paragraphs = deadline ? describeDeadline(deadline, plan) : [describeNoDeadline(plan, module.value)];
+  const paragraphs = deadlineProgress
+    ? describeDeadline(deadlineProgress, plan)
+    : [describeNoDeadline(plan, moduleField.value)];
   const { today } = plan;
   const maxDay = today + MAX_DAYS_TO_DEADLINE;
   // 0 clears the deadline. The saved date is allowed even if it has passed, so that it isn't flagged as invalid.
-  const isAllowed = (day: StudyDay) => day === 0 || day === value || (day >= today && day <= maxDay);
+  const isAllowed = (day: StudyDay) => day === 0 || day === deadlineDay || (day >= today && day <= maxDay);
   const isValid = isAllowed(parseDateInputValue(draftText));
   const updateDate = (text: string) => {
     setDraftText(text);
     const day = parseDateInputValue(text);
-    if (day !== value && isAllowed(day)) onChange(day);
+    if (day !== deadlineDay && isAllowed(day)) onChange(day);
   };
   const clear = () => {
     updateDate('');
@@ -78,16 +92,16 @@ export function ReadyBySetting({ plan, deadline, module, weekdays, value, onChan
           aria-describedby={`${id}-words`}
           onChange={(event) => updateDate(event.currentTarget.value)}
         />
-        {value > 0 && <Button onClick={clear}>Clear</Button>}
+        {deadlineDay > 0 && <Button onClick={clear}>Clear</Button>}
       </div>
-      {value >= today && <WeekdaysSetting {...weekdays} />}
+      {deadlineDay >= today && <WeekdaysSetting {...weekdays} />}
       <SelectField
         label="What to learn by then"
         options={[
           ['', 'The whole course'],
           ...modules.map(({ id: moduleId, title }) => [moduleId, `${moduleId} ${title}`] as const),
         ]}
-        {...module}
+        {...moduleField}
       />
       <div class="stack tight quiet" id={`${id}-words`} aria-live="polite">
         {(isValid ? paragraphs : ['Choose a date between today and a year from now.']).map((text) => (
@@ -97,7 +111,7 @@ export function ReadyBySetting({ plan, deadline, module, weekdays, value, onChan
       {plan.newDeadlineCardCount > 0 && (
         <Button
           variant="quiet"
-          href={href(`/cards/${serialiseCardFilter({ module: module.value, from: 'course', show: 'new' })}`)}
+          href={href(`/cards/${serialiseCardFilter({ module: moduleField.value, from: 'course', show: 'new' })}`)}
         >
           See or cram the remaining cards
         </Button>

@@ -12,7 +12,7 @@ interface StorageKindProps {
 }
 
 /** Pretty-prints a value as lines of JSON, keeping each array of strings on one line. */
-const formatJsonLines = (value: unknown): readonly string[] =>
+const prettyPrintJsonAsLines = (value: unknown): readonly string[] =>
   JSON.stringify(value, null, 2)
     // Matches a multi-line array that contains only strings, and rewrites it as `["GET", "PUT"]`.
     .replace(/\[\s+("[^[\]{}]*")\s+\]/g, (_match, items: string) => `[${items.replace(/\s*\n\s*/g, ' ')}]`)
@@ -27,8 +27,8 @@ const s3AccessPolicy = {
 };
 
 /**
- * Without `expires_in`, a GitHub token expires after 30 days, and a browser isn't allowed to read the expiry date. The
- * link doesn't prefill any permission, because that reportedly preselects all of the learner's repositories.
+ * The link asks for a token with no expiry, because the default is 30 days and a browser can't read the date to warn
+ * the learner. It doesn't prefill any permission, because that reportedly preselects all of the learner's repositories.
  */
 const NEW_GITHUB_TOKEN_URL = 'https://github.com/settings/personal-access-tokens/new?name=Quorum&expires_in=none';
 
@@ -74,6 +74,7 @@ export function StorageInstructions({ kind }: StorageKindProps) {
       </ol>
     );
   }
+  // The remaining kind is `s3`.
   return (
     <ol class={`bullets ${styles.steps}`}>
       <li>
@@ -84,7 +85,7 @@ export function StorageInstructions({ kind }: StorageKindProps) {
         <Disclosure summary="Access policy">
           <CodeBlock
             language="json"
-            lines={formatJsonLines(s3AccessPolicy)}
+            lines={prettyPrintJsonAsLines(s3AccessPolicy)}
             caption="Fill in your bucket’s name, and your folder if you use one"
           />
         </Disclosure>
@@ -112,15 +113,15 @@ export function StorageInstructions({ kind }: StorageKindProps) {
 export function CorsSettings({ kind }: StorageKindProps) {
   if (kind === 'github') return null;
   return kind === 's3' ? (
-    <CodeBlock language="json" lines={formatJsonLines([buildCorsRule(siteOrigin())])} caption="CORS rule" />
+    <CodeBlock language="json" lines={prettyPrintJsonAsLines([buildCorsRule(siteOrigin())])} caption="CORS rule" />
   ) : (
     <CodeBlock language="text" lines={buildGiteaCorsConfig(siteOrigin())} caption="In app.ini" />
   );
 }
 
 /**
- * The CORS settings for storage that has worked before. They're collapsed because an outage is more likely than a
- * change to the settings.
+ * Shown when storage that has worked before can't be reached. It's collapsed because an outage is more likely than a
+ * change to the CORS settings.
  */
 export function CollapsibleCorsSettings({ kind }: StorageKindProps) {
   if (kind === 'github') return null;

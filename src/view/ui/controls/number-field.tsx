@@ -3,7 +3,7 @@ import { useEffect, useId } from 'preact/hooks';
 import { useShortcuts } from './shortcuts.ts';
 import { announce } from '#view/ui/layout/live-region.tsx';
 import fieldStyles from './number-field.module.css';
-import styles from '#view/ui/answers/option.module.css';
+import optionStyles from '#view/ui/answers/option.module.css';
 import { describeAmbiguousNumber } from './number-input.ts';
 import { enterKeyProps } from './enter-key.ts';
 import { scrollFieldIntoView } from './scroll-field-into-view.ts';
@@ -20,7 +20,7 @@ interface NumberFieldProps {
   readonly onInput: (value: string) => void;
   /** Called when Enter is pressed. Without it, Enter has its default behaviour. */
   readonly onSubmit?: (() => void) | undefined;
-  /** The error to show if the text isn't a number. */
+  /** A validation error from the caller. It replaces the warning about an ambiguous number. */
   readonly error?: string | undefined;
 }
 
@@ -41,7 +41,7 @@ export function NumberField(props: NumberFieldProps) {
   );
   return (
     <div class="stack roomy">
-      <label class={isLabelShown ? styles.legend : 'hidden-text'} for={id}>
+      <label class={isLabelShown ? optionStyles.legend : 'hidden-text'} for={id}>
         {label}
       </label>
       <div class={fieldStyles.field}>

@@ -1,5 +1,5 @@
 /**
- * The name of a module's accent colour, from `tokens.css` or the course's `hues`. Setting it as an element's `data-hue`
- * applies it to everything inside.
+ * The name of a course module's accent colour, from `tokens.css` or the course's `hues`. An element's `data-hue`
+ * attribute sets the accent for everything inside it.
  */
 export type Hue = string;

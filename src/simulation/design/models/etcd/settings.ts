@@ -22,6 +22,7 @@ export const etcdSettings: readonly DesignSetting[] = [
   {
     id: 'reads',
     label: 'Reads go to',
+    // With no choices, the setting doesn't apply.
     choices: ({ consistency, learners }) =>
       consistency === 'linearizable' && learners === '0'
         ? []
@@ -38,6 +39,8 @@ export const etcdSettings: readonly DesignSetting[] = [
       id: 'repair',
       label: 'When disks are lost, the operator',
       help: 'The first two choices apply once the majority is lost. Until then, a member that loses its disk is removed and added back.',
+      // This is an operating procedure, so comparisons never change it. `unarranged` is the value for a team with no
+      // plan.
       operating: { unarranged: 'snapshot' },
     },
     'snapshot',
@@ -60,7 +63,7 @@ export const validateEtcdSettings = ({ consistency, reads }: SettingValues): str
     : null;
 
 export interface Config {
-  /** The zone of each voting member, followed by the learner's zone if there is one. The first zone is the largest. */
+  /** The zone of each voting member, followed by the learner's zone if there is one. Zone 0 has the most members. */
   readonly zones: readonly number[];
   readonly voterCount: number;
   readonly majority: number;

@@ -22,7 +22,7 @@ export interface State {
   readonly client: 'idle' | 'waiting' | 'unsure' | 'confirmed';
   /** Whether a retry has applied the change a second time. */
   readonly isDoneTwice: boolean;
-  /** The member that served a stale read, if any. */
+  /** The index of the member that served a stale read, if any. */
   readonly staleAt: number | null;
   /** Whether the operator has given up on the old cluster. */
   readonly isAbandoned: boolean;
@@ -52,8 +52,8 @@ export function findVoters(config: Config, state: State, predicate: (member: Mem
 }
 
 /**
- * Returns the leader that's up and that a majority still follows (they're up and not in a later term), or -1 if there
- * isn't one. The leader of a rebuilt cluster doesn't need a majority of the old members.
+ * Returns the index of a running leader for which a majority of the voters are up and not in a later term, or -1 if
+ * there isn't one. The leader of a rebuilt cluster doesn't need a majority of the old members.
  */
 export function findWorkingLeader(config: Config, state: State): number {
   const hasMajority = (leader: Member): boolean =>
@@ -72,8 +72,10 @@ export function pickCommitQuorum(config: Config, state: State, leader: number): 
 }
 
 /**
- * Members with the same key are interchangeable. The reason why a member is unavailable doesn't matter, unless it's a
- * leader that has missed the write. Zones don't matter either, because a zone can only be lost as the first fault.
+ * Members with the same key are interchangeable. A `gone` or `wiped` member is keyed by its status alone. A member
+ * that's down, paused or cut off is keyed by `write` alone, unless it's a leader that has missed the write.
+ *
+ * The key leaves out the zone. A zone can only be lost as the first fault, so after that a member's zone has no effect.
  */
 export function memberKey(state: State, { status, isLeader, term, write }: Member): string {
   if (status === 'gone' || status === 'wiped') return status;
@@ -87,5 +89,7 @@ export function etcdStateKey({ voterCount }: Config, state: State): string {
   const memberKeys = state.members.map((member) => memberKey(state, member));
   const { term, client, isDoneTwice, staleAt, isAbandoned, rebuilt } = state;
   const learnerKey = memberKeys.splice(voterCount).join();
+  // Term numbers are left out, so that repeated elections don't keep creating new states. The members' keys say who's
+  // in an old term, and the first term is kept apart because some rules test for it (see `pruneEtcdMoves`).
   return `${memberKeys.sort().join()} ${learnerKey} ${term === 1}${client}${isDoneTwice}${staleAt !== null}${isAbandoned}${rebuilt}`;
 }

@@ -15,8 +15,8 @@ const SHAPES_BY_KIND: Readonly<Record<MessageDisplayKind, ShapePaths>> = {
 };
 
 /**
- * A message's icon, drawn around the origin: a tick for a response, a stop sign for a rejection, and otherwise an
- * envelope, which is filled for data and small for a routine message.
+ * A message's icon, drawn around the origin: a tick in a circle for `answer`, a dash in a diamond for `refusal`, and
+ * otherwise an envelope. The stylesheet fills the envelope for `data` and shrinks it for `routine`.
  */
 export function MessageShape({ kind }: { readonly kind: MessageDisplayKind }) {
   const [outline, symbol] = SHAPES_BY_KIND[kind];
