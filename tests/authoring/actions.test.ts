@@ -1,4 +1,7 @@
-/** Contract tests for step actions, which run against each action's sample. */
+/**
+ * Contract tests for every kind of step action (a step's `ask`, such as a multiple-choice question or a dial), run
+ * against the sample that the action defines. An action is "marked" if its answers are graded as correct or incorrect.
+ */
 import { describe, expect, test } from 'vitest';
 import { getActionAuthoring } from '#authoring/actions.ts';
 import { measureWorkload } from '#authoring/reading-time.ts';

@@ -28,9 +28,9 @@ const adviceEntries = designs.flatMap(({ id, restsOn, advice = [] }) =>
 );
 const getAdviceText = ({ why, price, requires = '', trap = '' }: DesignAdvice): string =>
   [why, price, requires, trap].join(' ');
-/** Returns the names of the advice entries that break `rule`. */
-const findViolations = (rule: (entry: (typeof adviceEntries)[number]) => boolean): readonly string[] =>
-  adviceEntries.filter((entry) => !rule(entry)).map(({ name }) => name);
+/** Returns the names of the advice entries for which `isValid` returns false. */
+const findViolations = (isValid: (entry: (typeof adviceEntries)[number]) => boolean): readonly string[] =>
+  adviceEntries.filter((entry) => !isValid(entry)).map(({ name }) => name);
 
 /** Matches a shell, Redis or SQL command with arguments, inside backticks. */
 const COMMAND_PATTERN =
@@ -39,6 +39,7 @@ const COMMAND_PATTERN =
 const PROCEDURE_STEP_PATTERN = /\b[Ss]teps? \d|(^|\s)\d\. |\b(Check that|Verify|Wait until|Run this)\b/;
 
 test('no advice includes steps, a command or a success check, and no recorded run follows advice', () => {
+  // Make sure that the advice was loaded, since an empty list would pass every check below.
   expect(adviceEntries.length).toBeGreaterThan(60);
   expect(findViolations(({ advice }) => !advice.steps && !advice.untriedWhen)).toEqual([]);
   expect(

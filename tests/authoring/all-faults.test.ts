@@ -10,7 +10,10 @@ import { buildNextLedger } from '#authoring/release/releases.ts';
 import { parseFixture, toContentFiles, getFixtureItem, fixturePaths, type CourseFixture } from './fixture.ts';
 import { getFixtureAsk, getFixtureStep, stepsFixture } from './steps-fixture.ts';
 
-/** Expects one issue containing each of `expectedMessages`, in order. The file at `invalidJsonPath` is corrupted. */
+/**
+ * Applies `editFixture` to the steps fixture, and expects one issue containing each of `expectedMessages`, in order. If
+ * `invalidJsonPath` is given, that file's text is replaced with invalid JSON.
+ */
 function expectIssues(
   editFixture: (fixture: CourseFixture) => unknown,
   expectedMessages: readonly string[],
@@ -37,8 +40,8 @@ const buildTable = (firstColumnFields: object = {}, firstCell = 'open') => ({
 });
 const TOO_WIDE_WORD = 'incomprehensibilitiesandmoreofthem';
 /**
- * Edits a step that can be changed in isolation: no other picture is based on its picture, and the action that it's
- * given here doesn't change the picture.
+ * Sets `fields` on the step `who-has-a-quay`, which is safe to edit because no other picture is based on its picture.
+ * Its action is replaced with a multiple-choice question, which doesn't change the picture.
  */
 const editPictureStep = (fixture: CourseFixture, fields: object): object =>
   assignFields(getFixtureStep(fixture, 'who-has-a-quay'), { ask: getFixtureAsk(fixture, 'choose'), ...fields });

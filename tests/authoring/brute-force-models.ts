@@ -70,6 +70,7 @@ const checkersByModel: Readonly<Record<string, (accesses: readonly RegisterAcces
 };
 
 export const checkedModels: ReadonlySet<string> = new Set(Object.keys(checkersByModel));
+/** Returns false for a model that has no checker, so compare with `checkedModels` first. */
 export const isForbiddenByModel = (model: string, accesses: readonly RegisterAccess[]): boolean =>
   checkersByModel[model]?.(accesses) === false;
 
@@ -107,7 +108,7 @@ function buildCausalOrder(accesses: readonly RegisterAccess[]): Precedence {
   return (a, b) => canReach(a, b, new Set());
 }
 
-/** Whether every client can arrange all writes and its own reads in a valid order that respects `precedes`. */
+/** Whether each client has a valid order of all writes and its own reads that respects `precedes`. */
 const hasOrderForEveryClient = (accesses: readonly RegisterAccess[], precedes: Precedence): boolean =>
   [...new Set(accesses.map(({ client }) => client))].every((client) =>
     hasValidOrder(
@@ -150,6 +151,10 @@ function applyAccess({ kind, register, value }: RegisterAccess, registers: Regis
   return (registers[register] ?? 0) === value ? registers : undefined;
 }
 
+/**
+ * Whether a single replica could have returned these results by running whole transactions one at a time. With
+ * `mustRespectRealTime` (strict serialisability), a transaction that ends before another starts must also run first.
+ */
 function isSerializable(accesses: readonly RegisterAccess[], mustRespectRealTime: boolean): boolean {
   const transactionNames = [...new Set(accesses.map(({ transaction }) => transaction))];
   const getTransactionAccesses = (name: string) => accesses.filter(({ transaction }) => transaction === name);
@@ -179,6 +184,7 @@ function isSerializable(accesses: readonly RegisterAccess[], mustRespectRealTime
 
 type RegisterOp = Pick<RegisterAccess, 'kind' | 'register' | 'value'>;
 
+/** A register's sequential behaviour. `step` returns the next value, or `undefined` for a read of the wrong value. */
 const registerSpec: SequentialSpec<number, RegisterOp> = {
   init: 0,
   step: (state, { kind, value }) => (kind === 'write' ? value : state === value ? state : undefined),

@@ -2,7 +2,8 @@ import { expect } from 'vitest';
 
 /**
  * Expects `text` to contain each caveat. A caveat such as `'outbox, unpublished'` is a comma-separated list of
- * technical terms. One sentence must contain all of them, in any order, so the wording around them can change.
+ * technical terms. One sentence must contain all of them, in any order, so the wording around them can change. Terms
+ * are matched as substrings, ignoring case.
  *
  * Choose terms that don't appear together in any other sentence of the text, or deleting the caveat would go unnoticed.
  * This can't tell whether the sentence is still true, so a person has to judge that.

@@ -164,7 +164,7 @@ test('the CAP theorem does not count an error as availability', () => {
   expectCaveats(explanation, ['availability, every node, non-error response']);
 });
 
-test('the feedback on figure 8 says that a log that’s behind loses votes rather than winning them', () => {
+test('the feedback on Raft’s Figure 8 says that a vote is refused if a log is behind', () => {
   const section = allSections(course).find(({ value }) => value.id === 'what-counts-as-committed');
   expectCaveats(JSON.stringify(findStepById(section?.value.steps ?? [], 'figure-eight')?.ask), ['refuse, if, behind']);
 });

@@ -4,7 +4,8 @@ import { parseFixture, type CourseFixture } from './fixture.ts';
 const cache = new Map<string, ReturnType<typeof compileFiles>>();
 
 /**
- * Hundreds of tests use the same few courses, so the result is cached and shared. Clone a file before passing it on.
+ * Compiles a fixture, and returns the output files by name. Hundreds of tests use the same few courses, so the result
+ * is cached and shared. Clone a file before passing it to code that might change it.
  */
 export function compileFixture(fixture: CourseFixture): ReadonlyMap<string, unknown> {
   const key = JSON.stringify(fixture);

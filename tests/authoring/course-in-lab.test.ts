@@ -26,7 +26,7 @@ const figures = files.flatMap(({ path, text }) =>
   findValuesByKey('simulation', JSON.parse(text)).map((value) => ({ path, figure: simulation.parse(value) })),
 );
 
-/** Returns the lab's state after a learner opens the link. */
+/** Simulates opening the link in the lab, and returns the resulting error, configuration and run. */
 function openLabLink(link: string) {
   const settings = parseLabFragment(link.slice(link.indexOf('#')))!;
   const { error, progress } = createLabModel([loadedProtocols.get(settings.protocol)!], settings);

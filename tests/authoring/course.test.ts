@@ -72,8 +72,8 @@ describe('this course’s own rules, beyond the content format', () => {
   test('no dial reads like “1 servers up”', () => {
     const readings = sections
       .flatMap(({ steps = [] }) => steps.flatMap(({ ask }) => (ask?.kind === 'dial' ? ask : [])))
-      .flatMap(({ positions, readings: names = [] }) =>
-        positions.flatMap(({ values = [] }) => values.map((value, index) => `${value} ${names[index]}`)),
+      .flatMap(({ positions, readings: readingNames = [] }) =>
+        positions.flatMap(({ values = [] }) => values.map((value, index) => `${value} ${readingNames[index]}`)),
       );
     expect(readings).not.toEqual([]);
     expect(readings.filter((reading) => /^1 \w+s\b/.test(reading))).toEqual([]);
@@ -114,6 +114,7 @@ describe('this course’s own rules, beyond the content format', () => {
   });
 
   test('a section’s title has no word that gives away the answer to its first question', () => {
+    // Find the words that a title shares with a correct option, but not with the question or any wrong option.
     const giveaways = sections.flatMap(({ title, guess, steps = [] }) => {
       const { text: facts = '', ask } = steps.find((step) => step.ask && listAskOptions(step.ask).length > 0) ?? {};
       const options = ask ? listAskOptions(ask) : (guess?.options ?? []);

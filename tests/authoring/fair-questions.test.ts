@@ -30,7 +30,7 @@ test.each([
   ['what-three-promises-prove', /highest ballot/],
   ['promoted-on-its-own', /semi-synchronous/],
   ['smallest-r-against-flicker', /unfinished/],
-])('%s grades a main card that covers the same idea', (id, terms) => {
+])('the question %s is linked to a main card that covers the same idea', (id, terms) => {
   expect(JSON.stringify(mainCards.find((card) => card.id === itemsById.get(id)?.card))).toMatch(terms);
 });
 

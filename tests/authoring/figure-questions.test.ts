@@ -1,4 +1,7 @@
-/** Replays the stored results of the figures' searches. `prove/figure-searches.slow.test.ts` reruns the searches. */
+/**
+ * A learner can ask whether a figure's protocol could ever fail, which a search answers. These tests check the stored
+ * results of those searches, and `prove/figure-searches.slow.test.ts` reruns the searches.
+ */
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { loadFigureClaims } from '#authoring/prove/figure-claims.ts';

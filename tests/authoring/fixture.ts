@@ -63,8 +63,10 @@ export const fixturePaths = {
   released: `${fixtureFolder}released.json`,
 };
 
+/** The path of the folder that holds the questions for the module's check (its exam). */
 export const checkFolder = `${fixtureFolder}modules/9.1/check/`;
 
+/** Serialises the fixture to the JSON files that an author would write, without touching the disk. */
 export function toContentFiles(fixture: CourseFixture): ContentFile[] {
   const moduleId = fixture.module.id;
   const contents: Record<keyof typeof fixturePaths, unknown> = {
@@ -109,6 +111,7 @@ export function toContentFiles(fixture: CourseFixture): ContentFile[] {
 /** The fixture has no simulated runs, so it doesn't need a working simulator. */
 export const failingSimulator: RunSimulation = () => failed({ path: '', reason: 'there is no simulator here' });
 
+/** Parses the fixture without linting it, and throws if it can't be parsed. */
 export function parseFixture(fixture: CourseFixture): Course {
   const course = parseCourse(toContentFiles(fixture), failingSimulator, fixture.drills);
   if (!course.ok) throw new Error(course.error.map(formatIssue).join('\n'));
@@ -231,6 +234,12 @@ export function getFixtureItem<Kind extends Item['kind']>(fixture: CourseFixture
   return item;
 }
 
+/**
+ * Returns a fresh copy of the fixture course, which a test can edit.
+ *
+ * Tests often refer to its 23 items by index: 0 to 15 are single-choice, followed by multiple-choice (16), ordering
+ * (17), matching (18), numeric (19), cloze (20), hot-spot (21) and predict (22).
+ */
 export function validFixture(): CourseFixture {
   return {
     track: buildTrack(),
@@ -493,7 +502,7 @@ const ferryNames = [
   'Perseus',
 ];
 
-/** Returns four items for each objective. The correct option is neither the longest nor the shortest. */
+/** Returns four items for each objective. The first option is correct, and is neither the longest nor the shortest. */
 function buildSingleChoiceItems(): Item[] {
   return ferryNames.map((ferry, index) => ({
     kind: 'single' as const,
@@ -606,7 +615,10 @@ export function addDeeperSection(fixture: CourseFixture): void {
   );
 }
 
-/** Gives the first single-choice item a twin whose second option is correct, and returns the original item. */
+/**
+ * Gives the first single-choice item a twin (a variant with one changed fact), and returns the original item. The
+ * twin's ID is `same-in-fog`, and its second option is correct.
+ */
 export function addTwin(fixture: CourseFixture, twinOverrides: object = {}): ItemOf<'single'> {
   const item = getFixtureItem(fixture, 'single');
   const whys = Object.fromEntries(item.options.map(({ id }) => [id, `In the fog, ${id} has its own reason.`]));

@@ -21,7 +21,10 @@ import { toContentFiles, validFixture } from './fixture.ts';
 
 const course = loadParsedCourse(repositoryRoot);
 
-/** Edits one of the course's puzzles, keeping only its first round, and returns the parsed round, repair and issues. */
+/**
+ * Edits one of the course's puzzles, keeping only its first round. Returns the parsed round, the puzzle's repair round
+ * (in which the player fixes the system) and any issues.
+ */
 function parseEditedPuzzle(
   id: string,
   roundOverrides: Partial<Round>,
@@ -110,6 +113,8 @@ describe('a figure', () => {
       timed: { seed: 1, until: 1000 },
     };
     const currentTexts = getEventTexts(simulation);
+    // A read ends by writing its value back. The old wording was “stores x” for both the write and the write-back, so
+    // `nth: 2` means the write-back.
     const writeBackIndex = currentTexts.indexOf('Client 1: writes x back.');
     expect(currentTexts.slice(0, writeBackIndex)).toContain('Client 1: writes x.');
     const says = [{ of: 'Client 1: stores x.', nth: 2, text: 'The reader writes.' }];

@@ -34,6 +34,7 @@ describe('the maps of consistency models', () => {
   test('agree with the simulator’s causal consistency checker', () => {
     for (const { history } of modelMaps.flatMap(({ models }) => models)) {
       const log = parseRegisterAccesses(history.operations).map(({ client, kind, register, value }) => ({
+        // The checker needs a numeric process ID, and uses `null` for a register's initial value, which is 0 here.
         process: client.charCodeAt(0),
         kind,
         key: register,

@@ -20,8 +20,8 @@ function getBlockText(section: Section, id: string): string {
 }
 
 /**
- * Returns the text at `module/section#block`. Like a link, this follows a block to the step that replaced it, or to
- * another section in the same module.
+ * Returns the text at `module/section#block`, or `''` if there isn't any. Like a link, this follows a block to the step
+ * that replaced it, or to another section in the same module.
  */
 function findTextAt(location: string): string {
   const [moduleId, sectionId, blockId = ''] = location.split(/[/#]/);
@@ -33,6 +33,7 @@ function findTextAt(location: string): string {
   );
 }
 
+// Each row is a location followed by caveats, in the format that `expectCaveats` describes.
 test.each([
   [
     '5.3/leaders-and-their-followers#synchronous-commit',

@@ -10,7 +10,7 @@ const course = getPinnedCourse();
 const { outages } = compileFiles(course).get('optional/outages') as OutagePages;
 const questions = outages.flatMap(({ moments }) => moments.flatMap(({ question }) => question ?? []));
 
-/** A guesser picks the option with the highest score. */
+/** A guesser picks the option with the highest score, and breaks ties at random. */
 const guessers: Record<string, (option: CompiledOutageOption, index: number) => number> = {
   longest: ({ text }) => text.length,
   shortest: ({ text }) => -text.length,
@@ -48,6 +48,7 @@ test.each(currentFormatOutages)(
   },
 );
 
+// Each pattern matches wording that would give away whether one of the outage's remedies is correct.
 test.each([
   ['cloudflare-2017', /roll out/],
   ['github-2018', /priority/],
@@ -55,8 +56,8 @@ test.each([
   ['matrix-2025', /intact|db-02 is empty/],
   ['posthog-2026', /versioning/i],
   ['zalando-2019', /restart|starts its pods|sized for/],
-])('%s does not recommend or dismiss a remedy before it is offered', (id, cue) => {
+])('%s does not recommend or dismiss a remedy before it is offered', (id, giveawayPattern) => {
   const { alert, diagnosis, remedy } = currentFormatOutages.find((outage) => outage.id === id)!;
   const evidence = diagnosis?.evidence.map(({ text }) => text) ?? [];
-  expect([alert.text, ...evidence, remedy.text, remedy.meaning, remedy.prompt].join(' ')).not.toMatch(cue);
+  expect([alert.text, ...evidence, remedy.text, remedy.meaning, remedy.prompt].join(' ')).not.toMatch(giveawayPattern);
 });

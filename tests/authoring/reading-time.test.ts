@@ -34,6 +34,7 @@ test('paragraphs, lists, incidents and tables count as running text, but figures
   const [quayWordCount, waterWordCount] = validFixture().section.screens.map((screen) =>
     countProseWords(screen.blocks),
   );
+  // The second screen has a paragraph, an incident, a list and a table, in that order.
   expect([quayWordCount, waterWordCount]).toEqual([5, 100 + 6 + 4 + 8]);
 });
 
@@ -48,6 +49,7 @@ test('200 words take a minute to read, whether in running text, the opening case
 });
 
 test('questions, code and cards only add to the time with exercises', () => {
+  // A code block adds 30 seconds, and a recall card adds 20.
   expect(measureAddedMinutes(({ section }) => (section.guess!.prompt += ` ${fillerText(200)}`))).toEqual([0, 1]);
   expect(
     measureAddedMinutes(({ section }) => section.screens[1]?.blocks.push({ ...codeBlock, lines: ['tide'] })),

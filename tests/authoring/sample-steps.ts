@@ -6,10 +6,15 @@ import type { CourseFixture } from './fixture.ts';
 import { convertToSteps } from './steps-fixture.ts';
 
 export const sampleAsks: readonly StepAction[] = Object.values(authoringByActionKind).map(({ sample }) => sample);
+/** The samples of the actions whose answers are graded as correct or incorrect. */
 export const markedSampleAsks: readonly StepAction[] = sampleAsks.filter((ask) => getActionRules(ask).marking);
 
 export const SAMPLE_WHY = 'Every reader learns this.';
 
+/**
+ * Wraps the action in a step, with a picture if the action needs or wants one, and a text and explanation if it's
+ * graded.
+ */
 export const buildSampleStep = (ask: StepAction): Step => ({
   id: 'sample',
   screen: 3,

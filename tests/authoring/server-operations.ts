@@ -12,6 +12,7 @@ const allowedCommandsByTool: Readonly<Record<string, RegExp>> = {
   nodetool: /^(status|info|netstats)/,
   patronictl: /^(list|show-config|history)/,
   pg_ctl: /^status/,
+  // The optional number is the value of an option, such as the port in `-p 6379`, which stays when `-p` is removed.
   'redis-cli':
     /^(\d+ )?(get|p?ttl|info|role|config get|cluster keyslot|sentinel (master|replicas|sentinels|ckquorum))/i,
   systemctl: /^(status|show)/,
@@ -44,6 +45,10 @@ function findToolChanges(code: string): readonly string[] {
 const matchOperationPatterns = (text: string): readonly string[] =>
   operationPatterns.flatMap((pattern) => pattern.exec(text)?.[0] ?? []);
 
+/**
+ * Returns the commands in prose that change a server. Known tools are only checked inside backticks, but
+ * `operationPatterns` apply to the whole text.
+ */
 export function findOperationsInText(text: string): readonly string[] {
   const inlineCode = [...text.matchAll(/`([^`]+)`/g)].map(([, code = '']) => code);
   return [...matchOperationPatterns(text), ...inlineCode.flatMap(findToolChanges)];
@@ -56,6 +61,7 @@ export function findOperationsInCode(language: string, lines: readonly string[])
   return [...matchOperationPatterns(code), ...findToolChanges(code), ...settings];
 }
 
+/** Matches an imperative at the start of a clause, such as “then restart the leader”, up to the end of its sentence. */
 const RUNBOOK_INSTRUCTION_PATTERN =
   /(?:^|[.:] |\b(?:so|then|first|and) )(?:restart|promote|restore|defragment|compact|disarm|rebuild|drain) (?:the|one|each|every|all|an?|it|up)\b[^.]*/gi;
 

@@ -39,6 +39,7 @@ test.each<Edit>([
   ['Low in the east', 'Low in the east, just above the horizon'],
 ])('“%s” may become “%s”, unless the course is strict', (...edit) => {
   expect(checkCourse(edit)).toEqual({ errors: [], warnings: [] });
+  // The example already has errors in strict mode, so check that the edit adds to them.
   expect(checkCourse(strictEdit, edit).errors.length).toBeGreaterThan(checkCourse(strictEdit).errors.length);
 });
 

@@ -1,8 +1,11 @@
-/** Converts the fixture's section to steps, with one step of each kind. */
+/** Converts the fixture's section to steps, with at least one step of each kind. */
 import type { StepAction, StepActionOf, Step } from '#content/lessons/step.ts';
 import { lintFixtureAfter, fixturePaths, validFixture, type CourseFixture } from './fixture.ts';
 
-/** The steps replace a text section with four screens, of which the second and fourth have moved elsewhere. */
+/**
+ * Replaces the section's guess and screens with eight steps, and adds the card that the last step grades. Screen
+ * numbers are set as if the section had had four text screens, of which the second and fourth have moved elsewhere.
+ */
 export function convertToSteps(fixture: CourseFixture): void {
   fixture.cards.push({
     ...fixture.cards[1]!,

@@ -230,5 +230,6 @@ test('a draft with broken references still compiles', () => {
   const fixture = validFixture();
   Object.assign(fixture.items[0] ?? {}, { teaches: 'nowhere#at-all', card: 'no-such-card' });
   Object.assign(fixture.cards[0] ?? {}, { paragraph: 'nowhere#at-all' });
+  // These are the same 14 files that the first test lists.
   expect(compileFiles(parseFixture(fixture)).size).toBe(14);
 });

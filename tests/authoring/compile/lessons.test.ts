@@ -41,6 +41,8 @@ test('a text section keeps its numbers after screens are removed, and replaced b
 
 test('a new step takes its neighbour’s screen number', () => {
   const fixture = stepsFixture();
+  // `screen` is the number that a step's progress is saved under. The final 5 is the cards screen, which follows the
+  // fixture's four saved screens.
   fixture.section.steps = [{ id: 'a' }, { id: 'b', screen: 1 }, { id: 'c' }, { id: 'd', screen: 3 }, { id: 'e' }];
   expect(getScreenNumbers(compileFixtureLesson(fixture))).toEqual([1, 1, 1, 3, 3, 5]);
 });

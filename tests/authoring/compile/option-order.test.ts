@@ -35,13 +35,14 @@ test.each([
   { name: 'predictions in the reading', questions: figureFlags, count: 3 },
   { name: 'predictions of a puzzle with three options', questions: roundFlags, count: 3 },
   { name: 'predictions of a puzzle with two options', questions: roundFlags, count: 2 },
-])('correct options are spread evenly across positions in the $name', ({ questions, count }) => {
-  const matchingQuestions = questions.filter((options) => options.length === count);
+])('correct options are spread evenly across positions in the $name', ({ questions, count: optionCount }) => {
+  const matchingQuestions = questions.filter((options) => options.length === optionCount);
   expect(matchingQuestions.length).toBeGreaterThan(20);
-  for (let index = 0; index < count; index++) {
+  for (let index = 0; index < optionCount; index++) {
     const share = matchingQuestions.filter((options) => options[index]).length / matchingQuestions.length;
-    expect(share).toBeGreaterThan(0.5 / count);
-    expect(share).toBeLessThan(1.5 / count);
+    // An even spread gives each position `1 / optionCount` of the correct options. Allow 50% either way.
+    expect(share).toBeGreaterThan(0.5 / optionCount);
+    expect(share).toBeLessThan(1.5 / optionCount);
   }
 });
 

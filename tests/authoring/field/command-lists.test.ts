@@ -29,6 +29,7 @@ test.each(isolatedLists)('$id only uses its own folder, ports and servers', ({ l
   expect(lines.filter((line) => line === 'END')).toHaveLength(1);
   expect(lines[2]).toBe('dir=$(mktemp -d /tmp/quorum.XXXXXX) && cd "$dir" || exit 1');
   expect(lines[3]).toMatch(/^trap '.*kill -9 \$\(jobs -p\); wait; rm -rf "\$dir"' EXIT$/);
+  // `free` lists the ports to check before starting, and every port that the commands mention must be among them.
   expect(setup).toMatch(/^free 274\d\d.*(\bready \$|; start$|^start primary)/ms);
 
   const checkedPorts = /^free (.*)$/m.exec(setup)?.[1]?.split(' ');
@@ -53,6 +54,7 @@ const readOnlyCommandPatterns = [
 ];
 
 test.each(nonIsolatedBlocks)('$id is read-only, or won’t run until the learner sets a target', ({ lines }) => {
+  // Drop blank lines and comments, and join each continued line to the next.
   const commands = lines
     .filter((line) => line !== '' && !line.startsWith('#'))
     .join('\n')

@@ -22,6 +22,7 @@ const authoredFields = {
   words: ['timeout'],
 };
 const { record: initialRecord } = mergeRecording(null, recording);
+/** The record after an author has added their text, including a comment on the last step. */
 const savedRecord: RecordedRun = {
   ...initialRecord,
   ...authoredFields,

@@ -16,7 +16,11 @@ const buildHttpResponse = (body: readonly number[]): Buffer =>
   Buffer.concat([Buffer.from(`${headers}${body.length.toString(16)}\r\n`), Buffer.from(body), Buffer.from('\r\n')]);
 
 const envelope = { atMs: 7, from: 'B', to: 'C' };
-const readMessages = (streamName: string, body: readonly number[], chunkSize: number) => {
+/**
+ * Feeds an HTTP response with this body to a stream reader, `chunkSize` bytes at a time, and returns the decoded
+ * messages.
+ */
+const decodeMessages = (streamName: string, body: readonly number[], chunkSize: number) => {
   const reader = createRaftStreamReader(`GET /raft/stream/${streamName}/1 HTTP/1.1`)!;
   const bytes = buildHttpResponse(body);
   const chunks = Array.from({ length: Math.ceil(bytes.length / chunkSize) }, (_, index) =>
@@ -37,25 +41,29 @@ describe('etcd’s Raft messages', () => {
   const entry = encodeNumberField(2, 3);
   const appendRequest = [
     ...encodeNumberField(1, 3),
+    // Reuse the vote request's term, log term and index, skipping the two bytes of its type field.
     ...voteRequest.slice(2),
     ...encodeBytesField(7, entry),
     ...encodeNumberField(8, 9),
   ];
 
   it.each([1, 3, 1000])('are decoded from chunks of %i bytes', (chunkSize) => {
-    expect(readMessages('message', [...encodeLength(voteRequest), ...voteRequest], chunkSize)).toEqual([
+    expect(decodeMessages('message', [...encodeLength(voteRequest), ...voteRequest], chunkSize)).toEqual([
       { kind: 'RequestVote', ...envelope, term: 3, lastLogIndex: 9, lastLogTerm: 2 },
     ]);
   });
 
   it('are filled in from the previous message when etcd omits unchanged fields', () => {
     // The short form is the byte 1, the number of entries (one), each entry with its length, and the commit index (10).
+    // `encodeLength([0])` is just a way to write the count 1 in 64 bits.
     const shortMessage = [1, ...encodeLength([0]), ...encodeLength(entry), ...entry, 0, 0, 0, 0, 0, 0, 0, 10];
     const commonFields = { kind: 'AppendEntries', ...envelope, term: 3, entryTerms: [3] };
-    expect(readMessages('msgapp', [2, ...encodeLength(appendRequest), ...appendRequest, ...shortMessage], 5)).toEqual([
-      { ...commonFields, prevLogIndex: 9, prevLogTerm: 2, leaderCommit: 9 },
-      { ...commonFields, prevLogIndex: 10, prevLogTerm: 3, leaderCommit: 10 },
-    ]);
+    expect(decodeMessages('msgapp', [2, ...encodeLength(appendRequest), ...appendRequest, ...shortMessage], 5)).toEqual(
+      [
+        { ...commonFields, prevLogIndex: 9, prevLogTerm: 2, leaderCommit: 9 },
+        { ...commonFields, prevLogIndex: 10, prevLogTerm: 3, leaderCommit: 10 },
+      ],
+    );
   });
 
   it('are only read from Raft streams', () => {

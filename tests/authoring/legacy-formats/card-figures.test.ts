@@ -4,7 +4,7 @@ import { lintCourse } from '#authoring/lint/lint-course.ts';
 import { parseFixture, validFixture } from '../fixture.ts';
 
 /** Parses a legacy figure in a strict course, expects it to have no lint issues, and returns the converted figure. */
-function convertFigure(figure: object) {
+function convertAndLintFigure(figure: object) {
   const fixture = validFixture();
   fixture.track.isStrict = true;
   Object.assign(fixture.cards[0]!, { figure });
@@ -25,7 +25,7 @@ test('a timeline becomes a sequence, even if its lane names would be too wide fo
     { kind: 'cut', lane: ferry },
     { kind: 'message', from: ferry, to: quay, label: 'why?', fate: 'lost' },
   ];
-  expect(convertFigure({ kind: 'timeline', meaning: 'A call.', lanes: [ferry, quay], steps })).toMatchObject({
+  expect(convertAndLintFigure({ kind: 'timeline', meaning: 'A call.', lanes: [ferry, quay], steps })).toMatchObject({
     kind: 'sequence',
     lanes: [{ label: ferry }, { label: quay }],
     events: [
@@ -42,7 +42,7 @@ test('a timeline becomes a sequence, even if its lane names would be too wide fo
 
 test('a grid becomes logs, even if a row has more cells than there are columns', () => {
   const rows = [{ name: 'Ferry', note: 'late', cells: [{ text: 'a' }, { text: 'b', mark: 'removed' }] }];
-  expect(convertFigure({ kind: 'grid', grid: { caption: 'The log', columns: ['1'], rows } })).toMatchObject({
+  expect(convertAndLintFigure({ kind: 'grid', grid: { caption: 'The log', columns: ['1'], rows } })).toMatchObject({
     kind: 'logs',
     caption: 'The log',
     columns: [{ label: '1' }],

@@ -1,3 +1,10 @@
+/**
+ * A question bank is the pool of items (questions) that a module's check draws from.
+ *
+ * The guessing scores below are out of the fixture's 17 items that have one correct option: 16 single-choice items and
+ * one prediction. The single-choice options are “Engines ahead now” (correct), “Engines astern now” and “Anchors out
+ * now”.
+ */
 import { expect, test } from 'vitest';
 import {
   computeGuesserScore,
@@ -39,7 +46,8 @@ test('at least half of a bank must apply what was learnt', () => {
   ]);
 });
 
-test('a learner who always picks the longest option must not pass', () => {
+test('a bank is reported if picking the longest option scores too well', () => {
+  // Make the correct option the longest in 8 items: 8 / 17 = 47.1%.
   const issues = lintFixtureAfter((fixture) =>
     editSingleChoiceItems(fixture, ({ options }, index) =>
       Object.assign(options[0] ?? {}, index < 8 ? { text: 'Engines ahead, gently' } : {}),
@@ -51,7 +59,8 @@ test('a learner who always picks the longest option must not pass', () => {
   ]);
 });
 
-test('a learner who always picks the shortest option must not pass', () => {
+test('a bank is reported if picking the shortest option scores too well', () => {
+  // Make the correct option the shortest in 8 items. It's already the shortest in the prediction: 9 / 17 = 52.9%.
   const issues = lintFixtureAfter((fixture) =>
     editSingleChoiceItems(fixture, ({ options }, index) =>
       Object.assign(options[0] ?? {}, index < 8 ? { text: 'Engines ahead' } : {}),
@@ -60,7 +69,9 @@ test('a learner who always picks the shortest option must not pass', () => {
   expect(issues).toEqual([`${checkFolder}: picking the shortest option scores 52.9 %; it must score less than 45.0 %`]);
 });
 
-test('a learner who always picks the option with the section’s words must not pass', () => {
+test('a bank is reported if picking the option with the section’s words scores too well', () => {
+  // The section says “two harbours”. The guesser wins these 8 items, a third of the other 8, and the prediction (whose
+  // answer is “reply”): (8 + 8/3 + 1) / 17 = 68.6%.
   const issues = lintFixtureAfter((fixture) =>
     editSingleChoiceItems(fixture, ({ options }, index) =>
       Object.assign(options[0] ?? {}, index < 8 ? { text: 'To two harbours' } : {}),
@@ -71,7 +82,9 @@ test('a learner who always picks the option with the section’s words must not 
   ]);
 });
 
-test('a learner who always avoids the section’s words must not pass', () => {
+test('a bank is reported if avoiding the section’s words scores too well', () => {
+  // Put “harbours” in both wrong options. The guesser wins these 8 items and a third of the other 8: (8 + 8/3) / 17 =
+  // 62.7%.
   const issues = lintFixtureAfter((fixture) =>
     editSingleChoiceItems(fixture, ({ options }, index) => {
       if (index >= 8) return;
@@ -84,7 +97,7 @@ test('a learner who always avoids the section’s words must not pass', () => {
   ]);
 });
 
-test('an item may not repeat a guess, a recall prompt, a lesson’s prediction or another item', () => {
+test('an item may not repeat a section’s opening guess, a recall prompt, a lesson’s prediction or another item', () => {
   const lintWithPrompt = (prompt: string) =>
     lintFixtureAfter((fixture) => (getFixtureItem(fixture, 'ordering').prompt = prompt));
   expect(lintWithPrompt('How many **harbours** does the ferry need?')).toEqual([
@@ -117,6 +130,8 @@ test('a bank without single-choice items has no guessing score', () => {
   expect([computeGuesserScore(items, rankByLength), computeLongestCorrectShare(items)]).toEqual([null, null]);
 });
 
+// Small banks have looser limits (`SMALL_BANK_LIMITS`). With 5 to 15 questions, a guesser only has to score under 70%,
+// and a bank with fewer than 5 isn't tested.
 test.each([
   [10, 6, false],
   [10, 7, true],

@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { findMeasuredNumber, describeUnsourcedNumber as looksMeasured } from '#authoring/lint/measured-numbers.ts';
 import { lintFixtureAfter, fixturePaths, type CourseFixture } from '../fixture.ts';
 
+/** Returns a block of the fixture's second screen: 0 is a paragraph, 1 an incident, 2 a list and 3 a table. */
 const getBlock = (fixture: CourseFixture, index: number) => fixture.section.screens[1]?.blocks[index] ?? {};
 
 describe('a source must be cited for', () => {

@@ -1,3 +1,7 @@
+/**
+ * In a puzzle, a player may claim that a round is impossible, and then has to pick the rule or fact that makes it so. A
+ * round's `claim` lists those choices, and a choice without a `why` (the feedback on a wrong pick) is correct.
+ */
 import { describe, expect, test } from 'vitest';
 import { formatIssue } from '#authoring/issue.ts';
 import { checkRoundClaim } from '#authoring/lint/claim-rules.ts';
@@ -57,6 +61,7 @@ const buildCourse = (rounds: Round[]): Course => ({
 });
 
 describe('across a whole course', () => {
+  // The guessing checks are skipped with fewer than six rounds.
   const repeatSixTimes = (round: Round): Round[] => Array.from({ length: 6 }, () => round);
   const lintRounds = (rounds: Round[]) =>
     checkGuessableClaims(buildCourse(rounds), {} as LintIndex).map(({ reason }) => reason);
@@ -82,17 +87,17 @@ describe('across a whole course', () => {
       ...course,
       track: { ...course.track, value: { ...course.track.value, isStrict: true as const } },
     };
-    const lintClaims = (targetCourse: Course) =>
+    const lintCourseClaims = (targetCourse: Course) =>
       checkGuessableClaims(targetCourse, {} as LintIndex).map(({ reason }) => reason);
-    expect(lintClaims(strictCourse).join()).toMatch(
+    expect(lintCourseClaims(strictCourse).join()).toMatch(
       /least budget-like rule is right in 6 of 6.*most familiar rule is right in 6/,
     );
-    expect(lintClaims(course).join()).not.toMatch(/budget|familiar/);
+    expect(lintCourseClaims(course).join()).not.toMatch(/budget|familiar/);
     const courseWithoutGuides = {
       ...buildCourse(repeatSixTimes(withClaim(impossibleRound, { rules }))),
       track: strictCourse.track,
     };
-    expect(lintClaims(courseWithoutGuides).join()).not.toMatch(/budget|familiar/);
+    expect(lintCourseClaims(courseWithoutGuides).join()).not.toMatch(/budget|familiar/);
   });
 
   test('the changed rule mustn’t be offered only in rounds whose goal is reachable', () => {

@@ -33,6 +33,7 @@ const cases: readonly (readonly [string, (fixture: CourseFixture) => void, strin
   ],
   [
     'screens that are short enough',
+    // The screen's other blocks have 18 words, which makes 251.
     ({ section }) => Object.assign(section.screens[1]?.blocks[0] ?? {}, { text: fillerText(233) }),
     `${fixturePaths.section}: screens[1]: 251 words; a screen needs at most 250`,
   ],
@@ -111,6 +112,7 @@ describe('a question that learners answer in their own words', () => {
       `${fixturePaths.section}: screens[1]: a question to answer in one’s own words comes last, because what follows it could give the answer`,
     ]);
   });
+  // These are an unknown card, a card taught on a concept page, and one of the section's recall cards.
   test.each(['nobody', 'water-is-between', 'ferry-needs-two'])('cannot grade the card %s', (card) => {
     expect(ask('push', card)).toEqual([
       `${fixturePaths.section}: why-wait.card: there is no card taught in this section, and not asked at its end, named ${card}`,

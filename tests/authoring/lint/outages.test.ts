@@ -93,6 +93,7 @@ const diagnosis = {
   prompt: question.prompt,
   options: question.options.map((option) => ({ ...option, seenAt: 'ferry' })),
 };
+/** An outage in the current format: an alert, a diagnosis from evidence, a choice of remedy, and then the story. */
 const onCallOutage: Outage = {
   id: 'late-ferry',
   title: legacyOutage.title,
@@ -113,7 +114,7 @@ const onCallOutage: Outage = {
   lesson: legacyOutage.lesson,
 };
 
-test('an outage without enough evidence asks only for the remedy', () => {
+test('an outage without a diagnosis goes straight from the alert to the remedy', () => {
   const getStages = (outage: Outage) =>
     compileOutages({ ...validFixture(), outages: [outage] })[0]?.moments.map(({ stage }) => stage);
   expect(lintFixtureAfter(({ outages }) => void outages.push(onCallOutage))).toEqual([]);

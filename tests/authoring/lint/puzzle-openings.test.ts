@@ -9,6 +9,10 @@ type LengthEdit = (puzzle: Puzzle, round: Round, excess: number) => void;
 
 const buildFillerText = (count: number): string => Array.from({ length: count }, () => 'ferry').join(' ');
 
+/**
+ * Returns the length issues for a puzzle after `edit`. With `isRanked: false` the puzzle has no `difficulty`, like one
+ * written for an earlier release.
+ */
 function findLengthIssues(
   edit: LengthEdit,
   excess: number,
@@ -49,6 +53,7 @@ describe.each<[string, LengthEdit, RegExp]>([
     /rounds\[0\]\.ask: the goal has 13 words.*Say what/,
   ],
   [
+    // The question mark brings this to the limit of 72 characters, and the asterisks are markup.
     'a guess, not counting its markup',
     (_, round, excess) => (round.prediction.prompt = `*${'x'.repeat(71 + excess)}*?`),
     /rounds\[0\]\.prediction\.prompt: the guess has 73 characters.*Ask one/,

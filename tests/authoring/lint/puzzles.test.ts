@@ -23,6 +23,7 @@ test('an impossible round is valid if exactly one of its reasons is true', () =>
   expect(
     lintPuzzle((_, round) => {
       round.truth = impossibleTruth;
+      // A reason's `why` says what's wrong with it, so the true reason is the one without a `why`.
       delete round.reasons![2]?.why;
     }),
   ).toEqual([]));

@@ -3,7 +3,7 @@ import { lintFixtureAfter, fixturePaths, type CourseFixture } from '../fixture.t
 
 const getFigure = (fixture: CourseFixture) => fixture.section.screens[0]?.blocks[1] ?? {};
 
-describe('a reference to an unknown ID is reported:', () => {
+describe('a broken reference is reported:', () => {
   const cases: readonly (readonly [string, (fixture: CourseFixture) => void, string])[] = [
     [
       'a module on the path',

@@ -5,7 +5,7 @@ import { lintCourse } from '#authoring/lint/lint-course.ts';
 import { parseFixture, validFixture, type CourseFixture } from '../fixture.ts';
 
 const getSingleChoiceItems = ({ items }: CourseFixture) => items.filter((item) => item.kind === 'single');
-const guessableIds = getSingleChoiceItems(validFixture())
+const guessableItemIds = getSingleChoiceItems(validFixture())
   .slice(0, 8)
   .map(({ id }) => id);
 
@@ -16,7 +16,7 @@ test.each<[string, (fixture: CourseFixture) => unknown]>([
   ['You can use “name-the-harbour”, ', ({ items }) => (items[0]!.objective = 'lost')],
   ['or lengthen “Go”', (fixture) => (getSingleChoiceItems(fixture)[0]!.options[0]!.text = 'Go')],
   [
-    `in some of these: ${guessableIds.join(', ')}`,
+    `in some of these: ${guessableItemIds.join(', ')}`,
     (fixture) =>
       getSingleChoiceItems(fixture)
         .slice(0, 8)

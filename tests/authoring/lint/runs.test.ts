@@ -35,7 +35,7 @@ const buildCut = (at: number, until: number): RunEvent => ({
   text: 'A cut.',
 });
 
-function checkEvents(...events: readonly RunEvent[]): string[] {
+function findEventErrors(...events: readonly RunEvent[]): string[] {
   const run: Run = { nodes: ['a', 'b'].map((id) => ({ id, name: id })), events: [...events] };
   return findRunErrors(run).map(([path, reason]) => `${path}: ${reason}`);
 }
@@ -70,7 +70,7 @@ describe('a run must be possible:', () => {
       [buildCut(0, 9), buildMessage(2, 4, 'b', 'a')],
       'events[1].to: the link is cut, so the message must be lost',
     ],
-  ])('%s', (_, events, error) => expect(checkEvents(...events)).toEqual([error]));
+  ])('%s', (_, events, error) => expect(findEventErrors(...events)).toEqual([error]));
 
   test('messages may get lost, nodes may restart and links may heal', () => {
     const events = [
@@ -82,7 +82,7 @@ describe('a run must be possible:', () => {
       buildMessage(6, 8, 'a', 'b'),
       buildMessage(8, 9, 'b', 'a'),
     ];
-    expect(checkEvents(...events)).toEqual([]);
+    expect(findEventErrors(...events)).toEqual([]);
   });
 });
 

@@ -21,6 +21,7 @@ const copyStep = (fixture: CourseFixture, sourceId: string, newId: string): Step
 });
 /** Copies the fixture's step that has no action. */
 const copyStatementStep = (fixture: CourseFixture, id: string) => copyStep(fixture, 'two-are-enough', id);
+/** Keeps only the steps with these IDs, and returns the section's new array of steps. */
 const keepOnlySteps = ({ section }: CourseFixture, ...ids: string[]) =>
   (section.steps = section.steps?.filter(({ id }) => ids.includes(id)));
 
@@ -53,6 +54,7 @@ describe('a section’s pacing:', () =>
 
 test('too many steps or words only cause warnings', () => {
   const fixture = stepsFixture();
+  // The step's question has 6 words, which makes 71. The fixture has 8 steps, and 5 copies make 13.
   getFixtureStep(fixture, 'how-deep').text = fillerText(65);
   fixture.section.steps?.push(...['a', 'b', 'c', 'd', 'e'].map((id) => copyStep(fixture, 'lose-the-receipt', id)));
   expect(lintStepsAfter((target) => (target.section = fixture.section))).toEqual([]);
@@ -102,6 +104,7 @@ describe('a step’s fields:', () => {
   ]);
 
   test('70 words are allowed', () =>
+    // The step's question has the other 6 words.
     expect(lintStepsAfter(editStep('how-deep', { text: fillerText(64) }))).toEqual([]));
 });
 

@@ -16,7 +16,9 @@ import {
 } from '../fixture.ts';
 import { convertToSteps, stepsFixture } from '../steps-fixture.ts';
 
-/** Returns a rule's issues for the course in strict mode, and expects the rule to report none without `isStrict`. */
+/**
+ * Returns a rule's issues for the course in strict mode. Also asserts that the rule reports nothing without `isStrict`.
+ */
 function lintStrictly(rule: LintRule, fixture: CourseFixture): string[] {
   const [lenientIssues, strictIssues] = [fixture, { ...fixture, track: { ...fixture.track, isStrict: true as const } }]
     .map(parseFixture)
@@ -26,8 +28,8 @@ function lintStrictly(rule: LintRule, fixture: CourseFixture): string[] {
 }
 
 /**
- * Makes `text` an option in the first `itemCount` single-choice items, and the correct option in the first
- * `correctCount` of them.
+ * Edits `fixture` so that `text` is an option in its first `itemCount` single-choice items, and the correct option in
+ * the first `correctCount` of them. Returns the same fixture.
  */
 function offerOption(fixture: CourseFixture, text: string, itemCount: number, correctCount: number): CourseFixture {
   const singleChoiceItems = fixture.items.filter((item) => item.kind === 'single').slice(0, itemCount);
@@ -63,6 +65,7 @@ describe('in a strict course,', () => {
 });
 
 describe('in a strict course, an option that refers to the others', () => {
+  // By chance, the option would be correct in 4 of the 12 questions, and the linter accepts 2 to 6.
   test.each([
     [1, false],
     [2, true],

@@ -169,6 +169,7 @@ describe('the error message explains', () => {
 const RAW_ERROR_PATTERN =
   /Invalid|Unrecognized|Too (small|big)|expected \S+, received|no message|another kind of value|undefined|\[object/;
 
+/** Returns the path of every nested value. For example, `{ a: [1] }` gives `['a']` and `['a', 0]`. */
 const listKeyPaths = (json: unknown): readonly KeyPath[] =>
   typeof json === 'object' && json !== null
     ? Object.entries(json).flatMap(([name, value]) => {
@@ -210,6 +211,7 @@ const corruptions: readonly Corruption[] = [
 
 test('however a course file is corrupted, no error uses Zod’s default wording', () => {
   const files = readContent(repositoryRoot).filter(({ path }) => path.endsWith('.json'));
+  // Group the files so that a kind with only one file is as likely to be picked as a kind with many.
   const filesByKind = [...new Set(files.map(({ path }) => getFileKind(path)))].map((kind) =>
     files.filter(({ path }) => getFileKind(path) === kind),
   );
@@ -236,6 +238,7 @@ test('however a course file is corrupted, no error uses Zod’s default wording'
     ),
     { seed: 1, numRuns: 300, endOnFailure: true },
   );
+  // Some corruptions leave a file valid, so check that more than half of the 300 runs produced errors to inspect.
   expect(rejectedCount).toBeGreaterThan(150);
 });
 

@@ -13,12 +13,13 @@ const run: Run = {
     { kind: 'restart', at: 8, node: 'n0', text: 'A starts again.' },
   ],
 };
-const runSimulation: RunSimulation = ({ protocol }) =>
+/** A fake simulator, which returns `run` for Raft and fails for any other protocol. */
+const fakeSimulator: RunSimulation = ({ protocol }) =>
   protocol === 'raft' ? ok(run) : failed({ path: 'protocol', reason: `there is no protocol ${protocol}` });
 const script = { protocol: 'raft', moves: ['Crash A', 'Restart A'] };
 
 function expectExpansion(json: unknown, expected: ReturnType<typeof expandRuns>) {
-  expect(expandRuns(json, runSimulation)).toEqual(expected);
+  expect(expandRuns(json, fakeSimulator)).toEqual(expected);
 }
 
 test('nodes and events are added next to a simulation, wherever it is in the file', () => {

@@ -1,3 +1,7 @@
+/**
+ * An option can list phrases instead of `isRight`. It's correct if the simulation's narration includes every phrase in
+ * `said`, and none in `unsaid`.
+ */
 import { expect, test } from 'vitest';
 import { resolveStepAnswers } from '#authoring/parse/resolve-step-answers.ts';
 import { parseCourse } from '#authoring/parse/parse.ts';
@@ -75,6 +79,7 @@ test('a prediction’s answer comes from the run that it shows, and an error nam
   const section = course.ok ? course.value.modules[0]?.sections[0]?.value : undefined;
   expect(section && getCorrectIds(getFixtureStep({ ...fixture, section }, 'letter-and-reply').ask)).toEqual(['second']);
 
+  // Only “Both” and “Neither” are left, so no option is correct.
   ask.options = options.slice(2);
   expect(parseCourse(toContentFiles(fixture), runSimulation, [])).toMatchObject({
     error: [{ file: fixturePaths.section, path: 'steps[5].ask' }],

@@ -1,3 +1,7 @@
+/**
+ * A twin is a variant of a check question that differs in one fact and has a different answer. An author writes it
+ * inside the original question: `fact` is the phrase to replace, and `instead` is its replacement.
+ */
 import { expect, test } from 'vitest';
 import { allItems } from '#authoring/course.ts';
 import { formatIssue } from '#authoring/issue.ts';
@@ -86,11 +90,13 @@ test('a numeric twin has its own answer, whose tolerance can’t overlap the ori
       { value: { answer: 2000, prompt: '2,000 boats sail. How many?', twin: { answer: '10 boats' } } },
     ],
   });
+  // Each entry maps a unit to the expected text for an answer of 1. A plural noun is dropped, to avoid “1 boats”.
   for (const [unit, answer] of Object.entries({ boats: '1', people: '1', ms: '1 ms' })) {
     expect(expandItem({ ...numericItem, unit, twin: { ...twin, answer: 1 } })).toMatchObject({
       value: [{ value: { twin: { answer } } }, { value: { answer: 1 } }],
     });
   }
+  // With a tolerance of 1, a response of 11 would be correct for both 10 and 12.
   expect(expandItem({ ...numericItem, twin: { ...twin, answer: 12 } })).toMatchObject({
     error: { path: 'twin.answer' },
   });

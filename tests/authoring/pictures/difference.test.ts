@@ -14,6 +14,7 @@ const pictures = {
   bars: { kind: 'bars', meaning, unit: 'ms', bars: [{ id: 'x', label: 'X', value: 0 }] },
 } satisfies Record<string, Picture>;
 
+// Each row is the picture's kind, the change, the part that differs, and its description before and after.
 test.each([
   ['table', { 'x.b': '3' }, 'x.b', 'X, B: 2', 'X, B: 3'],
   ['logs', { 'x.3': '4' }, 'x.3', 'X: 1, 2', 'X: 1, 2, 4'],

@@ -19,7 +19,8 @@ const dedupeClaims = (claimList: readonly FigureClaim[]) => [
 const storedClaims = dedupeClaims(claims.filter(hasStoredAnswer));
 const onDeviceClaims = dedupeClaims(claims.filter((claim) => !hasStoredAnswer(claim)));
 
-// An answer is stored because its search is slow, so the sample size is 0 and submissions skip all of these.
+// An answer is only stored if its search is slow, so the sample size is 0: these only run in a full sweep or before a
+// release.
 test.each(sampleUntilRelease(storedClaims, 0))(
   'the stored answer in $section matches a fresh search ($key)',
   (claim) => {

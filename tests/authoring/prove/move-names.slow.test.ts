@@ -6,13 +6,14 @@ import { checkMoveNames } from '#authoring/prove/move-names.ts';
 const { puzzles } = loadParsedCourse(join(import.meta.dirname, '../../..'));
 
 test.each(puzzles.map((puzzle) => [puzzle.value.id, puzzle] as const))(
-  'every move that %s names can happen in one of its rounds',
-  (_, puzzle) => {
-    expect(checkMoveNames(puzzle)).toEqual([]);
+  '%s only refers to moves that are possible in one of its rounds',
+  (_, locatedPuzzle) => {
+    expect(checkMoveNames(locatedPuzzle)).toEqual([]);
   },
 );
 
-test('a misspelt move is rejected with the valid names, because a proof would otherwise call its round impossible', () => {
+// Otherwise the solver would never try the move, and could wrongly prove the round impossible.
+test('a misspelt move is reported, along with the valid names', () => {
   const [puzzle] = puzzles;
   if (!puzzle) throw new Error('The course has no puzzle.');
   const [firstRound, ...otherRounds] = puzzle.value.rounds;

@@ -1,3 +1,7 @@
+/**
+ * A guide chooses a puzzle round's buttons, groups its moves into taps and explains the player's mistakes. A round's
+ * `nearMiss` is an attempt that fails to reach the goal.
+ */
 import { expect, test } from 'vitest';
 import { formatIssue } from '#authoring/issue.ts';
 import { createGameSync } from '#authoring/loaded-protocols.ts';
@@ -11,12 +15,13 @@ import { guidedPuzzle, fixtureGuides } from '#tests/support/fixture-puzzle.ts';
 
 const [possibleRound, impossibleRound] = guidedPuzzle.rounds as [ProvenRound, ProvenRound];
 
-function buildPlay(round: ProvenRound, overrides: Guide = {}) {
+function buildRoundInPlay(round: ProvenRound, overrides: Guide = {}) {
   const game = createGameSync(round.system);
   if (!game.ok) throw new Error(game.error.reason);
   return { round: { ...round, guide: { ...round.guide, ...overrides } }, game: game.value, start: [] };
 }
-const proveWithGuide = (round: ProvenRound, overrides?: Guide) => proveGuide(buildPlay(round, overrides), 1000);
+/** Proves the round's guide with `overrides` applied. The search gives up after 1,000 positions. */
+const proveWithGuide = (round: ProvenRound, overrides?: Guide) => proveGuide(buildRoundInPlay(round, overrides), 1000);
 
 test('a valid guide gets a proof with its fewest taps and the share of losing moves that it explains', () => {
   expect(proveWithGuide(possibleRound).proof).toMatchObject({ path: [0, 0, 1, 1], alongSolutions: [1, 1] });
@@ -44,8 +49,8 @@ test.each<[string, ProvenRound, Guide]>([
   expect(proof).toBeUndefined();
 });
 
-test('a false alarm is printed with the moves that still win', () => {
-  const play = buildPlay(possibleRound, { mistakes: [prematureMistake] });
+test('a mistake that’s flagged while the round can still be won is printed with the winning moves', () => {
+  const play = buildRoundInPlay(possibleRound, { mistakes: [prematureMistake] });
   expect(formatGuideReport(play, proveGuide(play, 1000)).join('\n')).toMatch(
     /still won by: Customer’s request times out \//,
   );

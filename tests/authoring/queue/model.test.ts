@@ -43,6 +43,7 @@ test.each(knownResults)('the formula gives the known value for %s', (_, queue, m
 test.each(sampleUntilRelease(knownResults, 3, ([, { perSecond }, , , seconds]) => perSecond * seconds <= 200_000))(
   '%s comes close to its known value in a long run',
   (_, queue, metric, expected, seconds, tolerance) => {
+    // Simulate with seed 1, and average over the whole run.
     const metrics = computeRunMetrics(queue, simulateQueue(queue, 1, seconds), 1);
     expect(Math.abs(metrics[metric]! / expected - 1)).toBeLessThan(tolerance);
   },
@@ -75,6 +76,7 @@ test.each<[string, Partial<QueueParameters>, sent: number, goodput: number]>([
   'minutes after a stall with %s, the shop settles into the state that its load predicts',
   (_, overrides, sent, goodput) => {
     const queue = { ...retryStorm, ...overrides };
+    // Simulate 300 seconds with seed 1, and average over the last tenth.
     const metrics = computeRunMetrics(queue, simulateQueue(queue, 1, 300), 0.1);
     expect(Math.abs(metrics['sent']! - sent)).toBeLessThanOrEqual(sent * 0.04);
     expect(Math.abs(metrics['goodput']! - goodput)).toBeLessThanOrEqual(goodput === 0 ? 0 : 3 + goodput * 0.04);
@@ -106,6 +108,7 @@ test('a seed always gives the same run, which accounts for every attempt and nev
       const [sent, rejected, finished] = [run.sent, run.rejected, run.finished].map((counts) =>
         sum(counts.slice(0, -1)),
       );
+      // Every attempt that was sent has been rejected, has finished or is still inside the system.
       expect(sent! - rejected! - finished!).toBe(run.inside.at(-1));
       expect(sum(run.goodput)).toBeLessThanOrEqual(sum(run.finished));
       expect(Math.max(...run.inside)).toBeLessThanOrEqual(queue.workers + (queue.limit ?? Infinity));

@@ -1,4 +1,8 @@
-/** Follows a queue from its parameters, through `npm run prove -- --queues`, to the built course. */
+/**
+ * Follows a queueing model from its parameters in `queues.json`, through `npm run prove -- --queues`, to the built
+ * course. A step quotes a model's metric (a "figure" in error messages) with a placeholder such as
+ * `{queue:half/latency}`.
+ */
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -15,6 +19,10 @@ import { fixtureFolder, fixturePaths } from '../fixture.ts';
 import { stepsFixture } from '../steps-fixture.ts';
 
 const QUEUES_PATH = `${fixtureFolder}queues.json`;
+/**
+ * `like` inherits another queue's parameters. The first three run at 50%, 80% and 95% of capacity, with mean latencies
+ * of 20, 50 and 200 ms. The results for `random` depend on the seed.
+ */
 const queues = [
   { id: 'half', perSecond: 50, workers: 1, workMs: 10 },
   { id: 'busy', like: 'half', perSecond: 80 },
@@ -34,6 +42,7 @@ const step = {
     kind: 'dial',
     prompt: 'What is the highest load below 60 ms?',
     name: 'Load',
+    // The correct position is the last one whose `claims` hold, which is `busy`.
     wanted: 'last',
     readings: ['ms'],
     positions: ['half', 'busy', 'full'].map((id) => ({
@@ -50,10 +59,14 @@ const step = {
 let root = '';
 const loggedErrors: string[] = [];
 const readText = (path: string) => readFileSync(join(root, path), 'utf8');
-const prove = () => updateQueueResults(root, readContent(root));
+/**
+ * Computes the queues' results and the step's answer, writes them to the course's files, and returns whether it
+ * succeeded.
+ */
+const updateResults = () => updateQueueResults(root, readContent(root));
 const parseCourseOnDisk = () => parseCourse(readContent(root), runSimulation, stepsFixture().drills);
 
-function editFile(path: string, search: string | RegExp, replacement: string): void {
+function replaceInMinifiedJson(path: string, search: string | RegExp, replacement: string): void {
   const minifiedJson = JSON.stringify(JSON.parse(readText(path)));
   expect(minifiedJson).toMatch(search);
   writeFileSync(join(root, path), minifiedJson.replace(search, replacement));
@@ -80,13 +93,14 @@ afterEach(() => {
   rmSync(root, { recursive: true });
 });
 
-test('a step gets its numbers, charts and answer from the model, and nothing else about the model reaches a device', () => {
+test('a step gets its numbers, charts and answer from the model, and the compiled course has no model parameters', () => {
   expect(getBuildErrors()).toContain(
     `${QUEUES_PATH}: queues[0].result: it is missing or stale; run npm run prove -- --queues`,
   );
-  expect(prove()).toBe(true);
+  expect(updateResults()).toBe(true);
   const course = parseCourseOnDisk();
   if (!course.ok) throw new Error(getBuildErrors());
+  // The curve has a point for every 5% of load, and points above the queue's own load (50%) are 0.
   const curve = [10, 10.5, 11.1, 11.8, 12.5, 13.3, 14.3, 15.4, 16.7, 18.2, 20, ...Array(10).fill(0)];
   expect(allSections(course.value).find(({ value }) => value.steps)!.value.steps![0]).toMatchObject({
     text: 'In our model, boarding takes 20 ms.',
@@ -116,19 +130,19 @@ test.each([
     '"latency":[50,40,50]',
     /^[^\n]*queues\[1]\.result: it is missing or stale[^\n]*$/,
   ],
-])('the build rejects %s until it’s proven again', (_, search, replacement, reason) => {
-  prove();
-  editFile(QUEUES_PATH, search, replacement);
+])('the build rejects %s, and accepts the course once the results are updated', (_, search, replacement, reason) => {
+  updateResults();
+  replaceInMinifiedJson(QUEUES_PATH, search, replacement);
   expect(getBuildErrors()).toMatch(reason);
-  expect(prove()).toBe(true);
+  expect(updateResults()).toBe(true);
   expect(getBuildErrors()).toBe('');
 });
 
 test('the build rejects a stored answer that the model no longer gives', () => {
-  prove();
-  editFile(fixturePaths.section, 'busy/latency < 60', 'busy/latency < 40');
+  updateResults();
+  replaceInMinifiedJson(fixturePaths.section, 'busy/latency < 60', 'busy/latency < 40');
   expect(getBuildErrors()).toContain('steps[0].ask: the model gives another answer than “isRight”');
-  prove();
+  updateResults();
   const { positions } = JSON.parse(readText(fixturePaths.section)).steps[0].ask;
   expect(positions.map(({ isRight }: { isRight?: true }) => isRight)).toEqual([true, undefined, undefined]);
 });
@@ -139,8 +153,8 @@ test.each([
   ['bussy/latency < 60', /queues.json has no queue bussy/],
   ['busy/goodput > 1', /the queue busy has no figure goodput; its figures are capacity/],
 ])('both the command and the build reject the claim %s', (claim, reason) => {
-  editFile(fixturePaths.section, 'busy/latency < 60', claim);
-  expect(prove()).toBe(false);
+  replaceInMinifiedJson(fixturePaths.section, 'busy/latency < 60', claim);
+  expect(updateResults()).toBe(false);
   expect(loggedErrors.join()).toMatch(reason);
   expect(getBuildErrors()).toMatch(reason);
 });
@@ -162,8 +176,8 @@ test.each([
   [QUEUES_PATH, '"like":"half"', '"like":"full"', /queues\[1]: there is no queue full before this one/],
   [QUEUES_PATH, '"like":"half",', '', /queues\[1]: a queue needs perSecond, workers and workMs/],
   [QUEUES_PATH, '"id":"busy"', '"id":"half"', /the id half is already taken/],
-])('in %s, mistakenly changing %s to %s is explained', (path, search, replacement, reason) => {
-  prove();
-  editFile(path, search, replacement);
+])('the build explains the error when, in %s, %s becomes %s', (path, search, replacement, reason) => {
+  updateResults();
+  replaceInMinifiedJson(path, search, replacement);
   expect(getBuildErrors()).toMatch(reason);
 });

@@ -1,3 +1,6 @@
+/**
+ * The ledger (`fixture.released`) stores a digest of each released entry, to detect edits that don't bump its revision.
+ */
 import { describe, expect, test } from 'vitest';
 import type { Course } from '#authoring/course.ts';
 import { formatIssue } from '#authoring/issue.ts';
@@ -26,10 +29,11 @@ function buildReleasedFixture(prepare: (fixture: CourseFixture) => void, parse =
   return fixture;
 }
 
-const findEditedIds = (course: Course) => findUnversionedEdits(course).map(({ value }) => value.id);
+/** Returns the IDs of the entries that have changed since the release, but still have the same revision. */
+const findUnversionedEditIds = (course: Course) => findUnversionedEdits(course).map(({ value }) => value.id);
 
-/** Returns a course parser with a fake simulator, whose runs all end with the sentence `text`. */
-const createParserWithEnding =
+/** Returns a course parser with a fake simulator, whose runs all end with an event that has this `text`. */
+const createParserWithFakeSimulator =
   (text: string) =>
   (fixture: CourseFixture): Course => {
     const runSimulation: RunSimulation = () =>
@@ -55,10 +59,13 @@ describe('a digest covers only what the author wrote', () => {
       const blocks = section.screens?.flatMap((screen) => screen.blocks);
       const figure = blocks?.find(({ kind }) => kind === 'figure') ?? {};
       Object.assign(figure, { nodes: undefined, events: undefined, simulation });
-    }, createParserWithEnding('A starts again.'));
-    expect(findEditedIds(createParserWithEnding('A restarts.')(fixture))).toEqual([]);
+    }, createParserWithFakeSimulator('A starts again.'));
+    expect(findUnversionedEditIds(createParserWithFakeSimulator('A restarts.')(fixture))).toEqual([]);
+    // The fixture holds this same object, so this edits the figure.
     simulation.moves.push('Crash B');
-    expect(findEditedIds(createParserWithEnding('A starts again.')(fixture))).toEqual([fixture.section.id]);
+    expect(findUnversionedEditIds(createParserWithFakeSimulator('A starts again.')(fixture))).toEqual([
+      fixture.section.id,
+    ]);
   });
 
   test('a change to a quoted fact in a new recording isn’t an edit', () => {
@@ -67,15 +74,18 @@ describe('a digest covers only what the author wrote', () => {
       records.push(record);
       Object.assign(cards[1] ?? {}, { answer: `{record:${record.id}/write}` });
     });
+    // The fixture holds this same record, so this changes the fact that the card quotes.
     record.facts = [{ id: 'write', text: 'The lonely write failed.' }];
-    expect(findEditedIds(parseFixture(fixture))).toEqual([]);
+    expect(findUnversionedEditIds(parseFixture(fixture))).toEqual([]);
   });
 
-  test('fields that a command writes into the file are ignored', () => {
+  test('solver results and recorded tool versions are ignored', () => {
     const digestCheckedBlock = (version: string, how = 'run') =>
       computeReleaseDigest('section', { blocks: [{ checked: { how, version } }] });
     expect(digestCheckedBlock('etcd 3.4')).toBe(digestCheckedBlock('etcd 3.6'));
+    // For code that was only read, the author writes the version by hand, so it does count.
     expect(digestCheckedBlock('etcd 3.4', 'read')).not.toBe(digestCheckedBlock('etcd 3.6', 'read'));
+    // `goodTruth` and `proofs` both hold solver results.
     const digestProvenPuzzle = (states: number) =>
       computeReleaseDigest('puzzle', {
         repair: { choices: [{ goodTruth: { states } }], kit: { proofs: { [states]: {} } } },
@@ -86,13 +96,17 @@ describe('a digest covers only what the author wrote', () => {
   test('editing a question also counts as editing its twin, but not the other way round', () => {
     const fixture = buildReleasedFixture(addTwin);
     const question = getFixtureItem(fixture, 'single');
+    // Edit only the twin, whose ID is `same-in-fog`. The question isn't reported.
     Object.assign(question.twin ?? {}, { instead: 'There is thick fog.' });
-    expect(findEditedIds(parseFixture(fixture))).toEqual(['same-in-fog']);
+    expect(findUnversionedEditIds(parseFixture(fixture))).toEqual(['same-in-fog']);
+    // Release again, and bump only the question's revision.
     fixture.released = buildNextLedger(parseFixture(fixture));
     question.rev = '1.1';
-    expect(findEditedIds(parseFixture(fixture))).toEqual([]);
+    expect(findUnversionedEditIds(parseFixture(fixture))).toEqual([]);
+    // The question's new revision covers this edit, but the twin's revision hasn't changed, so only the twin is
+    // reported.
     question.prompt += ' Think twice.';
-    expect(findEditedIds(parseFixture(fixture))).toEqual(['same-in-fog']);
+    expect(findUnversionedEditIds(parseFixture(fixture))).toEqual(['same-in-fog']);
   });
 });
 

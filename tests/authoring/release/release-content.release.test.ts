@@ -15,6 +15,7 @@ beforeEach(() => {
   vi.spyOn(console, 'log').mockReturnValue();
   vi.spyOn(console, 'error').mockReturnValue();
   const fixture = validFixture();
+  // Start at 1.9, so that the next minor revision (1.10) would be wrong if it were treated as a decimal.
   for (const card of fixture.cards) card.rev = '1.9';
   writeCourse(root, fixture, (text) => text.replaceAll('\n', '\r\n'));
   release(root);
@@ -57,6 +58,7 @@ test('a revision that the author has already bumped is kept', () => {
 
 test('a legacy digest is replaced without a new revision, and the next edit is detected', () => {
   const ledger = readText(fixturePaths.released);
+  // Current digests start with `written-`, so this turns them all into legacy digests that don't match.
   writeFileSync(join(root, fixturePaths.released), ledger.replaceAll(/written-\w+/g, '0123456789abcdef'));
   expect(buildContent(root).issues).toEqual([]);
   expect(release(root)).toBe(0);

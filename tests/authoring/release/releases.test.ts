@@ -138,6 +138,7 @@ test('revisions are compared as numbers, not as strings', () => {
       anyRevisionPart,
       (majorA, minorA, majorB, minorB) => {
         expect(Math.sign(compareRevisions(`${majorA}.${minorA}`, `${majorB}.${minorB}`))).toBe(
+          // Each part is at most 300, so `major * 1000 + minor` sorts revisions correctly.
           Math.sign(majorA * 1000 + minorA - (majorB * 1000 + minorB)),
         );
       },
