@@ -13,7 +13,7 @@ type FixtureEdit = (fixture: CourseFixture) => unknown;
  * Applies `edit` to a released course, and returns the commands that then fail: `serve` (`npm start`), `publish` (a
  * production build) and `check` (the content check).
  */
-function listStoppedCommands(edit: FixtureEdit): readonly string[] {
+function listFailingCommands(edit: FixtureEdit): readonly string[] {
   vi.spyOn(console, 'log').mockImplementation(() => undefined);
   const fixture = validFixture();
   fixture.released = buildNextLedger(parseFixture(fixture));
@@ -34,7 +34,7 @@ test.each<[string, FixtureEdit]>([
   ['a card that is not in released.json yet', (fixture) => addCard(fixture, {})],
   ['"isStrict": false', ({ track }) => (track.isStrict = false)],
   ['a numbered gap', (fixture) => addCard(fixture, { prompt: 'It {{c1::floats}}.', answer: undefined })],
-])('%s stops nothing', (_, edit) => expect(listStoppedCommands(edit)).toEqual([]));
+])('%s stops nothing', (_, edit) => expect(listFailingCommands(edit)).toEqual([]));
 
 test.each<[string, FixtureEdit]>([
   ['house style', ({ track, module }) => ((track.isStrict = true), (module.summary = 'It works!'))],
@@ -43,7 +43,7 @@ test.each<[string, FixtureEdit]>([
   ['an order that names an unknown concept', ({ track }) => (track.conceptOrder = ['tunnel'])],
   ['a card with two gaps', (fixture) => addCard(fixture, { prompt: '{{One}} or {{two}}.', answer: undefined })],
   ['an unknown hue', ({ module }) => (module.hue = 'rust')],
-])('%s stops only the content check', (_, edit) => expect(listStoppedCommands(edit)).toEqual(['check']));
+])('%s stops only the content check', (_, edit) => expect(listFailingCommands(edit)).toEqual(['check']));
 
 test.each<[string, FixtureEdit]>([
   ['an edited card with its released revision', ({ cards }) => (cards[0]!.note = 'A new note.')],
@@ -52,7 +52,7 @@ test.each<[string, FixtureEdit]>([
   ['a reused id', ({ cards, tombstones }) => tombstones.push({ id: cards[0]!.id, kind: 'card', reason: 'Wrong.' })],
   ['a check that is too short to pass', (fixture) => Object.assign(fixture, { released: {} }).items.splice(3)],
 ])('%s also stops a build, but not npm start', (_, edit) =>
-  expect(listStoppedCommands(edit)).toEqual(['publish', 'check']),
+  expect(listFailingCommands(edit)).toEqual(['publish', 'check']),
 );
 
 test.each<[string, FixtureEdit]>([
@@ -63,7 +63,7 @@ test.each<[string, FixtureEdit]>([
     'a question with no right option',
     (fixture) => getFixtureItem(fixture, 'single').options.map((option) => delete option.isRight),
   ],
-])('%s stops everything', (_, edit) => expect(listStoppedCommands(edit)).toEqual(['serve', 'publish', 'check']));
+])('%s stops everything', (_, edit) => expect(listFailingCommands(edit)).toEqual(['serve', 'publish', 'check']));
 
 const styleIssue: ContentIssue = { file: 'a.json', path: 'title', reason: 'too loud', severity: 'style' };
 
@@ -85,5 +85,6 @@ test('warnings are grouped by file, start with the most serious, and are truncat
     'a.json',
     '  title: too loud',
   ]);
+  // Only 25 of the 41 warnings are printed (`MAX_PRINTED_WARNINGS`).
   expect(lines.at(-1)).toBe('… and 16 more. Run “npm run content:check” to see them all.');
 });

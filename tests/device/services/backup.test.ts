@@ -11,7 +11,7 @@ import { createTokenCounter, unwrapError, resetIndexedDb, openTestStore, unwrapV
 
 /** 01:30 on 2 March in Berlin. */
 const clock = { now: () => ({ at: Date.UTC(2026, 2, 2, 0, 30), offset: 60 }) };
-const keepConcept = (concept: string): EventBody => ({ kind: 'conceptKept', concept });
+const buildKeptEvent = (concept: string): EventBody => ({ kind: 'conceptKept', concept });
 
 /** The report fields of a restore whose backup had no damaged or missing lines. */
 const noDamage = { leftOut: [], missing: 0 };
@@ -24,7 +24,7 @@ function createDevice() {
 /** Returns a backup of three events, both as a single string and split into lines. The first line is the header. */
 async function createSampleBackup(): Promise<{ text: string; lines: readonly string[] }> {
   const { progress, backup } = createDevice();
-  await unwrapValue(progress.append(['lease', 'quorum', 'fencing'].map(keepConcept), { at: 1e12, offset: 0 }));
+  await unwrapValue(progress.append(['lease', 'quorum', 'fencing'].map(buildKeptEvent), { at: 1e12, offset: 0 }));
   const { text } = await unwrapValue(backup.exportBackup());
   return { text, lines: text.trimEnd().split('\n') };
 }
@@ -38,7 +38,7 @@ const toLegacyBackup = ([header = '', ...events]: readonly string[]): string =>
 /** Tries to restore a backup that should be rejected. Checks that the log is unchanged, and returns the error. */
 async function expectRestoreRejected(text: string) {
   const { progress, backup } = createDevice();
-  await unwrapValue(progress.append([keepConcept('own')], { at: 5, offset: 0 }));
+  await unwrapValue(progress.append([buildKeptEvent('own')], { at: 5, offset: 0 }));
   const eventsBefore = await unwrapValue(progress.events());
   const error = await unwrapError(backup.restore(text));
   expect(await unwrapValue(progress.events())).toEqual(eventsBefore);
@@ -47,9 +47,10 @@ async function expectRestoreRejected(text: string) {
 
 test('a backup has a header and then one event per line, in order, and is named after the local date', async () => {
   const { progress, backup } = createDevice();
-  await unwrapValue(progress.append([keepConcept('later')], { at: 2e12, offset: 0 }));
-  const head = { id: 'z-1-n', device: 'z', seq: 1, at: 1e12, offset: 0, tick: 1e12 };
-  await unwrapValue(progress.merge([{ ...head, ...keepConcept('earlier') }]));
+  await unwrapValue(progress.append([buildKeptEvent('later')], { at: 2e12, offset: 0 }));
+  // Add an event from another device that arrives second, but happened first.
+  const commonFields = { id: 'z-1-n', device: 'z', seq: 1, at: 1e12, offset: 0, tick: 1e12 };
+  await unwrapValue(progress.merge([{ ...commonFields, ...buildKeptEvent('earlier') }]));
   const { name, text, events } = await unwrapValue(backup.exportBackup());
   expect(name).toBe('quorum-2026-03-02.jsonl');
   expect(events).toBe(2);
@@ -69,15 +70,15 @@ test('a backup has a header and then one event per line, in order, and is named 
 
 test('an empty device restores the whole log from a backup, but keeps its own device ID', async () => {
   await fc.assert(
-    fc.asyncProperty(historyArbitrary, async ({ all }) => {
+    fc.asyncProperty(historyArbitrary, async ({ all: allEvents }) => {
       const source = createDevice();
-      await unwrapValue(source.progress.merge(all));
+      await unwrapValue(source.progress.merge(allEvents));
       const { text } = await unwrapValue(source.backup.exportBackup());
       resetIndexedDb();
       const progress = openTestStore();
       const { device: deviceId } = await unwrapValue(progress.summary());
       const report = await unwrapValue(createBackupService({ progress, clock }).restore(text));
-      expect(report).toMatchObject({ added: all.length, alreadyInLog: 0, ofUnknownKind: 0, ...noDamage });
+      expect(report).toMatchObject({ added: allEvents.length, alreadyInLog: 0, ofUnknownKind: 0, ...noDamage });
       expect(await unwrapValue(progress.events())).toEqual(await unwrapValue(source.progress.events()));
       expect(await unwrapValue(progress.rows('card'))).toEqual(
         expect.arrayContaining([...(await unwrapValue(source.progress.rows('card')))]),
@@ -92,7 +93,7 @@ test('an empty device restores the whole log from a backup, but keeps its own de
 test('a restore merges the backup into the log, so restoring it a second time changes nothing', async () => {
   const { text } = await createSampleBackup();
   const { progress, backup } = createDevice();
-  await unwrapValue(progress.append([keepConcept('own')], { at: 5, offset: 0 }));
+  await unwrapValue(progress.append([buildKeptEvent('own')], { at: 5, offset: 0 }));
   // Real tokens are random, but test tokens are sequential. Rename them so that the two devices have different IDs.
   const otherDeviceBackup = toLegacyBackup(text.replaceAll('token', 'other').split('\n'));
   expect(await unwrapValue(backup.restore(otherDeviceBackup))).toMatchObject({
@@ -142,6 +143,7 @@ test('before a restore, the app can tell when a backup was saved and how many ev
   };
   expect(await unwrapValue(backup.describe(text))).toEqual(expectedSummary);
   expect(await unwrapValue(backup.describe(new Blob([toLegacyBackup(lines)])))).toEqual(expectedSummary);
+  // Damage the header's `exportedAt` key, so that only the date is unknown.
   expect(await unwrapValue(backup.describe(text.replace('exportedAt', 'exportedAd')))).toEqual({
     ...expectedSummary,
     savedAt: null,
@@ -206,6 +208,7 @@ test('a damaged line is skipped and reported, and all other lines are restored',
   const text = [...lines.slice(0, 2), damagedLine, ...lines.slice(3)].join('\n');
   expect(await unwrapValue(backup.restore(text))).toMatchObject({
     added: 2,
+    // Line numbers start at 1 and include the header, so `lines[2]` is line 3.
     leftOut: [{ line: 3, reason: 'it was changed after it was saved', text: damagedLine }],
   });
   expect((await unwrapValue(progress.rows('concept'))).map(({ concept }) => concept).sort()).toEqual([
@@ -296,19 +299,19 @@ test('a damaged backup never adds a wrong event, and the intact backup can still
     fc.asyncProperty(
       historyArbitrary,
       fc.array(damageArbitrary, { minLength: 1, maxLength: 3 }),
-      async ({ all }, damages) => {
+      async ({ all: allEvents }, damages) => {
         const source = createDevice();
-        await unwrapValue(source.progress.merge(all));
+        await unwrapValue(source.progress.merge(allEvents));
         const intactBackup = (await unwrapValue(source.backup.exportBackup())).text;
         const log = await unwrapValue(source.progress.events());
-        const ids = new Set(all.map(({ id }) => id));
+        const ids = new Set(allEvents.map(({ id }) => id));
         const { progress, backup } = createDevice();
         await backup.restore(new Blob([new Uint8Array(damages.reduce(applyDamage, Buffer.from(intactBackup)))]));
         const restoredEvents = await unwrapValue(progress.events());
         expect(log).toEqual(expect.arrayContaining([...restoredEvents]));
         expect(restoredEvents.every(({ id }) => ids.has(id))).toBe(true);
         expect(await unwrapValue(backup.restore(intactBackup))).toMatchObject({
-          added: all.length - restoredEvents.length,
+          added: allEvents.length - restoredEvents.length,
           ...noDamage,
         });
         expect(await unwrapValue(progress.events())).toEqual(log);
@@ -319,9 +322,9 @@ test('a damaged backup never adds a wrong event, and the intact backup can still
 });
 
 test('a long restore keeps reporting its progress, and does not block the page', async () => {
-  const head = { device: 'a', at: 5, offset: 0, tick: 5, kind: 'conceptKept' };
+  const commonFields = { device: 'a', at: 5, offset: 0, tick: 5, kind: 'conceptKept' };
   const log = Array.from({ length: 5000 }, (_, index) => ({
-    ...head,
+    ...commonFields,
     id: `a-${index + 1}-n`,
     seq: index + 1,
     concept: `concept-${index}`,
@@ -341,13 +344,14 @@ test('a long restore keeps reporting its progress, and does not block the page',
   expect(timerTicks).toBeGreaterThan(0);
 });
 
-test('a single flipped bit loses only the lines that it touches', async () => {
+test('a single flipped bit never adds a wrong event, and loses at most two events', async () => {
   const { text, lines } = await createSampleBackup();
   const log = lines.slice(1).map((line): unknown => JSON.parse(line));
   const bytes = Buffer.from(text);
-  // Every seventh bit is enough, because the flipped bit's position then varies from byte to byte.
+  // Test every seventh bit to save time. Seven doesn't divide eight, so every position within a byte gets a turn.
   for (let bit = 0; bit < bytes.length * 8; bit += 7) {
     const damagedBytes = Uint8Array.from(bytes);
+    // `bit >> 3` is the byte's index, and `bit & 7` is the position in that byte.
     damagedBytes[bit >> 3] = (damagedBytes[bit >> 3] ?? 0) ^ (1 << (bit & 7));
     const { progress, backup } = createDevice();
     const report = await unwrapValue(backup.restore(new TextDecoder().decode(damagedBytes)));

@@ -12,7 +12,7 @@ import {
 } from '#tests/support/stores.ts';
 
 const time = { at: Date.UTC(2026, 2, 1, 12), offset: 0 };
-const keepConcept = (concept: string): EventBody => ({ kind: 'conceptKept', concept });
+const buildKeptEvent = (concept: string): EventBody => ({ kind: 'conceptKept', concept });
 const { add, put } = IDBObjectStore.prototype;
 
 beforeEach(resetIndexedDb);
@@ -61,6 +61,7 @@ test('the store reports that it is blocked while another tab keeps an older vers
   const dependencies = fakeDatabaseDependencies();
   const store = openTestStore(dependencies);
   const pendingSummary = store.summary();
+  // Fire the store's pending timers, so that it stops waiting for the other tab.
   dependencies.passTime();
   expect(await unwrapError(pendingSummary)).toEqual({ kind: 'blocked' });
   otherConnection.close();
@@ -75,7 +76,7 @@ test('a database without a log gets one, whatever else is in it', async () => {
 
 test('a database from a newer version is left unchanged, and the error names both versions', async () => {
   (await openInOtherTab(999_999)).close();
-  expect(await unwrapError(openTestStore().append([keepConcept('lease')], time))).toEqual({
+  expect(await unwrapError(openTestStore().append([buildKeptEvent('lease')], time))).toEqual({
     kind: 'newer',
     found: 999_999,
     known: databaseVersion,
@@ -85,7 +86,7 @@ test('a database from a newer version is left unchanged, and the error names bot
 
 test('the log can still be read after a newer version has upgraded the database, so that a backup can be saved', async () => {
   const store = openTestStore();
-  const writtenEvents = await unwrapValue(store.append([keepConcept('lease')], time));
+  const writtenEvents = await unwrapValue(store.append([buildKeptEvent('lease')], time));
   (await openInOtherTab(databaseVersion + 1000)).close();
   expect(await unwrapError(store.rows('concept'))).toMatchObject({ kind: 'newer' });
   expect(await unwrapValue(store.events())).toEqual(writtenEvents);
@@ -108,26 +109,26 @@ test('if the browser has no storage or denies access to it, the store returns a 
       },
     }) as unknown as IDBFactory;
   globalThis.indexedDB = createFailingFactory('SecurityError');
-  expect(await unwrapError(openTestStore().append([keepConcept('lease')], time))).toEqual({ kind: 'denied' });
+  expect(await unwrapError(openTestStore().append([buildKeptEvent('lease')], time))).toEqual({ kind: 'denied' });
   globalThis.indexedDB = createFailingFactory('InvalidStateError');
   expect(await unwrapError(openTestStore().rows('card'))).toEqual({ kind: 'denied' });
 });
 
 test('if the disk is full, nothing is half written, and the same answer can be given again', async () => {
   const store = openTestStore();
-  await unwrapValue(store.append([keepConcept('lease')], time));
+  await unwrapValue(store.append([buildKeptEvent('lease')], time));
   injectWriteFailure(
     (objectStore) => {
       throw new DOMException(objectStore.name, 'QuotaExceededError');
     },
     { after: 1 },
   );
-  expect(await unwrapError(store.append([keepConcept('quorum'), keepConcept('fencing')], time))).toEqual({
+  expect(await unwrapError(store.append([buildKeptEvent('quorum'), buildKeptEvent('fencing')], time))).toEqual({
     kind: 'quota',
   });
   expect(await unwrapValue(store.summary())).toMatchObject({ events: 1 });
   expect(await unwrapValue(store.rows('concept'))).toHaveLength(1);
-  const [event] = await unwrapValue(store.append([keepConcept('quorum')], time));
+  const [event] = await unwrapValue(store.append([buildKeptEvent('quorum')], time));
   expect(event?.seq).toBe(2);
 });
 
@@ -137,7 +138,7 @@ test('running out of disk space at the end of a transaction is not mistaken for 
   injectWriteFailure((objectStore) => {
     abortTransaction(objectStore, 'QuotaExceededError');
   });
-  expect(await unwrapError(store.append([keepConcept('quorum')], time))).toEqual({ kind: 'quota' });
+  expect(await unwrapError(store.append([buildKeptEvent('quorum')], time))).toEqual({ kind: 'quota' });
   expect(await unwrapValue(store.events())).toEqual([]);
 });
 
@@ -145,7 +146,7 @@ test('if the connection is lost while an answer is written, the store reconnects
   const store = openTestStore();
   await unwrapValue(store.summary());
   injectWriteFailure(loseConnection);
-  const [event] = await unwrapValue(store.append([keepConcept('quorum')], time));
+  const [event] = await unwrapValue(store.append([buildKeptEvent('quorum')], time));
   expect(await unwrapValue(store.events())).toEqual([event]);
   expect(await unwrapValue(store.row('concept', 'quorum'))).toEqual({
     concept: 'quorum',
@@ -168,7 +169,7 @@ test('if the database is deleted while it is in use, the store opens it again an
       if (logs.length === 2) resolveReopened();
     },
   });
-  const [event] = await unwrapValue(store.append([keepConcept('lease')], time));
+  const [event] = await unwrapValue(store.append([buildKeptEvent('lease')], time));
   await new Promise((resolve) => {
     indexedDB.deleteDatabase('progress').onsuccess = resolve;
   });
@@ -182,7 +183,7 @@ test('if the connection is lost again after reconnecting, the store returns a lo
   const store = openTestStore();
   await unwrapValue(store.summary());
   injectWriteFailure(loseConnection, { times: 2 });
-  expect(await unwrapError(store.append([keepConcept('quorum')], time))).toEqual({ kind: 'lost' });
+  expect(await unwrapError(store.append([buildKeptEvent('quorum')], time))).toEqual({ kind: 'lost' });
   expect(await unwrapValue(store.events())).toEqual([]);
 });
 
@@ -195,12 +196,12 @@ test('a programming error is thrown, and any partial writes are rolled back', as
     },
     { after: 1 },
   );
-  await expect(store.append([keepConcept('lease'), keepConcept('quorum')], time)).rejects.toThrow('a mistake');
+  await expect(store.append([buildKeptEvent('lease'), buildKeptEvent('quorum')], time)).rejects.toThrow('a mistake');
   expect(await unwrapValue(store.events())).toEqual([]);
-  await expect(store.append([keepConcept('lease')], { at: Number.NaN, offset: 0 })).rejects.toThrow('a real time');
+  await expect(store.append([buildKeptEvent('lease')], { at: Number.NaN, offset: 0 })).rejects.toThrow('a real time');
 });
 
-test('a closed store returns an error for every call', async () => {
+test('a closed store returns a lost error', async () => {
   const store = openTestStore();
   await unwrapValue(store.summary());
   store.close();

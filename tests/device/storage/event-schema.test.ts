@@ -6,10 +6,10 @@ import { validateEvent } from '#device/storage/event-schema.ts';
 import { historyArbitrary } from '#tests/support/histories.ts';
 import { buildItemResponse } from '#tests/support/responses.ts';
 
-const head = { id: 'phone-3-x', device: 'phone', seq: 3, at: 1000, offset: -480, tick: 1000 };
-const keptEvent = { ...head, kind: 'conceptKept', concept: 'lease' };
+const commonFields = { id: 'phone-3-x', device: 'phone', seq: 3, at: 1000, offset: -480, tick: 1000 };
+const keptEvent = { ...commonFields, kind: 'conceptKept', concept: 'lease' };
 const gradedEvent = {
-  ...head,
+  ...commonFields,
   kind: 'cardGraded',
   card: 'lease',
   major: 1,
@@ -21,7 +21,7 @@ const gradedEvent = {
   retention: 0.9,
 };
 const answeredEvent = {
-  ...head,
+  ...commonFields,
   kind: 'checkAnswered',
   attempt: 'first',
   module: '5.1',
@@ -37,8 +37,8 @@ const answeredEvent = {
 
 test('every event that the app writes is unchanged after a round trip through JSON', () => {
   fc.assert(
-    fc.property(historyArbitrary, ({ all }) => {
-      for (const event of all) {
+    fc.property(historyArbitrary, ({ all: allEvents }) => {
+      for (const event of allEvents) {
         const parsedEvent: unknown = JSON.parse(JSON.stringify(event));
         expect(validateEvent(parsedEvent)).toEqual({ ok: true, value: event });
       }
@@ -62,7 +62,7 @@ test('an answer to a question kind from a newer version is valid, but is not tre
 
 test('an event of an unknown kind is kept if its common fields are valid, and unknown fields are kept too', () => {
   for (const event of [
-    { ...head, kind: 'cardSung', tune: [1, { loud: true }] },
+    { ...commonFields, kind: 'cardSung', tune: [1, { loud: true }] },
     { ...keptEvent, because: 'why not' },
   ]) {
     expect(validateEvent(event)).toEqual({ ok: true, value: event });
@@ -84,15 +84,16 @@ test.each([
   ],
   [
     'a correction of everything',
-    { ...head, kind: 'clockCorrected', seen: 'all' },
+    { ...commonFields, kind: 'clockCorrected', seen: 'all' },
     'the id of the device that saved it cannot be read',
   ],
   ['a time before 1970', { ...keptEvent, at: -1, tick: 5 }, 'its time is impossible'],
   ['a time after the last date', { ...keptEvent, at: 9e15 }, 'its time is impossible'],
   ['an offset of no time zone', { ...keptEvent, offset: 5000 }, 'its time is impossible'],
   ['a tick before its time', { ...keptEvent, tick: 999 }, 'its time is impossible'],
+  // Despite the label, this tick is two days after its time, which is already too far.
   ['a tick years after its time', { ...keptEvent, tick: 1000 + 2 * 86_400_000 }, 'its time is impossible'],
-  ['a known kind that lacks its subject', { ...head, kind: 'conceptKept' }, 'a name is missing'],
+  ['a known kind that lacks its subject', { ...commonFields, kind: 'conceptKept' }, 'a name is missing'],
   [
     'an unknown grade',
     { ...gradedEvent, grade: 'perfect' },
@@ -120,7 +121,7 @@ test('an event with several invalid fields is rejected with all the reasons at o
 test('data that is nested too deeply is rejected before it can do harm', () => {
   let nested: unknown = 1;
   for (let depth = 0; depth < 10_000; depth++) nested = [nested];
-  expect(validateEvent({ ...head, kind: 'cardSung', nested })).toEqual({
+  expect(validateEvent({ ...commonFields, kind: 'cardSung', nested })).toEqual({
     ok: false,
     error: 'it doesn’t contain anything saved by Quorum',
   });

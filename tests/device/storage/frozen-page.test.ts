@@ -131,6 +131,7 @@ test('an interrupted deletion reports the interruption after Back, and leaves th
 test('if the page is left during the final snapshot, the deletion does not start after Back', async () => {
   const services = fakeServices();
   await unwrapValue(writeEvent(services.progress));
+  // The learner leaves the page and comes back while the snapshot is being taken.
   const take = async () => leavePage() && returnToPage();
   const outcome = await deleteEverything({ ...services, snapshots: { ...services.snapshots, take } }, false);
   expect(outcome.message).toContain('interrupted');

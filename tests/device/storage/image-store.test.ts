@@ -68,7 +68,7 @@ test('no images are kept if the disk fills up', async () => {
   expect(await store.sizes()).toEqual(ok(new Map()));
 });
 
-test('too many images, too many bytes and a full disk are all rejected before anything is read', async () => {
+test('the capacity check rejects too many images, too many bytes, and images that do not fit on the disk', async () => {
   const store = openEmptyStore();
   const buildImageSizes = (count: number) => new Map(Array.from({ length: count }, (_, index) => [String(index), 1]));
   expect(await store.checkCapacity(buildImageSizes(MAX_IMAGE_COUNT))).toEqual(ok(undefined));
@@ -77,5 +77,6 @@ test('too many images, too many bytes and a full disk are all rejected before an
   );
   expect(await store.checkCapacity(new Map([['', MAX_TOTAL_IMAGE_BYTES + 1]]))).toMatchObject(failed({ count: 1 }));
   vi.stubGlobal('navigator', { storage: { estimate: async () => ({ quota: 100, usage: 95 }) } });
+  // Six one-byte images don't fit in the five bytes that are left.
   expect(await store.checkCapacity(buildImageSizes(6))).toEqual(failed({ kind: 'quota' }));
 });

@@ -7,6 +7,7 @@ import { readFileImports } from '#build/import-graph.ts';
  */
 function findLoadedFiles(entryFile: string): ReadonlySet<string> {
   const visitedFiles = new Set([entryFile]);
+  // A `Set` iterator also visits the files that are added during the loop.
   for (const importer of visitedFiles) {
     if (!importer.startsWith('src/')) continue;
     for (const { to, isType, isDynamic } of readFileImports('.', importer)) {

@@ -37,7 +37,10 @@ async function expectRowsMatchReplay(store: ProgressStore): Promise<void> {
 
 const goodGrade = buildGradeEvent([], 'any', 'good', START_MS);
 
-/** Builds the events with seqs `from` to `to` inclusive, for a device that grades one of 500 cards every hour. */
+/**
+ * Builds the events with sequence numbers `from` to `to` inclusive, for a device that grades one of 500 cards every
+ * hour. An event's `tick` is its logical time, which orders the log, and `offset` is its UTC offset.
+ */
 const buildGrades = (device: string, from: number, to: number): readonly LogEvent[] =>
   Array.from({ length: to - from + 1 }, (_, index) => {
     const seq = from + index;
@@ -45,8 +48,11 @@ const buildGrades = (device: string, from: number, to: number): readonly LogEven
     return { ...goodGrade, card: `card-${seq % 500}`, id: `${device}-${seq}-n`, device, seq, at, offset: 0, tick: at };
   });
 
-/** Starts counting the events that are read from the log, by transaction mode. `onRead` is called after each read. */
-function countReads(onRead: () => void = () => {}): Record<string, number> {
+/**
+ * Spies on `getAll`, and returns live counts of the events that it reads, by transaction mode. Reads with `get` or a
+ * cursor aren't counted. `onRead` is called after every successful `getAll`, on any store or index.
+ */
+function spyOnLogReads(onRead: () => void = () => {}): Record<string, number> {
   const counts: Record<string, number> = { readonly: 0, readwrite: 0 };
   for (const source of [IDBObjectStore.prototype, IDBIndex.prototype]) {
     // oxlint-disable-next-line typescript/unbound-method -- it is applied to its object below
@@ -65,22 +71,23 @@ function countReads(onRead: () => void = () => {}): Record<string, number> {
 }
 
 test('when each device delivers its events in small chunks, the rows always match a replay of the log', async () => {
-  const turnsArbitrary = fc.array(fc.record({ device: fc.nat(2), size: fc.integer({ min: 1, max: 4 }) }), {
+  const deliveriesArbitrary = fc.array(fc.record({ device: fc.nat(2), size: fc.integer({ min: 1, max: 4 }) }), {
     minLength: 30,
   });
   await fc.assert(
-    fc.asyncProperty(historyArbitrary, turnsArbitrary, async ({ all }, turns) => {
+    fc.asyncProperty(historyArbitrary, deliveriesArbitrary, async ({ all: allEvents }, deliveries) => {
       resetIndexedDb();
       const store = openTestStore();
       const undeliveredEvents = [0, 1, 2].map((deviceNumber) =>
-        all.filter(({ device }) => device === `device${deviceNumber}`),
+        allEvents.filter(({ device }) => device === `device${deviceNumber}`),
       );
-      for (const { device, size } of turns) {
+      for (const { device, size } of deliveries) {
         const chunk = undeliveredEvents[device]?.splice(0, size) ?? [];
         if (chunk.length === 0) continue;
         expect((await unwrapValue(store.merge(chunk))).added).toBe(chunk.length);
         await expectRowsMatchReplay(store);
       }
+      // A new local event of any kind must sort after all the merged ones.
       const [lastEvent] = await unwrapValue(
         store.append([{ kind: 'conceptKept', concept: 'a' }], { at: START_MS, offset: 0 }),
       );
@@ -94,18 +101,25 @@ test('a day’s events from another device are merged without reading the log', 
   resetIndexedDb();
   const store = openTestStore();
   await unwrapValue(store.merge(buildGrades('phone', 1, 4000)));
-  const reads = countReads();
+  const reads = spyOnLogReads();
   expect((await unwrapValue(store.merge(buildGrades('phone', 4001, 4100)))).added).toBe(100);
   expect(reads).toEqual({ readonly: 0, readwrite: 0 });
   await expectRowsMatchReplay(store);
 });
 
-test('an undo that arrived before its grade still counts, even with an earlier tick', async () => {
+test('an undo that arrived before its grade still cancels it, even with an earlier tick', async () => {
   resetIndexedDb();
   const store = openTestStore();
   const [grade] = buildGrades('phone', 1, 1) as readonly [LogEvent];
-  const head = { id: 'laptop-1-n', device: 'laptop', seq: 1, at: 5, offset: 0, tick: 5 };
-  const undo = { ...head, kind: 'gradeUndone', target: grade.id, card: 'card-1', day: Math.floor(grade.at / 864e5) };
+  const commonFields = { id: 'laptop-1-n', device: 'laptop', seq: 1, at: 5, offset: 0, tick: 5 };
+  // 864e5 is the number of milliseconds in a day.
+  const undo = {
+    ...commonFields,
+    kind: 'gradeUndone',
+    target: grade.id,
+    card: 'card-1',
+    day: Math.floor(grade.at / 864e5),
+  };
   await unwrapValue(store.merge([undo]));
   await unwrapValue(store.merge([grade]));
   expect(await unwrapValue(store.row('card', 'card-1'))).toBeUndefined();
@@ -117,7 +131,7 @@ test('a grade can be stored in the middle of a large merge, whose write transact
   await unwrapValue(store.merge(buildGrades('phone', 1, 4000)));
   const finishOrder: string[] = [];
   let pendingGrade: Promise<unknown> | undefined;
-  const reads = countReads(() => {
+  const reads = spyOnLogReads(() => {
     pendingGrade ??= store
       .append([{ ...goodGrade, card: 'card-7' }], { at: START_MS + 5000 * HOUR_MS, offset: 0 })
       .then(() => finishOrder.push('grade'));
@@ -125,7 +139,9 @@ test('a grade can be stored in the middle of a large merge, whose write transact
   await unwrapValue(store.merge(buildGrades('laptop', 1, 3500)));
   finishOrder.push('merge');
   expect(finishOrder).toEqual(['grade', 'merge']);
+  // The write transaction only reads the grade that was appended during the merge.
   expect(reads['readwrite']).toBe(1);
+  // 4,000 from the phone, 3,500 from the laptop and the one grade.
   expect((await unwrapValue(store.summary())).events).toBe(7501);
   await expectRowsMatchReplay(store);
 });
@@ -141,6 +157,7 @@ test('a grade that arrives after a merge has read the whole log still counts in 
       getAll: async (name: 'log', range: IDBKeyRange | null, count: number) => {
         const batches = await connection.getAll(name, range, count);
         const time = { at: START_MS + 5000 * HOUR_MS, offset: 0 };
+        // An empty result means that the merge has finished reading the log.
         if (batches.length === 0) await unwrapValue(store.append([{ ...goodGrade, card: 'card-7' }], time));
         return batches;
       },
@@ -152,6 +169,7 @@ test('a grade that arrives after a merge has read the whole log still counts in 
       close,
     ),
   );
+  // 20 from the phone, 3,500 from the laptop and the one grade.
   expect((await unwrapValue(store.summary())).events).toBe(3521);
   await expectRowsMatchReplay(store);
 });
@@ -162,12 +180,16 @@ test('two concurrent large merges produce the union of their events', async () =
   const reports = await Promise.all(
     [1, 101].map((from) => unwrapValue(store.merge(buildGrades('phone', from, from + 199)))),
   );
+  // The ranges 1–200 and 101–300 overlap, so the second merge only adds 100 events.
   expect(reports.map(({ added }) => added)).toEqual([200, 100]);
   expect(await unwrapValue(store.events())).toHaveLength(300);
   await expectRowsMatchReplay(store);
 });
 
-/** Merges into the database that `openTestStore` opens, and calls `afterStep` between transactions. */
+/**
+ * Merges into the database that `openTestStore` opens, and calls `afterStep` between transactions. A `stepSize` of 1
+ * writes one batch per step.
+ */
 function runMergeInSteps(events: readonly LogEvent[], afterStep: (fraction: number) => void, stepSize?: number) {
   const options = { ...fakeDatabaseDependencies(), onProgress: afterStep };
   const { run, close } = createSharedConnection('progress', options, async () => {});
@@ -176,22 +198,24 @@ function runMergeInSteps(events: readonly LogEvent[], afterStep: (fraction: numb
 
 test('a merge in steps produces the union of the events and the matching rows, whichever events the log already had', async () => {
   await fc.assert(
-    fc.asyncProperty(historyArbitrary, fc.infiniteStream(fc.boolean()), async ({ all }, coinFlips) => {
+    fc.asyncProperty(historyArbitrary, fc.infiniteStream(fc.boolean()), async ({ all: allEvents }, coinFlips) => {
       resetIndexedDb();
       const store = openTestStore();
-      const existingEvents = all.filter(() => coinFlips.next().value);
-      // These grades are for the same cards and fill several batches, so that the merge takes several steps.
-      const cards = all.flatMap((event) => ('card' in event ? [event.card] : []));
+      const existingEvents = allEvents.filter(() => coinFlips.next().value);
+      // Reuse the cards of the history's first nine card events, so that both sets of events change the same rows. A
+      // batch holds 100 events, so these 250 make the merge take several steps.
+      const cards = allEvents.flatMap((event) => ('card' in event ? [event.card] : []));
       const fillerGrades = buildGrades('filler', 1, 250).map((event, index) => ({
         ...event,
         card: cards[index % 9] ?? 'other',
       }));
       await unwrapValue(store.merge(existingEvents));
-      const { added } = await unwrapValue(runMergeInSteps([...all, ...fillerGrades], () => {}, 1));
-      expect(added).toBe(all.length - existingEvents.length + fillerGrades.length);
-      expect(await unwrapValue(store.events())).toEqual(sortEvents([...all, ...fillerGrades]));
+      const { added } = await unwrapValue(runMergeInSteps([...allEvents, ...fillerGrades], () => {}, 1));
+      expect(added).toBe(allEvents.length - existingEvents.length + fillerGrades.length);
+      expect(await unwrapValue(store.events())).toEqual(sortEvents([...allEvents, ...fillerGrades]));
       await expectRowsMatchReplay(store);
-      expect((await unwrapValue(store.merge(all.slice(-1)))).added).toBe(0);
+      expect((await unwrapValue(store.merge(allEvents.slice(-1)))).added).toBe(0);
+      // A new local event of any kind must sort after all the merged ones.
       const [lastEvent] = await unwrapValue(
         store.append([{ kind: 'conceptKept', concept: 'a' }], { at: START_MS, offset: 0 }),
       );
@@ -220,7 +244,9 @@ test('between the steps of a merge, grades can be stored and another merge can c
     ),
   );
   await Promise.all([pendingMerge, ...logSizes]);
+  // The first grade was stored before the merge had finished.
   expect(await logSizes[0]).toBeLessThan(3000);
+  // 3,000 from the phone, 10 from the laptop and the initial grade, plus one grade per progress report.
   expect((await unwrapValue(store.summary())).events).toBe(3011 + logSizes.length);
   expect(await unwrapValue(store.events())).toHaveLength(3011 + logSizes.length);
   await expectRowsMatchReplay(store);

@@ -25,15 +25,15 @@ test.each(shippedSchemas)(
   'a database with schema $schema keeps its device ID and every event, and its rows are rebuilt',
   async (shippedSchema) => {
     await fc.assert(
-      fc.asyncProperty(historyArbitrary, async ({ all }) => {
+      fc.asyncProperty(historyArbitrary, async ({ all: allEvents }) => {
         resetIndexedDb();
-        await createShippedDatabase(shippedSchema, 'progress', all);
+        await createShippedDatabase(shippedSchema, 'progress', allEvents);
         const store = openTestStore();
-        expect(await unwrapValue(store.events())).toEqual(sortEvents(all));
-        expect(await unwrapValue(store.summary())).toEqual({ events: all.length, device: 'veteran' });
+        expect(await unwrapValue(store.events())).toEqual(sortEvents(allEvents));
+        expect(await unwrapValue(store.summary())).toEqual({ events: allEvents.length, device: 'veteran' });
         const rows = await Promise.all([...allSubjectKinds].map((kind) => unwrapValue(store.rows(kind))));
         expect(new Set(rows.flat().map((row) => JSON.stringify(row)))).toEqual(
-          new Set(Array.from(replayLog(all, fsrs).values(), (row) => JSON.stringify(row))),
+          new Set(Array.from(replayLog(allEvents, fsrs).values(), (row) => JSON.stringify(row))),
         );
         store.close();
       }),
@@ -44,19 +44,19 @@ test.each(shippedSchemas)(
 
 test('an older database is not upgraded until `beforeUpgrade` has read the old log', async () => {
   const [schema] = shippedSchemas;
-  const [{ all } = { all: [] }] = fc.sample(historyArbitrary, 1);
-  if (schema === undefined || all.length === 0) throw new Error('there is something to upgrade');
+  const [{ all: allEvents } = { all: [] }] = fc.sample(historyArbitrary, 1);
+  if (schema === undefined || allEvents.length === 0) throw new Error('there is something to upgrade');
   resetIndexedDb();
-  await createShippedDatabase(schema, 'progress', all);
+  await createShippedDatabase(schema, 'progress', allEvents);
   const versions: unknown[] = [];
   const readIds = async (connection: Connection) =>
     (await readEventsAtAnyVersion(connection)).map(({ id }) => id).sort();
   const beforeUpgrade = vi.fn<NonNullable<DatabaseDependencies['beforeUpgrade']>>(async () => {
     versions.push(...(await indexedDB.databases()));
-    expect(await readAnyVersion('progress', readIds)).toEqual(all.map(({ id }) => id).sort());
+    expect(await readAnyVersion('progress', readIds)).toEqual(allEvents.map(({ id }) => id).sort());
   });
   const store = openTestStore({ beforeUpgrade });
-  expect(await unwrapValue(store.summary())).toEqual({ events: all.length, device: 'veteran' });
+  expect(await unwrapValue(store.summary())).toEqual({ events: allEvents.length, device: 'veteran' });
   expect(versions).toEqual([{ name: 'progress', version: schema.version }]);
   store.close();
   await unwrapValue(openTestStore({ beforeUpgrade }).summary());
@@ -74,6 +74,7 @@ test('a failed upgrade leaves the old log unchanged, and the next upgrade keeps 
   const { add } = IDBObjectStore.prototype;
   let writeCount = 0;
   IDBObjectStore.prototype.add = function (this: IDBObjectStore, ...args: Parameters<typeof add>) {
+    // The 250 events need several batches, so failing the second write interrupts the upgrade part of the way through.
     if (++writeCount === 2) throw new DOMException('', 'QuotaExceededError');
     return add.apply(this, args);
   } as typeof add;
@@ -118,12 +119,14 @@ test('an upgrade is aborted as soon as the learner leaves the page, so that the 
 });
 
 test('a large log is stored in a few batches with a few index entries', () => {
+  // This is 60 days with 100 grades each, spread over 300 cards.
   const log = Array.from({ length: 6000 }, (_, index) => {
     const timeMs = Math.floor(index / 100) * 86_400_000 + index;
     const grade = buildGradeEvent([], `card-${(index * 7) % 300}`, 'good', timeMs);
     return { ...buildNextEvent([], 'veteran', grade, timeMs), id: `veteran-${index + 1}-n`, seq: index + 1 };
   });
   const batches = packBatches(log);
+  // A batch holds 100 events (`EVENTS_PER_BATCH`), and has one index entry for each of its subjects.
   expect(batches).toHaveLength(60);
   expect(batches.reduce((total, { subjects }) => total + subjects.length, 0)).toBeLessThan(400);
   expect(sortEvents(unpackBatches(batches))).toEqual(sortEvents(log));

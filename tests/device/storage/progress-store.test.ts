@@ -61,12 +61,12 @@ async function gradeCard(
 }
 
 /**
- * Strips an event's head fields, so that another store can append it. An undo refers to its target by ID, so `newIds`
- * maps each earlier event's ID to the ID that the other store gave it.
+ * Strips the fields that all events have, so that another store can append the event. An undo refers to its target by
+ * ID, so `newIds` maps each earlier event's ID to the ID that the other store gave it.
  */
 function toEventBody(event: LogEvent, newIds: ReadonlyMap<string, string>): EventBody {
-  const headFields = new Set(['id', 'device', 'seq', 'at', 'offset', 'tick']);
-  const body = Object.fromEntries(Object.entries(event).filter(([key]) => !headFields.has(key))) as EventBody;
+  const commonFieldNames = new Set(['id', 'device', 'seq', 'at', 'offset', 'tick']);
+  const body = Object.fromEntries(Object.entries(event).filter(([key]) => !commonFieldNames.has(key))) as EventBody;
   return body.kind === 'gradeUndone' ? { ...body, target: newIds.get(body.target) ?? body.target } : body;
 }
 
@@ -91,6 +91,7 @@ describe.each(implementations)('a store %s', (_name, createStore) => {
     );
     expect(await readHistory()).toEqual([firstEntry]);
     await gradeCard(store, card, 'good', nextDay.at, { major: 2 });
+    // This grade is for the older revision, so it doesn't count.
     await gradeCard(store, card, 'again', nextDay.at, { major: 1 });
     expect(await readHistory()).toMatchObject([{ grade: 'good' }]);
     await unwrapValue(store.append([{ kind: 'cardReset', card }], nextDay));
@@ -127,13 +128,14 @@ describe.each(implementations)('a store %s', (_name, createStore) => {
     const store = createStore();
     await unwrapValue(store.merge(await unwrapValue(originalStore.events())));
     expect(await unwrapValue(store.append(bodies, time, 'k3y'))).toEqual(originalEvents);
+    // Two appends of 250 events, plus the two events with the token.
     expect(await unwrapValue(store.summary())).toMatchObject({ events: 502 });
   });
 
   test('gives each event an ID, the next seq, and a tick after all earlier ones', async () => {
     const store = createStore();
     const { device } = await unwrapValue(store.summary());
-    const [first, second] = await unwrapValue(
+    const [firstEvent, secondEvent] = await unwrapValue(
       store.append(
         [
           { kind: 'conceptKept', concept: 'lease' },
@@ -142,14 +144,14 @@ describe.each(implementations)('a store %s', (_name, createStore) => {
         noon,
       ),
     );
-    const [third] = await unwrapValue(
+    const [thirdEvent] = await unwrapValue(
       store.append([{ kind: 'conceptDropped', concept: 'lease' }], { at: NOON_MS - 1000, offset: 60 }),
     );
-    expect(first).toMatchObject({ device, seq: 1, at: NOON_MS, offset: 0, tick: NOON_MS, concept: 'lease' });
-    expect(second).toMatchObject({ device, seq: 2, at: NOON_MS, tick: NOON_MS + 1 });
-    expect(third).toMatchObject({ device, seq: 3, at: NOON_MS - 1000, offset: 60, tick: NOON_MS + 2 });
-    expect(first?.id).toMatch(new RegExp(`^${device}-1-[0-9a-z]+$`));
-    expect(await unwrapValue(store.events())).toEqual([first, second, third]);
+    expect(firstEvent).toMatchObject({ device, seq: 1, at: NOON_MS, offset: 0, tick: NOON_MS, concept: 'lease' });
+    expect(secondEvent).toMatchObject({ device, seq: 2, at: NOON_MS, tick: NOON_MS + 1 });
+    expect(thirdEvent).toMatchObject({ device, seq: 3, at: NOON_MS - 1000, offset: 60, tick: NOON_MS + 2 });
+    expect(firstEvent?.id).toMatch(new RegExp(`^${device}-1-[0-9a-z]+$`));
+    expect(await unwrapValue(store.events())).toEqual([firstEvent, secondEvent, thirdEvent]);
     expect(await unwrapValue(store.summary())).toEqual({ events: 3, device });
   });
 
@@ -161,6 +163,7 @@ describe.each(implementations)('a store %s', (_name, createStore) => {
       store.append([keepEvent, keepEvent], { at: NOON_MS + 365 * DAY_MS, offset: 0 }),
     );
     const dropEvents = await unwrapValue(store.append([dropEvent], noon, 'k3y'));
+    // Seqs 1 and 2 are the future events, and 3 is the clock correction.
     expect(dropEvents).toMatchObject([{ seq: 4, tick: NOON_MS + 1, kind: 'conceptDropped' }]);
     expect(await unwrapValue(store.append([dropEvent], noon, 'k3y'))).toEqual(dropEvents);
     expect((await unwrapValue(store.row('concept', 'lease')))?.isKept).toBe(false);
@@ -187,6 +190,7 @@ describe.each(implementations)('a store %s', (_name, createStore) => {
   test('updates the existing rows when hundreds of subjects change at once, and leaves other rows unchanged', async () => {
     const store = createStore();
     await gradeCard(store, 'card-300', 'good', NOON_MS);
+    // This card isn't suspended, but its key sorts between those of the cards that are.
     await gradeCard(store, 'card-300-between', 'good', NOON_MS);
     const cards = Array.from({ length: 600 }, (_, index) => `card-${index}`);
     await unwrapValue(
@@ -271,6 +275,7 @@ describe.each(implementations)('a store %s', (_name, createStore) => {
     await gradeCard(store, 'lease', 'good', NOON_MS, { dueDay: TODAY + 3 });
     const touchedRows = await unwrapValue(store.touchedCards());
     expect(touchedRows.map(({ card }) => card).sort()).toEqual(['lease', 'never-graded', 'own.k1.front']);
+    // The 1,001 imported cards, plus 'never-graded' and 'lease'.
     expect(new Set((await unwrapValue(store.rows('card'))).map(({ card }) => card)).size).toBe(1003);
     expect(await unwrapValue(store.dueCounts(TODAY, TODAY + 9))).toEqual(new Map([[TODAY + 3, 2]]));
   });
@@ -289,6 +294,8 @@ describe.each(implementations)('a store %s', (_name, createStore) => {
       await write(version, edit);
       counts.push(await unwrapValue(store.countWritingConflicts()));
     }
+    // 'rival' conflicts with 'first' until 'choice' replaces both. The deletion only knows about 'first', so it
+    // conflicts with 'choice'.
     expect(counts).toEqual([0, 1, 0, 1]);
     expect(await unwrapValue(store.dueCounts(0, 300))).toEqual(new Map());
   });
@@ -307,10 +314,10 @@ describe.each(implementations)('a store %s', (_name, createStore) => {
 
   test('has rows that match a replay of its log, whatever is appended', async () => {
     await fc.assert(
-      fc.asyncProperty(historyArbitrary, async ({ all }) => {
+      fc.asyncProperty(historyArbitrary, async ({ all: allEvents }) => {
         const store = createStore();
         const newIds = new Map<string, string>();
-        const learnerEvents = all.filter(({ kind }) => kind !== 'clockCorrected');
+        const learnerEvents = allEvents.filter(({ kind }) => kind !== 'clockCorrected');
         for (const event of learnerEvents) {
           const [appendedEvent] = await unwrapValue(
             store.append([toEventBody(event, newIds)], { at: event.at, offset: event.offset }),
@@ -351,6 +358,7 @@ describe.each(implementations)('a store %s', (_name, createStore) => {
         await unwrapValue(store.takeBack(addedIds));
         const removedIds = new Set(addedIds);
         const log = await unwrapValue(store.events());
+        // None of the removed events is left in the log.
         expect(new Set(log.map(({ id }) => id).filter((id) => !removedIds.has(id)))).toEqual(
           new Set(log.map(({ id }) => id)),
         );
@@ -452,8 +460,8 @@ describe.each(implementations)('a store %s', (_name, createStore) => {
     const keepEvent: EventBody = { kind: 'conceptKept', concept: 'lease' };
     await unwrapValue(store.append([keepEvent], noon));
     const { device } = await unwrapValue(store.summary());
-    const head = { id: `${device}-${MAX_SEQ}-x`, device, seq: MAX_SEQ, at: 5, offset: 0, tick: 5 };
-    await unwrapValue(store.merge([{ ...head, kind: 'conceptKept', concept: 'quorum' }]));
+    const commonFields = { id: `${device}-${MAX_SEQ}-x`, device, seq: MAX_SEQ, at: 5, offset: 0, tick: 5 };
+    await unwrapValue(store.merge([{ ...commonFields, kind: 'conceptKept', concept: 'quorum' }]));
     const [event] = await unwrapValue(store.append([{ kind: 'conceptDropped', concept: 'lease' }], noon));
     expect(event?.seq).toBe(1);
     expect(event?.device).not.toBe(device);
@@ -506,8 +514,8 @@ describe.each(implementations)('a store %s', (_name, createStore) => {
 
   test('writes every event exactly once if several appends run at the same time', async () => {
     const store = createStore();
-    const keepConcept = (concept: string) => unwrapValue(store.append([{ kind: 'conceptKept', concept }], noon));
-    const events = (await Promise.all(['lease', 'quorum', 'fencing'].map(keepConcept))).flat();
+    const appendKeptEvent = (concept: string) => unwrapValue(store.append([{ kind: 'conceptKept', concept }], noon));
+    const events = (await Promise.all(['lease', 'quorum', 'fencing'].map(appendKeptEvent))).flat();
     expect(new Set(events.map(({ seq }) => seq))).toEqual(new Set([1, 2, 3]));
     expect(new Set(events.map(({ tick }) => tick)).size).toBe(3);
     const rows: readonly RowsByKind['concept'][] = await unwrapValue(store.rows('concept'));

@@ -136,6 +136,7 @@ async function rebuildAndListWrites(storedRecords: readonly object[], rebuiltRow
 
 test('a rebuild writes only the rows that have changed, and deletes those that no longer exist', async () => {
   const rebuiltRows = replayLog(buildGradedLog(50), fsrs);
+  // Store a wrong row for card 1 and a wrong due index for card 2. Card 3 is left out below, and 'card:gone' is added.
   const changes: Record<string, object> = { 'card:card-1': { row: null }, 'card:card-2': { due: [1, 0] } };
   const storedRecords = Array.from(rebuiltRows, ([subject, row]) => ({
     ...toStoredRow(subject, row),
@@ -167,6 +168,7 @@ test('a rebuild detects any difference between rows that the browser would store
   ];
   const sameValue = { days: new Map([['a', [Number.NaN]]]), away: new Set('a'), none: undefined };
   const rows = [...unequalPairs, [sameValue, sameValue]].map(([old, row], index) => ({
+    // Two-digit day numbers keep the subjects in this order when they're sorted as text.
     subject: `day:${index + 10}` as const,
     old,
     row,

@@ -8,6 +8,7 @@ export interface ShippedSchema {
   readonly schema: number;
   /** The IndexedDB version number that the schema was released with. */
   readonly version: number;
+  /** Creates this schema's object stores and adds `events`. It writes no rows, so they have to be rebuilt. */
   readonly create: (database: IDBDatabase, events: readonly LogEvent[]) => void;
 }
 
@@ -39,6 +40,7 @@ export const shippedSchemas: readonly ShippedSchema[] = [
   },
 ];
 
+/** Creates a database as a release with this schema would have left it. Its device ID is 'veteran'. */
 export function createShippedDatabase(
   { version, create }: ShippedSchema,
   name: string,

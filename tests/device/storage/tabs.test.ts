@@ -7,7 +7,7 @@ import { buildGradeEvent } from '#tests/support/histories.ts';
 import { resetIndexedDb, openTestStore, fakeTabChannels, unwrapValue } from '#tests/support/stores.ts';
 
 const NOON_MS = Date.UTC(2026, 2, 1, 12);
-const keepConcept = (concept: string): EventBody => ({ kind: 'conceptKept', concept });
+const buildKeptEvent = (concept: string): EventBody => ({ kind: 'conceptKept', concept });
 
 beforeEach(resetIndexedDb);
 
@@ -21,7 +21,7 @@ test('when one tab appends an event, the other tab is notified and can read it',
   const secondTab = openTestStore({ channel: newChannel() });
   const notifications: string[][] = [];
   secondTab.subscribe((kinds) => notifications.push([...kinds]));
-  await unwrapValue(firstTab.append([keepConcept('lease')], { at: NOON_MS, offset: 0 }));
+  await unwrapValue(firstTab.append([buildKeptEvent('lease')], { at: NOON_MS, offset: 0 }));
   expect(notifications).toEqual([['concept']]);
   expect(await unwrapValue(secondTab.row('concept', 'lease'))).toEqual({
     concept: 'lease',
@@ -34,7 +34,7 @@ test('two tabs count as one device, and never use the same seq or the same tick 
   const tabs = [openTestStore(), openTestStore()] as const;
   const pendingAppends = Array.from({ length: 20 }, (_, index) => {
     const tab = tabs[index % 2] ?? tabs[0];
-    return unwrapValue(tab.append([keepConcept(`concept-${index}`)], { at: NOON_MS, offset: 0 }));
+    return unwrapValue(tab.append([buildKeptEvent(`concept-${index}`)], { at: NOON_MS, offset: 0 }));
   });
   const events = (await Promise.all(pendingAppends)).flat();
   expect(new Set(events.map(({ device }) => device)).size).toBe(1);
@@ -45,6 +45,7 @@ test('two tabs count as one device, and never use the same seq or the same tick 
 test('if two tabs grade a card at once, both grades count, and the second due day builds on the first grade', async () => {
   const tabs = [openTestStore(), openTestStore()] as const;
   const body = buildGradeEvent([], 'lease', 'good', NOON_MS);
+  // Both grades carry a due day that's 100 days too late, to show whether the second one's is recomputed.
   await Promise.all(
     tabs.map((tab) => unwrapValue(tab.append([{ ...body, dueDay: body.dueDay + 100 }], { at: NOON_MS, offset: 0 }))),
   );
@@ -58,7 +59,7 @@ test('if the storage is emptied while screens are open, they are notified to rea
   const notifications: string[][] = [];
   const store = openTestStore();
   store.subscribe((kinds) => notifications.push([...kinds]));
-  await unwrapValue(store.append([keepConcept('lease')], { at: NOON_MS, offset: 0 }));
+  await unwrapValue(store.append([buildKeptEvent('lease')], { at: NOON_MS, offset: 0 }));
   await deleteDatabase('progress');
   expect(await unwrapValue(store.row('concept', 'lease'))).toBeUndefined();
   expect(notifications).toEqual([['concept'], [...allSubjectKinds]]);

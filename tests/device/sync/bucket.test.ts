@@ -58,6 +58,8 @@ test('a server that keeps rejecting the region that it asked for gets only two r
   expect([(await unwrapError(remote.list())).kind, requestCount]).toEqual(['wrong-region', 2]);
 });
 
+// Each case is the bucket's URL, the path that the learner added to it, and the expected folder. A final `/quorum`
+// isn't part of the folder.
 test.each([
   ['https://b.s3.example', '/apps/mine', 'apps/mine'],
   ['https://b.s3.example', '/quorum', undefined],

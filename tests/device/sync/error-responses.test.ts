@@ -146,6 +146,7 @@ test('a server’s message is truncated, put on one line, and never includes a s
   const getServerMessage = async (message: unknown) =>
     (await getErrorForResponse('gitea', 'list', 401, JSON.stringify({ message }))).serverMessage;
   expect(await getServerMessage('No token\n[sha: the-token]\u202e')).toBe('No token [sha: …]');
+  // That's 240 characters (`MAX_MESSAGE_CHARACTERS`) and an ellipsis.
   expect(await getServerMessage('x'.repeat(100_000))).toHaveLength(241);
   expect(await getServerMessage({ not: 'a text' })).toBeUndefined();
   const xml = '<Error><Message>No such key: the-id, &lt;the-secret&gt;</Message></Error>';

@@ -20,6 +20,10 @@ beforeAll(async () => {
 });
 afterAll(() => github.stop());
 
+/**
+ * Opens a remote on a new repository, and replaces the fake server's `intercept`. If `intercept` returns a reply, the
+ * server sends that instead of its own.
+ */
 async function openInterceptedRemote(intercept: FakeGitHub['intercept'], network: Partial<SyncNetwork> = {}) {
   github.intercept = intercept;
   return openRemote((await github.newStorage()).access, { ...loopbackNetwork, nowMs: () => NOW_MS, ...network });
@@ -73,6 +77,7 @@ test.each<[string, FakeReply, RemoteError]>([
     { kind: 'unexpected', status: 200 },
   ],
   ['a failing server is tried again', { status: 502 }, { kind: 'busy', status: 502 }],
+  // This is one byte more than `MAX_RESPONSE_BYTES`.
   ['an endless answer is cut off', { status: 200, body: 'x'.repeat(10_000_001) }, { kind: 'too-large' }],
 ])('%s', async (_title, reply, error) => {
   expect(await unwrapError((await openInterceptedRemote(() => reply)).list())).toEqual(error);
@@ -109,6 +114,7 @@ test('nothing is uploaded once the repository has been made public', async () =>
   const device = await createSyncingDevice(await openInterceptedRemote(() => undefined));
   await unwrapValue(device.sync());
   const publicRepositoryReply = { status: 200, body: { private: false, default_branch: 'main' } };
+  // Only intercept requests for the repository itself, whose URL ends with its name.
   github.intercept = ({ url = '' }) => (/progress-\d+$/.test(url) ? publicRepositoryReply : undefined);
   github.requests.length = 0;
   await device.keepConcept('lease');
@@ -141,6 +147,7 @@ test('many images are uploaded in files of at most 1 MB, with at most six commit
     sync({ ...device.dependencies, remote: openRemote(access, network) }, { isThorough: false, nowMs: 0 });
   while ((await unwrapValue(syncAgain())).images?.hasMore);
   const files = await unwrapValue(device.dependencies.remote.list());
+  // Each of the 16 images needs its own file, and there's one file for the log.
   expect(files).toHaveLength(17);
   expect(Math.max(...files.map(({ bytes }) => bytes))).toBeLessThanOrEqual(1_000_000);
   for (const windowStartMs of writeTimesMs) {

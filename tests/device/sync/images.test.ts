@@ -14,7 +14,8 @@ const [firstImage, secondImage] = await Promise.all([testImage(1), testImage(2)]
 
 /**
  * Sets up a laptop that has uploaded a card with an image, and a phone that has received the card but not yet the
- * image. `firstReport` is the report of the phone's first sync, and `bundles` lists the remote's image files.
+ * image. `firstReport` is the report of the phone's first sync. `bundles` lists the remote's image files as `[name,
+ * file]` pairs (the `.bin` files hold the log).
  */
 async function setUpTwoDevices() {
   const remote = createMemoryRemote();
@@ -103,6 +104,7 @@ test('a removed image is not downloaded while its card is deleted, and returns w
     });
   await editFirstCard({ deletes: ['first'] }, 'deleted');
   await laptop.dependencies.images.remove([firstImage.id]);
+  // `true` asks for a thorough sync.
   await unwrapValue(laptop.sync(true));
   expect(await laptop.imageIds()).toEqual([]);
   await editFirstCard({ revives: ['deleted'] }, 'restored');
@@ -119,8 +121,8 @@ test('a full disk is reported after the log has been synced, and the images arri
 });
 
 /**
- * Sets up a laptop whose server rejects any file larger than `limit.bytes` with this error. `syncNewDevice` syncs a new
- * device, and returns the IDs of the images that it receives.
+ * Sets up a laptop whose server rejects any file larger than `limit.bytes` with `rejection`, and counts those uploads
+ * in `limit.refusals`. `syncNewDevice` syncs a new device, and returns the IDs of the images that it receives.
  */
 async function setUpUploadLimit(rejection: RemoteError) {
   const remote = createMemoryRemote();
@@ -172,6 +174,7 @@ test.each<[string, RemoteError]>([
     expect(await syncNewDevice()).toEqual([firstImage, ...normalImages].map(({ id }) => id).sort());
 
     limit.bytes = 2_000_000;
+    // The server's limit has been raised, and a thorough sync (`true`) tries the large image again.
     expect((await unwrapValue(laptop.sync(true))).images).toEqual({ received: 0, sent: 1, unsent: 0, hasMore: false });
   },
 );
@@ -211,6 +214,7 @@ test('a download that is truncated once is not mistaken for a damaged file', asy
   const { remote, laptop, phone } = await setUpTwoDevices();
   await laptop.keepConcept('leases');
   await unwrapValue(laptop.sync());
+  // The first sync downloads the log file, and the second downloads the bundle.
   for (const expected of [{ received: 1 }, { images: { received: 1 } }]) {
     vi.spyOn(remote, 'read').mockImplementationOnce(async ({ version }) => ok({ content: Uint8Array.of(1), version }));
     expect(await unwrapValue(phone.sync())).toMatchObject({ ...expected, troubles: [] });
@@ -232,9 +236,11 @@ test('twenty small images that are synced one by one share a bundle, and all of 
   const { laptop, phone, bundles } = await setUpTwoDevices();
   for (const image of await createImages(20, 40)) {
     await laptop.writeCard(image.id, [image]);
+    // The phone syncs twice, because images arrive one sync after their card.
     for (const device of [laptop, phone, phone]) await unwrapValue(device.sync());
   }
   expect(bundles()).toHaveLength(1);
+  // The 20 new images, plus the one from the set-up.
   expect(await phone.imageIds()).toHaveLength(21);
 });
 

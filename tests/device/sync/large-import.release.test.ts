@@ -32,6 +32,7 @@ test('an import of 20,000 cards reaches the other device, and the next answer do
   remote.calls.length = 0;
   await laptop.keepConcept('lease');
   await unwrapValue(laptop.sync());
+  // The sync only lists the files and writes a small one.
   expect(remote.calls).toHaveLength(2);
   expect(remote.files.get(remote.calls[1]?.replace('write ', '') ?? '')?.content.length).toBeLessThan(30_000);
 });

@@ -2,6 +2,9 @@ import { expect, test } from 'vitest';
 import { chooseSweepSize } from '#tests/support/sweep.ts';
 import { runRandomSyncSchedule } from '#tests/support/sync/schedule.ts';
 
+/**
+ * A schedule here is a seeded random sequence of actions and faults. Set `SYNC_SCHEDULES` to choose how many are run.
+ */
 const SCHEDULE_COUNT = Number(process.env['SYNC_SCHEDULES'] ?? chooseSweepSize(30, 500));
 
 test(

@@ -72,9 +72,10 @@ test('a file reveals nothing about its events, and cannot be decrypted under ano
   expect((await unwrapValue(laptop.sync())).troubles).toEqual([{ name: otherFile, trouble: 'damaged' }]);
 });
 
-test('whichever byte of a file is damaged, other devices report it and the device that wrote it uploads it again', async () => {
+test('a file with a damaged byte is reported by other devices, and uploaded again by the device that wrote it', async () => {
   const { remote, phone, laptop, phoneFile } = await setUpSyncedDevices();
   const log = await phone.events();
+  // Bytes 0 to 3 are the "QSYN" marker, and byte 4 is the format version. The rest are samples from further on.
   for (const index of [0, 4, 5, 20, 50]) {
     const content = remote.files.get(phoneFile)?.content.slice() ?? new Uint8Array();
     content[index] = (content[index] ?? 0) ^ 1;
@@ -95,6 +96,7 @@ test('a file that exceeds a limit or has a newer format is reported, and everyth
   expect(remote.calls).toEqual(['list']);
   await putOther('\n'.repeat(MAX_DECOMPRESSED_FILE_BYTES + 1));
   expect(await syncPhoneAndListProblems()).toEqual(['too-large']);
+  // The byte after "QSYN" is the format version.
   remote.put(otherFile, new TextEncoder().encode('QSYN\u0002 and more'));
   await laptop.keepConcept('lease');
   await unwrapValue(laptop.sync());
@@ -113,6 +115,7 @@ test('events from a newer version are kept and passed on, and a thorough sync re
   });
   remote.calls.length = 0;
   await unwrapValue(phone.sync());
+  // `true` asks for a thorough sync.
   await unwrapValue(phone.sync(true));
   expect(remote.calls).toEqual(['list', 'list', `read ${otherFile}`]);
   remote.files.clear();
@@ -169,6 +172,7 @@ test('a thorough sync notices events that were removed from the log outside sync
   await phone.keepConcept('lease');
   expect(await unwrapValue(phone.sync(true))).toMatchObject({ received: 5, sent: 1 });
   await unwrapValue(laptop.sync());
+  // The two events from the set-up, the five merged grades and the new event.
   expect(await laptop.events()).toHaveLength(8);
 });
 
@@ -179,7 +183,7 @@ test.each([
   const { remote, phone, laptop, phoneFile } = await setUpSyncedDevices();
   await unwrapValue(phone.store.merge(buildPastGrades(1000)));
   await unwrapValue(phone.sync());
-  const closedFile = remote.files.get(phoneFile);
+  const fullFile = remote.files.get(phoneFile);
   if (hasForgotten) await unwrapValue(phone.dependencies.knownFiles.clear());
   remote.calls.length = 0;
   for (const concept of ['lease', 'fencing']) {
@@ -188,7 +192,7 @@ test.each([
   }
   const nextFile = phoneFile.replace('-1.bin', '-2.bin');
   expect(remote.calls.filter((call) => call.startsWith('write'))).toEqual([`write ${nextFile}`, `write ${nextFile}`]);
-  expect(remote.files.get(phoneFile)).toEqual(closedFile);
+  expect(remote.files.get(phoneFile)).toEqual(fullFile);
   await unwrapValue(laptop.sync());
   expect(await laptop.events()).toEqual(await phone.events());
 });

@@ -6,7 +6,7 @@ import {
   type SearchReply,
 } from '#device/workers/protocol-search.ts';
 
-/** A search of the payment protocol with all of its rules intact. */
+/** A search of the payment protocol with all of its rules intact. `limit` is the maximum number of states to visit. */
 const paymentRequest: ProtocolSearchRequest = { protocol: 'request-response', limit: 50_000 };
 
 /** Returns every message that the worker sends in reply to a request. */
@@ -54,6 +54,7 @@ test('if no rule is missing, the answer is a proof with its size, its digest and
 test('a fault that the learner has just watched is also allowed in the search, even on a node that normally never fails', async () => {
   const heartbeatRequest = { protocol: 'heartbeats', limit: 50_000 };
   expect(await getAnswer(heartbeatRequest)).toMatchObject({ kind: 'holds' });
+  // `shown` lists the moves that the learner has watched.
   expect(await getAnswer({ ...heartbeatRequest, shown: ['Pause B', 'Resume B'] })).toMatchObject({
     kind: 'found',
     invariant: 'Strong Accuracy',
@@ -64,6 +65,7 @@ test('a fault that the learner has just watched is also allowed in the search, e
 });
 
 test('if the faults that the learner watched lead to too many worlds, the search uses fewer faults and says so', async () => {
+  // The limit of 800 is just enough for the 737 states of the search without the extra faults.
   const answer = await getAnswer({ ...paymentRequest, limit: 800, shown: ['Lose Paid', 'Lose Paid', 'Lose Paid'] });
   expect(answer).toMatchObject({ kind: 'holds', hasFewerFaults: true, states: 737 });
 });
@@ -71,6 +73,7 @@ test('if the faults that the learner watched lead to too many worlds, the search
 test('a proof’s digest depends on the clients’ requests', async () => {
   const digests = await Promise.all(
     [20, 21].map(async (amount) => {
+      // `requests` is indexed by node, and only the second node makes a payment.
       const answer = await getAnswer({ ...paymentRequest, requests: [[], [amount]] });
       return answer?.kind === 'holds' ? answer.digest : '';
     }),

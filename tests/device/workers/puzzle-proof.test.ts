@@ -18,6 +18,7 @@ async function proveRound(
 test('the worker finds the same proof that is stored with each round', async () => {
   for (const round of fixturePuzzle.rounds) {
     const proof = await proveRound(round);
+    // `truth` is the stored proof, and its `par` is the fewest moves that solve the round.
     const { truth } = round;
     if (truth.kind === 'impossible') {
       const { states, depth, digest } = truth;
@@ -54,6 +55,7 @@ test('the worker also finds a path from a player’s position to the goal, and r
     await createSearcher((reply) => replies.push(structuredClone(reply)))(request);
     return replies.at(-1);
   };
+  // `made` is the player's moves so far. `openUntil` is the number of moves after which the goal was last reachable.
   expect(await getLastReply({ made: [0] })).toEqual({ kind: 'answer', answer: { kind: 'open', path: [0, 1] } });
   expect(await getLastReply({ made: [0, 0, 0] })).toEqual({ kind: 'answer', answer: { kind: 'lost', openUntil: 2 } });
   expect(await getLastReply({ system: { protocol: 'ferries' } })).toMatchObject({ answer: { kind: 'failed' } });

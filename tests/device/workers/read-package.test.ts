@@ -1,7 +1,9 @@
 /**
  * Test cards use Anki's column names and codes. `type` is 1 for learning and 2 for review, `queue` is -1 for suspended
- * and -2 for buried, `ivl` is the interval in days, and a review card's `due` counts days from the collection's
- * creation.
+ * and -2 for buried, `ivl` is the interval in days, `factor` is the ease in thousandths, and a review card's `due`
+ * counts days from the collection's creation.
+ *
+ * A package's "generation" is its format version, from 1 (oldest) to 3.
  */
 import fc from 'fast-check';
 import { unzipSync, zipSync } from 'fflate';
@@ -65,6 +67,7 @@ test.each([1, 2, 3])(
       ],
     );
     expect(cards.map(({ schedules }) => schedules)).toMatchObject([
+      // The last review was one interval (50 days) before the due day.
       [{ part: 'front', memory: { stability: 50, lastDay: today - 10, dueDay: today + 40 }, isSuspended: false }],
       [],
       [{ part: 2, memory: null, isSuspended: true }],
@@ -162,6 +165,7 @@ test('clozes, template filters and images are read as Anki reads them', async ()
     [{ part: 600, memory: null, isSuspended: true }],
     [],
   ]);
+  // `d.png` is one byte over the size limit for an image.
   const mediaFiles = { 'a b.png': createNoisePng(1), 'c.png': createNoisePng(2), 'd.png': new Uint8Array(5_000_001) };
   const notes = [{ fields: ['<img src="a&nbsp;b.png">', '<object data="c.png"></object><img src=d.png>'] }];
   expect(await unwrapValue(readPackageBytes(buildAnkiPackage(notes, 1, mediaFiles)))).toMatchObject({
@@ -214,6 +218,8 @@ test('there is a warning for everything that cannot be shown', async () => {
     { fields: ['<font color=blue>Hund</font>', 'dog'] },
     { fields: ['<font color=red>Katze</font>', 'cat'] },
   );
+  // Each warning starts with the note's number, counting from 1. Note 10 repeats note 9, and gets no warning of its
+  // own.
   expect(remarks.map(({ row, kind, detail = '' }) => `${row.number} ${kind} ${detail}`.trim())).toEqual([
     '1 media a.mp3, gone.png',
     '2 schedule',
@@ -232,6 +238,8 @@ test('there is a warning for everything that cannot be shown', async () => {
 });
 
 const importTimeSeconds = packageImportTime.at / 1000;
+// In a card's `data`, `s` is the stability, `d` the difficulty, `dr` the desired retention and `lrt` the last review
+// time in seconds. In a filtered deck, `odue` is the card's original `due`.
 test.each<[string, TestAnkiCard, object]>([
   [
     'with FSRS',
@@ -339,6 +347,7 @@ test('a review is dated using Anki’s rollover hour', () => {
     factor: 0,
     data: '',
   };
+  // The import is at noon local time, so this review was at 06:00: after a 04:00 rollover, but before a 07:00 one.
   const earlyMorningCard = { ...card, lastReviewAt: packageImportTime.at - 6 * 3_600_000 };
   const getLastDay = (rolloverHour: number) =>
     convertAnkiSchedule(
@@ -447,6 +456,7 @@ test.each([
     zipSync({ meta: Uint8Array.of(8, 3), 'collection.anki2': buildAnkiDatabase(sampleNotes, false) }),
     'damagedPackage',
   ],
+  // `meta` is a Protocol Buffers message. 8 is the tag of its first field, and the next byte is the generation.
   ['of a later generation', zipSync({ ...unzipSync(intactPackage), meta: Uint8Array.of(8, 4) }), 'newerPackage'],
   ['that is another ZIP file', zipSync({ 'notes.txt': new Uint8Array(3) }), 'notPackage'],
 ])('a package %s is rejected', async (_, bytes, error) => {
@@ -534,6 +544,7 @@ test.each([
       fc.asyncProperty(damageArbitrary, async (damage) => {
         const result = await readPackageBytes(buildDamagedPackage(damage));
         rejectedCount += Number(!result.ok);
+        // Expect either a success without the placeholder note, or one of the three package errors.
         expect(JSON.stringify(result)).toMatch(/^\{"ok":true(?!.*Placeholder)|"(?:damaged|not|newer)Package"/);
       }),
       { seed: 1, numRuns: 40 },

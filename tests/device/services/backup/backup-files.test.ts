@@ -14,13 +14,15 @@ function createDevice() {
   return { progress, backup: createBackupService({ progress, clock: { now: () => ({ at: 1e12, offset: 0 }) } }) };
 }
 
+/** Returns the events in a backup, skipping its header line. */
 const parseBackupEvents = (text: string) =>
   linesOf(text)
     .slice(1)
     .map((line) => JSON.parse(line) as LogEvent);
 
-const edits = [{ key: 'here', texts: { text: 'Café </b> 東京 🙂\u2028“quoted”\r\nnext' } }];
-const noteEvent = buildNextEvent([], 'a', { kind: 'textsWritten', of: 'note', version: 'v', edits }, 1e12);
+/** A note with characters that tools tend to escape or normalise. */
+const noteEdits = [{ key: 'here', texts: { text: 'Café </b> 東京 🙂\u2028“quoted”\r\nnext' } }];
+const noteEvent = buildNextEvent([], 'a', { kind: 'textsWritten', of: 'note', version: 'v', edits: noteEdits }, 1e12);
 const currentBackup = serialiseBackup([noteEvent, ...parseBackupEvents(sample('backup-4fa14d85.jsonl'))], 'a', 1e12);
 const backups = [
   ['this version', currentBackup],
@@ -28,6 +30,7 @@ const backups = [
 ] as const;
 
 const mapLines = (change: (line: string) => string) => (text: string) => linesOf(text).map(change).join('\n');
+/** Returns a function that reorders the keys of every object in a backup, including nested objects. */
 const reorderKeys = (reorder: (keys: string[]) => string[]) =>
   mapLines((line) =>
     JSON.stringify(JSON.parse(line), (_key, value: Record<string, unknown> | null) =>
@@ -49,6 +52,7 @@ const reformattings: readonly (readonly [string, (text: string) => string | Buff
   ['reversed keys', reorderKeys((keys) => keys.reverse())],
   [
     'other escapes',
+    // Escape non-ASCII and control characters, angle brackets, hyphens after a lowercase letter, and slashes.
     mapLines((line) => line.replaceAll(/[^ -~]|[<>]|(?<=[a-z])-/g, toUnicodeEscape).replaceAll('/', '\\/')),
   ],
   ['respelled numbers', (text) => text.replaceAll(/"(seq|events)":(\d+)/g, '"$1": $2.0')],
@@ -81,6 +85,7 @@ test('accents that a tool has decomposed (NFD) are restored as they were typed',
 
 test('a changed value is still detected when the keys have been reordered too', async () => {
   const changedBackup = reorderKeys((keys) => keys.sort())(currentBackup).replace('Café', 'Cafe');
+  // The note is on line 3, after the added blank line and the header.
   expect((await unwrapValue(createDevice().backup.restore(`\n${changedBackup}`))).leftOut).toMatchObject([{ line: 3 }]);
 });
 
@@ -101,7 +106,7 @@ test.each([
   [new Blob(['PK\u0003\u0004quorum-backup.jsonl']), 'extract it'],
   [new Blob([`[${linesOf(currentBackup).join(',')}]`]), 'each answer or change on a line of its own'],
 ])(
-  'the wrong kind of file is rejected with a reason, based only on its size or first bytes (%#)',
+  'the wrong kind of file is rejected with a reason, and a large one is not read in full (%#)',
   async (file, expectedMessage) => {
     const { backup } = createDevice();
     expect(describeBackupError(await unwrapError(backup.describe(file)))).toContain(expectedMessage);

@@ -34,6 +34,7 @@ test('a learner who has accepted the new log is not warned again', () => {
   openPage(oldLog);
   openPage(freshLog).acceptLog();
   expect(openPage(freshLog).wasStorageWiped.value).toBe(false);
+  // The new log is now the expected one, so finding the old log counts as a loss.
   expect(openPage(oldLog).wasStorageWiped.value).toBe(true);
 });
 

@@ -6,6 +6,7 @@ import { buildReviewLogCsv } from '#device/services/backup/review-log-csv.ts';
 import { exportCards } from '#device/services/cards/card-export.ts';
 import { replayCardRow, buildNextEvent, buildGradeEvent } from '#tests/support/histories.ts';
 
+/** Noon on 1 March 2026, which is study day 20,513. The due day in these tests, 20,516, is 4 March. */
 const NOON_MS = Date.UTC(2026, 2, 1, 12);
 
 const buildDeckCard = (id: string, overrides: Partial<DeckCard>): DeckCard => ({
@@ -73,6 +74,7 @@ test('the review log has one line for each grade and marks the grades that were 
       NOON_MS + 1000,
     ),
   );
+  // This card ID looks like a spreadsheet formula and contains a comma and quotes, so the CSV has to escape it.
   const { grade, dueDay, memoryBefore, retention } = buildGradeEvent([], '=cmd,"x"', 'again', NOON_MS);
   log.push(
     buildNextEvent(
@@ -115,6 +117,7 @@ test('the review log also includes the grade that a card got from a prediction b
     card: 'lease',
     major: 1,
   } as const;
+  // The first prediction didn't grade the card (`outcome: null`), so it gets no line.
   const log: LogEvent[] = [buildNextEvent([], 'a', { ...prediction, outcome: null }, NOON_MS)];
   log.push(
     buildNextEvent(
@@ -155,6 +158,7 @@ test('no card name can make a spreadsheet in any locale treat a cell as a formul
     fc.property(fc.array(characterArbitrary, { minLength: 1, maxLength: 8 }), (characters) => {
       const name = characters.join('');
       const csv = buildReviewLogCsv([buildNextEvent([], 'a', buildGradeEvent([], name, 'good', NOON_MS), NOON_MS)]);
+      // Drop the header line, which contains "revision".
       const [, row = ''] = csv.split(/revision.*\r\n/);
       // Spreadsheets split on different separators, depending on the locale and import settings.
       for (const separator of [/[;\r\n]/, /[,\r\n]/, /[\t\r\n]/, /[|\r\n]/]) {

@@ -1,3 +1,7 @@
+/**
+ * The Markdown export puts many of the learner's answers into one file, under its own level 1 and 2 headings. No answer
+ * may affect the text around it, or run or load anything in a preview.
+ */
 import { expect, test } from 'vitest';
 import { sanitiseMarkdown, sanitiseInlineMarkdown } from '#device/services/backup/sanitise-markdown.ts';
 
@@ -9,25 +13,30 @@ test.each([
   '- First\n  ```\n  Map<K, V>\n  ```',
   'Like this:\n\n    List<Order> orders;\n    Set<Id> ids;',
   'If a < b, see [the docs](https://example.org/a).',
-])('code is left unchanged: %j', (text) => {
+])('code and other harmless text are left unchanged: %j', (text) => {
   expect(sanitiseMarkdown(text)).toBe(text);
 });
 
 test.each([
+  // A code span needs opening and closing backticks that are unescaped and equal in number.
   'An open ` tick <img src=x>',
   'Escaped \\`<img src=x>`',
   'Uneven ``<img src=x>`',
+  // A fence has to be closed, and its lines mustn't be indented less than the fence.
   '```\nnever closed <img src=x>',
   '- item\n  ```\n<img src=x>\n  ```',
+  // An indented line isn't code if it continues a list item or a paragraph.
   '- item\n\n    <img src=x>',
   'A paragraph\n    <img src=x>',
+  // A backtick in a link's URL doesn't open a code span.
   '[a](b`c) <img src=x> `',
+  // In a table, a pipe ends the cell, and with it the code span.
   'a | b\n--|--\n`c | <img src=x>`',
 ])('text that only looks like code cannot load an image: %j', (text) => {
   expect(sanitiseMarkdown(text)).not.toContain('<img');
 });
 
-test('an unclosed code fence does not swallow the next question', () => {
+test('an unclosed code fence is escaped, so that it cannot swallow the rest of the export', () => {
   expect(sanitiseMarkdown('```\ncode')).not.toContain('```');
 });
 
@@ -52,7 +61,7 @@ test.each([
   '[a]\n\n[a]: http://example.org',
   'The count of retries[i]: three',
   'Never write `[x](javascript:a)`.',
-])('%j keeps its safe links and its code', (text) => {
+])('%j has no unsafe link, so it is left unchanged', (text) => {
   expect(sanitiseMarkdown(text)).toBe(text);
 });
 
@@ -60,7 +69,7 @@ test.each([
   ['## Open risks\n> # Quoted\n##### Deep\n#hashtag', '#### Open risks\n> ### Quoted\n###### Deep\n#hashtag'],
   ['Open risks\n---\n\n---', 'Open risks\n\\---\n\n---'],
   ['```sh\n# A comment\n```', '```sh\n# A comment\n```'],
-])('%j adds no heading at a level that the export uses', (text, expected) => {
+])('%j adds no level 1 or 2 heading', (text, expected) => {
   expect(sanitiseMarkdown(text)).toBe(expected);
 });
 
@@ -68,6 +77,6 @@ test('indented code at the start of the text becomes a fenced code block', () =>
   expect(sanitiseMarkdown('\n    if a<b:\n      c()\n\nSo.')).toBe('```\nif a<b:\n  c()\n```\nSo.');
 });
 
-test('inline text is kept on one line, so a code fence cannot protect its HTML', () => {
+test('inline text is joined into one line, so HTML inside a code fence is escaped too', () => {
   expect(sanitiseInlineMarkdown('~~~\n<img src=x>\n~~~')).toBe('&#126;~~ &lt;img src=x> &#126;~~');
 });

@@ -25,6 +25,7 @@ function createFakeWorker(replies: readonly RestoreReply[] | 'error') {
     postMessage: (receivedRequest: RestoreRequest) => {
       worker.requests.push(receivedRequest);
       queueMicrotask(() => {
+        // `data` is only here to satisfy the listener's type.
         if (replies === 'error') listeners.get('error')?.({ data: { kind: 'progress', fraction: 0 } });
         else for (const data of replies) listeners.get('message')?.({ data });
       });

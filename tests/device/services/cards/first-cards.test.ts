@@ -21,6 +21,7 @@ test('the first page of a long list is read without loading the rest, and matche
   const rowsSpy = vi.spyOn(services.progress, 'rows');
   const firstPage = await readFirstCardPage(services);
   expect(rowsSpy).not.toHaveBeenCalled();
+  // `own` is the learner's own cards. The first page has 20 of them.
   const allCards = (await unwrapValue(readCardList(services))).own.filter(({ isDeleted }) => !isDeleted);
   expect(firstPage?.count).toBe(allCards.length);
   expect(firstPage?.own.map(({ card }) => card.id)).toEqual(allCards.slice(0, 20).map(({ card }) => card.id));

@@ -22,12 +22,14 @@ import { testImage } from '#tests/support/images.ts';
 import { readCardLines, importCards, incomingCard } from '#tests/support/own-cards.ts';
 import { unwrapError, unwrapValue } from '#tests/support/stores.ts';
 
+/** Returns the HTML that the Anki export writes for a Markdown prompt. The Markdown source is embedded in that HTML. */
 const exportFrontHtml = (prompt: string) =>
   escapeForSpreadsheet(ownCardToAnkiNote('key', { ...emptyCardText, markup: 'markdown', prompt }).front);
 
 test('a formatted side is exported to Anki as HTML, and its Markdown round-trips unless the HTML has been edited', () => {
   const front = exportFrontHtml('A {{c1::**b**}} $c$');
   expect(front).toContain('><p>A {{c1::<strong>b</strong>}} \\(c\\)</p></div>');
+  // The embedded source mustn't look like a second cloze to Anki.
   expect(front.match(/\{\{/g)).toHaveLength(1);
   expect(extractEmbeddedMarkdown(front.replace('<p>A', '<p>The'))).toBeNull();
   const fragmentsArbitrary = fc.array(
@@ -97,7 +99,9 @@ test('a backup with images is a ZIP file that contains the same text, and both a
 
 test('a backup that was zipped again can be restored, and only its damaged image is lost', async () => {
   const { entries } = await createZipBackup();
+  // Damage the first image by flipping one bit.
   entries[`pictures/${firstImage.id}.png`]![50]! ^= 1;
+  // Put the files in a folder, next to the metadata that macOS adds to a ZIP file.
   const repackedZip = new Blob([
     zipSync({ '__MACOSX/._quorum.jsonl': Uint8Array.of(0), folder: entries }) as Uint8Array<ArrayBuffer>,
   ]);
@@ -170,6 +174,7 @@ async function withDirectoryField(zip: Blob, offset: number, value: number): Pro
   bytes.writeUInt32LE(value, bytes.lastIndexOf('PK\x01\x02') + offset);
   return new Blob([bytes]);
 }
+/** The offsets of two fields in a central directory entry, as defined by the ZIP format. */
 const FLAGS_OFFSET = 8;
 const UNCOMPRESSED_SIZE_OFFSET = 24;
 const ENCRYPTED_FLAG = 1;
@@ -230,5 +235,6 @@ test('a colleague who imports a shared file gets the same Markdown and images, a
   await importSharedFile(colleague);
   expect(await readCardLines(colleague)).toEqual(await readCardLines(laptop));
   expect(new Set(await colleague.readImageIds())).toEqual(new Set([firstImage.id, secondImage.id]));
+  // The laptop has three card texts: the one from `createZipBackup` and the two imported above.
   expect(await importSharedFile(laptop)).toEqual(['unchanged', 'unchanged', 'unchanged']);
 });

@@ -17,7 +17,8 @@ interface MisreadFile {
   readonly text: string;
   readonly markup: CardText['markup'];
   /**
-   * The cards that the earlier release stored for this file. `cardIndex` locates the corrected card in `cards`.
+   * The cards that the earlier release stored for this file. `identity` is the text that the card's key was derived
+   * from, and `cardIndex` is the position of the corrected card in `cards`.
    */
   readonly stored: readonly (readonly [identity: string, prompt: string, answer: string, cardIndex: number])[];
   /** The cards that the current parser reads, as "question → answer". */
@@ -246,6 +247,7 @@ const filesWithDifferentKeys: readonly MisreadFile[] = [
 ];
 
 const buildStoredCards = ({ stored, markup }: MisreadFile): readonly IncomingCard[] =>
+  // An identity with a line break counts as a question, rather than as a GUID.
   stored.map(([identity, prompt, answer]) => incomingCard({ markup, prompt, answer }, `\n${identity}`));
 
 const parseCards = async (text: string): Promise<readonly IncomingCard[]> =>
@@ -263,6 +265,7 @@ describe.each([...filesWithSameKeys, ...filesWithDifferentKeys])('a file with $n
     const services = fakeServices();
     const firstImport = await importCards(services, buildStoredCards(file));
     for (const { key } of firstImport.texts) await appendGrade(services, ownCardId(key, 'front'));
+    // Edit a card, and find its position in `file.cards` (`cardIndex`, at index 3 of the `stored` tuple).
     const [, prompt = ''] = file.stored.at(-1) ?? [];
     await editCard(services, prompt, { answer: 'My words', tags: 'mine' });
     const editedRow = (await unwrapValue(services.progress.rows('ownCard'))).find(
@@ -271,13 +274,14 @@ describe.each([...filesWithSameKeys, ...filesWithDifferentKeys])('a file with $n
     const editedIndex = file.stored[firstImport.texts.findIndex(({ key }) => key === editedRow?.key)]?.[3];
     expect(editedIndex).toBeDefined();
     const schedules = await unwrapValue(services.progress.rows('card'));
-    const expected = file.cards.map((card, index) =>
+    const expectedLines = file.cards.map((card, index) =>
       index === editedIndex ? card.replace(/ → .*/s, ' → My words #mine') : card,
     );
 
     const cards = await parseCards(file.text);
+    // Re-import as a newer version of the first import. 'mine' keeps the learner's edits in any conflict.
     const secondImport = await importCards(services, cards, 'mine', 'team.csv', firstImport.import.id);
-    expect(await readCardLines(services)).toEqual(expected.toSorted());
+    expect(await readCardLines(services)).toEqual(expectedLines.toSorted());
     expect(file.stored.map(([, , , cardIndex]) => secondImport.texts[cardIndex]?.key)).toEqual(
       firstImport.texts.map(({ key }) => key),
     );
@@ -287,7 +291,7 @@ describe.each([...filesWithSameKeys, ...filesWithDifferentKeys])('a file with $n
       added: 0,
       updated: 0,
     });
-    expect(await readCardLines(services)).toEqual(expected.toSorted());
+    expect(await readCardLines(services)).toEqual(expectedLines.toSorted());
   });
 
   test('changes no stored card until the learner confirms that it is the same file', async () => {
@@ -346,6 +350,7 @@ test('a package whose <details> elements 7d2b3e56 imported as expanded keeps its
 
   expect(await importCards(services, cards, 'mine', 'team.csv', firstImport.import.id)).toMatchObject({
     added: 0,
+    // The reversed note has two cards, and the cloze note has one.
     updated: 3,
   });
   expect(await readCardLines(services)).toEqual(['Lease? → My words', '{{c1::Raft}} elects → See Raft']);
@@ -385,6 +390,7 @@ test.each([
 
   const cards = await parseCards(text);
   const secondImport = await importCards(services, cards, 'mine', 'team.csv', firstImport.import.id);
+  // The header is no longer read as a card, so its stored card is unmatched, but isn't deleted.
   expect(secondImport).toMatchObject({ added: 0, unmatched: [{ prompt: rows[0]?.[0] }] });
   expect(await readCardLines(services)).toEqual([rows[0]?.join(' → '), 'Gull → My words', 'Owl → Hoots']);
   expect(await unwrapValue(services.progress.rows('card'))).toEqual(schedules);

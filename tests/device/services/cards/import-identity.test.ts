@@ -35,6 +35,10 @@ import { readPackageBytes } from '#tests/support/read-package.ts';
 import { unwrapValue } from '#tests/support/stores.ts';
 import { type ImportContext, planImport } from '#device/workers/import/plan-import.ts';
 
+/**
+ * `continues` is the ID of the import that the file is a newer version of, or '' for No. `updates` is the ID of the
+ * import on which the learner chose the Update action.
+ */
 type LearnerChoice = Pick<ImportContext, 'continues' | 'updates'>;
 const ANSWER_NO: LearnerChoice = { continues: '' };
 
@@ -76,6 +80,7 @@ async function removeImport(services: FakeServices, id: string): Promise<void> {
   await appendEvents(services, buildRemovalChange(deckImport, list).events(createVersionId(services)));
 }
 
+/** Creates a phone, and a laptop whose clock is an hour ahead. `sync` only copies the laptop's events to the phone. */
 function createTwoDevices() {
   const phone = fakeServices();
   let tokenCount = 0;
@@ -89,6 +94,7 @@ function createTwoDevices() {
   return { phone, laptop, sync };
 }
 
+/** The French and German decks have the same questions, so their card keys collide. */
 const FRENCH = ['cat → le chat', 'dog → le chien'];
 const GERMAN = ['cat → die Katze', 'dog → der Hund'];
 const BOTH = [...FRENCH, ...GERMAN].toSorted();
@@ -105,6 +111,7 @@ test.each([
 ])('%s with the same questions changes no answer unless the learner says Yes (%j)', async (name, choice) => {
   const { services, french } = await setUpFrenchDeck();
   const german = await importFile(services, name, buildCards(...GERMAN), choice);
+  // The learner has to be asked, unless they have already said No.
   expect([await readCardLines(services), german.doubt?.needsAnswer]).toEqual([
     BOTH,
     choice === ANSWER_NO ? undefined : true,
@@ -259,6 +266,7 @@ test('after a No, a deck with the same GUIDs changes none of the other deck’s 
   const raft = await importFile(services, 'raft.csv', buildCardsWithGuids(...RAFT));
   const dns = await importFile(services, 'dns.csv', buildCardsWithGuids(...DNS), ANSWER_NO);
   expect(dns).toMatchObject({ added: 2, updated: 0 });
+  // A colliding card's key is the other card's key, followed by a hyphen and a suffix.
   expect(dns.keys.map((key) => key.split('-')[0])).toEqual(raft.keys.slice(0, 2));
   expect(await importFile(services, 'dns.csv', buildCardsWithGuids(...DNS, 'Mail? → MX'))).toMatchObject({
     added: 1,
@@ -374,12 +382,14 @@ test.each([buildFaultCards, buildNumberedFaultCards, buildFaultCardsWithSameGuid
 test('a first import gets the same keys as in earlier releases, and two devices give a colliding card the same key', async () => {
   const { phone, laptop, sync } = createTwoDevices();
   const { keys } = await importFile(phone, 'faults.csv', buildFaultCards('A crash', 'A fire'));
+  // A key is the checksum of the question's occurrence number in the file, followed by the card's identity.
   expect(keys).toEqual([0, 1].map((occurrence) => computeChecksum(`${occurrence} \nName a fault`)));
   await importFile(phone, 'french.csv', buildCards(...FRENCH));
   await importFile(laptop, 'french.csv', buildCards(...FRENCH));
   await importFile(laptop, 'spanish.csv', buildCards('dog → el perro'), ANSWER_NO);
   for (const device of [phone, laptop]) await importFile(device, 'german.csv', buildCards(...GERMAN), ANSWER_NO);
   await sync();
+  // There are two cards each about faults, in French and in German, and one in Spanish.
   expect([(await readOwnCardRows(phone)).length, (await readOwnCardRows(phone)).some(hasWritingConflict)]).toEqual([
     7,
     false,
@@ -418,6 +428,7 @@ test.each([
     const services = fakeServices();
     const firstImport = await importFile(services, 'a.md', buildCards('What is a qourum? → Most'));
     await importFile(services, 'a.md', buildCards('What is a quorum? → Most'), firstImport.yes);
+    // Simulate an older release that didn't know about the pair, and added the reworded row as a separate card.
     const duplicateKey = computeChecksum('0 \nWhat is a quorum?');
     const texts = { prompt: 'What is a quorum?', answer: 'Most', import: 'a.md' };
     await appendEvents(
@@ -471,6 +482,7 @@ test.each([
   const { yes } = await importFile(services, 'a.csv', buildCards(oldLine));
   const proposedPlan = await planFile(services, 'a.csv', buildCards(newLine), yes);
   const checkboxState = findUnpairedKeys(proposedPlan, new Map()).size > 0 ? 'unticked' : 'ticked';
+  // A row only has `mine` if it was matched to an existing card.
   expect(
     proposedPlan.texts[0]?.mine === undefined ? 'no pair' : listRewordedTexts(proposedPlan).length > 0 && checkboxState,
   ).toBe(expected);

@@ -16,6 +16,7 @@ import { planImport } from '#device/workers/import/plan-import.ts';
 
 const HTML_EXPORT_HEADER = '#separator:tab\n#html:true\n';
 const addOverline = (html: string): string => `<span style="text-decoration: overline">${html}</span>`;
+/** Parses an Anki text export if `text` starts with its header, and Markdown otherwise. */
 const parseCards = async (text: string) =>
   (await (text.startsWith(HTML_EXPORT_HEADER) ? readGuessedTableCards(text) : readMarkdownText(text)))?.cards ?? [];
 
@@ -34,6 +35,7 @@ const buildStoredCard = (line: string, markup: CardText['markup'] = 'markdown'):
   return incomingCard({ markup, prompt, answer });
 };
 
+// Each case is a file, followed by the cards that an earlier release stored for it.
 test.each([
   [
     'Q: Test?\nA: i==n or a==b\n\nQ: Test?\nA: if [[ -f x ]]; then\n\nQ: Test?\nA: __init__',
@@ -65,6 +67,7 @@ test.each([
     services,
     lines.map((line) => buildStoredCard(line, file.startsWith(HTML_EXPORT_HEADER) ? '' : 'markdown')),
   );
+  // Reverse the rows, so that they can't be matched by position.
   const reversedCards = (await parseCards(file)).toReversed();
   expect(await importFile(services, reversedCards, id)).toMatchObject({
     updated: lines.length,
@@ -135,6 +138,8 @@ test.each([
   expect((await importFile(fakeServices(), cards)).keys).toEqual(keys);
 });
 
+// In these slide decks, a line of `. . .` separates a question from its answer. Each case is the single card that was
+// stored.
 test.each([
   ['# Lease?', 'Lock\n\n# Quorum?\n\n. . .\n\nMajority'],
   ['# Deck\n\n## Lease?', 'Lock\n\n## Quorum?\n\n. . .\n\nMajority'],

@@ -25,6 +25,7 @@ test('an unchanged row keeps edits and tags, and writes nothing', async () => {
   const services = await setUpLeaseCard();
   await editCard(services, 'Lease?', { prompt: 'A lease?', answer: 'Mine', tags: 'hard', reversed: 'yes' });
   const countBefore = await countEvents(services);
+  // `kept` counts the cards whose edits the import left in place.
   expect(await importCards(services, buildLeaseFile())).toMatchObject({ kept: 1, conflicts: [] });
   expect([await readCardLines(services), await countEvents(services)]).toEqual([
     ['A lease? → Mine #hard'],
@@ -80,6 +81,7 @@ test('an import that was undone can be repeated', async () => {
 test('importing the learner’s own export neither reverts a later edit nor makes the original file look changed', async () => {
   const services = await setUpLeaseCard();
   const [row] = await unwrapValue(services.progress.rows('ownCard'));
+  // The app's export identifies each card by a GUID that contains the card's key.
   const buildExportedFile = (answer: string) => buildLeaseFile({ answer }, `quorum-own.${row?.key}`);
   await importCards(services, buildExportedFile('Edited in a sheet'));
   await importCards(services, buildLeaseFile());
@@ -108,6 +110,7 @@ test('after any edits, imports and undos, a card has the result of a three-way m
   });
   const checkSteps = async (steps: readonly { does: string; isChanged: boolean }[]) => {
     const services = await setUpLeaseCard();
+    // The expected state: the file's answer at the last import, and the card's current answer.
     let importedAnswer = 'A lock';
     let cardAnswer = 'A lock';
     for (const [index, { does, isChanged }] of steps.entries()) {
@@ -119,6 +122,7 @@ test('after any edits, imports and undos, a card has the result of a three-way m
         expect(plan.conflicts).toHaveLength(Number(isConflict));
         if (does === 'undo') await unwrapValue(undoImport(services, plan));
         else {
+          // The card takes the file's answer if it has changed, unless the learner keeps their own in a conflict.
           [importedAnswer, cardAnswer] = [answer, isChanged && !(isConflict && does === 'mine') ? answer : cardAnswer];
         }
       }

@@ -21,6 +21,10 @@ const buildCards = (...lines: string[]) =>
     .map((line) => line.split(' → '))
     .map(([prompt, answer = '']) => incomingCard({ markup: 'markdown', prompt: prompt!, answer }));
 
+/**
+ * Plans an import without applying it. `continues` is the ID of the import that the file is a newer version of, or ''
+ * for a different deck. Leave it out if the learner hasn't said.
+ */
 const planFile = (services: FakeServices, file: readonly IncomingCard[], continues?: string, name = 'locks.md') =>
   unwrapValue(
     planImport(
@@ -43,6 +47,7 @@ async function setUpImport(file: readonly IncomingCard[]) {
   return { services, id: firstImport.import.id, keys: firstImport.texts.map(({ key }) => key) };
 }
 
+/** Returns the number of card texts in each import. */
 async function readImportSizes({ progress }: FakeServices) {
   const writings = await unwrapValue(progress.rows('ownCard'));
   const row = await unwrapValue(progress.row('imports', 'all'));
@@ -77,6 +82,7 @@ test.each([
 test('reworded cards are only paired once the learner has said which import the file updates', async () => {
   const { services, id } = await setUpImport(buildCards(LEASE, TYPO));
   const unconfirmedPlan = await planFile(services, buildCards(LEASE, TYPO_FIXED));
+  // `doubt` asks the learner whether this file is a newer version of the import with that ID.
   expect(unconfirmedPlan).toMatchObject({ doubt: { id, reworded: 1, needsAnswer: true } });
   expect(countCardsByOutcome(unconfirmedPlan.texts)).toMatchObject({ added: 1, updated: 0 });
   const separateDeckPlan = await planFile(services, buildCards(LEASE, TYPO_FIXED), '');
@@ -159,6 +165,8 @@ test('a card that is no longer in the file is only suspended if the learner asks
   expect(await isSuspended()).toBe(false);
 });
 
+// Each case is the stored prompt, the prompt in the newer file, and the resulting prompt. A cloze's number identifies
+// its card, and therefore its schedule.
 test.each([
   ['etcd uses {{c1::Raft}}', '{{c1::etcd}} uses {{c2::Raft}}', '{{c2::etcd}} uses {{c1::Raft}}'],
   ['Port {{c1::2379}} of {{c2::etcd}}', 'Port {{c1::2380}} of {{c2::etcd}}', 'Port {{c3::2380}} of {{c2::etcd}}'],

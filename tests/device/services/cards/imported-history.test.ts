@@ -36,10 +36,10 @@ import { appendTestEvents, appendGrade } from '#tests/support/studying.ts';
 const content = fixtureContent(withManyCards(30));
 const today = toStudyDay(packageImportTime);
 /**
- * Builds an Anki review card (`type: 2`) that's due in `days` days, with an interval of `ivl` days. The tests add
- * `queue: -1` to suspend it.
+ * Builds an Anki review card (`type: 2`) that's due in `days` days, with an interval of `ivl` days. `factor` is Anki's
+ * ease, in thousandths. The tests add `queue: -1` to suspend the card.
  */
-const dueIn = (days: number, ivl = 50): TestAnkiCard => ({
+const buildCardDueIn = (days: number, ivl = 50): TestAnkiCard => ({
   type: 2,
   due: today + days - ANKI_CREATION_DAY,
   ivl,
@@ -64,7 +64,7 @@ async function readDueStatuses(services: FakeServices) {
 test('a card due in 40 days in Anki is due in 40 days here, does not count as study, and is new again after an undo', async () => {
   const services = fakeServices(content);
   const plan = await importNotes(services, [
-    { type: reversedNoteType, fields: ['a', 'b'], cards: [dueIn(40), { ...dueIn(0), queue: -1 }] },
+    { type: reversedNoteType, fields: ['a', 'b'], cards: [buildCardDueIn(40), { ...buildCardDueIn(0), queue: -1 }] },
     { fields: ['c', 'd'] },
   ]);
   expect(await readDueStatuses(services)).toEqual([40, 'suspended', 'new']);
@@ -81,7 +81,7 @@ test('a card due in 40 days in Anki is due in 40 days here, does not count as st
 
 test('the next grade builds on the imported memory state, and the card does not count towards the day’s new cards', async () => {
   const services = fakeServices(content);
-  await importNotes(services, [{ fields: ['a', 'b'], cards: [dueIn(0)] }]);
+  await importNotes(services, [{ fields: ['a', 'b'], cards: [buildCardDueIn(0)] }]);
   const [id = ''] = await readQueuedIds(services);
   await appendGrade(services, id);
   expect((await readDueStatuses(services))[0]).toBeGreaterThan(100);
@@ -92,15 +92,21 @@ test('a later package only applies newer schedules, and never overrides a grade 
   const services = fakeServices(content);
   const buildNotes = (...cards: TestAnkiCard[]) =>
     cards.map((card, index) => ({ fields: [`q${index}`, 'a'], cards: [card] }));
-  const firstNotes = buildNotes(dueIn(0), dueIn(5), { ...dueIn(7), queue: -1 }, dueIn(9));
+  const firstNotes = buildNotes(
+    buildCardDueIn(0),
+    buildCardDueIn(5),
+    { ...buildCardDueIn(7), queue: -1 },
+    buildCardDueIn(9),
+  );
   await importNotes(services, firstNotes);
   const [gradedId = '', , suspendedId = '', resetId = ''] = (await unwrapValue(readCollection(services))).ownCardIds;
   await appendGrade(services, gradedId, 'again');
   await appendTestEvents(services, { kind: 'cardResumed', card: suspendedId }, { kind: 'cardReset', card: resetId });
   const laterImport = await importNotes(
     services,
-    buildNotes(dueIn(30), dueIn(20), { ...dueIn(7), queue: -1 }, dueIn(9)),
+    buildNotes(buildCardDueIn(30), buildCardDueIn(20), { ...buildCardDueIn(7), queue: -1 }, buildCardDueIn(9)),
   );
+  // Only the second card takes the newer schedule. The others were graded, resumed and reset here.
   expect(await readDueStatuses(services)).toEqual([1, 20, 7, 'new']);
   expect((await importNotes(services, firstNotes)).texts.flatMap(({ schedules }) => schedules)).toEqual([]);
   await unwrapValue(undoImport(services, laterImport));
@@ -122,13 +128,14 @@ test('with an imported backlog, course cards still get half of the review, and a
   );
   await importNotes(
     services,
-    Array.from({ length: 200 }, (_, index) => ({ fields: [`q${index}`, 'a'], cards: [dueIn(-100)] })),
+    Array.from({ length: 200 }, (_, index) => ({ fields: [`q${index}`, 'a'], cards: [buildCardDueIn(-100)] })),
   );
   const countOwnAndCourseCards = (ids: readonly string[]) => [
     ids.filter(isOwnCardId).length,
     ids.filter((id) => !isOwnCardId(id)).length,
   ];
   const firstQueue = await readQueuedIds(services);
+  // The review is limited to 45 cards, which are split as evenly as possible.
   expect(countOwnAndCourseCards(firstQueue)).toEqual([23, 22]);
   const missedIds = firstQueue.filter(isOwnCardId).slice(0, 10);
   for (const card of missedIds) await appendGrade(services, card, 'again');
@@ -140,17 +147,19 @@ test('with an imported backlog, course cards still get half of the review, and a
 test('a filtered review reaches its due cards despite another deck’s backlog, even after the daily time limit', async () => {
   const services = fakeServices(content);
   await importNotes(services, [
-    ...Array.from({ length: 100 }, (_, index) => ({ fields: [`q${index}`, 'k8s'], cards: [dueIn(-100)] })),
-    { type: reversedNoteType, fields: ['inu', 'japanese'], cards: [dueIn(-1), dueIn(0)] },
-    { fields: ['neko', 'japanese'], cards: [dueIn(3)] },
-    { fields: ['tori', 'japanese'], cards: [{ ...dueIn(-1), queue: -1 }] },
+    ...Array.from({ length: 100 }, (_, index) => ({ fields: [`q${index}`, 'k8s'], cards: [buildCardDueIn(-100)] })),
+    { type: reversedNoteType, fields: ['inu', 'japanese'], cards: [buildCardDueIn(-1), buildCardDueIn(0)] },
+    { fields: ['neko', 'japanese'], cards: [buildCardDueIn(3)] },
+    { fields: ['tori', 'japanese'], cards: [{ ...buildCardDueIn(-1), queue: -1 }] },
   ]);
   const readFilteredIds = async (query: string) =>
     (await unwrapValue(readFilteredReview(services, query))).entries.map(({ card }) => card);
+  // A query without any filter gives the normal review.
   expect(await readFilteredIds('?utm_source=mail')).toEqual(await readQueuedIds(services));
   for (const card of await readQueuedIds(services)) await appendGrade(services, card);
   expect(await readQueuedIds(services)).toEqual([]);
   expect(await readFilteredIds('?q=k8s')).toHaveLength(45);
+  // Only the "inu" note is due and not suspended, and only one of a note's cards is asked per day.
   const [onlyId = '', ...otherIds] = await readFilteredIds('?q=japanese');
   expect([onlyId, otherIds]).toEqual([expect.stringMatching(/\.front$/), []]);
   await appendGrade(services, onlyId);
@@ -166,7 +175,7 @@ test('the daily review skips rows that only an import has changed, but gives the
   );
   // `kind` is 0 for a scheduled card, 1 for a new one, 2 for scheduled and suspended, and 3 for new and suspended.
   const buildAnkiCard = ({ days, kind }: { days: number; kind: number }): TestAnkiCard => ({
-    ...(kind % 2 === 0 && dueIn(days)),
+    ...(kind % 2 === 0 && buildCardDueIn(days)),
     ...(kind > 1 && { queue: -1 }),
   });
   const property = fc.asyncProperty(
@@ -221,6 +230,7 @@ test('several imports share the day’s new cards', async () => {
     buildReview(collection).entries.some((entry) => entry.card === card.id),
   );
   const prompts = queuedCards.map(({ card }) => ('text' in card ? card.text.prompt : '')).sort();
+  // Each deck gets half of the ten new cards that a day has by default.
   expect(prompts.join(' ')).toBe('a0 a1 a2 a3 a4 b0 b1 b2 b3 b4');
 });
 
@@ -228,8 +238,8 @@ test('a card text is only asked once a day, whether its cards are new or due', a
   const services = fakeServices(content);
   const clozeNote = { type: clozeNoteType, fields: ['{{c1::2379}} and {{c2::2380}}', ''] };
   await importNotes(services, [
-    { ...clozeNote, cards: [dueIn(-1), dueIn(-2)] },
-    { ...clozeNote, cards: [dueIn(-1), {}] },
+    { ...clozeNote, cards: [buildCardDueIn(-1), buildCardDueIn(-2)] },
+    { ...clozeNote, cards: [buildCardDueIn(-1), {}] },
     { ...clozeNote, cards: [{}, {}] },
   ]);
   const askedIds: string[] = [];
@@ -241,6 +251,7 @@ test('a card text is only asked once a day, whether its cards are new or due', a
     askedIds.push(...ids);
     services.advanceTime({ days: 1 });
   }
+  // Each of the three notes has had both of its cards asked.
   expect(new Set(askedIds).size).toBe(6);
 });
 
@@ -268,7 +279,7 @@ test.each([
     await importCards(services, [incomingCard({ prompt: 'Lease?', answer: 'A lock' }, identity)]);
     const [id = ''] = await readQueuedIds(services);
     await appendGrade(services, id, 'again');
-    const notes = [{ guid: 'g', fields: ['<b>Lease</b>?', 'A lock'], cards: [dueIn(40)] }];
+    const notes = [{ guid: 'g', fields: ['<b>Lease</b>?', 'A lock'], cards: [buildCardDueIn(40)] }];
     expect(await importNotes(services, notes)).toMatchObject({ added: 0, updated: 1 });
     expect(await importNotes(services, notes)).toMatchObject({ unchanged: 1 });
     expect(await readDueStatuses(services)).toEqual([1]);
@@ -287,16 +298,24 @@ test('a reversed card from a text export keeps both schedules if its templates d
       ['In German: {{Back}}', '{{Front}}'],
     ],
   } as const;
-  const notes = [{ guid: 'g', type, fields: ['Hund', 'dog'], cards: [dueIn(40), dueIn(30)] }];
+  const notes = [{ guid: 'g', type, fields: ['Hund', 'dog'], cards: [buildCardDueIn(40), buildCardDueIn(30)] }];
   expect(await importNotes(services, notes)).toMatchObject({ added: 0, unchanged: 2 });
   expect(await importNotes(services, notes)).toMatchObject({ added: 0, unchanged: 2 });
+  // The front takes its schedule from Anki. The back was graded here, so it's still due tomorrow.
   expect(await readDueStatuses(services)).toEqual([40, 1]);
   expect(await importNotes(fakeServices(content), notes)).toMatchObject({ added: 2 });
 });
 
 test('a note whose back belongs to only one cloze stays a single card text if it was stored as one, and keeps both schedules', async () => {
   const type = { ...clozeNoteType, templates: [['{{cloze:Text}}', '{{cloze:Text}}<br>{{cloze:Extra}}']] } as const;
-  const notes = [{ guid: 'g', type, fields: ['{{c1::x}} {{c2::y}}', '{{c1::one}}'], cards: [dueIn(40), dueIn(30)] }];
+  const notes = [
+    {
+      guid: 'g',
+      type,
+      fields: ['{{c1::x}} {{c2::y}}', '{{c1::one}}'],
+      cards: [buildCardDueIn(40), buildCardDueIn(30)],
+    },
+  ];
   const services = fakeServices(content);
   await importCards(services, [incomingCard({ prompt: '{{c1::x}} {{c2::y}}', answer: 'one' }, 'g')]);
   const [id = ''] = await readQueuedIds(services);
@@ -338,6 +357,7 @@ test('in a conflict, the markup follows the chosen version, and an undo keeps la
   expect(await readCardTexts(services)).toMatchObject([{ markup: 'markdown', prompt: '2\\*3\\*1?', answer: '**6**' }]);
 });
 
+// Each case is a search and the cards that it finds. The prompts are single letters, so 'ab' means the first two cards.
 test.each([
   ['fencing token', 'ab'],
   ['"fencing token"', 'a'],

@@ -45,6 +45,7 @@ test('a card text produces one card per cloze number, or two cards if it is reve
   ]);
   expect(plan.added).toBe(4);
   expect((await readOwnCards(services)).map(({ id }) => id.split('.').at(-1))).toEqual(['1', '3', 'front', 'back']);
+  // Only one card from each card text is queued per day.
   expect((await readQueuedIds(services)).map((id) => id.split('.').at(-1))).toEqual(['1', 'front']);
 });
 
@@ -72,6 +73,7 @@ test('rows with the same question but different answers are all kept, and exact 
   const rows = ['insert', 'at the start', 'insert', 'x'.repeat(100_000)].map((answer) =>
     incomingCard({ prompt: 'i', answer }),
   );
+  // `repeated` and `tooLong` list the indexes of the skipped rows.
   expect(await importCards(services, rows)).toMatchObject({ added: 2, repeated: [2], tooLong: [3] });
   expect(await importCards(services, rows)).toMatchObject({ added: 0, unchanged: 2 });
 });
@@ -138,6 +140,7 @@ test('if two devices edit a card, both versions are kept and the card stays in t
 test('course cards and own cards share the day’s new cards, even across two reviews', async () => {
   const services = fakeServices(content);
   await importCards(services, numberedCards(50));
+  // A day has ten new cards by default. Course cards only join in once their section has been read.
   expect(countBySource(await readQueuedIds(services))).toEqual({ own: 10, course: 0 });
   await appendTestEvents(services, sectionReadEvent);
   expect(countBySource(await readQueuedIds(services))).toEqual({ own: 5, course: 5 });
@@ -163,6 +166,8 @@ test('a handwritten card is not queued behind an import, and building the queue 
   expect(rowKindsRead).not.toContain('ownCard');
 });
 
+// The section that's read is in module 9.1, and '' means all modules. A deadline for 9.2 leaves the usual five course
+// cards.
 test.each([
   ['', { own: 5, course: 15 }],
   ['9.1', { own: 5, course: 15 }],

@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { ContentUnavailable } from '#device/services/content/content-service.ts';
 import { createHttpContentService } from '#device/services/content/http-content.ts';
 
+/** Maps the name of each content file to the hash in its URL. */
 const files = { track: '1a', 'module-5.1': '2b' };
 
 /**

@@ -77,6 +77,10 @@ const questions = [
   { id: 'slow', text: 'Slow?', traps: [], findings: ['pause'] },
   { id: 'domain', text: 'Domain?', traps: [], findings: ['lostZone'] },
 ];
+/**
+ * A design that the learner has added to their review. Its first two findings are risks, and the third says that the
+ * design held up.
+ */
 const savedConfig: SavedDesignConfig = {
   title: 'A retried call',
   path: '/design/retry/#retries=3&v=1',
@@ -109,6 +113,7 @@ const buildReviewWithConfig = (config: unknown, extraFields: FieldTexts = {}) =>
 test('a risk is linked to the question for its first topic, and is listed even if no question covers it', () => {
   expect(
     summariseDesignReview(buildReviewWithConfig(savedConfig), questions).risks.map(({ question }) => question),
+    // The first risk's first topic is 'pause', which the 'slow' question covers. No question covers 'unknown'.
   ).toEqual(['slow', undefined]);
 });
 
@@ -151,6 +156,8 @@ test('a risk only lists options from its own configuration that were found to he
   const letters = summariseDesignReview(row, questions).risks.map(({ options }) =>
     options.map(({ letter }) => letter).join(),
   );
+  // Options are lettered across both configurations, so "Key + Queue" is B in the first and D in the second. Only the
+  // first finding says that an option helps on its own.
   expect(letters).toEqual(['B', '', '', 'D', '', '']);
   expect(exportMarkdown(row, questions)).toContain(
     'Option D: Key + Queue\n\nA retried call (2): does better on risk 4 in the model, but it gets easier to stop.',
@@ -238,6 +245,7 @@ test.each(['a | <b>', '`a|b` \\|', 'a\n\n# b', '](javascript:x) ![a](https://a.e
     const html = new MarkdownIt({ html: true }).render(
       exportMarkdown(buildReviewWithConfig({ ...savedConfig, title: text, findings }), []),
     );
+    // Both rows must still have their link, two more cells and then their status.
     expect(html.match(/<td><a href="https:\/\/quorum.*<\/a><\/td>\n.*\n<td><\/td>\n<td><strong>Open/g)).toHaveLength(2);
     expect(html).not.toMatch(/<b>|<img|<h1>b/);
   },

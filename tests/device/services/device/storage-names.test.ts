@@ -4,7 +4,10 @@ import { saveFirstPaint } from '#device/services/device/first-paint.ts';
 import { chooseStorageNames, storageName } from '#device/services/device/storage-names.ts';
 import { runBootScript } from '#tests/support/boot-script.ts';
 
-/** Returns the name of the database that the deployment at `base` opens. */
+/**
+ * Runs `chooseStorageNames` for the deployment at `base`, as at start-up, and returns its database name. A "plain" name
+ * is one without the base path.
+ */
 async function chooseDatabaseName(base: string): Promise<string> {
   await chooseStorageNames(base);
   return storageName('database');

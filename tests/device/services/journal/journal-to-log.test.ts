@@ -6,7 +6,7 @@ import type { PendingEvent } from '#device/services/journal/pending-event.ts';
 import { fakeServices, type FakeServices } from '#tests/support/fake-services.tsx';
 import { unwrapValue } from '#tests/support/stores.ts';
 
-const keepConcept = (concept: string): PendingEvent => ({ kind: 'conceptKept', concept });
+const buildKeptEvent = (concept: string): PendingEvent => ({ kind: 'conceptKept', concept });
 const recallEvent: PendingEvent = {
   kind: 'recallAnswered',
   card: 'ferry-needs-two',
@@ -21,8 +21,9 @@ test('however many times and from whichever tabs the journal is moved to the log
   await fc.assert(
     fc.asyncProperty(conceptsArbitrary, fc.array(fc.nat({ max: 7 })), async (concepts, alreadyWritten) => {
       const services = fakeServices();
-      const entries = concepts.map((concept) => services.journal.add([keepConcept(concept)], services.clock.now()));
+      const entries = concepts.map((concept) => services.journal.add([buildKeptEvent(concept)], services.clock.now()));
       const reloadedTab = services.reloaded();
+      // Only the length of `alreadyWritten` matters. It's the number of entries that are moved to the log beforehand.
       const writtenEntries = entries.slice(0, alreadyWritten.length);
       for (const entry of writtenEntries) await moveEntryToLog(services, entry);
       // Simulate a tab that wrote these entries, but was closed before it could remove them from the journal.
@@ -62,7 +63,7 @@ test('an entry that can never be written stays in the journal and does not block
     answer: '',
   } as const;
   services.journal.add([oversizedEvent], services.clock.now());
-  services.journal.add([keepConcept('lease')], services.clock.now());
+  services.journal.add([buildKeptEvent('lease')], services.clock.now());
   expect(await moveJournalToLog(services)).toBeNull();
   expect((await readLog(services)).map(({ kind }) => kind)).toEqual(['conceptKept']);
   expect(services.journal.entries()).toMatchObject([{ events: [{ kind: 'cardReworded' }] }]);

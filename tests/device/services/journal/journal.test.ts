@@ -81,6 +81,7 @@ test('entries that this version cannot read stay until everything is deleted', (
   const entry = journal.add(buildKeptEvents('lease'), time);
   expect(journal.entries()).toMatchObject([entry]);
   journal.remove(entry);
+  // The three unreadable entries and the other app's value remain.
   expect(storage.length).toBe(4);
   journal.clear();
   expect([storage.length, storage.getItem('another.app')]).toEqual([1, 'its own']);

@@ -42,6 +42,7 @@ test('a search in a worker gives the same answer as on this thread, reports its 
     { ...defaultOptions, onProgress: ({ states }) => stateCounts.push(states) },
     () => worker,
   );
+  // 4,682 is the number of states that the search visits. It changes if the protocol or its bounds do.
   expect(answer).toMatchObject({ kind: 'holds', states: 4682 });
   expect(stateCounts).toHaveLength(2);
   expect(worker.isTerminated).toBe(true);

@@ -13,7 +13,7 @@ const advanceDays = (days: number) => {
   now = { ...now, at: now.at + days * DAY_MS };
 };
 
-const keepConcept = (concept: string): EventBody => ({ kind: 'conceptKept', concept });
+const buildKeptEvent = (concept: string): EventBody => ({ kind: 'conceptKept', concept });
 
 function createDevice() {
   const progress = createMemoryStore(createTokenCounter());
@@ -31,7 +31,7 @@ let device: ReturnType<typeof createDevice>;
 beforeEach(() => {
   device = createDevice();
 });
-const appendEvent = (concept: string) => unwrapValue(device.progress.append([keepConcept(concept)], now));
+const appendEvent = (concept: string) => unwrapValue(device.progress.append([buildKeptEvent(concept)], now));
 
 test('a snapshot contains the text of a backup, and records when and why it was taken', async () => {
   await appendEvent('lease');
@@ -75,6 +75,7 @@ test('no weekly snapshot is taken if one was just taken before a database upgrad
   // `summary` opens the database, so simulate the snapshot that an upgrade would take at that point.
   const summary = async () => {
     if ((await device.snapshots.list()).length === 0) await device.snapshots.take('upgrade');
+    // Let a few minutes pass, so that a second snapshot would have a different time.
     advanceDays(0.01);
     return device.progress.summary();
   };
@@ -97,6 +98,7 @@ test('the same log is never saved twice, so that repeated restores do not evict 
 
 test('if the device is full, the caller is told that no snapshot was taken', async () => {
   await appendEvent('lease');
+  // `fill` simulates a full device.
   device.cache.fill();
   expect(await device.snapshots.take('deletion')).toBe(false);
   await device.snapshots.takeIfDue();

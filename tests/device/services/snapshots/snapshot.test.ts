@@ -6,12 +6,12 @@ import { selectSnapshotsToDelete, type Snapshot } from '#device/services/snapsho
 const snapshotsArbitrary = fc
   .array(fc.tuple(fc.constantFrom('restore', 'upgrade', 'deletion', 'week'), fc.nat({ max: 3 })), { maxLength: 20 })
   .map((pairs) =>
-    pairs.map(([reason, logNumber], at): Snapshot => ({
-      at,
+    pairs.map(([reason, logNumber], index): Snapshot => ({
+      at: index,
       reason,
       device: `log${logNumber}`,
-      events: at,
-      digest: `events of ${at}`,
+      events: index,
+      digest: `events of ${index}`,
     })),
   );
 

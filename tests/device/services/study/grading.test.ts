@@ -36,6 +36,7 @@ test('a card is due on the day that the grade button showed, whatever happened b
         services.advanceTime({ days, ms: hours * 3_600_000 });
         if (also) await services.progress.append([also], services.clock.now());
         const preview = await unwrapValue(previewGrades(services, card, major));
+        // Skip a grade for an older major revision than the one that the card's row already has.
         if (preview.row && preview.row.major > major) continue;
         await unwrapValue(
           services.progress.append([createCardGradedEvent(preview, grade, 'review', 3000)], services.clock.now()),
@@ -84,6 +85,7 @@ test('Good gives a frequently missed card two days, except on a retry, and old g
   expect(retryPreview.dueDays.good - retryPreview.today).toBe(1);
   services.advanceTime({ days: 1 });
   const nextDayPreview = await readPreview();
+  // The days until the card is due after Again, Hard, Good and Easy.
   expect(Object.values(nextDayPreview.dueDays).map((day) => day - nextDayPreview.today)).toEqual([1, 1, 2, 3]);
   const goodEvent = {
     ...createCardGradedEvent(nextDayPreview, 'good', 'review', 0),
@@ -93,7 +95,9 @@ test('Good gives a frequently missed card two days, except on a retry, and old g
     seq: 0,
     tick: 0,
   };
+  // An older version stored a due day of tomorrow for this grade, and a replay must keep that day.
   const legacyEvent = { ...goodEvent, dueDay: nextDayPreview.today + 1 };
+  // This grade was based on a different memory state, so its stored due day isn't used.
   const conflictingEvent = { ...goodEvent, memoryBefore: 'other' };
   const replayedRows = [goodEvent, legacyEvent, conflictingEvent].map((event) =>
     cardProjection.on.cardGraded!(nextDayPreview.row!, event, fsrs),

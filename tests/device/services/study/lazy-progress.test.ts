@@ -90,7 +90,7 @@ test('if the store cannot be loaded, the call fails, and the next call loads it 
   expect(changedKinds).toEqual(['concept']);
 });
 
-test('closing a store that was never loaded does nothing', async () => {
+test('closing a store does not throw, either before it is loaded or during a load that fails', async () => {
   const { progress, fail } = setUpLazyStore();
   progress.close();
   const summary = progress.summary();

@@ -25,8 +25,8 @@ function createLocalWorker(): ReplayWorker & { isTerminated: boolean } {
 
 test('a replay in a worker gives the same rows as a replay on this thread', async () => {
   await fc.assert(
-    fc.asyncProperty(historyArbitrary, async ({ all }) => {
-      expect(await replayInWorker(all, () => {}, createLocalWorker)).toEqual(replayLog(all, fsrs));
+    fc.asyncProperty(historyArbitrary, async ({ all: allEvents }) => {
+      expect(await replayInWorker(allEvents, () => {}, createLocalWorker)).toEqual(replayLog(allEvents, fsrs));
     }),
     { numRuns: 30 },
   );
@@ -46,7 +46,9 @@ test('a long log is sent in chunks, progress is reported, and the worker is term
     (fraction) => fractions.push(fraction),
     () => worker,
   );
+  // There's one row per card, plus one for the day.
   expect(rows?.size).toBe(11_001);
+  // The worker reports its progress every 5,000 events (`EVENTS_PER_REPLY`).
   expect(fractions).toEqual([5000 / 11_000, 10_000 / 11_000]);
   expect(worker.isTerminated).toBe(true);
 });

@@ -49,6 +49,7 @@ test('only the code for a bucket with a folder uses the newer QUORUM2 format', (
 
 test('a code that is truncated or has a typo is rejected', () => {
   fc.assert(
+    // Start at index 8, after the "QUORUM1." prefix.
     fc.property(fc.integer({ min: 8, max: code.length - 1 }), (index) => {
       const codeWithTypo = code.slice(0, index) + (code[index] === 'a' ? 'b' : 'a') + code.slice(index + 1);
       for (const text of [code.slice(0, index), codeWithTypo]) {
@@ -65,6 +66,7 @@ test.each([
   [encodeSyncCode({ key, access: { ...repositoryAccess, repository: '../..' } }), 'damaged'],
   [encodeSyncCode({ key, access: { ...bucketAccess, folder: '../other' } }), 'damaged'],
   [encodeSyncCode({ key, access: { ...bucketAccess, folder: '%ff' } }), 'damaged'],
+  // This key is the Base64 for "short", so it has too few bytes.
   [encodeSyncCode({ key: 'c2hvcnQ=', access: repositoryAccess }), 'damaged'],
 ])('%s is rejected as %s', (text, error) => {
   expect(decodeSyncCode(text)).toEqual({ ok: false, error });

@@ -17,6 +17,8 @@ test.each<[SyncProblem, boolean, boolean]>([
 ])(
   '%j needs attention as soon as it repeats: %s, and after three days: %s',
   (problem, isUrgent, needsAttentionLater) => {
+    // `since` is when the failures began, and `at` is the latest one. Try the first failure, and both sides of the
+    // three-day limit.
     const failureTimes = [{ at: 0 }, { at: 3 * DAY_MS - 1, since: 0 }, { at: 3 * DAY_MS, since: 0 }];
     expect(
       failureTimes.map((times) => syncNeedsAttention({ failed: { problem, ...times, isRepeated: true } })),
@@ -37,5 +39,6 @@ test('a problem with a file needs attention only if its progress cannot be synce
     syncNeedsAttention({ worked: { ...worked, troubles: [{ name: 'a', trouble }] } }),
   );
   expect(needingAttention).toEqual(['newer-format', 'other-key']);
+  // A missing or unreadable status needs no attention either.
   for (const text of [null, '{', 'null']) expect(syncNeedsAttention(parseSyncStatus(text))).toBe(false);
 });

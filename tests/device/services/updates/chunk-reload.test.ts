@@ -10,6 +10,7 @@ test('a missing chunk from an outdated version reloads the page once, but never 
   let isLearnerBusy = true;
   vi.stubGlobal('addEventListener', (_type: string, listener: typeof onMissingChunk) => (onMissingChunk = listener));
   vi.stubGlobal('document', { querySelector: () => ({ href: '/assets/start.js' }) });
+  // The 404 makes this version look outdated, because its start script is no longer on the server.
   vi.stubGlobal('fetch', async () => new Response(null, { status: 404 }));
   vi.stubGlobal('location', { reload });
   vi.stubGlobal('sessionStorage', {
