@@ -54,6 +54,7 @@ test('prose links to its concepts, and numbers its sources as the page does', ()
   );
   expect(screen.getByRole('link', { name: 'lease' }).getAttribute('href')).toBe('/concepts/lease/');
   expect(screen.getByRole('link', { name: 'Source 1' }).getAttribute('href')).toBe('#source-book');
+  // The links are the concept and `book`. `other` isn't one of the page's sources.
   expect(screen.getAllByRole('link')).toHaveLength(2);
 });
 

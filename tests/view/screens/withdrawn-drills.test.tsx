@@ -49,19 +49,21 @@ beforeEach(async () => {
     fixture.drills.push(family);
     fixture.items = fixture.items.filter(({ kind }) => kind === 'single');
   });
+  // Every screen gets the withdrawn seed, so it has to find another one itself.
   services = { ...fakeServices(content), newSeed: () => WITHDRAWN_SEED };
   bank = (await content.check('9.1'))!;
   await appendTestEvents(services, { kind: 'sectionRead', section: 'two-harbours', module: '9.1' });
 });
 
-function expectValidDrill(drill: Item | null | undefined): void {
+/** Checks that this is a drill from the test's family, and that it hasn't been withdrawn. */
+function expectNonWithdrawnDrill(drill: Item | null | undefined): void {
   expect(drill?.id).toMatch(/^fix-the-retry\//);
   expect(approvesKeyInMemory(drill!), drill?.id).toBe(false);
 }
 
 test('a new check stores the ID of a different drill', () => {
   const { items } = startAttempt(bank, [], WITHDRAWN_SEED, 0, buildDrillFromMetadata);
-  expectValidDrill(buildDrillFromMetadata(items.map((id) => findItemMetadata(id, bank)!).find(isDrill)!));
+  expectNonWithdrawnDrill(buildDrillFromMetadata(items.map((id) => findItemMetadata(id, bank)!).find(isDrill)!));
 });
 
 test('an open check and a missed question keep the drill that they stored', async () => {
@@ -93,23 +95,23 @@ test('a miss in a check offers a different drill', async () => {
   model.resume();
   model.updateDraft(responseToDraft(buildItemResponse(missedDrill, false)));
   model.answer('sure');
-  expectValidDrill(model.findOfferedVariant());
+  expectNonWithdrawnDrill(model.findOfferedVariant());
 });
 
 test('the mixed quiz asks a different drill, and offers a different one after a miss', async () => {
   const model = createMixedModel(services, (await services.content.track()).modules);
   await model.load();
   const question = model.state.value.questions?.find(({ item }) => isDrill(item));
-  expectValidDrill(question?.item);
+  expectNonWithdrawnDrill(question?.item);
   model.recordMiss(question!, 0);
-  expectValidDrill(model.state.value.extra?.item);
+  expectNonWithdrawnDrill(model.state.value.extra?.item);
 });
 
 test('a drill family’s page asks a different drill, and resumes it after a reload', async () => {
   const model = createDrillModel(services, family, bank);
   await model.load();
   model.next();
-  expectValidDrill(model.state.value.open?.item);
+  expectNonWithdrawnDrill(model.state.value.open?.item);
   const reloadedModel = createDrillModel(services, family, bank);
   await reloadedModel.load();
   expect(reloadedModel.state.value.open).toEqual(model.state.value.open);
@@ -119,7 +121,7 @@ test('a review asks a different drill', async () => {
   for (const card of family.cards) await appendGrade(services, card, 'good');
   services.advanceTime({ days: 4 });
   const [drill] = await loadNewQuestion(services, await readReview(services));
-  expectValidDrill(drill?.item);
+  expectNonWithdrawnDrill(drill?.item);
 });
 
 test('a miss at the end of a deeper section offers a different drill', async () => {
@@ -131,5 +133,5 @@ test('a miss at the end of a deeper section offers a different drill', async () 
   services.advanceTime({ ms: MIN_READING_MS });
   fireEvent.click(await screen.findByRole('button', { name: 'Submit' }));
   await screen.findByRole('button', { name: 'Try a similar question' });
-  expectValidDrill(model.state.value.questions?.drill);
+  expectNonWithdrawnDrill(model.state.value.questions?.drill);
 });

@@ -73,6 +73,7 @@ test('a list of checkboxes says how many options to choose, and how many are cho
   expect(screen.getByText('Choose 2 (2 selected)')).toBeTruthy();
   fireEvent.click(screen.getByRole('checkbox', { name: 'It is lost' }));
   expect(screen.getByText('Choose 2 (1 selected)')).toBeTruthy();
+  // Key 2 deselects "It is kept", key 3 selects the third option, and key 4 has no option.
   for (const key of '234') fireEvent.keyDown(document.body, { key });
   expect(screen.getByRole('checkbox', { checked: true })).toHaveProperty('value', 'twice');
 });
@@ -169,6 +170,7 @@ function StatefulMatchList() {
 }
 
 const tap = (...names: string[]) => names.forEach((name) => fireEvent.click(screen.getByRole('button', { name })));
+/** Returns the text of the card that has been matched with `name`, if there is one. */
 const queryMatchFor = (name: string) =>
   screen.queryByRole('button', { description: `Matched with ${name}` })?.textContent;
 

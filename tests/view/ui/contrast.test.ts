@@ -34,6 +34,7 @@ for (const [theme, tokens] of [
   ['dark', darkTokens],
 ] as const) {
   test(`text has AA contrast on every background in the ${theme} theme`, () => {
+    // WCAG level AA requires a contrast ratio of at least 4.5 for normal text.
     const lowContrastPairs = colourPairs.filter(
       ([foreground, background]) => computeContrastRatio(tokens[foreground] ?? '', tokens[background] ?? '') < 4.5,
     );
@@ -42,6 +43,7 @@ for (const [theme, tokens] of [
 }
 
 test('every colour has a value for each theme', () => {
+  // The counts only agree if every hex colour in the file is one half of a `light-dark()` pair.
   expect(tokensCss.match(/#[0-9a-f]{3,8}\b/gi)).toHaveLength(2 * colourMatches.length);
   expect(colourMatches.length).toBeGreaterThan(0);
 });

@@ -13,8 +13,10 @@ test.each([0, 1, 2, 3, 6, 7, 8, 14, 40, 41, 99, 160, 161, 200, 1000])(
       Math.min(...points.slice(0, index).map(([otherX, otherY]) => Math.hypot(x - otherX, y - otherY))),
     );
     expect(Math.min(...nearestDistances)).toBeGreaterThan(2.5 * radius);
+    // The canvas extends 120 units from the centre. With its stroke, a lit node reaches 1.8 times the radius.
     expect(points.every((point) => Math.hypot(...point) + 1.8 * radius <= 120)).toBe(true);
     expect(points.every((point) => Math.hypot(...point) - radius > 42)).toBe(true);
+    // The paths contain only numbers and the commands M, L and A, so there's no NaN or `undefined`.
     expect(wires.map(({ path }) => path).join('')).toMatch(/^[-\d. MLA]+$/);
   },
 );

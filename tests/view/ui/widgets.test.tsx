@@ -53,6 +53,7 @@ test('progress is also described in text', () => {
     </>,
   );
   expect(screen.getByRole('img', { name: 'Screen 3 of 5' })).toBeTruthy();
+  // The value 1.4 is clamped to 1.
   expect(screen.getByRole('progressbar', { name: 'Read of 5.2' }).getAttribute('value')).toBe('1');
 });
 
@@ -61,6 +62,7 @@ test('if the same sentence is announced twice, a screen reader speaks it twice',
   announce('Saved');
   const firstText = (await screen.findByText('Saved')).textContent;
   announce('Saved');
+  // The repeat gets a trailing no-break space, so that the live region's text changes.
   await screen.findByText((text) => text === 'Saved\u00a0', { normalizer: (text) => text });
   expect(screen.getByRole('status').textContent).not.toBe(firstText);
 });
@@ -73,6 +75,7 @@ test('a dialog notices when the browser closes it, but ignores a stale close eve
     </Dialog>,
   );
   const dialog = screen.getByRole<HTMLDialogElement>('dialog');
+  // The dialog is still open, so this event counts as stale.
   dialog.dispatchEvent(new Event('close'));
   expect(closeCalls).toEqual([]);
   dialog.close();
@@ -86,15 +89,21 @@ test('a click on the backdrop closes a dialog, but a drag across its edge doesnâ
       <p>Text</p>
     </Dialog>,
   );
+  // The browser reports a click on the backdrop as a click on the dialog element.
   const backdrop = screen.getByRole('dialog');
   const text = screen.getByText('Text');
-  const drag = (from: Element, to: Element) => {
+  /** Presses the mouse on `from` and releases it on `to`. Returns how often the dialog has asked to close so far. */
+  const dragAndCountCloses = (from: Element, to: Element) => {
     fireEvent.mouseDown(from);
     fireEvent.mouseUp(to);
     fireEvent.click(backdrop);
     return closeCount;
   };
-  expect([drag(text, backdrop), drag(backdrop, text), drag(backdrop, backdrop)]).toEqual([0, 0, 1]);
+  expect([
+    dragAndCountCloses(text, backdrop),
+    dragAndCountCloses(backdrop, text),
+    dragAndCountCloses(backdrop, backdrop),
+  ]).toEqual([0, 0, 1]);
 });
 
 test('a notice can only be dismissed if it has an onDismiss handler', () => {

@@ -49,6 +49,7 @@ test('an outdated wording doesn’t hide a revised card’s new question, and is
   };
   appendAndReplay(buildGradeEvent(log, card.id, 'good', EVENT_TIME));
   expect(getCardWording(card, appendAndReplay(buildRewordedEvent(card.id)))).toMatchObject({ prompt: 'My question?' });
+  // A grade at major revision 2 makes the wording, which was written for revision 1, outdated.
   const row = appendAndReplay(buildGradeEvent(log, card.id, 'good', EVENT_TIME, { major: 2 }));
   expect(getCardWording(revisedCard, row)).toMatchObject({ prompt: 'The new question?' });
   expect(render(<OutdatedWording card={revisedCard} row={row} />).container.textContent).toContain(
@@ -65,6 +66,7 @@ test.each([
   ['Keep both', 'From the phone\n\nFrom the laptop'],
 ])('Progress shows both versions of a conflicting text, and “%s” resolves the conflict', async (buttonName, text) => {
   const services = fakeServices();
+  // Neither edit builds on the other, so the two versions conflict.
   for (const device of ['phone', 'laptop']) {
     const edit = buildWritingEdit('here', undefined, { text: `From the ${device}` });
     await unwrapValue(
@@ -74,6 +76,7 @@ test.each([
   await renderScreen(progressScreen, {}, services);
   const versions = await screen.findByRole('group', { name: 'Versions of The text' });
   expect(versions.textContent).toMatch(/From the laptop.*From the phone/);
+  // The laptop's text is listed first, so "version 2" is the phone's.
   fireEvent.click(screen.getByRole('button', { name: buttonName }));
   await waitFor(() => expect(screen.queryByText(/conflicting edits/)).toBeNull());
   expect((await unwrapValue(services.progress.row('answer', 'here')))?.versions).toMatchObject([{ text }]);

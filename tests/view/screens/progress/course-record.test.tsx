@@ -18,11 +18,12 @@ import { buildStandingFromRows } from '#tests/support/standing.ts';
 const passEvent: EventBody = { kind: 'checkFinished', attempt: 'one', module: '9.1', right: 9, of: 10, passed: true };
 const buildReadEvent = (section: string): EventBody => ({ kind: 'sectionRead', section, module: '9.1' });
 
+/** Logs `events` and renders the course record. By default, the course also has the deeper section `in-the-fog`. */
 async function renderRecordAfter(
   events: EventBody[],
-  change: (fixture: CourseFixture) => void = addDeeperSection,
+  editFixture: (fixture: CourseFixture) => void = addDeeperSection,
 ): Promise<FakeServices> {
-  const services = fakeServices(fixtureContent(change));
+  const services = fakeServices(fixtureContent(editFixture));
   await appendTestEvents(services, ...events);
   await renderScreen(courseRecordScreen, {}, services);
   return services;
@@ -57,6 +58,7 @@ test('concepts show their current level, and a learner who has read everything i
   await screen.findByRole('link', { name: /^Crossing\s.*Familiar$/ });
 });
 
+// The check is passed on 22 November 2026, the fake clock's first day.
 test.each([
   ['2026-11-01', 0],
   ['2026-12-01', 1],
@@ -93,6 +95,7 @@ test('a finished course keeps its date and its days of study, even in another ti
   await appendTestEvents(services, passEvent);
   await appendGrade(shiftClock(20), 'ferry-needs-two', 'good');
   await appendTestEvents(shiftClock(20), { ...passEvent, attempt: 'two' });
+  // View the record 60 days later, in a time zone that's 12 hours behind.
   await renderScreen(courseRecordScreen, {}, shiftClock(60, -720));
   expect(await screen.findByText('22 November 2026, after 2 days of study since 19 November 2026')).toBeTruthy();
 });
@@ -107,7 +110,7 @@ test('the section on the first-visit question’s topic must exist, and is marke
     `${fixturePaths.track}: hook.goesDeeperIn: there is no section in-the-fog`,
   ]);
   const { modules } = await fixtureContent((fixture) =>
-    [addDeeperSection, linkHookToSection].forEach((change) => change(fixture)),
+    [addDeeperSection, linkHookToSection].forEach((applyEdit) => applyEdit(fixture)),
   ).track();
   expect(modules[0]?.deeper).toMatchObject([{ isFamiliar: true }]);
 });
@@ -144,6 +147,7 @@ const buildReadRow = (section: string): SectionRow => ({ section, module: '', sc
 const skippedRow: SectionRow = { ...buildReadRow('skipped'), isSkipped: true };
 
 test('unread sections are ordered: newly added, then steps, then texts from each module in turn, then the first-visit topic', () => {
+  // The learner finished on day 100, so `added` (day 200) is new to them, but `text-b` (day 50) isn't.
   const ids = listUnreadSections(modules, [skippedRow], 100 * DAY_MS).map(({ section }) => section.id);
   expect(ids).toEqual(['added', 'steps', 'core', 'text-a', 'text-c', 'text-b', 'first-visit']);
 });
@@ -181,6 +185,7 @@ test('Today offers deeper sections in the same order, and a later pass doesn’t
     ...{ attempt: `${module}-${at}`, module, items: [], answers: [], startedAt: at },
     result: { right: 9, of: 10, passed: true, at },
   });
+  // Both modules had been passed by day 100. The retake on day 300 comes after the section `added` (day 200).
   const checks = [
     buildPassedCheck('1', 300 * DAY_MS),
     buildPassedCheck('2', 100 * DAY_MS),

@@ -98,6 +98,7 @@ test('Progress, Today and Learn agree on what’s done, what remains and what co
     { kind: 'sectionRead', ...finishedSection! },
     { kind: 'sectionMarked', ...skippedSection!, isKnown: true },
   );
+  // The first two sections of this module are done: one was read and one skipped.
   const minutesLeft = secondModule!.sections.slice(2).reduce((sum, { minutes }) => sum + minutes, 0);
   const doneText = `2 of ${secondModule!.sections.length}`;
 

@@ -29,6 +29,7 @@ const getFirstLinkIn = (name: string) =>
   within(screen.getByRole('list', { name: new RegExp(`^${name}`) })).getAllByRole('link')[0]!;
 const getSuggestion = () => screen.getByRole('region', { name: 'What to do next' });
 const getSuggestionLink = () => within(getSuggestion()).getByRole('link');
+/** Returns the text of the page's headline, followed without a space by the text below it. */
 const getHeadlineText = () => screen.getAllByRole('heading', { level: 2 })[0]?.parentElement?.textContent;
 
 const lessonIds = { section: 'two-harbours', module: '9.1' };
@@ -39,6 +40,7 @@ const buildCheckFinished = (correctCount: number, attempt = 'a1', passed = corre
   ...{ right: correctCount, of: 10, passed },
 });
 
+/** Logs a wrong answer to the check question `item`, which also grades its card Again. */
 async function answerWrongly(card: string, confidence: 'sure' | 'think', item = card) {
   const outcome = createCardGradedEvent(await unwrapValue(previewGrades(services, card, 1)), 'again', 'review', 0);
   await appendTestEvents(services, {
@@ -69,6 +71,7 @@ test.each([
     await renderProgress();
     expect(getHeadlineText()).toBe('You’ve completed 1 of 1 section.1 check remains.');
     expect(
+      // Keep only the note, which starts at the word "Check".
       getFirstLinkIn('Modules')
         .textContent.replace(/^.*?(?=Check)/, '')
         .trim(),
@@ -166,6 +169,7 @@ test('no level is shown if the course’s cards can’t be loaded', async () => 
 });
 
 test.each([
+  // Each gap is the number of days since the previous study day, starting from Sunday 22 November.
   [[0], 1, 'You started today', '22 November'],
   [[0, 1, 9], 3, 'Since 22 November', '22 and 23 November, and on 2 December'],
   [[0, 1, 34], 5, 'Since 22 November · last 5 weeks shown', '23 November, and on 27 December'],
@@ -332,6 +336,7 @@ test('every number on the page matches an independent count of one short log', a
   screen.getByRole('img', { name: 'You studied on 23 November, and on 2 and 22 December' });
   screen.getByRole('link', { name: /^Puzzles\s1 to solve$/ });
   await screen.findByRole('link', { name: /^Your notes and bookmarks\s1$/ });
+  // The two charted days have 7 + 5 = 12 recalls and 1 miss, and 12 of 13 is 92 %.
   for (const text of [
     '3 tomorrow',
     '92 %',
@@ -350,6 +355,7 @@ test('every number on the page matches an independent count of one short log', a
   ).toEqual(['Wednesday 2 December: 7 recalled, 1 missed', 'Tuesday 22 December: 5 recalled, 0 missed']);
 });
 
+// The clock starts on 22 November, so these are Monday 30 November and Wednesday 2 December.
 test.each([
   [8, 'Nov'],
   [10, 'Dec'],

@@ -25,36 +25,36 @@ beforeEach(async () => {
   }
 });
 
-const goTo = (path: string): void => history.replaceState(null, '', path);
-const findPath = async (name: RegExp): Promise<string> =>
+const setUrl = (path: string): void => history.replaceState(null, '', path);
+const findLinkPath = async (name: RegExp): Promise<string> =>
   (await screen.findByRole('link', { name })).getAttribute('href') ?? '';
 
 /** Opens Progress at this path, and returns the text that gets the focus inside the opened row. */
 async function followToRow(path: string): Promise<string | undefined> {
   cleanup();
   expect(path).toMatch(/^\/you\/#/);
-  goTo(path);
+  setUrl(path);
   await renderScreen(progressScreen, {}, services);
   await waitFor(() => expect(document.activeElement?.closest('details')?.open).toBe(true));
   return document.activeElement?.textContent;
 }
 
 test('the main search finds the wording', async () => {
-  goTo('/search/?q=okapilike');
+  setUrl('/search/?q=okapilike');
   await renderScreen(searchScreen, {}, services);
-  expect(await followToRow(await findPath(/okapi swim/))).toContain('Can the okapi swim?');
+  expect(await followToRow(await findLinkPath(/okapi swim/))).toContain('Can the okapi swim?');
 });
 
 test('the card search finds the wording, and no other retired card', async () => {
-  goTo('/cards/?q=SWIM+"not+okapilike"');
+  setUrl('/cards/?q=SWIM+"not+okapilike"');
   await renderScreen(cardsScreen, {}, services);
-  const path = await findPath(/okapi swim/);
+  const path = await findLinkPath(/okapi swim/);
   expect(screen.queryByText(/zebra|No matching cards/)).toBeNull();
   expect(await followToRow(path)).toContain('Can the okapi swim?');
 });
 
 test('a link to the card leads to the wording', async () => {
-  goTo('/cards/?card=okapi');
+  setUrl('/cards/?card=okapi');
   await renderScreen(cardsScreen, {}, services);
   await waitFor(() => expect(services.visitedPaths).toHaveLength(1));
   expect(await followToRow(services.visitedPaths[0] ?? '')).toContain('Can the okapi swim?');
@@ -67,5 +67,5 @@ test('an update note links to the retired cards, but only for a learner who has 
   expect(screen.queryByRole('link')).toBeNull();
   cleanup();
   renderWithServices(services, notesPanel);
-  expect(await followToRow(await findPath(/2 retired cards/))).toContain('removed 2 cards');
+  expect(await followToRow(await findLinkPath(/2 retired cards/))).toContain('removed 2 cards');
 });

@@ -36,6 +36,7 @@ function findPositions(roundInPlay: RoundInPlay): readonly unknown[] {
   const opening = lastState(replayAll(system, start).replay);
   const queue = [{ state: opening, path: start, taps: 0 }];
   const visitedKeys = new Set([system.key(opening)]);
+  // The loop also visits the entries that it appends to `queue`.
   for (const { state, path, taps } of queue) {
     if (taps === maxTaps) continue;
     for (const choice of listTapChoices(buildGuidedOffer(roundInPlay, round.guide, state))) {
@@ -67,7 +68,10 @@ const listStageLabels = (offer: MoveOffer): readonly string[] => [
   ...buildMessageChips(offer.state).map(({ label, route }) => `${label} / ${route}`),
 ];
 
-/** Matches an empty label, an unfilled placeholder, a missing value, or two phrases that have run into each other. */
+/**
+ * Matches an empty label, an unfilled placeholder such as `{n}`, a missing value such as `undefined`, a repeated word,
+ * or two phrases that have run into each other, such as "to from".
+ */
 const GARBLED_PATTERN =
   /^\s*$|\{\w\}|undefined|NaN|\bnull\b|\[object|\b([a-z]{2,}) \1\b|\b(has|is|to|from) (from|to|of)\b/;
 

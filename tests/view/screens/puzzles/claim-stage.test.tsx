@@ -34,6 +34,7 @@ function getPageText(): string {
   return page.textContent;
 }
 
+/** Clears local storage, then renders the puzzle with these rounds and an empty log. */
 async function renderPuzzle(...rounds: ProvenPuzzle['rounds']): Promise<void> {
   localStorage.clear();
   services = fakeServices(contentWithPuzzle({ ...puzzleWithClaims, rounds }));
@@ -42,6 +43,7 @@ async function renderPuzzle(...rounds: ProvenPuzzle['rounds']): Promise<void> {
 
 test('a claim looks the same whether or not the round is possible, even after the player backs out of it', async () => {
   const pageTexts: unknown[] = [];
+  // The first round is impossible. The second looks the same, but has a possible round's claim and solver result.
   for (const round of [withKeyRound, { ...withKeyRound, claim: twiceRound.claim, truth: twiceRound.truth }]) {
     await renderPuzzle(round);
     await press('Impossible');
@@ -100,6 +102,7 @@ test('a claim without facts shows the timeline of its example attempt, and offer
 test('if they don’t both fit on screen, the situation is shown first and then the board', async ({
   onTestFinished,
 }) => {
+  // Make every media query fail to match, as if the screen were too small for both.
   const unmatchedQuery = matchMedia('(max-width: 1px)');
   const matchMediaSpy = vi.spyOn(window, 'matchMedia').mockReturnValue(unmatchedQuery);
   onTestFinished(() => matchMediaSpy.mockRestore());

@@ -55,10 +55,13 @@ const rounds = readdirSync(puzzlesFolder)
 function expectValidCaption(game: Game, path: readonly number[]): void {
   const { replay } = replayAll(game.system, path);
   const caption = describeLastMove(game, replay);
+  // A caption has 8 to 140 characters, and starts with a capital letter, a digit or "etcd".
   expect(caption).toMatch(/^(?:[A-Z0-9]|etcd).{7,139}$/);
   expect(caption.length, caption).toBeLessThanOrEqual(140);
+  // Reject missing values, double spaces, a final full stop, "the the" and a sentence that starts with lowercase "the".
   expect(caption).not.toMatch(/undefined|null|NaN|\[object| {2}|\.$|[Tt]he the |\. the /);
   const [kind] = game.listMoveNames(replay.moves.at(-1));
+  // A caption for a delivery must say what the receiver decided and why, rather than just that the message arrived.
   if (kind !== 'deliver' && kind !== 'duplicate') return;
   expect(caption).not.toContain(' reaches ');
   expect(caption).toMatch(/, (because|although|so|but) /);

@@ -26,6 +26,9 @@ const listMarkedFacts = ({ nodes }: BoardState, marking: BoardMarking): readonly
     ),
   );
 
+/**
+ * Lists the facts that are marked once the round's solution has been played, or its example attempt if it's impossible.
+ */
 function listFinalMarks(round: ProvenRound, hides: ProvenPuzzle['hides']): readonly string[] {
   const game = buildRoundGame(round);
   const { replay } = replayAll(
@@ -36,6 +39,7 @@ function listFinalMarks(round: ProvenRound, hides: ProvenPuzzle['hides']): reado
   return listMarkedFacts(board.state, getEndingMarks(round, board, hides));
 }
 
+/** Lists the facts about nodes that count as a correct answer to the round's claim. Only wrong answers have a `why`. */
 function listAcceptedFacts(round: ProvenRound, hides: ProvenPuzzle['hides']): readonly string[] {
   const { state, scenery } = buildClaimBoard(buildRoundGame(round), round, hides);
   const isNodeFact = (label: string): boolean => state.nodes.some(({ name }) => label.startsWith(`${name}: `));

@@ -8,6 +8,7 @@ const [silenceRound] = fixturePuzzle.rounds as [ProvenRound];
 const game = await loadGameOrThrow(silenceRound.system);
 
 test('only the player’s own path is explained if every written explanation applies to it', () => {
+  // A path lists the index of each chosen move. This is the stored solution: pay, deliver, time out.
   const { own, stored } = explainSolutionPaths(game, silenceRound, [0, 0, 1]);
   expect(own.map(({ why }) => why)).toEqual([undefined, undefined, 'It stops listening.']);
   expect(own.map(({ reached }) => reached)).toEqual([[], ['charged 1 time'], ['knows nothing']]);

@@ -26,6 +26,7 @@ afterEach(() => {
 const renderPuzzle = () => renderScreen(puzzleScreen, { puzzle: 'silent-shop' }, services);
 const getAnnouncement = () => screen.getByRole('status').textContent;
 const getCaption = () => document.querySelector('[data-caption]')?.textContent;
+/** Lists the labels of the move buttons, without the shortcut digit at the end. */
 const listMoveLabels = () =>
   within(screen.getByRole('group', { name: 'Possible moves' }))
     .getAllByRole('button')
@@ -88,6 +89,7 @@ test.each([
   ['after a dead end', [/^Shop’s answer/, 'Try another way'], 'You took 4 moves.'],
   ['after being shown a move', ['Hint', 'Show me one move'], 'You took 4 moves.'],
 ])('a shortest solution is only praised if it was found unaided: %s', async (_, detour, verdict) => {
+  // The saved attempt `[0, 0]` has already made two of the four moves: pay, and deliver the request.
   await openRound({ ...twiceRound, guide: { mistakes: twiceRound.guide!.mistakes! } }, [0, 0]);
   await press(...detour, /^Customer’s request times out/, /\(try 2\) reaches Shop/);
   expect(await screen.findByText(verdict)).toBeTruthy();

@@ -17,13 +17,13 @@ import { unwrapValue } from '#tests/support/stores.ts';
 import { appendTestEvents } from '#tests/support/studying.ts';
 
 let services: FakeServices;
-const setPuzzle = (puzzle: ProvenPuzzle) => {
+const resetServicesWithPuzzle = (puzzle: ProvenPuzzle) => {
   services = fakeServices(contentWithPuzzle(puzzle));
 };
 beforeEach(() => {
   history.replaceState(null, '', '/puzzles/silent-shop/');
   localStorage.clear();
-  setPuzzle(fixturePuzzle);
+  resetServicesWithPuzzle(fixturePuzzle);
 });
 
 const renderPuzzle = () => renderScreen(puzzleScreen, { puzzle: 'silent-shop' }, services);
@@ -59,12 +59,15 @@ async function leaveStoredPath() {
   await press(/^Customer pays 20/);
   await press(/^Customer’s request times out/);
 }
+/** Switches to a round through the Story dialog. Rounds are numbered from 1. */
 async function openRound(roundNumber: number) {
   await press('Story');
   await press(new RegExp(`^Round ${roundNumber}`));
   await screen.findByRole('button', { name: /^Guess first/ });
 }
-/** Tries five different moves, which don't solve the second or the third round. */
+/**
+ * Tries five different moves without solving the second or the third round. Two are undone, so three stay on the board.
+ */
 async function tryFiveMoves() {
   await press(/^Customer pays 20/);
   await press(ARRIVE_MOVE);
@@ -123,7 +126,10 @@ describe('before the first move', () => {
   test('a long question from an older course is shown in full, on its button and in the dialog', async () => {
     const [silenceRound] = fixturePuzzle.rounds as [ProvenRound];
     const prompt = 'The shop takes the money, and its answer is slow to arrive. What does the customer know by then?';
-    setPuzzle({ ...fixturePuzzle, rounds: [{ ...silenceRound, prediction: { ...silenceRound.prediction, prompt } }] });
+    resetServicesWithPuzzle({
+      ...fixturePuzzle,
+      rounds: [{ ...silenceRound, prediction: { ...silenceRound.prediction, prompt } }],
+    });
     await renderPuzzle();
     await press(`Guess first ${prompt}`);
     expect(within(await findDialog('Your guess')).getByText(prompt)).toBeTruthy();
@@ -245,7 +251,7 @@ describe('while playing', () => {
     const [silenceRound, ...otherRounds] = fixturePuzzle.rounds;
     if (!silenceRound) throw new Error('the fixture has rounds');
     const system = { ...silenceRound.system, moves: ['request'] };
-    setPuzzle({ ...fixturePuzzle, rounds: [{ ...silenceRound, system }, ...otherRounds] });
+    resetServicesWithPuzzle({ ...fixturePuzzle, rounds: [{ ...silenceRound, system }, ...otherRounds] });
     await predictAndStart();
     await press(/^Customer pays 20/);
     expect(
@@ -268,12 +274,13 @@ describe('while playing', () => {
 
 describe('on the timeline', () => {
   const [silenceRound] = fixturePuzzle.rounds as [ProvenRound];
+  /** Clicks a control on the drawn board, which is hidden from screen readers and so can't be found by role. */
   const tap = async (text: string | RegExp) =>
     fireEvent.click(await screen.findByText(text, { selector: '[aria-hidden] :is(button, small)' }));
 
   test('a fault says why it’s unavailable, and moves under More once it’s used up', async () => {
     const system = { ...silenceRound.system, budget: { drops: 1 }, moves: ['request', 'deliver', 'drop'] };
-    setPuzzle({ ...fixturePuzzle, rounds: [{ ...silenceRound, system }] });
+    resetServicesWithPuzzle({ ...fixturePuzzle, rounds: [{ ...silenceRound, system }] });
     await renderPuzzle();
     await tap('Drop a message');
     await screen.findByText(/because nothing is in flight/);
@@ -295,7 +302,7 @@ describe('on the timeline', () => {
   test('in a round without a guide, one tap delivers the remaining messages, and one Undo reverts them all', async () => {
     const twiceRound = fixturePuzzle.rounds[1] as ProvenRound;
     const system = { ...twiceRound.system, moves: ['request', 'deliver'] };
-    setPuzzle({ ...fixturePuzzle, rounds: [{ ...twiceRound, system }] });
+    resetServicesWithPuzzle({ ...fixturePuzzle, rounds: [{ ...twiceRound, system }] });
     await renderPuzzle();
     await tap('Customer pays 20');
     await press('Deliver the rest');
@@ -310,7 +317,7 @@ describe('on the timeline', () => {
       { moves: ['deliver'], rule: 'The shop is closed.' },
       { moves: ['fire'], rule: 'The customer is patient.' },
     ];
-    setPuzzle({
+    resetServicesWithPuzzle({
       ...fixturePuzzle,
       rounds: [{ ...silenceRound, system: { ...silenceRound.system, moves: ['request', 'fire at Shop'] }, refusals }],
     });
@@ -325,7 +332,8 @@ describe('on the timeline', () => {
 });
 
 describe('hints', () => {
-  const getPathSearch = () => services.searches.paths.at(-1);
+  /** Returns the latest fake search. The test supplies its result with `end`, or makes it fail with `fail`. */
+  const getLatestPathSearch = () => services.searches.paths.at(-1);
   /** Finds text in the Hints dialog, ignoring the live region that repeats it for screen readers. */
   const findHintText = async (text: string | RegExp) =>
     within(await findDialog('Hints')).findByText(text, { ignore: '[role=status]' });
@@ -348,8 +356,8 @@ describe('hints', () => {
     await leaveStoredPath();
     await press('Hint');
     await press('Can I still get there?');
-    expect(getPathSearch()?.question).toMatchObject({ made: [0, 1], goal: fixturePuzzle.rounds[0]?.goal });
-    getPathSearch()?.end({ kind: 'open', path: [0] });
+    expect(getLatestPathSearch()?.question).toMatchObject({ made: [0, 1], goal: fixturePuzzle.rounds[0]?.goal });
+    getLatestPathSearch()?.end({ kind: 'open', path: [0] });
     expect(await findHintText('Yes. The shortest solution from here takes 1 more move.')).toBeTruthy();
   });
 
@@ -358,7 +366,7 @@ describe('hints', () => {
     await leaveStoredPath();
     await press('Hint');
     await press('Can I still get there?');
-    getPathSearch()?.end({ kind: 'lost', openUntil: 0 });
+    getLatestPathSearch()?.end({ kind: 'lost', openUntil: 0 });
     expect(await findHintText('Not from here. The goal became unreachable at move 1: Customer pays 20.')).toBeTruthy();
     await press('Go back to before move 1');
     expect(await screen.findByText('0 moves')).toBeTruthy();
@@ -369,7 +377,7 @@ describe('hints', () => {
     await leaveStoredPath();
     await press('Hint');
     await press('Show me one move');
-    getPathSearch()?.end({ kind: 'open', path: [0] });
+    getLatestPathSearch()?.end({ kind: 'open', path: [0] });
     await waitFor(() =>
       expect(getAnnouncement()).toMatch(/^A good next move: Customer’s request to pay 20 \(try 1\) reaches/),
     );
@@ -394,7 +402,7 @@ describe('hints', () => {
     await leaveStoredPath();
     await press('Hint');
     await press(name);
-    getPathSearch()?.end(answer);
+    getLatestPathSearch()?.end(answer);
     await findHintText(/^(Yes|No|The solver couldn’t check)/);
     await press('Close');
     await press('Undo');
@@ -440,7 +448,7 @@ describe('hints', () => {
     await leaveStoredPath();
     await press('Hint');
     await press('Can I still get there?');
-    getPathSearch()?.fail(new Error('offline'));
+    getLatestPathSearch()?.fail(new Error('offline'));
     expect(await findHintText(/^The solver failed/)).toBeTruthy();
     expect(getButton('Can I still get there?').getAttribute('aria-disabled')).toBeNull();
   });
@@ -449,7 +457,10 @@ describe('hints', () => {
 describe('a round from the first release, which has no reasons to choose from', () => {
   const hints = ['A nudge.', 'The idea.', 'The first moves.'];
   beforeEach(() =>
-    setPuzzle({ ...fixturePuzzle, rounds: fixturePuzzle.rounds.map((round) => ({ ...round, hints, reasons: [] })) }),
+    resetServicesWithPuzzle({
+      ...fixturePuzzle,
+      rounds: fixturePuzzle.rounds.map((round) => ({ ...round, hints, reasons: [] })),
+    }),
   );
   async function claimWithoutReason() {
     await press('Impossible');
@@ -487,6 +498,7 @@ describe('a round from the first release, which has no reasons to choose from', 
 describe('a player who claims that a round is impossible', () => {
   const [, twiceRound] = fixturePuzzle.rounds;
   const listReasonTexts = (round: ProvenRound | undefined) => round?.reasons?.map(({ text }) => text) ?? [];
+  /** Returns the text of the paragraph with this verdict, which goes on to explain why the claim is wrong. */
   const findRefutation = async (verdict: string) => (await screen.findByText(verdict)).closest('p')?.textContent;
   const listOfferedReasons = () => screen.getAllByRole('radio').map((radio) => radio.nextElementSibling?.textContent);
 
@@ -569,7 +581,7 @@ describe('at the end', () => {
   test('the run is shown with its violation marked, along with the lesson, the verdict on the guess and the collapsed proof', async () => {
     const [silenceRound, ...otherRounds] = fixturePuzzle.rounds as [ProvenRound];
     const ending = { outcome: 'Charged in silence', marks: ['cannot know'], lesson: 'Silence proves nothing.' };
-    setPuzzle({ ...fixturePuzzle, rounds: [{ ...silenceRound, ...ending }, ...otherRounds] });
+    resetServicesWithPuzzle({ ...fixturePuzzle, rounds: [{ ...silenceRound, ...ending }, ...otherRounds] });
     await predictAndStart('It cannot');
     await solveFirstRound();
     const heading = await screen.findByRole('heading', { name: 'Charged in silence' });
@@ -596,7 +608,7 @@ describe('at the end', () => {
   ])('only the player’s own moves are counted (opening changed: %s)', async (isOpeningChanged, countText, verdict) => {
     const twiceRound = fixturePuzzle.rounds[1] as ProvenRound;
     const start = [PAY_MOVE, 'Customer’s request to pay 20 (try 1) reaches Shop'];
-    setPuzzle({ ...fixturePuzzle, rounds: [{ ...twiceRound, start }] });
+    resetServicesWithPuzzle({ ...fixturePuzzle, rounds: [{ ...twiceRound, start }] });
     await renderPuzzle();
     await screen.findByText('0 moves');
     if (isOpeningChanged) await press('Undo');
@@ -606,11 +618,12 @@ describe('at the end', () => {
     await press(/^Shop’s answer .* reaches Customer/);
     await press(/\(try 2\) reaches Shop/);
     expect(await screen.findByText(verdict)).toBeTruthy();
+    // The log counts every move, including the two of the opening.
     await waitFor(async () => expect(await readLastEvent()).toMatchObject({ kind: 'puzzleSolved', moves: 5 }));
   });
 
   test('a longer solution can be compared with a shortest one', async () => {
-    setPuzzle({ ...fixturePuzzle, rounds: fixturePuzzle.rounds.slice(1) });
+    resetServicesWithPuzzle({ ...fixturePuzzle, rounds: fixturePuzzle.rounds.slice(1) });
     await predictAndStart();
     await press(/^Customer pays 20/);
     await press(ARRIVE_MOVE);
@@ -690,6 +703,7 @@ describe('a link to a position', () => {
     await waitFor(async () => expect(await readLastEvent()).toMatchObject({ kind: 'puzzleSolved', hints: 0 }));
   });
 
+  // A link's fragment is `puzzle.round.moves.digest`. The first two links are well formed, but don't match the puzzle.
   test.each([
     ['silent-shop.silence.0-0.00000000', /^This puzzle has changed since the link was made/],
     ['silent-shop.silence.0-9.12345678', /^This puzzle has changed since the link was made/],
@@ -719,7 +733,7 @@ describe('a link to a position', () => {
 
 test('the story of a later round states only the rules of that round', async () => {
   const rounds = fixturePuzzle.rounds.map((round, index) => (index === 0 ? { ...round, rules: 'One try.' } : round));
-  setPuzzle({ ...fixturePuzzle, rounds });
+  resetServicesWithPuzzle({ ...fixturePuzzle, rounds });
   await predictAndStart();
   await press('Story');
   expect((await findDialog('The silent shop')).textContent).toContain('One try.');
@@ -731,7 +745,7 @@ test('the story of a later round states only the rules of that round', async () 
 });
 
 test('the first round opens with the puzzle’s intro', async () => {
-  setPuzzle({ ...fixturePuzzle, intro: 'Be slow.' });
+  resetServicesWithPuzzle({ ...fixturePuzzle, intro: 'Be slow.' });
   await renderPuzzle();
   expect((await screen.findByRole('note')).textContent).toBe('Be slow.');
 });
@@ -739,8 +753,12 @@ test('the first round opens with the puzzle’s intro', async () => {
 test('an impossible round ends with its near miss, and marks the obstacle', async () => {
   const withKeyRound = fixturePuzzle.rounds[2]!;
   const nearMiss = [PAY_MOVE, 'Customer’s request to pay 20 (try 1) reaches Shop'];
-  setPuzzle({ ...fixturePuzzle, rounds: [{ ...withKeyRound, nearMiss, marks: ['saved keys'], evidence: ['pay 20'] }] });
+  resetServicesWithPuzzle({
+    ...fixturePuzzle,
+    rounds: [{ ...withKeyRound, nearMiss, marks: ['saved keys'], evidence: ['pay 20'] }],
+  });
   await renderPuzzle();
+  // Only wrong reasons have a `why`, so this picks the correct one.
   await claimImpossible(withKeyRound.reasons!.find(({ why }) => why === undefined)!.text);
   expect(await screen.findByText(/diagram shows the example attempt\.$/)).toBeTruthy();
   expect(screen.getByText(/reaches Shop;.*saved keys k1 \(this decides the outcome\)/)).toBeTruthy();
@@ -748,6 +766,9 @@ test('an impossible round ends with its near miss, and marks the obstacle', asyn
 
 describe('the repair round', () => {
   const [, twiceRound, withKeyRound] = fixturePuzzle.rounds as [ProvenRound, ProvenRound, ProvenRound];
+  // A choice's `truth` is the solver's result for the harm, and `goodTruth` its result for the good outcome. Here
+  // they're borrowed from `twiceRound` (possible) and `withKeyRound` (impossible). A fix works if only the good outcome
+  // is possible.
   const repair: Repair = {
     problem: 'A customer was charged twice.',
     system: withKeyRound.system,
@@ -788,7 +809,7 @@ describe('the repair round', () => {
     waitFor(() => expect(document.activeElement).toBe(screen.getByRole('heading', { name })));
 
   test('opens once the other rounds are solved, and is solved by a fix that works', async () => {
-    setPuzzle({ ...fixturePuzzle, repair });
+    resetServicesWithPuzzle({ ...fixturePuzzle, repair });
     const solvedFields = {
       kind: 'puzzleSolved',
       puzzle: 'silent-shop',
@@ -821,6 +842,7 @@ describe('the repair round', () => {
     expect(await screen.findByText('It broke.')).toBeTruthy();
     await testFix('Close the shop.');
     await waitForHeadingFocus('Safe, but too restrictive');
+    // Only the three solved rounds are in the log, so the two failed fixes haven't added any events.
     expect(await readEvents()).toHaveLength(3);
     await press('Try another fix');
     await testFix('Use a key.');
@@ -848,11 +870,12 @@ describe('the repair round', () => {
       explanations: [{ on: ['keys'], verdict: 'holds' as const, text: 'Keys work.' }],
       proofs: { keys: passingProof, 'keys+luck': passingProof },
     };
-    setPuzzle({ ...fixturePuzzle, repair: { ...repair, choices: undefined, kit } });
+    resetServicesWithPuzzle({ ...fixturePuzzle, repair: { ...repair, choices: undefined, kit } });
     await predictAndStart();
     await press('Story');
     await press('Fix');
     const toggleSwitch = async (name: RegExp) => fireEvent.click(await screen.findByRole('switch', { name }));
+    // Together, the three switches cost 2 + 1 + 3 = 6.
     for (const name of [/keys/, /luck/, /magic/]) await toggleSwitch(name);
     await waitFor(() => expect(getAnnouncement()).toBe('3 over your budget of 3.'));
     expect(getButton('Test my fix').getAttribute('aria-disabled')).toBe('true');
@@ -908,7 +931,7 @@ describe('a player who has read the puzzle’s section', () => {
   });
 
   test('ends the day with the main button if they came from the lesson, and can still continue', async () => {
-    setPuzzle({ ...fixturePuzzle, rounds: [firstRound] });
+    resetServicesWithPuzzle({ ...fixturePuzzle, rounds: [firstRound] });
     await markSectionRead();
     history.replaceState(null, '', '?from=lesson');
     await predictAndStart();
@@ -918,7 +941,7 @@ describe('a player who has read the puzzle’s section', () => {
   });
 
   test('is told by a secondary button after the last round that the day is done', async () => {
-    setPuzzle({ ...fixturePuzzle, rounds: [firstRound] });
+    resetServicesWithPuzzle({ ...fixturePuzzle, rounds: [firstRound] });
     await markSectionRead();
     await predictAndStart();
     await solveFirstRound();
@@ -940,7 +963,7 @@ describe('a player who has read the puzzle’s section', () => {
   });
 
   test('is told why the puzzle starts at round 2, and reads the story that round 1 would have told', async () => {
-    setPuzzle({ ...fixturePuzzle, rounds: [{ ...firstRound, isInLesson: true }, secondRound] });
+    resetServicesWithPuzzle({ ...fixturePuzzle, rounds: [{ ...firstRound, isInLesson: true }, secondRound] });
     await markSectionRead();
     await renderPuzzle();
     await screen.findByText('Round 2 of 2');

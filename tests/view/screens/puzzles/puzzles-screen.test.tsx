@@ -15,6 +15,9 @@ const sectionReadEvent = { kind: 'sectionRead', module: fixturePuzzle.module, se
 const listTitles = () => [...document.querySelectorAll('li b')].map(({ textContent }) => textContent?.trim());
 const getPathByLabel = (label: string) => screen.getByText(label).closest('a')?.getAttribute('href');
 
+/**
+ * Creates services with three core puzzles, one of which has no difficulty, and "The silent shop" as an extra puzzle.
+ */
 function createRankedServices() {
   const puzzles = [
     { ...fixturePuzzle, isExtra: true as const },

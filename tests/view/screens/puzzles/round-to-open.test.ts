@@ -7,6 +7,7 @@ import { fixturePuzzle } from '#tests/support/fixture-puzzle.ts';
 const { rounds } = fixturePuzzle;
 const untriedRound = { prediction: null, open: null, solves: [], isSolved: false } as const;
 const solvedRound = { ...untriedRound, isSolved: true };
+/** Builds the row of a round with an unfinished attempt, which the player left at `time`. */
 const buildRoundLeftAt = (time: number) => ({
   ...untriedRound,
   open: { rung: 'alone', path: [0], hints: 0, wrongClaims: 0, at: time } as const,

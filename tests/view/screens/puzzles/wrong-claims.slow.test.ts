@@ -43,6 +43,7 @@ const rounds = (coursePuzzles as readonly ProvenPuzzle[]).flatMap((puzzle) =>
 /** Groups rounds by whether they're impossible, and by whether the claim is made on the board or from a list. */
 const getRoundKind = ([, , round]: (typeof rounds)[number]) =>
   `${isRoundImpossible(round)} ${round.claim?.facts !== undefined}`;
+// Except in a release run or a full sweep, only a sample of each kind of round is tested.
 const sampledRounds = [...new Set(rounds.map(getRoundKind))].flatMap((kind) =>
   sampleUntilRelease(
     rounds.filter((entry) => getRoundKind(entry) === kind),
@@ -55,9 +56,11 @@ describe.each(sampledRounds)('%s', (_, puzzle, round) => {
   const roundInPlay: RoundInPlay = { round, game, start: resolveOpeningPath(game, round) };
   const answers = listClaimAnswers(roundInPlay, puzzle);
   const openClaimActions: readonly AttemptAction[] = round.claim ? [{ kind: 'openClaim' }] : [];
+  // Only wrong answers have a `why`.
   const solution: readonly AttemptAction[] = isRoundImpossible(round)
     ? [...openClaimActions, { kind: 'claim', reason: answers.find(({ why }) => why === undefined) }]
     : [{ kind: 'follow', path: getSolutionPath(round) }];
+  /** Each mistake is a list of actions. In a possible round, just opening the claim is already a mistake. */
   const mistakes: readonly (readonly AttemptAction[])[] = [
     ...(round.claim && !isRoundImpossible(round) ? [openClaimActions] : []),
     ...answers.flatMap((reason): AttemptAction[][] =>
@@ -100,6 +103,8 @@ describe.each(sampledRounds)('%s', (_, puzzle, round) => {
       for (const action of mistakes[0] ?? []) firstTab.apply(action);
       const getStoredWrongClaims = () => otherTab.state.value.rows?.[0]?.rounds[round.id]?.open?.wrongClaims;
       await vi.waitFor(() => expect(getStoredWrongClaims()).toBeGreaterThan(0), { interval: 1 });
+      // The player continues in the same tab, in the other tab or in a newly opened one, and returns to the round's
+      // opening before solving it.
       let model = recovery === 'starting again' ? firstTab : otherTab;
       if (recovery === 'a reload') model = await openPuzzle('');
       if (recovery === 'a link to the round') model = await openPuzzle(link);

@@ -22,6 +22,7 @@ test('each question has a reason to ask it, examples and common mistakes', async
     within(getQuestionDetails())
       .getAllByRole('listitem')
       .map((item) => item.textContent),
+    // These are the two examples, the common mistake, the linked section and the concept.
   ).toEqual(['One.', 'Another.', 'It will pass.', 'Two harbours', 'Crossing']);
 });
 

@@ -21,12 +21,19 @@ interface Learner {
   services: Omit<FakeServices, 'content'> & { content: ContentService };
   model: ReviewModel;
   cardOfQuestion: CardsByQuestion;
-  /** The IDs of the missed questions that haven't been answered correctly in a review yet. */
+  /**
+   * The IDs of the missed questions that haven't been answered correctly in a review yet. The test tracks these itself,
+   * to compare them with what the review asks.
+   */
   openMisses: Set<string | undefined>;
 }
 
 type LearnerAction = (learner: Learner) => unknown;
 
+/**
+ * Questions `a` to `d` are the ones that a learner may start out having missed. `a` and `b` share a card, and so do `c`
+ * and `other`.
+ */
 const cardsBeforeUpdate: CardsByQuestion = {
   a: 'watch-1',
   b: 'watch-1',
@@ -97,6 +104,7 @@ async function answerInCheck({ services, cardOfQuestion }: Learner, item: string
   await appendTestEvents(services, ...(await unwrapValue(completePendingEvents(entry, services))));
 }
 
+/** Waits for queued reads and writes, and for lazily loaded modules. `retry` flushes the model's queue. */
 async function settle({ model }: Learner) {
   await model.retry();
   await vi.dynamicImportSettled();
@@ -121,7 +129,10 @@ function getScreenState({ model }: Learner) {
   };
 }
 
-async function answerCurrent(learner: Learner, isRight: boolean) {
+/**
+ * Answers the open question or grades the open card. If the question has already been answered, this closes it instead.
+ */
+async function answerOrContinue(learner: Learner, isRight: boolean) {
   const { card, kind, question, isAnswered } = getScreenState(learner);
   if (isAnswered) learner.model.closeQuestion();
   else if (question) await learner.model.answer(isRight);
@@ -142,8 +153,8 @@ const createMenuAction =
   };
 
 const actionsInReview: Record<string, LearnerAction> = {
-  right: (learner) => answerCurrent(learner, true),
-  wrong: (learner) => answerCurrent(learner, false),
+  right: (learner) => answerOrContinue(learner, true),
+  wrong: (learner) => answerOrContinue(learner, false),
   skip: ({ model }) => model.skipQuestion(),
   undo: ({ model }) => model.undo(),
   postpone: createMenuAction(({ model }) => model.bury()),
@@ -179,7 +190,7 @@ const actions: Record<string, LearnerAction> = {
 };
 
 const anyStart = fc.record({ misses: fc.subarray(['a', 'b', 'c', 'd']), daysKnown: fc.constantFrom(1, 2) });
-/** The four most common actions are listed twice, to make them more likely. */
+/** Generates a list of action names. `right`, `wrong`, `skip` and `undo` are listed twice, to make them more likely. */
 const anyActionNames = (choices: Record<string, LearnerAction>) =>
   fc.array(fc.constantFrom(...Object.keys(choices), 'right', 'wrong', 'skip', 'undo'), { minLength: 4, maxLength: 20 });
 
@@ -188,12 +199,12 @@ async function readSuspendedCards({ services }: Learner) {
   return rows.filter(({ isSuspended }) => isSuspended).map(({ card }) => card);
 }
 
-/** Goes through the rest of the review, and returns the missed questions that it asks. */
+/** Answers the rest of the review correctly, and returns the sorted IDs of the missed questions that it asked. */
 async function finishReview(learner: Learner) {
   const askedQuestions: string[] = [];
   for (let screen = getScreenState(learner); screen.card; screen = getScreenState(learner)) {
     if (screen.kind === 'missed' && !screen.isAnswered) askedQuestions.push(screen.question!);
-    await answerCurrent(learner, true);
+    await answerOrContinue(learner, true);
     await settle(learner);
   }
   return askedQuestions.toSorted();
@@ -220,6 +231,7 @@ test('a missed question comes back until it’s answered correctly or its card i
     returnedCount += expectedQuestions.length;
   });
   await fc.assert(property, { seed: 1, numRuns: chooseSweepSize(60, 1000) });
+  // Make sure that enough questions came back for the property to mean something.
   expect(returnedCount).toBeGreaterThan(40);
 });
 
@@ -239,6 +251,8 @@ test('Undo reverts the learner’s last action, or is disabled', async () => {
   const undoneLabels = new Set();
   const property = fc.asyncProperty(anyStart, anyActionNames(actionsInReview), async (start, actionNames) => {
     const learner = await createLearner(start);
+    // The test's own undo stack: the snapshot that each Undo should restore, and a label for the action that it
+    // reverts.
     const history: { before: object; label: string }[] = [];
     for (const name of actionNames) {
       const before = await takeSnapshot(learner);
@@ -252,6 +266,7 @@ test('Undo reverts the learner’s last action, or is disabled', async () => {
         const lastEntry = history.pop()!;
         expect(after).toEqual(lastEntry.before);
         undoneLabels.add(lastEntry.label);
+        // Only an action that changed something can be undone, and closing an answered question doesn't count.
       } else if (JSON.stringify(after) !== JSON.stringify(before) && !(isAnswer && before.screen.isAnswered)) {
         const { card, kind } = before.screen;
         // The drill's solution has already been shown, so Undo brings back its card instead.
@@ -267,6 +282,7 @@ test('Undo reverts the learner’s last action, or is disabled', async () => {
     [...actionsToQuiz, 'undo', 'right', name, 'undo', 'undo'],
   ]);
   await fc.assert(property, { seed: 1, numRuns: chooseSweepSize(60, 1000), examples });
+  // Make sure that the runs really undid each of these kinds of action.
   expect([...undoneLabels]).toEqual(
     expect.arrayContaining(['answer card', 'answer drill', 'skip missed', 'skip quiz', 'suspend missed']),
   );

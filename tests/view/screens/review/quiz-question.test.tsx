@@ -60,6 +60,7 @@ const buildMissEvent = (card: string): EventBody => ({
   card,
   isRight: false,
 });
+/** Builds an unfinished attempt at the check, in which one question has been answered and `items` haven't. */
 const buildOpenAttempt = (items: string[]): EventBody[] => [
   { kind: 'checkStarted', attempt: 'two', module: '9.1', items: ['one', ...items] },
   {
@@ -68,6 +69,7 @@ const buildOpenAttempt = (items: string[]): EventBody[] => [
   },
 ];
 
+// A card needs two days of recall to get a question. Its grade count then picks the question: `a` if even, `b` if odd.
 test.each([
   [0, []],
   [1, []],
@@ -79,6 +81,7 @@ test.each([
   expect(await loadQuestionIds()).toEqual(expectedIds);
 });
 
+// Without these events, the review would end with `watch-1-b`. The number is how many days pass after the events.
 test.each<[string, EventBody[], number, string[]]>([
   ['a miss today holds back its card’s questions', [buildMissEvent('watch-1')], 0, ['watch-2-b']],
   ['a miss today holds back its twin', [buildMissEvent('watch-2')], 0, ['watch-1-a']],
@@ -111,7 +114,8 @@ test('there’s no question until the check is passed, or if the question bank i
   expect(await loadQuestionIds()).toEqual([]);
 });
 
-async function press(name: string | RegExp) {
+/** Waits until the button is enabled, advances the clock by the minimum reading time, and clicks the button. */
+async function clickWhenReady(name: string | RegExp) {
   const button = await screen.findByRole('button', { name });
   await waitFor(() => expect(button.getAttribute('aria-disabled')).toBeNull());
   services.advanceTime({ ms: MIN_READING_MS });
@@ -124,9 +128,9 @@ const getUndoButton = () => screen.getByRole('button', { name: 'Undo' });
 async function reviewCards(count = cards.length) {
   await renderScreen(reviewScreen, {}, services);
   for (let turn = 0; turn < count; turn++) {
-    await press('Show answer');
+    await clickWhenReady('Show answer');
     await vi.dynamicImportSettled();
-    await press(/^Good/);
+    await clickWhenReady(/^Good/);
   }
 }
 
@@ -134,16 +138,16 @@ test.each([/Engines ahead/, /Engines astern/])(
   'the question follows the finished review, and the answer %s is neither stored nor undone',
   async (name) => {
     await setUpDueCards();
-    const { length } = await readLog();
+    const { length: earlierEventCount } = await readLog();
     await reviewCards();
     const option = await screen.findByRole('radio', { name });
     expect(document.activeElement).toBe(screen.getByRole('heading', { level: 1 }));
     const log = await readLog();
-    expect(log.slice(length)).toMatchObject(cards.map((card) => ({ kind: 'cardGraded', card })));
+    expect(log.slice(earlierEventCount)).toMatchObject(cards.map((card) => ({ kind: 'cardGraded', card })));
     fireEvent.click(option);
-    await press('Submit');
+    await clickWhenReady('Submit');
     expect(getUndoButton().getAttribute('aria-disabled')).toBe('true');
-    await press('Next');
+    await clickWhenReady('Next');
     await screen.findByRole('heading', { name: 'You knew all 3' });
     expect(await readLog()).toEqual(log);
   },
@@ -152,7 +156,7 @@ test.each([/Engines ahead/, /Engines astern/])(
 test('the question can be skipped, and doesn’t return that day', async () => {
   await setUpDueCards();
   await reviewCards();
-  await press('Skip');
+  await clickWhenReady('Skip');
   expect(await screen.findByRole('heading', { name: 'You knew all 3' })).toBe(document.activeElement);
   cleanup();
   await renderScreen(reviewScreen, {}, services);
@@ -161,6 +165,7 @@ test('the question can be skipped, and doesn’t return that day', async () => {
 
 test('no question follows a partial review', async () => {
   await setUpDueCards();
+  // The URL fragment `#2` limits the review to two cards.
   services = { ...services, navigation: { ...services.navigation, currentUrl: () => ({ query: '', fragment: '2' }) } };
   await reviewCards(2);
   await screen.findByRole('heading', { name: 'You knew both' });

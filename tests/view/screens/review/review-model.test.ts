@@ -16,7 +16,7 @@ import { withManyCards } from '#tests/support/many-cards.ts';
 import { unwrapValue } from '#tests/support/stores.ts';
 
 const sectionRead: EventBody = { kind: 'sectionRead', section: 'two-harbours', module: '9.1' };
-/** Waits for all pending reads and writes to finish. */
+/** Waits five turns of the event loop, so that pending reads and writes can finish. */
 const settle = async () => {
   for (let tick = 0; tick < 5; tick++) await new Promise((resolve) => setImmediate(resolve));
 };
@@ -48,6 +48,7 @@ const getOpenCardId = (model: ReviewModel) => model.openCard.value?.id;
 const listWaitingCards = (model: ReviewModel) => model.state.value.session.waiting.map(({ card }) => card);
 const readCardRows = async (services: FakeServices) =>
   new Map((await unwrapValue(services.progress.rows('card'))).map((row) => [row.card, row]));
+/** Lists the kinds of the logged events, leaving out the `sectionRead` event from the setup. */
 const readEventKinds = async (services: FakeServices) =>
   (await unwrapValue(services.progress.events())).map(({ kind }) => kind).filter((kind) => kind !== 'sectionRead');
 
@@ -78,6 +79,7 @@ test('each undo restores the rows and the session exactly as they were before th
         await settle();
         snapshots.push({ rows: await readCardRows(services), session: model.state.value.session });
       }
+      // The last snapshot is the current state, so the first undo restores the one before it.
       for (const snapshot of snapshots.toReversed().slice(1)) {
         services.advanceTime({ ms: 60_000 });
         await model.undo();
@@ -270,6 +272,7 @@ test('the first own card doesn’t wait for the later cards’ text, and no card
   let release = () => {};
   const releasePromise = new Promise<void>((resolve) => (release = resolve));
   let readCount = 0;
+  // The first two reads finish immediately, and the others wait for `release`.
   const services = await createOwnCardServices((_key, readRow) =>
     ++readCount > 2 ? releasePromise.then(readRow) : readRow(),
   );

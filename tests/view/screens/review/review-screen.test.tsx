@@ -20,9 +20,9 @@ const setUpLearner = async (change: (fixture: CourseFixture) => void = withManyC
   services.advanceTime({ days: 1 });
 };
 const renderReview = () => renderScreen(reviewScreen, {}, services);
-const press = (name: string | RegExp) => fireEvent.click(screen.getByRole('button', { name }));
+const clickButton = (name: string | RegExp) => fireEvent.click(screen.getByRole('button', { name }));
 const chooseCardOption = async (name: string) => {
-  press('Card options');
+  clickButton('Card options');
   fireEvent.click(await screen.findByRole('button', { name }));
 };
 const pressKey = (name: string) => fireEvent.keyDown(document.activeElement ?? document.body, { key: name });
@@ -31,20 +31,21 @@ const findOpenCardId = async () => /Question of (watch-\d)/.exec((await findCard
 const waitUntilGradable = () =>
   waitFor(() => expect(screen.getByRole('button', { name: /^Good/ }).getAttribute('aria-disabled')).toBeNull());
 /** Waits until the card can be graded, and lets enough time pass to read the answer. */
-const readAnswer = async () => {
+const waitAndReadAnswer = async () => {
   await waitUntilGradable();
   services.advanceTime({ ms: MIN_READING_MS });
 };
 const readEventKinds = async () => (await unwrapValue(services.progress.events())).map(({ kind }) => kind);
 const revealAndGrade = async (name: RegExp) => {
-  press('Show answer');
-  await readAnswer();
-  press(name);
+  clickButton('Show answer');
+  await waitAndReadAnswer();
+  clickButton(name);
 };
 
 test.for([0, 8])(
   'reloading "Just five cards" asks only the remaining ones, after a break of %d days',
   async (days, { onTestFinished }) => {
+    // The URL fragment `#5` limits the review to five cards.
     history.pushState(null, '', '#5');
     onTestFinished(() => history.replaceState(null, '', '/'));
     await setUpLearner(withManyCards(30));
@@ -96,9 +97,9 @@ test('the answer is hidden until the learner asks for it, and then each grade bu
   // Not even the concept is named, because it could be the answer.
   expect((await findCard()).firstChild?.textContent).toBe('Question');
   expect(screen.queryByRole('button', { name: /^Good/ })).toBeNull();
-  press('Show answer');
+  clickButton('Show answer');
   expect(screen.getByText('Answer of watch-1.')).toBeTruthy();
-  await readAnswer();
+  await waitAndReadAnswer();
   expect(screen.getByRole('button', { name: /^Again soon/ })).toBeTruthy();
   for (const gradeLabel of ['Hard', 'Good', 'Easy']) {
     expect(
@@ -115,10 +116,10 @@ test('the focus moves to the question, then to its answer, and after a grade to 
   await renderReview();
   const firstCard = await findOpenCardId();
   expect(document.activeElement?.textContent).toBe(`Question of ${firstCard}?`);
-  press('Show answer');
+  clickButton('Show answer');
   expect(document.activeElement?.textContent).toBe(`Answer of ${firstCard}.`);
-  await readAnswer();
-  press(/^Good/);
+  await waitAndReadAnswer();
+  clickButton(/^Good/);
   await screen.findByText('2 of 5');
   expect(await findOpenCardId()).not.toBe(firstCard);
   expect(document.activeElement?.textContent).toBe(`Question of ${await findOpenCardId()}?`);
@@ -130,13 +131,14 @@ test('Space shows the answer and then grades it Good, the digits grade it, and U
   const firstCard = await findOpenCardId();
   expect(screen.getByRole('button', { name: 'Undo' }).getAttribute('aria-disabled')).toBe('true');
   pressKey(' ');
-  await readAnswer();
+  await waitAndReadAnswer();
   pressKey(' ');
   await screen.findByText('2 of 5');
+  // The next card's answer isn't showing yet, so a digit doesn't grade it.
   pressKey('1');
   expect(await readEventKinds()).toEqual(['sectionRead', 'cardGraded']);
   pressKey(' ');
-  await readAnswer();
+  await waitAndReadAnswer();
   pressKey('4');
   await screen.findByText('3 of 5');
   pressKey('u');
@@ -151,15 +153,16 @@ test('a double tap on "Show answer", or Space pressed twice, grades nothing', as
   await setUpLearner();
   await renderReview();
   await findCard();
-  press('Show answer');
+  clickButton('Show answer');
   await waitUntilGradable();
+  // 200 ms is half of `MIN_READING_MS`, so a grade is only accepted after the second wait.
   services.advanceTime({ ms: 200 });
-  press(/^Good/);
+  clickButton(/^Good/);
   pressKey(' ');
   pressKey('1');
   expect(screen.getByText('Answer of watch-1.')).toBeTruthy();
   services.advanceTime({ ms: 200 });
-  press(/^Good/);
+  clickButton(/^Good/);
   await screen.findByText('2 of 5');
   expect(await readEventKinds()).toEqual(['sectionRead', 'cardGraded']);
 });
@@ -169,10 +172,10 @@ test('no app update is offered while a card is open or an answer is unsaved', as
   await renderReview();
   await findCard();
   await waitFor(() => expect(services.countUpdateHolds()).toBe(1));
-  press('Show answer');
-  await readAnswer();
+  clickButton('Show answer');
+  await waitAndReadAnswer();
   services.breakStorage({ kind: 'quota' });
-  press(/^Good/);
+  clickButton(/^Good/);
   const retryButton = await screen.findByRole('button', { name: 'Try again' });
   expect(services.countUpdateHolds()).toBe(1);
   expect(screen.queryByText('You knew it')).toBeNull();
@@ -242,10 +245,10 @@ test('a rewording that couldn’t be saved is saved when the learner tries again
   await chooseCardOption('Edit');
   fireEvent.input(await screen.findByRole('textbox', { name: 'Question' }), { target: { value: 'In my words?' } });
   services.breakStorage({ kind: 'quota' });
-  press('Save');
+  clickButton('Save');
   await screen.findByRole('button', { name: 'Try again' });
   services.breakStorage(null);
-  press('Try again');
+  clickButton('Try again');
   await waitFor(async () => expect((await findCard()).textContent).toContain('In my words?'));
   expect(await readEventKinds()).toEqual(['sectionRead', 'textsWritten']);
 });
@@ -270,6 +273,7 @@ test('a notice says that a card was postponed or suspended, and its Undo button 
   await chooseCardOption('Suspend');
   await findNotice('Suspended. You can unsuspend it in Flashcards.');
   await revealAndGrade(/^Good/);
+  // Two of the five cards have left the review: one was postponed and one suspended.
   await screen.findByText('2 of 3');
   expect(screen.queryByText(/^(Postponed|Suspended)\./, { selector: 'main *' })).toBeNull();
 });
@@ -283,14 +287,14 @@ test('a reworded card shows the learner’s wording until they restore the origi
   expect(document.activeElement).toBe(questionField);
   fireEvent.input(questionField, { target: { value: '  Who waits? ' } });
   fireEvent.input(screen.getByRole('textbox', { name: 'Answer' }), { target: { value: 'I do.' } });
-  press('Save');
+  clickButton('Save');
   expect(await screen.findByText('Who waits?')).toBeTruthy();
-  press('Show answer');
+  clickButton('Show answer');
   expect(screen.getByText('I do.')).toBeTruthy();
   await screen.findByText(/You’ve edited this card/);
   await chooseCardOption('Edit');
   await screen.findByRole('textbox', { name: 'Question' });
-  press('Restore original');
+  clickButton('Restore original');
   expect(await screen.findByText('Question of watch-1?')).toBeTruthy();
 });
 
@@ -309,10 +313,10 @@ test('a card with a new major revision starts again, and the page says why', asy
   await screen.findByText('2 of 2');
   // The reason could give the answer away, so it comes with the answer.
   await waitFor(() => expect(screen.queryByText(/starts over/)).toBeNull());
-  press('Show answer');
+  clickButton('Show answer');
   expect(await screen.findByText('This card has changed, so it starts over: The watch was longer.')).toBeTruthy();
-  await readAnswer();
-  press(/^Good/);
+  await waitAndReadAnswer();
+  clickButton(/^Good/);
   await screen.findByText('Today’s cards are done');
   expect(await unwrapValue(services.progress.row('card', 'watch-2'))).toMatchObject({ major: 2, reps: 1 });
 });
@@ -346,7 +350,7 @@ test('an unsaved rewording survives a reload, unless the learner has discarded i
   };
   fireEvent.input(await reopenEditor(), { target: { value: 'Why two watches?' } });
   expect((await reopenEditor()).value).toBe('Why two watches?');
-  press('Save');
+  clickButton('Save');
   await waitFor(async () => expect(await readEventKinds()).toContain('textsWritten'));
   fireEvent.input(await reopenEditor(), { target: { value: 'Something else' } });
   fireEvent.click(await screen.findByRole('button', { name: 'Restore original' }));
@@ -368,7 +372,7 @@ test.each(['to my calendar', 'no answer'])('after "%s", a review doesn’t offer
   const offer = screen.getByText(/daily reminder/).textContent;
   await waitFor(() => expect(offer).toContain(formatHour(readReminderHour() ?? -1)));
   if (name !== 'no answer') {
-    press(new RegExp(name));
+    clickButton(new RegExp(name));
     await waitFor(() => expect(screen.queryByText(/daily reminder/)).toBeNull());
   }
   await finishReview();
@@ -384,10 +388,10 @@ test('a screen reader hears the position after the question, and the note after 
   await renderReview();
   await findCard();
   expect(getDescription()?.textContent).toBe('Card 1 of 2');
-  press('Show answer');
+  clickButton('Show answer');
   expect(getDescription()?.textContent).toBe('Keep the log.');
-  await readAnswer();
-  press(/^Good/);
+  await waitAndReadAnswer();
+  clickButton(/^Good/);
   await waitFor(() => expect(getDescription()?.textContent).toBe('Card 2 of 2'));
 });
 
@@ -420,6 +424,7 @@ test('the end of the review has one node per card, lights those known on the fir
     await revealAndGrade(gradeButton);
   }
   await screen.findByRole('heading', { name: 'You knew 2 of 3' });
+  // Every card has a plain circle. A lit node has a second circle on top, which has `data-step`.
   expect(container.querySelectorAll('circle[cx]:not([data-step])')).toHaveLength(3);
   expect(container.querySelectorAll('circle[data-step]')).toHaveLength(2);
   expect(
@@ -437,13 +442,14 @@ test('new cards that replace suspended ones are offered before the review is cal
   await findCard();
   await chooseCardOption('Suspend');
   await screen.findByRole('heading', { name: 'Done for now' });
-  press(/^Review 1 card/);
+  clickButton(/^Review 1 card/);
   expect(await findOpenCardId()).toBe('watch-2');
 });
 
 test('after a break, the main button at the end of a review asks the rest of the five cards, as Today’s does', async ({
   onTestFinished,
 }) => {
+  // Limit the review to one card, which leaves four of the five.
   location.hash = '1';
   onTestFinished(() => void (location.hash = ''));
   await setUpLearner(withManyCards(8));
@@ -465,7 +471,7 @@ test('the notice on a course card that keeps being missed offers its lesson', as
   }
   await renderReview();
   await findCard();
-  press('Show answer');
+  clickButton('Show answer');
   expect((await screen.findByRole('link', { name: /its lesson/ })).getAttribute('href')).toMatch(/two-harbours\/#./);
 });
 

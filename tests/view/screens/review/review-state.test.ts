@@ -25,11 +25,12 @@ const review = await readReview(services);
 const [firstCard, secondCard] = review.entries.map(({ card }) => card) as [string, string];
 const preview = await unwrapValue(previewGrades(services, firstCard, 1));
 
+/** Starts the review at 0 ms. The other times in this file are milliseconds since then. */
 const startTestReview = (overrides = {}) => ({
   ...startReview(initialReviewState, { review, ownCards: new Map(), questions: [], ...overrides }, 0),
   preview,
 });
-const saveStep = (step: PendingReviewStep | null) => markStepSaved(step!.state, step!, []);
+const markSaved = (step: PendingReviewStep | null) => markStepSaved(step!.state, step!, []);
 
 test('a card is graded only after its answer has been shown long enough to be read', () => {
   const revealedState = revealCardAnswer(startTestReview(), 1000);
@@ -42,7 +43,7 @@ test('a card is graded only after its answer has been shown long enough to be re
 
 test('after the last card, the review stays busy until the next due day is known', () => {
   expect(
-    saveStep(suspendOrBuryCard(startTestReview({ review: { ...review, entries: review.entries.slice(0, 1) } }), 0))
+    markSaved(suspendOrBuryCard(startTestReview({ review: { ...review, entries: review.entries.slice(0, 1) } }), 0))
       .isWriting,
   ).toBe(true);
 });
@@ -50,8 +51,8 @@ test('after the last card, the review stays busy until the next due day is known
 test('the counter stays with an answered drill until it is closed and its grade is saved, in either order', () => {
   const questions = [firstCard, secondCard].map((card) => ({ card, item: { id: card }, module: '9.1', kind: 'drill' }));
   const step = answerQuestion(startTestReview({ questions }), true, 0, now)!;
-  expect([saveStep(step).counts.at, getDisplayedSession(saveStep(step)).waiting[0]?.card]).toEqual([1, firstCard]);
-  expect(closeQuestion(saveStep(step), 0)).toMatchObject({ counts: { at: 2 }, question: { card: secondCard } });
+  expect([markSaved(step).counts.at, getDisplayedSession(markSaved(step)).waiting[0]?.card]).toEqual([1, firstCard]);
+  expect(closeQuestion(markSaved(step), 0)).toMatchObject({ counts: { at: 2 }, question: { card: secondCard } });
   const closedEarly = closeQuestion(step.state, 0);
   expect(closedEarly.counts.at).toBe(1);
   expect(markStepSaved(closedEarly, step, []).counts.at).toBe(2);

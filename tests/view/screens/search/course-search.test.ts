@@ -6,6 +6,7 @@ import { buildPinnedCourseIndex } from '#tests/support/course-index.ts';
 import { isAnsweredInTopThree, readPublicQuestions } from '#tests/support/public-questions.ts';
 
 const index = buildPinnedCourseIndex();
+/** Returns the last segment of the first result's path, such as `paxos` for `/concepts/paxos/`. */
 const findFirstResultId = (query: string) => searchCourse(index, query).matches[0]?.path.split('/').at(-2);
 
 test.each([

@@ -75,6 +75,7 @@ test.each([
   expect(screen.getByText(note)).toBeTruthy();
   searchFor('bridge');
   await waitFor(() => expect(getAnnouncement()).toBe('1 result'));
+  // The count appears once on the page and once in the live region.
   expect(screen.getAllByText('1 result')).toHaveLength(2);
   expect(screen.queryByText(/not found anywhere/)).toBeNull();
 });
@@ -95,6 +96,7 @@ test('eight results are shown at first, and a button shows more and moves the fo
   await renderSearch({ ...content, deck, search: async () => ({ entries, synonyms: [] }) });
   searchFor('tide');
   const moreButton = await screen.findByRole('button', { name: 'Show 2 more' });
+  // "Tides" is among the first eight results, so "Tide 8" and "Tide 9" are the two that are hidden.
   expect(within(screen.getByRole('main')).queryByRole('link', { name: 'Tide 8' })).toBeNull();
   fireEvent.click(moreButton);
   await waitFor(() => expect(document.activeElement?.textContent).toBe('Tide 8'));

@@ -9,29 +9,31 @@ import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { withManyCards } from '#tests/support/many-cards.ts';
 import { appendTestEvents } from '#tests/support/studying.ts';
 
-/** Opens the settings on 22 November 2026, with 200 new cards. */
+/** Renders the settings. By default, the course has 200 new cards and today is Sunday 22 November 2026. */
 async function renderSettings(services = fakeServices(fixtureContent(withManyCards(200)))) {
   await renderScreen(settingsScreen, {}, services);
   await screen.findByLabelText('Ready by');
   return services;
 }
 const chooseDate = (value: string) => fireEvent.change(screen.getByLabelText('Ready by'), { target: { value } });
-const getNumberIn = (pattern: RegExp) => Number.parseInt(screen.getByText(pattern).textContent);
+/** Returns the number at the start of the text that matches `pattern`. */
+const getLeadingNumber = (pattern: RegExp) => Number.parseInt(screen.getByText(pattern).textContent);
 
 test('the retention slider only saves, and updates its review estimate, when it’s released', async () => {
   const { progress } = await renderSettings();
-  const reviewsPerDay = getNumberIn(/reviews a day/);
+  const reviewsPerDay = getLeadingNumber(/reviews a day/);
   const slider = screen.getByRole('slider', { name: /Desired retention/ });
   fireEvent.input(slider, { target: { value: '95' } });
-  expect(getNumberIn(/reviews a day/)).toBe(reviewsPerDay);
+  expect(getLeadingNumber(/reviews a day/)).toBe(reviewsPerDay);
   expect((await readSettings(progress)).retention).toBe(0.9);
   fireEvent.change(slider);
   await waitFor(async () => expect((await readSettings(progress)).retention).toBe(0.95));
-  await waitFor(() => expect(getNumberIn(/reviews a day/)).toBeGreaterThan(reviewsPerDay));
+  await waitFor(() => expect(getLeadingNumber(/reviews a day/)).toBeGreaterThan(reviewsPerDay));
 });
 
 test('a deadline spreads out the new cards, and once it has passed the usual daily number applies again', async () => {
   const services = await renderSettings();
+  // There are 40 days up to the deadline, including today, and 200 / 40 = 5.
   chooseDate('2026-12-31');
   await screen.findByText(/200 cards not started yet. Starting 5 a day takes about 2 minutes of the review/);
   cleanup();
@@ -44,6 +46,7 @@ test('a deadline spreads out the new cards, and once it has passed the usual dai
 
 test('if a deadline’s new cards don’t fit in the daily minutes, the page says so', async () => {
   await renderSettings();
+  // There are 3 days up to the deadline, including today, and 200 / 3 rounds up to 67.
   chooseDate('2026-11-24');
   await screen.findByText(/Starting 67 a day takes about 23 minutes, which is over your review limit/);
 });
@@ -54,6 +57,7 @@ test('setting a deadline asks for study days, with none selected, and says how l
   chooseDate('2026-12-20');
   const daysGroup = within(await screen.findByRole('group', { name: 'Which days will you study?' }));
   expect(daysGroup.getAllByRole('checkbox', { checked: false })).toHaveLength(7);
+  // The 200 cards are spread over 29 days, and then over only the 9 of those that fall on a weekend.
   await screen.findByText(/Starting 7 a day/);
   for (const name of ['Saturday', 'Sunday']) fireEvent.click(daysGroup.getByRole('checkbox', { name }));
   await screen.findByText(/Starting 23 a day/);
@@ -63,11 +67,13 @@ test('setting a deadline asks for study days, with none selected, and says how l
     .getByText(/^On a study day/)
     .textContent.match(/\d+/g)!
     .map(Number);
+  // The sentence gives a total, followed by its two parts.
   expect(minutes).toEqual([minutes[1]! + 15, minutes[1], 15]);
 });
 
 test('Today asks for study days until they’re chosen, and again after two missed days until they’re confirmed', async () => {
   const services = await renderSettings();
+  /** Opens Today and returns the text of its deadline link, then goes back to the settings. */
   const readDeadlineText = async () => {
     cleanup();
     await renderScreen(todayScreen, {}, services);
@@ -79,6 +85,7 @@ test('Today asks for study days until they’re chosen, and again after two miss
   chooseDate('2026-12-20');
   await screen.findByText(/^On a study day/);
   expect(await readDeadlineText()).toMatch(/Choose your days$/);
+  // Choose Monday and Tuesday, the two lowest bits.
   await appendTestEvents(services, { kind: 'settingChanged', name: 'readyByWeekdays', value: 0b000_0011 });
   expect(await readDeadlineText()).toMatch(/Sunday is a day off, so this can wait until Monday\.$/);
   services.advanceTime({ days: 8 });
@@ -92,6 +99,7 @@ test('a date in the past is rejected with an explanation', async () => {
   const { progress } = await renderSettings();
   chooseDate('2026-11-21');
   await screen.findByText('Choose a date between today and a year from now.');
+  // 0 means that there's no deadline.
   expect((await readSettings(progress)).readyBy).toBe(0);
 });
 

@@ -25,7 +25,7 @@ const renderSettings = async (overrides: Partial<Services> = {}) => {
 const appendEvents = (...bodies: EventBody[]) => unwrapValue(services.progress.append(bodies, services.clock.now()));
 const readLog = () => unwrapValue(services.progress.events()) as Promise<readonly ProgressEvent[]>;
 const withinRegion = (name: string) => within(screen.getByRole('region', { name }));
-const press = (name: string | RegExp) => fireEvent.click(screen.getByRole('button', { name }));
+const clickButton = (name: string | RegExp) => fireEvent.click(screen.getByRole('button', { name }));
 
 const buildGradedEvent = (card: string): EventBody => ({
   kind: 'cardGraded',
@@ -35,6 +35,7 @@ const buildGradedEvent = (card: string): EventBody => ({
   elapsedMs: 4000,
   grade: 'good',
   dueDay: 30_000,
+  // This digest matches no card's memory, so the projection ignores `dueDay` and computes its own.
   memoryBefore: 'unlike any',
   retention: 0.9,
 });
@@ -82,12 +83,12 @@ test('a setting that could not be saved stays chosen, and is saved when the lear
   await screen.findByText(/is out of space/, { selector: 'main *' });
   expect(screen.getByRole<HTMLInputElement>('radio', { name: 'Large' }).checked).toBe(true);
   services.breakStorage(null);
-  press('Try again');
+  clickButton('Try again');
   await waitFor(async () => expect(await readLog()).toMatchObject([{ name: 'textSize', value: 'large' }]));
 });
 
 /** Chooses a file with this content. The browser's file input is hidden behind a button. */
-const chooseFile = async (text: string) => {
+const chooseBackupFile = async (text: string) => {
   const field = document.querySelector('input[type=file]') as HTMLInputElement;
   fireEvent.change(field, { target: { files: [new File([text], 'backup.jsonl')] } });
 };
@@ -96,7 +97,7 @@ const confirmRestore = async () => fireEvent.click(await screen.findByRole('butt
 test('one tap saves a backup, which another device can restore after confirming', async () => {
   await appendEvents(buildGradedEvent('ferry-needs-two'));
   await renderSettings({ backup: createBackupService(services) });
-  press('Save a backup');
+  clickButton('Save a backup');
   await waitFor(() => expect(services.savedFiles).toHaveLength(1));
   await withinRegion('Backup').findByText(
     /Saved your progress on 0 sections and 1 card as quorum-ferries-2026-11-22\.jsonl/,
@@ -106,14 +107,14 @@ test('one tap saves a backup, which another device can restore after confirming'
 
   services = fakeServices();
   await renderSettings({ backup: createBackupService(services) });
-  await chooseFile(text);
+  await chooseBackupFile(text);
   const dialog = within(await screen.findByRole('dialog', { name: 'Restore this backup?' }));
   dialog.getByText(/This file was saved today at 12:00\. It has your progress on 0 sections and 1 card/);
   expect(await readLog()).toEqual([]);
   await confirmRestore();
   await withinRegion('Backup').findByText('Progress restored (1 answer or change).');
   expect(await readLog()).toMatchObject([{ kind: 'cardGraded' }]);
-  await chooseFile(text);
+  await chooseBackupFile(text);
   await confirmRestore();
   await withinRegion('Backup').findByText('Nothing was added, because everything in it was already here.');
 });
@@ -127,7 +128,7 @@ test('if another app has shared a file, the page immediately asks whether to res
 
 test('a restore can be undone, and keeps what the learner has done since then', async () => {
   await renderSettings({ backup: createBackupService(services) });
-  await chooseFile(
+  await chooseBackupFile(
     await createOtherDeviceBackup(services.clock, [
       buildGradedEvent('ferry-needs-two'),
       buildGradedEvent('reply-is-lost'),
@@ -136,7 +137,7 @@ test('a restore can be undone, and keeps what the learner has done since then', 
   await confirmRestore();
   await withinRegion('Backup').findByText('Progress restored (2 answers and changes).');
   await appendEvents({ kind: 'conceptKept', concept: 'crossing' });
-  press('Undo this restore');
+  clickButton('Undo this restore');
   await withinRegion('Backup').findByText('Restore undone. Nothing else was changed.');
   expect(await readLog()).toMatchObject([{ kind: 'conceptKept' }]);
 });
@@ -146,10 +147,11 @@ test('a corrupt line in a backup is reported and skipped', async () => {
   const { text } = await unwrapValue(createBackupService(services).exportBackup());
   services = fakeServices();
   await renderSettings({ backup: createBackupService(services) });
-  await chooseFile(text.replace('"cardGraded"', '"cardGraded'));
+  // Corrupt the event's line by removing a closing quote. Line 1 is the backup's header.
+  await chooseBackupFile(text.replace('"cardGraded"', '"cardGraded'));
   await confirmRestore();
   await withinRegion('Backup').findByText('Line 2 was left out: it was changed after it was saved.');
-  press('Save the lines that were left out');
+  clickButton('Save the lines that were left out');
   expect(services.savedFiles[0]?.text).toMatch(/^Line 2 was left out.*\n\{.*cardGraded/);
   expect(await readLog()).toEqual([]);
 });
@@ -158,22 +160,22 @@ test('cards, grades and design reviews can be exported for other programs', asyn
   await appendEvents(buildGradedEvent('ferry-needs-two'));
   const questions = async () => ({ ...(await services.content.questions()), offersReviews: true });
   await renderSettings({ content: { ...services.content, questions } });
-  press('Cards for Anki');
+  clickButton('Cards for Anki');
   const dialog = await screen.findByRole('dialog', { name: 'Export for Anki' });
   expect(dialog.textContent).toMatch(/Schedules aren’t exported.*will be duplicated there/);
   expect(
     within(dialog).getByRole('button', { name: 'You have no cards of your own' }).getAttribute('aria-disabled'),
   ).toBe('true');
   fireEvent.click(screen.getByLabelText('Include 3 course cards'));
-  press('Export 3 cards');
+  clickButton('Export 3 cards');
   await waitFor(() => expect(services.savedFiles[0]?.text).toMatch(/\tQuorum\t/));
   await withinRegion('Backup').findByText(/Saved 3 cards/);
-  press('Review log (CSV)');
+  clickButton('Review log (CSV)');
   await waitFor(() => expect(services.savedFiles[1]?.text).toMatch(/ferry-needs-two/));
-  press('Design reviews (Markdown)');
+  clickButton('Design reviews (Markdown)');
   await withinRegion('Backup').findByText('There’s no design review to save yet.');
   await appendEvents({ kind: 'designReviewSaved', review: 'r', system: 'Ferry desk', answers: {} });
-  press('Design reviews (Markdown)');
+  clickButton('Design reviews (Markdown)');
   await waitFor(() => expect(services.savedFiles[2]?.text).toMatch(/# Design review: Ferry desk/));
 });
 
@@ -185,7 +187,7 @@ test('before deleting everything, the app says what will be deleted, offers a ba
     device: { ...services.device, saveFirstPaint: (firstPaint) => void savedFirstPaints.push(firstPaint) },
   });
   await withinRegion('On this device').findByText('Saved answers and changes');
-  press('Delete everything…');
+  clickButton('Delete everything…');
   const dialog = within(screen.getByRole('dialog', { name: 'Delete everything?' }));
   dialog.getByText('This deletes from this device:');
   fireEvent.click(dialog.getByRole('button', { name: 'Save a backup first' }));
@@ -201,10 +203,11 @@ test('before deleting everything, the app says what will be deleted, offers a ba
 test('if there’s no space for a final snapshot, nothing is deleted unless the learner also deletes the snapshots', async () => {
   await appendEvents(buildGradedEvent('ferry-needs-two'));
   services.snapshots.add({ at: services.clock.now().at, reason: 'week', device: 'token1', events: 1 }, 'copy');
+  // Simulate a full device, so that taking another snapshot fails.
   services.snapshots.fill();
   await renderSettings();
   const openDeleteDialog = () => {
-    press('Delete everything…');
+    clickButton('Delete everything…');
     return within(screen.getByRole('dialog', { name: 'Delete everything?' }));
   };
   fireEvent.click(openDeleteDialog().getByRole('button', { name: 'Delete everything' }));
@@ -230,7 +233,7 @@ test('the app’s snapshots are listed with a date and a reason, and can be rest
   const backupRegion = withinRegion('Backup');
   await backupRegion.findByText('yesterday at 12:00');
   backupRegion.getByText('Before a restore · 1 answer or change');
-  press('Restore this copy');
+  clickButton('Restore this copy');
   await backupRegion.findByText('Progress restored (1 answer or change).');
   expect(await readLog()).toHaveLength(1);
 });
@@ -239,15 +242,16 @@ test('after sending a backup, the app says what to do on the other device, unles
   await appendEvents(buildGradedEvent('ferry-needs-two'));
   const shareSheet = fakeShareSheet();
   await renderSettings({ backup: createBackupService(services) });
-  press('Save a backup');
-  press('Send to another device');
+  clickButton('Save a backup');
+  clickButton('Send to another device');
+  // The browser rejects with `AbortError` when the user cancels the share sheet.
   expect((await shareSheet.reject('AbortError')).name).toBe('quorum-ferries-2026-11-22.txt');
   await waitFor(() =>
     expect(screen.getByRole('button', { name: 'Save a backup' }).getAttribute('aria-disabled')).toBeNull(),
   );
   expect(withinRegion('Backup').queryByText(/^Sent/)).toBeNull();
-  press('Save a backup');
-  press('Send to another device');
+  clickButton('Save a backup');
+  clickButton('Send to another device');
   await shareSheet.accept();
   await withinRegion('Backup').findByText(/On your other device, open Quorum’s settings/);
 });
@@ -257,10 +261,10 @@ test('the learner can ask the browser for persistent storage, and a refusal is e
   const device = { ...services.device, storage: async () => ({ isPersisted, usedBytes: 1_234_567, quotaBytes: null }) };
   await renderSettings({ device: { ...device, persist: async () => isPersisted } });
   await screen.findByText('1.2 MB');
-  press('Ask the browser to keep it');
+  clickButton('Ask the browser to keep it');
   await withinRegion('On this device').findByText(/hasn’t agreed to keep it yet/);
   isPersisted = true;
-  press('Ask the browser to keep it');
+  clickButton('Ask the browser to keep it');
   await withinRegion('On this device').findByText('The browser keeps your progress until you delete it.');
 });
 
@@ -268,7 +272,7 @@ test('a reminder is a calendar file, which is created on request', async () => {
   await renderSettings();
   expect(services.savedFiles).toEqual([]);
   fireEvent.change(screen.getByRole('combobox', { name: 'Every day at' }), { target: { value: '7' } });
-  press('Create calendar file');
+  clickButton('Create calendar file');
   await waitFor(() => expect(services.savedFiles[0]?.name).toBe('quorum-reminder.ics'));
   expect(services.savedFiles[0]?.text).toMatch(/DTSTART:20261122T070000\r\n/);
 });

@@ -26,18 +26,18 @@ async function createDeviceWithUnsent() {
   const write: typeof remote.write = async (...args) =>
     storage.isDown ? failed({ kind: 'unreachable' }) : remote.write(...args);
   const sync = fakeSync(baseServices, () => ({ ...remote, write }));
-  const keepConcepts = (...concepts: string[]) =>
+  const logKeptConcepts = (...concepts: string[]) =>
     unwrapValue(
       baseServices.progress.append(
         concepts.map((concept) => ({ kind: 'conceptKept', concept })),
         baseServices.clock.now(),
       ),
     );
-  await keepConcepts('a', 'b');
+  await logKeptConcepts('a', 'b');
   await unwrapValue(sync.service.connect(pairing, false));
   await sync.service.syncChanges();
   storage.isDown = true;
-  await keepConcepts('c', 'd', 'e');
+  await logKeptConcepts('c', 'd', 'e');
   await sync.service.syncNow();
   return { services: { ...baseServices, sync }, storage, remote };
 }
@@ -67,5 +67,6 @@ test('if the remote storage is emptied, the events it lost count as unsent again
   const { services, remote } = await createDeviceWithUnsent();
   remote.files.clear();
   await services.sync.service.syncNow();
+  // These are the two events that had been synced and the three that hadn't.
   expect(await unwrapValue(services.sync.service.countUnsent())).toBe(5);
 });

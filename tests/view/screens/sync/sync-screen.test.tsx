@@ -62,6 +62,7 @@ test('the first device asks the learner to save its code until they confirm, and
   await typeInto('Token', 'good');
   await press('Test and enable');
   await waitForAnnouncement(/^Synced today at 12:00. Sent 1 answer or change.$/);
+  // This sync code starts with `QUORUM1`, so this checks that the code is hidden.
   expect(document.body.innerHTML).not.toContain('QUORUM1');
   screen.getByText('Save the code in your password manager.');
   await press('Show code');
@@ -99,6 +100,7 @@ test('setting up the same storage a second time is rejected, and leaves sync off
 test('a corrupt file is reported by name, and everything else is synced', async () => {
   const { connect, remote, renderSync } = createDevice();
   await connect();
+  // Derive a second file name from the existing one, and store three junk bytes under it.
   const name = [...remote.files.keys()][0]?.replace(/-\w+-/, '-other-') ?? '';
   remote.put(name, Uint8Array.of(1, 2, 3));
   await renderSync();
@@ -116,6 +118,7 @@ test('during a rate limit nothing is sent, even on request, and sync resumes aft
   await waitForAnnouncement(/asks for a pause of 10 minutes/);
   Object.assign(storage, { error: null, lists: 0 });
   await sync.service.syncNow();
+  // No request was made, and the only timer ends the pause. `timers` maps callbacks to delays in ms.
   expect([storage.lists, ...sync.timers.values()]).toEqual([0, 600_000]);
   advanceTime({ ms: 600_000 });
   for (const fireTimer of [...sync.timers.keys()]) fireTimer();
@@ -126,14 +129,17 @@ test('answers are debounced and sent together, and a server that’s down is ret
   const { connect, keepConcept, storage, sync } = createDevice();
   await connect();
   for (const concept of ['a', 'b', 'c']) await keepConcept(concept);
+  // The three events share one timer, which is set to `DEBOUNCE_MS`.
   expect([...sync.timers.values()]).toEqual([45_000]);
   for (const fireTimer of [...sync.timers.keys()]) fireTimer();
   sync.timers.clear();
   await waitFor(() => expect(sync.service.state.value.worked?.sent).toBe(3));
+  // With nothing left to send, `syncChanges` doesn't contact the storage.
   storage.lists = 0;
   await sync.service.syncChanges();
   expect(storage.lists).toBe(0);
   storage.error = { kind: 'unreachable' };
+  // The delay starts at `FIRST_RETRY_MS`, and doubles after each failure.
   for (const waitMs of [30_000, 60_000, 120_000]) {
     await sync.service.syncAutomatically();
     expect([...sync.timers.values()]).toEqual([waitMs]);
@@ -200,9 +206,11 @@ test('a token that was rejected twice is only retried after a day, or when the l
   await syncAutomatically();
   advanceTime({ ms: 30_000 });
   for (const runSync of [syncAutomatically, syncAutomatically, syncNow]) await runSync();
+  // The first two automatic syncs and the manual one made a request each. The third automatic sync made none.
   expect(storage.lists).toBe(3);
   advanceTime({ ms: DAY_MS });
   for (const runSync of [syncAutomatically, syncAutomatically]) await runSync();
+  // A day later, only the first of the two automatic syncs made a request.
   expect(storage.lists).toBe(4);
 });
 
@@ -230,6 +238,7 @@ test('turning sync off forgets the secrets, keeps the progress, and says so', as
   await press('Turn off sync…');
   await press('Turn off');
   await waitFor(() => expect(document.activeElement?.textContent).toMatch(/^Sync is off on this device/));
+  // Nothing is left in sync's saved values, but the log still has its one event.
   expect([sync.savedValues.size, (await unwrapValue(progress.summary())).events]).toEqual([0, 1]);
 });
 
@@ -283,6 +292,7 @@ test('a stalled image upload gives way to new answers, and is retried', async ()
   const laptop = createDevice({
     ...remote,
     write: (name, ...rest) =>
+      // While stalling, an image upload never finishes, and `stallCount` counts the attempts.
       isStalling && name.endsWith('.img') ? new Promise(() => void stallCount++) : remote.write(name, ...rest),
   });
   const { service, timers } = laptop.sync;

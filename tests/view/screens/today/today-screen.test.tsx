@@ -27,7 +27,8 @@ const renderToday = (todayServices: Services = services) => renderScreen(todaySc
 const appendEvents = (...bodies: EventBody[]) =>
   act(async () => void (await unwrapValue(services.progress.append(bodies, services.clock.now()))));
 const queryFirstQuestion = () => screen.queryByRole('heading', { name: 'Did the ferry arrive?' });
-const tap = (name: string) =>
+/** Clicks the button with this name. The first space in the name is optional. */
+const clickButton = (name: string) =>
   fireEvent.click(screen.getByRole('button', { name: new RegExp(`^${name.replace(' ', ' ?')}$`) }));
 const getFocusedText = () => document.activeElement?.textContent;
 const reachedEvent: EventBody = { kind: 'sectionReached', section: 'two-harbours', module: '9.1', screen: 2 };
@@ -41,18 +42,19 @@ test('a new learner misses the first question, tries again, sees what happened, 
   const { container } = await renderToday(services);
   expect(screen.getByRole('heading', { level: 1, name: 'Today' })).toBeTruthy();
   await waitFor(() => expect(container.querySelector('[data-visitor=first]')).toBeTruthy());
-  tap('No');
+  clickButton('No');
   await waitFor(() =>
     expect(getFocusedText()).toBe('Not quite. You did not see that either. Try again, or show the answer.'),
   );
   expect(screen.queryByText(/There was fog/)).toBeNull();
   expect(screen.queryByRole('link', { name: 'Start the first lesson' })).toBeNull();
+  // `hook` is the ID of the question that Today asks first-time visitors.
   await waitFor(async () => expect(await unwrapValue(services.progress.row('prompt', 'hook'))).toBeTruthy());
-  tap('Yes');
+  clickButton('Yes');
   expect(getFocusedText()).toContain('You did not see it.');
-  tap('Wrong: No');
+  clickButton('Wrong: No');
   expect(getFocusedText()).toContain('You did not see that either.');
-  tap('Nobody knows');
+  clickButton('Nobody knows');
   expect(getFocusedText()).toBe('Correct. There was fog.');
   expect(await screen.findByRole('figure', { name: 'What happened' })).toBeTruthy();
   expect(screen.getByRole('link', { name: 'Start the first lesson' })).toBeTruthy();
@@ -77,11 +79,11 @@ test('the first question’s tries survive a reload, until it’s closed', async
     await waitFor(() => expect(container.querySelector('[data-visitor=first]')).toBeTruthy());
   };
   await renderToday();
-  tap('No');
+  clickButton('No');
   await reload();
   expect(screen.getByText('You did not see that either.', { exact: false })).toBeTruthy();
   expect(within(screen.getByRole('main')).queryByText(/There was fog/)).toBeNull();
-  tap('Nobody knows');
+  clickButton('Nobody knows');
   await reload();
   expect(screen.getByText('Your first answer: No')).toBeTruthy();
 });
@@ -105,8 +107,8 @@ test('until the learner starts the course, Today shows the first question with i
 test('if the log can’t be read, a learner who answers the first question still sees what happened', async () => {
   services.breakStorage({ kind: 'denied' });
   const { container } = await renderToday();
-  tap('Yes');
-  tap('Show answer');
+  clickButton('Yes');
+  clickButton('Show answer');
   expect(getFocusedText()).toBe('The answer is “Nobody knows”. There was fog.');
   expect(await screen.findByRole('figure', { name: 'What happened' })).toBeTruthy();
   expect(container.querySelector('[data-visitor=first]')).toBeTruthy();
@@ -221,8 +223,8 @@ test('a page stops listening to the log when the learner leaves it', async () =>
 test('if the answer to the first question can’t be saved, it’s saved later', async () => {
   await renderToday();
   services.breakStorage({ kind: 'lost' });
-  tap('No');
-  tap('Nobody knows');
+  clickButton('No');
+  clickButton('Nobody knows');
   await screen.findByRole('figure', { name: 'What happened' });
   services.breakStorage(null);
   await moveJournalToLog(services.reloaded());
@@ -295,6 +297,7 @@ test('a card to retry counts as one of the "Just five cards"', async () => {
   services.advanceTime({ days: 1 });
   await appendGrade(services, 'watch-1', 'again');
   await renderToday();
+  // The link asks for four more cards, because the retry makes five.
   expect((await screen.findByRole('link', { name: 'Just five cards' })).getAttribute('href')).toBe('/review/#4');
 });
 
@@ -312,11 +315,13 @@ test('the ring has a node for each card of the day, and lights those that are do
   );
   await renderToday();
   const ring = (await screen.findByRole('link', { name: /5 new cards/ })).querySelector('svg');
+  // Every card has a plain circle. A lit node has a second circle on top, which has `data-step`.
   expect(ring?.querySelectorAll('circle[cx]:not([data-step])')).toHaveLength(6);
   expect(ring?.querySelectorAll('circle[data-step]')).toHaveLength(1);
   expect(ring?.textContent).toBe('5');
 });
 
+/** Builds the events that set a deadline for module 9.1, `days` days from today. */
 const buildDeadlineEvents = (days: number): EventBody[] => [
   { kind: 'settingChanged', name: 'readyBy', value: toStudyDay(services.clock.now()) + days },
   { kind: 'settingChanged', name: 'readyByModule', value: '9.1' },
@@ -343,6 +348,7 @@ test('a review that has no cards until a section is read says so, and isn’t a 
 
 test('after midnight, Today names a deadline’s date instead of saying “today”', async () => {
   await appendEvents(...buildDeadlineEvents(0));
+  // The clock starts at noon, so this is 01:00 on 23 November. The study day is still 22 November until 04:00.
   services.advanceTime({ ms: 13 * 3_600_000 });
   await renderToday();
   await screen.findByRole('link', { name: /^Module 9.1 deadline: 22 November/ });

@@ -7,6 +7,7 @@ test.each([
   [' 0.5 ', 0.5],
   ['0,5', 0.5],
   ['-2', -2],
+  // U+2212 is the typographic minus sign.
   ['\u22122', -2],
   ['.25', 0.25],
   ['1,000', 1000],
@@ -22,17 +23,20 @@ test.each(['', 'three', '1.2.3', '--1', '5 ms', '1,2,3', 'Infinity'])('%j is not
 });
 
 test.each([
+  // Full-width, Arabic-Indic, Persian, Devanagari and Thai digits.
   '１８００',
   '١٨٠٠',
   '۱۸۰۰',
   '१८००',
   '๑๘๐๐',
+  // Different thousands and decimal separators. U+202F is a narrow no-break space.
   '1’800',
   '1\u202f800',
   '١٬٨٠٠',
   '1.800,0',
   '1,800.0',
   '１，８００．０',
+  // U+200E is an invisible left-to-right mark.
   '\u200e1800',
   '1800 ms',
   '1800MS',
@@ -70,7 +74,7 @@ test.each([
 });
 
 test('a number survives a round trip through any of these locales’ formats, and through the field’s own format', () => {
-  const locales = fc.constantFrom(
+  const anyLocale = fc.constantFrom(
     'en',
     'de',
     'de-CH',
@@ -86,14 +90,14 @@ test('a number survives a round trip through any of these locales’ formats, an
     'he',
     'my',
   );
-  const thousandths = fc.oneof(
+  const anyThousandths = fc.oneof(
     fc.integer({ min: -9999, max: 9999 }),
     fc.integer(),
     fc.nat(99_999).map((integer) => integer * 1000),
   );
   fc.assert(
-    fc.property(locales, thousandths, (locale, count) => {
-      const value = count / 1000;
+    fc.property(anyLocale, anyThousandths, (locale, thousandths) => {
+      const value = thousandths / 1000;
       expect(parseNumberInput(value.toLocaleString(locale), { locale })).toBe(value);
       expect(parseNumberInput(formatNumberInput(value), { locale })).toBe(value);
     }),

@@ -85,6 +85,7 @@ test('a clicked button handles Enter itself again once a screen reader presses i
     for (const element of elementsToFocus) element.focus();
     return pressKey(button, 'Enter');
   };
+  // A `false` result means that the shortcut took Enter, and `true` that it was left to the button.
   expect(handlesEnterAfter(1, button)).toBe(false);
   expect(handlesEnterAfter(1, screen.getByRole('link'), button)).toBe(true);
   expect(handlesEnterAfter(0, button)).toBe(true);
@@ -92,6 +93,7 @@ test('a clicked button handles Enter itself again once a screen reader presses i
 
 test('Enter doesn’t submit a field while it’s confirming IME composition, or while it’s held down', () => {
   render(<input {...enterKeyProps('go', () => handledKeys.push('submit'))} />);
+  // Key code 229 also means that an IME is handling the key. Only the last event, a plain Enter, submits.
   for (const eventInit of [{ isComposing: true }, { keyCode: 229 }, { repeat: true }, {}]) {
     pressKey(screen.getByRole('textbox'), 'Enter', eventInit);
   }

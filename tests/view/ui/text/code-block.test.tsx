@@ -26,6 +26,7 @@ test('a code block shows its language and each line, and copies the lines exactl
   const block = screen.getByRole('figure');
   expect(block.querySelector('figcaption')?.textContent).toMatch(/^Go\u00A0Commit it/);
   const renderedLines = [...block.querySelectorAll('code > span')].map((line) => line.textContent);
+  // The empty line is rendered as a newline.
   expect(renderedLines).toEqual(['if ok {', '    commit() // done', '\n', '}']);
   fireEvent.click(screen.getByRole('button', { name: 'Copy this code' }));
   expect(writeText).toHaveBeenCalledWith(lines.join('\n'));
