@@ -41,37 +41,45 @@ beforeEach(async () => {
 const readGrades = async () =>
   (await unwrapValue(services.progress.events())).flatMap((event) => ('grade' in event ? [event.grade] : []));
 
-async function press(name: string | RegExp) {
+/**
+ * Waits until the button is enabled, advances the clock so that the click isn't taken for a double tap, and clicks it.
+ */
+async function clickAfterReading(name: string | RegExp) {
   const button = await screen.findByRole('button', { name });
   await waitFor(() => expect(button.getAttribute('aria-disabled')).toBeNull());
   services.advanceTime({ ms: MIN_READING_MS });
   fireEvent.click(button);
 }
 
+/**
+ * Submits a correct or a wrong answer. It finds the correct one by generating the same drill from `level` and `SEED`.
+ */
 async function answerDrill(level: DrillLevel, isRight: boolean) {
   const [correctText = ''] = getCorrectAnswerTexts(buildDrillFromMetadata(buildDrillMetadata(family, level, SEED)));
   const [option] = screen.getAllByRole('radio', { name: (name) => name.includes(correctText) === isRight });
   if (option) fireEvent.click(option);
-  await press('Submit');
+  await clickAfterReading('Submit');
 }
 
 const listMissMarks = () => document.querySelectorAll('[data-progress] [data-missed]');
 
+/** Answers one drill per entry of `levels`, all correctly or all wrongly, and checks that each has that level. */
 async function answerSet(levels: readonly DrillLevel[], isRight: boolean) {
   for (const [index, level] of levels.entries()) {
     expect(screen.getByText(`Level ${level} of 3`)).toBeTruthy();
     await answerDrill(level, isRight);
     expect(listMissMarks()).toHaveLength(isRight ? 0 : index + 1);
-    await press('Next');
+    await clickAfterReading('Next');
   }
 }
 
 test('a family’s drills adapt their level to the answers, pause after five, and only grade their card once', async () => {
   await renderScreen(drillScreen, { family: family.id }, services);
-  await press('Start');
+  await clickAfterReading('Start');
+  // The level rises after two correct answers in a row at the same level, and drops after each miss.
   await answerSet([1, 1, 2, 2, 3], true);
   expect(screen.getByText(/a good place to stop/)).toBeTruthy();
-  await press('Five more');
+  await clickAfterReading('Five more');
   await answerSet([3, 2, 1, 1, 1], false);
   expect(screen.getByRole('heading', { name: '0 of 5 right' })).toBeTruthy();
   await expect.poll(readGrades).toEqual(['again']);
@@ -79,11 +87,11 @@ test('a family’s drills adapt their level to the answers, pause after five, an
 
 test('a reload keeps the learner’s position in a set, and doesn’t count any answer twice', async () => {
   await renderScreen(drillScreen, { family: family.id }, services);
-  await press('Start');
+  await clickAfterReading('Start');
   await answerDrill(1, true);
   cleanup();
   await renderScreen(drillScreen, { family: family.id }, services);
-  await press('Next');
+  await clickAfterReading('Next');
   await answerSet([1, 2, 2, 3], true);
   expect(screen.getByRole('heading', { name: '5 of 5 right' })).toBeTruthy();
 });
@@ -94,8 +102,9 @@ test('a drill family resumes at the level where the learner left it', async () =
   }
   await renderScreen(drillScreen, { family: family.id }, services);
   expect(await screen.findByText(/^You’ll continue at level 3 of 3/)).toBeTruthy();
-  await press('Start');
+  await clickAfterReading('Start');
   await answerDrill(3, false);
+  // The four earlier answers, plus this one.
   await waitFor(async () => expect((await unwrapValue(services.progress.rows('day')))[0]?.questions).toBe(5));
 });
 
@@ -116,8 +125,8 @@ test('the next review asks the missed questions again, and two questions about o
     await screen.findByRole('heading', { name: prompt });
     expect(screen.getByText('A question you missed')).toBeTruthy();
     fireEvent.click(screen.getByRole('radio', { name: /Engines ahead/ }));
-    await press('Submit');
-    await press('Next');
+    await clickAfterReading('Submit');
+    await clickAfterReading('Next');
   }
   expect(missedItems).toHaveLength(2);
   await waitFor(async () => expect(await readGrades()).toEqual(['again', 'good']));
@@ -136,11 +145,11 @@ test.each([
     await renderScreen(reviewScreen, {}, services);
     fireEvent.click(await screen.findByRole('radio', { name: /Engines astern/ }));
     if (isAnswered) {
-      await press('Submit');
+      await clickAfterReading('Submit');
       await expect.poll(readGrades).toEqual(['again', 'again']);
     }
-    await press('Card options');
-    await press('Suspend');
+    await clickAfterReading('Card options');
+    await clickAfterReading('Suspend');
     const notice = (await screen.findByText(/^Card suspended/, { ignore: '[aria-live] *, [aria-live]' }))
       .parentElement!;
     expect((await unwrapValue(services.progress.row('card', card)))?.isSuspended).toBe(true);
@@ -166,7 +175,7 @@ test('a missed twin comes back unchanged, so the same mistake is wrong again, an
   expect(screen.getByText('A question you missed')).toBeTruthy();
   expect(screen.queryByText('With one fact changed')).toBeNull();
   fireEvent.click(screen.getByRole('radio', { name: /Engines ahead/ }));
-  await press('Submit');
+  await clickAfterReading('Submit');
   const twinSection = screen.getByText('With one fact changed').parentElement!;
   expect([...twinSection.querySelectorAll('dt, dd, p')].map(({ textContent }) => textContent)).toEqual([
     'Instead of',
@@ -189,11 +198,11 @@ test('a concept’s page links to its drills', async () => {
 test('Mixed five offers a drill after a miss, and has drills among its questions', async () => {
   await renderScreen(mixedScreen, {}, services);
   fireEvent.click(await screen.findByRole('radio', { name: /Engines astern now/ }));
-  await press('Submit');
+  await clickAfterReading('Submit');
   expect(listMissMarks()).toHaveLength(1);
-  await press('Try a similar question');
+  await clickAfterReading('Try a similar question');
   await answerDrill(1, false);
-  await press('Next');
+  await clickAfterReading('Next');
   expect(screen.getByText(/^Question 2 of/)).toBeTruthy();
   await answerDrill(2, true);
   expect(screen.getByText('Correct.')).toBeTruthy();
@@ -201,7 +210,8 @@ test('Mixed five offers a drill after a miss, and has drills among its questions
 });
 
 /**
- * Grades three cards well enough to earn a drill, then starts a review and grades its first card, so the drill is next.
+ * Grades three cards well enough to earn a drill, which logs four grades. Then starts a review and grades its first
+ * card Easy, so the drill is next.
  */
 async function reviewUntilDrill() {
   await appendGrade(services, 'reply-is-lost', 'good');
@@ -209,15 +219,16 @@ async function reviewUntilDrill() {
   for (const card of family.cards) await appendGrade(services, card, 'good');
   services.advanceTime({ days: 30 });
   await renderScreen(reviewScreen, {}, services);
-  await press('Show answer');
+  await clickAfterReading('Show answer');
   await vi.dynamicImportSettled();
-  await press(/^Easy/);
+  await clickAfterReading(/^Easy/);
   await screen.findByText('A quiz question in place of a card you know');
 }
 
 test('in a review, answering a drill grades its card immediately, and undoing that shows the card itself', async () => {
   await reviewUntilDrill();
   await answerDrill(1, true);
+  // Skip the four grades that were logged before the review.
   await expect.poll(async () => (await readGrades()).slice(4)).toEqual(['easy', 'good']);
   // The counter doesn't advance while the drill's explanation is open.
   expect(screen.getByText('2 of 3')).toBeTruthy();
@@ -226,7 +237,7 @@ test('in a review, answering a drill grades its card immediately, and undoing th
   await expect
     .poll(() => screen.getByRole('button', { name: 'Undo' }).matches('[aria-disabled=true], :disabled'))
     .toBe(false);
-  await press('Undo');
+  await clickAfterReading('Undo');
   expect(await screen.findByRole('group', { name: 'Card' })).toBeTruthy();
   expect(screen.getByText('2 of 3')).toBeTruthy();
   await expect.poll(async () => (await unwrapValue(services.progress.events())).at(-1)?.kind).toBe('gradeUndone');
@@ -260,17 +271,18 @@ test('all missed drills come back, and their review gets no new drill', async ()
 test('after a missed drill, the card itself comes back in the same review', async () => {
   await reviewUntilDrill();
   await answerDrill(1, false);
-  await press('Next');
-  await press('Show answer');
-  await press(/^Good/);
+  await clickAfterReading('Next');
+  await clickAfterReading('Show answer');
+  await clickAfterReading(/^Good/);
   await screen.findByText('3 of 3 · retry 1');
   expect(screen.getByRole('group', { name: 'Card' })).toBeTruthy();
+  // Skip the four grades that were logged before the review.
   expect((await readGrades()).slice(4)).toEqual(['easy', 'again', 'good']);
 });
 
 test('the learner can ask for the card instead of its drill', async () => {
   await reviewUntilDrill();
-  await press('Show the card instead');
+  await clickAfterReading('Show the card instead');
   expect(screen.getByRole('group', { name: 'Card' })).toBeTruthy();
   expect(await screen.findByText('2 of 3')).toBeTruthy();
 });
@@ -284,10 +296,10 @@ test('a missed question in a deeper section offers a drill, and then the section
   const View = () => <SectionQuestions bank={{ ...bank, drills: [] }} model={model} />;
   await renderScreen({ ...mixedScreen, View }, {}, services);
   fireEvent.click(await screen.findByRole('radio', { name: /Engines astern now/ }));
-  await press('Submit');
-  await press('Try a similar question');
+  await clickAfterReading('Submit');
+  await clickAfterReading('Try a similar question');
   expect(screen.getByText('Quiz · not scored')).toBeTruthy();
   await answerDrill(1, true);
-  await press('Next');
+  await clickAfterReading('Next');
   expect(screen.getByText(/^Question 2 of 2/)).toBeTruthy();
 });

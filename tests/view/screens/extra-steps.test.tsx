@@ -75,6 +75,7 @@ test.each(Object.entries({ read: sectionReadEvents, skipped: sectionSkippedEvent
     const { newDeadlineCardCount } = buildOutlookInput(await unwrapValue(readCollection(services)));
     await appendEvents(firstExtraStepEvent);
     expect(await readQueuedCards()).toContain('reply-is-lost');
+    // The extra step teaches two cards.
     expect(buildOutlookInput(await unwrapValue(readCollection(services))).newDeadlineCardCount).toBe(
       newDeadlineCardCount + 2,
     );
@@ -107,6 +108,7 @@ test('a key concept’s page only offers the main cards that it lists, and only 
 });
 
 test('Mixed five only asks an extra step’s questions and drills once the step has been played', async () => {
+  /** Starts ten rounds, and returns the steps that their questions are about. */
   const sampleTaughtSteps = async (): Promise<ReadonlySet<string>> => {
     const model = createMixedModel(services, (await services.content.track()).modules);
     await model.load();
@@ -133,6 +135,7 @@ test('a review doesn’t include an extra step’s drill before the step has bee
   expect(await countDrills()).toBe(1);
 });
 
+/** Finds the link whose name ends in `note`, after normalising whitespace and the spaces around each "·". */
 const findLinkEndingIn = (note: string) =>
   screen.findByRole('link', { name: (name) => name.replaceAll(/\s+/g, ' ').replaceAll(/ ?· /g, ' · ').endsWith(note) });
 
@@ -164,6 +167,7 @@ test('the Learn screen also counts a section’s unplayed steps', async () => {
 test('a section is in progress once its first step is answered, but not if an older version has only opened it', async () => {
   await appendEvents({ kind: 'sectionReached', ...sectionFields, screen: 0, step: 'how-many', stepIndex: 0 });
   await renderScreen(moduleScreen, { module: '9.1' }, services);
+  // Wait for a read of the log, so that the screen has had time to load the progress too.
   await act(async () => void (await readDayOverview()));
   expect(screen.queryByText(/in progress/)).toBeNull();
   await appendEvents(promptAnsweredEvent('step:how-many'));

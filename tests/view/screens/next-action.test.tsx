@@ -42,6 +42,7 @@ const getMainPath = (): string | null | undefined => queryMainButton()?.getAttri
 /** Returns the path of the link before the main button, which lets the learner carry on beyond the day's plan. */
 const getAheadPath = () => queryMainButton()?.previousElementSibling?.getAttribute('href');
 const getPageText = (): string => document.body.textContent;
+/** Like `waitFor`, but polls more often and leaves the DOM out of its error message. */
 const waitUntil = (assertion: () => void): Promise<void> =>
   waitFor(assertion, { interval: 5, onTimeout: (error) => error });
 
@@ -64,7 +65,7 @@ async function finishSection(sectionRef: SectionRef): Promise<void> {
   await waitUntil(() => expect(getMainPath()).toBeTruthy());
 }
 
-async function logEvents(...events: readonly EventBody[]): Promise<void> {
+async function logAMinuteLater(...events: readonly EventBody[]): Promise<void> {
   services.advanceTime({ ms: 60_000 });
   await appendTestEvents(services, ...events);
 }
@@ -72,9 +73,9 @@ async function logEvents(...events: readonly EventBody[]): Promise<void> {
 /** Logs a check attempt and returns its ID. Without `correctCount` (out of 10), the attempt stays open. */
 async function takeCheck(module: string, correctCount?: number): Promise<string> {
   const attempt = `attempt-${services.newSeed()}`;
-  await logEvents({ kind: 'checkStarted', attempt, module, items: ['one', 'two'] });
+  await logAMinuteLater({ kind: 'checkStarted', attempt, module, items: ['one', 'two'] });
   const answer = { item: 'one', objective: 'one', card: 'one', major: 1, isRight: true, score: 1, outcome: null };
-  await logEvents({
+  await logAMinuteLater({
     kind: 'checkAnswered',
     attempt,
     module,
@@ -83,13 +84,20 @@ async function takeCheck(module: string, correctCount?: number): Promise<string>
     confidence: 'sure',
   });
   if (correctCount !== undefined) {
-    await logEvents({ kind: 'checkFinished', attempt, module, right: correctCount, of: 10, passed: correctCount >= 8 });
+    await logAMinuteLater({
+      kind: 'checkFinished',
+      attempt,
+      module,
+      right: correctCount,
+      of: 10,
+      passed: correctCount >= 8,
+    });
   }
   return attempt;
 }
 
 const skipModule = (module: string): Promise<void> =>
-  logEvents(
+  logAMinuteLater(
     ...sectionRefs
       .filter((sectionRef) => sectionRef.module === module)
       .map((sectionRef): EventBody => ({ kind: 'sectionMarked', ...sectionRef, isKnown: true })),
@@ -99,7 +107,8 @@ const cardActions = ['good', 'again', 'bury', 'suspend', 'undo', 'reloadOwnCards
 type CardAction = (typeof cardActions)[number];
 
 /**
- * Applies `actions` to the first cards and grades the rest `good`. `reloadOwnCards` follows an edit to a card.
+ * Runs a review to its end, applying one of `actions` per turn and then grading the remaining cards `good`.
+ * `reloadOwnCards` is what the app calls after the learner edits a card.
  */
 async function runReview(actions: readonly CardAction[], maxCards?: number): Promise<ReviewModel> {
   const model = createReviewModel(services);
@@ -117,8 +126,12 @@ async function runReview(actions: readonly CardAction[], maxCards?: number): Pro
 }
 
 const anySection = fc.constantFrom(...sectionRefs);
+/**
+ * Generates one day of a learner's history: the wait since the previous day, some course `work` on the section `place`
+ * or its module, and then a review with these `actions`, limited to `mostCards` cards.
+ */
 const anyDay = fc.record({
-  // A negative value means that the clock was put back.
+  // Repeated values are more likely. A negative value means that the clock was put back.
   daysLater: fc.constantFrom(1, 1, 1, 1, 0, 4, 20, -1 / 24, -30),
   work: fc.constantFrom('none', 'none', 'read', 'begin', 'skip', 'pass', 'fail', 'leave'),
   place: anySection,
@@ -126,11 +139,12 @@ const anyDay = fc.record({
   mostCards: fc.constantFrom(undefined, undefined, 5),
 });
 
+/** Logs the named work on a section or its module. 'leave' leaves a check unfinished, and 'none' logs nothing. */
 function doWork(work: string, sectionRef: SectionRef): Promise<unknown> | undefined {
   const { module } = sectionRef;
   const tasksByName: Record<string, () => Promise<unknown>> = {
-    read: () => logEvents({ kind: 'sectionRead', ...sectionRef }),
-    begin: () => logEvents({ kind: 'sectionReached', ...sectionRef, screen: 1 }),
+    read: () => logAMinuteLater({ kind: 'sectionRead', ...sectionRef }),
+    begin: () => logAMinuteLater({ kind: 'sectionReached', ...sectionRef, screen: 1 }),
     skip: () => skipModule(module),
     pass: () => takeCheck(module, 9),
     fail: () => takeCheck(module, 6),
@@ -156,7 +170,8 @@ async function expectReviewToAgree(model: ReviewModel): Promise<string> {
 }
 
 /**
- * Finishes a section and checks its wrap-up against Today's plan. Returns whether this was the first time or a reread.
+ * Finishes a section and checks its wrap-up against Today's plan. Returns 'first', or 'again' if the section was
+ * already known.
  */
 async function expectWrapUpToAgree(sectionRef: SectionRef): Promise<string> {
   const isReread = (await readDayOverview()).rows.known.has(sectionRef.section);
@@ -167,6 +182,9 @@ async function expectWrapUpToAgree(sectionRef: SectionRef): Promise<string> {
   const isAheadOfPlan = !isReread && plan.open.every(({ kind }) => kind !== 'course');
   const rereadingPath = isDone ? getAheadPath() : getMainPath();
   if (isDone) expect(getMainPath()).toBe('/');
+  // A new section leads to the plan's next step. If the day has no course task left, that step is the secondary link
+  // instead of the main button. A reread leads to the next section, or to the check at the end of a module that hasn't
+  // been passed.
   if (isAheadOfPlan) {
     expect(getMainPath()).toBe(isDone ? '/' : describeTask(plan.open[0]!, rows).path);
     expect(getAheadPath()).toContain(getCourseStepPath(plan.step!));
@@ -178,6 +196,9 @@ async function expectWrapUpToAgree(sectionRef: SectionRef): Promise<string> {
   return isReread ? 'again' : 'first';
 }
 
+/**
+ * Checks that Today, Learn, the module page and Progress all link to the plan's next section or check, if there is one.
+ */
 async function expectCourseToAgree(): Promise<void> {
   const { plan, rows } = await readDayOverview();
   if (!plan.step || rows.isCoursePassed) return;
@@ -198,7 +219,7 @@ test('after any history, the wrap-ups, Learn, the module page and Progress lead 
   await fc.assert(
     fc.asyncProperty(fc.array(anyDay, { minLength: 6, maxLength: 10 }), anySection, async (days, lastSection) => {
       services = fakeServices(content);
-      await logEvents({ kind: 'sectionRead', ...sectionRefs[0]! });
+      await logAMinuteLater({ kind: 'sectionRead', ...sectionRefs[0]! });
       for (const { daysLater, work, place, actions, mostCards } of days) {
         cleanup();
         services.advanceTime({ days: daysLater });
@@ -210,16 +231,17 @@ test('after any history, the wrap-ups, Learn, the module page and Progress lead 
     }),
     { seed: 1, numRuns: chooseSweepSize(12, 40), endOnFailure: true },
   );
+  // Make sure that the random histories reached every kind of ending.
   expect([...casesSeen]).toEqual(expect.arrayContaining(['done', 'course', 'review', 'first', 'again']));
 });
 
 test('an open check in a half-read module comes next on every screen, until the learner reads on', async () => {
   services = fakeServices(content);
-  await logEvents({ kind: 'sectionRead', ...sectionRefs[0]! });
+  await logAMinuteLater({ kind: 'sectionRead', ...sectionRefs[0]! });
   await takeCheck('5.1');
   await showScreen(moduleScreen, { module: '5.1' });
   await waitUntil(() => expect(getMainPath()).toBe('/check/5.1/'));
-  await logEvents({ kind: 'sectionReached', ...sectionRefs.at(-1)!, screen: 0 });
+  await logAMinuteLater({ kind: 'sectionReached', ...sectionRefs.at(-1)!, screen: 0 });
   await expectCourseToAgree();
   await expectWrapUpToAgree(sectionRefs[1]!);
   await expectCourseToAgree();
@@ -278,7 +300,7 @@ test('the end of a review and Today both treat the new cards from today’s pass
 
 test('a review that runs out of time says that a missed card is left, and can continue with it', async () => {
   services = fakeServices(content);
-  await logEvents(
+  await logAMinuteLater(
     { kind: 'sectionRead', ...sectionRefs[0]! },
     { kind: 'settingChanged', name: 'reviewMinutesPerDay', value: 1 },
   );
@@ -297,7 +319,7 @@ test('a review that runs out of time says that a missed card is left, and can co
 test('an attempt without any answers isn’t listed anywhere', async () => {
   services = fakeServices(content);
   await takeCheck('5.1', 6);
-  await logEvents({ kind: 'checkStarted', attempt: 'look', module: '5.1', items: ['one'] });
+  await logAMinuteLater({ kind: 'checkStarted', attempt: 'look', module: '5.1', items: ['one'] });
   await showScreen(courseEndScreen);
   await screen.findByText('1 attempt');
   await showScreen(checkScreen, { module: '5.1' });
@@ -315,7 +337,7 @@ test('skipped sections are described as done, not as read', async () => {
 
 test('the course record doesn’t lead to anything optional if the closing section was read before the last check', async () => {
   services = fakeServices(content);
-  await logEvents({
+  await logAMinuteLater({
     kind: 'sectionRead',
     module: '5.3',
     section: modules[2]!.deeper.find(({ isClosing }) => isClosing)!.id,

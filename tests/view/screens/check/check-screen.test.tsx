@@ -30,14 +30,15 @@ const openCheck = async (content = buildContentOfKind('single')) => {
 };
 const renderCheck = () => renderScreen(checkScreen, { module: '9.1' }, services);
 const getButton = (name: string | RegExp) => screen.getByRole('button', { name });
-const press = (name: string | RegExp) => fireEvent.click(getButton(name));
+const clickButton = (name: string | RegExp) => fireEvent.click(getButton(name));
+/** Waits until the Start button is enabled, and clicks it. */
 const startCheck = async () => {
   await waitFor(() => expect(getButton('Start').getAttribute('aria-disabled')).toBeNull());
-  press('Start');
+  clickButton('Start');
 };
 const pressKey = (name: string) => fireEvent.keyDown(document.activeElement ?? document.body, { key: name });
 const readEventKinds = async () => (await unwrapValue(services.progress.events())).map((event) => event.kind);
-const choose = (name: RegExp) => fireEvent.click(screen.getByRole('radio', { name }));
+const chooseOption = (name: RegExp) => fireEvent.click(screen.getByRole('radio', { name }));
 /** Query options that skip hidden text, because the verdict repeats some reasons for screen readers. */
 const visibleTextOptions = { exact: false, ignore: '.hidden-text' };
 const CORRECT_OPTION = /Engines ahead/;
@@ -65,6 +66,8 @@ test('an attempt keeps its date in another time zone', async () => {
     of: 10,
     passed: true,
   });
+  // The fake clock reads noon on 22 November. Moving 720 minutes west makes it midnight, which is still the previous
+  // study day.
   const { at, offset } = homeServices.clock.now();
   services = { ...homeServices, clock: { ...homeServices.clock, now: () => ({ at, offset: offset - 720 }) } };
   await renderCheck();
@@ -75,9 +78,10 @@ test('choosing an option and a confidence level submits the answer, which gets a
   await openCheck();
   await startCheck();
   expect(getButton(/Sure/).getAttribute('aria-disabled')).toBe('true');
-  press(/Sure/);
-  choose(WRONG_OPTION);
-  press(/Sure/);
+  // This click must do nothing, because no option has been chosen yet.
+  clickButton(/Sure/);
+  chooseOption(WRONG_OPTION);
+  clickButton(/Sure/);
   expect(screen.getByText('Not quite.')).toBeTruthy();
   expect(
     await screen.findByText(/You were sure, so this one is worth a closer look. It comes back tomorrow./),
@@ -111,8 +115,8 @@ test('if shortcuts are switched off, the keys do nothing and are not shown', asy
 test('"See the lesson" leads to the paragraph, and going back leads to the answer', async () => {
   await openCheck();
   await startCheck();
-  choose(WRONG_OPTION);
-  press(/Think so/);
+  chooseOption(WRONG_OPTION);
+  clickButton(/Think so/);
   const lessonLink = screen.getByRole('link', { name: 'See the lesson' });
   expect(lessonLink.getAttribute('href')).toBe('/learn/9.1/two-harbours/#two-are-enough');
   await waitFor(async () => expect(await readEventKinds()).toContain('checkAnswered'));
@@ -126,15 +130,15 @@ test('"See the lesson" leads to the paragraph, and going back leads to the answe
 test('after a wrong answer, the learner can try a similar item, which is not scored', async () => {
   await openCheck();
   await startCheck();
-  choose(WRONG_OPTION);
-  press(/Think so/);
-  press('Try another like it');
+  chooseOption(WRONG_OPTION);
+  clickButton(/Think so/);
+  clickButton('Try another like it');
   expect(screen.getByText('Extra question · not scored')).toBeTruthy();
   expect(screen.queryByRole('button', { name: /Sure/ })).toBeNull();
-  choose(CORRECT_OPTION);
-  press('Submit');
+  chooseOption(CORRECT_OPTION);
+  clickButton('Submit');
   expect(screen.getByText('Correct.')).toBeTruthy();
-  press('Next');
+  clickButton('Next');
   await screen.findByRole('img', { name: 'Question 2 of 10, 1 answered' });
   expect(await readEventKinds()).toEqual(['checkStarted', 'checkAnswered']);
 });
@@ -156,37 +160,38 @@ const buildUnrelatedItems = (getOverrides: (item: Item, index: number) => Partia
 test('if a similar item shares only the concept, its button names that concept', async () => {
   await openCheck(buildUnrelatedItems(() => ({ concept: 'crossing' })));
   await startCheck();
-  choose(WRONG_OPTION);
-  press(/Think so/);
+  chooseOption(WRONG_OPTION);
+  clickButton(/Think so/);
   expect(screen.queryByRole('button', { name: 'Try another like it' })).toBeNull();
-  press('Try another on “Crossing”');
+  clickButton('Try another on “Crossing”');
   expect(screen.getByText('Extra question · not scored')).toBeTruthy();
 });
 
 test('an unfinished check can be continued from its start page', async () => {
   await openCheck();
   await startCheck();
-  choose(CORRECT_OPTION);
-  press(/Sure/);
+  chooseOption(CORRECT_OPTION);
+  clickButton(/Sure/);
   expect(screen.queryByRole('button', { name: /^Try another/ })).toBeNull();
-  press('Next');
+  clickButton('Next');
   const question = screen.getByRole('heading', { level: 1 }).textContent;
   await waitFor(async () => expect(await readEventKinds()).toContain('checkAnswered'));
   cleanup();
   history.replaceState(null, '', '/check/9.1/');
   await renderCheck();
   expect(await screen.findByText('Check in progress: 1 of 10 answered.')).toBeTruthy();
-  press('Continue');
+  clickButton('Continue');
   expect(screen.getByRole('heading', { level: 1 }).textContent).toBe(question);
 });
 
 test('an attempt that can no longer pass can be abandoned, and a link to one of its answers doesn’t reopen it', async () => {
   await openCheck();
   await startCheck();
+  // Three misses out of ten put the pass mark of 8 out of reach.
   for (let index = 0; index < 3; index++) {
-    if (index > 0) press('Next');
-    choose(WRONG_OPTION);
-    press(/Sure/);
+    if (index > 0) clickButton('Next');
+    chooseOption(WRONG_OPTION);
+    clickButton(/Sure/);
   }
   await screen.findByRole('img', { name: /3 answered$/ });
   const lastMissFragment = location.hash;
@@ -199,7 +204,8 @@ test('an attempt that can no longer pass can be abandoned, and a link to one of 
   services.advanceTime({ days: 7 });
   await reopenAt('');
   await screen.findByText(/You can no longer reach 8 correct answers/);
-  press('New attempt');
+  clickButton('New attempt');
+  // Skip the abandoned attempt's four events: its start and three answers.
   await waitFor(async () => expect((await readEventKinds()).slice(4)).toEqual(['checkStarted']));
   expect(await unwrapValue(services.progress.rows('card'))).toEqual(cards);
   await reopenAt(lastMissFragment);
@@ -219,31 +225,31 @@ test('updates wait while an item is open', async () => {
 const completeCheck = async (missCount: number) => {
   await startCheck();
   for (let index = 0; index < 10; index++) {
-    choose(index < missCount ? WRONG_OPTION : CORRECT_OPTION);
-    press(/Sure/);
-    press(index < 9 ? 'Next' : 'See results');
+    chooseOption(index < missCount ? WRONG_OPTION : CORRECT_OPTION);
+    clickButton(/Sure/);
+    clickButton(index < 9 ? 'Next' : 'See results');
   }
 };
 
 test('the pass that completes the course leads to its closing page once saved, and a later pass to the normal result', async () => {
-  const passAndContinue = async () => {
+  const answerAllAndSeeResults = async () => {
     for (let index = 0; index < 10; index++) {
-      choose(CORRECT_OPTION);
-      press(/Sure/);
+      chooseOption(CORRECT_OPTION);
+      clickButton(/Sure/);
       await screen.findByRole('img', { name: new RegExp(`, ${index + 1} answered$`) });
-      press(index < 9 ? 'Next' : 'See results');
+      clickButton(index < 9 ? 'Next' : 'See results');
     }
   };
   await openCheck();
   await startCheck();
-  await passAndContinue();
+  await answerAllAndSeeResults();
   expect(services.visitedPaths).toEqual(['/you/finished/']);
   cleanup();
   history.replaceState(null, '', '/check/9.1/');
   services.advanceTime({ days: 1 });
   await renderCheck();
   fireEvent.click(await screen.findByRole('button', { name: 'New attempt' }));
-  await passAndContinue();
+  await answerAllAndSeeResults();
   expect((await screen.findByRole('link', { name: 'See where you stand' })).getAttribute('href')).toBe(
     '/you/finished/',
   );
@@ -330,11 +336,12 @@ test('a learner who has read the module but not passed can take another check, w
     'Done for today',
     'Retrying is practice, so your score won’t change.',
   ]);
-  press('New attempt');
+  clickButton('New attempt');
   await screen.findByRole('img', { name: 'Question 1 of 10, 0 answered' });
   await waitFor(async () => expect((await readEventKinds()).filter((kind) => kind === 'checkStarted')).toHaveLength(2));
 });
 
+/** Follows the first link with this name, whose `href` must be a URL fragment. */
 const followHashLink = (name: string | RegExp) => {
   location.hash = screen.getAllByRole('link', { name })[0]?.getAttribute('href') ?? '';
   fireEvent(window, new Event('hashchange'));
@@ -355,6 +362,7 @@ test('a past attempt shows each mistake with both answers, the reasons and a lin
   expect(document.activeElement).toBe(screen.getByRole('heading', { level: 1 }));
 });
 
+// Columns: the number of misses, the link to a past answer, its verdict under the new key, and how it was scored.
 test.each([
   [0, /Captain of/, 'Not quite.', 'right'],
   [10, /^Crossing\s/, 'Correct.', 'wrong'],
@@ -367,6 +375,7 @@ test.each([
     followHashLink(linkName);
     await waitFor(() => expect(location.hash).toMatch(/\/\d+$/));
     cleanup();
+    // Change the answer key, so that "Engines astern" becomes the correct option.
     const content = fixtureContent(({ items }) => {
       for (const item of items) {
         if (item.kind === 'single' && item.options[1]?.id === 'astern') {
@@ -388,18 +397,19 @@ test('missed questions can be retried until they’re answered correctly, and th
   await completeCheck(2);
   await screen.findByRole('heading', { name: 'Passed: 8 of 10' });
   const submitOption = (option: RegExp) => {
-    choose(option);
-    press('Submit');
-    press('Next');
+    chooseOption(option);
+    clickButton('Submit');
+    clickButton('Next');
   };
   await screen.findByRole('link', { name: 'Retry these 2' });
   followHashLink('Retry these 2');
   submitOption(CORRECT_OPTION);
   submitOption(WRONG_OPTION);
   expect(document.activeElement?.textContent).toBe('1 of 2 right this time');
-  press('Retry the last one');
+  clickButton('Retry the last one');
   submitOption(CORRECT_OPTION);
   expect(screen.getByText('You’ve corrected every mistake.')).toBeTruthy();
+  // The day counts the three retried answers as questions.
   await waitFor(async () => expect((await unwrapValue(services.progress.rows('day')))[0]?.questions).toBe(3));
   await screen.findByRole('link', { name: 'See where you stand' });
   followHashLink('Back to results');
@@ -409,11 +419,12 @@ test('missed questions can be retried until they’re answered correctly, and th
 test('the reading list is still offered after retrying the misses, but not once the module is passed', async () => {
   const { content } = await readSceneCourse(repositoryRoot);
   const learner = await createDailyLearner(content);
+  // 7 correct answers out of 10 fail the check.
   await learner.check('5.1', 7);
   services = { ...fakeServices(content), ...learner.services };
   const model = createCheckModel(services, (await content.check('5.1'))!);
   const unreadSections = (await content.track()).modules[0]!.sections;
-  // Renders the result's actions, and returns the HTML of the reading list's link if there is one.
+  /** Renders the result's actions, and returns the HTML of the reading list's link if there is one. */
   const renderReadingLink = async (isRetried: boolean) => {
     cleanup();
     await model.load('');
@@ -426,6 +437,7 @@ test('the reading list is still offered after retrying the misses, but not once 
   const readingLink = await renderReadingLink(false);
   expect(await renderReadingLink(true)).toBe(readingLink);
   screen.getByText(/The reading list skips the \d/);
+  // 9 correct answers pass.
   await learner.check('5.1', 9);
   expect(await renderReadingLink(false)).toBeUndefined();
 });
@@ -449,8 +461,8 @@ test('if an answer cannot be saved, the screen says so, and the learner can try 
   await startCheck();
   await waitFor(async () => expect(await readEventKinds()).toEqual(['checkStarted']));
   services.breakStorage({ kind: 'quota' });
-  choose(CORRECT_OPTION);
-  press(/Sure/);
+  chooseOption(CORRECT_OPTION);
+  clickButton(/Sure/);
   expect(screen.getByText('Correct.')).toBeTruthy();
   const retryButton = await screen.findByRole('button', { name: 'Try again' });
   services.breakStorage(null);
@@ -462,6 +474,7 @@ test('if an answer cannot be saved, the screen says so, and the learner can try 
 const selectOption = (name: string, option: string) =>
   fireEvent.change(screen.getByRole('combobox', { name }), { target: { value: option } });
 
+// `verdict` must match the text that gets the focus, and `says` must match part of the explanation.
 test.each<{ kind: Item['kind']; answer: () => void; verdict: RegExp; says: RegExp }>([
   {
     kind: 'multiple',
@@ -487,7 +500,8 @@ test.each<{ kind: Item['kind']; answer: () => void; verdict: RegExp; says: RegEx
   {
     kind: 'matching',
     answer: () => {
-      for (const name of ['alfa', 'means alfa', 'bravo', 'means charlie', 'charlie', 'means bravo']) press(name);
+      // Match three pairs, of which only the first is correct.
+      for (const name of ['alfa', 'means alfa', 'bravo', 'means charlie', 'charlie', 'means bravo']) clickButton(name);
     },
     verdict: /^Partly correct, 33%/,
     says: /^Wrong: means charlie\u00A0$/,
@@ -517,12 +531,12 @@ test.each<{ kind: Item['kind']; answer: () => void; verdict: RegExp; says: RegEx
     says: /Option silence/,
   },
 ])(
-  'a $kind item can be answered with a screen reader, and is explained afterwards',
+  'a $kind item can be answered through its accessible controls, and is explained afterwards',
   async ({ kind, answer, verdict, says }) => {
     await openCheck(buildContentOfKind(kind));
     await startCheck();
     answer();
-    press(/Think so/);
+    clickButton(/Think so/);
     await waitFor(() => expect(document.activeElement?.textContent).toMatch(verdict));
     expect([...document.querySelectorAll('li, details')].some((item) => says.test(item.textContent ?? ''))).toBe(true);
     await waitFor(async () =>
@@ -535,8 +549,8 @@ test('a run is drawn to its end once the learner has predicted the outcome', asy
   await openCheck(buildContentOfKind('predict'));
   await startCheck();
   expect(screen.getByRole('img', { name: /1 of 3 steps shown/ })).toBeTruthy();
-  choose(/Option silence/);
-  press(/Guess/);
+  chooseOption(/Option silence/);
+  clickButton(/Guess/);
   expect(screen.getByRole('img', { name: /all 3 steps shown/ })).toBeTruthy();
 });
 

@@ -26,6 +26,7 @@ const [startedState] = startWithItems([firstId, secondId]);
 
 const withDraft = (state: CheckState, isRight: boolean) =>
   updateAnswerDraft(state, responseToDraft(buildItemResponse(state.open!.item, isRight)));
+/** Submits an answer to the open item, and returns the new state followed by its events. The time, 7, is arbitrary. */
 const answerOpenItem = (state: CheckState, isRight = true) => submitCheckAnswer(withDraft(state, isRight), 'sure', 7);
 const listEventKinds = ([, ...events]: CheckTransition) => events.map(({ kind }) => kind);
 
@@ -43,6 +44,7 @@ test('an attempt whose items have all been removed ends at once', () => {
 test('a fragment shows an answered item again, but an unknown or empty one leaves the open question alone', () => {
   const [stateOnSecondItem] = askNextItem(answerOpenItem(startedState)[0], 0);
   expect(getCheckFragment(openCheckFragment(stateOnSecondItem, firstId))).toBe(firstId);
+  // None of these is an answered item: `secondId` is still open, and 'a' is the attempt's ID.
   for (const fragment of ['', 'main', secondId, 'a']) {
     expect(openCheckFragment(stateOnSecondItem, fragment)).toBe(stateOnSecondItem);
   }

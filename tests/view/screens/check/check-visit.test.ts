@@ -36,6 +36,7 @@ async function startWithDraft(): Promise<CheckModel> {
   const model = await reopenCheck();
   model.begin();
   enterWrongAnswer(model);
+  // `retry` flushes the write queue, so this waits for any pending writes.
   await model.retry();
   return model;
 }
@@ -78,6 +79,7 @@ test('an answer from another device discards the draft on this device', async ()
   const savedVisit = localStorage.getItem(storageKey)!;
   model.answer('sure');
   await model.retry();
+  // Put back the visit from before the answer, so that the answer seems to have come from another device.
   localStorage.setItem(storageKey, savedVisit);
   const openQuestion = getOpenQuestion(await reopenCheck('continue'));
   expect(openQuestion?.item.id).not.toBe(getOpenQuestion(model)?.item.id);

@@ -15,6 +15,7 @@ test('a perfect check is praised, whether or not the learner was sure', () => {
 });
 
 test('a failed check says how many more correct answers it needed, and how many mistakes the learner was sure of', () => {
+  // The pass mark is 8, and one answer is correct.
   expect(describeCheckResult([wrongAnswer('guess'), correctAnswer()], false)).toBe('You needed 7 more to pass.');
   expect(describeCheckResult([wrongAnswer(), wrongAnswer(), wrongAnswer('guess'), correctAnswer()], false)).toMatch(
     / You were sure of 2 wrong answers\.$/,

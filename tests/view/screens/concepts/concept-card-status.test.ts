@@ -11,6 +11,7 @@ import {
 } from '#view/screens/concepts/concept-card-status.ts';
 import { emptyStanding } from '#study/progress/course/standing.ts';
 
+/** A study day, counted from 1 January 1970. */
 const today = 20_000;
 const card: DeckCard = {
   id: 'ferry',
@@ -23,7 +24,7 @@ const card: DeckCard = {
   answer: 'Two.',
   module: '9.1',
 };
-const row: CardRow = {
+const startedRow: CardRow = {
   card: 'ferry',
   major: 1,
   knownDay: 0,
@@ -63,7 +64,7 @@ const emptyRows = {
 
 /** Formats the status of a card whose row has these overrides. `null` means that the card has no row. */
 function formatStatus(overrides: Partial<CardRow> | null, deckCard = card, settings = defaultSettings): string {
-  const cardRow = overrides ? { ...row, ...overrides } : undefined;
+  const cardRow = overrides ? { ...startedRow, ...overrides } : undefined;
   const collection = buildCollection(
     deck,
     { ...emptyRows, ...emptyStanding, offset: 0, settings, cardRows: cardRow ? [cardRow] : [] },
@@ -79,6 +80,7 @@ test('a card that was never graded is new', () => {
 
 test('a card shows when it’s next due, and how likely the learner is to recall it now', () => {
   expect(formatStatus({})).toBe('due in 9 days · estimated recall 100\u00a0%');
+  // The card's stability is 10 days, which is the time that recall takes to fall to 90 %.
   expect(formatStatus({ lastDay: today - 10 })).toBe('due in 9 days · estimated recall 90\u00a0%');
 });
 
@@ -108,7 +110,7 @@ test('a card with a new major revision is new again', () => {
 });
 
 test('the summary leaves out states that no card has', () => {
-  const cards = [undefined, undefined, row, { ...row, isSuspended: true }].map((cardRow) =>
+  const cards = [undefined, undefined, startedRow, { ...startedRow, isSuspended: true }].map((cardRow) =>
     toCardWithStatus(card, cardRow, today),
   );
   expect(formatStatusCounts(cards)).toBe('2 new, 1 started, 1 suspended');

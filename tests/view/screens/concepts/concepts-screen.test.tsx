@@ -48,7 +48,7 @@ test('the slash key moves the focus to the search field', async () => {
   expect(document.activeElement).toBe(getSearchField());
 });
 
-test('a term says whether it’s kept, a key concept shows its level, and both update immediately', async () => {
+test('a glossary term shows that it’s been added to the reviews, a key concept shows its level, and both update immediately', async () => {
   const services = fakeServices();
   await renderConcepts(services);
   await appendTestEvents(services, { kind: 'conceptKept', concept: 'bridge' });

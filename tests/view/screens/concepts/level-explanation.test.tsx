@@ -27,6 +27,7 @@ async function renderExplanationAfter(intervalsInDays: readonly number[], missCo
   return render(<LevelExplanation level={level} />).container.textContent;
 }
 
+// Columns: what the next level needs, the days to wait before each review, the cards missed at the end, and the text.
 test.each([
   [
     'time',
@@ -40,6 +41,6 @@ test.each([
   expect(await renderExplanationAfter(intervalsInDays, missCount)).toMatch(expectedText);
 });
 
-test('a fading concept gives no count, because its answers are old', async () => {
+test('a fading concept’s explanation has no numbers, because its answers are old', async () => {
   expect(await renderExplanationAfter([0, 3], 0, 365)).toMatch(/^\D+stops fading\D+$/);
 });

@@ -28,15 +28,17 @@ const readSavedReviews = async (services: FakeServices) =>
 test('a new learner sees the six questions, each with a reason and a common mistake', async () => {
   await renderDesignReview();
   await findSystemField();
+  // One field for the system's name, and one for each question.
   expect(screen.getAllByRole('textbox')).toHaveLength(7);
   const helpText = document.getElementById(getAnswerField(/what-if-fog/).getAttribute('aria-describedby') ?? '');
   expect(helpText?.textContent).toContain('It may be so.');
   expect(screen.getAllByRole('group', { name: 'It will pass.', hidden: true })).toHaveLength(6);
 });
 
-test('a question without traps or examples has no collapsible section for them', async () => {
+test('a question only has a collapsible section for traps or examples if it has any', async () => {
   const content = fixtureContent(({ questions }) => {
     for (const question of questions) {
+      // No question has traps, and only the first keeps its examples.
       Object.assign(question, { traps: [] }, question !== questions[0] && { examples: [] });
     }
   });
@@ -47,7 +49,8 @@ test('a question without traps or examples has no collapsible section for them',
 });
 
 /**
- * Points the URL at a worked example that skips the first few questions, and returns services that have that example.
+ * Points the URL at a worked example, and returns services that have that example. The example has no answers to the
+ * first `skippedCount` questions.
  */
 const setUpWorkedExample = (skippedCount = 0) => {
   history.replaceState(null, '', '/questions/review/#harbour-desk');
@@ -87,7 +90,7 @@ test('a worked example that skips a question keeps the numbers of the others', a
   expect(container.querySelector('#harbour-desk h3')?.textContent).toBe('2. what-if-night?');
 });
 
-test('a review is saved automatically, and the screen says so', async () => {
+test('the screen says when a review will be saved and when it has been, and app updates wait until then', async () => {
   const { services } = await renderDesignReview();
   typeInto(await findSystemField(), 'Checkout');
   typeInto(getAnswerField(/what-if-fog/), 'We wait.');
@@ -99,7 +102,7 @@ test('a review is saved automatically, and the screen says so', async () => {
   await waitFor(() => expect(services.countUpdateHolds()).toBe(0));
 });
 
-test('a review is also saved when the learner leaves a field or the screen', async () => {
+test('a review is saved when the learner leaves a field or the screen', async () => {
   const { services, unmount } = await renderDesignReview();
   typeInto(await findSystemField(), 'Checkout');
   fireEvent.blur(await findSystemField());

@@ -11,7 +11,12 @@ import { buildSavedDesignConfig } from '#view/screens/design/build-saved-config.
 import type { LoadedDesign } from '#view/screens/design/load-design.ts';
 import { allDesignModels, readDesignText } from '#tests/simulation/design/configs.ts';
 
-/** Builds the configuration that a review would save. Its `getFinding` function looks up the finding for a question. */
+/**
+ * Builds the configuration that a review would save, plus a `getFinding` helper that looks up a question's finding.
+ * `ruledOut` lists the kinds of fault to exclude from the search.
+ *
+ * If a finding has `details`, the first entry is the story of how the harm happens, and the last compares alternatives.
+ */
 function buildSavedConfig(modelId: string, settings: SettingValues = {}, ruledOut: FaultKind[] = []) {
   const model =
     allDesignModels.find((candidate) => candidate.id === modelId) ?? expect.fail(`There is no model ${modelId}.`);

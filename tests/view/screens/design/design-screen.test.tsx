@@ -14,6 +14,7 @@ const pages = JSON.parse(
   loadCompiledContent(process.cwd()).files.find(({ name }) => name === 'optional/designs')?.json ?? '',
 ) as DesignPages;
 const createServices = () => fakeServices({ ...fixtureContent(), designs: async () => pages });
+/** The settings, as a URL fragment, for retries without an idempotency key. These are the `retry` model's defaults. */
 const NO_KEY_FRAGMENT = 'work=own&retries=3&key=none&v=1';
 
 async function renderDesign(model: string, fragment = '', services = createServices()) {
@@ -21,7 +22,7 @@ async function renderDesign(model: string, fragment = '', services = createServi
   await renderScreen(designScreen, { model }, services);
   return services;
 }
-const press = async (name: string | RegExp) =>
+const clickFirstButton = async (name: string | RegExp) =>
   fireEvent.click((await screen.findAllByRole('button', { name }))[0] as HTMLElement);
 const listFindingRows = () => [...document.querySelectorAll('[data-found]')];
 const getVerdictText = () => document.querySelector('[data-verdict]')?.textContent;
@@ -37,7 +38,7 @@ test('a comparison shows its pitfall below the change, and lists a field that it
   expect(getVerdictText()).toContain('Your relevant setting:\nIdempotency key: None.');
 });
 
-test('every field can say how to read its value from a live system', async () => {
+test('a field’s help can show how to read its value from a live system', async () => {
   await renderDesign('postgresql');
   const getHelpText = () =>
     document.getElementById(screen.getByLabelText('synchronous_commit').getAttribute('aria-describedby') ?? '');
@@ -57,15 +58,15 @@ test('a damaged link shows an explanation and no findings', async () => {
   await renderDesign('retry', 'work=own&retr');
   await screen.findAllByText(/incomplete or damaged/);
   expect(listFindingRows()).toEqual([]);
-  await press('Start from the defaults');
+  await clickFirstButton('Start from the defaults');
   await waitFor(() => expect(location.hash).toBe(`#${NO_KEY_FRAGMENT}`));
 });
 
 test('the export has each fault count with its assumption, and the advice without steps', async () => {
   const services = await renderDesign('retry', NO_KEY_FRAGMENT);
   await screen.findByRole('group', { name: /^An idempotency key/ });
-  await press('Add to a review');
-  await press('A new review');
+  await clickFirstButton('Add to a review');
+  await clickFirstButton('A new review');
   await screen.findByRole('link', { name: 'Open the review' });
   const [review] = await unwrapValue(services.progress.rows('designReview'));
   const text = review ? designReviewMarkdown(review, [], (path) => path) : '';

@@ -20,8 +20,8 @@ import { listLabelCollisions } from '#tests/view/figures/timeline/fixed-runs.ts'
 const SAMPLED_CONFIG_COUNT = process.env['WHOLE_SWEEPS'] ? 150 : 10;
 
 /**
- * Generates a run of up to ten moves. It favours moves that aren't faults, because most moves are faults and a uniform
- * choice would rarely get as far as a write.
+ * Generates a run of up to ten moves, each of which changes the state. It favours moves that aren't faults, because
+ * most moves are faults and a uniform choice would rarely get as far as a write.
  */
 function generateRandomRun({ system }: AnyHarmSearch, random: () => number): Finding {
   const moves: unknown[] = [];
@@ -37,6 +37,9 @@ function generateRandomRun({ system }: AnyHarmSearch, random: () => number): Fin
   return buildFinding({ system, isHarmed: () => true, outcome: () => '' }, moves);
 }
 
+/**
+ * For each question in a sample of configurations, returns the runs that a one-fault search finds and two random runs.
+ */
 function collectRuns(model: DesignModel): readonly Finding[] {
   const random = createRandom(hashText(model.id));
   return sampleOfferedSettings(model, SAMPLED_CONFIG_COUNT).flatMap((settings) => {
@@ -52,6 +55,7 @@ function collectRuns(model: DesignModel): readonly Finding[] {
   });
 }
 
+/** Returns the status that the timeline shows for a node after these events. */
 function getDrawnStatus(events: readonly StoryEvent[], node: number): BoardNode['status'] {
   const lastStatusEvent = events.findLast(
     (event) => ['crash', 'pause', 'recovery'].includes(event.kind) && 'node' in event && event.node === node,
@@ -60,6 +64,7 @@ function getDrawnStatus(events: readonly StoryEvent[], node: number): BoardNode[
   return lastStatusEvent?.kind === 'crash' ? 'down' : 'up';
 }
 
+/** Whether the timeline shows the link between the two nodes in `ends` as cut after these events. */
 const isDrawnCut = (events: readonly StoryEvent[], ...ends: readonly number[]): boolean =>
   events.findLast((event) => 'other' in event && ends.includes(event.node) && ends.includes(event.other))?.kind ===
   'cut';
@@ -70,7 +75,8 @@ const layOutForPhone = (story: Story): StoryLayout =>
 const serialiseNodeData = ({ summary: { facts, row } }: BoardNode): string => JSON.stringify([facts, row]);
 
 describe.each(allDesignModels)('in the runs of $id', (model) => {
-  // One frame for each step of each run, with the story up to that step.
+  // One frame for each step of each run. `story` is the timeline up to that step, `own` has only that step's events,
+  // `before` is the previous board, and `name` identifies the frame if an assertion fails.
   const frames = collectRuns(model).flatMap((run) =>
     run.steps.map((step, index) => {
       // Add a dummy step, so that the story never includes the note that ends a complete run.
@@ -102,11 +108,12 @@ describe.each(allDesignModels)('in the runs of $id', (model) => {
 
   test('a lane keeps its name, and is drawn as down, paused or in charge exactly when it is', () => {
     for (const { story, board, name } of frames) {
-      const crownedNodes = story.events.flatMap((event) =>
+      // A node is drawn as in charge if it has a fact that lasts until the end of the story.
+      const nodesDrawnInCharge = story.events.flatMap((event) =>
         event.kind === 'fact' && event.untilMove === Infinity ? event.node : [],
       );
       expect(
-        story.names.map((lane, node) => [lane, getDrawnStatus(story.events, node), crownedNodes.includes(node)]),
+        story.names.map((lane, node) => [lane, getDrawnStatus(story.events, node), nodesDrawnInCharge.includes(node)]),
         name,
       ).toEqual(
         board.nodes.map(({ name: lane, status, summary }) => [
@@ -194,6 +201,7 @@ describe.each(allDesignModels)('in the runs of $id', (model) => {
     for (const { story, name } of frames.filter(({ isLast }) => isLast)) {
       const layout = layOutForPhone(story);
       const drawnEvents = [...layout.areas];
+      // No event may be drawn below a later one.
       expect(
         drawnEvents.filter(([event, { y }]) =>
           drawnEvents.some(([otherEvent, otherArea]) => event.at! < otherEvent.at! && y > otherArea.y),
@@ -204,8 +212,9 @@ describe.each(allDesignModels)('in the runs of $id', (model) => {
     }
   });
 
-  test('if a run has a single partition, it’s drawn as one wall', () => {
+  test('a run’s only partition is drawn as one shape, however many links it cuts', () => {
     for (const { story, name } of frames.filter(({ isLast }) => isLast)) {
+      // Only check runs in which all the link events happen at the same time.
       if (new Set(story.events.flatMap((event) => ('other' in event ? event.at : []))).size !== 1) continue;
       expect(
         layOutForPhone(story).shapes.filter(({ kind }) => kind === 'partition'),

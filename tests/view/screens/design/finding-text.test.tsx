@@ -92,6 +92,7 @@ test('an answer with no finding states the search limit, and never hides what a 
   ).toBe('A crash, a network partition or a lost zone.');
 });
 
+/** Builds an alternative that lists the change from `before` to `after` as both a gain and a setback. */
 const buildAlternative = (before: DesignAnswer, after: DesignAnswer, criticalServers: string[] = []) => ({
   settings: {},
   gains: [{ question: question.id, scope: 'servers', before, after } as const],
@@ -149,6 +150,7 @@ test('a model without recorded runs says what it’s based on', () => {
   expect(describeModelBasis({ ...page, restsOn: 'protocols' })).toMatch(/based on the course’s protocols/);
 });
 
+// The recorded run has two copies and a crash. Any other settings or fault only make it similar.
 test.each<[SettingValues, FaultKind, string]>([
   [{ copies: '2' }, 'crash', 'Seen on Redis 7.0'],
   [{ copies: '3' }, 'crash', 'A similar run on Redis 7.0'],

@@ -40,6 +40,7 @@ function buildVerdict({ harms, assumes = defaultAssumptions, setUp, isTradeOff =
   );
 }
 
+// Columns: the case's name, the verdict's tone, its inputs, and the caveat that its details must contain.
 test.each<[string, VerdictText['tone'], VerdictCase, string]>([
   ['a loss that takes two faults', 'indigo', { harms: { loss: 'cut+cut' } }, 'only as long as disks don’t lie.'],
   ['a trade-off', 'indigo', { harms: { outage: 'cut' }, isTradeOff: true }, 'outage, which is the price of'],

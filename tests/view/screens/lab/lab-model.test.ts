@@ -18,6 +18,7 @@ import {
   sampleWhatIf,
 } from './open-lab.ts';
 
+// Constant callbacks. `run.advance` asks whether to continue, and `model.frame` whether the frame is out of time.
 const always = () => true;
 const never = () => false;
 
@@ -35,7 +36,7 @@ function actOnNode(model: LabModel, nodeName: string, verb: string): void {
 }
 
 /** Plays frames until the run pauses by itself. */
-function playToTheEnd(model: LabModel, isOverBudget = never): void {
+function playUntilPaused(model: LabModel, isOverBudget = never): void {
   for (let frames = 0; model.isPlaying.value; frames++) {
     if (frames > 20_000) throw new Error('The run does not pause by itself.');
     model.frame(16, isOverBudget);
@@ -53,6 +54,7 @@ test.each(['raft', 'quorum-register', 'lease-lock'])(
         const run = createLabRun(labConfig);
         for (const [waitMs, choice, isPause] of turns) {
           const until = run.now() + waitMs;
+          // `advance` returns false if it stops at a violation, so keep calling it until the run reaches `until`.
           while (!run.advance(until, always));
           // A paused node makes the others wait, so try pauses more often than a uniform choice would.
           const possibleMoves = listPossibleMoves(labConfig.config, run.world()).filter(
@@ -89,6 +91,7 @@ test('the learner can turn off message loss, and a link to that moment has it tu
   const linkedModel = await openOnOtherDevice(model);
   for (const labModel of [model, linkedModel]) stepTimes(labModel, 100);
   expect(serialiseRunPosition(getRun(linkedModel))).toBe(serialiseRunPosition(getRun(model)));
+  // Go back to before the network was repaired. `made` lists the learner's interventions up to that moment.
   model.seek(50);
   expect(model.getPathToMoment().made).toEqual([]);
 });
@@ -99,6 +102,7 @@ test('a link to an earlier moment leads to that moment, and not to the latest on
   const world = getRun(model).world();
   actOnNode(model, 'B', 'Crash');
   stepTimes(model, 40);
+  // The cursor counts from 0, so 59 is the last move before the crash.
   model.seek(59);
   const linkedModel = await openOnOtherDevice(model);
   expect(getRun(linkedModel).world()).toEqual(world);
@@ -116,6 +120,7 @@ test('making a move in the past starts a branch there, and a link contains only 
   const run = getRun(model);
   expect(run.history().slice(0, 31)).toEqual(sharedHistory);
   expect(run.history()).toHaveLength(32);
+  // Only C's crash is left, because B's is on the abandoned branch.
   expect(run.currentPath().made).toHaveLength(1);
   expect(run.world().nodes.map(({ status }) => status)).toEqual(['up', 'up', 'down', 'up', 'up', 'up']);
   stepTimes(model, 50);
@@ -146,15 +151,16 @@ test('the history can be replayed move by move, and then the run continues', asy
 test('a run that has ended can be played again', async () => {
   const model = await openLabModel({ protocol: 'request-response', seed: 1, rounds: 1, loss: 0 });
   model.play();
-  playToTheEnd(model);
+  playUntilPaused(model);
   expect(getRun(model).hasEnded()).toBe(true);
   model.play();
   expect(model.isPlaying.value).toBe(false);
+  // A cursor of -1 is the moment before the first move.
   model.seek(-1);
   model.play();
   expect(model.isPlaying.value).toBe(true);
   expect(model.cursor.value).toBe(-1);
-  playToTheEnd(model);
+  playUntilPaused(model);
   expect(model.cursor.value).toBe(getRun(model).history().length - 1);
 });
 
@@ -169,6 +175,7 @@ test('a run in which nothing more can happen continues once the learner makes a 
   actOnNode(model, 'Shop', 'Resume');
   expect(run.hasEnded()).toBe(false);
   stepTimes(model, 1);
+  // The Resume, plus one step.
   expect(run.moveCount()).toBe(moveCountBefore + 2);
 });
 
@@ -198,6 +205,7 @@ test('playback lingers on each event for long enough to read it, and reaches the
     for (; getRun(playingModel).countEvents() < eventCount; frames++) playingModel.frame(20, never);
     steppingModel.nextEvent();
     expect(getLastEventText(playingModel)).toBe(getLastEventText(steppingModel));
+    // At 20 ms per frame, that's more than a second.
     expect(frames).toBeGreaterThan(50);
   }
   steppingModel.previousEvent();
@@ -219,6 +227,7 @@ test('a link from an older version of the lab shows a notice, and starts the run
   const model = await openLabModel(initialLabSettings);
   stepTimes(model, 20);
   const { position, ...settings } = model.getSettingsForMoment();
+  // `end` is a digest of the world that the link leads to, so a wrong one looks like a link from another version.
   const staleLinkModel = await openLabModel({ ...settings, position: { ...position!, end: '00000000' } });
   expect(staleLinkModel.error.value).toMatch(/^The lab has changed since this link was made/);
   expect(getRun(staleLinkModel).moveCount()).toBe(0);
@@ -247,7 +256,7 @@ test('the lab finds another run that goes wrong without the rule, and plays it f
   expect(model.settings.value.seed).toBeGreaterThan(brokenLockSettings.seed);
   expect(model.cursor.value).toBe(-1);
   model.play();
-  playToTheEnd(model);
+  playUntilPaused(model);
   expect(model.cursor.value).toBe(run.history().length - 1);
   expect(serialiseRunPosition(getRun(await openOnOtherDevice(model)))).toBe(serialiseRunPosition(run));
   const firstSeed = model.settings.value.seed;
@@ -282,7 +291,7 @@ test('a link includes the question, and making a move after the answer hands the
   for (let frames = 0; frames < 2000; frames++) model.frame(50, never);
   expect(model.activeWhatIf.value).toEqual({ whatIf: question, guess: null, isAnswered: false });
   model.submitGuess('no', true);
-  playToTheEnd(model);
+  playUntilPaused(model);
   expect(model.activeWhatIf.value).toEqual({ whatIf: question, guess: 'no', isAnswered: true });
   expect(getRun(model).now()).toBe(900);
   expect(model.getSettingsForMoment()).toMatchObject({ ask: sampleWhatIf.id });

@@ -19,6 +19,7 @@ afterEach(() => {
 const getButton = (name: string | RegExp) => screen.getByRole('button', { name });
 const selectOption = (label: string, value: string) =>
   fireEvent.change(screen.getByLabelText(label), { target: { value } });
+/** Presses S, the shortcut that advances the run by one move. */
 const makeOneMove = () => fireEvent.keyDown(document.body, { key: 's' });
 const getMomentText = () => document.querySelector('[data-moment]')?.textContent ?? '';
 const getFaultList = () => screen.getByRole('list', { name: 'Active faults' });
@@ -61,6 +62,7 @@ test('without a link, the lab shows a running cluster, and the learner can start
   await openLab('');
   screen.getByText(/^Crash nodes and cut links/);
   await advanceFrames(1_000);
+  // Without a link, the run opens at 900 ms, so it must have moved on from there.
   expect(getMomentText()).not.toMatch(/^900 ms /);
   expect(location.hash).toBe('');
   for (const name of ['Start your own run', 'Play']) fireEvent.click(getButton(name));
@@ -91,6 +93,7 @@ test('with reduced motion, nothing plays automatically, and a question is answer
   expect(screen.queryByText('Two of three are a majority.', { exact: false })).toBeNull();
   fireEvent.click(getButton('It goes on'));
   expect(screen.getByText('Correct.')).toBeTruthy();
+  // The sample question crashes B, and its run ends at 900 ms.
   expect(getNodeButton('B').textContent).toBe('B, down');
   expect(getMomentText()).toMatch(/^900 ms /);
 });
@@ -171,6 +174,7 @@ test('the learner can step through a run in both directions, and see a server’
 });
 
 test('tapping a server shows its actions, and the network can be split between any nodes', async () => {
+  // In a link, `copies` is the duplication rate.
   await openLab('#protocol=raft&size=5&seed=1&loss=0&copies=0');
   tapNode('D', 'Cut off');
   tapNode('D', 'Crash');
@@ -226,6 +230,7 @@ test('a question says that it uses its own cluster, and the learner can return t
   screen.getByText(/^Each question uses its own cluster/);
   fireEvent.click(getButton('Crash one of three'));
   fireEvent.click(getButton('It goes on'));
+  // The question's cluster has three servers and a client.
   expect(listNodeTexts()).toHaveLength(4);
   fireEvent.click(getButton('Back to my run'));
   expect([listNodeTexts(), getMomentText()]).toEqual([originalNodeTexts, originalMoment]);
@@ -336,7 +341,7 @@ test('a link to a moment opens the same moment on another device, and is hidden 
   expect(screen.queryByText(/^The lab has changed/)).toBeNull();
 });
 
-test('a link to a moment between two moves shows the time that its sender saw', async () => {
+test('a link to a moment between two moves shows the time that its sender saw, unless its digest is wrong', async () => {
   await openLab('#protocol=raft&size=3&seed=1&time=930');
   const originalMoment = getMomentText();
   expect(originalMoment).toMatch(/^930 ms /);
@@ -347,6 +352,7 @@ test('a link to a moment between two moves shows the time that its sender saw', 
   await openLab(link.slice(link.indexOf('#')));
   expect(getMomentText()).toBe(originalMoment);
   cleanup();
+  // Corrupt the link's eight-digit digest, so that the lab can't confirm the moment and starts from the beginning.
   await openLab(link.slice(link.indexOf('#')).replace(/\.[0-9a-f]{8}/, '.00000000'));
   expect(getMomentText()).toBe('0 ms · move 0');
 });

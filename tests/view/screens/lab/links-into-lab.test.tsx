@@ -62,6 +62,7 @@ test('a seeded figure opens at the moment that the learner has reached, with its
   const { events } = run.value;
   await openLab(buildRunLabLink({ events }, figure, events.length));
   expect(screen.queryByText(/^The lab has changed/)).toBeNull();
+  // The moment must be after the last fault, which is at 60 ms.
   expect(Number(/^(\S+) m?s/.exec(getMomentText() ?? '')?.[1])).toBeGreaterThan(60);
   await waitFor(() =>
     expect(parseLabFragment(location.hash)).toEqual({

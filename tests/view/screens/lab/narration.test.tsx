@@ -12,6 +12,7 @@ test('a violation is read out with its event, even while the run keeps playing',
   const { run } = getRunProgress(model);
   for (let i = 0; i < 200 && run.violation() === null; i++) model.step();
   const violationCursor = model.cursor.value;
+  // Go one move past the violation, and then back to just before it.
   model.step();
   model.seek(violationCursor - 1);
   render(

@@ -37,6 +37,7 @@ export function getRunProgress(model: LabModel): RunProgress {
 export const serialiseRunPosition = (run: LabRun): string =>
   canonicalJson({ world: run.world(), past: run.currentPath() });
 
+/** A "What if?" question. Its run waits for a guess at `from` (in ms) and ends at `until`, where `shows` must hold. */
 export const sampleWhatIf: WhatIf = {
   id: 'crash-the-leader',
   protocol: 'raft',

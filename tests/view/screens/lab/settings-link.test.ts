@@ -4,6 +4,7 @@ import { parseLabFragment } from '#view/screens/lab/settings-link.ts';
 import { serialiseLabSettings } from '#simulation/lab/settings-params.ts';
 import { labFaultKinds, type LabSettings } from '#simulation/lab/lab-settings.ts';
 
+// Generators (fast-check arbitraries) for the settings that a link can hold.
 const time = fc.integer({ min: 0, max: 1000 }).map((tenths) => tenths / 10);
 const timeRange = fc.tuple(time, time).map(([a, b]) => [Math.min(a, b), Math.max(a, b)] as const);
 const probability = fc.integer({ min: 0, max: 90 }).map((hundredths) => hundredths / 100);

@@ -36,6 +36,7 @@ async function openAndRun(settings: LabSettings): Promise<LabModel> {
   return model;
 }
 
+// Each seed gives a run that violates the invariant if the rule is broken.
 for (const [checker, protocol, broken, seed, invariantName] of [
   ['an invariant', 'raft', 'noLogCheckOnVotes', 685, 'Leader Completeness'],
   ['linearizability', 'quorum-register', 'versionIsNotAsked', 1, 'Linearizability'],
@@ -143,7 +144,7 @@ test.each(sampleUntilRelease(brokenRuleCases.flat(), 4))(
   180_000,
 );
 
-test('if the learner steps on during a search, its result doesn’t replace the run on the board', async () => {
+test('if the learner makes a move during a search, its result doesn’t replace the run on the board', async () => {
   const model = await openLabModel({ protocol: 'request-response', broken: 'noIdempotencyKey', seed: 1 });
   const { searches } = renderPanel(model);
   const [search] = searches.asked;
@@ -151,6 +152,7 @@ test('if the learner steps on during a search, its result doesn’t replace the 
   model.step();
   const positionBefore = serialiseRunPosition(getRunProgress(model).run);
   search!.end(outcome);
+  // Give the panel time to handle the result.
   await new Promise((resolve) => setTimeout(resolve));
   expect(serialiseRunPosition(getRunProgress(model).run)).toBe(positionBefore);
 });

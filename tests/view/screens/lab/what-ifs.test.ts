@@ -55,6 +55,7 @@ test.each(Object.keys(protocolCatalog))('the lab has three to seven questions ab
 test('the answer about R = W = 1 names the value that was read and the one that was missed', async () => {
   const whatIf = whatIfs.find(({ id }) => id === 'quorum-register-one-is-enough')!;
   const model = await openWhatIf(whatIf);
+  // `false` means without motion, so the run jumps straight to the answer.
   model.submitGuess(whatIf.answer, false);
   const [, readValue, missedValue] = /returned (\w), although the write of (\w)/.exec(
     getRunProgress(model).run.violation()!.why,
@@ -105,6 +106,7 @@ describe.each(whatIfs.map((whatIf) => [whatIf.id, whatIf] as const))('%s:', (_, 
     model.submitGuess(whatIf.answer, false);
     const expectedWorld = serialiseWorld(model);
     let budgetChecks = 0;
+    // First a device that always keeps up, then a slow one that runs out of time at every third check.
     for (const isOverBudget of [() => false, () => ++budgetChecks % 3 === 0]) {
       const replayedModel = await openWhatIf(whatIf);
       replayedModel.submitGuess(whatIf.options[0]!.id, true);
@@ -124,7 +126,7 @@ describe.each(whatIfs.map((whatIf) => [whatIf.id, whatIf] as const))('%s:', (_, 
 describe('an answer that suggests a fix', () => {
   const whatIfsWithFix = whatIfs.filter(({ why }) => /\bfix|Compare/.test(why));
 
-  /** Returns the number of leaders that stepped down, without and then with `change`. */
+  /** Returns the number of leaders that stepped down, as text, without and then with `change`. */
   async function compareStepDowns(whatIf: WhatIf, change: string) {
     const model = await openWhatIf(whatIf);
     model.submitGuess(whatIf.answer, false);
@@ -132,6 +134,7 @@ describe('an answer that suggests a fix', () => {
   }
 
   test.each(whatIfsWithFix)('$id: with that change, no leader steps down', async (whatIf) => {
+    // The explanation ends by naming the switches to turn on.
     const [, switches] = /and turn on (.+)\.$/.exec(whatIf.why) ?? [];
     expect(await compareStepDowns(whatIf, `Turn on ${switches}`)).toEqual([expect.stringMatching(/^[1-9]/), '0']);
   });

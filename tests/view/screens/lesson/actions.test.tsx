@@ -1,5 +1,9 @@
 // @vitest-environment happy-dom
-/** The behaviour that every step action's widget must have, tested on the action's sample. */
+/**
+ * Tests the behaviour that every step action's widget must have, using each action's sample. An action (a step's `ask`)
+ * is what the learner does to answer, such as choosing an option or turning a dial. A marked action has a correct
+ * answer.
+ */
 import { act, cleanup, fireEvent, render, screen, waitFor, within } from '@testing-library/preact';
 import { describe, expect, test } from 'vitest';
 import type { StepDriver } from '#authoring/action-authoring.ts';
@@ -27,6 +31,7 @@ import { unwrapValue } from '#tests/support/stores.ts';
 const navigation = { onNext: () => {}, onOnePage: () => {}, onBack: undefined, onSkipSection: undefined };
 const withinGroup = async (name: string) => within(await screen.findByRole('group', { name }));
 
+/** The DOM interactions that each action's `enter` function uses to operate its widget. */
 const driver: StepDriver = {
   press: async (name) => void fireEvent.click(await screen.findByRole('button', { name })),
   pressInGroup: async (group, index) => void fireEvent.click((await withinGroup(group)).getAllByRole('button')[index]!),
@@ -46,11 +51,13 @@ const driver: StepDriver = {
 /** Needed because units are joined to their numbers with a non-breaking space. */
 const normaliseSpaces = (text: string): string => text.replaceAll(/\s+/g, ' ');
 const getPageText = (): string => normaliseSpaces(document.body.textContent);
+/** Returns 'true' or 'false' for an answer, 'shown' after Show answer, or undefined if there's no verdict. */
 const getVerdict = () => document.querySelector<HTMLElement>('[data-verdict]')?.dataset['verdict'];
 const waitForVerdict = (expected: string) => waitFor(() => expect(getVerdict()).toBe(expected));
 const waitForVerdictFocus = () =>
   waitFor(() => expect(document.activeElement).toBe(document.querySelector('[data-verdict]')));
 
+/** Builds a section that ends with the sample's step, and returns helpers for opening and answering that step. */
 async function setUpLesson(sample: StepAction) {
   const services = fakeServices(fixtureContent(withSampleStep(sample)));
   const content = (await services.content.module('9.1'))!;
@@ -121,6 +128,7 @@ describe.each(markedSampleAsks)('the marked action $kind', (sample) => {
     await waitForVerdict('true');
     await waitForVerdictFocus();
     expect(getPageText()).toContain(SAMPLE_WHY);
+    // Only the first try is logged.
     await waitFor(async () => expect(await readAnswers()).toMatchObject([{ isRight: false }]));
   });
 
@@ -174,6 +182,7 @@ describe.each(markedSampleAsks)('the marked action $kind', (sample) => {
 });
 
 test('an answer that’s too long for a backup is truncated, and keeps its verdict', async () => {
+  // The IDs are long, so that the five correct ones together exceed `MAX_IDENTIFIER_CHARACTERS`.
   const targets = [0, 1, 2, 3, 4, 5].map((index) => ({
     id: `${'far-'.repeat(11)}${index}`,
     name: `Buoy ${index}`,

@@ -40,7 +40,7 @@ test('a miss gets another try, and only the first try is logged, under its origi
   await waitForLog('guess false', 'at guess', 'letter-and-reply true');
 });
 
-test('a miss ends a prediction with two options, and the verdict describes how the run ends', async () => {
+test('a miss ends a prediction that has only two options, and the verdict describes how the run ends', async () => {
   await openInNewHistoryEntry(services);
   expect(screen.getByRole('img', { name: /1 of 3 steps shown/ })).toBeTruthy();
   await press('North');
@@ -95,6 +95,7 @@ test('the reading position is logged when it moves in either direction, unless t
     state = nextState;
     return events.map((event) => 'step' in event && event.step);
   };
+  // Staying on the same part logs nothing, so only the moves to parts 2, 1 and 0 are logged.
   expect([0, 2, 2, 1, 1, 0].flatMap(readPart)).toEqual([waterStepId, quayStepId, 'guess']);
   state = { ...state, isRead: true };
   expect(readPart(1)).toEqual([]);

@@ -23,6 +23,10 @@ beforeEach(() => {
   services = fakeServices(content);
 });
 
+/**
+ * Logs `step` as the saved position, with the board's screen and index, and opens the lesson. If `correctChoice` is
+ * given, it's first logged as a correct answer to that step.
+ */
 async function resumeAt(step: string, correctChoice?: string): Promise<void> {
   const position = { screen: steps[stepIndex]!.screen, step, stepIndex };
   if (correctChoice) {
@@ -105,6 +109,7 @@ test('a learner who stopped at a choice resumes at the board that replaced it, w
 });
 
 test('moves that won before a board was rewritten still count as correct, and the board shows the current solution', async () => {
+  // '7 7' stands for moves that were logged for an earlier version of the board.
   await resumeAt(BOARD_STEP_ID, '7 7');
   expect(screen.getByRole('article').textContent).toMatch(/is lost on its way to the customer\.Correct\./);
 });

@@ -8,9 +8,9 @@ test.each([
   [['2 s', '5 s', '10 s'], '5 s'],
   [['2 ms', '1 s', '2 s'], '1 s'],
 ])('on a dial of %j, the key 2 chooses %s', (labels, expectedLabel) => {
-  const turns: string[] = [];
+  const selectedIds: string[] = [];
   const positions = labels.map((label) => ({ id: label, label, screenReaderText: '', isRight: undefined }));
-  render(<Dial name="Dial" positions={positions} selectedId="" onSelect={(id) => turns.push(id)} />);
+  render(<Dial name="Dial" positions={positions} selectedId="" onSelect={(id) => selectedIds.push(id)} />);
   fireEvent.keyDown(document.body, { key: '2' });
-  expect(turns).toEqual([expectedLabel]);
+  expect(selectedIds).toEqual([expectedLabel]);
 });

@@ -16,6 +16,7 @@ import { fakeServices } from '#tests/support/fake-services.tsx';
 
 const course = loadParsedCourse(join(import.meta.dirname, '../../../..'));
 const files = compileFiles(course);
+/** Each module twice: once with its core sections, and once with its deeper sections. */
 const modules = course.modules.flatMap(({ module: { value } }) => {
   const core = files.get(`module-${value.id}`) as ModuleContent;
   return [core, { ...core, ...(files.get(`optional/deeper-${value.id}`) as DeeperContent) }];
@@ -23,6 +24,7 @@ const modules = course.modules.flatMap(({ module: { value } }) => {
 
 /** Keeps only the letters, because citations, terms and emphasis insert elements into the text. */
 const extractLetters = (text: string) => (markupToPlainText(text).match(/\p{L}+/gu) ?? []).join('');
+/** Like `extractLetters`, but first removes superscripts, notes, tags and HTML entities. */
 const extractHtmlLetters = (html: string) =>
   extractLetters(
     html

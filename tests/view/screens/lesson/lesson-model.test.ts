@@ -23,6 +23,7 @@ const loadModel = async (services: Services, fragment = '') => {
   await settle();
   return { model, section };
 };
+/** Answers the section's opening question, whose correct option is 'two'. */
 const answerGuess = (model: LessonModel, choice: string) =>
   model.answerStep(model.state.value.section.steps[0]!, { choice, isRight: choice === 'two' });
 const readEventKinds = async (services: FakeServices) =>
@@ -46,6 +47,7 @@ test('a learner who moves on before the log is read stays where they are and kee
 test('answering a recall prompt introduces its card', async () => {
   const services = fakeServices();
   const { model } = await loadModel(services);
+  // The numbers are the card's major revision and the time taken to answer, in ms.
   await model.gradeRecall('ferry-needs-two', 1, 'good', 1000);
   await model.gradeRecall('reply-is-lost', 1, 'again', 1000);
   model.finish();
@@ -92,6 +94,7 @@ test('events that couldn’t be saved are kept in order, and later saved exactly
     'cardGraded',
     'sectionRead',
   ]);
+  // Every event keeps the time at which it happened, although the retry came 9 seconds later.
   expect(new Set(events.map(({ at }) => at)).size).toBe(1);
 });
 
@@ -145,7 +148,7 @@ test('a section counts as finished only once that’s in the log, saved together
     { kind: 'cardGraded', grade: 'again' },
     { kind: 'sectionRead' },
   ]);
-  // Events that are saved in one transaction have the same nonce.
+  // Events that are saved in one transaction have the same nonce, which is the third part of their IDs.
   expect(gradeEvent?.id.split('-')[2]).toBe(sectionReadEvent?.id.split('-')[2]);
 });
 

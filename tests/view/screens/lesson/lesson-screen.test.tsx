@@ -26,7 +26,7 @@ const reopen = async (hash = '') => {
   await renderLesson();
 };
 const getHeadingText = () => screen.getByRole('heading', { level: 1 }).textContent;
-const press = (name: string | RegExp) => fireEvent.click(screen.getByRole('button', { name }));
+const clickButton = (name: string | RegExp) => fireEvent.click(screen.getByRole('button', { name }));
 const pressKey = (name: string) => fireEvent.keyDown(document.activeElement ?? document.body, { key: name });
 const readEventKinds = async () => (await unwrapValue(services.progress.events())).map(({ kind }) => kind);
 const waitForFocusedText = (pattern: RegExp) =>
@@ -41,6 +41,7 @@ test('text blocks have the correct roles for screen readers, and sources are num
   history.replaceState(null, '', `${lessonPath}#depths`);
   await renderLesson();
   expect(screen.getByRole('heading', { level: 3, name: 'The fog of March' })).toBeTruthy();
+  // "Depth1" is the heading "Depth" followed by the marker for source 1.
   expect(screen.getAllByRole('columnheader').map((cell) => cell.textContent)).toEqual(['Where', 'Depth1']);
   expect(within(document.getElementById('what-to-watch') ?? document.body).getAllByRole('listitem')).toHaveLength(2);
   expect(screen.getAllByRole('link', { name: 'Source 1' })[0]?.getAttribute('href')).toBe('#source-harbour-1999');
@@ -48,27 +49,28 @@ test('text blocks have the correct roles for screen readers, and sources are num
 
 /** Shows the answer, and lets enough time pass to read it. */
 const revealAnswer = () => {
-  press('Show answer');
+  clickButton('Show answer');
   services.advanceTime({ ms: MIN_READING_MS });
 };
 
 const openRecallPrompts = async () => {
   await renderLesson();
-  press('Finish with 2 flashcards');
+  clickButton('Finish with 2 flashcards');
   await screen.findByText('From memory · 1 of 2');
 };
 
 test('recall prompts hide their answers at first, and lead to the end of the section', async () => {
   await openRecallPrompts();
+  // The first card's answer is "two".
   expect(screen.getByRole('group', { name: 'Card' }).textContent).not.toContain('two');
   revealAnswer();
   expect(screen.getByRole('group', { name: 'Card' }).textContent).toContain('two');
   await waitFor(() => expect(document.activeElement?.matches('[aria-label=Card] p')).toBe(true));
-  press('Got it');
+  clickButton('Got it');
   expect(screen.getByText('From memory · 2 of 2')).toBeTruthy();
   await waitFor(() => expect(document.activeElement?.matches('[aria-label=Card] p')).toBe(true));
   revealAnswer();
-  press('Missed it');
+  clickButton('Missed it');
   await waitForSectionSaved();
   await waitForFocusedText(/^Two harbours$/);
   expect(screen.getByRole('link', { name: 'Take check 9.1' }).getAttribute('href')).toBe('/check/9.1/');
@@ -79,18 +81,20 @@ test('recall prompts hide their answers at first, and lead to the end of the sec
 
 test('a double tap on "Show answer" does not grade a recall prompt', async () => {
   await openRecallPrompts();
-  press('Show answer');
+  clickButton('Show answer');
+  // The first 200 ms is only half of `MIN_READING_MS`. The second 200 ms completes it.
   services.advanceTime({ ms: 200 });
-  press('Got it');
+  clickButton('Got it');
   pressKey(' ');
   expect(screen.getByText('From memory · 1 of 2')).toBeTruthy();
   services.advanceTime({ ms: 200 });
-  press('Got it');
+  clickButton('Got it');
   expect(screen.getByText('From memory · 2 of 2')).toBeTruthy();
 });
 
 test('recall prompts can be answered with the keyboard, and going back from the end doesn’t repeat them', async () => {
   await openRecallPrompts();
+  // 1 grades a card "Missed it", and Space grades it "Got it".
   for (const gradeKey of ['1', ' ']) {
     await waitFor(() => expect(document.activeElement?.matches('[aria-label=Card] p')).toBe(true));
     pressKey(' ');
@@ -102,7 +106,7 @@ test('recall prompts can be answered with the keyboard, and going back from the 
   await waitForFocusedText(/^Two harbours$/);
   pressKey('ArrowLeft');
   expect(getHeadingText()).toBe('Two harbours');
-  press('Continue');
+  clickButton('Continue');
   await waitForSectionSaved();
   await waitFor(async () => expect((await readEventKinds()).filter((kind) => kind === 'sectionRead')).toHaveLength(1));
 });
@@ -116,14 +120,14 @@ test('after Undo, a recall prompt can be answered again, even the last one', asy
   await openRecallPrompts();
   expect(screen.queryByRole('button', { name: /Undo/ })).toBeNull();
   revealAnswer();
-  press('Missed it');
+  clickButton('Missed it');
   expect(screen.getByText('From memory · 2 of 2')).toBeTruthy();
   await waitForUndoEnabled();
-  press('Undo my last answer');
+  clickButton('Undo my last answer');
   expect(screen.getByText('From memory · 1 of 2')).toBeTruthy();
   for (let prompt = 0; prompt < 2; prompt++) {
     revealAnswer();
-    press('Got it');
+    clickButton('Got it');
   }
   await waitForSectionSaved();
   await waitForUndoEnabled();
@@ -131,11 +135,13 @@ test('after Undo, a recall prompt can be answered again, even the last one', asy
   expect(await screen.findByText('From memory · 2 of 2')).toBeTruthy();
   expect(screen.getByRole('button', { name: 'Show answer' })).toBeTruthy();
   revealAnswer();
-  press('Missed it');
+  clickButton('Missed it');
   await waitForSectionSaved();
   const readCardRows = () => unwrapValue(services.progress.rows('card'));
   await waitFor(async () => expect((await readEventKinds()).filter((kind) => kind === 'cardGraded')).toHaveLength(4));
   expect((await readEventKinds()).filter((kind) => kind === 'sectionRead')).toHaveLength(1);
+  // Each card has one grade left, because the undone ones don't count. `firstOfDay` says whether that grade was a
+  // success.
   expect(
     Object.fromEntries((await readCardRows()).map(({ card, reps, firstOfDay }) => [card, [reps, firstOfDay]])),
   ).toEqual({
@@ -155,7 +161,7 @@ test('app updates wait while a recall prompt is open or something is unsaved', a
   await screen.findByRole('button', { name: 'Try again' });
   await waitFor(() => expect(services.countUpdateHolds()).toBe(1));
   services.breakStorage(null);
-  press('Try again');
+  clickButton('Try again');
   await waitFor(() => expect(services.countUpdateHolds()).toBe(0));
 });
 
@@ -181,7 +187,7 @@ const tidesBlock: ModelsBlock = {
   })),
 };
 
-test('a map of models is loaded with its article', async () => {
+test('selecting a consistency model on an article’s map shows its details and source', async () => {
   services = fakeServices(fixtureContent(({ section }) => section.screens[1]?.blocks.push(tidesBlock)));
   history.replaceState(null, '', `${lessonPath}#tides-in-order`);
   await renderLesson();
@@ -192,31 +198,33 @@ test('a map of models is loaded with its article', async () => {
   expect(within(figure).getByRole('link', { name: 'Source 1' })).toBeTruthy();
 });
 
-test('a deeper section ends with its own questions, and a missed question’s card comes back', async () => {
+test('an optional deeper section ends with its own questions, and a missed question’s card comes back', async () => {
   services = fakeServices(fixtureContent(addDeeperSection));
   await renderScreen(lessonScreen, { module: '9.1', section: 'in-the-fog' }, services);
-  press('Finish with 2 flashcards');
+  clickButton('Finish with 2 flashcards');
+  // The IDs are the section's two cards. Only their positions are used.
   for (const [index] of ['fog-hides', 'fog-lifts'].entries()) {
     await screen.findByText(`From memory · ${index + 1} of 2`);
-    press('Show answer');
+    clickButton('Show answer');
     services.advanceTime({ ms: MIN_READING_MS });
-    press('Got it');
+    clickButton('Got it');
   }
   await screen.findByText('Question 1 of 2 · not scored');
   fireEvent.click(screen.getByRole('radio', { name: /Engines astern now/ }));
-  press('Submit');
-  // The learner looks up the answer in this same section, and then goes back.
+  clickButton('Submit');
+  // First follow "See the lesson", which stays in this section and hides the question. Then clear the hash, as Back
+  // would, which shows the question again.
   for (const hash of [screen.getByRole<HTMLAnchorElement>('link', { name: 'See the lesson' }).hash, '']) {
     location.hash = hash;
     fireEvent(window, new Event('hashchange'));
     await waitFor(() => expect(screen.queryAllByText(/not scored/)).toHaveLength(hash ? 0 : 1));
   }
   expect(await screen.findByText(/It comes back tomorrow/)).toBeTruthy();
-  press('Next');
+  clickButton('Next');
   fireEvent.click(screen.getByRole('radio', { name: /Engines ahead now/ }));
-  press('Submit');
+  clickButton('Submit');
   expect(screen.getByText('Correct.')).toBeTruthy();
-  press('Next');
+  clickButton('Next');
   const nextLink = await screen.findByRole('link', { name: 'Next section' });
   expect(nextLink.getAttribute('href')).toBe('/learn/9.1/two-harbours/');
   const readGrades = async () =>
@@ -247,12 +255,12 @@ test('an answer in the learner’s own words is saved as it’s typed, and the p
   await reopen('#why-wait');
   await waitFor(async () => expect((await findAnswerField()).value).toBe('Because of the tide.'));
 
-  press('Show a model answer');
+  clickButton('Show a model answer');
   expect(screen.getByText('Because of the tide.')).toBeTruthy();
   await waitForFocusedText(/Which did you cover/);
   fireEvent.click(screen.getByRole('checkbox', { name: 'Mind the tide' }));
   fireEvent.click(screen.getByRole('checkbox', { name: 'Mind the wind' }));
-  press('Done');
+  clickButton('Done');
   expect(screen.getByText(/You covered 2 of 3 points/)).toBeTruthy();
   await waitFor(async () => expect(await readEventKinds()).toContain('cardGraded'));
   expect(await unwrapValue(services.progress.row('card', 'reply-is-lost'))).toMatchObject({ reps: 1 });

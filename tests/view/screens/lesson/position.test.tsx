@@ -31,6 +31,7 @@ test('opening a section, the progress dots and Back save nothing, but an answer,
   await press('Go to wrap-up', 'Go to step 4', 'Back', 'South');
   await waitForLog('step:where-it-lands true', 'at where-it-lands');
   await press('Go to step 5', 'Show answer', 'Next', 'Go to step 8', 'Next');
+  // "at 5" is the screen with the cards, which has no step ID.
   await waitForLog('step:where-it-lands true', 'at where-it-lands', 'at how-deep', 'at letter-and-reply', 'at 5');
   expect((await unwrapValue(services.progress.events()))[2]).toMatchObject({ screen: 3, stepIndex: 4 });
 });
@@ -63,6 +64,7 @@ test.each([
   await findStepIndicator(2);
 });
 
+/** Simulates opening the section in a new tab, and returns that tab's model. */
 async function openTab() {
   history.replaceState(null, '', '/');
   const model = createLessonModel(services, module, section);
@@ -70,6 +72,7 @@ async function openTab() {
   return model;
 }
 
+// Tabs share their saved visits but devices don't, so removing the visits simulates another device.
 test.each([
   ['tab', () => {}],
   ['device', removeAllVisits],
@@ -92,6 +95,8 @@ test.each([
 );
 
 test('answering at a position that was derived from an outdated one saves the new position', async () => {
+  // The position is outdated, because 'how-deep' now has index 4 and is on screen 3. The lesson resumes at the
+  // unanswered 'where-it-lands'.
   await appendTestEvents(services, { kind: 'sectionReached', ...lessonIds, screen: 1, step: 'how-deep', stepIndex: 2 });
   await openInNewHistoryEntry(services);
   await press('South');
@@ -100,6 +105,9 @@ test('answering at a position that was derived from an outdated one saves the ne
 
 const answeredRecord = { firstTry: { choice: '', isRight: true } };
 
+// Columns: the title, the saved position, the answered steps, and the expected step index. In the fixture, step 0 is on
+// screen 0, steps 1 to 3 are on screen 1, and steps 4 to 7 are on screen 3. 'where-it-lands' is step 2,
+// 'who-has-a-quay' is step 3 and 'how-deep' is step 4.
 test.each([
   ['the number of a screen leads to its first step', { screen: 1 }, {}, 1],
   ['a screen that has gone leads to what follows it', { screen: 2 }, {}, 4],

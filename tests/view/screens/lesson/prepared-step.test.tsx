@@ -17,13 +17,15 @@ test('a step’s game is set up once, while the learner is still on the previous
   const section = (await content.module('9.1'))!.sections[0]!;
   const steps = section.steps;
   const gameStepIndex = steps.findIndex(({ ask }) => ask?.kind === 'move');
-  const loadProtocol = vi.spyOn(protocolCatalog, getFixtureAsk(stepsFixture(), 'move').system.protocol);
+  // Setting up a game loads its protocol, so count the loads.
+  const protocolLoaderSpy = vi.spyOn(protocolCatalog, getFixtureAsk(stepsFixture(), 'move').system.protocol);
 
+  // Open the step before the game.
   history.replaceState(null, '', `/learn/9.1/two-harbours/#${steps[gameStepIndex - 1]!.id}`);
   await renderScreen(lessonScreen, { module: '9.1', section: 'two-harbours' }, fakeServices(content));
-  await waitFor(() => expect(loadProtocol).toHaveResolved());
+  await waitFor(() => expect(protocolLoaderSpy).toHaveResolved());
 
   fireEvent.click(screen.getByRole('button', { name: `Go to step ${gameStepIndex + 1}` }));
   await screen.findByRole('group', { name: 'Possible moves' });
-  expect(loadProtocol).toHaveBeenCalledOnce();
+  expect(protocolLoaderSpy).toHaveBeenCalledOnce();
 });

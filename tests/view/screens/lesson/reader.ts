@@ -28,6 +28,7 @@ export async function reloadSection(services: FakeServices, section = 'two-harbo
 export const findStepIndicator = (stepNumber: number): Promise<HTMLElement> =>
   screen.findByRole('img', { name: new RegExp(`^Step ${stepNumber} of`) });
 
+/** Reveals and grades one card per entry of `grades`, which are button names such as 'Got it'. */
 export async function gradeCards(services: FakeServices, ...grades: readonly string[]): Promise<void> {
   for (const grade of grades) {
     await press('Show answer');
@@ -36,13 +37,14 @@ export async function gradeCards(services: FakeServices, ...grades: readonly str
   }
 }
 
+/** Jumps past the remaining steps, gets both cards right, and waits until the section is saved. */
 export async function finishFixtureSection(services: FakeServices): Promise<void> {
   await press('Go to wrap-up');
   await gradeCards(services, 'Got it', 'Got it');
   await waitForSectionSaved();
 }
 
-/** The wrap-up's primary button only becomes a link once the log has been written. */
+/** Waits until the wrap-up's primary button is a link, which only happens once the log has been written. */
 export const waitForSectionSaved = (): Promise<void> =>
   waitFor(() => expect(document.querySelector('[data-foot] a[data-primary]')).not.toBeNull());
 

@@ -12,6 +12,7 @@ import { unwrapValue } from '#tests/support/stores.ts';
 beforeEach(() => history.replaceState(null, '', '/learn/9.1/two-harbours/#long-way'));
 
 const prompt = 'Does the old leader take the write?';
+/** A prediction question about the recorded run, asked before the rest of the run is shown. */
 const ask = {
   title: 'A leader without followers',
   prompt,
@@ -37,7 +38,7 @@ const createServices = (record: RecordedRun, question: { readonly ask?: typeof a
 
 const renderLesson = (services: FakeServices) =>
   renderScreen(lessonScreen, { module: '9.1', section: 'two-harbours' }, services);
-const press = (name: string) => fireEvent.click(screen.getByRole('button', { name }));
+const clickButton = (name: string) => fireEvent.click(screen.getByRole('button', { name }));
 
 test('a section shows a recorded run in full', async () => {
   await renderLesson(createServices(validRecord()));
@@ -63,12 +64,13 @@ test('the learner makes a prediction before the run continues, and the answer is
   await renderLesson(services);
   await screen.findByText(prompt);
   expect(screen.getByText('A leader without followers')).toBeTruthy();
-  // The record's own title may give the answer away.
+  // The recorded run's own title is hidden, because it may give the answer away.
   expect(screen.queryByText('The harbour is cut off')).toBeNull();
+  // "exceeded" comes from the part of the run that's hidden until the learner answers.
   expect(screen.queryByText('exceeded')).toBeNull();
   expect(screen.queryByText('Try it yourself')).toBeNull();
 
-  press('It waits');
+  clickButton('It waits');
   expect(screen.getByText('exceeded')).toBeTruthy();
   expect(document.activeElement?.textContent).toMatch(/^Correct\. It has no majority\. \w/);
   const readAnswers = async () =>

@@ -14,7 +14,7 @@ beforeEach(() => {
 });
 
 const openLesson = (hash = '') => openInNewHistoryEntry(services, hash);
-const press = async (name: string | RegExp) =>
+const clickFirstButton = async (name: string | RegExp) =>
   fireEvent.click((await screen.findAllByRole('button', { name }))[0] as Element);
 const readSectionRow = () => unwrapValue(services.progress.row('section', 'two-harbours'));
 const readNotes = async () => rowsToNotes(await unwrapValue(services.progress.rows('note')));
@@ -28,9 +28,10 @@ async function typeInto(label: RegExp, value: string) {
   fireEvent.blur(field);
 }
 
+/** Opens the lesson, bookmarks a paragraph, types `text` as its note, and waits until the note is saved. */
 async function addBookmark(text: string) {
   await openLesson();
-  await press('Bookmark a paragraph');
+  await clickFirstButton('Bookmark a paragraph');
   fireEvent.click(document.querySelector('button[aria-describedby=two-are-enough]')!);
   await waitForNotes('');
   await typeInto(/Your note/, text);
@@ -39,10 +40,10 @@ async function addBookmark(text: string) {
 
 test('"Skip section" finishes a section at once, and can be undone', async () => {
   await openLesson();
-  await press('Skip section');
+  await clickFirstButton('Skip section');
   expect(screen.getByText(/^You marked this section as known/)).toBeTruthy();
   await waitFor(async () => expect(await readSectionRow()).toMatchObject({ isRead: true, isSkipped: true }));
-  await press('Undo and read it');
+  await clickFirstButton('Undo and read it');
   expect(screen.getByRole('navigation', { name: 'Contents' })).toBeTruthy();
   await waitFor(async () => expect((await readSectionRow())?.isRead).toBe(false));
 });
@@ -51,15 +52,15 @@ test('a bookmark shows its note beside the paragraph, and removing it can be und
   await addBookmark('Ask the pilot');
   await openLesson(`#${(await readNotes())[0]?.key.split('#')[1]}`);
   expect(await screen.findByDisplayValue('Ask the pilot')).toBeTruthy();
-  await press('Remove');
+  await clickFirstButton('Remove');
   await waitForNotes();
-  await press('Undo');
+  await clickFirstButton('Undo');
   await waitForNotes('Ask the pilot');
 });
 
 test('the question about the learner’s own system is answered in place, and clearing the answer removes the note', async () => {
   await openLesson();
-  await press('Skip section');
+  await clickFirstButton('Skip section');
   await typeInto(/Your answer/, 'We have one quay');
   await waitForNotes('We have one quay');
   await openLesson('#your-system');
@@ -81,7 +82,7 @@ test('a note is found by search, and its text is escaped when it’s exported as
   await screen.findByText('“submarine” was not found anywhere. The results are only for “zanzibar”.');
   cleanup();
   await renderScreen(notesScreen, {}, services);
-  await press('Export as Markdown');
+  await clickFirstButton('Export as Markdown');
   await waitFor(() => expect(services.savedFiles).toHaveLength(1));
   const markdown = services.savedFiles[0]?.text ?? '';
   expect(markdown).toMatch(/^# Notes on Ferries\n\n## 9\\?\.1 Two harbours\n\n> .+\n\nZanzibar /);

@@ -69,6 +69,7 @@ test.each<[string, () => Promise<unknown>]>([
   await expect.poll(countReadSections).toBe(1);
 });
 
+// Each row has a position that was saved before the split, and the step number that it leads to in the second half.
 test.each([
   [{ screen: 3, step: 'letter-and-reply', stepIndex: 5 }, 2],
   [{ screen: 3 }, 1],

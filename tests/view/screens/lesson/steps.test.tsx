@@ -17,6 +17,7 @@ const content = fixtureContent(convertToSteps);
 const module = (await content.module('9.1'))!;
 const section = module.sections[0]!;
 const stepIds = section.steps.map(({ id }) => id);
+/** The names of the buttons that solve the board step, in order. */
 const solution = (getFixtureAsk({ section }, 'move').solution ?? []).map(({ sentence }) => sentence);
 
 let services: FakeServices;
@@ -87,6 +88,7 @@ test('a digit chooses an option, but only once, and the correct and chosen optio
   await openLesson();
   const options = within(screen.getByRole('group', { name: 'Your answer' })).getAllByRole('button');
   const wrongIndex = options.findIndex(({ textContent }) => textContent.startsWith('One'));
+  // Press the wrong option's digit, and then the other one's, which must be ignored.
   for (const index of [wrongIndex, 1 - wrongIndex]) fireEvent.keyDown(document.body, { key: String(index + 1) });
   expect(options.map(({ textContent }) => textContent).toSorted()).toEqual(['Correct: Two', 'Wrong: One']);
   await waitFor(async () => expect(await readAnswers()).toEqual(['two-harbours#step:how-many false']));
@@ -276,6 +278,7 @@ test('the one-page view has every step with its answer and sources, and leads ba
   await openLesson('#one-page');
   await press('Go to flashcards');
   await screen.findByText('From memory · 1 of 2');
+  // Screen 5 is the one with the cards.
   await waitForSavedPosition({ screen: 5 });
   expect(await readAnswers()).toEqual([]);
 });
@@ -304,6 +307,7 @@ test('the printout, search and quotations include every step with its answer', a
 
 const readNotes = async () => rowsToNotes(await unwrapValue(services.progress.rows('note')));
 
+/** Types a note into the bookmark that was just added, and waits until the note is saved. */
 async function writeNote(text: string): Promise<void> {
   const field = await screen.findByRole<HTMLTextAreaElement>('textbox', { name: /Your note/ });
   await waitFor(async () => expect(await readNotes()).toHaveLength(1));

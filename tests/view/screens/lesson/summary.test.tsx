@@ -57,7 +57,7 @@ async function loadModel() {
 const findTakeawayHeading = () => screen.findByRole('heading', { level: 1, name: TAKEAWAY });
 const getLinkPath = (name: string | RegExp) => screen.getByRole('link', { name }).getAttribute('href');
 
-test('the cards lead to a single wrap-up, with the summary, further offers and the next action, but no score', async () => {
+test('the cards lead to a single wrap-up, with the summary, optional extras and the next action, but no score', async () => {
   await openInNewHistoryEntry(services);
   await press('One', 'Go to step 8', 'Next');
   await screen.findByText('From memory · 1 of 2');
@@ -102,6 +102,7 @@ test('a wrap-up with a concept card omits the takeaway and the points that repea
   services = fakeServices(
     fixtureContent((fixture) => {
       convertToStepsWithSummary(fixture);
+      // `repeatsCard` counts from 1, so it's the first point that repeats the card.
       Object.assign(fixture.section.summary!, { points, repeatsCard: [1] });
       const summary = { problem: 'A sound.', remedy: 'A ferry.', catch: 'Fog.' };
       Object.assign(fixture.concepts[0]!, { summary, endsSection: 'two-harbours' });
@@ -161,11 +162,13 @@ test('a missed step has a hollow progress dot, and is offered again until it’s
 
 test('a correct second try doesn’t clear a miss, and the log keeps the miss even if the step is asked again', async () => {
   const model = await loadModel();
+  // `true` means that the learner has another try.
   model.answerStep(firstStep, wrongAnswer, true);
   model.answerStep(firstStep, correctAnswer);
   expect(listStepsToRepeat(model.state.value)).toEqual([0]);
   model.askAgain(firstStep);
   model.answerStep(firstStep, correctAnswer);
+  // `retry` flushes the write queue, so this waits for any pending writes.
   await model.retry();
   expect(await readLoggedVerdicts()).toEqual([false]);
 });

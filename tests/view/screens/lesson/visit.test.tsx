@@ -70,6 +70,7 @@ test('a visit is discarded if its section has changed, but the position and answ
 test('a corrupt visit record is ignored', async () => {
   await leaveHalfDone();
   const key = 'quorum.visit.section two-harbours';
+  // Cut off the end of the saved JSON.
   localStorage.setItem(key, localStorage.getItem(key)!.slice(0, -9));
   expect((await loadModel()).state.records['who-has-a-quay']?.draft).toBeUndefined();
 });
@@ -143,6 +144,7 @@ test('the one-page view resumes at the step that was at the top of the viewport'
   await openInNewHistoryEntry(services);
   await press('Read as one page');
   await screen.findByRole('button', { name: 'Step by step' });
+  // Put 'how-deep' at the top of the viewport, and every other element far below it.
   vi.spyOn(Element.prototype, 'getBoundingClientRect').mockImplementation(function (this: Element) {
     return new DOMRect(0, this.id === 'how-deep' ? 0 : 5000);
   });

@@ -17,12 +17,13 @@ async function createServicesAfterReading(...sections: readonly string[]): Promi
   }
   return services;
 }
-const press = (name: string) => fireEvent.click(screen.getByRole('button', { name }));
+const clickButton = (name: string) => fireEvent.click(screen.getByRole('button', { name }));
 const getQuestionText = () => screen.getByRole('heading', { level: 1 }).textContent;
+/** Chooses the correct option, submits it, and moves on to the next question. */
 function answerCorrectly() {
   fireEvent.click(screen.getByRole('radio', { name: /Engines ahead now/ }));
-  press('Submit');
-  press('Next');
+  clickButton('Submit');
+  clickButton('Next');
 }
 
 test('a learner who has read nothing is sent to the sections', async () => {
@@ -37,9 +38,9 @@ test('a deeper section’s questions are asked once it has been read, and a miss
   await screen.findByText(/^Question 1 of 2 · not scored$/);
   expect(['Who can hear a horn?', 'What appears on radar?']).toContain(getQuestionText());
   fireEvent.click(screen.getByRole('radio', { name: /Engines astern now/ }));
-  press('Submit');
+  clickButton('Submit');
   expect(await screen.findByText(/It comes back tomorrow/)).toBeTruthy();
-  press('Next');
+  clickButton('Next');
   answerCorrectly();
   expect(screen.getByRole('heading', { name: '1 of 2 right' })).toBeTruthy();
   expect(await screen.findByText(/^1 question will come back tomorrow/)).toBeTruthy();
@@ -51,7 +52,7 @@ test('a deeper section’s questions are asked once it has been read, and a miss
   await waitFor(async () => expect(await readGrades()).toEqual(['again']));
 });
 
-test('the next five questions are different ones, even after a reload', async () => {
+test('the next round starts with a question that the last round didn’t ask, even after a reload', async () => {
   const content = fixtureContent((fixture) => {
     addDeeperSection(fixture);
     const hornItem = fixture.items.find(({ prompt }) => prompt === 'Who can hear a horn?')!;
@@ -91,11 +92,11 @@ test('a reload keeps the question, its answer and the result', async () => {
   fireEvent.click(screen.getByRole('radio', { name: /Engines astern now/ }));
   await reload();
   await screen.findByRole('radio', { name: /Engines astern now/, checked: true });
-  press('Submit');
+  clickButton('Submit');
   await reload();
   await screen.findByRole('button', { name: 'Next' });
   expect(getQuestionText()).toBe(firstQuestion);
-  press('Next');
+  clickButton('Next');
   answerCorrectly();
   await reload();
   await screen.findByRole('heading', { name: '1 of 2 right' });
@@ -105,7 +106,7 @@ test('a round restarts if an update has changed one of its questions', async () 
   const services = await createServicesAfterReading('in-the-fog');
   await renderScreen(mixedScreen, {}, services);
   fireEvent.click(await screen.findByRole('radio', { name: /Engines astern now/ }));
-  press('Submit');
+  clickButton('Submit');
   cleanup();
   const content = fixtureContent((fixture) => {
     addDeeperSection(fixture);
