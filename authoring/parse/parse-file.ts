@@ -62,8 +62,9 @@ export function parseContentFile<Value, Entry>(
   const { value, errors, gaps } = resolveAndValidate(file.text, json.value, schema, context);
   const extract = () => entriesOf({ value, file: file.path, path: '' }, context);
   const extracted = errors.length + gaps.length === 0 ? extract() : tryDespiteParseGaps(extract);
-  if (!extracted)
+  if (!extracted) {
     return { ...unreadableResult, json: json.value, ignored: duplicateKeyIssues, issues: errors.map(withFilePath) };
+  }
   // Drop the issues that may only be side effects of a gap.
   const issues = findReliableIssues(() => extracted.issues ?? [], 'entry', gaps.map(withFilePath));
   return {

@@ -79,8 +79,9 @@ function CurrentPage({ services, navigation, firstPage }: AppProps) {
       const interruptedActivity = /^.practise.(mixed|drills)/.test(lastSettledPath.current)
         ? 'questions'
         : /^.(review|check)/.exec(lastSettledPath.current)?.[1];
-      if (lastNavigation?.isNewEntry && interruptedActivity && fragment)
+      if (lastNavigation?.isNewEntry && interruptedActivity && fragment) {
         navigation.setEntryState(CAME_FROM, interruptedActivity);
+      }
       lastSettledPath.current = targetPath;
       setCameFrom(navigation.entryState(CAME_FROM));
     }

@@ -78,8 +78,9 @@ test('on a phone, a step’s footer buttons are spaced apart, and each label fit
     }),
   );
   expect(buttonMetrics.map(({ lines }) => lines)).toEqual([1, 1, 1]);
-  for (const [i, { left }] of buttonMetrics.slice(1).entries())
+  for (const [i, { left }] of buttonMetrics.slice(1).entries()) {
     expect(left - buttonMetrics[i]!.right).toBeGreaterThanOrEqual(12);
+  }
 });
 
 test('the Done button is centred at the end of a review', async ({ page }) => {
