@@ -9,6 +9,7 @@ const folder = join(root, 'content/schemas');
 
 test('installing packages in a clone generates the same editor schemas that the build uses', () => {
   rmSync(folder, { recursive: true, force: true });
+  // If this variable is set, `prepare.mjs` assumes that Quorum is being installed as a package, not in a clone.
   const env = { ...process.env, npm_package_resolved: undefined };
   execFileSync(process.execPath, ['build/commands/prepare.mjs'], { cwd: root, env });
 

@@ -27,7 +27,7 @@ export function findGuidColumn({ headers, names }: CardTable): number {
   return declaredColumn >= 0 ? declaredColumn : names.findIndex((name) => findColumnRole(name) === 'guid');
 }
 
-/** Lists every column except those for the GUID, note type, deck and tags. */
+/** Lists every column except the GUID column and any that the headers declare as the note type, deck or tags. */
 export function listFieldColumns(table: CardTable): readonly number[] {
   const metadataColumns = (['notetype', 'deck', 'tags'] as const).map((role) => getDeclaredColumn(table.headers, role));
   metadataColumns.push(findGuidColumn(table));
@@ -54,7 +54,7 @@ interface ColumnEvidence {
   readonly namedQuestion: number | undefined;
   readonly namedAnswer: number | undefined;
   readonly namedTags: number | undefined;
-  /** Returns a column's non-empty cells in the sample. */
+  /** Returns a column's non-empty cells in the sample, each cut to its last 500 characters. */
   readonly getCells: (column: number) => readonly string[];
   /** Whether at least half of a column's cells in the sample are non-empty. */
   readonly isMostlyFilled: (column: number) => boolean;
@@ -72,7 +72,7 @@ export function guessColumns(table: CardTable, sample: readonly SourceRow[]): Co
   return { ...columns, answer, remark: table.names.findIndex((name) => findColumnRole(name) === 'remark') };
 }
 
-/** The guess for a table without multiple-choice questions. */
+/** Guesses the mapping, ignoring any multiple-choice options. `guessColumns` adjusts the result for those. */
 export function guessPlainColumns(table: CardTable, sample: readonly SourceRow[]): ColumnMapping {
   const fieldColumns = listFieldColumns(table);
   const getCells = (column: number) => dropBlankCells(sample.map(({ cells }) => cells[column]?.slice(-500) ?? ''));

@@ -25,7 +25,7 @@ test('reading progress loads neither the reducers nor the scheduler nor zod', ()
   ).toEqual([]);
 });
 
-test('appending loads the reducers, but it loads the scheduler (FSRS) only when a card is graded', () => {
+test('appending statically imports the reducers, but not the scheduler (FSRS)', () => {
   const loadedFiles = findLoadedFiles('src/device/storage/append-events.ts');
   expect(loadedFiles.has('src/study/progress/projections/projections.ts')).toBe(true);
   expect(loadedFiles.has('src/study/scheduling/fsrs.ts')).toBe(false);

@@ -119,8 +119,9 @@ function parsePassage(passage: Passage): readonly RawCard[] {
   if (!remainingBlocks.some((block) => containsCloze(block.maskedText) || findHighlights(block).length > 0)) {
     return inlineCards;
   }
-  // Releases up to 1.1.0 also turned the text between two `==` comparisons into a cloze.
   const question = convertToClozes(remainingBlocks, findHighlights);
+  // Releases up to 1.1.0 also turned the text between two `==` comparisons into a cloze. A re-import needs their
+  // version of the question to recognise the cards that they created.
   const legacyQuestion = convertToClozes(remainingBlocks, findEqualsPairs);
   return [
     ...inlineCards,
@@ -169,7 +170,7 @@ function convertToClozes(blocks: Passage, findMatches: typeof findHighlights): s
     const chunks: string[] = [];
     let copiedUpTo = 0;
     for (const { 0: matchedText, 1: inside = '', 2: hint, 3: footnoteNumber, index } of findMatches(block)) {
-      // The match is from `maskedText`, so take the real text from `words`, skipping the opening `==`.
+      // The match is from `maskedText`, so take the cloze's real text from `words`, skipping the opening `==`.
       const clozeText = insertClozeBreaks(block.words.slice(index + 2, index + 2 + inside.length));
       const hintSuffix = hint ? `::${insertClozeBreaks(hint.replaceAll('\0', ''))}` : '';
       clozeCount = Math.min(clozeCount + 1, 999);

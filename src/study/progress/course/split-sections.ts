@@ -9,7 +9,7 @@ import type { PromptRow, SectionRow } from '#study/progress/projections/rows.ts'
 /** A prompt is logged under this key when a learner finishes only the first half of a split section. */
 export const firstHalfPromptKey = (section: string): string => `first-half:${section}`;
 
-/** Marks a section's second half as read if the learner finished the section before it was split. */
+/** If the learner finished a section before it was split, gives its second half a copy of that section's row. */
 export function addSecondHalfRows<Row extends SectionRow>(
   storedRows: readonly Row[],
   modules: readonly ModuleSummary[],

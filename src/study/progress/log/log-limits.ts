@@ -3,7 +3,7 @@ import type { EventBody, WritingEdit } from './event.ts';
 /** The maximum length of an event, as a line of JSON. It's far more than anyone types in one answer. */
 export const MAX_EVENT_CHARACTERS = 100_000;
 
-/** The maximum length of the text that a learner can write for one side of a card. */
+/** The maximum length of the text that a learner can write for one side of a card, or for its tags. */
 export const MAX_OWN_WORDS_CHARACTERS = 5000;
 
 /** The maximum length of an ID, key or field name. */

@@ -26,7 +26,7 @@ test('however many times and from whichever tabs the journal is moved to the log
       // Only the length of `alreadyWritten` matters. It's the number of entries that are moved to the log beforehand.
       const writtenEntries = entries.slice(0, alreadyWritten.length);
       for (const entry of writtenEntries) await moveEntryToLog(services, entry);
-      // Simulate a tab that wrote these entries, but was closed before it could remove them from the journal.
+      // Another tab moves the same entries again, which mustn't write them twice.
       for (const entry of writtenEntries) await moveEntryToLog(reloadedTab, entry);
       await Promise.all([moveJournalToLog(services), moveJournalToLog(reloadedTab)]);
       expect((await readLog(services)).map((event) => 'concept' in event && event.concept)).toEqual(concepts);
