@@ -181,7 +181,11 @@ const controls: Record<string, AnswerControl> = {
       await optionRow(page, 2).waitFor();
       await page.keyboard.press('Space');
       await expect(primaryButton(page)).toHaveCount(0);
+      // The page only learns of the new preference in its next frame. An earlier answer would play the whole run first.
+      const resumeButton = buttonNamed(page, 'Resume the cluster');
+      await expect(resumeButton).toBeAttached();
       await page.emulateMedia({ reducedMotion: 'reduce' });
+      await expect(resumeButton).not.toBeAttached();
     },
     keys: ['Enter', '2'],
     clicks: (page) => [optionRow(page, 2)],
