@@ -143,7 +143,14 @@ test('src/view/screens only contains folders that have a screen', () => {
   ).toEqual([]);
 });
 
-test('the table in the architecture doc matches the current rules', () => {
+test('the architecture doc has a generated folder table, and says where the import rules are', () => {
+  const text = readFileSync(ARCHITECTURE_DOC_PATH, 'utf8');
+  const { owns } = folderRules['base']!;
+  expect(updateFolderTable(text.replace(owns, 'something else'))).toContain(`| \`src/base\` | ${owns} |\n`);
+  expect(text).toContain('tools/import-rules/import-rules.ts');
+});
+
+test('the table in the architecture doc matches the current folders', () => {
   // Ignore whitespace and the length of a table's divider lines, because the formatter controls both.
   const stripFormatting = (markdown: string) => markdown.replaceAll(/\s/g, '').replaceAll(/-{3,}/g, '---');
   const text = readFileSync(ARCHITECTURE_DOC_PATH, 'utf8');

@@ -1,6 +1,6 @@
 /**
  * Defines which folders and packages each folder may import. This is the single source of truth for these rules.
- * `tests/architecture/imports.test.ts` checks them, and `npm run rules` copies them into docs/architecture.md.
+ * `tests/architecture/imports.test.ts` checks them, and `npm run rules` lists the folders in docs/architecture.md.
  */
 
 interface FolderRule {
