@@ -49,18 +49,19 @@ const releaseSteps: readonly ReleaseStep[] = [
   {
     name: 'samples of the guides',
     tests: /^tests\/docs\/how-to\./,
-    covers: /^(docs\/(how-to\/|writing-content)|authoring\/|src\/(content|simulation|study\/(assessment|drills))\/)/,
+    covers:
+      /^(docs\/(how-to\/|writing-content)|examples\/(?!(module|moon)\/)|authoring\/|src\/(content|simulation|study\/(assessment|drills))\/)/,
   },
   {
     name: 'an added module',
     tests: /^tests\/docs\/added-module\./,
     covers:
-      /^(examples\/module\/|authoring\/lint\/|docs\/how-to\/add-a-module\.|build\/(compiled-content|content-from-disk)\.|tests\/(support\/(pinned-|course-index\.|every-test\.)|authoring\/(brief|course-on-disk)\.))/,
+      /^(examples\/(module|section)\/|authoring\/lint\/|docs\/how-to\/add-a-module\.|build\/(compiled-content|content-from-disk)\.|tests\/(support\/(pinned-|course-index\.|every-test\.)|authoring\/(brief|course-on-disk)\.))/,
   },
   {
     name: 'other courses',
     tests: /^tests\/long\/(another-course|released-courses)\./,
-    covers: /^(authoring|build|examples|src\/content|src\/view\/screens\/(lesson|puzzles|outages))\//,
+    covers: /^(authoring|build|examples\/(module|moon)|src\/content|src\/view\/screens\/(lesson|puzzles|outages))\//,
   },
   { name: 'every engine: webkit', ...everyEngineFiles },
   { name: 'every engine: firefox', ...everyEngineFiles },

@@ -161,6 +161,9 @@ test.each([
   ['src/view/screens/today/today.module.css', ['whole walks']],
   ['tests/long/keys.ts', ['the screen reader']],
   ['examples/module/module.json', ['an added module', 'other courses']],
+  ['examples/moon/track.json', ['other courses']],
+  ['examples/puzzle/two-crowns.json', ['samples of the guides']],
+  ['examples/section/check/one-day-each.json', ['samples of the guides', 'an added module']],
   ['tests/support/pinned-course.ts', ['an added module']],
   ['docs/how-to/add-a-drill.md', ['samples of the guides']],
 ])('a change to %s lists the release steps that it affects', (file, releaseSteps) => {

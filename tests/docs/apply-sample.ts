@@ -1,19 +1,15 @@
-import { appendFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import type { CodeBlock } from './code-blocks.ts';
 
 /**
  * Applies a guide's code sample to a copy of the repository, as a reader would. A `diff` edits an existing file. Any
- * other sample creates its file, or is appended to the file that an earlier sample created.
+ * other sample creates its file.
  */
 export function applySample(root: string, { language, file, text }: CodeBlock): void {
   if (file === undefined) return;
   const path = join(root, file);
-  if (language === 'diff') writeFileSync(path, applyDiff(readFileSync(path, 'utf8'), text));
-  else {
-    mkdirSync(dirname(path), { recursive: true });
-    appendFileSync(path, text);
-  }
+  writeFileSync(path, language === 'diff' ? applyDiff(readFileSync(path, 'utf8'), text) : text);
 }
 
 /**

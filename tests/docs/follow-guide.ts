@@ -6,7 +6,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { dirname, join, resolve } from 'node:path';
+import { basename, dirname, join, resolve } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { expect } from 'vitest';
 import type { Course } from '#authoring/course.ts';
@@ -93,9 +93,20 @@ async function followBlock(repoCopy: string, block: CodeBlock, previousOutput: s
   const outputs = [];
   for (const command of lines) {
     expect(findCommandError(repoCopy, command), command).toBeNull();
-    if (!isLongRunningCommand(command)) outputs.push(await runGuideCommand(repoCopy, command));
+    if (command.startsWith('cp ')) copyExample(repoCopy, command);
+    else if (!isLongRunningCommand(command)) outputs.push(await runGuideCommand(repoCopy, command));
   }
   return outputs.join('');
+}
+
+/**
+ * Carries out `cp <file> <folder>` or `cp -R <folder> <folder>`. A reader on Windows can run these in PowerShell, but
+ * Node starts `cmd.exe` there, which has no `cp`.
+ */
+function copyExample(repoCopy: string, command: string): void {
+  const [, recursiveFlag, source, folder] = /^cp (-R )?(\S+) (\S+)$/.exec(command) ?? [];
+  if (source === undefined || folder === undefined) throw new Error(`${command} must name one source and one folder.`);
+  cpSync(join(repoCopy, source), join(repoCopy, folder, basename(source)), { recursive: recursiveFlag !== undefined });
 }
 
 /** Runs a command as a reader would, and returns its output. Throws if the command fails. */

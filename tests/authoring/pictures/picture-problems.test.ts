@@ -4,7 +4,6 @@ import { findPictureWarnings } from '#authoring/lint/picture-rules.ts';
 import { findPictureProblems } from '#authoring/pictures/picture-problems.ts';
 import { picture as pictureSchema } from '#content/figures/picture.ts';
 import { step as stepSchema } from '#content/lessons/step.ts';
-import { findCodeBlocks } from '#tests/docs/code-blocks.ts';
 import { parseFixture, type CourseFixture } from '../fixture.ts';
 import { getFixtureAsk, getFixtureStep, lintStepsAfter, stepsFixture } from '../steps-fixture.ts';
 
@@ -41,10 +40,8 @@ const buildServers = (...ids: string[]) => ids.map((id) => ({ id, label: id.toUp
 test('the guides have a valid example of every kind of picture, and of a step', () => {
   expect(Object.keys(examplesByKind)).toEqual(pictureSchema.options.map(({ shape }) => shape.kind.value));
   for (const picture of Object.values(examplesByKind)) expect(findStepProblems({ picture })).toEqual([]);
-  const sectionExample = findCodeBlocks(readFileSync('docs/writing-content.md', 'utf8')).find(
-    ({ language }) => language === 'json',
-  );
-  const { steps } = JSON.parse(sectionExample!.text) as { steps: object[] };
+  const sectionExample = readFileSync('examples/section/sections/one-day-each.json', 'utf8');
+  const { steps } = JSON.parse(sectionExample) as { steps: object[] };
   expect(steps.map(findStepProblems)).toEqual([[], []]);
   const asks = readGuideExamples('write-a-step');
   expect(asks).toHaveLength(2);
