@@ -1,5 +1,14 @@
 import { expect, test } from 'vitest';
-import { selectScenes } from '#tools/screenshots/all-scenes.ts';
+import { allScenes, selectScenes } from '#tools/screenshots/all-scenes.ts';
+import { matchRoute, routes } from '#view/app/routes.ts';
+
+/** These URLs show screens that now have another URL. */
+const LEGACY_ROUTES = ['/design/incidents/', '/design/incidents/:id/'];
+
+test('every screen has a scene', () => {
+  const shownRoutes = new Set(allScenes.map(({ path }) => matchRoute(`/${path.replace(/[?#].*/, '')}`)?.route));
+  expect(routes.filter((route) => !shownRoutes.has(route)).map(({ path }) => path)).toEqual(LEGACY_ROUTES);
+});
 
 test.each([
   'step-predict',
