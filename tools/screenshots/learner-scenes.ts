@@ -29,6 +29,13 @@ async function takeNote(page: Page): Promise<void> {
 export const learnerScenes: readonly ScreenshotScene[] = [
   { name: 'attempt-answer', path: 'check/5.1/', study: failCheck('answers'), readyText: 'See the lesson' },
   { name: 'attempt-retry', path: 'check/5.1/', study: failCheck('retry'), readyText: 'Retry 1 of 3' },
+  {
+    name: 'today-updated',
+    path: '',
+    study: noExtraStudy,
+    prepare: async (page) => void (await page.addInitScript(() => localStorage.removeItem('quorum.seen-update-notes'))),
+    readyText: /^What’s new$/,
+  },
   { name: 'today-passed', path: '', study: passAllChecks, readyText: 'See where you stand' },
   { name: 'course-end', path: 'you/finished/', study: passAllChecks, readyText: 'Next steps' },
   {
