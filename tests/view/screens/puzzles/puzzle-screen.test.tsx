@@ -992,3 +992,20 @@ test('the board repeats a round’s change until the first move', async () => {
   await press(/^Customer pays 20/);
   await waitFor(() => expect(screen.queryByText(/^In this round/)).toBeNull());
 });
+
+test('Retry reads the log again if that had failed', async () => {
+  await predictAndStart();
+  await solveFirstRound();
+  await waitFor(async () => expect((await readLastEvent())?.kind).toBe('puzzleSolved'));
+  const fault = { on: true };
+  const rows: typeof services.progress.rows = async (kind) =>
+    fault.on ? { ok: false, error: { kind: 'lost' } } : services.progress.rows(kind);
+  const model = createPuzzleModel({ ...services, progress: { ...services.progress, rows } }, fixturePuzzle);
+  await model.load('');
+  await model.retry();
+  expect(model.state.value.error).toEqual({ kind: 'lost' });
+  fault.on = false;
+  await model.retry();
+  expect(model.state.value.error).toBeNull();
+  expect(model.isSolved(fixturePuzzle.rounds[0]!)).toBe(true);
+});
