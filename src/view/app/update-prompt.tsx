@@ -40,7 +40,7 @@ export function UpdatePrompt({ updates }: { readonly updates: Pick<AppUpdates, '
   const isSwitching = step === 'switching' || step === 'slow';
   if (isClosed) return null;
   return (
-    <aside class={styles.prompt} aria-label="New version" data-step={step}>
+    <aside class={styles.prompt} aria-label="New version" data-update-step={step}>
       <span role="status">{messages[step]}</span>
       {step === 'wouldLose' && <Button onClick={() => void accept(updates.applyAnyway)}>Reload and lose them</Button>}
       <Button variant="go" isDisabled={isSwitching} onClick={() => void accept(updates.apply)}>
