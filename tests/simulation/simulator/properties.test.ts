@@ -73,11 +73,11 @@ describe('properties of the simulator', () => {
   it('if histories are not compared, worlds that differ only in their history have the same key', () => {
     const keyWithoutHistory = createWorldKeyFunction({ ...config, comparesHistory: false });
     const world = initialWorld(config);
-    const worldAfterRequest = lastState(playPicks([0]));
-    expect(keyWithoutHistory({ ...world, history: worldAfterRequest.history })).toBe(keyWithoutHistory(world));
-    expect(createWorldKeyFunction(config)({ ...world, history: lastState(playPicks([2])).history })).toBeTypeOf(
-      'string',
-    );
+    const { history } = listPossibleMoves(config, world)
+      .map((_, index) => lastState(playPicks([index])))
+      .find((nextWorld) => nextWorld.history.length > 0)!;
+    expect(keyWithoutHistory({ ...world, history })).toBe(keyWithoutHistory(world));
+    expect(system.key({ ...world, history })).not.toBe(system.key(world));
   });
 
   it('without faults and requests, nothing can happen', () => {

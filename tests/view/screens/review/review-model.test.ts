@@ -124,7 +124,7 @@ test('undo never reverts an answer from an earlier review', async () => {
 });
 
 test('an undo after the study day has ended still removes the grade from the day on which it was given', async () => {
-  const { services, model } = await setUpReview(1);
+  const { services } = await setUpReview(1);
   // The clock starts at noon in Berlin, and the study day ends sixteen hours later.
   services.advanceTime({ ms: 16 * 3_600_000 - 1000 });
   const lateReview = await openReview(services);
@@ -134,7 +134,7 @@ test('an undo after the study day has ended still removes the grade from the day
   await settle();
   expect((await readCardRows(services)).get('watch-1')?.memory ?? null).toBeNull();
   expect((await unwrapValue(services.progress.rows('day'))).every(({ graded }) => graded === 0)).toBe(true);
-  expect(model.state.value.error).toBeNull();
+  expect(lateReview.state.value.error).toBeNull();
 });
 
 test('two quick taps on Undo never undo the same grade twice', async () => {
@@ -193,7 +193,7 @@ test('an answer that couldn’t be saved is reported, and is saved exactly once 
 });
 
 test('if the buttons’ due days can’t be read, the learner can try again, and the error disappears', async () => {
-  const { services, model } = await setUpReview(2);
+  const { services } = await setUpReview(2);
   const fault = { on: false };
   const dueCounts: typeof services.progress.dueCounts = async (...dayRange) =>
     fault.on ? { ok: false, error: { kind: 'lost' } } : services.progress.dueCounts(...dayRange);
@@ -207,7 +207,7 @@ test('if the buttons’ due days can’t be read, the learner can try again, and
   expect(flakyReview.state.value.error).toBeNull();
   await revealAndGrade(flakyReview, 'good');
   expect(getOpenCardId(flakyReview)).toBeUndefined();
-  expect(model.state.value.error).toBeNull();
+  expect(flakyReview.state.value.error).toBeNull();
 });
 
 test.each([1, 3])('a card that stayed open for %i days counts its interval from the tap', async (days) => {
