@@ -63,6 +63,16 @@ export function resolveCommit(commit: string): string | undefined {
   }
 }
 
+/** Returns the newest release that came before this commit, or before the working tree if no commit is given. */
+export function findPreviousRelease(commit?: string): string | undefined {
+  if (resolveCommit(commit ?? 'HEAD') === undefined) return undefined;
+  const ancestors = runCommand(repositoryRoot, 'git', 'rev-list', commit ?? 'HEAD').split('\n');
+  return [LAST_RELEASE, ...OLDER_RELEASES].find((release) =>
+    // The list starts with the commit itself.
+    ancestors.slice(commit === undefined ? 0 : 1).some((hash) => hash.startsWith(release)),
+  );
+}
+
 /** Returns a folder with the commit's source files, extracting them on the first call. */
 export function ensureCommitSources(commit: string): string {
   const hash = resolveCommitOrThrow(commit);

@@ -18,6 +18,7 @@ import { benchSize } from './size.bench.ts';
 import { benchSync } from './sync.bench.ts';
 import { benchBoard } from './table.bench.ts';
 import { benchTaps } from './taps.bench.ts';
+import { benchUpdate } from './update.bench.ts';
 
 /** All the benchmarks by name, in the order they run. */
 export const allBenchmarks: Readonly<Record<string, Benchmark>> = {
@@ -25,6 +26,7 @@ export const allBenchmarks: Readonly<Record<string, Benchmark>> = {
   pages: benchPages,
   relaunch: benchRelaunch,
   'long-log': benchLongLog,
+  update: benchUpdate,
   grading: benchGrading,
   table: benchBoard,
   taps: benchTaps,

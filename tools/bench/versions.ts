@@ -30,6 +30,8 @@ export interface BenchSite {
   readonly name: string;
   /** The folder with the built site. */
   readonly root: string;
+  /** The commit that the site was built from. It's absent for the working tree. */
+  readonly commit?: string;
 }
 
 /**
@@ -43,6 +45,6 @@ export function prepareBenchSites(bench: BenchContext, defaultCommit: string = L
   return [
     { name: THIS_VERSION_NAME, root },
     ...copies,
-    ...commits.map(({ name }) => ({ name, root: ensureCommitSite(name) })),
+    ...commits.map(({ name }) => ({ name, root: ensureCommitSite(name), commit: name })),
   ];
 }
