@@ -1,7 +1,9 @@
 /** Tests the note on Today that explains an update. `tests/long/last-release.spec.ts` covers it with a real update. */
 import type { Locator, Page } from '@playwright/test';
-import { expect, open, test } from '../support/app-test.ts';
+import { expect, open } from '../support/app-test.ts';
+import { test } from '../support/devices-test.ts';
 import { restoreStudiedWeeks, seedStudiedWeeks } from '../support/studied-weeks.ts';
+import { joinSync } from '../support/syncing.ts';
 
 test.use({ viewport: { width: 360, height: 740 }, serviceWorkers: 'block', reducedMotion: 'reduce' });
 
@@ -52,4 +54,17 @@ test('the note loads late without shifting the layout or covering the button, an
   await expect(findNote(page)).toHaveCount(0);
   await expect(page.getByRole('heading', { level: 1 })).toBeFocused();
   expect(await readSeenIds(page)).toBe('["bridge","ferry"]');
+});
+
+test('the sync status doesn’t push the note off the screen', async ({ page, site, code }) => {
+  await seedStudiedWeeks(page, site.url);
+  await joinSync(page, code);
+  await page.addInitScript((key) => localStorage.removeItem(key), SEEN_KEY);
+  await page.route('**/content/update-notes-*.json', (route) => route.fulfill({ json: { notes } }));
+  await open(page, '');
+  const syncStatus = page.getByRole('link', { name: /^Synced/ });
+  const { y, height } = (await syncStatus.boundingBox())!;
+  // The status now ends at the bottom of the screen, which leaves no room below it.
+  await page.setViewportSize({ width: 360, height: Math.ceil(y + height) });
+  await expect(findNote(page).getByRole('heading')).toBeInViewport({ ratio: 1 });
 });

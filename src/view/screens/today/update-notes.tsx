@@ -30,7 +30,7 @@ export function UpdateNotesPanel({ notes }: UpdateNotesPanelProps): VNode | null
 function NotesPanel({ notes, retiredCount }: UpdateNotesPanelProps & { readonly retiredCount: number }): VNode {
   const headingId = useId();
   const panelRef = useRef<HTMLElement>(null);
-  useLayoutEffect(() => keepBelowButtons(panelRef.current), []);
+  useLayoutEffect(() => keepBelowPrimaryButton(panelRef.current), []);
   useLayoutEffect(() => announce('Quorum has been updated. See What’s new on this page.'), []);
   const dismiss = (): void => {
     // Move focus explicitly, because this may be the learner's first input, and focus recovery only starts after that.
@@ -54,21 +54,17 @@ function NotesPanel({ notes, retiredCount }: UpdateNotesPanelProps & { readonly 
 }
 
 /**
- * Keeps the sticky panel from covering the buttons above it. It sets `--overhang` to how far the panel would stick out
- * of the viewport if placed below them, with the page scrolled to the top (negative if it fits). Returns a cleanup
+ * Keeps the sticky panel from covering Today's primary button. It sets `--overhang` to how far the panel would stick out
+ * of the viewport if placed below the button, with the page scrolled to the top (negative if it fits). Returns a cleanup
  * function.
  */
-function keepBelowButtons(panel: HTMLElement | null): (() => void) | undefined {
+function keepBelowPrimaryButton(panel: HTMLElement | null): (() => void) | undefined {
   const page = panel?.closest('main');
   if (!panel || !page) return undefined;
   const measure = (): void => {
-    // `data-print=no` picks out the links that `Button` renders, because ordinary links don't have it.
-    const bottomsPx = [...page.querySelectorAll('button, a[data-print=no]')]
-      .filter((button) => panel.previousElementSibling?.contains(button))
-      .map((button) => button.getBoundingClientRect())
-      .filter(({ top }) => top + scrollY < innerHeight)
-      .map(({ bottom }) => bottom + scrollY);
-    panel.style.setProperty('--overhang', `${Math.max(0, ...bottomsPx) + panel.offsetHeight - innerHeight}px`);
+    const buttonRect = page.querySelector('[data-primary]')?.getBoundingClientRect();
+    const bottomPx = buttonRect && buttonRect.top + scrollY < innerHeight ? buttonRect.bottom + scrollY : 0;
+    panel.style.setProperty('--overhang', `${bottomPx + panel.offsetHeight - innerHeight}px`);
   };
   const cleanups = [observeSize(page, measure), onWindowEvents({ resize: measure })];
   return () => cleanups.forEach((cleanup) => cleanup());
