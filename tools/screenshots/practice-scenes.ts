@@ -155,6 +155,16 @@ const reviewManyCards: NonNullable<ScreenshotScene['study']> = async (learner, c
   await learner.review('good');
 };
 
+/** The learner missed two cards on partial failure yesterday and today, and has yet to retry them. */
+const missConceptTwice: NonNullable<ScreenshotScene['study']> = async (learner, { content }) => {
+  const { cards } = await content.deck();
+  const missedCards = cards.filter(({ keyConcept, isDeeper }) => keyConcept === 'partial-failure' && !isDeeper);
+  for (const daysAgo of [1, 0]) {
+    learner.goTo(daysAgo);
+    for (const card of missedCards.slice(0, 2)) await learner.grade(card.id, getMajorRevision(card), 'review', 'again');
+  }
+};
+
 const drillPath = 'practise/drills/compare-vectors/';
 const drillNoticeText = 'in place of a card you know';
 
@@ -236,6 +246,13 @@ export const practiceScenes: readonly ScreenshotScene[] = [
     study: noExtraStudy,
     act: (page) => gradeCardsUntil(page, 'You knew it'),
     readyText: 'You knew it',
+  },
+  {
+    name: 'review-done-missed-concept',
+    path: 'review/',
+    study: missConceptTwice,
+    act: (page) => gradeCardsUntil(page, 'Worth another look'),
+    readyText: 'Worth another look',
   },
   { name: 'review-many', path: 'review/', study: startManyCards, readyText: 'Show answer' },
   { name: 'today-many', path: '', study: startManyCards, readyText: /days of study$/ },

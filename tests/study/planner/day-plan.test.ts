@@ -1,6 +1,6 @@
 /** Tests the review task in the day's plan, using the real course. */
 import { beforeEach, describe, expect, test } from 'vitest';
-import { describeUpcomingPlan } from '#view/features/day/outlook-text.ts';
+import { describeMoreDueCards, describeUpcomingPlan } from '#view/features/day/outlook-text.ts';
 import { describeTask } from '#view/features/day/task-labels.ts';
 import { countDueCards } from '#study/planner/due-cards.ts';
 import { getReviewQueue } from '#study/planner/review.ts';
@@ -81,6 +81,14 @@ describe('the review', () => {
     await learner.finishDay();
     const { isDone, remainingCounts } = await learner.day();
     expect([isDone, remainingCounts.due > 0]).toEqual([true, true]);
+  });
+
+  test('mentions the time limit if more cards are due than fit in the next review', async () => {
+    await changeSetting('reviewMinutesPerDay', 5);
+    const collection = (await learner.day()).collection!;
+    // Five minutes are enough for 15 cards.
+    expect(describeMoreDueCards(15, collection)).not.toContain('limit');
+    expect(describeMoreDueCards(16, collection)).toMatch(/each review stays within your 5-minute limit\.$/);
   });
 
   test('is cut to five cards after four days without study, and is back to full size the next day', async () => {

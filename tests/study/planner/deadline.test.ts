@@ -158,6 +158,16 @@ describe('a deadline', () => {
     );
   });
 
+  test('doesn’t announce that as if today were over while a step is still open', async () => {
+    await changeSetting('readyBy', learner.today() + 60);
+    await changeSetting('readyByWeekdays', MONDAY_WEDNESDAY_FRIDAY);
+    // The next step is then a check, which adds no cards to today's review.
+    await learner.skip('5.1');
+    expect(describeUpcomingPlan((await learner.day()).collection!)).toBe(
+      'After today, your plan continues on Wednesday 25 November.',
+    );
+  });
+
   test('waits until tomorrow to require a skipped section that a failed check brings back', async () => {
     await changeSetting('readyByModule', '5.1');
     await changeSetting('readyBy', learner.today());

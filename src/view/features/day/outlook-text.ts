@@ -2,15 +2,21 @@
 import { formatCount } from '#base/plural.ts';
 import { formatList } from '#base/format-list.ts';
 import type { Collection } from '#study/planner/collection.ts';
-import { isWeekly } from '#study/planner/rhythm.ts';
+import { getReviewMinutes, isWeekly } from '#study/planner/rhythm.ts';
+import { estimateReviewMinutes } from '#study/scheduling/review-time.ts';
 import { describeDue } from '#study/scheduling/study-day.ts';
 import { findOpenReviewTask, getDayPlan } from '#study/planner/day-plan.ts';
 import { findNextReview } from '#study/planner/return-days.ts';
 import { formatWeekdayAndDate } from '#view/features/formatting/format-date.ts';
 import { formatReviewSize, formatStepCounts } from './task-labels.ts';
 
-export const describeMoreDueCards = (count: number): string =>
-  `${formatCount(count, 'more card is', 'more cards are')} due, but can wait for another day.`;
+/** If the cards wouldn't even fit in the next review, this also says that they won't make it any longer. */
+export function describeMoreDueCards(count: number, { settings, today }: Collection): string {
+  const sentence = `${formatCount(count, 'more card is', 'more cards are')} due, but can wait for another day.`;
+  const limitMinutes = getReviewMinutes(settings, today + 1);
+  if (estimateReviewMinutes(count) <= limitMinutes) return sentence;
+  return `${sentence} While you catch up, each review stays within your ${limitMinutes}-minute limit.`;
+}
 
 /**
  * Describes tomorrow's plan and when the next review is, or returns an empty string if nothing is coming. While today's
@@ -23,7 +29,8 @@ export function describeUpcomingPlan(collection: Collection): string {
   const isCourseDoneForToday = openTasks.every(({ kind }) => kind !== 'course');
   // The deadline plan skips tomorrow, because it's not one of the learner's chosen weekdays.
   if (deadline?.nextDay && deadline.nextDay > collection.today + 1 && deadline.steps.length > 0) {
-    return `Your plan continues on ${formatWeekdayAndDate(deadline.nextDay)}.`;
+    const subject = isCourseDoneForToday ? 'Your plan' : 'After today, your plan';
+    return `${subject} continues on ${formatWeekdayAndDate(deadline.nextDay)}.`;
   }
   // `nextReview` and `tomorrow` are copies of the collection, with `today` moved to a future day.
   const nextReview = findNextReview(collection);

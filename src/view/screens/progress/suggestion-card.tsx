@@ -32,7 +32,9 @@ export function SuggestionCard({ suggestion, day, fadingCount }: SuggestionCardP
         <div class={styles.done}>
           <Icon name="check" />
           <b>Done for today </b>
-          {day.remainingCounts.due > 0 && <p class="quiet">{describeMoreDueCards(day.remainingCounts.due)}</p>}
+          {day.collection && day.remainingCounts.due > 0 && (
+            <p class="quiet">{describeMoreDueCards(day.remainingCounts.due, day.collection)}</p>
+          )}
           {!suggestion?.step && day.collection && <p class="quiet">{describeUpcomingPlan(day.collection)}</p>}
         </div>
       )}

@@ -1,4 +1,3 @@
-import type { VNode } from 'preact';
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import { formatCount } from '#base/plural.ts';
 import type { ModuleSummary } from '#content/compiled.ts';
@@ -23,15 +22,14 @@ import { useServices } from '#device/services/services.ts';
 import { getPlannedReviewCards } from '#study/planner/day-plan.ts';
 import { findNextDueDay } from '#study/planner/return-days.ts';
 import { Button } from '#view/ui/controls/button.tsx';
-import { Tile } from '#view/ui/drawing/tile.tsx';
 import { useFocus } from '#view/ui/layout/focus.ts';
 import { StudyFooter } from '#view/ui/layout/study-footer.tsx';
 import { Milestone } from '#view/ui/layout/milestone.tsx';
 import { describeUpcomingPlan, describeMoreDueCards } from '#view/features/day/outlook-text.ts';
-import { describeRedo } from '#view/features/day/redo-offer.ts';
 import { NextActionFooter, getNextDayAction } from '#view/features/day/next-action.tsx';
 import { buildReviewDots } from './review-dots.ts';
 import { describeReviewScore } from './describe-score.ts';
+import { MissedConceptLink } from './missed-concept-link.tsx';
 import type { ReviewModel } from './review-model.ts';
 import styles from './review-screen.module.css';
 
@@ -70,6 +68,7 @@ export function ReviewEnd({ model, modules, review }: ReviewEndProps) {
   const remainingText = describeRemainingCards(
     reviewTask ? { ...remaining, toRetry: 0 } : remaining,
     reviewTask ? reviewTask.cards + reviewTask.retries : 0,
+    collection,
   );
   const hasCardsLeft = remainingText !== '';
   const statusText = getEndStatus(
@@ -103,7 +102,7 @@ export function ReviewEnd({ model, modules, review }: ReviewEndProps) {
           {outlook}
         </Milestone>
         {hasCardsLeft && !reviewTask && <Button onClick={() => void model.loadMore()}>Study more</Button>}
-        {!filter && <RedoLink day={dayOverview} />}
+        {!filter && <MissedConceptLink day={dayOverview} firstGrades={firstGrades} />}
         {firstGrades.size > 0 && isReminderOffered && <ReminderOffer settings={settings} />}
         {firstGrades.size === 0 && !hasCardsLeft && scheduledRows.length > 0 && (
           <Button variant="quiet" href={href(`/cards/cram/${filter?.query ?? '?show=started'}`)}>
@@ -123,20 +122,6 @@ function gradeFirstTries(session: Session, cardsToRetry: readonly string[]): Rea
   const firstGrades = new Map(getFirstGrades(session));
   for (const card of cardsToRetry) if (firstGrades.has(card)) firstGrades.set(card, 'again');
   return firstGrades;
-}
-
-/**
- * Suggests a section to redo. The planner only offers one once no task is open, so it appears after the last review.
- */
-function RedoLink({ day: { offers } }: { readonly day: DayOverview }): VNode | null {
-  const redo = offers.find((offer) => offer.kind === 'redo');
-  if (!redo) return null;
-  const { title, reason, path } = describeRedo(redo);
-  return (
-    <div class={styles.redo}>
-      <Tile href={href(path)} hue={redo.module.hue} picture={null} kicker="Worth redoing" title={title} note={reason} />
-    </div>
-  );
 }
 
 /**
@@ -185,10 +170,11 @@ function getEndStatus(
 function describeRemainingCards(
   { due: dueCount, fresh: newCount, toRetry: retryCount }: DayOverview['remainingCounts'],
   plannedCount: number,
+  collection: Collection,
 ): string {
   const sentences = [
     plannedCount > 0 && `Today’s review has ${formatCount(plannedCount, 'card')} left.`,
-    dueCount > 0 && describeMoreDueCards(dueCount),
+    dueCount > 0 && describeMoreDueCards(dueCount, collection),
     retryCount > 0 && `You have ${formatCount(retryCount, 'card')} to retry.`,
     newCount > 0 && `${formatCount(newCount, 'new card is', 'new cards are')} ready if you have time.`,
   ];

@@ -504,3 +504,16 @@ test('the day’s last review offers a section again if its concept’s cards ke
   const link = await screen.findByRole('link', { name: /Crossing: you’ve missed 2 of its cards twice in a row\.$/ });
   expect(link.getAttribute('href')).toBe('/learn/9.1/two-harbours/');
 });
+
+test('a review that’s followed by a section links to the card of a concept that keeps being missed', async () => {
+  await setUpLearner(withManyCards(2));
+  for (const id of ['watch-1', 'watch-2']) await appendGrade(services, id, 'again');
+  services.advanceTime({ days: 1 });
+  await renderReview();
+  for (const grade of [/^Again/, /^Again/, /^Good/, /^Good/]) {
+    await findCard();
+    await revealAndGrade(grade);
+  }
+  const link = await screen.findByRole('link', { name: /Crossing You’ve missed 2 of its cards twice in a row\.$/ });
+  expect(link.getAttribute('href')).toBe('/concepts/crossing/');
+});
