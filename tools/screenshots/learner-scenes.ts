@@ -2,7 +2,9 @@
 import type { Page } from '@playwright/test';
 import { drawCheckItems } from '#study/assessment/check-draw.ts';
 import { getMajorRevision } from '#content/revision.ts';
+import { toStudyDay } from '#study/scheduling/study-day.ts';
 import { noExtraStudy, clickButton, type ScreenshotScene } from './scene.ts';
+import { sceneTime } from './studied-weeks.ts';
 import { passAllChecks } from './tab-scenes.ts';
 
 const lessonPath = 'learn/5.2/agreeing-on-one-value/';
@@ -35,6 +37,18 @@ export const learnerScenes: readonly ScreenshotScene[] = [
     study: noExtraStudy,
     prepare: async (page) => void (await page.addInitScript(() => localStorage.removeItem('quorum.seen-update-notes'))),
     readyText: /^What’s new$/,
+  },
+  {
+    name: 'today-day-off',
+    path: '',
+    study: async (learner) => {
+      await learner.append(
+        { kind: 'settingChanged', name: 'readyBy', value: toStudyDay(sceneTime) + 21 },
+        // Monday, Tuesday, Thursday and Friday. The scene is on a Wednesday.
+        { kind: 'settingChanged', name: 'readyByWeekdays', value: 0b001_1011 },
+      );
+    },
+    readyText: 'is a day off',
   },
   { name: 'today-passed', path: '', study: passAllChecks, readyText: 'See where you stand' },
   { name: 'course-end', path: 'you/finished/', study: passAllChecks, readyText: 'Next steps' },

@@ -1,6 +1,7 @@
 /** The headline, outlook and secondary links around Today's task list. */
 import { formatCount } from '#base/plural.ts';
 import type { DayOverview } from '#study/planner/day-overview.ts';
+import { isChosenDay } from '#study/planner/deadline-pace.ts';
 import { getDueCutoffDay } from '#study/planner/due-cards.ts';
 import { getReviewQueue, buildStudyMoreReview } from '#study/planner/review.ts';
 import { SHORT_DAY_CARDS } from '#study/planner/tasks.ts';
@@ -9,31 +10,45 @@ import { isWeekly } from '#study/planner/rhythm.ts';
 import { describeUpcomingPlan, describeMoreDueCards } from '#view/features/day/outlook-text.ts';
 import { FIVE_CARDS_LINK, STUDY_MORE_LINK, type ActionLink } from '#view/features/day/task-labels.ts';
 import { estimateReviewMinutes } from '#study/scheduling/review-time.ts';
+import type { StudyDay } from '#study/scheduling/study-day.ts';
+import { formatWeekday } from '#view/features/formatting/format-date.ts';
 
 /** A review that's longer than this also offers a five-card version. */
 const LONG_REVIEW_MINUTES = 10;
 
-export function formatDayHeadline({ plan: { tasks, open, laterMinutes }, collection, isDone }: DayOverview): string {
-  const [firstTask] = open;
+/** If today's tasks fall on one of a deadline's days off, returns the next day that the learner has chosen to study. */
+export function findDayAfterDayOff({ plan: { deadline, open }, rows, today }: DayOverview): StudyDay | null {
+  const isDayOff = deadline && deadline.steps.length > 0 && open.length > 0 && !isChosenDay(rows.settings, today);
+  return isDayOff ? deadline.nextDay : null;
+}
+
+export function formatDayHeadline(day: DayOverview): string {
+  const { plan, collection, isDone, today } = day;
+  const [firstTask] = plan.open;
   if (isDone) return 'Done for today';
   if (!firstTask) return collection ? 'Nothing is due' : 'Cards not downloaded yet';
+  // This names the weekday instead of saying "today", because a study day lasts past midnight.
+  if (findDayAfterDayOff(day) !== null) return `${formatWeekday(today)} is a day off`;
   if (firstTask.kind === 'review' && firstTask.showsWelcomeBack) return 'Welcome back';
   const duration = formatCount(
-    open.reduce((sum, task) => sum + task.minutes, laterMinutes),
+    plan.open.reduce((sum, task) => sum + task.minutes, plan.laterMinutes),
     'minute',
   );
-  return tasks.some(({ kind }) => kind === 'reviewDone' || kind === 'courseDone')
+  return plan.tasks.some(({ kind }) => kind === 'reviewDone' || kind === 'courseDone')
     ? `${duration} left`
     : `About ${duration}`;
 }
 
 /**
- * Returns the text below the headline, which may be empty. Before the review, that's only a welcome after a break.
- * After it, the text covers any cards that are still due, and the upcoming plan once no task is open (or at once, with
- * weekly reviews).
+ * Returns the text below the headline, which may be empty. On a day off, it says when the plan continues. Otherwise,
+ * before the review, it's only a welcome after a break. After the review, it covers any cards that are still due, and
+ * the upcoming plan once no task is open (or at once, with weekly reviews).
  */
-export function describeDayOutlook({ plan, collection, remainingCounts, rows, today }: DayOverview): string {
+export function describeDayOutlook(day: DayOverview): string {
+  const { plan, collection, remainingCounts, rows, today } = day;
   const [firstTask] = plan.open;
+  const nextStudyDay = findDayAfterDayOff(day);
+  if (nextStudyDay !== null) return `This can wait until ${formatWeekday(nextStudyDay)}.`;
   // "Them" refers to the headline, "Cards not downloaded yet".
   if (!collection) return firstTask ? '' : 'Go online to download them.';
   if (firstTask?.kind === 'review') {
@@ -43,7 +58,7 @@ export function describeDayOutlook({ plan, collection, remainingCounts, rows, to
       : 'It will come back to you quickly, so a few cards are enough for today’s review.';
   }
   const sentences = [
-    remainingCounts.due > 0 && describeMoreDueCards(remainingCounts.due),
+    remainingCounts.due > 0 && describeMoreDueCards(remainingCounts.due, collection),
     (!firstTask || isWeekly(rows.settings, today)) && describeUpcomingPlan(collection),
   ];
   return sentences.filter(Boolean).join(' ');

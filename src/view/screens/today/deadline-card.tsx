@@ -1,9 +1,9 @@
 import type { VNode } from 'preact';
 import { capitalise } from '#base/capitalise.ts';
 import { formatCardsLeft, formatStepsLeft } from '#view/features/day/deadline-text.ts';
-import { formatDate, formatWeekday } from '#view/features/formatting/format-date.ts';
+import { formatDate } from '#view/features/formatting/format-date.ts';
 import type { DayOverview } from '#study/planner/day-overview.ts';
-import { hasWeekday, isChosenDay } from '#study/planner/deadline-pace.ts';
+import { hasWeekday } from '#study/planner/deadline-pace.ts';
 import type { Deadline } from '#study/planner/deadline.ts';
 import { hasMissedChosenDays } from '#study/planner/missed-days.ts';
 import { countNewDeadlineCards } from '#study/planner/new-cards.ts';
@@ -55,12 +55,8 @@ function findStudyDaysPrompt({
   return undefined;
 }
 
-function formatStudyDays({ nextDay, stepsAhead }: Deadline, { rows: { settings }, today }: DayOverview): string {
+function formatStudyDays({ nextDay }: Deadline, { rows: { settings } }: DayOverview): string {
   if (nextDay === null) return 'You have no study days left after this one.';
-  // `stepsAhead` is negative until the day's share of steps is done.
-  if (stepsAhead < 0 && !isChosenDay(settings, today)) {
-    return `${formatWeekday(today)} is a day off, so this can wait until ${formatWeekday(nextDay)}.`;
-  }
   const chosenWeekdays = weekdays.filter((_, index) => hasWeekday(settings.readyByWeekdays, index));
   if (chosenWeekdays.length === weekdays.length) return 'Your days: every day.';
   return `Your days: ${chosenWeekdays.map((name) => capitalise(name.slice(0, 3))).join(', ')}.`;

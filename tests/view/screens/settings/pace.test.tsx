@@ -87,12 +87,29 @@ test('Today asks for study days until they’re chosen, and again after two miss
   expect(await readDeadlineText()).toMatch(/Choose your days$/);
   // Choose Monday and Tuesday, the two lowest bits.
   await appendTestEvents(services, { kind: 'settingChanged', name: 'readyByWeekdays', value: 0b000_0011 });
-  expect(await readDeadlineText()).toMatch(/Sunday is a day off, so this can wait until Monday\.$/);
+  expect(await readDeadlineText()).toMatch(/Your days: Mon, Tue\.$/);
   services.advanceTime({ days: 8 });
   expect(await readDeadlineText()).toMatch(/Check your days$/);
   fireEvent.click(screen.getByRole('button', { name: 'Keep these days' }));
   await screen.findByRole('button', { name: 'Days saved' });
   expect(await readDeadlineText()).toMatch(/Your days: Mon, Tue\.$/);
+});
+
+test('on a day off, Today says that its tasks can wait, and doesn’t urge the learner to start', async () => {
+  const services = await renderSettings();
+  chooseDate('2026-12-20');
+  await screen.findByText(/^On a study day/);
+  await appendTestEvents(services, { kind: 'settingChanged', name: 'readyByWeekdays', value: 0b000_0011 });
+  cleanup();
+  await renderScreen(todayScreen, {}, services);
+  await screen.findByRole('heading', { name: 'Sunday is a day off' });
+  screen.getByText('This can wait until Monday.');
+  expect(document.querySelector('[data-primary]')).toBeNull();
+  cleanup();
+  services.advanceTime({ days: 1 });
+  await renderScreen(todayScreen, {}, services);
+  await screen.findByRole('heading', { name: /^About \d+ minutes$/ });
+  expect(document.querySelector('[data-primary]')).not.toBeNull();
 });
 
 test('a date in the past is rejected with an explanation', async () => {
