@@ -22,7 +22,7 @@ export function formatConceptLevel(level: ConceptLevel | undefined): string {
  */
 export function formatRecentRecall(level: ConceptLevel | undefined): string {
   if (!level?.hasCardAnswers || level.isFading) return '';
-  if (level.hasMissStreak) return `Last ${MISS_STREAK_THRESHOLD} answers missed`;
+  if (level.hasMissStreak) return `${MISS_STREAK_THRESHOLD} cards missed in a row`;
   const { recalled, total } = level.recent;
   return `${recalled} of last ${total} recalled`;
 }
