@@ -15,7 +15,10 @@ import { retryModel } from '#simulation/design/models/retry/model.ts';
 import { completeSettings } from '#simulation/design/model-settings.ts';
 import type { StoredRuns } from '#study/drills/designs/stored-run.ts';
 import { listSubjectConfigs, type DrillSubject, type SubjectThreat } from '#study/drills/designs/subject.ts';
-import { cassandraSubject, lockSubject, postgresSubject, retrySubject } from '#study/drills/designs/subjects.ts';
+import { cassandraSubject } from '#study/drills/designs/subjects/cassandra.ts';
+import { lockSubject } from '#study/drills/designs/subjects/lock.ts';
+import { postgresSubject } from '#study/drills/designs/subjects/postgres.ts';
+import { retrySubject } from '#study/drills/designs/subjects/retry.ts';
 
 export const drillRunsPath = 'src/study/drills/designs/stored-runs.json';
 

@@ -34,8 +34,9 @@ function findUsableSeed(family: DrillFamily, level: DrillLevel, startSeed: numbe
 
 /** The same family, level and seed always produce the same question. `metadata` says where it belongs in the course. */
 export function buildDrill(family: DrillFamily, level: DrillLevel, seed: number, metadata: ItemMetadata): Item {
+  const { idea, ...question } = family.ask(generateSituation(family, level, seed));
   return normaliseItemLayout(
-    { ...family.ask(generateSituation(family, level, seed)), ...metadata, style: 'scenario' },
+    { ...question, ...metadata, ...(idea !== undefined && { idea }), style: 'scenario' },
     SIMPLE_SENTENCE_BOUNDARY,
   );
 }

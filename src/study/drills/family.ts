@@ -35,5 +35,10 @@ type DrillKind = 'single' | 'multiple' | 'ordering' | 'hot-spot' | 'predict';
 export type DrillQuestion = {
   [Kind in DrillKind]: Omit<ItemOf<Kind>, keyof DrillFamilySummary | 'card' | 'style'> & {
     readonly solution: NonNullable<Item['solution']>;
+    /**
+     * What the results say after a miss, in place of the family's `idea` in `drills.json`. Set it if that sentence
+     * doesn't fit this situation, and above all if it would seem to support a wrong option.
+     */
+    readonly idea?: Item['idea'];
   };
 }[DrillKind];

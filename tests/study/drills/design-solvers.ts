@@ -30,6 +30,7 @@ export const lockHarms: HarmRules = ({ work, lease, renewal, fencing }) => {
     'cut-overlap': canOutlastLease && renewal !== 'stops',
     'cut-overwrite': canOutlastLease && renewal !== 'stops' && isUnfenced,
     'paused-overwrite': isUnfenced,
+    'paused-overlap': true,
   };
 };
 
@@ -58,6 +59,7 @@ export const cassandraHarms: HarmRules = (setUp) => {
     'two-stop-reads': readQuorum > replicas - 2,
     'one-disk': writeQuorum <= 1,
     'two-disks': writeQuorum <= 2,
+    'three-stop-writes': writeQuorum > replicas - 3,
   };
 };
 
@@ -67,7 +69,7 @@ export const createChangeSolver =
   ({ setUp, demand, changes }: ChangeCase): readonly string[] => {
     const meetsDemand = (config: DrillConfig) => demand.threats.every((threat) => harms(config)[threat] === false);
     return meetsDemand(setUp)
-      ? ['None is needed']
+      ? ['Neither of these changes']
       : changes.filter(({ after }) => meetsDemand(after)).map((change) => change.proposal);
   };
 

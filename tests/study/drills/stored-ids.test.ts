@@ -16,26 +16,28 @@ test('the same IDs still give the same design questions, with the same correct a
   const digests = designFamilies.map((family) => {
     const drills = drillLevels.flatMap((level) =>
       Array.from({ length: 20 }, (_, seed) => {
-        const { prompt, grid } = family.ask(generateSituation(family, level, seed));
-        return [prompt, grid, getCorrectAnswerTexts(sampleDrill(family, level, seed))];
+        const question = family.ask(generateSituation(family, level, seed));
+        // The log stores option IDs, so an option can be reworded.
+        const options = question.kind === 'single' ? question.options.map(({ id, isRight }) => [id, isRight]) : [];
+        return [question.prompt, question.grid, options];
       }),
     );
     return [family.id, hashText(JSON.stringify(drills))];
   });
   expect(Object.fromEntries(digests)).toMatchInlineSnapshot(`
     {
-      "break-the-failover": 4175950534,
-      "break-the-retry": 1182571962,
-      "fix-the-failover": 1485865150,
-      "fix-the-lock": 2378341359,
-      "fix-the-retry": 3948812006,
-      "tune-the-quorums": 1344948129,
+      "break-the-failover": 3398569515,
+      "break-the-retry": 3895797782,
+      "fix-the-failover": 1960240943,
+      "fix-the-lock": 2367407575,
+      "fix-the-retry": 968239908,
+      "tune-the-quorums": 4240031696,
     }
   `);
 });
 
 test.each(designFamilies)('the "already safe" option is correct in about a third of the $id drills', (family) => {
   const drills = Array.from({ length: 300 }, (_, seed) => sampleDrill(family, 2, seed));
-  const safeDrills = drills.filter((drill) => /^(None|Neither) /.test(getCorrectAnswerTexts(drill).join()));
+  const safeDrills = drills.filter((drill) => getCorrectAnswerTexts(drill).join().startsWith('Neither '));
   expect(Math.abs(safeDrills.length / drills.length - 1 / 3)).toBeLessThan(0.08);
 });

@@ -21,6 +21,15 @@ export interface DrillSubject<Threat extends string = string> {
   readonly threats: Readonly<Record<Threat, SubjectThreat>>;
 }
 
+/**
+ * An identity function that infers the threat IDs as a type.
+ *
+ * A stored answer identifies its drill by a seed. Once a subject is released, its choices, its threats and their order
+ * mustn't change, or the same seed would produce a different question. It's safe to add a threat that no family asks
+ * about.
+ */
+export const defineSubject = <Threat extends string>(subject: DrillSubject<Threat>) => subject;
+
 /** The value of each setting, keyed by the setting's ID in the model. */
 export type DrillConfig = Readonly<Record<string, string>>;
 
@@ -59,6 +68,13 @@ export interface SubjectThreat {
   readonly faults?: readonly [kind: string, most: number];
   /** One sentence that explains what it takes to be safe from this threat. */
   readonly rule: string;
+  /** A clause that warns of this threat, such as "a crash could lead to a second charge". */
+  readonly risk: string;
+  /**
+   * Says why the threat can't occur, given a configuration for which the search found no run. A threat without it is
+   * only used in warnings, and can't be asked about.
+   */
+  readonly explainSafety?: (config: DrillConfig) => string;
   /**
    * Whether the answer is ambiguous for this configuration, because it depends on something that the question doesn't
    * show. Such configurations are never asked about.

@@ -6,6 +6,7 @@ import type { ItemOption } from '#content/questions/item.ts';
 import type { DrillLevel } from '#study/assessment/drill-metadata.ts';
 import type { DrillFamily } from '../family.ts';
 import { createBalancedSampler, listUnorderedPairs, type PairedCase } from './balanced-sampler.ts';
+import { appendWarning, explainSafety, findOtherRisk } from './explain-safety.ts';
 import { findStoredRun } from './stored-run.ts';
 import {
   buildConfigGrid,
@@ -19,6 +20,11 @@ import {
 
 interface Requirement<Threat extends string = string> {
   readonly text: string;
+  /**
+   * What the results say after a miss. It has to cover the whole requirement and nothing more, or it would seem to
+   * support a change that isn't enough or isn't needed.
+   */
+  readonly idea: string;
   /** The requirement is met if none of these threats can occur. */
   readonly threats: readonly Threat[];
   readonly levels: readonly DrillLevel[];
@@ -67,6 +73,7 @@ export function createWhichChangeFamily<Threat extends string>(
       grid: buildConfigGrid(subject, changeCase.setUp),
       options: buildOptions(subject, changeCase),
       solution: { text: joinRules(subject, changeCase.demand) },
+      idea: changeCase.demand.idea,
     }),
     isWithdrawn: (changeCase) => hasFragileChoice(subject, getEndorsedConfig(changeCase)),
   };
@@ -132,7 +139,7 @@ function buildOptions(
     const run = findViolatingRun(subject, after, requirement);
     if (run !== undefined) return `${right === null ? 'This makes things worse.' : 'This isn’t enough.'} ${run}`;
     return right === null
-      ? 'You don’t need this change, because the current settings already meet the requirement.'
+      ? explainUnneededChange(subject, requirement, config, after)
       : 'This change meets the requirement, whatever the order of events.';
   };
   const run = findViolatingRun(subject, config, requirement);
@@ -145,11 +152,25 @@ function buildOptions(
     })),
     {
       id: 'already-safe',
-      text: 'None is needed',
+      text: 'Neither of these changes',
       isRight: right === null,
       why: run
         ? `A change is needed. ${run}`
-        : 'These settings already meet the requirement, whatever the order of events.',
+        : appendWarning(explainSafety(subject, config, requirement.threats), subject, config, requirement.threats),
     },
   ];
+}
+
+/** A change that the requirement doesn't call for may still be a good or a bad idea, so this says which. */
+function explainUnneededChange(
+  subject: DrillSubject,
+  { threats }: Requirement,
+  before: DrillConfig,
+  after: DrillConfig,
+): string {
+  const verdict = 'The requirement is already met without this change';
+  const addedRisk = findOtherRisk(subject, threats, after, before);
+  if (addedRisk !== undefined) return `${verdict}, which also adds a risk: ${addedRisk}.`;
+  const removedRisk = findOtherRisk(subject, threats, before, after);
+  return removedRisk === undefined ? `${verdict}.` : `${verdict}, which fixes a different problem: ${removedRisk}.`;
 }

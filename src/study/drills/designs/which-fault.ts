@@ -2,6 +2,7 @@
 import type { DrillLevel } from '#study/assessment/drill-metadata.ts';
 import type { DrillFamily } from '../family.ts';
 import { createBalancedSampler, listUnorderedPairs, type PairedCase } from './balanced-sampler.ts';
+import { appendWarning, explainSafety } from './explain-safety.ts';
 import { findStoredRun } from './stored-run.ts';
 import {
   buildConfigGrid,
@@ -16,6 +17,8 @@ import {
 interface Concern<Threat extends string> {
   readonly threat: Threat;
   readonly text: string;
+  /** What the results say after a miss. It has to hold whether or not the threat can occur. */
+  readonly idea: string;
   readonly levels: readonly DrillLevel[];
 }
 
@@ -53,13 +56,14 @@ export function createWhichFaultFamily<Threat extends string>(
         id: threat,
         text,
         isRight: threat === right,
-        why: findStoredRun(subject, config, threat) ?? `These settings rule that out. ${subject.threats[threat].rule}`,
+        why:
+          findStoredRun(subject, config, threat) ??
+          `These settings rule that out. ${explainSafety(subject, config, [threat])}`,
       }));
-      const alreadySafeExplanation = 'With these settings, neither can happen, whatever the order of events.';
       const correctOption = options.find(({ isRight }) => isRight);
       const neitherOptionExplanation = correctOption
         ? `One of them can happen. ${correctOption.why}`
-        : alreadySafeExplanation;
+        : appendWarning('Neither can happen, whatever the order of events.', subject, config, pair);
       const concernsToExplain = offeredConcerns.filter(({ threat }) => right === null || threat === right);
       return {
         kind: 'single',
@@ -70,6 +74,7 @@ export function createWhichFaultFamily<Threat extends string>(
           { id: 'already-safe', text: 'Neither of them', isRight: right === null, why: neitherOptionExplanation },
         ],
         solution: { text: [...new Set(concernsToExplain.map(({ threat }) => subject.threats[threat].rule))].join(' ') },
+        idea: concernsToExplain[0]?.idea,
       };
     },
     isWithdrawn: ({ setUp: config, right }) => right === null && hasFragileChoice(subject, config),

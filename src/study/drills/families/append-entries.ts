@@ -46,6 +46,9 @@ export const appendEntries: DrillFamily<WithMistakes<Delivery>> = {
       prompt: `Follower A is in term ${currentTerm}. The leader of term ${term} sends \`AppendEntries\` with ${entriesText} from term ${entries[0]}, and gives the previous entry as index ${prevLogIndex}, term ${prevLogTerm}. Which terms are in A’s log afterwards?`,
       grid: buildLogGrid([log]),
       options: buildAnswerOptions(listAnswers(delivery), mistakes),
+      ...(rejectionReason && {
+        idea: 'A follower keeps its log if the sender’s term is stale or the previous entry differs',
+      }),
       solution: {
         text: rejectionReason
           ? `A rejects the message, because ${rejectionReason}.`

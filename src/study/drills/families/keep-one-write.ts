@@ -88,6 +88,7 @@ export const keepOneWrite: DrillFamily<Banner> = {
         isRight: write === findSurvivor(banner),
         why: rule === 'version' ? explainByVersion(banner, write, index) : explainByTimestamp(banner, write),
       })),
+      ...(rule === 'version' && { idea: 'A version check accepts a write only if it read the current version' }),
       solution: {
         text:
           rule === 'version'

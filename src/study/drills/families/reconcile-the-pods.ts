@@ -76,6 +76,7 @@ export const reconcileThePods: DrillFamily<WithMistakes<Scenario>> = {
         })),
       },
       options: buildAnswerOptions(listAnswers(scenario), mistakes),
+      ...(problem === 'cache' && { idea: 'A controller acts on the state in its cache, even if that’s out of date' }),
       solution: {
         text: `According to ${problem === 'cache' ? 'its cache' : 'the current state'}, you want ${initialPodCount + sumChanges(getVisibleChanges(scenario), 'wanted')} pods and have ${initialPodCount + sumChanges(getVisibleChanges(scenario), 'pods')}, so the controller creates ${computeShortfall(getVisibleChanges(scenario)) || 'none'}.${problem === 'cache' ? ' It will check again once the cache has caught up.' : ''}`,
       },

@@ -1,4 +1,4 @@
-import { cassandraSubject } from '#study/drills/designs/subjects.ts';
+import { cassandraSubject } from '#study/drills/designs/subjects/cassandra.ts';
 import { createWhichChangeFamily } from '#study/drills/designs/which-change.ts';
 
 const FRESH_READS_REQUIREMENT = 'Reads must see every acknowledged write';
@@ -14,35 +14,50 @@ const baseFamily = createWhichChangeFamily(
   { id: 'tune-the-quorums', title: 'Which change do these quorums need?' },
   cassandraSubject,
   [
-    { text: `${FRESH_READS_REQUIREMENT}.`, threats: ['stale-read'], levels: [1] },
-    { text: 'Acknowledged writes must survive two disk failures.', threats: ['two-disks'], levels: [1] },
+    {
+      text: `${FRESH_READS_REQUIREMENT}.`,
+      threats: ['stale-read'],
+      idea: 'A read overlaps every finished write if R + W is greater than N',
+      levels: [1],
+    },
+    {
+      text: 'Acknowledged writes must survive two disk failures.',
+      threats: ['two-disks'],
+      idea: 'A write is only sure to survive two disk failures if W is at least 3',
+      levels: [1],
+    },
     {
       text: `${FRESH_READS_REQUIREMENT}, and both reads and writes must work with one replica down.`,
       threats: ['stale-read', 'one-stops-writes', 'one-stops-reads'],
+      idea: 'Fresh reads need R + W > N, and with one replica down, R and W must be below N',
       levels: [1, 2],
       mayWeaken,
     },
     {
       text: `${FRESH_READS_REQUIREMENT}, and writes must work with two replicas down.`,
       threats: ['stale-read', 'two-stop-writes'],
+      idea: 'Fresh reads need R + W > N, and with two replicas down, W can be at most N − 2',
       levels: [2],
       mayWeaken,
     },
     {
       text: 'Acknowledged writes must survive two disk failures, and reads and writes must work with one replica down.',
       threats: ['two-disks', 'one-stops-writes', 'one-stops-reads'],
+      idea: 'Surviving two lost disks needs W > 2, and one replica down needs R and W below N',
       levels: [2, 3],
       mayWeaken,
     },
     {
       text: `${FRESH_READS_REQUIREMENT} and work with two replicas down. One disk failure must not lose a write.`,
       threats: ['stale-read', 'two-stop-reads', 'one-disk'],
+      idea: 'R + W must exceed N, with two replicas to spare for reads and W of at least 2',
       levels: [2, 3],
       mayWeaken,
     },
     {
       text: `${FRESH_READS_REQUIREMENT}, and both reads and writes must work with two replicas down.`,
       threats: ['stale-read', 'two-stop-writes', 'two-stop-reads'],
+      idea: 'R + W must exceed N, with two replicas to spare for both reads and writes',
       levels: [3],
       mayWeaken,
     },
