@@ -30,8 +30,8 @@ const findExplanation = (drill: Item, optionId: string) =>
 
 test('a key that’s marked before the charge is enough for a lost message, but not for a crash', () => {
   const { drill } = loadDrill('fix-the-retry/2/3993328279');
-  expect(findExplanation(drill, 'already-safe')).toMatch(/nothing crashes.*order doesn’t matter.*But .*a crash/);
-  expect(findExplanation(drill, 'saved-atomic')).toMatch(/already met.*fixes a different problem: a crash/);
+  expect(findExplanation(drill, 'already-safe')).toMatch(/nothing crashes.*whichever came first.*But .*a crash/);
+  expect(findExplanation(drill, 'saved-atomic')).toMatch(/already met.*without this change, a crash/);
   expect(getQuestionLabel(drill)).toBe('For a lost message, it’s enough to reuse a key that outlasts every retry.');
 });
 
@@ -61,7 +61,7 @@ describe.each<[string, DrillSubject, typeof retryHarms]>([
 });
 
 test.each([
-  ['append-entries', /A rejects the message/, /keeps its log/],
+  ['append-entries', /A rejects the message/, /rejects entries/],
   ['paxos-value', /needs one more for a majority/, /until a majority has promised/],
   ['paxos-value', /it can propose its own/, /its own value/],
   ['keep-one-write', /the clocks don’t matter/, /version check/],

@@ -152,7 +152,7 @@ function buildOptions(
     })),
     {
       id: 'already-safe',
-      text: 'Neither of these changes',
+      text: 'No change is needed',
       isRight: right === null,
       why: run
         ? `A change is needed. ${run}`
@@ -161,16 +161,19 @@ function buildOptions(
   ];
 }
 
-/** A change that the requirement doesn't call for may still be a good or a bad idea, so this says which. */
+/** A change that the requirement doesn't call for may still remove or add another risk, so this names them. */
 function explainUnneededChange(
   subject: DrillSubject,
   { threats }: Requirement,
   before: DrillConfig,
   after: DrillConfig,
 ): string {
-  const verdict = 'The requirement is already met without this change';
-  const addedRisk = findOtherRisk(subject, threats, after, before);
-  if (addedRisk !== undefined) return `${verdict}, which also adds a risk: ${addedRisk}.`;
   const removedRisk = findOtherRisk(subject, threats, before, after);
-  return removedRisk === undefined ? `${verdict}.` : `${verdict}, which fixes a different problem: ${removedRisk}.`;
+  const addedRisk = findOtherRisk(subject, threats, after, before);
+  const sentences = [
+    'The requirement is already met.',
+    removedRisk && `But without this change, ${removedRisk}.`,
+    addedRisk && `With this change, ${addedRisk}.`,
+  ];
+  return sentences.filter(Boolean).join(' ');
 }

@@ -47,7 +47,7 @@ export const appendEntries: DrillFamily<WithMistakes<Delivery>> = {
       grid: buildLogGrid([log]),
       options: buildAnswerOptions(listAnswers(delivery), mistakes),
       ...(rejectionReason && {
-        idea: 'A follower keeps its log if the sender’s term is stale or the previous entry differs',
+        idea: 'A follower rejects entries if the sender’s term is old or the previous entry differs',
       }),
       solution: {
         text: rejectionReason

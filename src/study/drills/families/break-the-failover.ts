@@ -20,7 +20,7 @@ export const breakTheFailover = createWhichFaultFamily(
     {
       threat: 'stale-read',
       text: 'A read on B or C misses an acknowledged write',
-      idea: 'A follower is only sure to show a write if the commit waited for it to be applied',
+      idea: 'For fresh reads on either follower, commits must wait for both to apply them',
       levels: [1, 2, 3],
     },
     {

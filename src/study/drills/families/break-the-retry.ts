@@ -14,7 +14,7 @@ export const breakTheRetry = createWhichFaultFamily(
     {
       threat: 'overlap',
       text: 'A slow attempt leads to a second charge',
-      idea: 'A slow attempt and its retry must share a key that’s claimed from the start',
+      idea: 'Overlapping attempts need one unique key, saved no later than the charge',
       levels: [2, 3],
     },
     {

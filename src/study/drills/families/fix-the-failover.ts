@@ -20,7 +20,7 @@ export const fixTheFailover = createWhichChangeFamily(
     {
       text: 'A read on either follower must see every acknowledged write.',
       threats: ['stale-read'],
-      idea: 'A follower is only sure to show a write if the commit waited for it to be applied',
+      idea: 'For fresh reads on either follower, commits must wait for both to apply them',
       levels: [1, 2, 3],
     },
     {

@@ -23,7 +23,7 @@ export const fixTheLock = createWhichChangeFamily(
     {
       text: `Even after a long pause, ${NO_OVERWRITE}.`,
       threats: ['paused-overwrite'],
-      idea: 'After a long pause, only a fencing token stops a former holder’s write',
+      idea: 'After a long pause, only a token check in storage stops a former holder’s write',
       levels: [1, 2, 3],
     },
     {

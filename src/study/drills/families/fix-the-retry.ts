@@ -14,13 +14,13 @@ export const fixTheRetry = createWhichChangeFamily(
     {
       text: 'One slow attempt must not lead to a second charge.',
       threats: ['overlap'],
-      idea: 'A slow attempt and its retry must share a key that’s claimed from the start',
+      idea: 'Overlapping attempts need one unique key, saved no later than the charge',
       levels: [1, 2],
     },
     {
       text: 'Despite one crash, a confirmed payment must be charged exactly once.',
       threats: ['crash-repeats', 'crash-skips'],
-      idea: 'To survive a crash, a retry must find its key, committed with the charge',
+      idea: 'To survive a crash, reuse an unexpired key and commit it with the charge',
       levels: [2, 3],
     },
   ],

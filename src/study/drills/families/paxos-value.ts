@@ -81,7 +81,7 @@ export const paxosValue: DrillFamily<Attempt> = {
             : 'The second phase can only start once a majority has promised.',
         },
       ],
-      ...(!highestProposal && { idea: 'A proposer can use its own value if a majority promises and reports none' }),
+      ...(!highestProposal && { idea: 'A proposer can use its own value if a majority’s promises report no value' }),
       ...(!canPropose && { idea: 'A proposer can’t propose any value until a majority has promised' }),
       solution: {
         text: canPropose

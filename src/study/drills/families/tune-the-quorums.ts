@@ -1,9 +1,10 @@
+import { findStoredRun } from '#study/drills/designs/stored-run.ts';
 import { cassandraSubject } from '#study/drills/designs/subjects/cassandra.ts';
 import { createWhichChangeFamily } from '#study/drills/designs/which-change.ts';
 
 const FRESH_READS_REQUIREMENT = 'Reads must see every acknowledged write';
 const NEW_REPLICA_CAVEAT =
-  'But a new replica starts empty, so add one at a time, and read at ALL until a full repair has filled it.';
+  'A new replica starts empty, though, so add one at a time, and read at ALL until a full repair has filled it.';
 /**
  * The write and read consistency levels trade off against each other and against availability, so some requirements
  * allow proposing a weaker level.
@@ -43,14 +44,14 @@ const baseFamily = createWhichChangeFamily(
     {
       text: 'Acknowledged writes must survive two disk failures, and reads and writes must work with one replica down.',
       threats: ['two-disks', 'one-stops-writes', 'one-stops-reads'],
-      idea: 'Surviving two lost disks needs W > 2, and one replica down needs R and W below N',
+      idea: 'You need W > 2 to survive two lost disks, and R and W below N if a replica is down',
       levels: [2, 3],
       mayWeaken,
     },
     {
       text: `${FRESH_READS_REQUIREMENT} and work with two replicas down. One disk failure must not lose a write.`,
       threats: ['stale-read', 'two-stop-reads', 'one-disk'],
-      idea: 'R + W must exceed N, with two replicas to spare for reads and W of at least 2',
+      idea: 'You need R + W > N, R at most N − 2, and W at least 2',
       levels: [2, 3],
       mayWeaken,
     },
@@ -64,14 +65,18 @@ const baseFamily = createWhichChangeFamily(
   ],
 );
 
-/** Adds a caveat to the correct option's explanation when that option increases the number of replicas. */
+/** Adds a caveat to any option that meets the requirement with more replicas, even if that change isn't needed. */
 export const tuneTheQuorums: typeof baseFamily = {
   ...baseFamily,
   ask(changeCase) {
     const question = baseFamily.ask(changeCase);
-    if (question.kind !== 'single' || changeCase.right?.startsWith('replicas-') !== true) return question;
+    if (question.kind !== 'single') return question;
+    const caveatIds = changeCase.changes
+      .filter(({ after }) => changeCase.demand.threats.every((id) => !findStoredRun(cassandraSubject, after, id)))
+      .map(({ id }) => id)
+      .filter((id) => id.startsWith('replicas-'));
     const options = question.options.map((option) =>
-      option.id === changeCase.right ? { ...option, why: `${option.why} ${NEW_REPLICA_CAVEAT}` } : option,
+      caveatIds.includes(option.id) ? { ...option, why: `${option.why} ${NEW_REPLICA_CAVEAT}` } : option,
     );
     return { ...question, options };
   },

@@ -103,6 +103,8 @@ export const cassandraSubject = defineSubject({
       faults: ['crash', 3],
       rule: AVAILABILITY_RULE,
       risk: 'writes would fail with three replicas down',
+      // With only three replicas, this warning would be pointless, and would hide a more useful one.
+      isUnclearIn: ({ replicas }) => Number(replicas) <= 3,
     },
   },
 });

@@ -13,13 +13,14 @@ const explainSlowOverlap = (config: DrillConfig) =>
 const explainCutOverlap = (config: DrillConfig) =>
   doesWorkFitLease(config)
     ? 'The work takes less time than the lease lasts, so a holder that’s cut off but doesn’t pause still finishes in time.'
-    : 'A holder that’s cut off but doesn’t pause sees its renewal fail, so it stops work before the lease expires.';
+    : 'A holder that’s cut off can’t renew, but as long as it doesn’t pause, it stops by its own clock before the lease expires.';
 
 const safetyReasons = {
   slowOverlap: explainSlowOverlap,
   slowOverwrite: (config: DrillConfig) =>
     doesWorkFitLease(config) || config['renewal'] !== 'never' ? explainSlowOverlap(config) : TOKEN_REASON,
-  pausedOverwrite: () => TOKEN_REASON,
+  pausedOverwrite: () =>
+    'A pause can outlast the lease, but once storage has seen a newer token, it rejects the former holder’s write.',
   cutOverlap: explainCutOverlap,
   cutOverwrite: (config: DrillConfig) =>
     doesWorkFitLease(config) || config['renewal'] === 'stops' ? explainCutOverlap(config) : TOKEN_REASON,

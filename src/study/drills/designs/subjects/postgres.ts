@@ -8,8 +8,10 @@ const safetyReasons = {
   disksLose: () =>
     'A commit waits for both followers to flush it, so the write is on three disks, and one of them survives.',
   staleRead: () => 'A commit waits for both followers to apply it, so a later read on either of them sees the write.',
-  crashStops: () =>
-    'The tool replaces a crashed leader, and commits don’t wait for both followers, so any two servers can carry on.',
+  crashStops: ({ commit }: DrillConfig) =>
+    commit === 'off' || commit === 'local'
+      ? `The tool replaces a crashed leader, and with \`${commit}\`, commits don’t wait for any follower.`
+      : 'The tool replaces a crashed leader, and commits don’t wait for both followers, so any two servers can carry on.',
 };
 
 const COMMIT_WAIT_RULE =

@@ -2,17 +2,19 @@ import { defineSubject, type DrillConfig } from '#study/drills/designs/subject.t
 
 const safetyReasons = {
   lostAnswer: ({ saved }: DrillConfig) =>
-    `If a response is lost but nothing crashes, the shop has both charged and marked the key${saved === 'before' || saved === 'after' ? ', so the order doesn’t matter' : ''}. The retry has the same key, which hasn’t expired, so it isn’t charged again.`,
+    `If a response is lost but nothing crashes, the shop has made the charge and saved the key${saved === 'before' || saved === 'after' ? ', whichever came first' : ''}. The retry has the same key, which hasn’t expired, so it isn’t charged again.`,
   overlap: ({ saved }: DrillConfig) =>
     saved === 'before'
-      ? 'The key is marked done before the charge starts, so a retry that overlaps a slow attempt finds that key and doesn’t charge again.'
-      : 'The first attempt claims the key in the same transaction as the charge, so an overlapping retry with that key can’t charge again.',
+      ? 'The key is committed before the charge, under a unique constraint, so an overlapping retry doesn’t charge again.'
+      : 'The key is inserted in the charge’s transaction, and its unique constraint stops an overlapping retry from charging again.',
   crashRepeats: ({ saved }: DrillConfig) =>
     `The key is committed ${saved === 'before' ? 'before' : 'with'} the charge, so a crash can’t leave a charge without its key, and the retry reuses that key before it expires.`,
-  crashSkips: ({ key }: DrillConfig) =>
-    key === 'each'
-      ? 'Every attempt has a new key, so a retry is never mistaken for a finished payment.'
-      : 'The key is never marked done ahead of the charge, so if a retry finds it, the charge was made.',
+  crashSkips: ({ key, saved }: DrillConfig) => {
+    if (key === 'each') return 'Every attempt has a new key, so a retry is never mistaken for a finished payment.';
+    return saved === 'memory'
+      ? 'A crash erases the keys in memory, so a retry is never mistaken for a finished payment.'
+      : 'The key is never marked done ahead of the charge, so if a retry finds it, the charge was made.';
+  },
 };
 
 export const retrySubject = defineSubject({
