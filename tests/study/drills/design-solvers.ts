@@ -69,7 +69,7 @@ export const createChangeSolver =
   ({ setUp, demand, changes }: ChangeCase): readonly string[] => {
     const meetsDemand = (config: DrillConfig) => demand.threats.every((threat) => harms(config)[threat] === false);
     return meetsDemand(setUp)
-      ? ['No change is needed']
+      ? ['Neither of these is needed']
       : changes.filter(({ after }) => meetsDemand(after)).map((change) => change.proposal);
   };
 

@@ -38,6 +38,6 @@ test('the same IDs still give the same design questions, with the same correct a
 
 test.each(designFamilies)('the "already safe" option is correct in about a third of the $id drills', (family) => {
   const drills = Array.from({ length: 300 }, (_, seed) => sampleDrill(family, 2, seed));
-  const safeDrills = drills.filter((drill) => /^(No change|Neither) /.test(getCorrectAnswerTexts(drill).join()));
+  const safeDrills = drills.filter((drill) => getCorrectAnswerTexts(drill).join().startsWith('Neither '));
   expect(Math.abs(safeDrills.length / drills.length - 1 / 3)).toBeLessThan(0.08);
 });

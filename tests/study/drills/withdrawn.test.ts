@@ -39,7 +39,7 @@ describe.each(['fix-the-retry', 'break-the-retry'])('%s', (id) => {
   });
 
   test('the "already safe" option is still correct in about a third of the drills', () => {
-    const safeDrills = freshDrills.filter((drill) => /^(No change|Neither) /.test(getCorrectAnswerTexts(drill).join()));
+    const safeDrills = freshDrills.filter((drill) => getCorrectAnswerTexts(drill).join().startsWith('Neither '));
     expect(Math.abs(safeDrills.length / freshDrills.length - 1 / 3)).toBeLessThan(0.08);
   });
 });

@@ -152,7 +152,7 @@ function buildOptions(
     })),
     {
       id: 'already-safe',
-      text: 'No change is needed',
+      text: 'Neither of these is needed',
       isRight: right === null,
       why: run
         ? `A change is needed. ${run}`
