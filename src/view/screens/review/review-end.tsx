@@ -28,6 +28,7 @@ import { Milestone } from '#view/ui/layout/milestone.tsx';
 import { describeUpcomingPlan, describeMoreDueCards } from '#view/features/day/outlook-text.ts';
 import { NextActionFooter, getNextDayAction } from '#view/features/day/next-action.tsx';
 import { buildReviewDots } from './review-dots.ts';
+import { describeLevelUps } from './describe-level-ups.ts';
 import { describeReviewScore } from './describe-score.ts';
 import { MissedConceptLink } from './missed-concept-link.tsx';
 import type { ReviewModel } from './review-model.ts';
@@ -85,7 +86,8 @@ export function ReviewEnd({ model, modules, review }: ReviewEndProps) {
   const isOutOfTime =
     !hasTimeForCard(session.leftMs) && firstGrades.size > 0 && entries.some(({ card }) => !firstGrades.has(card));
   const timeLimitText = isOutOfTime ? `You’ve reached your ${getReviewMinutes(settings, today)}-minute limit. ` : '';
-  const outlook = timeLimitText + (remainingText || describeNextDue()) + restOfTodayText;
+  const levelUps = firstGrades.size > 0 ? describeLevelUps(collection, rowsAtStart) : [];
+  const outlook = [...levelUps, timeLimitText + (remainingText || describeNextDue()) + restOfTodayText].join(' ');
   // If nothing was graded in this review, the ring shows the cards that were graded earlier today.
   const ringCardIds =
     firstGrades.size > 0 ? entries.map(({ card }) => card).filter((card) => firstGrades.has(card)) : cardsDoneToday;

@@ -517,3 +517,15 @@ test('a review that’s followed by a section links to the card of a concept tha
   const link = await screen.findByRole('link', { name: /Crossing You’ve missed 2 of its cards twice in a row\.$/ });
   expect(link.getAttribute('href')).toBe('/concepts/crossing/');
 });
+
+test('the summary names a concept whose level has risen in this review', async () => {
+  await setUpLearner(withManyCards(2));
+  for (const id of ['watch-1', 'watch-2']) await appendGrade(services, id, 'good');
+  services.advanceTime({ days: 3 });
+  await renderReview();
+  for (const grade of [/^Good/, /^Good/]) {
+    await findCard();
+    await revealAndGrade(grade);
+  }
+  await screen.findByText(/^Crossing is now Familiar\. /);
+});
