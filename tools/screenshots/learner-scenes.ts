@@ -20,6 +20,16 @@ const failCheck =
     return `#${await learner.takeCheck(bank, { items, answered: items.length, missed: [0, 2, 5] })}/${subpage}`;
   };
 
+/** Returns a `study` function that sets a deadline, with Wednesday (the day of every scene) and the weekend off. */
+const setDeadlineIn =
+  (days: number): NonNullable<ScreenshotScene['study']> =>
+  async (learner) => {
+    await learner.append(
+      { kind: 'settingChanged', name: 'readyBy', value: toStudyDay(sceneTime) + days },
+      { kind: 'settingChanged', name: 'readyByWeekdays', value: 0b001_1011 },
+    );
+  };
+
 async function takeNote(page: Page): Promise<void> {
   await page.getByRole('button', { name: /^Go to step 2/ }).click();
   await clickButton(page, 'Bookmark this step');
@@ -38,18 +48,9 @@ export const learnerScenes: readonly ScreenshotScene[] = [
     prepare: async (page) => void (await page.addInitScript(() => localStorage.removeItem('quorum.seen-update-notes'))),
     readyText: /^What’s new$/,
   },
-  {
-    name: 'today-day-off',
-    path: '',
-    study: async (learner) => {
-      await learner.append(
-        { kind: 'settingChanged', name: 'readyBy', value: toStudyDay(sceneTime) + 21 },
-        // Monday, Tuesday, Thursday and Friday. The scene is on a Wednesday.
-        { kind: 'settingChanged', name: 'readyByWeekdays', value: 0b001_1011 },
-      );
-    },
-    readyText: 'is a day off',
-  },
+  { name: 'today-day-off', path: '', study: setDeadlineIn(21), readyText: 'is a day off' },
+  { name: 'today-deadline-last-day', path: '', study: setDeadlineIn(0), readyText: 'Too much for one day?' },
+  { name: 'today-deadline-passed', path: '', study: setDeadlineIn(-1), readyText: 'Your deadline was' },
   { name: 'today-passed', path: '', study: passAllChecks, readyText: 'See where you stand' },
   { name: 'course-end', path: 'you/finished/', study: passAllChecks, readyText: 'Next steps' },
   {

@@ -22,6 +22,9 @@ export function findDayAfterDayOff({ plan: { deadline, open }, rows, today }: Da
   return isDayOff ? deadline.nextDay : null;
 }
 
+export const sumOpenMinutes = ({ plan: { open, laterMinutes } }: DayOverview): number =>
+  open.reduce((sum, task) => sum + task.minutes, laterMinutes);
+
 export function formatDayHeadline(day: DayOverview): string {
   const { plan, collection, isDone, today } = day;
   const [firstTask] = plan.open;
@@ -30,10 +33,7 @@ export function formatDayHeadline(day: DayOverview): string {
   // This names the weekday instead of saying "today", because a study day lasts past midnight.
   if (findDayAfterDayOff(day) !== null) return `${formatWeekday(today)} is a day off`;
   if (firstTask.kind === 'review' && firstTask.showsWelcomeBack) return 'Welcome back';
-  const duration = formatCount(
-    plan.open.reduce((sum, task) => sum + task.minutes, plan.laterMinutes),
-    'minute',
-  );
+  const duration = formatCount(sumOpenMinutes(day), 'minute');
   return plan.tasks.some(({ kind }) => kind === 'reviewDone' || kind === 'courseDone')
     ? `${duration} left`
     : `About ${duration}`;
@@ -53,6 +53,8 @@ export function describeDayOutlook(day: DayOverview): string {
   if (!collection) return firstTask ? '' : 'Go online to download them.';
   if (firstTask?.kind === 'review') {
     if (!firstTask.showsWelcomeBack) return '';
+    // A deadline needs all of the day's work, so this mustn't suggest stopping early.
+    if (plan.deadline) return 'It will come back to you quickly.';
     return firstTask.cards > SHORT_DAY_CARDS
       ? 'It will come back to you quickly. Start with a few cards, and stop whenever you like.'
       : 'It will come back to you quickly, so a few cards are enough for today’s review.';

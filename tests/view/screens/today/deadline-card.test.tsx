@@ -1,0 +1,50 @@
+// @vitest-environment happy-dom
+import { cleanup, render, screen } from '@testing-library/preact';
+import { beforeEach, expect, test } from 'vitest';
+import { changeSetting, learner, resetLearner, studyFor } from '#tests/support/planned-day.ts';
+import { describeDayOutlook } from '#view/screens/today/day-text.ts';
+import { DeadlineCard, PassedDeadlineCard } from '#view/screens/today/deadline-card.tsx';
+
+beforeEach(resetLearner);
+
+/** Returns the text of the deadline's card on Today, or '' if there's no card. */
+async function readCard() {
+  cleanup();
+  const day = await learner.day();
+  const { deadline } = day.plan;
+  render(deadline ? <DeadlineCard deadline={deadline} day={day} /> : <PassedDeadlineCard day={day} />);
+  return screen.queryByRole('link')?.textContent ?? '';
+}
+
+test('a deadline that asks for a very long day suggests moving the date, even on its last day', async () => {
+  await changeSetting('readyByWeekdays', 0b111_1111);
+  await changeSetting('readyBy', learner.today() + 30);
+  expect(await readCard()).toMatch(/Your days: every day\.$/);
+  learner.wait(30);
+  expect(await readCard()).toMatch(/Too much for one day\? Change the date$/);
+});
+
+test('after a break, a learner with a deadline isn’t told that they can stop whenever they like', async () => {
+  await studyFor(6);
+  await changeSetting('readyBy', learner.today() + 40);
+  learner.wait(20);
+  expect(describeDayOutlook(await learner.day())).toBe('It will come back to you quickly.');
+});
+
+test('a missed deadline is mentioned until the end of the next day of study', async () => {
+  expect(await readCard()).toBe('');
+  await changeSetting('readyBy', learner.today());
+  learner.wait(3);
+  await learner.finishDay();
+  expect(await readCard()).toMatch(/^Your deadline was .*Set a new date$/);
+  learner.wait(1);
+  expect(await readCard()).toBe('');
+});
+
+test('a deadline that was met isn’t mentioned afterwards', async () => {
+  await changeSetting('readyByModule', '5.1');
+  await changeSetting('readyBy', learner.today());
+  await learner.check('5.1', 10);
+  learner.wait(1);
+  expect(await readCard()).toBe('');
+});
