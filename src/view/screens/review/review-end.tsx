@@ -86,7 +86,7 @@ export function ReviewEnd({ model, modules, review }: ReviewEndProps) {
   const isOutOfTime =
     !hasTimeForCard(session.leftMs) && firstGrades.size > 0 && entries.some(({ card }) => !firstGrades.has(card));
   const timeLimitText = isOutOfTime ? `You’ve reached your ${getReviewMinutes(settings, today)}-minute limit. ` : '';
-  const levelUps = firstGrades.size > 0 ? describeLevelUps(collection, rowsAtStart) : [];
+  const levelUps = describeLevelUps(collection, rowsAtStart);
   const outlook = [...levelUps, timeLimitText + (remainingText || describeNextDue()) + restOfTodayText].join(' ');
   // If nothing was graded in this review, the ring shows the cards that were graded earlier today.
   const ringCardIds =
