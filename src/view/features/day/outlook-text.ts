@@ -10,9 +10,12 @@ import { findNextReview } from '#study/planner/return-days.ts';
 import { formatWeekdayAndDate } from '#view/features/formatting/format-date.ts';
 import { formatReviewSize, formatStepCounts } from './task-labels.ts';
 
+export const formatMoreDueCards = (count: number): string =>
+  `${formatCount(count, 'more card is', 'more cards are')} due, but can wait for another day.`;
+
 /** If the cards wouldn't even fit in the next review, this also says that they won't make it any longer. */
 export function describeMoreDueCards(count: number, { settings, today }: Collection): string {
-  const sentence = `${formatCount(count, 'more card is', 'more cards are')} due, but can wait for another day.`;
+  const sentence = formatMoreDueCards(count);
   const limitMinutes = getReviewMinutes(settings, today + 1);
   if (estimateReviewMinutes(count) <= limitMinutes) return sentence;
   return `${sentence} While you catch up, each review stays within your ${limitMinutes}-minute limit.`;

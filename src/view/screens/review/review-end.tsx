@@ -25,7 +25,7 @@ import { Button } from '#view/ui/controls/button.tsx';
 import { useFocus } from '#view/ui/layout/focus.ts';
 import { StudyFooter } from '#view/ui/layout/study-footer.tsx';
 import { Milestone } from '#view/ui/layout/milestone.tsx';
-import { describeUpcomingPlan, describeMoreDueCards } from '#view/features/day/outlook-text.ts';
+import { describeUpcomingPlan, describeMoreDueCards, formatMoreDueCards } from '#view/features/day/outlook-text.ts';
 import { NextActionFooter, getNextDayAction } from '#view/features/day/next-action.tsx';
 import { buildReviewDots } from './review-dots.ts';
 import { describeLevelUps } from './describe-level-ups.ts';
@@ -65,11 +65,14 @@ export function ReviewEnd({ model, modules, review }: ReviewEndProps) {
   const remaining = filter
     ? { due: countDueCards(reviewedCollection, today), fresh: 0, toRetry: listCardsToRetry(reviewedCollection).length }
     : dayOverview.remainingCounts;
+  const isOutOfTime =
+    !hasTimeForCard(session.leftMs) && firstGrades.size > 0 && entries.some(({ card }) => !firstGrades.has(card));
   // An open review task already counts the retries, so don't mention them twice.
   const remainingText = describeRemainingCards(
     reviewTask ? { ...remaining, toRetry: 0 } : remaining,
     reviewTask ? reviewTask.cards + reviewTask.retries : 0,
     collection,
+    isOutOfTime,
   );
   const hasCardsLeft = remainingText !== '';
   const statusText = getEndStatus(
@@ -83,8 +86,6 @@ export function ReviewEnd({ model, modules, review }: ReviewEndProps) {
       ? describeNextFilteredReview(collection, filter)
       : describeNextPlannedReview(dayOverview.collection ?? collection);
   const restOfTodayText = filter ? describeRestOfToday(dayOverview) : '';
-  const isOutOfTime =
-    !hasTimeForCard(session.leftMs) && firstGrades.size > 0 && entries.some(({ card }) => !firstGrades.has(card));
   const timeLimitText = isOutOfTime ? `You’ve reached your ${getReviewMinutes(settings, today)}-minute limit. ` : '';
   const levelUps = describeLevelUps(collection, rowsAtStart);
   const outlook = [...levelUps, timeLimitText + (remainingText || describeNextDue()) + restOfTodayText].join(' ');
@@ -173,10 +174,12 @@ function describeRemainingCards(
   { due: dueCount, fresh: newCount, toRetry: retryCount }: DayOverview['remainingCounts'],
   plannedCount: number,
   collection: Collection,
+  isOutOfTime: boolean,
 ): string {
   const sentences = [
     plannedCount > 0 && `Today’s review has ${formatCount(plannedCount, 'card')} left.`,
-    dueCount > 0 && describeMoreDueCards(dueCount, collection),
+    // If time ran out, the summary has already named the limit.
+    dueCount > 0 && (isOutOfTime ? formatMoreDueCards(dueCount) : describeMoreDueCards(dueCount, collection)),
     retryCount > 0 && `You have ${formatCount(retryCount, 'card')} to retry.`,
     newCount > 0 && `${formatCount(newCount, 'new card is', 'new cards are')} ready if you have time.`,
   ];

@@ -529,3 +529,15 @@ test('the summary names a concept whose level has risen in this review', async (
   }
   await screen.findByText(/^Crossing is now Familiar\. /);
 });
+
+test('a review that runs out of time with a large backlog names the limit only once', async () => {
+  await setUpLearner(withManyCards(10));
+  for (let card = 1; card <= 10; card++) await appendGrade(services, `watch-${card}`, 'hard');
+  services.advanceTime({ days: 2 });
+  await appendTestEvents(services, { kind: 'settingChanged', name: 'reviewMinutesPerDay', value: 1 });
+  await renderReview();
+  await findCard();
+  await revealAndGrade(/^Good/);
+  const { textContent } = await screen.findByText(/^You’ve reached your 1-minute limit\. \d+ more cards are due/);
+  expect(textContent).not.toContain('catch up');
+});
