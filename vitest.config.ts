@@ -23,11 +23,11 @@ const pureSweeps = [
   'tests/simulation/simulator/{properties,search}.test.ts',
 ];
 const sweeps = [
-  'tests/view/screens/lab/{lab-model,what-ifs}.test.ts',
-  'tests/view/screens/design/build-saved-config.test.ts',
+  'tests/optional/lab/screens/{lab-model,what-ifs}.test.ts',
+  'tests/optional/design/screens/tool/build-saved-config.test.ts',
   'tests/view/screens/puzzles/describe-last-move.test.ts',
   'tests/device/storage/merge-events.test.ts',
-  'tests/device/sync/{github,schedules}.test.ts',
+  'tests/optional/sync/worker/{github,schedules}.test.ts',
   'tests/device/workers/{protocol-search,read-package}.test.ts',
 ];
 

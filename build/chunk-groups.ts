@@ -29,18 +29,18 @@ export const chunkRules: Readonly<Record<string, ChunkRule>> = {
   // Only the lab and the puzzles narrate moves, so searches and the design tool don't load this chunk.
   narration: { folders: ['src/simulation/narration'] },
   // A saved design review lists these losses, and shouldn't have to load the search code to do so.
-  'unseen-losses': { files: ['src/simulation/design/unseen-losses.ts'] },
+  'unseen-losses': { files: ['src/optional/design/rules/unseen-losses.ts'] },
   // Only the pattern models need the protocols, so the database models get a separate chunk.
-  'design-engine': { files: ['replies', 'paths', 'step-events'].map((name) => `src/simulation/design/${name}.ts`) },
-  'design-patterns': { folders: ['lock', 'retry', 'outbox'].map((id) => `src/simulation/design/models/${id}`) },
-  'design-databases': { folders: ['src/simulation/design/models'] },
+  'design-engine': { files: ['replies', 'paths', 'step-events'].map((name) => `src/optional/design/rules/${name}.ts`) },
+  'design-patterns': { folders: ['lock', 'retry', 'outbox'].map((id) => `src/optional/design/rules/models/${id}`) },
+  'design-databases': { folders: ['src/optional/design/rules/models'] },
 
   // The daily path, from the first page to the first card. Each extra file slows it down, even when it's cached.
   shell: { files: ['src/main.tsx', 'src/view/screens/today/today-screen.tsx'] },
   review: {
     files: [
       'src/view/screens/review/review-screen.tsx',
-      'src/view/app/open-progress.ts',
+      'src/app/open-progress.ts',
       'src/device/services/backup/log-loss-detector.ts',
     ],
   },
@@ -81,7 +81,7 @@ export const chunkRules: Readonly<Record<string, ChunkRule>> = {
   'service-parts': { smallIn: ['src/device/services'] },
   'figure-parts': { smallIn: ['src/view/ui', 'src/view/figures'] },
   'feature-parts': { smallIn: ['src/view/features'] },
-  notices: { smallIn: ['src/view/app'] },
+  notices: { smallIn: ['src/app'] },
   // Reading a section's text needs the rules of every step action, so these modules are too big to count as small.
   'section-text': { files: ['src/view/features/reading/load-paragraph.ts', 'src/content/lessons/step-pictures.ts'] },
 };

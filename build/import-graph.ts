@@ -4,7 +4,7 @@ import { parseSync } from 'vite';
 import packageJson from '../package.json' with { type: 'json' };
 
 export interface ImportEdge {
-  /** The importing file's path from the repository root, such as `src/view/app/app.tsx`. */
+  /** The importing file's path from the repository root, such as `src/app/app.tsx`. */
   readonly from: string;
   /** The imported file's path from the repository root, or a package name. */
   readonly to: string;

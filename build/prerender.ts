@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import type * as Renderer from '#view/app/render.tsx';
+import type * as Renderer from '#app/render.tsx';
 import type { ClientBundle } from './client-bundle.ts';
 import type { DiskContent } from './content-from-disk.ts';
 import { parseSiteStylesheet } from './critical-css.ts';
@@ -11,7 +11,7 @@ import { describeCourse } from './web-manifest.ts';
 
 export interface PrerenderOptions {
   readonly client: ClientBundle;
-  /** The path of the built renderer, which is `src/view/app/render.tsx` bundled for Node. */
+  /** The path of the built renderer, which is `src/app/render.tsx` bundled for Node. */
   readonly rendererPath: string;
   readonly content: DiskContent;
   /** The base path that the site is served from, such as `/`. */

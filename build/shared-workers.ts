@@ -19,7 +19,7 @@ export const WORKER_COPY_SUFFIX = '?worker-copy';
  * Matches a worker's URL, as in `new URL('../workers/search-worker.ts', import.meta.url)`. Captures the path and the
  * file name.
  */
-const WORKER_URL_PATTERN = /new URL\('(\.\.?\/[\w./-]*workers\/([\w-]+\.ts))', import\.meta\.url\)/g;
+const WORKER_URL_PATTERN = /new URL\('(\.\.?\/[\w./-]*workers?\/([\w-]+\.ts))', import\.meta\.url\)/g;
 
 export function sharedWorkersPlugin(): Plugin {
   return {

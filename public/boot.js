@@ -7,7 +7,7 @@
   const late = all('[data-late]');
   let remembered;
   try {
-    // The suffix of everything that this course stores (`src/device/services/device/choose-storage-names.ts`). Until it's
+    // The suffix of everything that this course stores (`src/device/services/browser/choose-storage-names.ts`). Until it's
     // chosen, the deployment's data is probably this course's, unless another course has adopted it.
     const names = 'quorum.names' + new URL('.', document.currentScript.src).pathname;
     let suffix = localStorage.getItem(`${names}@${page.course}`);
@@ -21,7 +21,7 @@
     if (isReturning) page.returning = '';
     const paper = { light: '#faf8f3', dark: '#15161a' }[look.theme];
     if (paper) for (const meta of all('[name=theme-color]')) meta.content = paper;
-    // What the last visit has drawn for this study day (`src/device/services/device/remembered-days.ts`). It knows nothing of
+    // What the last visit has drawn for this study day (`src/device/services/browser/remembered-days.ts`). It knows nothing of
     // the answers that still wait in the journal.
     const { app, offset, days } = JSON.parse(localStorage.getItem('quorum.days' + suffix));
     const isBehind = Object.keys(localStorage).some((key) => key.startsWith(`quorum.journal${suffix}.`));
@@ -42,7 +42,7 @@
     notice.append(words);
     document.body.prepend(notice);
   };
-  // Until the app has started, the button that was tapped last waits for it (`src/view/app/early-input.ts`).
+  // Until the app has started, the button that was tapped last waits for it (`src/app/early-input.ts`).
   page.keepsTaps = '';
   const beforeStart = (type, listener) => addEventListener(type, (event) => 'started' in page || listener(event));
   beforeStart('click', (event) => {
@@ -57,7 +57,7 @@
       }
   });
   beforeStart('submit', (event) => event.preventDefault());
-  // The browser offers to install the app only once (`src/device/services/device/browser-device.ts`).
+  // The browser offers to install the app only once (`src/device/services/browser/browser-device.ts`).
   beforeStart('beforeinstallprompt', (event) => {
     event.preventDefault();
     self.earlyInstallOffer = event;

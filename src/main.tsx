@@ -1,3 +1,3 @@
-import { startApp } from '#view/app/start.tsx';
+import { startApp } from '#app/start.tsx';
 
 void startApp();

@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process';
-import { installNewerServers } from '../field/newer-servers.ts';
-import { findMissingPackages } from '../field/systems.ts';
+import { installNewerServers } from '../real-servers/newer-servers.ts';
+import { findMissingPackages } from '../real-servers/systems.ts';
 
 /**
  * Implements `npm run field`, which tests the course against real servers in three stages:
@@ -10,7 +10,7 @@ import { findMissingPackages } from '../field/systems.ts';
  * 3. Runs the sections' code blocks. `--blocks` runs only this stage.
  *
  * Pass IDs to test only those runs and lists, which skips stage 3. With `--blocks`, the IDs select blocks instead.
- * `--write` saves the results. This file only prepares the environment, and `field/record-runs.ts` runs the stages.
+ * `--write` saves the results. This file only prepares the environment, and `real-servers/record-runs.ts` runs the stages.
  */
 export function main(root: string): number {
   const missingPackages = findMissingPackages(process.argv.includes('--zsh'));
@@ -26,7 +26,12 @@ export function main(root: string): number {
   const userFlags = process.getuid?.() === 0 ? [] : ['--user', '--map-current-user', '--keep-caps'];
   const namespaceFlags = ['--net', '--pid', '--fork', '--kill-child', '--mount-proc'];
   const setupScript = 'mount -t tmpfs tmpfs /dev/shm && ip link set lo up && exec "$@"';
-  const recordCommand = [process.execPath, 'build/run.mjs', 'authoring/field/record-runs.ts', ...process.argv.slice(3)];
+  const recordCommand = [
+    process.execPath,
+    'build/run.mjs',
+    'authoring/real-servers/record-runs.ts',
+    ...process.argv.slice(3),
+  ];
   const { status } = spawnSync(
     'unshare',
     [...userFlags, ...namespaceFlags, 'bash', '-c', setupScript, 'bash', ...recordCommand],

@@ -1,5 +1,5 @@
 import type { DesignLink, DesignPage, DesignPages, QuestionPages, RemovedRecord } from '#content/compiled.ts';
-import { designModels } from '#simulation/design/catalog.ts';
+import { designModels } from '#optional/design/rules/catalog.ts';
 import { allSections, type Course } from '../course.ts';
 import { collectCitedSources, collectConceptMeanings, stripSchemaKey } from './extract.ts';
 import { normaliseOutages } from './normalise-outages.ts';

@@ -1,6 +1,6 @@
 import type { OutagePage, OutagePages, OutageSummary } from '#content/compiled.ts';
-import { designConfigPath } from '#simulation/design/paths.ts';
-import { completeSettings } from '#simulation/design/model-settings.ts';
+import { designConfigPath } from '#optional/design/rules/paths.ts';
+import { completeSettings } from '#optional/design/rules/model-settings.ts';
 import { allCards, listModuleSections, type Course } from '../course.ts';
 import { loadedDesignModels } from '../lint/loaded-models.ts';
 import { toCompiledCard } from './card-figures.ts';

@@ -2,7 +2,7 @@ import type { KeyConceptSummary, SearchEntry, SearchFile } from '#content/compil
 import { listModuleSections, type Course, type CourseModule } from '../course.ts';
 import { markupToPlainText } from '#content/text/markup.ts';
 import { canMakeRevisionSheet } from '#content/lessons/summary.ts';
-import { serialiseLabSettings } from '#simulation/lab/settings-params.ts';
+import { serialiseLabSettings } from '#optional/lab/rules/settings-params.ts';
 import { countExamItems } from '#study/assessment/quiz-size.ts';
 import { extractMeaningfulWords } from '../meaningful-words.ts';
 import { offersDesignReviews } from './question-pages.ts';

@@ -3,7 +3,7 @@
  * that the learner chooses and questions about what can go wrong.
  */
 import { findCitations } from '#content/text/markup.ts';
-import { designModels } from '#simulation/design/catalog.ts';
+import { designModels } from '#optional/design/rules/catalog.ts';
 import { markAsFlaw, markAsStyle, issueIf, type ContentIssue } from '../issue.ts';
 import type { LintRule } from './lint-index.ts';
 import { loadedDesignModels } from './loaded-models.ts';
@@ -19,7 +19,7 @@ export const checkDesigns: LintRule = ({ designs }, lintIndex) =>
         'id',
         id,
         new Set(Object.keys(designModels)),
-        'model in src/simulation/design/catalog.ts named',
+        'model in src/optional/design/rules/catalog.ts named',
       ),
       ...markAsFlaw(
         issueIf(!design.file.endsWith(`/${id}.json`), design, 'id', `the file of this model must be called ${id}.json`),

@@ -5,7 +5,7 @@
 import { findCitations } from '#content/text/markup.ts';
 import { getOutageWireKey } from '#content/outages/outage-diagram.ts';
 import type { DiagramOverrides, Outage, OutageMoment } from '#content/outages/outage.ts';
-import { validateDesignSettings } from '#simulation/design/model-settings.ts';
+import { validateDesignSettings } from '#optional/design/rules/model-settings.ts';
 import type { Course } from '../course.ts';
 import { issueIf, locateChild, type ContentIssue, type Located, markAsStyle } from '../issue.ts';
 import { getOutageLessonRef } from '../paragraphs.ts';

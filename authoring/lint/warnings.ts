@@ -1,5 +1,5 @@
 import type { Source } from '#content/reference/source.ts';
-import { findOperatingSettings } from '#simulation/design/change-rules.ts';
+import { findOperatingSettings } from '#optional/design/rules/change-rules.ts';
 import type { Course } from '../course.ts';
 import { issueAt, issueIf, type ContentIssue, markAsStyle } from '../issue.ts';
 import { findRepeatedRoundWarnings } from '../prove/repeated-rounds.ts';

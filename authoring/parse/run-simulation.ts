@@ -1,6 +1,6 @@
 import { failed } from '#base/result.ts';
 import type { RunSimulation } from './expand-runs.ts';
-import { simulate } from '#view/figures/runs/simulate.ts';
+import { simulate } from '#view/figures/trace-to-run/simulate.ts';
 import { loadedProtocols } from '../loaded-protocols.ts';
 
 /** Runs a simulation that the content describes, using the real protocols. */

@@ -1,7 +1,7 @@
 import type { Claim, Round } from '#content/puzzles/puzzle.ts';
-import { buildFinalBoard, formatMessageEvidence } from '#view/figures/play/final-board.ts';
-import { buildScenery } from '#view/figures/stage/scenery.ts';
-import { listBoardTargets } from '#view/figures/stage/target-labels.ts';
+import { buildFinalBoard, formatMessageEvidence } from '#view/figures/game-replay/final-board.ts';
+import { buildScenery } from '#view/figures/board/scenery.ts';
+import { listBoardTargets } from '#view/figures/board/target-labels.ts';
 import { compileCondition } from '#simulation/puzzles/game-condition.ts';
 import type { Game } from '#simulation/puzzles/game.ts';
 import { findClaimFact, judgeClaimAnswer } from '#simulation/puzzles/judge.ts';

@@ -3,7 +3,7 @@
  * comes with two runs within the same bounds: one in which the protocol does its job, and one in which a weakened
  * version of it breaks an invariant.
  */
-import { isSameMove, listMovesWithinBounds, fuzzForGoal } from '#simulation/lab/fuzz-run.ts';
+import { isSameMove, listMovesWithinBounds, fuzzForGoal } from '#optional/lab/rules/fuzz-run.ts';
 import type { CatalogEntry, ProtocolExample, ObservedValue } from '#simulation/protocols/kit/catalog-entry.ts';
 import { buildExample, type ExampleVariation } from '#simulation/protocols/kit/variation.ts';
 import { applyMove, initialWorld } from '#simulation/simulator/apply.ts';

@@ -6,7 +6,7 @@ import { assert } from '#base/assert.ts';
 import { createRandom } from '#base/random.ts';
 import { simulation, type Simulation } from '#content/simulations/simulation.ts';
 import { computeStoredAnswerKey, listFigureMoves } from '#view/figures/proof/figure-question.ts';
-import { listMovesWithinBounds } from '#simulation/lab/fuzz-run.ts';
+import { listMovesWithinBounds } from '#optional/lab/rules/fuzz-run.ts';
 import { describeSearchBounds } from '#simulation/protocols/kit/bounds.ts';
 import { buildExample, type ExampleVariation } from '#simulation/protocols/kit/variation.ts';
 import { applyMove, initialWorld } from '#simulation/simulator/apply.ts';

@@ -1,6 +1,6 @@
 /** Formats the result of checking a guide (see `prove-guide.ts`), for the guide's author. */
 import { groupBy } from '#base/group-by.ts';
-import { describeLastMove } from '#view/figures/play/describe-last-move.ts';
+import { describeLastMove } from '#view/figures/game-replay/describe-last-move.ts';
 import type { RoundInPlay } from '#simulation/puzzles/round-in-play.ts';
 import { listPositionFacts } from '#simulation/puzzles/guide/facts.ts';
 import type { Tap } from '#simulation/puzzles/guide/taps.ts';

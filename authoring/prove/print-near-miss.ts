@@ -1,8 +1,8 @@
 import type { Round } from '#content/puzzles/puzzle.ts';
-import { buildClaimBoard } from '#view/figures/play/claim-board.ts';
-import { listQuotableEvidence } from '#view/figures/play/final-board.ts';
-import { describeLastMove } from '#view/figures/play/describe-last-move.ts';
-import { listBoardTargets } from '#view/figures/stage/target-labels.ts';
+import { buildClaimBoard } from '#view/figures/game-replay/claim-board.ts';
+import { listQuotableEvidence } from '#view/figures/game-replay/final-board.ts';
+import { describeLastMove } from '#view/figures/game-replay/describe-last-move.ts';
+import { listBoardTargets } from '#view/figures/board/target-labels.ts';
 import type { Game } from '#simulation/puzzles/game.ts';
 import { judgeClaimAnswer } from '#simulation/puzzles/judge.ts';
 import { describeMovePath } from '#simulation/puzzles/prove.ts';

@@ -5,8 +5,8 @@ import type { Game } from '#simulation/puzzles/game.ts';
 import { findConditionErrors, findUnknownObservations, compileCondition } from '#simulation/puzzles/game-condition.ts';
 import { MAX_PROOF_STATES, describeMovePath, pathReachesGoal } from '#simulation/puzzles/prove.ts';
 import { resolveNearMissPath } from '#simulation/puzzles/round-paths.ts';
-import { buildFinalBoard, formatMessageEvidence } from '#view/figures/play/final-board.ts';
-import { matchesAnyMark, listMarkablePhrases } from '#view/figures/play/marks.ts';
+import { buildFinalBoard, formatMessageEvidence } from '#view/figures/game-replay/final-board.ts';
+import { matchesAnyMark, listMarkablePhrases } from '#view/figures/board-model/marks.ts';
 import type { BoardNode } from '#simulation/simulator/board.ts';
 import { lastState, replayAll } from '#simulation/simulator/replay.ts';
 import { createGameSync } from '../loaded-protocols.ts';
@@ -15,7 +15,7 @@ import { mergeSharedGuide } from '../shared-guide.ts';
 import { checkClaimBoard } from './claim-board-issues.ts';
 import { checkGuideIsProvable, checkHighlights, checkGuideProofIsFresh } from './guide-issues.ts';
 import { checkRepairProofs } from './prove-repair.ts';
-import { hasMarkedTag } from '#view/figures/board/node-tags.ts';
+import { hasMarkedTag } from '#view/figures/board-model/node-tags.ts';
 
 /**
  * Reports the puzzle errors that only show up once a game is loaded: unknown protocols and observations, and stored

@@ -4,15 +4,15 @@
  */
 import { failed, ok, type Result } from '#base/result.ts';
 import type { StepActionOf } from '#content/lessons/step.ts';
-import { listArrivedMessages } from '#view/figures/play/final-board.ts';
+import { listArrivedMessages } from '#view/figures/game-replay/final-board.ts';
 import { listBoardMoves } from '#simulation/puzzles/board-moves.ts';
 import {
   findMistakeFeedback,
   computeStepGoalStatus,
   buildStepBoard,
   createStepPlay,
-} from '#view/figures/play/step-play.ts';
-import { listFactNames } from '#view/figures/board/node-tags.ts';
+} from '#view/figures/game-replay/step-play.ts';
+import { listFactNames } from '#view/figures/board-model/node-tags.ts';
 import { findConditionErrors, compileCondition } from '#simulation/puzzles/game-condition.ts';
 import type { Game } from '#simulation/puzzles/game.ts';
 import { resolveOpeningPath } from '#simulation/puzzles/round-paths.ts';

@@ -2,11 +2,11 @@
  * The `/dev/` page of `npm run dev`. It lists every question, card, step, figure and puzzle by ID, and `/dev/<id>`
  * shows one of them in each state that matters to its author. This page only exists on the dev server.
  */
-import '#view/app/styles.ts';
+import '#app/styles.ts';
 import { contentFiles } from 'virtual:content';
 import { render } from 'preact';
 import { useState } from 'preact/hooks';
-import { createPrerenderServices } from '#view/app/prerender-services.ts';
+import { createPrerenderServices } from '#app/prerender-services.ts';
 import { createHttpContentService } from '#device/services/content/http-content.ts';
 import { ServicesContext } from '#device/services/services.ts';
 import { FilterField } from '#view/features/page/filter-field.tsx';

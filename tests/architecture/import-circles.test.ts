@@ -22,7 +22,7 @@ function expectCycles(files: Readonly<Record<string, string>>, cycles: readonly 
 test('a runtime import cycle is reported as a chain of files', () => {
   expectCycles(
     {
-      'src/view/app/start.ts': "import { a } from '#base/a.ts';\nexport const start = a;",
+      'src/app/start.ts': "import { a } from '#base/a.ts';\nexport const start = a;",
       'src/base/a.ts': "export * from './b.ts';",
       'src/base/b.ts': "export const b = () => import('./c.ts');",
       'src/base/c.ts': "import { a } from './a.ts';\nexport const c = a;",

@@ -90,27 +90,27 @@ test('every import follows the rules in tools/import-rules/import-rules.ts', () 
 });
 
 test.each([
-  ['src/base/a.ts', 'src/view/app/app.tsx'],
-  ['src/view/app/a.ts', 'authoring/parse/parse.ts'],
-  ['src/view/app/a.ts', 'tests/support/scripted-learner.ts'],
+  ['src/base/a.ts', 'src/app/app.tsx'],
+  ['src/app/a.ts', 'authoring/parse/parse.ts'],
+  ['src/app/a.ts', 'tests/support/scripted-learner.ts'],
   ['src/view/screens/today/a.ts', 'src/view/screens/lesson/lesson-model.ts'],
   ['src/view/screens/today/a.ts', 'src/device/storage/database.ts'],
   ['src/view/ui/a.ts', 'src/content/text/markup.ts'],
   ['src/view/screens/today/a.ts', 'idb'],
   ['src/device/services/a.ts', 'zod/mini'],
   ['src/study/progress/a.ts', '@preact/signals'],
-  ['src/view/app/a.ts', 'a-package-without-a-rule'],
-  ['src/view/app/a.ts', 'node:fs'],
+  ['src/app/a.ts', 'a-package-without-a-rule'],
+  ['src/app/a.ts', 'node:fs'],
 ])('%s may not import %s', (from, to) => {
   expect(findViolation({ from, to, isType: false })).not.toBeNull();
 });
 
 test.each([
-  ['src/view/screens/today/a.ts', "import { a } from '#simulation/design/catalog.ts';", 'the design tool'],
-  ['src/view/screens/lab/a.ts', "export * from '#simulation/design/catalog.ts';", 'the design tool'],
-  ['src/view/features/page/a.ts', "import type { A } from '#simulation/lab/lab-settings.ts';", 'the lab'],
-  ['src/view/app/a.ts', "import('#view/screens/card-import/import-screen.tsx');", 'the import of cards'],
-  [ROUTES_PATH, "import('#view/screens/sync/join-form.tsx');", 'sync'],
+  ['src/view/screens/today/a.ts', "import { a } from '#optional/design/rules/catalog.ts';", 'the design tool'],
+  ['src/optional/lab/screens/a.ts', "export * from '#optional/design/rules/catalog.ts';", 'the design tool'],
+  ['src/view/features/page/a.ts', "import type { A } from '#optional/lab/rules/lab-settings.ts';", 'the lab'],
+  ['src/app/a.ts', "import('#optional/card-files/screens/import-screen.tsx');", 'the import of cards'],
+  [ROUTES_PATH, "import('#optional/sync/screens/join-form.tsx');", 'sync'],
   ['src/device/services/a.ts', "new Worker(new URL('../workers/sync-worker.ts', import.meta.url));", 'sync'],
 ])('in %s, %s bypasses the entry point of %s', (from, code, feature) => {
   expect(parseImports(from, code).map(findViolation)).toEqual([expect.stringContaining(`${feature} is reached only`)]);

@@ -4,11 +4,11 @@ import { createGameSync, loadedProtocols } from '#authoring/loaded-protocols.ts'
 import { readContent } from '#authoring/parse/read-content.ts';
 import type { Round } from '#content/puzzles/puzzle.ts';
 import { simulation } from '#content/simulations/simulation.ts';
-import { buildRunLabLink, buildPuzzleLabLink } from '#view/figures/player/lab-link.ts';
-import { simulate } from '#view/figures/runs/simulate.ts';
-import { replayToScript } from '#view/figures/play/game-to-run.ts';
-import { createLabModel } from '#view/screens/lab/lab-model.ts';
-import { parseLabFragment } from '#view/screens/lab/settings-link.ts';
+import { buildRunLabLink, buildPuzzleLabLink } from '#view/figures/run-player/lab-link.ts';
+import { simulate } from '#view/figures/trace-to-run/simulate.ts';
+import { replayToScript } from '#view/figures/game-replay/game-to-run.ts';
+import { createLabModel } from '#optional/lab/screens/lab-model.ts';
+import { parseLabFragment } from '#optional/lab/screens/settings-link.ts';
 import { replayAll } from '#simulation/simulator/replay.ts';
 
 const files = readContent(join(import.meta.dirname, '../..'));

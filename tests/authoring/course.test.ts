@@ -3,7 +3,7 @@ import { dedupeTwins } from '#study/assessment/twins.ts';
 import { markResponse } from '#study/assessment/mark.ts';
 import { findTrap } from '#study/assessment/kinds/numeric.ts';
 import { allCards, allItems, allSections, listModuleSections } from '#authoring/course.ts';
-import { allCodeBlockRuns } from '#authoring/field/blocks/all-block-runs.ts';
+import { allCodeBlockRuns } from '#authoring/real-servers/blocks/all-block-runs.ts';
 import { formatIssue } from '#authoring/issue.ts';
 import { findAdvisoryWarnings } from '#authoring/lint/warnings.ts';
 import { extractMeaningfulWords } from '#authoring/meaningful-words.ts';

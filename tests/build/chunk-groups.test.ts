@@ -14,7 +14,7 @@ test.each([
   ['src/view/ui/controls/button.module.css', 'shell'],
   ['src/study/scheduling/session.ts', 'review'],
   ['src/view/ui/controls/dialog.tsx', 'widgets'],
-  ['src/view/app/not-found.tsx', 'notices'],
+  ['src/app/not-found.tsx', 'notices'],
   ['src/device/storage/event-schema.ts', undefined],
   ['src/simulator-like/apply.ts', undefined],
   ['src/view/screens/review/review-screen.tsx', 'review'],

@@ -203,6 +203,6 @@ test('"source" runs each quick test in exactly one of its two steps, and "change
   expect([...coreFiles, ...otherFiles].toSorted()).toEqual(allFiles.toSorted());
   expect(coreFiles).toContain('tests/authoring/course.test.ts');
   expect(otherFiles).toEqual(
-    expect.arrayContaining(['tests/authoring/lint/cards.test.ts', 'tests/device/sync/sync.test.ts']),
+    expect.arrayContaining(['tests/authoring/lint/cards.test.ts', 'tests/optional/sync/worker/sync.test.ts']),
   );
 });

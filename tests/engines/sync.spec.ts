@@ -1,6 +1,6 @@
 /** Tests in every engine that progress syncs between two devices in both directions, through the fake GitHub. */
 import { expect } from '@playwright/test';
-import { encodeSyncCode, generateSyncKey } from '#device/services/sync/sync-code.ts';
+import { encodeSyncCode, generateSyncKey } from '#optional/sync/services/sync-code.ts';
 import { startFakeGitHub } from '#tests/support/sync/fake-github.ts';
 import { test } from './engine-test.ts';
 import { readStoredLog } from './learner.ts';

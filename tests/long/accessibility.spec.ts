@@ -1,6 +1,6 @@
 /** Checks every screen, in every important state, for learners who use a screen reader or large text. */
 import type { Browser, Page } from '@playwright/test';
-import { matchRoute } from '#view/app/routes.ts';
+import { matchRoute } from '#app/routes.ts';
 import { hashText } from '#base/random.ts';
 import type { ServedSite } from '#build/serve.mjs';
 import { backupScenes } from '#tools/screenshots/backup-scenes.ts';

@@ -1,18 +1,18 @@
 import { expect, test, vi } from 'vitest';
-import { computeAnswer } from '#simulation/design/answers.ts';
-import { MAX_SEARCH_FAULTS } from '#simulation/design/faults.ts';
-import { createHarmFinder } from '#simulation/design/harm-finder.ts';
-import { countFindingFaults } from '#simulation/design/risks.ts';
-import { expectDesignProperties } from '#tests/simulation/design/properties.ts';
-import { allDesignModels, listOfferedSettings } from '#tests/simulation/design/configs.ts';
+import { computeAnswer } from '#optional/design/rules/answers.ts';
+import { MAX_SEARCH_FAULTS } from '#optional/design/rules/faults.ts';
+import { createHarmFinder } from '#optional/design/rules/harm-finder.ts';
+import { countFindingFaults } from '#optional/design/rules/risks.ts';
+import { expectDesignProperties } from '#tests/optional/design/rules/properties.ts';
+import { allDesignModels, listOfferedSettings } from '#tests/optional/design/rules/configs.ts';
 import { sampleCases, chooseSweepSize } from '../support/sweep.ts';
 
 interface HarmFinderModule {
   readonly createHarmFinder: typeof createHarmFinder;
 }
 
-vi.mock(import('#simulation/design/harm-finder.ts'), async (importOriginal) => {
-  const { withCachedSearches } = await import('#tests/simulation/design/cached-searches.ts');
+vi.mock(import('#optional/design/rules/harm-finder.ts'), async (importOriginal) => {
+  const { withCachedSearches } = await import('#tests/optional/design/rules/cached-searches.ts');
   return { createHarmFinder: withCachedSearches((await importOriginal()).createHarmFinder) };
 });
 
@@ -41,7 +41,7 @@ test.each(batches)(
 
 test.each(allDesignModels)('a cached search of $id agrees with a fresh one', { timeout: 3_600_000 }, async (model) => {
   const { createHarmFinder: createFreshFinder } = await vi.importActual<HarmFinderModule>(
-    '#simulation/design/harm-finder.ts',
+    '#optional/design/rules/harm-finder.ts',
   );
   const computeFaultCounts = (createFinder: typeof createHarmFinder, settings: Record<string, string>) => {
     const finder = createFinder(model, { model: model.id, settings, ruledOut: [] });

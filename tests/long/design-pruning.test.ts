@@ -1,7 +1,7 @@
 import { test } from 'vitest';
 import { chooseSweepSize, sampleUntilRelease } from '#tests/support/sweep.ts';
-import { expectLosslessPruning } from '#tests/simulation/design/properties.ts';
-import { allDesignModels, sampleOfferedSettings } from '#tests/simulation/design/configs.ts';
+import { expectLosslessPruning } from '#tests/optional/design/rules/properties.ts';
+import { allDesignModels, sampleOfferedSettings } from '#tests/optional/design/rules/configs.ts';
 
 test.each(allDesignModels)('the pruned search of $id agrees with the full search', { timeout: 3_600_000 }, (model) => {
   sampleUntilRelease(sampleOfferedSettings(model, chooseSweepSize(12, 200), 2), 2).forEach((settings, index) => {

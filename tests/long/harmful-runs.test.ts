@@ -5,7 +5,7 @@
 import { expect, test } from 'vitest';
 import { protocolCatalog } from '#simulation/protocols/catalog.ts';
 import { sampleUntilRelease } from '#tests/support/sweep.ts';
-import { openLabModel, getRunProgress } from '../view/screens/lab/open-lab.ts';
+import { openLabModel, getRunProgress } from '#tests/optional/lab/screens/open-lab.ts';
 
 const protocols = await Promise.all(Object.values(protocolCatalog).map((load) => load()));
 const rules = protocols.flatMap(({ id, brokenRules }) => Object.keys(brokenRules).map((rule) => [id, rule] as const));

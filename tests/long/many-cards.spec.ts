@@ -3,7 +3,7 @@
  * search find them.
  */
 import type { Page } from '@playwright/test';
-import { MAX_IMPORT_CARDS } from '#study/card-files/limits.ts';
+import { MAX_IMPORT_CARDS } from '#optional/card-files/rules/limits.ts';
 import { expect, open, test } from '#tests/e2e/support/app-test.ts';
 import { buildLargeSheet } from '#tests/support/card-files.ts';
 import { largestImportTag } from '../e2e/support/release-tags.ts';

@@ -1,10 +1,10 @@
 /** Plays a puzzle round by touch, and records any issues with the board in each position. */
 import { expect, type Locator, type Page } from '@playwright/test';
 import type { ProvenRound } from '#content/compiled.ts';
-import { buildReplayBoard } from '#view/figures/play/replay-board.ts';
+import { buildReplayBoard } from '#view/figures/game-replay/replay-board.ts';
 import { listBoardMoves } from '#simulation/puzzles/board-moves.ts';
-import { buildMessageChips, type MessageChip } from '#view/figures/board/chips.ts';
-import { selectRecentChips } from '#view/figures/stage/recent-chips.ts';
+import { buildMessageChips, type MessageChip } from '#view/figures/board-model/chips.ts';
+import { selectRecentChips } from '#view/figures/board/recent-chips.ts';
 import { compileCondition } from '#simulation/puzzles/game-condition.ts';
 import type { Game } from '#simulation/puzzles/game.ts';
 import { resolveOpeningPath } from '#simulation/puzzles/round-paths.ts';

@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { puzzle } from '#content/puzzles/puzzle.ts';
-import { startLabRun } from '#simulation/lab/start-run.ts';
+import { startLabRun } from '#optional/lab/rules/start-run.ts';
 import { protocolCatalog } from '#simulation/protocols/catalog.ts';
 import { loadGame } from '#simulation/puzzles/load-game.ts';
 import { replaySharedRun, parseSharedRun } from '#simulation/puzzles/shared-run.ts';
-import { parseLabFragment } from '#view/screens/lab/settings-link.ts';
+import { parseLabFragment } from '#optional/lab/screens/settings-link.ts';
 import { allLinks, newerLinks } from './samples.ts';
 
 const links = allLinks.map((link) => link.split('#'));

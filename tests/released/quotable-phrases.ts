@@ -1,8 +1,8 @@
 /** Lists the simulator phrases that a course can quote at a given position in a run. */
 import type { PuzzleSystem } from '#content/puzzles/puzzle-system.ts';
-import { formatMessageEvidence, formatForbiddenMove } from '#view/figures/play/final-board.ts';
-import { listMarkablePhrases } from '#view/figures/play/marks.ts';
-import { traceToRun } from '#view/figures/runs/trace-to-run.ts';
+import { formatMessageEvidence, formatForbiddenMove } from '#view/figures/game-replay/final-board.ts';
+import { listMarkablePhrases } from '#view/figures/board-model/marks.ts';
+import { traceToRun } from '#view/figures/trace-to-run/trace-to-run.ts';
 import type { Game } from '#simulation/puzzles/game.ts';
 import type { Move } from '#simulation/simulator/move.ts';
 import type { AnyProtocol } from '#simulation/simulator/protocol.ts';

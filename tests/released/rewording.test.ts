@@ -9,8 +9,8 @@ import { buildTextsWrittenEvents } from '#study/progress/writing/writing-edits.t
 import { SECONDS_PER_CARD } from '#study/scheduling/review-time.ts';
 import { createContentService } from '#device/services/content/content-service.ts';
 import { PASTED_IMPORT_NAME } from '#study/progress/decks/imports.ts';
-import { TRAP_APPLIES, TRAP_RULED_OUT } from '#device/services/design-review/review-fields.ts';
-import { summariseDesignReview } from '#device/services/design-review/review-summary.ts';
+import { TRAP_APPLIES, TRAP_RULED_OUT } from '#study/progress/writing/design-review-fields.ts';
+import { summariseDesignReview } from '#optional/design/services/review-summary.ts';
 import { createDailyLearner } from '#tests/support/daily-learner.ts';
 import { createScriptedLearner } from '#tests/support/scripted-learner.ts';
 import { listCardIdsToStart, readReview } from '#tests/support/read-review.ts';

@@ -1,17 +1,17 @@
 /** Opens the files that each release's real build uploaded, together with the storage of the device that wrote them. */
 // @vitest-environment happy-dom
 import { describe, expect, test } from 'vitest';
-import { decodeSyncCode } from '#device/services/sync/sync-code.ts';
+import { decodeSyncCode } from '#optional/sync/services/sync-code.ts';
 import type { CardImage } from '#device/storage/image-file.ts';
 import { openImageStore } from '#device/storage/image-store.ts';
-import { openKnownFiles } from '#device/sync/known-files.ts';
-import { getRemoteUrl } from '#device/sync/pairing.ts';
-import { REMOTE_FOLDER } from '#device/sync/remote.ts';
-import { importSyncKey } from '#device/sync/sealing.ts';
-import type { SyncDependencies } from '#device/sync/sync-types.ts';
-import { sync } from '#device/sync/sync.ts';
-import { openSyncedLog } from '#device/sync/synced-log.ts';
-import { testConnection } from '#device/sync/test-connection.ts';
+import { openKnownFiles } from '#optional/sync/worker/known-files.ts';
+import { getRemoteUrl } from '#optional/sync/worker/pairing.ts';
+import { REMOTE_FOLDER } from '#optional/sync/worker/remote.ts';
+import { importSyncKey } from '#optional/sync/worker/sealing.ts';
+import type { SyncDependencies } from '#optional/sync/worker/sync-types.ts';
+import { sync } from '#optional/sync/worker/sync.ts';
+import { openSyncedLog } from '#optional/sync/worker/synced-log.ts';
+import { testConnection } from '#optional/sync/worker/test-connection.ts';
 import { getPinnedFiles } from '#tests/support/pinned-course.ts';
 import { fakeDatabaseDependencies, resetIndexedDb, unwrapValue } from '#tests/support/stores.ts';
 import { createMemoryRemote } from '#tests/support/sync/memory-remote.ts';

@@ -1,7 +1,7 @@
 /** Checks the rules that apply to every page, using the built files. */
 import { createHash } from 'node:crypto';
 import { expect, test } from 'vitest';
-import { pagePaths } from '#view/app/render.tsx';
+import { pagePaths } from '#app/render.tsx';
 import { loadContentFromDisk } from '#build/content-from-disk.ts';
 import { measureSiteBytes } from '#build/site-bytes.ts';
 import { distFolder, repositoryRoot } from '#tests/support/built-site.ts';

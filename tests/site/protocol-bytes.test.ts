@@ -7,7 +7,7 @@ import { readFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
 import { build, type Rolldown } from 'vite';
 import { expect, test } from 'vitest';
-import { designModels } from '#simulation/design/catalog.ts';
+import { designModels } from '#optional/design/rules/catalog.ts';
 import { protocolCatalog } from '#simulation/protocols/catalog.ts';
 import { repositoryRoot } from '#tests/support/built-site.ts';
 
@@ -32,7 +32,7 @@ async function measureGzipBytes(file: string, external: RegExp): Promise<number>
       write: false,
       target: 'es2022',
       rolldownOptions: {
-        input: `${repositoryRoot}/src/simulation/${file}`,
+        input: `${repositoryRoot}/src/${file}`,
         preserveEntrySignatures: 'strict',
         external,
       },
@@ -48,11 +48,13 @@ test('every protocol in the catalog is measured', () => {
 });
 
 test.each([...fileByProtocolId])('%s is at most 10 KB, including its catalog entry', async (_, file) => {
-  expect(await measureGzipBytes(`protocols/${file}`, /^#(simulation\/simulator|base)\//)).toBeLessThanOrEqual(
-    MAX_PROTOCOL_BYTES,
-  );
+  expect(
+    await measureGzipBytes(`simulation/protocols/${file}`, /^#(simulation\/simulator|base)\//),
+  ).toBeLessThanOrEqual(MAX_PROTOCOL_BYTES);
 });
 
 test.each(Object.keys(designModels))('the design model %s is at most 10 KB, excluding shared code', async (id) => {
-  expect(await measureGzipBytes(`design/models/${id}/model.ts`, /^#/)).toBeLessThanOrEqual(MAX_PROTOCOL_BYTES);
+  expect(await measureGzipBytes(`optional/design/rules/models/${id}/model.ts`, /^#/)).toBeLessThanOrEqual(
+    MAX_PROTOCOL_BYTES,
+  );
 });

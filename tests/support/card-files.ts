@@ -1,12 +1,12 @@
 import { assert } from '#base/assert.ts';
-import { buildCardsFromRows } from '#study/card-files/row-cards.ts';
-import { guessColumns, sampleRowsByNoteType } from '#study/card-files/columns.ts';
-import { type MarkdownReadOptions, readMarkdownCards } from '#study/card-files/markdown/markdown-cards.ts';
-import { readTable } from '#study/card-files/card-table.ts';
-import { joinExportFiles } from '#study/card-files/anki-text-export.ts';
-import { exportCards } from '#device/services/cards/card-export.ts';
-import { openImportSource } from '#device/services/cards/import-source.ts';
-import { readTextCards, type TextChoices } from '#device/workers/import/text-cards.ts';
+import { buildCardsFromRows } from '#optional/card-files/rules/table/row-cards.ts';
+import { guessColumns, sampleRowsByNoteType } from '#optional/card-files/rules/table/columns.ts';
+import { type MarkdownReadOptions, readMarkdownCards } from '#optional/card-files/rules/markdown/markdown-cards.ts';
+import { readTable } from '#optional/card-files/rules/table/card-table.ts';
+import { joinExportFiles } from '#optional/card-files/rules/export/anki-text-export.ts';
+import { exportCards } from '#optional/card-files/services/card-export.ts';
+import { openImportSource } from '#optional/card-files/services/import-source.ts';
+import { readTextCards, type TextChoices } from '#optional/card-files/worker/import/text-cards.ts';
 
 const ignoreProgress = () => {};
 

@@ -1,12 +1,12 @@
 import { signal } from '@preact/signals';
 import { render, type RenderResult } from '@testing-library/preact';
 import type { ComponentChildren } from 'preact';
-import { createRouter } from '#view/app/router.ts';
+import { createRouter } from '#app/router.ts';
 import { failed } from '#base/result.ts';
 import type { RouteParams, Screen } from '#view/features/page/screen.ts';
 import type { Instant } from '#study/scheduling/study-day.ts';
 import type { ContentService } from '#device/services/content/content-service.ts';
-import { removeAllVisits } from '#device/services/device/visits.ts';
+import { removeAllVisits } from '#device/services/browser/visits.ts';
 import { createJournal } from '#device/services/journal/journal.ts';
 import type { ProgressStore, StorageError } from '#device/services/study/progress-service.ts';
 import { ServicesContext, type Services } from '#device/services/services.ts';

@@ -1,6 +1,6 @@
 import { onTestFinished, vi } from 'vitest';
 import type { Services } from '#device/services/services.ts';
-import { createTextRequestHandler, type TextRequest } from '#device/workers/import/text-requests.ts';
+import { createTextRequestHandler, type TextRequest } from '#optional/card-files/worker/import/text-requests.ts';
 
 /** For the rest of this test, runs the worker that previews text files on this thread, against this device's log. */
 export function stubImportWorker({ progress }: Pick<Services, 'progress'>): void {

@@ -1,5 +1,5 @@
 import type { EventBody } from '#study/progress/log/event.ts';
-import type { Clock } from '#device/services/device/clock.ts';
+import type { Clock } from '#device/services/browser/clock.ts';
 import { createBackupService } from '#device/services/backup/log-backup.ts';
 import { createMemoryStore } from '#tests/support/memory-store.ts';
 import { unwrapValue } from './stores.ts';

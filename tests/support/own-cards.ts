@@ -1,5 +1,5 @@
 import { assert } from '#base/assert.ts';
-import type { IncomingCard } from '#study/card-files/file-card.ts';
+import type { IncomingCard } from '#optional/card-files/rules/file-card.ts';
 import { type CardText, emptyCardText } from '#content/own-cards/own-card.ts';
 import { buildImportChangedEvents, type DeckImport } from '#study/progress/decks/imports.ts';
 import type { WritingEdit } from '#study/progress/log/event.ts';
@@ -11,11 +11,11 @@ import {
   getFieldTexts,
   type WritingRow,
 } from '#study/progress/writing/writing.ts';
-import { applyImport } from '#device/services/cards/card-import.ts';
-import { countCardsByOutcome, applyAlternativeOutcomes } from '#device/services/cards/import-plan.ts';
+import { applyImport } from '#optional/card-files/services/card-import.ts';
+import { countCardsByOutcome, applyAlternativeOutcomes } from '#optional/card-files/services/import-plan.ts';
 import type { Services } from '#device/services/services.ts';
 import { createVersionId } from '#device/services/study/version-id.ts';
-import { planImport } from '#device/workers/import/plan-import.ts';
+import { planImport } from '#optional/card-files/worker/import/plan-import.ts';
 import { unwrapValue } from './stores.ts';
 
 type ImportServices = Pick<Services, 'progress' | 'clock' | 'newSeed'>;

@@ -1,4 +1,4 @@
-import { type PackageReadOptions, readPackage } from '#device/workers/package/read-package.ts';
+import { type PackageReadOptions, readPackage } from '#optional/card-files/worker/package/read-package.ts';
 
 /** Noon in Berlin on 22 November 2026, which is also when the clock in `fakeServices` starts. */
 export const packageImportTime = { at: Date.UTC(2026, 10, 22, 11), offset: 60 };

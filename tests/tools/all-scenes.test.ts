@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { allScenes, selectScenes } from '#tools/screenshots/all-scenes.ts';
-import { matchRoute, routes } from '#view/app/routes.ts';
+import { matchRoute, routes } from '#app/routes.ts';
 
 test('every screen has a scene', () => {
   const shownRoutes = new Set(allScenes.map(({ path }) => matchRoute(`/${path.replace(/[?#].*/, '')}`)?.route));

@@ -1,11 +1,11 @@
 import type { Page } from '@playwright/test';
 import { createRandom } from '#base/random.ts';
 import { measureSiteBytes } from '#build/site-bytes.ts';
-import { computeDesignAnswers } from '#simulation/design/answers.ts';
-import type { DesignModel, SettingValues, DesignConfig } from '#simulation/design/model.ts';
-import type { DesignRequest } from '#simulation/design/replies.ts';
-import { completeSettings } from '#simulation/design/model-settings.ts';
-import { allDesignModels } from '#tests/simulation/design/configs.ts';
+import { computeDesignAnswers } from '#optional/design/rules/answers.ts';
+import type { DesignModel, SettingValues, DesignConfig } from '#optional/design/rules/model.ts';
+import type { DesignRequest } from '#optional/design/rules/replies.ts';
+import { completeSettings } from '#optional/design/rules/model-settings.ts';
+import { allDesignModels } from '#tests/optional/design/rules/configs.ts';
 import { distFolder } from '#tests/support/built-site.ts';
 import { type BenchContext, measureInChromium } from './bench-run.ts';
 import { formatRoundedNumber, type BenchResult, median, formatBenchMs } from './measure.ts';

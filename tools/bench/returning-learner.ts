@@ -1,6 +1,6 @@
 import type { Browser, Page } from '@playwright/test';
 import { loadContentFromDisk } from '#build/content-from-disk.ts';
-import { systemClock } from '#device/services/device/clock.ts';
+import { systemClock } from '#device/services/browser/clock.ts';
 import { createScriptedLearner } from '#tests/support/scripted-learner.ts';
 import { restoreBackup } from '#tests/support/browser.ts';
 import { phonePageOptions } from './throttle.ts';

@@ -2,14 +2,14 @@
  * Measures how parsing, rendering and exporting scale with the length of the text, for input patterns that have been
  * too slow in the past.
  */
-import { parseHtmlSide } from '#study/card-files/sides.ts';
+import { parseHtmlSide } from '#optional/card-files/rules/sides/sides.ts';
 import { cardSideToPlainText } from '#content/own-cards/card-plain-text.ts';
 import { MAX_CARD_CHARACTERS } from '#content/own-cards/card-limit.ts';
 import { parseCardMarkdown } from '#content/own-cards/markdown-nodes.ts';
 import { ownCardId } from '#content/own-cards/own-card-id.ts';
 import { buildCardSides } from '#content/own-cards/own-card-sides.ts';
 import { type CardText, emptyCardText, listCardVariants } from '#content/own-cards/own-card.ts';
-import { exportCards } from '#device/services/cards/card-export.ts';
+import { exportCards } from '#optional/card-files/services/card-export.ts';
 import { readGuessedTableCards, readMarkdownText } from '#tests/support/card-files.ts';
 import type { BenchContext } from './bench-run.ts';
 import { formatRoundedNumber, type BenchResult, formatBenchMs } from './measure.ts';

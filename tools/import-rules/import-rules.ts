@@ -167,15 +167,15 @@ interface OptionalFeature {
 }
 
 /** The routes file may also import an optional feature's screens. */
-export const ROUTES_PATH = 'src/view/app/routes.ts';
+export const ROUTES_PATH = 'src/app/routes.ts';
 
 /**
  * These files are in an optional feature's folder but belong to the core: the fields of a stored design review, and
  * base64 encoding.
  */
 export const coreFiles: readonly string[] = [
-  'src/device/services/design-review/review-fields.ts',
-  'src/device/sync/base64.ts',
+  'src/study/progress/writing/design-review-fields.ts',
+  'src/device/storage/base64.ts',
 ];
 
 /**
@@ -185,43 +185,43 @@ export const coreFiles: readonly string[] = [
 export const optionalFeatureRules: Readonly<Record<string, OptionalFeature>> = {
   'the design tool': {
     paths: [
-      'src/simulation/design/',
-      'src/device/workers/design-search.ts',
-      'src/device/services/design/',
-      'src/device/services/design-review/',
-      'src/view/screens/design/',
-      'src/view/screens/design-review/',
+      'src/optional/design/rules/',
+      'src/optional/design/worker/design-search.ts',
+      'src/optional/design/services/',
+      'src/optional/design/services/',
+      'src/optional/design/screens/tool/',
+      'src/optional/design/screens/review/',
     ],
-    entry: 'src/device/services/design-review/design-entry.ts',
+    entry: 'src/optional/design/services/design-entry.ts',
   },
   'the lab': {
-    paths: ['src/simulation/lab/', 'src/view/screens/lab/'],
-    entry: 'src/view/screens/lab/lab-screen.tsx',
+    paths: ['src/optional/lab/rules/', 'src/optional/lab/screens/'],
+    entry: 'src/optional/lab/screens/lab-screen.tsx',
   },
   'the import of cards': {
     paths: [
-      'src/study/card-files/',
-      'src/device/workers/import',
-      'src/device/workers/package',
-      'src/device/services/cards/card-export.ts',
-      'src/device/services/cards/card-file-text.ts',
-      'src/device/services/cards/card-import.ts',
-      'src/device/services/cards/course-note.ts',
+      'src/optional/card-files/rules/',
+      'src/optional/card-files/worker/import',
+      'src/optional/card-files/worker/package',
+      'src/optional/card-files/services/card-export.ts',
+      'src/optional/card-files/services/card-file-text.ts',
+      'src/optional/card-files/services/card-import.ts',
+      'src/optional/card-files/services/course-note.ts',
       'src/device/services/cards/import-',
-      'src/device/services/cards/source-preview.ts',
-      'src/view/screens/card-import/',
+      'src/optional/card-files/services/source-preview.ts',
+      'src/optional/card-files/screens/',
     ],
-    entry: 'src/device/services/cards/card-export.ts',
+    entry: 'src/optional/card-files/services/card-export.ts',
   },
   sync: {
     paths: [
-      'src/device/sync/',
-      'src/device/workers/sync-worker.ts',
-      'src/device/services/sync/',
-      'src/view/features/sync/',
-      'src/view/screens/sync/',
+      'src/optional/sync/worker/',
+      'src/optional/sync/worker/sync-worker.ts',
+      'src/optional/sync/services/',
+      'src/optional/sync/screens/',
+      'src/optional/sync/screens/',
     ],
-    entry: 'src/view/features/sync/sync-entry.ts',
+    entry: 'src/optional/sync/screens/sync-entry.ts',
   },
 };
 

@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
-import { encodeSyncCode } from '#device/services/sync/sync-code.ts';
-import type { SyncStatus } from '#device/services/sync/sync-service.ts';
+import { encodeSyncCode } from '#optional/sync/services/sync-code.ts';
+import type { SyncStatus } from '#optional/sync/services/sync-service.ts';
 import { waitForAppStart } from '#tests/support/browser.ts';
 import { noExtraStudy, clickButton, type ScreenshotScene } from './scene.ts';
 import { sceneTime } from './studied-weeks.ts';

@@ -1,6 +1,6 @@
 /**
  * The schema for a design model's prose. Its settings, questions and behaviour are code, in
- * `src/simulation/design/models`. Each question asks whether faults can cause a particular *harm*, such as lost data.
+ * `src/optional/design/rules/models`. Each question asks whether faults can cause a particular *harm*, such as lost data.
  */
 import * as z from 'zod';
 import { drawing } from '#content/figures/drawing.ts';
@@ -79,7 +79,7 @@ export type DesignAdvice = z.infer<typeof advice>;
 
 export const designText = z.strictObject({
   ...schemaKey,
-  id: slug.describe('The id of the model in src/simulation/design/catalog.ts. It’s part of the page’s URL.'),
+  id: slug.describe('The id of the model in src/optional/design/rules/catalog.ts. It’s part of the page’s URL.'),
   title: sharedKeys.title,
   summary: markup.describe('What the model is about, in one sentence.'),
   drawing: drawing.optional(),

@@ -33,7 +33,7 @@ test('advice about how a team operates gets a warning', () => {
 
 test('a design text must belong to a model in the catalog', () => {
   expect(lintDesign({ id: 'ferry' })).toEqual([
-    `${designPath('ferry')}: id: there is no model in src/simulation/design/catalog.ts named ferry`,
+    `${designPath('ferry')}: id: there is no model in src/optional/design/rules/catalog.ts named ferry`,
   ]);
 });
 

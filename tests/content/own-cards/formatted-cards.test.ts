@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { escapeCardHtml, renderSideHtml } from '#study/card-files/side-html.ts';
+import { escapeCardHtml, renderSideHtml } from '#optional/card-files/rules/export/side-html.ts';
 import { cardSideToPlainText } from '#content/own-cards/card-plain-text.ts';
 import { findClozeNumbers } from '#content/own-cards/clozes.ts';
 import { escapeMarkdown, plainTextToMarkdown } from '#content/own-cards/markdown-escapes.ts';

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { renderSideHtml } from '#study/card-files/side-html.ts';
+import { renderSideHtml } from '#optional/card-files/rules/export/side-html.ts';
 import { diffCardSides } from '#content/own-cards/own-card-diff.ts';
 import type { TextRun } from '#content/own-cards/own-card-sides.ts';
 

@@ -3,11 +3,11 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { failed, ok } from '#base/result.ts';
 import { askStorageWorker } from '#device/services/ask-storage-worker.ts';
 import { withInterruptionTracking } from '#device/services/backup/interruptions.ts';
-import { storageName } from '#device/services/device/storage-names.ts';
+import { storageName } from '#device/services/browser/storage-names.ts';
 import { openImageStore } from '#device/storage/image-store.ts';
 import { readUnfinishedWork } from '#device/storage/unfinished-work.ts';
 import { deleteEverything } from '#view/screens/settings/deletion.ts';
-import { openKnownFiles } from '#device/sync/known-files.ts';
+import { openKnownFiles } from '#optional/sync/worker/known-files.ts';
 import { fakeServices } from '#tests/support/fake-services.tsx';
 import { resetIndexedDb, openTestStore, unwrapValue } from '#tests/support/stores.ts';
 

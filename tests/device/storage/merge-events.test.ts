@@ -11,7 +11,7 @@ import { selectNewEvents, mergeEvents } from '#device/storage/merge-events.ts';
 import type { ProgressStore } from '#device/storage/progress-store.ts';
 import type { Connection } from '#device/storage/schema.ts';
 import { allSubjectKinds } from '#device/storage/subject-kinds.ts';
-import { openSyncedLog } from '#device/sync/synced-log.ts';
+import { openSyncedLog } from '#optional/sync/worker/synced-log.ts';
 import { buildGradeEvent, historyArbitrary } from '#tests/support/histories.ts';
 import { watchRowWrites } from '#tests/support/row-writes.ts';
 import {

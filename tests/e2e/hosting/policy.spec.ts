@@ -5,7 +5,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
-import { matchRoute, routes } from '#view/app/routes.ts';
+import { matchRoute, routes } from '#app/routes.ts';
 import { expect, open, test } from '../support/app-test.ts';
 import { thisVersion } from '../support/builds.ts';
 import { gradeCard, openReview } from '../support/learner.ts';

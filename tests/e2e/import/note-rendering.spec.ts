@@ -3,8 +3,8 @@
  * note has when the browser renders it.
  */
 import { expect, type Page, test } from '@playwright/test';
-import { parseCardStylesheet } from '#study/card-files/css-rules.ts';
-import { parseHtmlSide, unifyMarkup } from '#study/card-files/sides.ts';
+import { parseCardStylesheet } from '#optional/card-files/rules/html/css-rules.ts';
+import { parseHtmlSide, unifyMarkup } from '#optional/card-files/rules/sides/sides.ts';
 import { emptyCardText } from '#content/own-cards/own-card.ts';
 import { openLineReader } from '#tests/e2e/support/rendered-lines.ts';
 import { NOTE_STYLES, randomNotes } from '../support/random-notes.ts';

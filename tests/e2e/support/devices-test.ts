@@ -1,7 +1,7 @@
 /** Extends the app's `test` with fixtures for a sync storage and extra devices, which are closed when the test ends. */
 import type { Page } from '@playwright/test';
 import { serve } from '#build/serve.mjs';
-import { encodeSyncCode, generateSyncKey } from '#device/services/sync/sync-code.ts';
+import { encodeSyncCode, generateSyncKey } from '#optional/sync/services/sync-code.ts';
 import { isLastReleaseMissing } from '#tests/support/other-commits.ts';
 import { startFakeGitHub, type FakeGitHub } from '#tests/support/sync/fake-github.ts';
 import { test as base } from './app-test.ts';

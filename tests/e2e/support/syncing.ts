@@ -1,7 +1,7 @@
 /** Helpers that use the sync screen as a learner would. */
 import { expect, type Page } from '@playwright/test';
-import { toAccessFields } from '#device/services/sync/access-fields.ts';
-import type { RemoteAccess } from '#device/sync/pairing.ts';
+import { toAccessFields } from '#optional/sync/services/access-fields.ts';
+import type { RemoteAccess } from '#optional/sync/worker/pairing.ts';
 import { open } from './app-test.ts';
 import { dumpDatabase } from './database.ts';
 

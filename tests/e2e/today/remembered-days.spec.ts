@@ -3,7 +3,7 @@
  * accurate.
  */
 import type { Page } from '@playwright/test';
-import { encodeSyncCode, generateSyncKey } from '#device/services/sync/sync-code.ts';
+import { encodeSyncCode, generateSyncKey } from '#optional/sync/services/sync-code.ts';
 import { waitForRememberedDays } from '#tests/support/browser.ts';
 import { startFakeGitHub } from '#tests/support/sync/fake-github.ts';
 import { expect, waitForInstall, open, waitForAppStart, test } from '../support/app-test.ts';

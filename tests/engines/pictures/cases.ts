@@ -7,7 +7,7 @@ import type { LessonStep } from '#content/lessons/lesson.ts';
 import type { StepPicture } from '#content/figures/picture.ts';
 import { buildOpeningPicture, listPictureStates } from '#content/lessons/step-pictures.ts';
 import type { Step, PointTarget } from '#content/lessons/step.ts';
-import { buildClaimBoard } from '#view/figures/play/claim-board.ts';
+import { buildClaimBoard } from '#view/figures/game-replay/claim-board.ts';
 import { loadGame } from '#simulation/puzzles/load-game.ts';
 import { listMainRounds, resolveReplacementRound } from '#view/screens/puzzles/round-to-open.ts';
 import { readDeeperSections, readModuleContent, readModulePuzzles } from '../../e2e/support/course.ts';

@@ -1,9 +1,9 @@
 /** A round's table of facts is laid out in advance. These tests play random games to check that no row is missing. */
 import { expect, test } from 'vitest';
 import { createRandom } from '#base/random.ts';
-import { getTagHeading } from '#view/figures/stage/fact-rows.ts';
-import { buildGameScenery } from '#view/figures/stage/scenery.ts';
-import { buildNodeTags } from '#view/figures/board/node-tags.ts';
+import { getTagHeading } from '#view/figures/board/fact-rows.ts';
+import { buildGameScenery } from '#view/figures/board/scenery.ts';
+import { buildNodeTags } from '#view/figures/board-model/node-tags.ts';
 import { resolveNearMissPath, resolveOpeningPath } from '#simulation/puzzles/round-paths.ts';
 import { lastState, replayAll } from '#simulation/simulator/replay.ts';
 import { buildRoundGame, coursePuzzles, courseRounds } from './course-rounds.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { listBoardMoves } from '#simulation/puzzles/board-moves.ts';
-import { getDistinctMessageLabel } from '#view/figures/board/chips.ts';
-import { buildNodeTags } from '#view/figures/board/node-tags.ts';
+import { getDistinctMessageLabel } from '#view/figures/board-model/chips.ts';
+import { buildNodeTags } from '#view/figures/board-model/node-tags.ts';
 import type { Round } from '#content/puzzles/puzzle.ts';
 import { interpolateObservations, compileCondition } from '#simulation/puzzles/game-condition.ts';
 import type { Game } from '#simulation/puzzles/game.ts';

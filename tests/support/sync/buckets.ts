@@ -1,6 +1,6 @@
 /** Creates buckets on a real S3 server, as their owner would. */
 import { AwsClient } from 'aws4fetch';
-import { buildCorsRule } from '#view/screens/sync/cors-rule.ts';
+import { buildCorsRule } from '#optional/sync/screens/cors-rule.ts';
 import { type StorageServer, readTextOrThrow } from './storage-server.ts';
 
 interface AccessKey {

@@ -7,14 +7,14 @@ import {
   type SyncScheduler,
   type SyncTaskRunner,
   type SyncServiceDependencies,
-} from '#device/services/sync/create-sync.ts';
+} from '#optional/sync/services/create-sync.ts';
 import type { LazySync } from '#device/services/lazy-sync.ts';
-import { openKnownFiles } from '#device/sync/known-files.ts';
-import { getRemoteUrl, type RemoteAccess } from '#device/sync/pairing.ts';
-import type { Remote } from '#device/sync/remote.ts';
-import { importSyncKey } from '#device/sync/sealing.ts';
-import { sync } from '#device/sync/sync.ts';
-import { testConnection } from '#device/sync/test-connection.ts';
+import { openKnownFiles } from '#optional/sync/worker/known-files.ts';
+import { getRemoteUrl, type RemoteAccess } from '#optional/sync/worker/pairing.ts';
+import type { Remote } from '#optional/sync/worker/remote.ts';
+import { importSyncKey } from '#optional/sync/worker/sealing.ts';
+import { sync } from '#optional/sync/worker/sync.ts';
+import { testConnection } from '#optional/sync/worker/test-connection.ts';
 import { newToken } from '#device/storage/new-token.ts';
 import { testCourse } from './syncing-device.ts';
 

@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir, userInfo } from 'node:os';
 import { delimiter, join } from 'node:path';
-import { buildGiteaCorsConfig } from '#view/screens/sync/cors-rule.ts';
+import { buildGiteaCorsConfig } from '#optional/sync/screens/cors-rule.ts';
 import { installServer } from './install-servers.ts';
 import { findFreePorts, LOOPBACK, runServer, type StorageServer, readTextOrThrow } from './storage-server.ts';
 

@@ -1,6 +1,6 @@
 import { failed, ok } from '#base/result.ts';
-import type { Bytes } from '#device/sync/base64.ts';
-import type { Remote } from '#device/sync/remote.ts';
+import type { Bytes } from '#device/storage/base64.ts';
+import type { Remote } from '#optional/sync/worker/remote.ts';
 
 export interface MemoryRemote extends Remote {
   readonly files: Map<string, { readonly content: Bytes; readonly version: string }>;

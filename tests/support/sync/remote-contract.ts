@@ -4,12 +4,12 @@
  */
 import { randomBytes } from 'node:crypto';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { MAX_SYNC_DOWNLOAD_BYTES } from '#device/sync/sync-limits.ts';
-import { openRemote } from '#device/sync/open-remote.ts';
-import type { RemoteAccess } from '#device/sync/pairing.ts';
-import type { Remote, RemoteFile } from '#device/sync/remote.ts';
-import { importSyncKey } from '#device/sync/sealing.ts';
-import { testConnection } from '#device/sync/test-connection.ts';
+import { MAX_SYNC_DOWNLOAD_BYTES } from '#optional/sync/worker/sync-limits.ts';
+import { openRemote } from '#optional/sync/worker/open-remote.ts';
+import type { RemoteAccess } from '#optional/sync/worker/pairing.ts';
+import type { Remote, RemoteFile } from '#optional/sync/worker/remote.ts';
+import { importSyncKey } from '#optional/sync/worker/sealing.ts';
+import { testConnection } from '#optional/sync/worker/test-connection.ts';
 import { testImage } from '../images.ts';
 import { unwrapError, unwrapValue } from '../stores.ts';
 import { loopbackNetwork, type StorageServer } from './storage-server.ts';

@@ -12,9 +12,9 @@ import { buildWritingEdit, buildTextsWrittenEvents } from '#study/progress/writi
 import { getFieldText } from '#study/progress/writing/writing.ts';
 import { fsrs } from '#study/scheduling/fsrs.ts';
 import { allSubjectKinds } from '#device/storage/subject-kinds.ts';
-import type { RemoteError } from '#device/sync/remote.ts';
-import type { SyncDependencies } from '#device/sync/sync-types.ts';
-import { sync } from '#device/sync/sync.ts';
+import type { RemoteError } from '#optional/sync/worker/remote.ts';
+import type { SyncDependencies } from '#optional/sync/worker/sync-types.ts';
+import { sync } from '#optional/sync/worker/sync.ts';
 import { buildGradeEvent } from '../histories.ts';
 import { resetIndexedDb, unwrapValue } from '../stores.ts';
 import { type MemoryRemote, createMemoryRemote } from './memory-remote.ts';

@@ -4,8 +4,8 @@ import { once } from 'node:events';
 import { rmSync } from 'node:fs';
 import { type AddressInfo, createServer } from 'node:net';
 import { setTimeout as pause } from 'node:timers/promises';
-import type { SyncNetwork } from '#device/sync/http.ts';
-import type { RemoteAccess } from '#device/sync/pairing.ts';
+import type { SyncNetwork } from '#optional/sync/worker/http.ts';
+import type { RemoteAccess } from '#optional/sync/worker/pairing.ts';
 
 export interface TestStorage {
   readonly access: RemoteAccess;

@@ -3,8 +3,8 @@ import { assert } from '#base/assert.ts';
 import type { EventBody } from '#study/progress/log/event.ts';
 import { browserDependencies } from '#device/storage/browser-dependencies.ts';
 import { createIndexedDbStore } from '#device/storage/indexeddb-store.ts';
-import type { Pairing } from '#device/sync/pairing.ts';
-import type { SyncReply, SyncRequest } from '#device/workers/sync-worker.ts';
+import type { Pairing } from '#optional/sync/worker/pairing.ts';
+import type { SyncReply, SyncRequest } from '#optional/sync/worker/sync-worker.ts';
 
 const course = { id: 'bench', title: 'Bench', contentIds: [] };
 
@@ -14,7 +14,9 @@ const openStore = (name: string) => createIndexedDbStore({ ...browserDependencie
  * Runs one sync, and resolves with the number of events received. `device` is also the name of that device's database.
  */
 export async function runSync(device: string, pairing: Pairing): Promise<number> {
-  const worker = new Worker(new URL('../../../src/device/workers/sync-worker.ts', import.meta.url), { type: 'module' });
+  const worker = new Worker(new URL('../../../src/optional/sync/worker/sync-worker.ts', import.meta.url), {
+    type: 'module',
+  });
   const names = {
     database: device,
     imageDatabase: `${device}-images`,

@@ -1,6 +1,6 @@
 /** Remembers when the learner last had a full backup, so that Today knows how much work there is to lose. */
 import { toStudyDay, type StudyDay } from '#study/scheduling/study-day.ts';
-import { readWebStorage, writeWebStorage } from '#device/services/device/web-storage.ts';
+import { readWebStorage, writeWebStorage } from '#device/services/browser/web-storage.ts';
 import type { Services } from '#device/services/services.ts';
 
 /** Returns 0 if there has never been a backup, or if its day is in the future because the clock was wrong. */

@@ -8,7 +8,7 @@ import type { RestoreError, RestoreReport } from '#device/storage/restore-backup
 import type { BackupService } from './backup-service.ts';
 import type { ContentService } from '#device/services/content/content-service.ts';
 import { nullIfUnavailable } from '#device/services/content/null-if-unavailable.ts';
-import type { Clock } from '#device/services/device/clock.ts';
+import type { Clock } from '#device/services/browser/clock.ts';
 
 export interface BackupDependencies {
   readonly progress: ProgressStore;

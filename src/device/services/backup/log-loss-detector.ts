@@ -1,8 +1,8 @@
 import type { Signal } from '@preact/signals';
-import type { LogLossDetector } from '#device/services/device/device-service.ts';
-import { readFirstPaint } from '#device/services/device/first-paint.ts';
+import type { LogLossDetector } from '#device/services/browser/device-service.ts';
+import { readFirstPaint } from '#device/services/browser/first-paint.ts';
 import type { StoreSummary } from '#device/services/study/progress-service.ts';
-import { writeWebStorage, readWebStorage } from '#device/services/device/web-storage.ts';
+import { writeWebStorage, readWebStorage } from '#device/services/browser/web-storage.ts';
 
 /**
  * Stores the log's device ID outside the database. If the database is wiped, the new log gets a different device ID, so

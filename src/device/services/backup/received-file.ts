@@ -1,4 +1,4 @@
-import { href } from '#device/services/device/navigation-service.ts';
+import { href } from '#device/services/browser/navigation-service.ts';
 
 /**
  * Returns the file that another app shared with the installed app, if there is one. Only the first call returns it.

@@ -1,4 +1,4 @@
-import { toBase64 } from '#device/sync/base64.ts';
+import { toBase64 } from '#device/storage/base64.ts';
 import type { CardImage } from './image-service.ts';
 
 /**

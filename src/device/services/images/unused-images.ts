@@ -2,7 +2,7 @@ import { ok, type Result } from '#base/result.ts';
 import { findImageIds } from '#content/own-cards/card-images.ts';
 import { collectCardImageIds } from '#study/progress/decks/images-in-use.ts';
 import { hasWritingContent } from '#study/progress/writing/writing.ts';
-import { serialiseAllDrafts } from '#device/services/device/drafts.ts';
+import { serialiseAllDrafts } from '#device/services/browser/drafts.ts';
 import type { StorageError } from '#device/services/study/progress-service.ts';
 import { runInterruptibleAction } from '#device/storage/interruptible.ts';
 import type { Services } from '../services.ts';

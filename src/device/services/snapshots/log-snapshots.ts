@@ -1,6 +1,6 @@
 import type { ProgressStore } from '#device/storage/progress-store.ts';
 import type { BackupService } from '#device/services/backup/backup-service.ts';
-import type { Clock } from '#device/services/device/clock.ts';
+import type { Clock } from '#device/services/browser/clock.ts';
 import { saveSnapshot } from './save-snapshot.ts';
 import { deleteSnapshots, listSnapshots, readSnapshot, type SnapshotCache } from './snapshot-cache.ts';
 import { isSnapshotDue, type SnapshotReason } from './snapshot.ts';

@@ -2,7 +2,7 @@
  * Stores snapshots of the log in Cache Storage, so that they survive whatever happens to the database. Each snapshot's
  * metadata is encoded in its URL, so snapshots can be listed without decompressing them.
  */
-import { storageName } from '#device/services/device/storage-names.ts';
+import { storageName } from '#device/services/browser/storage-names.ts';
 import { gunzip, gzip } from '#device/storage/gzip.ts';
 import type { Snapshot } from './snapshot.ts';
 

@@ -1,8 +1,8 @@
 import { sortEvents } from '#study/progress/log/event-order.ts';
 import { readEventsAtAnyVersion, readAnyVersion } from '#device/storage/any-version.ts';
 import { serialiseBackup } from '#device/storage/backup-text.ts';
-import { systemClock } from '#device/services/device/clock.ts';
-import { storageName } from '#device/services/device/storage-names.ts';
+import { systemClock } from '#device/services/browser/clock.ts';
+import { storageName } from '#device/services/browser/storage-names.ts';
 import { saveSnapshot } from './save-snapshot.ts';
 import { openSnapshotCache } from './snapshot-cache.ts';
 

@@ -2,8 +2,8 @@
 import { computeChecksum } from '#base/checksum.ts';
 import { buildWritingEdit, buildTextsWrittenEvents } from '#study/progress/writing/writing-edits.ts';
 import type { WritingKind } from '#study/progress/writing/writing.ts';
-import { writeWebStorage, readWebStorage } from '#device/services/device/web-storage.ts';
-import { storageName } from '#device/services/device/storage-names.ts';
+import { writeWebStorage, readWebStorage } from '#device/services/browser/web-storage.ts';
+import { storageName } from '#device/services/browser/storage-names.ts';
 import { deleteLegacyLabDatabase, readLegacyLabConfigs } from '#device/storage/legacy-lab-database.ts';
 import type { Services } from '../services.ts';
 

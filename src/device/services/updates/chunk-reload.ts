@@ -1,5 +1,5 @@
-import { writeWebStorage, readWebStorage } from '#device/services/device/web-storage.ts';
-import { storageName } from '#device/services/device/storage-names.ts';
+import { writeWebStorage, readWebStorage } from '#device/services/browser/web-storage.ts';
+import { storageName } from '#device/services/browser/storage-names.ts';
 
 /**
  * Reloads the page once if a chunk fails to load because this version of the app is no longer available, so that the

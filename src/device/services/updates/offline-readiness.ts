@@ -1,5 +1,5 @@
 /** Checks whether the app would work offline, and asks the service worker to download any missing files. */
-import { href } from '#device/services/device/navigation-service.ts';
+import { href } from '#device/services/browser/navigation-service.ts';
 import { askServiceWorker } from './ask-service-worker.ts';
 
 /**

@@ -1,4 +1,4 @@
-import { href } from '#device/services/device/navigation-service.ts';
+import { href } from '#device/services/browser/navigation-service.ts';
 
 /** One or two failures are normal while a new version is being deployed. */
 const MIN_CONSECUTIVE_FAILURES = 3;

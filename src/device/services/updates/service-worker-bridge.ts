@@ -1,8 +1,8 @@
 /** Registers the service worker, and detects when a newer version of the app is ready. */
-import type { Clock } from '#device/services/device/clock.ts';
-import { href } from '#device/services/device/navigation-service.ts';
-import { storageName } from '#device/services/device/storage-names.ts';
-import { whenIdle } from '#device/services/device/when-idle.ts';
+import type { Clock } from '#device/services/browser/clock.ts';
+import { href } from '#device/services/browser/navigation-service.ts';
+import { storageName } from '#device/services/browser/storage-names.ts';
+import { whenIdle } from '#device/services/browser/when-idle.ts';
 import { askServiceWorker } from './ask-service-worker.ts';
 import { getStartScriptUrl } from './chunk-reload.ts';
 import { offlineError } from './offline-error.ts';

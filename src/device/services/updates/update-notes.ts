@@ -5,8 +5,8 @@
 import type { UpdateNote } from '#content/track.ts';
 import type { ContentService } from '#device/services/content/content-service.ts';
 import { nullIfUnavailable } from '#device/services/content/null-if-unavailable.ts';
-import { writeWebStorage, readWebStorage } from '#device/services/device/web-storage.ts';
-import { ALL_UPDATE_NOTES } from '#device/services/device/skip-update-notes.ts';
+import { writeWebStorage, readWebStorage } from '#device/services/browser/web-storage.ts';
+import { ALL_UPDATE_NOTES } from '#device/services/browser/skip-update-notes.ts';
 import { unseenUpdateNotes } from './unseen-update-notes.ts';
 
 /**

@@ -5,8 +5,8 @@
 import { signal, type ReadonlySignal } from '@preact/signals';
 import { clearReloadFlags } from './chunk-reload.ts';
 import { offlineError } from './offline-error.ts';
-import type { Clock } from '#device/services/device/clock.ts';
-import { whenIdle } from '#device/services/device/when-idle.ts';
+import type { Clock } from '#device/services/browser/clock.ts';
+import { whenIdle } from '#device/services/browser/when-idle.ts';
 
 export interface UpdateService {
   /** True when a newer version has been downloaded and is ready to use. */

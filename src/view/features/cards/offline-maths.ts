@@ -1,7 +1,7 @@
 /** The formula renderer isn't part of the install, so this saves it for offline use once any card has a formula. */
 import { writingToCardText } from '#study/progress/decks/own-card-fields.ts';
 import { hasWritingContent } from '#study/progress/writing/writing.ts';
-import { whenIdle } from '#device/services/device/when-idle.ts';
+import { whenIdle } from '#device/services/browser/when-idle.ts';
 import type { ProgressStore } from '#device/services/study/progress-service.ts';
 import { onWindowEvents } from '#view/ui/layout/window-event.ts';
 

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'preact/hooks';
 import { nullIfUnavailable } from '#device/services/content/null-if-unavailable.ts';
-import { siteOrigin } from '#device/services/device/navigation-service.ts';
+import { siteOrigin } from '#device/services/browser/navigation-service.ts';
 import { useServices } from '#device/services/services.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { copyToClipboard } from '#view/ui/controls/copy-button.tsx';

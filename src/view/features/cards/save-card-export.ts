@@ -1,6 +1,6 @@
 import { formatCount } from '#base/plural.ts';
 import type { CardRow } from '#study/progress/projections/rows.ts';
-import type { NoteTypeFile } from '#device/services/cards/card-export.ts';
+import type { NoteTypeFile } from '#optional/card-files/services/card-export.ts';
 import type { StudyCard } from '#device/services/cards/study-card.ts';
 import { buildFileWithImages } from '#device/services/images/image-files.ts';
 import type { Services } from '#device/services/services.ts';
@@ -20,7 +20,7 @@ export async function saveCardExport(
   deckNamesByCard: ReadonlyMap<string, string>,
 ): Promise<CommandOutcome | null> {
   const modules = await Promise.all([
-    import('#device/services/cards/card-export.ts'),
+    import('#optional/card-files/services/card-export.ts'),
     import('#device/services/images/clean-image.ts'),
   ]).catch(() => null);
   if (!modules) return { isSuccess: false, message: await describeDownloadFailure(device, LOAD_FAILED_MESSAGE) };

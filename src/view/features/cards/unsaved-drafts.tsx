@@ -1,6 +1,6 @@
 import { formatCount } from '#base/plural.ts';
 import { parseTags } from '#study/progress/decks/own-card-fields.ts';
-import type { Draft } from '#device/services/device/drafts.ts';
+import type { Draft } from '#device/services/browser/drafts.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { Disclosure } from '#view/ui/controls/disclosure.tsx';
 import styles from './card-forms.module.css';

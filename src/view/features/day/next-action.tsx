@@ -7,7 +7,7 @@ import type { DayOverview } from '#study/planner/day-overview.ts';
 import { estimateStepMinutes } from '#study/planner/course-task.ts';
 import { estimatePracticeMinutes } from '#study/planner/practice-task.ts';
 import { findStepAfterSection, type CourseStep } from '#study/progress/course/next-step.ts';
-import { href } from '#device/services/device/navigation-service.ts';
+import { href } from '#device/services/browser/navigation-service.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { FooterAction, StudyFooter } from '#view/ui/layout/study-footer.tsx';
 import { describeCourseStep, describeTask, type ActionLink } from './task-labels.ts';

@@ -1,6 +1,6 @@
 /** Saves or shares a backup or an export. A screen may only report success once one of these functions succeeds. */
-import type { DeviceService } from '#device/services/device/device-service.ts';
-import { isInstalledOnIos, shareFile } from '#device/services/device/share-sheet.ts';
+import type { DeviceService } from '#device/services/browser/device-service.ts';
+import { isInstalledOnIos, shareFile } from '#device/services/browser/share-sheet.ts';
 
 /**
  * Downloads a file or, in the installed app on iOS, opens the share sheet. Resolves to false if the file wasn't shared

@@ -1,6 +1,6 @@
 import { render, type VNode } from 'preact';
 import { useState } from 'preact/hooks';
-import { shareFile } from '#device/services/device/share-sheet.ts';
+import { shareFile } from '#device/services/browser/share-sheet.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { Dialog } from '#view/ui/controls/dialog.tsx';
 import { useFocus } from '#view/ui/layout/focus.ts';

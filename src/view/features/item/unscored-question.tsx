@@ -10,7 +10,7 @@ import { FooterAction, StudyFooter } from '#view/ui/layout/study-footer.tsx';
 import { useShortcuts } from '#view/ui/controls/shortcuts.ts';
 import { useAnswerClock } from '#view/features/page/answer-clock.ts';
 import { getParagraphPath } from '#view/features/reading/paragraph-path.ts';
-import { href } from '#device/services/device/navigation-service.ts';
+import { href } from '#device/services/browser/navigation-service.ts';
 import { ItemQuestion } from './item-question.tsx';
 import { emptyAnswerDraft } from './answer-draft.ts';
 import { draftToResponse } from './renderers.ts';

@@ -1,5 +1,5 @@
 import type { VNode } from 'preact';
-import { href } from '#device/services/device/navigation-service.ts';
+import { href } from '#device/services/browser/navigation-service.ts';
 import type { CardsPart } from '#study/progress/mastery/cards-part.ts';
 import { type ConceptMastery, type MasteryPart, findPart } from '#study/progress/mastery/mastery.ts';
 import type { StudyDay } from '#study/scheduling/study-day.ts';

@@ -1,7 +1,7 @@
 import type { ComponentChildren } from 'preact';
 import { markupToPlainText } from '#content/text/markup.ts';
 import type { Concept } from '#content/reference/concept.ts';
-import { href } from '#device/services/device/navigation-service.ts';
+import { href } from '#device/services/browser/navigation-service.ts';
 import { DrawingView } from '#view/ui/drawing/drawing-view.tsx';
 import { Tile } from '#view/ui/drawing/tile.tsx';
 

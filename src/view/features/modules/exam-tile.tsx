@@ -2,7 +2,7 @@ import type { VNode } from 'preact';
 import { estimateExamMinutes } from '#study/assessment/quiz-size.ts';
 import type { QuizStatus } from '#study/progress/course/quiz-status.ts';
 import { toStudyDay, type StudyDay } from '#study/scheduling/study-day.ts';
-import { href } from '#device/services/device/navigation-service.ts';
+import { href } from '#device/services/browser/navigation-service.ts';
 import { useServices } from '#device/services/services.ts';
 import { Tile } from '#view/ui/drawing/tile.tsx';
 import { formatDate } from '#view/features/formatting/format-date.ts';

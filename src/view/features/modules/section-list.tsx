@@ -2,7 +2,7 @@ import type { ComponentChildren } from 'preact';
 import { formatCount } from '#base/plural.ts';
 import type { Drawings, ModuleSummary, SectionSummary } from '#content/compiled.ts';
 import type { ModuleState } from '#study/progress/course/module-state.ts';
-import { href } from '#device/services/device/navigation-service.ts';
+import { href } from '#device/services/browser/navigation-service.ts';
 import { DrawingView } from '#view/ui/drawing/drawing-view.tsx';
 import { Icon } from '#view/ui/styles/icon.tsx';
 import { WORD_SEPARATOR } from '#view/ui/text/word-separator.ts';

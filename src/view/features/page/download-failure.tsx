@@ -3,7 +3,7 @@
  * one, and in that case a better connection won't help.
  */
 import { useEffect, useState } from 'preact/hooks';
-import type { DeviceService } from '#device/services/device/device-service.ts';
+import type { DeviceService } from '#device/services/browser/device-service.ts';
 import { useServices } from '#device/services/services.ts';
 
 const VERSION_REPLACED_MESSAGE =

@@ -4,7 +4,7 @@
  */
 import type { RefObject } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import type { HistoryStateKey } from '#device/services/device/navigation-service.ts';
+import type { HistoryStateKey } from '#device/services/browser/navigation-service.ts';
 import { useServices } from '#device/services/services.ts';
 
 const FILTER_TEXT_KEY: HistoryStateKey<string> = { name: 'findWords' };

@@ -1,6 +1,6 @@
 import type { ComponentChildren, ComponentProps } from 'preact';
 import { useLayoutEffect, useState } from 'preact/hooks';
-import { href, PREVIOUS_PATH } from '#device/services/device/navigation-service.ts';
+import { href, PREVIOUS_PATH } from '#device/services/browser/navigation-service.ts';
 import { useServices } from '#device/services/services.ts';
 import { Icon } from '#view/ui/styles/icon.tsx';
 import { ScreenHeader } from '#view/ui/layout/screen-header.tsx';

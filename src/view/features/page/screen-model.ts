@@ -2,7 +2,7 @@
 import { signal } from '@preact/signals';
 import { useLayoutEffect, useMemo } from 'preact/hooks';
 import type { SubjectKind } from '#study/progress/projections/rows.ts';
-import { onReturnOrDayChange } from '#device/services/device/return-or-day-change.ts';
+import { onReturnOrDayChange } from '#device/services/browser/return-or-day-change.ts';
 import { useServices, type Services } from '#device/services/services.ts';
 
 /** Creates a model's state signal, and a function that merges changes into it. */

@@ -1,5 +1,5 @@
 import type { ComponentChildren } from 'preact';
-import { fullHref } from '#device/services/device/navigation-service.ts';
+import { fullHref } from '#device/services/browser/navigation-service.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { CopyButton } from '#view/ui/controls/copy-button.tsx';
 import { Dialog } from '#view/ui/controls/dialog.tsx';

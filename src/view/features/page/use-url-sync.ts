@@ -1,5 +1,5 @@
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import type { UrlParts, UrlChange } from '#device/services/device/navigation-service.ts';
+import type { UrlParts, UrlChange } from '#device/services/browser/navigation-service.ts';
 import { useServices } from '#device/services/services.ts';
 
 interface UrlSyncOptions extends UrlChange {

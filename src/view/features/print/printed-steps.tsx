@@ -11,7 +11,7 @@ import { Prose } from '#view/figures/prose.tsx';
 import { formatSeenOnWithDate } from '#view/figures/transcript/seen-on.ts';
 import { Banner } from '#view/ui/drawing/banner.tsx';
 import { DrawingView } from '#view/ui/drawing/drawing-view.tsx';
-import { RunDiagram } from '#view/figures/player/run-diagram.tsx';
+import { RunDiagram } from '#view/figures/run-player/run-diagram.tsx';
 import styles from './printed-reading.module.css';
 
 interface PrintedStepsProps {

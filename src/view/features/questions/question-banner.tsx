@@ -1,6 +1,6 @@
 import type { QuestionSummary } from '#content/compiled.ts';
 import { markupToPlainText } from '#content/text/markup.ts';
-import { href } from '#device/services/device/navigation-service.ts';
+import { href } from '#device/services/browser/navigation-service.ts';
 import styles from './question-banner.module.css';
 
 interface QuestionBannerProps {

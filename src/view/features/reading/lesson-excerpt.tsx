@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'preact/hooks';
 import { nullIfUnavailable } from '#device/services/content/null-if-unavailable.ts';
-import { href } from '#device/services/device/navigation-service.ts';
+import { href } from '#device/services/browser/navigation-service.ts';
 import { useServices } from '#device/services/services.ts';
 import { loadParagraph, type ParagraphExcerpt } from './load-paragraph.ts';
 import { getParagraphPath } from './paragraph-path.ts';

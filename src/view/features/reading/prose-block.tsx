@@ -3,7 +3,7 @@ import type { Block, CodeSnippetBlock } from '#content/lessons/section.ts';
 import { markupToPlainText } from '#content/text/markup.ts';
 import { Prose } from '#view/figures/prose.tsx';
 import { formatSeenOn } from '#view/figures/transcript/seen-on.ts';
-import { href } from '#device/services/device/navigation-service.ts';
+import { href } from '#device/services/browser/navigation-service.ts';
 import { CodeBlock } from '#view/ui/text/code-block.tsx';
 import { FrameList } from './frame-list.tsx';
 import { Paragraphs } from './paragraphs.tsx';

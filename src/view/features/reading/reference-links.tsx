@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'preact/hooks';
 import type { ReferencePage } from '#content/reference/reference-page.ts';
-import { href } from '#device/services/device/navigation-service.ts';
+import { href } from '#device/services/browser/navigation-service.ts';
 import { nullIfUnavailable } from '#device/services/content/null-if-unavailable.ts';
 import { useServices } from '#device/services/services.ts';
 import { LinkRow } from '#view/ui/controls/link-row.tsx';

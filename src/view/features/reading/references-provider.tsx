@@ -1,7 +1,7 @@
 import type { ComponentChildren } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
 import type { Source } from '#content/reference/source.ts';
-import { href } from '#device/services/device/navigation-service.ts';
+import { href } from '#device/services/browser/navigation-service.ts';
 import { Dialog } from '#view/ui/controls/dialog.tsx';
 import { MarkupContext } from '#view/ui/text/markup-context.ts';
 import { SourceLine } from '#view/ui/text/source-line.tsx';

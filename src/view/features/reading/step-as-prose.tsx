@@ -4,7 +4,7 @@ import { buildAnsweredPicture, buildOpeningPicture } from '#content/lessons/step
 import type { Step } from '#content/lessons/step.ts';
 import { PictureView } from '#view/figures/pictures/picture-view.tsx';
 import { Prose } from '#view/figures/prose.tsx';
-import { RunDiagram } from '#view/figures/player/run-diagram.tsx';
+import { RunDiagram } from '#view/figures/run-player/run-diagram.tsx';
 import { RecordedRunLinks } from './prose-block.tsx';
 import styles from './step-as-prose.module.css';
 

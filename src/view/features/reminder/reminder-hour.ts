@@ -1,5 +1,5 @@
 /** The reminder hour that was offered after a review or chosen by the learner. It's the default in Settings. */
-import { writeWebStorage, readWebStorage } from '#device/services/device/web-storage.ts';
+import { writeWebStorage, readWebStorage } from '#device/services/browser/web-storage.ts';
 
 export const formatHour = (hour: number): string => `${String(hour).padStart(2, '0')}:00`;
 

@@ -1,9 +1,9 @@
 import type { Settings } from '#study/progress/log/settings.ts';
 import { DAY_MS } from '#study/scheduling/study-day.ts';
-import { dismiss } from '#device/services/device/dismissals.ts';
-import { fullHref } from '#device/services/device/navigation-service.ts';
-import { hasSeparateStorage } from '#device/services/device/separate-storage.ts';
-import { isInstalledOnIos } from '#device/services/device/share-sheet.ts';
+import { dismiss } from '#device/services/browser/dismissals.ts';
+import { fullHref } from '#device/services/browser/navigation-service.ts';
+import { hasSeparateStorage } from '#device/services/browser/separate-storage.ts';
+import { isInstalledOnIos } from '#device/services/browser/share-sheet.ts';
 import { readSettings } from '#device/services/study/read-settings.ts';
 import type { Services } from '#device/services/services.ts';
 

@@ -1,5 +1,5 @@
 import type { VNode } from 'preact';
-import { href } from '#device/services/device/navigation-service.ts';
+import { href } from '#device/services/browser/navigation-service.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import styles from './install.module.css';
 import { StickyBanner } from './sticky-banner.tsx';

@@ -1,6 +1,6 @@
 import type { VNode } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import { dismiss, isDismissed } from '#device/services/device/dismissals.ts';
+import { dismiss, isDismissed } from '#device/services/browser/dismissals.ts';
 import { useServices } from '#device/services/services.ts';
 import { offlineError } from '#device/services/updates/offline-error.ts';
 import type { OfflineReadiness } from '#device/services/updates/offline-readiness.ts';

@@ -6,7 +6,7 @@ import type { VNode } from 'preact';
 import { useMemo } from 'preact/hooks';
 import { createBackupModel } from '#view/features/backup/backup-model.ts';
 import { BackupOutcome } from '#view/features/backup/backup-outcome.tsx';
-import { siteOrigin } from '#device/services/device/navigation-service.ts';
+import { siteOrigin } from '#device/services/browser/navigation-service.ts';
 import { useServices } from '#device/services/services.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import styles from './install.module.css';

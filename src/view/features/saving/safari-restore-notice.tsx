@@ -1,5 +1,5 @@
-import { href } from '#device/services/device/navigation-service.ts';
-import { hasSeparateStorage } from '#device/services/device/separate-storage.ts';
+import { href } from '#device/services/browser/navigation-service.ts';
+import { hasSeparateStorage } from '#device/services/browser/separate-storage.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { Notice } from '#view/ui/layout/notice.tsx';
 

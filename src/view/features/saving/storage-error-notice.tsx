@@ -1,7 +1,7 @@
 import { useEffect } from 'preact/hooks';
 import type { StorageError } from '#device/services/study/progress-service.ts';
 import { useServices } from '#device/services/services.ts';
-import { href } from '#device/services/device/navigation-service.ts';
+import { href } from '#device/services/browser/navigation-service.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { announce } from '#view/ui/layout/live-region.tsx';
 import { Notice } from '#view/ui/layout/notice.tsx';

@@ -10,7 +10,7 @@ import {
   type WritingRow,
 } from '#study/progress/writing/writing.ts';
 import type { Services } from '#device/services/services.ts';
-import { buildReviewFieldLabels } from '#device/services/design-review/review-fields.ts';
+import { buildReviewFieldLabels } from '#study/progress/writing/design-review-fields.ts';
 import { nullIfUnavailable } from '#device/services/content/null-if-unavailable.ts';
 import { loadAndWatch, useScreenModel } from '#view/features/page/screen-model.ts';
 import { Disclosure } from '#view/ui/controls/disclosure.tsx';

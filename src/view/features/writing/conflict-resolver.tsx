@@ -21,7 +21,7 @@ import {
   type WritingKind,
   type WritingRow,
 } from '#study/progress/writing/writing.ts';
-import { isAnswerField, describeFieldVersion } from '#device/services/design-review/review-fields.ts';
+import { isAnswerField, describeFieldVersion } from '#study/progress/writing/design-review-fields.ts';
 import { createVersionId } from '#device/services/study/version-id.ts';
 import type { StorageError } from '#device/services/study/progress-service.ts';
 import { useServices } from '#device/services/services.ts';

@@ -1,6 +1,6 @@
 import { useRef, useState } from 'preact/hooks';
-import { type Draft, findDraftsByPrefix, createDraft, openDraft } from '#device/services/device/drafts.ts';
-import { migrateSessionCardDraft } from '#device/services/device/session-card-draft.ts';
+import { type Draft, findDraftsByPrefix, createDraft, openDraft } from '#device/services/browser/drafts.ts';
+import { migrateSessionCardDraft } from '#device/services/browser/session-card-draft.ts';
 
 interface DraftState<Value> {
   readonly value: Value;

@@ -18,7 +18,7 @@ import {
   type WritingKind,
   type WritingRow,
 } from '#study/progress/writing/writing.ts';
-import { openDraft } from '#device/services/device/drafts.ts';
+import { openDraft } from '#device/services/browser/drafts.ts';
 import type { JournalEntry } from '#device/services/journal/journal.ts';
 import { moveEntryToLog } from '#device/services/journal/journal-to-log.ts';
 import { createVersionId } from '#device/services/study/version-id.ts';

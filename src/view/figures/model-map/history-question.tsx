@@ -6,7 +6,7 @@ import { AnswerButtons } from '#view/ui/answers/answer-buttons.tsx';
 import { formatModelNames, historyToRun } from './model-history.ts';
 import styles from './model-map.module.css';
 import { Prose } from '../prose.tsx';
-import { DiagramWithText } from '#view/figures/player/diagram-with-text.tsx';
+import { DiagramWithText } from '#view/figures/run-player/diagram-with-text.tsx';
 import { moveFocus } from '#view/ui/layout/focus.ts';
 
 interface HistoryQuestionProps {

@@ -4,7 +4,7 @@ import type { SearchOutcome, ProtocolSearchRequest } from '#device/services/simu
 import { useServices } from '#device/services/services.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { Disclosure } from '#view/ui/controls/disclosure.tsx';
-import { StepList } from '#view/figures/player/step-list.tsx';
+import { StepList } from '#view/figures/run-player/step-list.tsx';
 import { classNames } from '#view/ui/styles/class-names.ts';
 import { MAX_DEVICE_SEARCH_WORLDS, listFigureMoves } from './figure-question.ts';
 import styles from './proof-panel.module.css';

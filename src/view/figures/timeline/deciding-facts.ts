@@ -4,14 +4,14 @@
  * into one fact. See `content/simulations/run-timeline.ts`.
  */
 import type { ComposedFact, RunTimeline } from '#content/simulations/run-timeline.ts';
-import type { MarkPhrases } from '#view/figures/play/marks.ts';
+import type { MarkPhrases } from '#view/figures/board-model/marks.ts';
 import {
   formatRowCell,
   formatNodeTag,
   buildNodeTags,
   type HiddenFacts,
   type NodeTag,
-} from '#view/figures/board/node-tags.ts';
+} from '#view/figures/board-model/node-tags.ts';
 import type { BoardNode } from '#simulation/simulator/board.ts';
 import { fillPhrase, matchPhrase, type PhraseValues } from '#simulation/puzzles/phrases.ts';
 

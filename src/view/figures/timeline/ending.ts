@@ -1,7 +1,7 @@
 /** Adjusts the story of a finished run to highlight its cause and outcome. */
 import { formatList } from '#base/format-list.ts';
-import { getNodeMarks, type BoardMarking } from '#view/figures/play/marks.ts';
-import { isCutBetween } from '#view/figures/board/describe-messages.ts';
+import { getNodeMarks, type BoardMarking } from '#view/figures/board-model/marks.ts';
+import { isCutBetween } from '#view/figures/board-model/describe-messages.ts';
 import type { BoardState } from '#simulation/simulator/board.ts';
 import { selectDecidingFacts, getDrawnFactLabel, type TimelineOptions } from './deciding-facts.ts';
 import { matchPhrase } from '#simulation/puzzles/phrases.ts';

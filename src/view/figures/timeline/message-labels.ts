@@ -1,6 +1,6 @@
 /** Labels the buttons of in-flight messages so that no two are the same. */
 import type { RunTimeline } from '#content/simulations/run-timeline.ts';
-import { getDistinctMessageLabel } from '#view/figures/board/chips.ts';
+import { getDistinctMessageLabel } from '#view/figures/board-model/chips.ts';
 import { rewordLabel } from '#simulation/puzzles/phrases.ts';
 import type { BoardMessage, BoardState } from '#simulation/simulator/board.ts';
 

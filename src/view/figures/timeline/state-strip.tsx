@@ -1,6 +1,6 @@
 import { Fragment, type VNode } from 'preact';
 import { groupBy } from '#base/group-by.ts';
-import { describeLongRow, describeNodeView, buildNodeView } from '#view/figures/board/node-view.ts';
+import { describeLongRow, describeNodeView, buildNodeView } from '#view/figures/board-model/node-view.ts';
 import type { BoardNode, BoardState } from '#simulation/simulator/board.ts';
 import { buildStripLines, type StripLine, type StripConfig } from './strip-lines.ts';
 import styles from './timeline-board.module.css';

@@ -1,10 +1,10 @@
 /** Builds the config and the story for the timeline board in a lesson step. */
 import { getSolutionMoveIndexes } from '#content/actions/move.ts';
 import type { StepActionOf } from '#content/lessons/step.ts';
-import { replayStepMoves, buildStepBoard, type StepPlay } from '#view/figures/play/step-play.ts';
+import { replayStepMoves, buildStepBoard, type StepPlay } from '#view/figures/game-replay/step-play.ts';
 import type { Game } from '#simulation/puzzles/game.ts';
 import type { BoardNode, BoardState } from '#simulation/simulator/board.ts';
-import { CLOCK_FACT, ROLE_FACT, type HiddenFacts } from '#view/figures/board/node-tags.ts';
+import { CLOCK_FACT, ROLE_FACT, type HiddenFacts } from '#view/figures/board-model/node-tags.ts';
 import type { MovePath } from '#simulation/puzzles/play.ts';
 import { isMissedMessage, applyStoryEnding } from './ending.ts';
 import { listHandleFaults } from './faults.ts';

@@ -1,5 +1,5 @@
 /** Selects the few facts that the state strip shows for a machine. */
-import { formatRowCell, formatNodeTag, buildNodeTags, type NodeTag } from '#view/figures/board/node-tags.ts';
+import { formatRowCell, formatNodeTag, buildNodeTags, type NodeTag } from '#view/figures/board-model/node-tags.ts';
 import type { BoardNode } from '#simulation/simulator/board.ts';
 import { selectStripFacts, type TimelineOptions } from './deciding-facts.ts';
 import { preventNameBreaks } from './name-breaks.ts';

@@ -1,7 +1,7 @@
 /** Builds the buttons at the bottom of the lanes, for the in-flight messages or for a fault's targets. */
 import type { RunTimeline } from '#content/simulations/run-timeline.ts';
-import { listMoveChoices, filterForbiddenMoves } from '#view/figures/board/move-choices.ts';
-import { describeMessageStatus } from '#view/figures/board/describe-messages.ts';
+import { listMoveChoices, filterForbiddenMoves } from '#view/figures/board-model/move-choices.ts';
+import { describeMessageStatus } from '#view/figures/board-model/describe-messages.ts';
 import type { BoardMessage } from '#simulation/simulator/board.ts';
 import type { BoardFault } from './faults.ts';
 import { labelMessages } from './message-labels.ts';

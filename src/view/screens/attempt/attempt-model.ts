@@ -10,7 +10,7 @@ import { startAttempt } from '#study/assessment/start-attempt.ts';
 import { isTakenOn } from '#study/progress/course/quiz-history.ts';
 import { toStudyDay } from '#study/scheduling/study-day.ts';
 import { loadDrills } from '#device/services/content/load-drills.ts';
-import { openVisitRecord } from '#device/services/device/visits.ts';
+import { openVisitRecord } from '#device/services/browser/visits.ts';
 import type { PendingEvent } from '#device/services/journal/pending-event.ts';
 import { createStepSaver } from '#device/services/journal/step-saver.ts';
 import type { Services } from '#device/services/services.ts';

@@ -5,7 +5,7 @@ import { testsSameFact } from '#study/assessment/follow-up.ts';
 import { getItemSectionId } from '#study/assessment/item-section.ts';
 import { findSectionDoneDay } from '#study/progress/course/section-done-day.ts';
 import { describeCardReturn, describeMissedQuestionReturn } from '#study/planner/return-days.ts';
-import { href } from '#device/services/device/navigation-service.ts';
+import { href } from '#device/services/browser/navigation-service.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { useShortcuts } from '#view/ui/controls/shortcuts.ts';
 import { FooterAction, StudyFooter } from '#view/ui/layout/study-footer.tsx';

@@ -1,6 +1,6 @@
 /** What the device saves about an attempt: the question on screen, and whatever the learner has entered there. */
 import type { Attempt } from '#study/assessment/attempt.ts';
-import { computeContentDigest } from '#device/services/device/visits.ts';
+import { computeContentDigest } from '#device/services/browser/visits.ts';
 import { emptyAnswerDraft } from '#view/features/item/answer-draft.ts';
 import { restoreAnsweredItem, createOpenAttemptItem, type OpenAttemptItem } from './attempt-item.ts';
 import { findAttemptItem, type AttemptState } from './attempt-state.ts';

@@ -1,6 +1,6 @@
 import type { Attempt } from '#study/assessment/attempt.ts';
 import { ItemQuestion } from '#view/features/item/item-question.tsx';
-import { href } from '#device/services/device/navigation-service.ts';
+import { href } from '#device/services/browser/navigation-service.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { FooterAction, StudyFooter } from '#view/ui/layout/study-footer.tsx';
 import { getLessonPath, restoreAnsweredItem } from './attempt-item.ts';

@@ -6,7 +6,7 @@ import { getReviewAction } from '#view/features/cards/study-actions.ts';
 import { FilterField } from '#view/features/page/filter-field.tsx';
 import { StorageNotice } from '#view/features/saving/storage-notice.tsx';
 import { type CardFilter, emptyCardFilter, serialiseCardFilter } from '#device/services/cards/card-filter.ts';
-import { href } from '#device/services/device/navigation-service.ts';
+import { href } from '#device/services/browser/navigation-service.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { EmptyState } from '#view/ui/layout/empty-state.tsx';
 import { announce } from '#view/ui/layout/live-region.tsx';

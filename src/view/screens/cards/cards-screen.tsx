@@ -9,7 +9,7 @@ import { useScreenModel } from '#view/features/page/screen-model.ts';
 import { formatDocumentTitle, type Screen } from '#view/features/page/screen.ts';
 import { emptyCardFilter } from '#device/services/cards/card-filter.ts';
 import { listCardDeckNames } from '#device/services/cards/decks.ts';
-import { href } from '#device/services/device/navigation-service.ts';
+import { href } from '#device/services/browser/navigation-service.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { CardBrowser } from './card-browser.tsx';
 import { CardDetails } from './card-details.tsx';

@@ -2,7 +2,7 @@
 import { formatCount } from '#base/plural.ts';
 import { CRAM_BATCH_SIZE, type CramState, countFinishedCramCards, hasCramBatches } from '#study/scheduling/cram.ts';
 import { SECONDS_PER_CARD } from '#study/scheduling/review-time.ts';
-import { href } from '#device/services/device/navigation-service.ts';
+import { href } from '#device/services/browser/navigation-service.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { Footer } from '#view/ui/layout/footer.tsx';
 import { announce } from '#view/ui/layout/live-region.tsx';

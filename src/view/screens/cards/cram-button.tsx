@@ -1,6 +1,6 @@
 import { formatCount } from '#base/plural.ts';
 import { serialiseCardFilter } from '#device/services/cards/card-filter.ts';
-import { href } from '#device/services/device/navigation-service.ts';
+import { href } from '#device/services/browser/navigation-service.ts';
 import { useServices } from '#device/services/services.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import type { CardsModel } from './cards-model.ts';

@@ -11,7 +11,7 @@ import { type StudyDay, toStudyDay } from '#study/scheduling/study-day.ts';
 import { parseCardFilter } from '#device/services/cards/card-filter.ts';
 import { type CardList, readCardList } from '#device/services/cards/card-list.ts';
 import type { StudyCard } from '#device/services/cards/study-card.ts';
-import type { HistoryStateKey } from '#device/services/device/navigation-service.ts';
+import type { HistoryStateKey } from '#device/services/browser/navigation-service.ts';
 import type { Services } from '#device/services/services.ts';
 import type { StorageError } from '#device/services/study/progress-service.ts';
 import { onWindowEvents } from '#view/ui/layout/window-event.ts';

@@ -9,7 +9,7 @@ import {
 } from '#device/services/cards/card-filter.ts';
 import type { CardList, ListedCard } from '#device/services/cards/card-list.ts';
 import { getCardStatus } from '#device/services/cards/card-status.ts';
-import type { HistoryStateKey, NavigationService } from '#device/services/device/navigation-service.ts';
+import type { HistoryStateKey, NavigationService } from '#device/services/browser/navigation-service.ts';
 import { saveCramRound, loadCramRound } from './saved-rounds.ts';
 
 /**

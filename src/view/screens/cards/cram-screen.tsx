@@ -4,7 +4,7 @@ import type { TrackIndex } from '#content/compiled.ts';
 import { CRAM_BATCH_SIZE, type CramState, countFinishedCramCards, hasCramBatches } from '#study/scheduling/cram.ts';
 import { parseCardFilter, getFilterReturnPage } from '#device/services/cards/card-filter.ts';
 import { type StudyCard, findCardHeading, getCardWording } from '#device/services/cards/study-card.ts';
-import { href } from '#device/services/device/navigation-service.ts';
+import { href } from '#device/services/browser/navigation-service.ts';
 import { useServices } from '#device/services/services.ts';
 import { StudyFrame } from '#view/ui/layout/study-frame.tsx';
 import { Button } from '#view/ui/controls/button.tsx';

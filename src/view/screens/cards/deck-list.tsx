@@ -11,7 +11,7 @@ import { computeMastery } from '#study/progress/mastery/mastery.ts';
 import { emptyCardFilter } from '#device/services/cards/card-filter.ts';
 import type { CardList } from '#device/services/cards/card-list.ts';
 import { countCardsByDeck, type DeckCounts, emptyDeckCounts } from '#device/services/cards/decks.ts';
-import { href } from '#device/services/device/navigation-service.ts';
+import { href } from '#device/services/browser/navigation-service.ts';
 import { getDayPlan } from '#study/planner/day-plan.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { LinkRow } from '#view/ui/controls/link-row.tsx';

@@ -10,7 +10,7 @@ import { type DeckImport, parseImportLabelName, parseImportLabelTime } from '#st
 import { serialiseCardFilter } from '#device/services/cards/card-filter.ts';
 import type { CardList } from '#device/services/cards/card-list.ts';
 import { countCardsByDeck, emptyDeckCounts } from '#device/services/cards/decks.ts';
-import { href } from '#device/services/device/navigation-service.ts';
+import { href } from '#device/services/browser/navigation-service.ts';
 import { getPlannedReviewCards } from '#study/planner/day-plan.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { IconButton } from '#view/ui/controls/icon-button.tsx';

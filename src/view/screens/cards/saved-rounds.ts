@@ -1,6 +1,6 @@
 /** Saves the learner's position in unfinished cram rounds. It's stored in localStorage, not in the progress log. */
 import { type CramState, getCurrentCramIndex } from '#study/scheduling/cram.ts';
-import { writeWebStorage, readWebStorage } from '#device/services/device/web-storage.ts';
+import { writeWebStorage, readWebStorage } from '#device/services/browser/web-storage.ts';
 
 export interface CramRound {
   /** The IDs of the round's cards, in order. The indexes in `cram` refer to this list. */

@@ -5,7 +5,7 @@ import { formatCount } from '#base/plural.ts';
 import type { Concept } from '#content/reference/concept.ts';
 import { type CardsPart, getCardRecall } from '#study/progress/mastery/cards-part.ts';
 import { findPart } from '#study/progress/mastery/mastery.ts';
-import { href } from '#device/services/device/navigation-service.ts';
+import { href } from '#device/services/browser/navigation-service.ts';
 import { LinkRow } from '#view/ui/controls/link-row.tsx';
 import { CardLine } from '#view/features/cards/card-line.tsx';
 import { formatPartProgress } from '#view/features/mastery/mastery-text.ts';

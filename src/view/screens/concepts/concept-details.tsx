@@ -1,7 +1,7 @@
 import type { ComponentChildren } from 'preact';
 import { formatCount } from '#base/plural.ts';
 import { Prose } from '#view/figures/prose.tsx';
-import { href } from '#device/services/device/navigation-service.ts';
+import { href } from '#device/services/browser/navigation-service.ts';
 import { LinkRow } from '#view/ui/controls/link-row.tsx';
 import { SourceList } from '#view/ui/text/source-list.tsx';
 import { CollapsibleRow, RowList } from '#view/features/page/collapsible-row.tsx';

@@ -1,5 +1,5 @@
 import type { VNode } from 'preact';
-import { CAME_FROM, href } from '#device/services/device/navigation-service.ts';
+import { CAME_FROM, href } from '#device/services/browser/navigation-service.ts';
 import { useServices } from '#device/services/services.ts';
 import { StudyFrame } from '#view/ui/layout/study-frame.tsx';
 import { Button } from '#view/ui/controls/button.tsx';

@@ -1,6 +1,6 @@
 import type { VNode } from 'preact';
 import { Prose } from '#view/figures/prose.tsx';
-import { href } from '#device/services/device/navigation-service.ts';
+import { href } from '#device/services/browser/navigation-service.ts';
 import type { ConceptData } from './concept-data.ts';
 import styles from './concept-screen.module.css';
 

@@ -7,7 +7,7 @@ import type { QuizStatus } from '#study/progress/course/quiz-status.ts';
 import type { Standing } from '#study/progress/course/standing.ts';
 import { type ConceptMastery, type MasteryPart, findPart, isRecheckDue } from '#study/progress/mastery/mastery.ts';
 import type { StudyDay } from '#study/scheduling/study-day.ts';
-import { href } from '#device/services/device/navigation-service.ts';
+import { href } from '#device/services/browser/navigation-service.ts';
 import { WORD_SEPARATOR } from '#view/ui/text/word-separator.ts';
 import { formatDate } from '#view/features/formatting/format-date.ts';
 import {

@@ -4,7 +4,7 @@ import { formatCount } from '#base/plural.ts';
 import type { PuzzleSummary } from '#content/compiled.ts';
 import { listCorePuzzles, listExtraPuzzles } from '#study/progress/course/core-puzzles.ts';
 import { computePuzzleProgress, type PuzzleProgress } from '#study/progress/course/puzzle-progress.ts';
-import { href } from '#device/services/device/navigation-service.ts';
+import { href } from '#device/services/browser/navigation-service.ts';
 import { useServices } from '#device/services/services.ts';
 import { nullIfUnavailable } from '#device/services/content/null-if-unavailable.ts';
 import { LinkRow } from '#view/ui/controls/link-row.tsx';

@@ -1,7 +1,7 @@
 import type { ComponentChildren } from 'preact';
 import { formatCount } from '#base/plural.ts';
 import type { TrackFrontPage, TrackIndex } from '#content/compiled.ts';
-import { href } from '#device/services/device/navigation-service.ts';
+import { href } from '#device/services/browser/navigation-service.ts';
 import { Prose } from '#view/figures/prose.tsx';
 import { Button } from '#view/ui/controls/button.tsx';
 import { FurtherReading } from '#view/features/reading/further-reading.tsx';

@@ -1,6 +1,6 @@
 import { formatCount } from '#base/plural.ts';
 import type { Drawings, TrackFrontPage, TrackIndex } from '#content/compiled.ts';
-import { href } from '#device/services/device/navigation-service.ts';
+import { href } from '#device/services/browser/navigation-service.ts';
 import { ProgressRing } from '#view/ui/drawing/progress-ring.tsx';
 import { Tile } from '#view/ui/drawing/tile.tsx';
 import { classNames } from '#view/ui/styles/class-names.ts';

@@ -9,7 +9,7 @@ import { renderReferenceRow, useReferencePages } from '#view/features/reading/re
 import { FurtherReading } from '#view/features/reading/further-reading.tsx';
 import { ReferencesProvider } from '#view/features/reading/references-provider.tsx';
 import { Prose } from '#view/figures/prose.tsx';
-import { CAME_FROM, href } from '#device/services/device/navigation-service.ts';
+import { CAME_FROM, href } from '#device/services/browser/navigation-service.ts';
 import { useServices } from '#device/services/services.ts';
 import { Disclosure } from '#view/ui/controls/disclosure.tsx';
 import { LinkRow } from '#view/ui/controls/link-row.tsx';

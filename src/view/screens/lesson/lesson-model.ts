@@ -6,7 +6,7 @@ import type { Item } from '#content/questions/item.ts';
 import type { OwnWords } from '#content/lessons/own-words.ts';
 import type { Lesson, LessonStep } from '#content/lessons/lesson.ts';
 import type { Grade } from '#study/scheduling/memory.ts';
-import { openVisitRecord } from '#device/services/device/visits.ts';
+import { openVisitRecord } from '#device/services/browser/visits.ts';
 import type { PendingEvent } from '#device/services/journal/pending-event.ts';
 import type { Services } from '#device/services/services.ts';
 import { buildGradeUndoEvents } from '#view/features/cards/grade-undo-events.ts';

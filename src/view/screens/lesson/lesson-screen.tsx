@@ -12,7 +12,7 @@ import { useServices } from '#device/services/services.ts';
 import { Deferred, preloadComponent } from '#view/ui/layout/deferred.tsx';
 import { announce } from '#view/ui/layout/live-region.tsx';
 import { StudyFrame } from '#view/ui/layout/study-frame.tsx';
-import { onReturnOrDayChange } from '#device/services/device/return-or-day-change.ts';
+import { onReturnOrDayChange } from '#device/services/browser/return-or-day-change.ts';
 import { loadFigures } from './article/load-figures.ts';
 import { BookmarkButton } from './bookmark-button.tsx';
 import { useBookmarks } from './bookmarks.tsx';

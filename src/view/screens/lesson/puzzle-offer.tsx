@@ -3,7 +3,7 @@ import type { VNode } from 'preact';
 import type { PracticeLink } from '#content/compiled.ts';
 import type { DayOverview } from '#study/planner/day-overview.ts';
 import { findOpenGoal, computePuzzleProgress } from '#study/progress/course/puzzle-progress.ts';
-import { href } from '#device/services/device/navigation-service.ts';
+import { href } from '#device/services/browser/navigation-service.ts';
 import { DrawingView } from '#view/ui/drawing/drawing-view.tsx';
 import { Tile } from '#view/ui/drawing/tile.tsx';
 import styles from './lesson-end.module.css';

@@ -11,7 +11,7 @@ import { listCitedSources } from '#view/features/reading/cited-sources.ts';
 import { ReferencesProvider } from '#view/features/reading/references-provider.tsx';
 import { SectionRecap } from '#view/features/reading/section-recap.tsx';
 import { Prose } from '#view/figures/prose.tsx';
-import { href } from '#device/services/device/navigation-service.ts';
+import { href } from '#device/services/browser/navigation-service.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { DrawingView } from '#view/ui/drawing/drawing-view.tsx';
 import { FooterAction, StudyFooter } from '#view/ui/layout/study-footer.tsx';

@@ -1,4 +1,4 @@
-import { href } from '#device/services/device/navigation-service.ts';
+import { href } from '#device/services/browser/navigation-service.ts';
 import { useWriting } from '#view/features/writing/use-writing.ts';
 import type { NoteTarget } from '#view/features/notes/note.ts';
 import { NoteField, updateNoteFields } from '#view/features/notes/note-field.tsx';

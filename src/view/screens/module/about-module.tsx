@@ -2,7 +2,7 @@ import type { ModuleContent } from '#content/compiled.ts';
 import type { Source } from '#content/reference/source.ts';
 import type { Module } from '#content/track.ts';
 import { Prose } from '#view/figures/prose.tsx';
-import { href } from '#device/services/device/navigation-service.ts';
+import { href } from '#device/services/browser/navigation-service.ts';
 import { SourceList } from '#view/ui/text/source-list.tsx';
 import { CollapsibleRow, RowList } from '#view/features/page/collapsible-row.tsx';
 import { FurtherReading } from '#view/features/reading/further-reading.tsx';

@@ -4,7 +4,7 @@ import type { Source } from '#content/reference/source.ts';
 import type { Module } from '#content/track.ts';
 import { computeModuleState, type ModuleState } from '#study/progress/course/module-state.ts';
 import { Prose } from '#view/figures/prose.tsx';
-import { href } from '#device/services/device/navigation-service.ts';
+import { href } from '#device/services/browser/navigation-service.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { LinkRow } from '#view/ui/controls/link-row.tsx';
 import { Footer } from '#view/ui/layout/footer.tsx';

@@ -2,7 +2,7 @@ import type { ModuleContent } from '#content/compiled.ts';
 import { getSummaryTexts } from '#content/lessons/summary.ts';
 import type { Source } from '#content/reference/source.ts';
 import { Prose } from '#view/figures/prose.tsx';
-import { href } from '#device/services/device/navigation-service.ts';
+import { href } from '#device/services/browser/navigation-service.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { LinkRow } from '#view/ui/controls/link-row.tsx';
 import { FooterAction, StudyFooter } from '#view/ui/layout/study-footer.tsx';

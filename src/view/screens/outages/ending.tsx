@@ -3,7 +3,7 @@ import { pluralise } from '#base/plural.ts';
 import type { Source } from '#content/reference/source.ts';
 import { outagePath } from '#study/progress/course/outages.ts';
 import { Prose } from '#view/figures/prose.tsx';
-import { href } from '#device/services/device/navigation-service.ts';
+import { href } from '#device/services/browser/navigation-service.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { Disclosure } from '#view/ui/controls/disclosure.tsx';
 import { useFocus } from '#view/ui/layout/focus.ts';

@@ -3,7 +3,7 @@ import type { Drawings, OutageSummary, ModuleSummary } from '#content/compiled.t
 import { markupToPlainText } from '#content/text/markup.ts';
 import { listOutages } from '#study/progress/course/outages.ts';
 import type { PromptRow } from '#study/progress/projections/rows.ts';
-import { href } from '#device/services/device/navigation-service.ts';
+import { href } from '#device/services/browser/navigation-service.ts';
 import type { Services } from '#device/services/services.ts';
 import { DrawingView } from '#view/ui/drawing/drawing-view.tsx';
 import { Tile } from '#view/ui/drawing/tile.tsx';

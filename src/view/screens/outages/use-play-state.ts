@@ -1,7 +1,7 @@
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { OutagePage } from '#content/compiled.ts';
 import { outagePromptKey } from '#study/progress/course/outages.ts';
-import { openVisitRecord } from '#device/services/device/visits.ts';
+import { openVisitRecord } from '#device/services/browser/visits.ts';
 import { useServices } from '#device/services/services.ts';
 import { sourceAnchor } from '#view/ui/text/source-anchor.ts';
 import { isOutageOver, initialPlayState, listOutageSteps, type OutagePlayState } from './outage-play.ts';

@@ -3,7 +3,7 @@ import { countExamItems } from '#study/assessment/quiz-size.ts';
 import { EXAM_TOPIC } from '#study/progress/course/quiz-history.ts';
 import { computeModuleState } from '#study/progress/course/module-state.ts';
 import { nullIfUnavailable } from '#device/services/content/null-if-unavailable.ts';
-import { href } from '#device/services/device/navigation-service.ts';
+import { href } from '#device/services/browser/navigation-service.ts';
 import type { Services } from '#device/services/services.ts';
 import { LinkRow } from '#view/ui/controls/link-row.tsx';
 import { ProgressRing } from '#view/ui/drawing/progress-ring.tsx';

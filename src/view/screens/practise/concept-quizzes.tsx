@@ -7,7 +7,7 @@ import type { Collection } from '#study/planner/collection.ts';
 import { getConceptTopic } from '#study/progress/course/quiz-history.ts';
 import type { QuizStatus } from '#study/progress/course/quiz-status.ts';
 import { computeMastery } from '#study/progress/mastery/mastery.ts';
-import { href } from '#device/services/device/navigation-service.ts';
+import { href } from '#device/services/browser/navigation-service.ts';
 import { LinkRow } from '#view/ui/controls/link-row.tsx';
 import { WORD_SEPARATOR } from '#view/ui/text/word-separator.ts';
 import { formatMasteryStatus, formatRecheckCause } from '#view/features/mastery/mastery-text.ts';

@@ -13,7 +13,7 @@ import {
   type DrillFactory,
 } from '#study/assessment/drill-metadata.ts';
 import { loadDrills } from '#device/services/content/load-drills.ts';
-import { computeContentDigest, openVisitRecord } from '#device/services/device/visits.ts';
+import { computeContentDigest, openVisitRecord } from '#device/services/browser/visits.ts';
 import type { StorageError } from '#device/services/study/progress-service.ts';
 import type { Services } from '#device/services/services.ts';
 import type { QuestionProgress } from '#view/features/item/open-item.ts';

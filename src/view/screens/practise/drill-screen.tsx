@@ -7,7 +7,7 @@ import { DrillsUnavailable } from '#view/features/item/drills-unavailable.tsx';
 import { UnscoredQuestion } from '#view/features/item/unscored-question.tsx';
 import { useCollection } from '#view/features/memory/use-collection.ts';
 import { describeCardReturn } from '#study/planner/return-days.ts';
-import { href } from '#device/services/device/navigation-service.ts';
+import { href } from '#device/services/browser/navigation-service.ts';
 import { useServices } from '#device/services/services.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { FooterAction, StudyFooter } from '#view/ui/layout/study-footer.tsx';

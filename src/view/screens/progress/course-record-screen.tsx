@@ -4,7 +4,7 @@ import type { Track } from '#content/track.ts';
 import { isAddedSince } from '#study/progress/course/familiarity.ts';
 import { findCourseFinishingPass } from '#study/progress/course/standing.ts';
 import type { CheckRow, SectionRow } from '#study/progress/projections/rows.ts';
-import { href } from '#device/services/device/navigation-service.ts';
+import { href } from '#device/services/browser/navigation-service.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { LinkRow } from '#view/ui/controls/link-row.tsx';
 import { DrawingView } from '#view/ui/drawing/drawing-view.tsx';

@@ -11,7 +11,7 @@ import { findCourseFinishingPass, isAttemptListed } from '#study/progress/course
 import { findExamOffer, type ExamOffer } from '#study/planner/exam-offer.ts';
 import { listActiveDays } from '#study/planner/recent-days.ts';
 import type { CheckRow, QuizResult } from '#study/progress/projections/rows.ts';
-import { href } from '#device/services/device/navigation-service.ts';
+import { href } from '#device/services/browser/navigation-service.ts';
 import { LinkRow } from '#view/ui/controls/link-row.tsx';
 import { confidenceLabels } from '#view/features/item/confidence-labels.ts';
 import { CheckRing } from '#view/features/modules/check-ring.tsx';

@@ -4,7 +4,7 @@ import { EXAM_ITEMS_PER_CONCEPT, countExamItems, estimateExamMinutes } from '#st
 import { EXAM_TOPIC } from '#study/progress/course/quiz-history.ts';
 import { type QuizStatus, computeQuizStatus } from '#study/progress/course/quiz-status.ts';
 import type { StudyDay } from '#study/scheduling/study-day.ts';
-import { href } from '#device/services/device/navigation-service.ts';
+import { href } from '#device/services/browser/navigation-service.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { ProgressRing } from '#view/ui/drawing/progress-ring.tsx';
 import { formatDate } from '#view/features/formatting/format-date.ts';

@@ -7,7 +7,7 @@ import type { StudyDay } from '#study/scheduling/study-day.ts';
 import { computeModuleState, type ModuleState } from '#study/progress/course/module-state.ts';
 import { getCourseStepPath } from '#study/progress/course/next-step.ts';
 import { type Standing, findLastCheckResult } from '#study/progress/course/standing.ts';
-import { href } from '#device/services/device/navigation-service.ts';
+import { href } from '#device/services/browser/navigation-service.ts';
 import { Icon } from '#view/ui/styles/icon.tsx';
 import { MasteryRow } from '#view/features/mastery/mastery-row.tsx';
 import styles from './module-cards.module.css';

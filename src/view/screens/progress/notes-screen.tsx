@@ -3,7 +3,7 @@ import { formatCount } from '#base/plural.ts';
 import type { ModuleSummary, TrackIndex } from '#content/compiled.ts';
 import { listConflictingVersions } from '#study/progress/writing/writing.ts';
 import { sanitiseMarkdown, sanitiseInlineMarkdown } from '#device/services/backup/sanitise-markdown.ts';
-import { href } from '#device/services/device/navigation-service.ts';
+import { href } from '#device/services/browser/navigation-service.ts';
 import { useServices } from '#device/services/services.ts';
 import { saveFile } from '#view/features/files/save-file.ts';
 import { BookmarkNote } from '#view/features/notes/bookmark-note.tsx';

@@ -3,7 +3,7 @@ import { formatCount } from '#base/plural.ts';
 import type { TrackIndex } from '#content/compiled.ts';
 import type { Track } from '#content/track.ts';
 import { nullIfUnavailable } from '#device/services/content/null-if-unavailable.ts';
-import { href } from '#device/services/device/navigation-service.ts';
+import { href } from '#device/services/browser/navigation-service.ts';
 import { ProgressBar } from '#view/ui/charts/progress-bar.tsx';
 import { LinkRow } from '#view/ui/controls/link-row.tsx';
 import { Deferred } from '#view/ui/layout/deferred.tsx';

@@ -1,9 +1,9 @@
 import type { VNode } from 'preact';
 import { useMemo } from 'preact/hooks';
 import pageStyles from '#view/features/page/board-page.module.css';
-import { buildReplayBoard } from '#view/figures/play/replay-board.ts';
-import { Board } from '#view/figures/stage/board.tsx';
-import { describeNextChoice } from '#view/figures/stage/stage-buttons.ts';
+import { buildReplayBoard } from '#view/figures/game-replay/replay-board.ts';
+import { Board } from '#view/figures/board/board.tsx';
+import { describeNextChoice } from '#view/figures/board/stage-buttons.ts';
 import { isAtRoundStart } from '#simulation/puzzles/attempt.ts';
 import type { BoardMove } from '#simulation/puzzles/board-moves.ts';
 import type { RoundBoardProps } from './round-timeline.tsx';

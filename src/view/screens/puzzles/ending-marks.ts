@@ -1,7 +1,7 @@
 import type { ProvenRound } from '#content/compiled.ts';
-import type { FinalBoard } from '#view/figures/play/final-board.ts';
-import type { BoardMarking } from '#view/figures/play/marks.ts';
-import { buildNodeTags, formatTagWithOwner } from '#view/figures/board/node-tags.ts';
+import type { FinalBoard } from '#view/figures/game-replay/final-board.ts';
+import type { BoardMarking } from '#view/figures/board-model/marks.ts';
+import { buildNodeTags, formatTagWithOwner } from '#view/figures/board-model/node-tags.ts';
 import { isRoundImpossible, judgeClaimAnswer } from '#simulation/puzzles/judge.ts';
 
 /**

@@ -1,10 +1,10 @@
 import { useMemo } from 'preact/hooks';
-import { buildFinalBoard, type FinalBoard } from '#view/figures/play/final-board.ts';
-import type { BoardMarking } from '#view/figures/play/marks.ts';
+import { buildFinalBoard, type FinalBoard } from '#view/figures/game-replay/final-board.ts';
+import type { BoardMarking } from '#view/figures/board-model/marks.ts';
 import { formatLargeCount } from '#view/figures/proof/proof-text.ts';
-import { Board } from '#view/figures/stage/board.tsx';
-import { ForbiddenMoveList } from '#view/figures/stage/move-menu.tsx';
-import { withoutReservedSpace } from '#view/figures/stage/scenery.ts';
+import { Board } from '#view/figures/board/board.tsx';
+import { ForbiddenMoveList } from '#view/figures/board/move-menu.tsx';
+import { withoutReservedSpace } from '#view/figures/board/scenery.ts';
 import { hasTimeline } from '#view/figures/timeline/story.ts';
 import { ReplayTimeline } from '#view/figures/timeline/replay-timeline.tsx';
 import { findBlockedRun } from '#simulation/puzzles/attempt.ts';

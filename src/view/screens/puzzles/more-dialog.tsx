@@ -1,6 +1,6 @@
 import type { VNode } from 'preact';
 import { capitalise } from '#base/capitalise.ts';
-import { OtherAttempts } from '#view/figures/play/other-attempts.tsx';
+import { OtherAttempts } from '#view/figures/game-replay/other-attempts.tsx';
 import { getWorldBudget, listBudgetedFaults } from '#view/figures/timeline/budgets.ts';
 import { FAULT_BUTTONS } from '#view/figures/timeline/faults.ts';
 import { StateStrip } from '#view/figures/timeline/state-strip.tsx';

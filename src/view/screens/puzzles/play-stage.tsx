@@ -1,7 +1,7 @@
 import type { ComponentChildren, VNode } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { formatCount } from '#base/plural.ts';
-import { focusMove } from '#view/figures/board/move-list.tsx';
+import { focusMove } from '#view/figures/board-model/move-list.tsx';
 import { TapHint } from '#view/figures/timeline/caption.tsx';
 import { hasTimeline } from '#view/figures/timeline/story.ts';
 import { isAtRoundStart, playOutMistake } from '#simulation/puzzles/attempt.ts';

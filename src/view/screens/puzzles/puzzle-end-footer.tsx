@@ -1,5 +1,5 @@
 import type { ComponentChildren, VNode } from 'preact';
-import { href } from '#device/services/device/navigation-service.ts';
+import { href } from '#device/services/browser/navigation-service.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { StudyFooter } from '#view/ui/layout/study-footer.tsx';
 import { StudyAheadButton, StopStudyingButton } from '#view/features/day/next-action.tsx';

@@ -1,6 +1,6 @@
 import type { PuzzleSummary } from '#content/compiled.ts';
 import type { DayOverview } from '#study/planner/day-overview.ts';
-import { href } from '#device/services/device/navigation-service.ts';
+import { href } from '#device/services/browser/navigation-service.ts';
 import { getActionAfterSection, getNextDayAction, type NextAction } from '#view/features/day/next-action.tsx';
 import { findNextPuzzle } from './next-puzzle.ts';
 import type { PuzzleModel } from './puzzle-model.ts';

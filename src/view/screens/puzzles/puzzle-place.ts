@@ -1,4 +1,4 @@
-import type { HistoryStateKey } from '#device/services/device/navigation-service.ts';
+import type { HistoryStateKey } from '#device/services/browser/navigation-service.ts';
 
 interface PuzzlePlace {
   /** A round's ID, or `REPAIR_ROUND_ID`. */

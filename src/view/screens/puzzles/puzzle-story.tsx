@@ -1,7 +1,7 @@
 import { useId, useState } from 'preact/hooks';
 import { protocolCatalog } from '#simulation/protocols/catalog.ts';
-import { buildPuzzleLabLink } from '#view/figures/player/lab-link.ts';
-import { replayToScript } from '#view/figures/play/game-to-run.ts';
+import { buildPuzzleLabLink } from '#view/figures/run-player/lab-link.ts';
+import { replayToScript } from '#view/figures/game-replay/game-to-run.ts';
 import { Prose } from '#view/figures/prose.tsx';
 import { Button } from '#view/ui/controls/button.tsx';
 import { Dialog } from '#view/ui/controls/dialog.tsx';

@@ -3,7 +3,7 @@ import { formatCount } from '#base/plural.ts';
 import type { Deck, Drawings, ModuleSummary, PuzzleSummary } from '#content/compiled.ts';
 import { findOpenGoal, computePuzzleProgress, type PuzzleProgress } from '#study/progress/course/puzzle-progress.ts';
 import type { PuzzleRow } from '#study/progress/projections/rows.ts';
-import { href } from '#device/services/device/navigation-service.ts';
+import { href } from '#device/services/browser/navigation-service.ts';
 import { ProgressDots } from '#view/ui/drawing/progress-dots.tsx';
 import { DrawingView } from '#view/ui/drawing/drawing-view.tsx';
 import { Tile } from '#view/ui/drawing/tile.tsx';

@@ -1,13 +1,13 @@
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import type { DeckCard, ModuleSummary, ProvenPuzzle } from '#content/compiled.ts';
 import type { Source } from '#content/reference/source.ts';
-import { gameToRun } from '#view/figures/play/game-to-run.ts';
+import { gameToRun } from '#view/figures/game-replay/game-to-run.ts';
 import { formatLargeCount } from '#view/figures/proof/proof-text.ts';
 import { Prose } from '#view/figures/prose.tsx';
-import { RunView } from '#view/figures/player/run-view.tsx';
-import { useRunPlayer } from '#view/figures/player/use-run-player.ts';
+import { RunView } from '#view/figures/run-player/run-view.tsx';
+import { useRunPlayer } from '#view/figures/run-player/use-run-player.ts';
 import { hasTimeline } from '#view/figures/timeline/story.ts';
-import { href } from '#device/services/device/navigation-service.ts';
+import { href } from '#device/services/browser/navigation-service.ts';
 import { useServices } from '#device/services/services.ts';
 import { nullIfUnavailable } from '#device/services/content/null-if-unavailable.ts';
 import { replayAll, type Replay } from '#simulation/simulator/replay.ts';

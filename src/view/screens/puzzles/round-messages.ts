@@ -3,8 +3,8 @@
  * several moves.
  */
 import { useEffect, useRef } from 'preact/hooks';
-import { describeLastMove } from '#view/figures/play/describe-last-move.ts';
-import { appendFocusedMove } from '#view/figures/board/move-list.tsx';
+import { describeLastMove } from '#view/figures/game-replay/describe-last-move.ts';
+import { appendFocusedMove } from '#view/figures/board-model/move-list.tsx';
 import { describeTimersLeft } from '#view/figures/timeline/budgets.ts';
 import { findLosingTap } from '#simulation/puzzles/attempt.ts';
 import { interpolateObservations } from '#simulation/puzzles/game-condition.ts';

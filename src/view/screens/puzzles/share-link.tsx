@@ -1,5 +1,5 @@
 import { encodeSharedRun, createSharedRun } from '#simulation/puzzles/shared-run.ts';
-import { fullHref } from '#device/services/device/navigation-service.ts';
+import { fullHref } from '#device/services/browser/navigation-service.ts';
 import { truncateReplay } from '#simulation/simulator/replay.ts';
 import { CopyLink } from '#view/features/page/copy-link.tsx';
 import type { PuzzleStageProps } from './stage-props.ts';

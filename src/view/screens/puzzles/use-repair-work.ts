@@ -1,5 +1,5 @@
 import { useState } from 'preact/hooks';
-import type { HistoryStateKey } from '#device/services/device/navigation-service.ts';
+import type { HistoryStateKey } from '#device/services/browser/navigation-service.ts';
 import { useServices } from '#device/services/services.ts';
 
 /** What the player has done in the repair round. The log only records the round once it's solved. */

@@ -1,5 +1,5 @@
 import { useMemo } from 'preact/hooks';
-import { buildGameScenery, type Scenery } from '#view/figures/stage/scenery.ts';
+import { buildGameScenery, type Scenery } from '#view/figures/board/scenery.ts';
 import { isRoundImpossible } from '#simulation/puzzles/judge.ts';
 import { resolveNearMissPath } from '#simulation/puzzles/round-paths.ts';
 import { getSolutionPath } from '#simulation/puzzles/attempt.ts';

@@ -1,8 +1,8 @@
 import { formatCount } from '#base/plural.ts';
 import type { QuestionPages } from '#content/compiled.ts';
 import { hasWritingContent, getFieldText, type WritingRow } from '#study/progress/writing/writing.ts';
-import { formatSystemName } from '#device/services/design-review/review-fields.ts';
-import { href } from '#device/services/device/navigation-service.ts';
+import { formatSystemName } from '#study/progress/writing/design-review-fields.ts';
+import { href } from '#device/services/browser/navigation-service.ts';
 import type { Services } from '#device/services/services.ts';
 import { ProgressRing } from '#view/ui/drawing/progress-ring.tsx';
 import { Tile } from '#view/ui/drawing/tile.tsx';

@@ -2,7 +2,7 @@ import type { Drawings, ModuleSummary, QuestionPages } from '#content/compiled.t
 import { markupToPlainText } from '#content/text/markup.ts';
 import type { Question } from '#content/track.ts';
 import { Prose } from '#view/figures/prose.tsx';
-import { href } from '#device/services/device/navigation-service.ts';
+import { href } from '#device/services/browser/navigation-service.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { Disclosure } from '#view/ui/controls/disclosure.tsx';
 import { LinkRow } from '#view/ui/controls/link-row.tsx';

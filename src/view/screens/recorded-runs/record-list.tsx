@@ -2,7 +2,7 @@ import { useMemo } from 'preact/hooks';
 import { formatCount } from '#base/plural.ts';
 import type { Drawings, RecordPage } from '#content/compiled.ts';
 import { markupToPlainText } from '#content/text/markup.ts';
-import { href } from '#device/services/device/navigation-service.ts';
+import { href } from '#device/services/browser/navigation-service.ts';
 import { hasWordWithPrefix, normaliseForSearch, splitQueryWords } from '#study/text-search/find-words.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { EmptyState } from '#view/ui/layout/empty-state.tsx';

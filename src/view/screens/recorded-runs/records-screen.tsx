@@ -2,7 +2,7 @@ import type { JSX } from 'preact';
 import type { Drawings, RecordPage, RecordPages, RemovedRecord } from '#content/compiled.ts';
 import { PageHeader } from '#view/features/page/page-header.tsx';
 import type { Screen } from '#view/features/page/screen.ts';
-import { href } from '#device/services/device/navigation-service.ts';
+import { href } from '#device/services/browser/navigation-service.ts';
 import { RecordDetails } from './record-details.tsx';
 import { RecordList } from './record-list.tsx';
 

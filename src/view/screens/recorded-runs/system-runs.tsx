@@ -3,7 +3,7 @@ import { formatCount } from '#base/plural.ts';
 import type { Drawings, RecordPage } from '#content/compiled.ts';
 import type { Drawing } from '#content/figures/drawing.ts';
 import { Prose } from '#view/figures/prose.tsx';
-import { href } from '#device/services/device/navigation-service.ts';
+import { href } from '#device/services/browser/navigation-service.ts';
 import { Disclosure } from '#view/ui/controls/disclosure.tsx';
 import { Banner } from '#view/ui/drawing/banner.tsx';
 import { DrawingView } from '#view/ui/drawing/drawing-view.tsx';

@@ -1,9 +1,9 @@
 import type { ReferencePages } from '#content/compiled.ts';
 import type { Drawing } from '#content/figures/drawing.ts';
 import type { Source } from '#content/reference/source.ts';
-import { buildProtocolLabLink } from '#view/figures/player/lab-link.ts';
+import { buildProtocolLabLink } from '#view/figures/run-player/lab-link.ts';
 import { Prose } from '#view/figures/prose.tsx';
-import { href } from '#device/services/device/navigation-service.ts';
+import { href } from '#device/services/browser/navigation-service.ts';
 import type { Hue } from '#view/ui/styles/hue.ts';
 import { LinkRow } from '#view/ui/controls/link-row.tsx';
 import { Banner } from '#view/ui/drawing/banner.tsx';

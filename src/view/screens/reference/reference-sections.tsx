@@ -2,7 +2,7 @@
  * The three sections of a protocol's reference page: a node's state, the messages it sends, and the rules it follows.
  */
 import type { RuleHarm, ReferencePage, ReferenceRule } from '#content/reference/reference-page.ts';
-import { buildProtocolLabLink } from '#view/figures/player/lab-link.ts';
+import { buildProtocolLabLink } from '#view/figures/run-player/lab-link.ts';
 import { Prose } from '#view/figures/prose.tsx';
 import styles from './reference-screen.module.css';
 

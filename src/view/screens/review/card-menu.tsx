@@ -1,7 +1,7 @@
 import type { ComponentChildren } from 'preact';
 import { getParagraphPath } from '#view/features/reading/paragraph-path.ts';
 import type { StudyCard } from '#device/services/cards/study-card.ts';
-import { href } from '#device/services/device/navigation-service.ts';
+import { href } from '#device/services/browser/navigation-service.ts';
 import { useServices } from '#device/services/services.ts';
 import { describeCardReturn } from '#study/planner/return-days.ts';
 import { readCollection } from '#device/services/study/read-collection.ts';

@@ -8,8 +8,8 @@ import type { LoadedReview } from '#device/services/cards/read-filtered-review.t
 import { describeNextReview } from '#device/services/study/grading.ts';
 import { isLeech } from '#device/services/cards/card-status.ts';
 import { findCardHeading, formatDeckTag, getCardWording } from '#device/services/cards/study-card.ts';
-import type { HistoryStateKey } from '#device/services/device/navigation-service.ts';
-import { onReturnOrDayChange } from '#device/services/device/return-or-day-change.ts';
+import type { HistoryStateKey } from '#device/services/browser/navigation-service.ts';
+import { onReturnOrDayChange } from '#device/services/browser/return-or-day-change.ts';
 import { useServices } from '#device/services/services.ts';
 import { StudyFrame } from '#view/ui/layout/study-frame.tsx';
 import { Button } from '#view/ui/controls/button.tsx';

@@ -1,7 +1,7 @@
 import type { Collection } from '#study/planner/collection.ts';
 import { isBuried } from '#study/scheduling/next-day.ts';
 import type { StudyDay } from '#study/scheduling/study-day.ts';
-import type { HistoryStateKey, NavigationService } from '#device/services/device/navigation-service.ts';
+import type { HistoryStateKey, NavigationService } from '#device/services/browser/navigation-service.ts';
 
 /** Records how many of the day's cards were already done when the learner followed the link. */
 const REVIEW_START_KEY: HistoryStateKey<{ readonly day: StudyDay; readonly done: number }> = { name: 'reviewStart' };

@@ -4,8 +4,8 @@
  */
 import { listSessionGrades, type GradedStep, type Session } from '#study/scheduling/session.ts';
 import type { LoadedReview } from '#device/services/cards/read-filtered-review.ts';
-import type { NavigationService } from '#device/services/device/navigation-service.ts';
-import { openVisitRecord } from '#device/services/device/visits.ts';
+import type { NavigationService } from '#device/services/browser/navigation-service.ts';
+import { openVisitRecord } from '#device/services/browser/visits.ts';
 
 export interface ReviewVisitRecord {
   /** Returns the grades to carry on from. A finished review's grades only come back after Back or a reload. */

@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import { useVisibleRows } from '#view/features/page/list-state.ts';
-import { CAME_FROM, href } from '#device/services/device/navigation-service.ts';
+import { CAME_FROM, href } from '#device/services/browser/navigation-service.ts';
 import { useServices } from '#device/services/services.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { classNames } from '#view/ui/styles/class-names.ts';

@@ -5,7 +5,7 @@ import { formatList } from '#base/format-list.ts';
 import { DownloadFailureText } from '#view/features/page/download-failure.tsx';
 import { filterCards, emptyCardFilter, serialiseCardFilter } from '#device/services/cards/card-filter.ts';
 import type { CardList } from '#device/services/cards/card-list.ts';
-import { href } from '#device/services/device/navigation-service.ts';
+import { href } from '#device/services/browser/navigation-service.ts';
 import { useServices } from '#device/services/services.ts';
 import { normaliseForSearch } from '#study/text-search/find-words.ts';
 import { Button } from '#view/ui/controls/button.tsx';

@@ -1,8 +1,8 @@
 import { useState } from 'preact/hooks';
 import { ReportForm } from '#view/features/cards/report-form.tsx';
 import { useFormDraft } from '#view/features/writing/use-form-draft.ts';
-import { readFirstPaint } from '#device/services/device/first-paint.ts';
-import { href } from '#device/services/device/navigation-service.ts';
+import { readFirstPaint } from '#device/services/browser/first-paint.ts';
+import { href } from '#device/services/browser/navigation-service.ts';
 import { Disclosure } from '#view/ui/controls/disclosure.tsx';
 import { LinkRow } from '#view/ui/controls/link-row.tsx';
 import { focusNextTextarea, enterKeyProps } from '#view/ui/controls/enter-key.ts';

@@ -5,7 +5,7 @@ import { BackupOutcome } from '#view/features/backup/backup-outcome.tsx';
 import { SnapshotList } from '#view/features/backup/snapshot-list.tsx';
 import { FileButton } from '#view/features/backup/file-button.tsx';
 import { OutcomeNotice } from '#view/features/backup/outcome-notice.tsx';
-import { href } from '#device/services/device/navigation-service.ts';
+import { href } from '#device/services/browser/navigation-service.ts';
 import type { ImageStore } from '#device/services/images/image-service.ts';
 import { useServices } from '#device/services/services.ts';
 import { Button } from '#view/ui/controls/button.tsx';

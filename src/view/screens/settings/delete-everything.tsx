@@ -8,7 +8,7 @@ import { Deferred } from '#view/ui/layout/deferred.tsx';
 import type { StorageSettingsModel } from './storage-settings-model.ts';
 import styles from './settings-screen.module.css';
 
-const loadLeaveSyncWarning = async () => (await import('#view/features/sync/sync-entry.ts')).loadLeaveSyncWarning();
+const loadLeaveSyncWarning = async () => (await import('#optional/sync/screens/sync-entry.ts')).loadLeaveSyncWarning();
 
 interface DeleteEverythingProps {
   readonly model: StorageSettingsModel;

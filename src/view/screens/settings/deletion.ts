@@ -2,9 +2,9 @@
 import { failed, ok, type Result } from '#base/result.ts';
 import { defaultSettings } from '#study/progress/log/settings.ts';
 import { clearInterruption } from '#device/services/backup/interruptions.ts';
-import { removeAllDrafts } from '#device/services/device/drafts.ts';
-import { writeWebStorage } from '#device/services/device/web-storage.ts';
-import { removeAllVisits } from '#device/services/device/visits.ts';
+import { removeAllDrafts } from '#device/services/browser/drafts.ts';
+import { writeWebStorage } from '#device/services/browser/web-storage.ts';
+import { removeAllVisits } from '#device/services/browser/visits.ts';
 import type { Services } from '#device/services/services.ts';
 import { runInterruptibleAction, isInterrupted } from '#device/services/study/interruptible.ts';
 import type { StorageError } from '#device/services/study/progress-service.ts';

@@ -3,8 +3,8 @@ import { formatCount } from '#base/plural.ts';
 import { ok, type Result } from '#base/result.ts';
 import { hasWritingContent } from '#study/progress/writing/writing.ts';
 import { buildReviewLogCsv } from '#device/services/backup/review-log-csv.ts';
-import { designReviewMarkdown } from '#device/services/design-review/design-entry.ts';
-import { fullHref } from '#device/services/device/navigation-service.ts';
+import { designReviewMarkdown } from '#optional/design/services/design-entry.ts';
+import { fullHref } from '#device/services/browser/navigation-service.ts';
 import type { StorageError } from '#device/services/study/progress-service.ts';
 import type { Services } from '#device/services/services.ts';
 

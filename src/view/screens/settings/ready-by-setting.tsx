@@ -3,7 +3,7 @@ import type { ModuleSummary } from '#content/compiled.ts';
 import type { OutlookInput } from '#study/planner/outlook.ts';
 import { DAY_MS, type StudyDay } from '#study/scheduling/study-day.ts';
 import { serialiseCardFilter } from '#device/services/cards/card-filter.ts';
-import { href } from '#device/services/device/navigation-service.ts';
+import { href } from '#device/services/browser/navigation-service.ts';
 import { useServices } from '#device/services/services.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { SelectField } from '#view/features/cards/select-field.tsx';

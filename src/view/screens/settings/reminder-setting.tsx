@@ -7,7 +7,7 @@ import { hasDeadlineRhythm } from '#view/features/reminder/reminder-days.ts';
 import { weekdays, type Settings } from '#study/progress/log/settings.ts';
 import { hasWeekday } from '#study/planner/deadline-pace.ts';
 import { toStudyDay } from '#study/scheduling/study-day.ts';
-import { dismiss } from '#device/services/device/dismissals.ts';
+import { dismiss } from '#device/services/browser/dismissals.ts';
 import { useServices } from '#device/services/services.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { announce } from '#view/ui/layout/live-region.tsx';

@@ -1,7 +1,7 @@
 import { formatCount } from '#base/plural.ts';
 import type { TrackFrontPage } from '#content/compiled.ts';
 import type { Source } from '#content/reference/source.ts';
-import { href } from '#device/services/device/navigation-service.ts';
+import { href } from '#device/services/browser/navigation-service.ts';
 import { Disclosure } from '#view/ui/controls/disclosure.tsx';
 import { SourceLine } from '#view/ui/text/source-line.tsx';
 import { PageHeader } from '#view/features/page/page-header.tsx';

@@ -1,5 +1,5 @@
 import { describeDownloadFailure } from '#view/features/page/download-failure.tsx';
-import type { StorageState } from '#device/services/device/device-service.ts';
+import type { StorageState } from '#device/services/browser/device-service.ts';
 import type { StoreSummary } from '#device/services/study/progress-service.ts';
 import type { Services } from '#device/services/services.ts';
 import { describeBackupError } from '#view/features/backup/backup-messages.ts';

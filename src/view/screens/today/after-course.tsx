@@ -1,5 +1,5 @@
 import type { DayOverview } from '#study/planner/day-overview.ts';
-import { href } from '#device/services/device/navigation-service.ts';
+import { href } from '#device/services/browser/navigation-service.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { TotalsRow } from '#view/features/memory/totals-row.tsx';
 import { computeProgressTotals } from '#study/progress/course/totals.ts';

@@ -4,9 +4,9 @@
  */
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { formatCount } from '#base/plural.ts';
-import { syncNeedsAttention, needsNewToken, parseSyncStatus, useSync } from '#view/features/sync/sync-entry.ts';
-import { readWebStorage } from '#device/services/device/web-storage.ts';
-import { href } from '#device/services/device/navigation-service.ts';
+import { syncNeedsAttention, needsNewToken, parseSyncStatus, useSync } from '#optional/sync/screens/sync-entry.ts';
+import { readWebStorage } from '#device/services/browser/web-storage.ts';
+import { href } from '#device/services/browser/navigation-service.ts';
 import { useServices } from '#device/services/services.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { Deferred } from '#view/ui/layout/deferred.tsx';

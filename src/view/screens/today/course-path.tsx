@@ -1,7 +1,7 @@
 import type { ModuleSummary } from '#content/compiled.ts';
 import type { DayOverview } from '#study/planner/day-overview.ts';
 import { computeModuleProgress } from '#study/progress/course/module-progress.ts';
-import { href } from '#device/services/device/navigation-service.ts';
+import { href } from '#device/services/browser/navigation-service.ts';
 import { DrawingView } from '#view/ui/drawing/drawing-view.tsx';
 import styles from './course-path.module.css';
 

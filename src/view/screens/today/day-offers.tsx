@@ -10,7 +10,7 @@ import { buildSectionStep } from '#study/progress/course/next-step.ts';
 import { EXAM_TOPIC, findLatestResult } from '#study/progress/course/quiz-history.ts';
 import { findOpenGoal } from '#study/progress/course/puzzle-progress.ts';
 import { estimateReviewMinutes } from '#study/scheduling/review-time.ts';
-import { href } from '#device/services/device/navigation-service.ts';
+import { href } from '#device/services/browser/navigation-service.ts';
 import { Tile } from '#view/ui/drawing/tile.tsx';
 import { describeRedo } from '#view/features/day/redo-offer.ts';
 import { hasLostAttempt, describeCourseStep } from '#view/features/day/task-labels.ts';

@@ -3,7 +3,7 @@ import { formatDate } from '#view/features/formatting/format-date.ts';
 import type { DayOverview } from '#study/planner/day-overview.ts';
 import type { Deadline } from '#study/planner/deadline.ts';
 import { listStudiedDays } from '#study/planner/recent-days.ts';
-import { href } from '#device/services/device/navigation-service.ts';
+import { href } from '#device/services/browser/navigation-service.ts';
 import { Icon } from '#view/ui/styles/icon.tsx';
 import { sumOpenMinutes } from './day-text.ts';
 import styles from './returning.module.css';

@@ -2,7 +2,7 @@ import type { ComponentChildren } from 'preact';
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { TrackIndex } from '#content/compiled.ts';
 import { Prose } from '#view/figures/prose.tsx';
-import { writeWebStorage, readWebStorage } from '#device/services/device/web-storage.ts';
+import { writeWebStorage, readWebStorage } from '#device/services/browser/web-storage.ts';
 import { moveEntryToLog } from '#device/services/journal/journal-to-log.ts';
 import { useServices } from '#device/services/services.ts';
 import { AnswerButtons } from '#view/ui/answers/answer-buttons.tsx';
@@ -14,7 +14,7 @@ import { Deferred, preloadComponent } from '#view/ui/layout/deferred.tsx';
 import { useFocus } from '#view/ui/layout/focus.ts';
 import styles from './today-screen.module.css';
 
-const loadReplay = async () => (await import('#view/figures/player/run-replay.tsx')).RunReplay;
+const loadReplay = async () => (await import('#view/figures/run-player/run-replay.tsx')).RunReplay;
 
 interface FirstQuestionProps {
   /** The course's opening question. */

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'preact/hooks';
 import type { TrackIndex } from '#content/compiled.ts';
-import { href } from '#device/services/device/navigation-service.ts';
+import { href } from '#device/services/browser/navigation-service.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { DrawingView } from '#view/ui/drawing/drawing-view.tsx';
 import { useMediaQuery } from '#view/ui/layout/use-media-query.ts';

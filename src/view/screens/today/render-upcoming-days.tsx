@@ -5,7 +5,7 @@
 import { render, type VNode } from 'preact';
 import { DAY_MS, type Instant, type StudyDay } from '#study/scheduling/study-day.ts';
 import { nullIfUnavailable } from '#device/services/content/null-if-unavailable.ts';
-import type { RememberedDay } from '#device/services/device/remembered-days.ts';
+import type { RememberedDay } from '#device/services/browser/remembered-days.ts';
 import { ServicesContext, type Services } from '#device/services/services.ts';
 import { DayView } from './returning.tsx';
 import { readToday } from '#device/services/study/read-day.ts';

@@ -1,8 +1,8 @@
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 import type { TrackIndex } from '#content/compiled.ts';
-import { readFirstPaint } from '#device/services/device/first-paint.ts';
-import type { RememberedDay } from '#device/services/device/remembered-days.ts';
+import { readFirstPaint } from '#device/services/browser/first-paint.ts';
+import type { RememberedDay } from '#device/services/browser/remembered-days.ts';
 import { Deferred, preloadComponent } from '#view/ui/layout/deferred.tsx';
 import { Logo } from '#view/ui/styles/logo.tsx';
 import { PageHeader } from '#view/features/page/page-header.tsx';

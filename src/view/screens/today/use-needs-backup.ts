@@ -3,7 +3,7 @@ import type { DayOverview } from '#study/planner/day-overview.ts';
 import { listActiveDays } from '#study/planner/recent-days.ts';
 import { DAYS_PER_WEEK } from '#study/planner/rhythm.ts';
 import { useServices } from '#device/services/services.ts';
-import { whenIdle } from '#device/services/device/when-idle.ts';
+import { whenIdle } from '#device/services/browser/when-idle.ts';
 import { readBackupDay } from '#device/services/backup/backup-day.ts';
 import { isPersistenceGranted } from '#view/features/saving/storage-persistence.ts';
 

@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { signal } from '@preact/signals';
 import { beforeEach, expect, test } from 'vitest';
-import { readFirstPaint, saveFirstPaint } from '#device/services/device/first-paint.ts';
+import { readFirstPaint, saveFirstPaint } from '#device/services/browser/first-paint.ts';
 import { createLogLossDetector } from '#device/services/backup/log-loss-detector.ts';
 import type { StoreSummary } from '#device/services/study/progress-service.ts';
 

@@ -11,7 +11,7 @@ import { buildDeleteEdit, buildWritingEdit, buildTextsWrittenEvents } from '#stu
 import { hasWritingConflict, listConflictingVersions } from '#study/progress/writing/writing.ts';
 import { toStudyDay } from '#study/scheduling/study-day.ts';
 import { filterCards, emptyCardFilter } from '#device/services/cards/card-filter.ts';
-import { undoImport } from '#device/services/cards/card-import.ts';
+import { undoImport } from '#optional/card-files/services/card-import.ts';
 import { readCardList } from '#device/services/cards/card-list.ts';
 import { createVersionId } from '#device/services/study/version-id.ts';
 import { readCollection } from '#device/services/study/read-collection.ts';

@@ -1,8 +1,8 @@
 // @vitest-environment happy-dom
 import { beforeEach, expect, test } from 'vitest';
 import { ContentUnavailable, type ContentService } from '#device/services/content/content-service.ts';
-import { writeWebStorage } from '#device/services/device/web-storage.ts';
-import { skipUpdateNotes } from '#device/services/device/skip-update-notes.ts';
+import { writeWebStorage } from '#device/services/browser/web-storage.ts';
+import { skipUpdateNotes } from '#device/services/browser/skip-update-notes.ts';
 import { unseenUpdateNotes } from '#device/services/updates/unseen-update-notes.ts';
 import { dismissUpdateNotes, loadUpdateNotes } from '#device/services/updates/update-notes.ts';
 import { fixtureContent } from '#tests/support/fixture-content.ts';

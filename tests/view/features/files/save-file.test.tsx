@@ -2,14 +2,14 @@
 import { fireEvent, screen, waitFor, within } from '@testing-library/preact';
 import type { VNode } from 'preact';
 import { beforeEach, expect, test, vi } from 'vitest';
-import { ErrorScreen } from '#view/app/error-screen.tsx';
+import { ErrorScreen } from '#app/error-screen.tsx';
 import { ReportForm } from '#view/features/cards/report-form.tsx';
-import { SaveSyncCodeButtons } from '#view/features/sync/save-code-buttons.tsx';
-import { designReviewScreen } from '#view/screens/design-review/design-review-screen.tsx';
+import { SaveSyncCodeButtons } from '#optional/sync/screens/save-code-buttons.tsx';
+import { designReviewScreen } from '#optional/design/screens/review/design-review-screen.tsx';
 import { settingsScreen } from '#view/screens/settings/settings-screen.tsx';
 import { notesScreen } from '#view/screens/progress/notes-screen.tsx';
 import { createBackupService } from '#device/services/backup/log-backup.ts';
-import { isDismissed } from '#device/services/device/dismissals.ts';
+import { isDismissed } from '#device/services/browser/dismissals.ts';
 import { fakeServices, renderScreen, renderWithServices, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fakeShareSheet, INSTALLED_IPHONE } from '#tests/support/fake-share-sheet.ts';
 import { press } from '#tests/support/press.ts';

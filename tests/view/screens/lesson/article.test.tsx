@@ -4,7 +4,7 @@ import { beforeEach, expect, test } from 'vitest';
 import { saveReadingPart } from '#view/screens/lesson/lesson-navigation.ts';
 import { createInitialLessonState } from '#view/screens/lesson/lesson-state.ts';
 import { restoreLessonVisit, toLessonVisit } from '#view/screens/lesson/lesson-visit.ts';
-import { removeAllVisits } from '#device/services/device/visits.ts';
+import { removeAllVisits } from '#device/services/browser/visits.ts';
 import { fakeServices, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { press } from '#tests/support/press.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Services } from '#device/services/services.ts';
 import { createLessonModel, type LessonModel } from '#view/screens/lesson/lesson-model.ts';
-import { removeAllVisits } from '#device/services/device/visits.ts';
+import { removeAllVisits } from '#device/services/browser/visits.ts';
 import { fakeServices, type FakeServices } from '#tests/support/fake-services.tsx';
 import { holdWrites } from '#tests/support/held-writes.ts';
 import { readReview } from '#tests/support/read-review.ts';

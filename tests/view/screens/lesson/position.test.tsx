@@ -5,7 +5,7 @@ import { beforeEach, expect, onTestFinished, test } from 'vitest';
 import { createLessonModel } from '#view/screens/lesson/lesson-model.ts';
 import { getResumePosition } from '#view/screens/lesson/lesson-positions.ts';
 import { lessonScreen } from '#view/screens/lesson/lesson-screen.tsx';
-import { removeAllVisits } from '#device/services/device/visits.ts';
+import { removeAllVisits } from '#device/services/browser/visits.ts';
 import { convertToStepsWithSummary } from '#tests/authoring/steps-fixture.ts';
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';

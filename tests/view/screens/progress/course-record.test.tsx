@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { screen, waitFor, within } from '@testing-library/preact';
 import { expect, test } from 'vitest';
-import { routes } from '#view/app/routes.ts';
+import { routes } from '#app/routes.ts';
 import type { ModuleSummary, SectionSummary } from '#content/compiled.ts';
 import type { EventBody } from '#study/progress/log/event.ts';
 import type { CheckRow, SectionRow } from '#study/progress/projections/rows.ts';

@@ -1,7 +1,7 @@
 /** Checks the board's labels in every position within as many taps of a round's opening as its solution takes. */
 import { expect, test } from 'vitest';
-import { buildMessageChips } from '#view/figures/board/chips.ts';
-import { buildStageButtons } from '#view/figures/stage/stage-buttons.ts';
+import { buildMessageChips } from '#view/figures/board-model/chips.ts';
+import { buildStageButtons } from '#view/figures/board/stage-buttons.ts';
 import { buildActionButtons } from '#view/figures/timeline/action-buttons.ts';
 import type { TimelineOptions } from '#view/figures/timeline/deciding-facts.ts';
 import { ALL_BOARD_FAULTS } from '#view/figures/timeline/faults.ts';

@@ -5,7 +5,7 @@ import { puzzle } from '#content/puzzles/puzzle.ts';
 import type { Game } from '#simulation/puzzles/game.ts';
 import { resolveNearMissPath } from '#simulation/puzzles/round-paths.ts';
 import type { PuzzleSystem } from '#content/puzzles/puzzle-system.ts';
-import { describeLastMove } from '#view/figures/play/describe-last-move.ts';
+import { describeLastMove } from '#view/figures/game-replay/describe-last-move.ts';
 import { replayAll } from '#simulation/simulator/replay.ts';
 import { playSentences } from '#tests/simulation/puzzles/shop-game.ts';
 import { loadGameOrThrow } from '#tests/support/loaded-game.ts';

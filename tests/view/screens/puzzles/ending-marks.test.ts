@@ -1,11 +1,11 @@
 /** Checks which facts are marked on the final board of every round in the course. */
 import { describe, expect, test } from 'vitest';
 import type { ProvenPuzzle, ProvenRound } from '#content/compiled.ts';
-import { buildClaimBoard } from '#view/figures/play/claim-board.ts';
-import { buildFinalBoard } from '#view/figures/play/final-board.ts';
-import { getNodeMarks, type BoardMarking } from '#view/figures/play/marks.ts';
-import { buildNodeTags, formatTagWithOwner } from '#view/figures/board/node-tags.ts';
-import { listBoardTargets } from '#view/figures/stage/target-labels.ts';
+import { buildClaimBoard } from '#view/figures/game-replay/claim-board.ts';
+import { buildFinalBoard } from '#view/figures/game-replay/final-board.ts';
+import { getNodeMarks, type BoardMarking } from '#view/figures/board-model/marks.ts';
+import { buildNodeTags, formatTagWithOwner } from '#view/figures/board-model/node-tags.ts';
+import { listBoardTargets } from '#view/figures/board/target-labels.ts';
 import { getSolutionPath } from '#simulation/puzzles/attempt.ts';
 import { isRoundImpossible, judgeClaimAnswer } from '#simulation/puzzles/judge.ts';
 import { resolveNearMissPath } from '#simulation/puzzles/round-paths.ts';

@@ -5,8 +5,8 @@
  */
 import { describe, expect, test, vi } from 'vitest';
 import type { ProvenPuzzle, ProvenRound } from '#content/compiled.ts';
-import { buildClaimBoard } from '#view/figures/play/claim-board.ts';
-import { listBoardTargets } from '#view/figures/stage/target-labels.ts';
+import { buildClaimBoard } from '#view/figures/game-replay/claim-board.ts';
+import { listBoardTargets } from '#view/figures/board/target-labels.ts';
 import {
   applyAttemptAction,
   startRoundAttempt,

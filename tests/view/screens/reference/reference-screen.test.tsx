@@ -2,7 +2,7 @@
 import { cleanup, fireEvent, screen, within } from '@testing-library/preact';
 import { beforeEach, expect, test } from 'vitest';
 import { conceptScreen } from '#view/screens/concepts/concept-screen.tsx';
-import { labScreen } from '#view/screens/lab/lab-screen.tsx';
+import { labScreen } from '#optional/lab/screens/lab-screen.tsx';
 import { referenceScreen } from '#view/screens/reference/reference-screen.tsx';
 import { validReferencePage } from '#tests/authoring/reference-page-fixture.ts';
 import { pushLinkFragment } from '#tests/support/link-fragment.ts';

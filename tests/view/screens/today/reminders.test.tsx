@@ -4,7 +4,7 @@ import { cleanup, fireEvent, screen, waitFor } from '@testing-library/preact';
 import { beforeEach, expect, test } from 'vitest';
 import { toStudyDay } from '#study/scheduling/study-day.ts';
 import { createBackupService } from '#device/services/backup/log-backup.ts';
-import { dismiss } from '#device/services/device/dismissals.ts';
+import { dismiss } from '#device/services/browser/dismissals.ts';
 import type { Services } from '#device/services/services.ts';
 import { isInstallBannerDue } from '#view/features/saving/install-banner-due.ts';
 import { settingsScreen } from '#view/screens/settings/settings-screen.tsx';

@@ -1,6 +1,6 @@
 import type { SingleChoiceAnswer } from '#study/assessment/kinds/options.ts';
 import type { ItemOf } from '#content/questions/item.ts';
-import { HotSpotList, HotSpotRun } from '#view/figures/player/hot-spot-question.tsx';
+import { HotSpotList, HotSpotRun } from '#view/figures/run-player/hot-spot-question.tsx';
 import styles from '../item.module.css';
 import type { AnswerProps, ItemRenderer } from '../item-renderer.ts';
 import { sortByDisplayOrder, singleChoiceBehaviour, getOptionReasons, getCorrectOptionTexts } from './one-option.tsx';

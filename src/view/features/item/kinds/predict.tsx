@@ -1,6 +1,6 @@
 import type { SingleChoiceAnswer } from '#study/assessment/kinds/options.ts';
 import type { ItemOf } from '#content/questions/item.ts';
-import { PredictionRun } from '#view/figures/player/prediction-run.tsx';
+import { PredictionRun } from '#view/figures/run-player/prediction-run.tsx';
 import styles from '../item.module.css';
 import type { ItemRenderer } from '../item-renderer.ts';
 import { singleChoiceBehaviour, SingleChoiceOptions, getOptionReasons, getCorrectOptionTexts } from './one-option.tsx';

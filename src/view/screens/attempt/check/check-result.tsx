@@ -3,7 +3,7 @@ import { formatCount } from '#base/plural.ts';
 import { findPreviousAttempt, type DatedAttempt } from '#study/assessment/attempt.ts';
 import { buildReadingList } from '#study/assessment/reading-list.ts';
 import { toStudyDay } from '#study/scheduling/study-day.ts';
-import { href } from '#device/services/device/navigation-service.ts';
+import { href } from '#device/services/browser/navigation-service.ts';
 import { useServices } from '#device/services/services.ts';
 import { Disclosure } from '#view/ui/controls/disclosure.tsx';
 import { LinkRow } from '#view/ui/controls/link-row.tsx';

@@ -5,7 +5,7 @@ import { dedupeTwins } from '#study/assessment/twins.ts';
 import { canStillPass, MIN_CORRECT_TO_PASS } from '#study/assessment/check-result.ts';
 import type { CheckBank, ModuleSummary } from '#content/compiled.ts';
 import { Prose } from '#view/figures/prose.tsx';
-import { CAME_FROM, href } from '#device/services/device/navigation-service.ts';
+import { CAME_FROM, href } from '#device/services/browser/navigation-service.ts';
 import { useServices } from '#device/services/services.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { Footer } from '#view/ui/layout/footer.tsx';

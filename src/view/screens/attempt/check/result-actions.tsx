@@ -3,7 +3,7 @@ import type { CheckBank, ModuleSummary } from '#content/compiled.ts';
 import type { DayOverview } from '#study/planner/day-overview.ts';
 import { isRetakeUrgent } from '#study/planner/retake.ts';
 import type { DatedAttempt } from '#study/assessment/attempt.ts';
-import { href } from '#device/services/device/navigation-service.ts';
+import { href } from '#device/services/browser/navigation-service.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { FooterAction, StudyFooter } from '#view/ui/layout/study-footer.tsx';
 import type { ActionLink } from '#view/features/day/task-labels.ts';

@@ -1,7 +1,7 @@
 import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import type { Item } from '#content/questions/item.ts';
 import type { DatedAttempt } from '#study/assessment/attempt.ts';
-import { openVisitRecord } from '#device/services/device/visits.ts';
+import { openVisitRecord } from '#device/services/browser/visits.ts';
 import { useServices } from '#device/services/services.ts';
 import type { QuestionProgress } from '#view/features/item/open-item.ts';
 import { createModelState } from '#view/features/page/screen-model.ts';

@@ -12,7 +12,7 @@ import { QUIZ_MINUTES } from '#study/assessment/quiz-size.ts';
 import { findLatestResult, getConceptTopic, isTakenOn } from '#study/progress/course/quiz-history.ts';
 import type { QuizHistoryRow } from '#study/progress/projections/rows.ts';
 import { toStudyDay, type StudyDay } from '#study/scheduling/study-day.ts';
-import { href } from '#device/services/device/navigation-service.ts';
+import { href } from '#device/services/browser/navigation-service.ts';
 import { useServices } from '#device/services/services.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { LinkRow } from '#view/ui/controls/link-row.tsx';

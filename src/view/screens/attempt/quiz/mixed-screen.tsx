@@ -4,7 +4,7 @@ import { buildMixedQuiz } from '#study/progress/course/build-quizzes.ts';
 import { findOpenAttempt, type DatedAttempt } from '#study/assessment/attempt.ts';
 import { ITEMS_PER_QUIZ } from '#study/assessment/quiz-size.ts';
 import { emptyStanding } from '#study/progress/course/standing.ts';
-import { href } from '#device/services/device/navigation-service.ts';
+import { href } from '#device/services/browser/navigation-service.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { FooterAction, StudyFooter } from '#view/ui/layout/study-footer.tsx';
 import { DrillsUnavailable } from '#view/features/item/drills-unavailable.tsx';

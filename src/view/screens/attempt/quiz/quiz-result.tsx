@@ -5,7 +5,7 @@ import { getQuestionLabel, getQuestionWithBlanks } from '#content/questions/ques
 import { findItemBank } from '#study/assessment/assessment.ts';
 import type { Attempt, AttemptAnswer } from '#study/assessment/attempt.ts';
 import { getItemSectionId } from '#study/assessment/item-section.ts';
-import { href } from '#device/services/device/navigation-service.ts';
+import { href } from '#device/services/browser/navigation-service.ts';
 import { Prose } from '#view/figures/prose.tsx';
 import { LinkRow } from '#view/ui/controls/link-row.tsx';
 import { Icon } from '#view/ui/styles/icon.tsx';

@@ -5,7 +5,7 @@ import { buildConceptQuiz } from '#study/progress/course/build-quizzes.ts';
 import { findOpenAttempt } from '#study/assessment/attempt.ts';
 import { ITEMS_PER_QUIZ, MIN_CORRECT_TO_PASS_QUIZ } from '#study/assessment/quiz-size.ts';
 import { findLatestResult } from '#study/progress/course/quiz-history.ts';
-import { href } from '#device/services/device/navigation-service.ts';
+import { href } from '#device/services/browser/navigation-service.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { FooterAction, StudyFooter } from '#view/ui/layout/study-footer.tsx';
 import { QUIZZES_LINK } from '#view/features/modules/quiz-paths.ts';

@@ -4,7 +4,7 @@ import { getLessonBlocks, type Lesson } from '#content/lessons/lesson.ts';
 import { getBlockPrediction } from '#content/lessons/blocks.ts';
 import { countRepeatedSteps } from '#content/figures/second-run.ts';
 import type { ScreenBlock } from '#content/lessons/section.ts';
-import { RunFigure } from '#view/figures/player/run-figure.tsx';
+import { RunFigure } from '#view/figures/run-player/run-figure.tsx';
 import { Prose } from '#view/figures/prose.tsx';
 import { Deferred } from '#view/ui/layout/deferred.tsx';
 import type { LessonModel } from '../lesson-model.ts';

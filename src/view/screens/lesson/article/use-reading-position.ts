@@ -1,5 +1,5 @@
 import { useLayoutEffect } from 'preact/hooks';
-import type { HistoryStateKey, NavigationService } from '#device/services/device/navigation-service.ts';
+import type { HistoryStateKey, NavigationService } from '#device/services/browser/navigation-service.ts';
 import { useServices } from '#device/services/services.ts';
 import { afterLayout } from '#view/ui/layout/after-layout.ts';
 import { moveFocus } from '#view/ui/layout/focus.ts';

@@ -2,14 +2,14 @@ import { useEffect, useMemo, useState } from 'preact/hooks';
 import { formatCount } from '#base/plural.ts';
 import { type MoveAnswer, getSolutionMoveIndexes } from '#content/actions/move.ts';
 import type { StepActionOf } from '#content/lessons/step.ts';
-import { describeLastMove } from '#view/figures/play/describe-last-move.ts';
+import { describeLastMove } from '#view/figures/game-replay/describe-last-move.ts';
 import {
   replayStepMoves,
   findMistakeFeedback,
   computeStepGoalStatus,
   buildStepBoard,
-} from '#view/figures/play/step-play.ts';
-import { useMoveAnnouncer } from '#view/figures/board/move-list.tsx';
+} from '#view/figures/game-replay/step-play.ts';
+import { useMoveAnnouncer } from '#view/figures/board-model/move-list.tsx';
 import { buildStepStory } from '#view/figures/timeline/step-story.ts';
 import { TimelineBoard } from '#view/figures/timeline/timeline-board.tsx';
 import { TapHint } from '#view/figures/timeline/caption.tsx';
@@ -25,7 +25,7 @@ import type { WidgetProps } from './widget.ts';
 
 const NO_MOVES = [] as const;
 
-const loadStageBoard = async () => (await import('#view/figures/stage/board.tsx')).Board;
+const loadStageBoard = async () => (await import('#view/figures/board/board.tsx')).Board;
 
 type MoveStageProps = WidgetProps<StepActionOf<'move'>, MoveAnswer> & Pick<StepFrameProps, 'layout'>;
 

@@ -2,16 +2,16 @@ import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { PickedIds } from '#content/actions/options.ts';
 import { markupToPlainText } from '#content/text/markup.ts';
 import type { StepActionOf } from '#content/lessons/step.ts';
-import { useRunPlayer } from '#view/figures/player/use-run-player.ts';
+import { useRunPlayer } from '#view/figures/run-player/use-run-player.ts';
 import { FooterAction } from '#view/ui/layout/study-footer.tsx';
 import { scrollBehavior } from '#view/ui/layout/bring-into-view.ts';
 import { Deferred } from '#view/ui/layout/deferred.tsx';
-import { RunDiagram } from '#view/figures/player/run-diagram.tsx';
+import { RunDiagram } from '#view/figures/run-player/run-diagram.tsx';
 import { StepWithOptions } from './step-options.tsx';
 import styles from './step.module.css';
 import type { ActionWidget, WidgetProps } from './widget.ts';
 
-const loadRunDialog = async () => (await import('#view/figures/player/run-dialog.tsx')).RunDialog;
+const loadRunDialog = async () => (await import('#view/figures/run-player/run-dialog.tsx')).RunDialog;
 
 export const predictWidget: ActionWidget<StepActionOf<'predict'>, PickedIds> = { View: PredictStep };
 

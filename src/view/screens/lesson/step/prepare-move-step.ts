@@ -4,8 +4,8 @@
  */
 import { getSolutionMoveIndexes } from '#content/actions/move.ts';
 import type { StepActionOf } from '#content/lessons/step.ts';
-import { createStepPlay } from '#view/figures/play/step-play.ts';
-import { buildGameScenery, type Scenery } from '#view/figures/stage/scenery.ts';
+import { createStepPlay } from '#view/figures/game-replay/step-play.ts';
+import { buildGameScenery, type Scenery } from '#view/figures/board/scenery.ts';
 import { buildStepBoardConfig, type TimelineStepPlay } from '#view/figures/timeline/step-story.ts';
 import { hasTimeline } from '#view/figures/timeline/story.ts';
 import { loadGame } from '#simulation/puzzles/load-game.ts';

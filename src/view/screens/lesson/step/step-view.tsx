@@ -7,7 +7,7 @@ import { buildOpeningPicture, listPictureStates } from '#content/lessons/step-pi
 import type { StepAction, Step } from '#content/lessons/step.ts';
 import { PictureView, preparePicture } from '#view/figures/pictures/picture-view.tsx';
 import { MAX_IDENTIFIER_CHARACTERS } from '#study/progress/log/log-limits.ts';
-import { whenIdle } from '#device/services/device/when-idle.ts';
+import { whenIdle } from '#device/services/browser/when-idle.ts';
 import type { LessonModel } from '../lesson-model.ts';
 import { getStepRecord, type StepRecord } from '../lesson-state.ts';
 import { StepFrame, type StepProps } from './step-frame.tsx';

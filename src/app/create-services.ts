@@ -1,0 +1,102 @@
+import { rejectExcludedImport } from '#base/excluded-import.ts';
+import { createBrowserDevice } from '#device/services/browser/browser-device.ts';
+import { systemClock } from '#device/services/browser/clock.ts';
+import type { ContentService } from '#device/services/content/content-service.ts';
+import { readWebStorage } from '#device/services/browser/web-storage.ts';
+import { createJournal, type Journal } from '#device/services/journal/journal.ts';
+import { moveJournalToLog } from '#device/services/journal/journal-to-log.ts';
+import { newToken } from '#device/storage/new-token.ts';
+import type { Services } from '#device/services/services.ts';
+import { storageName } from '#device/services/browser/storage-names.ts';
+import { reloadOnMissingChunk } from '#device/services/updates/chunk-reload.ts';
+import { createUpdateService, type UpdateService } from '#device/services/updates/update-service.ts';
+import { createLazyProgressStore } from '#device/services/study/lazy-progress.ts';
+import type { SyncControls } from '#device/services/lazy-sync.ts';
+import { createLazyService } from '#device/services/lazy-service.ts';
+import type { ProgressStore } from '#device/storage/progress-store.ts';
+import { createNavigation, type AppNavigation } from './app-navigation.ts';
+import { pageAgeMs } from './page-age.ts';
+
+export interface RunningServices {
+  readonly services: Services;
+  readonly navigation: AppNavigation;
+  readonly update: UpdateService;
+}
+
+/** Creates the services for a real browser. The database isn't opened until it's needed. */
+export function createServices(content: ContentService): RunningServices {
+  const clock = systemClock;
+  const update = createUpdateService(clock);
+  const journal = createJournal({ name: storageName('journal'), storage: () => localStorage, newToken });
+  const device = createBrowserDevice();
+  const lazyStore = createLazyProgressStore(() =>
+    import('./open-progress.ts').then(({ openProgressStore }) => openProgressStore(device.compareLog)),
+  );
+  const images = createLazyService(() =>
+    import('#device/storage/image-store.ts').then(({ openImageStore }) => openImageStore(storageName('imageDatabase'))),
+  );
+  const progress: ProgressStore = { ...lazyStore, deleteEverything: () => deleteAllProgress(lazyStore, journal) };
+  const searches = createLazyService(() =>
+    import.meta.env.WITHOUT_LAB
+      ? rejectExcludedImport()
+      : import('#device/services/simulation/worker-search.ts').then(({ runSearch, runProof, runPathSearch }) => ({
+          run: runSearch,
+          prove: runProof,
+          findPath: runPathSearch,
+        })),
+  );
+  /**
+   * Flushes the journal (answers that are waiting in localStorage) to the log, because that's where backups and new
+   * versions of the app look for progress.
+   */
+  const flushPendingWrites = () => moveJournalToLog({ journal, progress, content });
+  const loadBackupServices = () =>
+    import('./open-backup.ts').then((file) => file.openBackupServices(progress, content, flushPendingWrites));
+  const backup = createLazyService(async () => (await loadBackupServices()).backup);
+  const snapshots = createLazyService(async () => (await loadBackupServices()).snapshots);
+  let syncControls: SyncControls | undefined;
+  const openSync = async (): Promise<SyncControls> => {
+    const createSyncControls = await (await import('#optional/sync/screens/sync-entry.ts')).loadSync();
+    return (syncControls ??= createSyncControls({ progress, clock, device, flushPendingWrites }, content));
+  };
+  const navigation = createNavigation(update, async () => {
+    await flushPendingWrites();
+    return journal.survivesReload();
+  });
+  reloadOnMissingChunk(navigation.updates.isLearnerBusy);
+  const services: Services = {
+    content,
+    progress,
+    images,
+    journal,
+    clock,
+    pageAgeMs,
+    device,
+    navigation,
+    searches,
+    backup,
+    snapshots,
+    sync: { isOn: () => readWebStorage('localStorage', 'syncCode') !== null, open: openSync },
+    newSeed,
+  };
+  return { services, navigation, update };
+}
+
+const newSeed = () => crypto.getRandomValues(new Uint32Array(1))[0] ?? 0;
+
+/** Deletes the log, the answers still in the journal, and any typed texts that are stored outside the log. */
+async function deleteAllProgress(
+  store: ProgressStore,
+  journal: Journal,
+): ReturnType<ProgressStore['deleteEverything']> {
+  const [{ deleteLegacyTexts }, { isInterrupted }] = await Promise.all([
+    import('#device/services/study/legacy-texts.ts'),
+    import('#device/storage/interruptible.ts'),
+  ]);
+  const result = await store.deleteEverything();
+  // If the page was frozen during the deletion, the journal may now contain newer answers, so leave it alone.
+  if (!result.ok || isInterrupted()) return result;
+  journal.clear();
+  await deleteLegacyTexts();
+  return result;
+}

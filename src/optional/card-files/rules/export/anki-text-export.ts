@@ -1,0 +1,127 @@
+/**
+ * Exports cards in Anki's text format. Quorum can import the files too, and they're escaped so that a spreadsheet won't
+ * treat any cell as a formula.
+ */
+import { groupBy } from '#base/group-by.ts';
+import { OWN_CARD_GUID_PREFIX } from '#content/own-cards/own-card-id.ts';
+import type { CardText } from '#content/own-cards/own-card.ts';
+import type { TextFile } from '#optional/card-files/rules/markdown/is-markdown.ts';
+
+/** One row of a file. `front` and `back` are HTML. */
+export interface AnkiNote {
+  readonly guid: string;
+  /** The English name of the Anki note type. */
+  readonly type: 'Basic' | 'Basic (and reversed card)' | 'Cloze';
+  readonly deck: string;
+  readonly front: string;
+  readonly back: string;
+  readonly tags: readonly string[];
+}
+
+export type NoteTypeFile = TextFile & Pick<AnkiNote, 'type'>;
+
+/** The deck of the cards that the learner wrote, and the parent of the course's decks. */
+export const DEFAULT_DECK = 'Quorum';
+/** Matches the end of a file name that `serialiseAnkiNotes` returns. */
+export const NOTE_TYPE_FILE_PATTERN = / - (?:Basic|Basic \(and reversed card\)|Cloze)\.txt$/;
+/** Marks a course card that the learner has reworded, so an import doesn't skip it as a duplicate of the original. */
+export const EDITED_TAG = 'quorum::edited';
+export const SUSPENDED_TAG = 'quorum::suspended';
+export const CONCEPT_TAG_PREFIX = 'quorum::concept::';
+
+/**
+ * A spreadsheet treats a cell as a formula if it starts with one of these characters. It may also split cells at `;`,
+ * `,` or `|`, so the patterns below also match following a separator.
+ */
+const FORMULA_START = '[=+\\-@＝＋－＠]';
+const FORMULA_IN_HTML_PATTERN = new RegExp(`(^|[;,|])((?:\\s*${FORMULA_START})+)`, 'g');
+const FORMULA_IN_NAME_PATTERN = new RegExp(`(^|[;,|])(?='*[ "]*${FORMULA_START})`, 'g');
+/** Matches the apostrophe that the export inserts to stop a tag or a deck's name being treated as a formula. */
+const NAME_ESCAPE_PATTERN = new RegExp(`(^|[;,|])'(?='*[ "]*${FORMULA_START})`, 'g');
+
+/**
+ * Returns one file for each note type, as in "Birds - Cloze.txt". Anki translates its note types' names, and skips every
+ * row whose note type column has an unknown one. If the unknown name is in a header, it lets the learner choose instead.
+ */
+export const serialiseAnkiNotes = (notes: readonly AnkiNote[], baseName: string): readonly NoteTypeFile[] =>
+  Array.from(
+    groupBy(notes, ({ type }) => type),
+    ([type, notesOfType]) => ({
+      type,
+      name: `${baseName} - ${type}.txt`,
+      text: [...listHeaders(`#notetype:${type}`), ...notesOfType.map(serialiseRow), ''].join('\n'),
+    }),
+  );
+
+/**
+ * Joins the files of one export into a table with a note type column. Returns `undefined` for any other files, including
+ * those whose headers a spreadsheet has rewritten.
+ */
+export function joinExportFiles(files: readonly TextFile[]): TextFile | undefined {
+  const [name, otherName] = new Set(files.map((file) => file.name.replace(NOTE_TYPE_FILE_PATTERN, '.txt')));
+  const tables: string[] = [];
+  for (const { text } of files) {
+    const lines = text.split(/\r?\n/);
+    const type = /^#notetype:(.*)/m.exec(text)?.[1];
+    const headers = listHeaders(`#notetype:${type}`);
+    if (headers.some((header, index) => lines[index] !== header)) return undefined;
+    const rows = lines.slice(headers.length).filter((line) => line !== '');
+    tables.push(rows.map((row) => `${type}\t${row}`).join('\n'));
+  }
+  if (name === undefined || otherName !== undefined) return undefined;
+  return { name, text: [...listHeaders('#notetype column:1', 2), ...tables].join('\n') };
+}
+
+/** Without `#if matches`, Anki would repeat the learner's last choice, which may be to leave existing notes alone. */
+const listHeaders = (noteTypeHeader: string, guidColumn = 1): readonly string[] => [
+  '#separator:tab',
+  '#html:true',
+  noteTypeHeader,
+  '#if matches:update current',
+  `#guid column:${guidColumn}`,
+  `#deck column:${guidColumn + 1}`,
+  `#tags column:${guidColumn + 4}`,
+];
+
+function serialiseRow({ guid, deck, front, back, tags }: AnkiNote): string {
+  const sides = [front, back].map(escapeForSpreadsheet);
+  const cells = [guid, escapeName(toAnkiDeckName(deck)), ...sides, tags.map(escapeName).join(' ')];
+  return cells.map((cell) => (cell.includes('"') ? `"${cell.replaceAll('"', '""')}"` : cell)).join('\t');
+}
+
+/**
+ * Normalises a name as Anki does, because it would otherwise fail to find the deck and create another for every row. It
+ * would also take a number for a deck's ID, and skip the row.
+ */
+function toAnkiDeckName(name: string): string {
+  const parts = name
+    .normalize()
+    .replaceAll(/\p{Cc}/gu, '')
+    .split('::');
+  const trimmedParts = parts.map((part) => part.replaceAll(/^[\s:]+|[\s:]+$/g, '')).filter((part) => part !== '');
+  return trimmedParts.join('::').replace(/^\d+$/, 'Deck $&') || DEFAULT_DECK;
+}
+
+const escapeName = (name: string): string => name.replaceAll(FORMULA_IN_NAME_PATTERN, "$1'");
+export const unescapeName = (name: string): string => name.replaceAll(NAME_ESCAPE_PATTERN, '$1');
+
+/** Reverses the changes that Quorum's export makes to the tags of a learner's own card. */
+export function parseExportedTags(tags: readonly string[], guid: string): Pick<CardText, 'tags' | 'concept'> {
+  if (!guid.startsWith(OWN_CARD_GUID_PREFIX)) return { tags, concept: '' };
+  return {
+    tags: tags.filter((tag) => !tag.startsWith(CONCEPT_TAG_PREFIX) && !tag.startsWith(SUSPENDED_TAG)).map(unescapeName),
+    concept: tags.find((tag) => tag.startsWith(CONCEPT_TAG_PREFIX))?.slice(CONCEPT_TAG_PREFIX.length) ?? '',
+  };
+}
+
+export const toHtmlEntity = (character: string): string => `&#${character.codePointAt(0)};`;
+
+/** Uses HTML entities, which display as the same character in Anki and Quorum but can't start a formula. */
+export const escapeForSpreadsheet = (html: string): string =>
+  html
+    .replaceAll('\t', '&#9;')
+    .replaceAll(/\r\n?|\n/g, '<br>')
+    .replaceAll(
+      FORMULA_IN_HTML_PATTERN,
+      (_, separator: string, formulaStart: string) => separator + formulaStart.replaceAll(/\S/g, toHtmlEntity),
+    );

@@ -1,0 +1,101 @@
+/** Builds the warnings about a Markdown file as a whole, such as text that didn't end up on any card. */
+import type { ImportWarning } from '../import-warning.ts';
+import type { SourceRow } from '#optional/card-files/rules/table/source-rows.ts';
+import {
+  type MarkdownBlock,
+  type RawCard,
+  hasBlankLineAbove,
+  isHorizontalRule,
+  isTagLine,
+  splitBlocksAt,
+} from './block.ts';
+import { isMeaningfulComment } from './convert-raw-card.ts';
+import type { MarkdownFile } from './markdown-file.ts';
+import { isMarkdownQuestion } from './question-lines.ts';
+import { isPropertyLine } from './tagged-cards.ts';
+
+/**
+ * Warnings point to a `SourceRow`. For Markdown, that's the first line's number and up to three blocks as a preview.
+ */
+export function blocksToSourceRow(blocks: readonly MarkdownBlock[], fileName: string): SourceRow {
+  const previewBlocks = blocks.filter((block) => !isHorizontalRule(block)).slice(0, 3);
+  const number = previewBlocks[0]?.lineNumber ?? 1;
+  return { number, line: number - 1, cells: previewBlocks.map(({ source }) => source.slice(0, 500)), file: fileName };
+}
+
+/**
+ * Warns about unclosed delimiters, ambiguous lines, and any comment or passage of prose that isn't on a card. A file
+ * with no cards only gets the delimiter warnings and `unknownFile`.
+ */
+export function* buildFileWarnings(
+  fileName: string,
+  file: MarkdownFile,
+  rawCards: readonly RawCard[],
+): Generator<ImportWarning> {
+  const { blocks, comments, unclosedMarks } = file;
+  const createRow = (number: number, text: string): SourceRow => ({
+    number,
+    line: number - 1,
+    cells: [text],
+    file: fileName,
+  });
+  for (const { lineNumber, text, mark } of unclosedMarks) {
+    yield {
+      row: createRow(lineNumber, text),
+      ...(mark === '```' ? { kind: 'openCode' } : { kind: 'openMark', detail: mark }),
+    };
+  }
+  if (rawCards.length === 0) return yield { row: createRow(0, ''), kind: 'unknownFile' };
+  for (const { blocks: cardBlocks, ambiguousLines = [] } of rawCards) {
+    for (const line of ambiguousLines) {
+      yield {
+        row: blocksToSourceRow([line], fileName),
+        kind: line === cardBlocks[0] ? 'readAsQuestion' : 'readAsAnswer',
+      };
+    }
+  }
+  const usedLineNumbers = new Set(rawCards.flatMap((rawCard) => rawCard.blocks).map(({ lineNumber }) => lineNumber));
+  const isUnusedProse = (block: MarkdownBlock | undefined): boolean =>
+    block !== undefined && !usedLineNumbers.has(block.lineNumber) && isProse(block);
+  // A passage is a run of unused prose up to a blank line, except that a heading stays with the text below it.
+  const startsPassage = (block: MarkdownBlock, index: number): boolean =>
+    !isUnusedProse(block) ||
+    !isUnusedProse(blocks[index - 1]) ||
+    (hasBlankLineAbove(block) && blocks[index - 1]?.level === 0);
+  for (const passage of splitBlocksAt(blocks, startsPassage)) {
+    if (isUnusedProse(passage[0])) yield { row: blocksToSourceRow(passage, fileName), kind: 'noCard' };
+  }
+  // `convertRawCard` reports the comments that are on a card.
+  for (const [number, texts] of comments) {
+    const detail = usedLineNumbers.has(number) ? '' : texts.filter(isMeaningfulComment).join(' ').trim().slice(0, 300);
+    if (detail !== '') yield { row: createRow(Math.max(1, number), ''), kind: 'aside', detail };
+  }
+}
+
+/**
+ * Whether the learner should be told if this block isn't on a card. Table headers, tags, properties and headings that
+ * aren't questions only structure the file, so they don't count.
+ */
+function isProse(block: MarkdownBlock): boolean {
+  if (block.kind === 'heading') return isMarkdownQuestion(block.words);
+  if (block.kind === 'head' || isTagLine(block) || isPropertyLine(block)) return false;
+  return /[\p{L}\p{N}]/u.test(block.source.replaceAll(/<\/?(?:details|summary|div|p|br|hr)\b[^<>]*>/g, ''));
+}
+
+/**
+ * Warns about images that have the same name in different folders. Browsers don't reveal a selected file's folder, so
+ * such images can't be told apart. `images` pairs each image's path with the row that uses it.
+ */
+export function buildImageNameWarnings(images: readonly (readonly [SourceRow, string])[]): readonly ImportWarning[] {
+  const foldersByName = new Map<string, Set<string>>();
+  const getBaseName = (path: string): string => path.slice(path.lastIndexOf('/') + 1);
+  for (const [, path] of images) {
+    const folder = path.slice(0, path.lastIndexOf('/') + 1).replace(/^(?:\.{0,2}\/)+/, '');
+    if (folder !== '') {
+      foldersByName.set(getBaseName(path), (foldersByName.get(getBaseName(path)) ?? new Set<string>()).add(folder));
+    }
+  }
+  return images.flatMap(([row, path]) =>
+    (foldersByName.get(getBaseName(path))?.size ?? 0) > 1 ? { row, kind: 'sameName', detail: path } : [],
+  );
+}

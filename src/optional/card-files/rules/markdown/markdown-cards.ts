@@ -1,0 +1,207 @@
+/** Reads Markdown files in the style that the learner chose or, by default, in the style that best fits each file. */
+import { groupBy } from '#base/group-by.ts';
+import { failed, ok, type Result } from '#base/result.ts';
+import type { Instant } from '#study/scheduling/study-day.ts';
+import { findCommonDeckName } from '../declared-name.ts';
+import type { FileCard, FileCards } from '../file-card.ts';
+import { MAX_IMPORT_CARDS, type ReportProgress } from '../limits.ts';
+import type { ImportWarning } from '../import-warning.ts';
+import type { SourceRow } from '#optional/card-files/rules/table/source-rows.ts';
+import type { FindImage } from '#optional/card-files/rules/sides/sides.ts';
+import type { MarkdownBlock, RawCard } from './block.ts';
+import { convertRawCard } from './convert-raw-card.ts';
+import { buildFileWarnings, blocksToSourceRow, buildImageNameWarnings } from './file-warnings.ts';
+import { findFileTitle } from './file-title.ts';
+import type { TextFile } from './is-markdown.ts';
+import { type MarkdownFile, openMarkdownFile } from './markdown-file.ts';
+import { type AmbiguousLinesChoice, isPlainQuiz, addUnmarkedCards } from './plain-cards.ts';
+import { isMarkdownQuestion } from './question-lines.ts';
+import {
+  countResultingCards,
+  type RawCardsByStyle,
+  guessMarkdownStyle,
+  isFromVault,
+  type MarkdownStyle,
+  markdownStyles,
+  cardFindersByStyle,
+} from './card-styles.ts';
+import { collectReferenceTargets } from './tagged-cards.ts';
+import { mapAncestorHeadings, headingPathToTag, stripCardNumbers } from './topics.ts';
+
+export interface MarkdownReadOptions {
+  readonly style?: MarkdownStyle | undefined;
+  /** Whether to treat ambiguous lines as questions or as part of an answer, if the learner has chosen. */
+  readonly doubtfulLines?: AmbiguousLinesChoice | undefined;
+  readonly findImage: FindImage;
+  readonly now: Instant;
+  /** Yields to the event loop, and reports the progress of the whole read as a fraction from 0 to 1. */
+  readonly onProgress: ReportProgress;
+}
+
+export interface StyleGuess {
+  /** The styles that we guessed for the files. Empty if no style fits any of them. */
+  readonly guessed: readonly MarkdownStyle[];
+  /**
+   * The styles to offer the learner, with the number of cards that each would produce. Omits styles that produce none,
+   * and omits `paragraphs` if a style was guessed, unless the learner has chosen `paragraphs`.
+   */
+  readonly counts: ReadonlyMap<MarkdownStyle, number>;
+  /** Two labels that may mark the cards' sides, although we guessed another style. */
+  readonly doubtfulLabels: readonly string[] | undefined;
+}
+
+export interface MarkdownCards extends FileCards {
+  /** The styles that were guessed, and the alternatives to offer. */
+  readonly styles: StyleGuess;
+}
+
+interface ScannedFile {
+  readonly name: string;
+  readonly file: MarkdownFile;
+  readonly rawCards: readonly RawCard[];
+  /** Whether the file seems to come from Obsidian or Logseq. */
+  readonly isVault: boolean;
+}
+
+/**
+ * Scans each file to choose its style and find its raw cards, and then converts them all. Fails with `tooMany` if the
+ * files hold more than `MAX_IMPORT_CARDS` cards in total, and with `unknownMarkdown` if no style finds any cards.
+ */
+export async function readMarkdownCards(
+  files: readonly TextFile[],
+  options: MarkdownReadOptions,
+): Promise<Result<MarkdownCards, 'tooMany' | 'unknownMarkdown'>> {
+  const guessed = new Set<MarkdownStyle>();
+  const counts = new Map<MarkdownStyle, number>();
+  const scannedFiles: ScannedFile[] = [];
+  let doubtfulLabels: readonly string[] | undefined;
+  let remainingCards = MAX_IMPORT_CARDS;
+  for (const [index, { name, text }] of files.entries()) {
+    // Scanning is the first half of the progress bar, and converting the cards is the second. This `onProgress` takes the
+    // progress within one file.
+    const onProgress: ReportProgress = (fraction) => options.onProgress((index + fraction) / files.length / 2);
+    const file = openMarkdownFile(text);
+    if (!parseWithinCardLimit(remainingCards, name, file, { ...options, onProgress })) return failed('tooMany');
+    const explicitCardsByStyle = findCardsInEachStyle(name, file);
+    // Guess from the explicit cards first, which leave out bare lines with no question mark, such as "Name three logs".
+    // Those lines are weak evidence, so they only decide the style if no style matches without them.
+    const guessedStyle =
+      guessMarkdownStyle(name, file, explicitCardsByStyle) ??
+      (isPlainQuiz(explicitCardsByStyle.lines, file.blocks) ? 'lines' : null);
+    const style = options.style ?? guessedStyle;
+    const shouldFindUnmarkedCards = guessedStyle === null || guessedStyle === 'lines' || style === 'lines';
+    const lineCards = shouldFindUnmarkedCards
+      ? addUnmarkedCards(explicitCardsByStyle.lines, file.blocks, options.doubtfulLines)
+      : explicitCardsByStyle.lines;
+    const cardsByStyle = { ...explicitCardsByStyle, lines: lineCards };
+    const rawCards = style === null ? [] : cardsByStyle[style];
+    remainingCards -= countResultingCards(rawCards);
+    if (remainingCards < 0) return failed('tooMany');
+    doubtfulLabels ??= cardsByStyle.labels[0]?.doubtfulLabels;
+    if (guessedStyle !== null) guessed.add(guessedStyle);
+    for (const candidate of markdownStyles) {
+      counts.set(candidate, (counts.get(candidate) ?? 0) + countResultingCards(cardsByStyle[candidate]));
+    }
+    scannedFiles.push({ name, file, rawCards: addTopicTags(rawCards, file.blocks), isVault: isFromVault(file, style) });
+  }
+  // The `paragraphs` style matches any text, so offer it only as a last resort or if the learner has already chosen it.
+  if (guessed.size > 0 && options.style !== 'paragraphs') counts.delete('paragraphs');
+  const styleGuess = {
+    guessed: [...guessed],
+    doubtfulLabels,
+    counts: new Map([...counts].filter(([, count]) => count > 0)),
+  };
+  return styleGuess.counts.size === 0
+    ? failed('unknownMarkdown')
+    : ok({ ...(await convertFiles(scannedFiles, options)), styles: styleGuess });
+}
+
+const BLOCKS_BEFORE_FIRST_COUNT = 5000;
+
+/**
+ * Parses the whole file, recounting its cards each time the number of blocks doubles. Stops early and returns false if
+ * a count exceeds `remainingCards`.
+ */
+function parseWithinCardLimit(
+  remainingCards: number,
+  name: string,
+  file: MarkdownFile,
+  { style, onProgress }: MarkdownReadOptions,
+): boolean {
+  let likelyStyle = style;
+  for (
+    let progress = file.parseNextChunk(), nextCountAt = BLOCKS_BEFORE_FIRST_COUNT;
+    progress < 1;
+    progress = file.parseNextChunk()
+  ) {
+    onProgress(progress);
+    if (file.blocks.length < nextCountAt) continue;
+    nextCountAt = 2 * file.blocks.length;
+    likelyStyle ??= guessMarkdownStyle(name, file, findCardsInEachStyle(name, file)) ?? undefined;
+    if (likelyStyle && countResultingCards(cardFindersByStyle[likelyStyle](file.blocks, name)) > remainingCards) {
+      return false;
+    }
+  }
+  return true;
+}
+
+const findCardsInEachStyle = (name: string, { blocks }: MarkdownFile): RawCardsByStyle =>
+  Object.fromEntries(
+    markdownStyles.map((style) => [style, cardFindersByStyle[style](blocks, name)]),
+  ) as RawCardsByStyle;
+
+/** Converts the raw cards of all the files and collects their warnings. This is the second half of the progress bar. */
+async function convertFiles(
+  files: readonly ScannedFile[],
+  { findImage, now, onProgress }: MarkdownReadOptions,
+): Promise<FileCards> {
+  const cards: FileCard[] = [];
+  const warnings: ImportWarning[] = [];
+  const images: (readonly [SourceRow, string])[] = [];
+  const referenceTargets = new Map(files.flatMap(({ file }) => collectReferenceTargets(file.blocks)));
+  for (const [fileIndex, { name, file, rawCards, isVault }] of files.entries()) {
+    for (const [cardIndex, rawCard] of rawCards.entries()) {
+      onProgress((1 + (fileIndex + cardIndex / rawCards.length) / files.length) / 2);
+      const row = blocksToSourceRow(rawCard.blocks, name);
+      const findAndRecordImage: FindImage = async (path) => {
+        const id = await findImage(path);
+        if (id !== undefined && !path.startsWith('data:')) images.push([row, path]);
+        return id;
+      };
+      const result = await convertRawCard(rawCard, row, {
+        file,
+        now,
+        findImage: findAndRecordImage,
+        referenceTargets,
+        isVault,
+      });
+      if (result.card) cards.push(result.card);
+      warnings.push(...result.remarks);
+    }
+    // Push these one at a time, because spreading a very long list into `push` could overflow the stack.
+    for (const warning of buildFileWarnings(name, file, rawCards)) warnings.push(warning);
+  }
+  const titles = files.flatMap(({ file, rawCards }) => (rawCards.length > 0 ? findFileTitle(file, rawCards) : []));
+  return {
+    cards,
+    remarks: [...warnings, ...buildImageNameWarnings(images)],
+    declaredName: findCommonDeckName(titles),
+  };
+}
+
+/** Tags each card with the headings above it, apart from those that are questions or part of a card. */
+function addTopicTags(rawCards: readonly RawCard[], blocks: readonly MarkdownBlock[]): readonly RawCard[] {
+  const cardBlocks = new Set(rawCards.flatMap((rawCard) => rawCard.blocks));
+  const ancestors = mapAncestorHeadings(
+    blocks,
+    (heading) => !cardBlocks.has(heading) && !isMarkdownQuestion(heading.words),
+  );
+  const getTopic = (rawCard: RawCard): string =>
+    rawCard.topic ?? headingPathToTag(ancestors.get(rawCard.blocks[0] as MarkdownBlock));
+  const cardsByTopic = groupBy(rawCards, getTopic);
+  return rawCards.map((rawCard) => {
+    const topic = getTopic(rawCard);
+    const tag = stripCardNumbers(topic, cardsByTopic.get(topic)?.length !== 1);
+    return tag === '' ? rawCard : { ...rawCard, tags: [tag, ...(rawCard.tags ?? [])] };
+  });
+}

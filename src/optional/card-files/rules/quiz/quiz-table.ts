@@ -1,0 +1,43 @@
+/** Finds the multiple-choice questions among a table's rows, by the columns' names or else by their structure. */
+import { fractionWhere, type SourceRow } from '#optional/card-files/rules/table/source-rows.ts';
+import { createQuizSolver } from './correct-options.ts';
+import { findQuizLayout, type QuizLayout } from './quiz-layout.ts';
+import { createQuizItemParser } from './quiz-parser.ts';
+
+export interface QuizTable {
+  /** The rows below any title and header row. */
+  readonly rows: readonly SourceRow[];
+  /** The columns that look like a quiz although their names don't say so, regardless of the learner's choice. */
+  readonly quizLayout: QuizLayout | undefined;
+  /** Whether the rows were read with `quizLayout`. */
+  readonly isQuiz: boolean;
+}
+
+/** Sets `quiz` on each row whose options are in columns with known names. */
+export function attachNamedQuizItems(rows: readonly SourceRow[], names: readonly string[]): readonly SourceRow[] {
+  return attachItems(rows, createQuizItemParser(names));
+}
+
+/** Looks for a quiz's structure, unless the names have already led to most of the correct options. */
+export function readQuizTable(rows: readonly SourceRow[], names: readonly string[], isQuizChoice?: boolean): QuizTable {
+  const sample = rows.slice(0, 200);
+  const namedItems = sample.flatMap(({ quiz }) => quiz ?? []);
+  const solve = createQuizSolver(namedItems);
+  const isSolved = fractionWhere(namedItems, (item) => solve(item).length > 0) > 0.5;
+  const layout = isSolved ? undefined : findQuizLayout(names, sample.map(getValues));
+  // Without a key, the structure adds nothing to what the names say.
+  const quizLayout = namedItems.length > 0 && layout?.key === -1 ? undefined : layout;
+  const isQuiz = quizLayout !== undefined && (isQuizChoice ?? quizLayout.isCertain);
+  return { quizLayout, isQuiz, rows: isQuiz ? attachItems(rows, createQuizItemParser(names, quizLayout)) : rows };
+}
+
+const getValues = ({ values, cells }: SourceRow): NonNullable<SourceRow['values']> => values ?? cells;
+
+const attachItems = (
+  rows: readonly SourceRow[],
+  parse: ReturnType<typeof createQuizItemParser>,
+): readonly SourceRow[] =>
+  rows.map((row) => {
+    const quiz = parse(getValues(row));
+    return quiz ? { ...row, quiz } : row;
+  });

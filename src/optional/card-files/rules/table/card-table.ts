@@ -1,0 +1,316 @@
+/**
+ * Parses a file's text into a table: its rows, its column names and whatever its headers declare. Headers are lines
+ * such as `#separator:tab` at the top of the file, whereas the header row is the row of column names.
+ *
+ * Nothing in this folder accesses files or the log. `columns.ts` chooses the columns, and `row-cards.ts` builds the
+ * cards.
+ */
+import { failed, ok, type Result } from '#base/result.ts';
+import { isHeaderRow, looksLikeColumnNames, hasBothSideNames } from './column-names.ts';
+import { rankSeparators } from './custom-separator.ts';
+import {
+  getDeclaredColumn,
+  getHeaderValue,
+  type FileHeaders,
+  readHeaders,
+  getDeclaredSeparator,
+} from './file-headers.ts';
+import { looksLikeHtml } from '#optional/card-files/rules/html/html-text.ts';
+import { MAX_HEADER_CHARACTERS, MAX_IMPORT_COLUMNS, MAX_IMPORT_ROWS, type ReportProgress } from '../limits.ts';
+import { splitAtSimilarSeparators } from './mixed-separators.ts';
+import type { AnswerKeyNotation } from '#optional/card-files/rules/quiz/correct-options.ts';
+import { hasQuizNames } from '#optional/card-files/rules/quiz/quiz-names.ts';
+import { attachNamedQuizItems, type QuizTable, readQuizTable } from '#optional/card-files/rules/quiz/quiz-table.ts';
+import type { ImportWarning } from '../import-warning.ts';
+import {
+  findMostCommon,
+  dropBlankCells,
+  containsCloze,
+  parseMarkdownRows,
+  type SourceRow,
+  parseDelimitedRows,
+  fractionWhere,
+} from './source-rows.ts';
+import { guessSeparator } from './separator.ts';
+import { type SideColumns, findSideColumns } from './side-names.ts';
+import { joinUnquotedCells } from './unquoted-commas.ts';
+
+/** The learner's overrides for our guesses. */
+export interface TableChoices {
+  readonly separator?: string;
+  /** Whether the table has a header row with the column names. */
+  readonly hasNames?: boolean;
+  readonly isHtml?: boolean;
+  /** Whether a table that has the structure of a multiple-choice quiz really is one. */
+  readonly isQuiz?: boolean;
+  /** How to interpret an answer key that could refer to several options. */
+  readonly notation?: AnswerKeyNotation | undefined;
+}
+
+export interface CardTable extends Required<Omit<TableChoices, 'notation'>>, Pick<TableChoices, 'notation'>, QuizTable {
+  readonly headers: FileHeaders;
+  /**
+   * The plausible separators, most likely first, regardless of the learner's choice. For JSON, this and `separator` are
+   * empty.
+   */
+  readonly separators: readonly string[];
+  /** Whether the column names are the keys of JSON objects. */
+  readonly hasKeys: boolean;
+  /** Whether this is a Markdown table, in which case its cells are Markdown too. */
+  readonly isMarkdown: boolean;
+  /** Whether the file looks like HTML without declaring it, regardless of the learner's choice. */
+  readonly isHtmlGuessed: boolean;
+  /** Whether the file or the learner says that there's no HTML. */
+  readonly isPlainText: boolean;
+  /** The first row, if it could be either a card or a header row. */
+  readonly ambiguousFirstRow: readonly string[] | undefined;
+  /** The name of each column, or '' for a column without one. */
+  readonly names: readonly string[];
+  /**
+   * The question and answer columns, if only `findSideColumns` recognises the header row. Such a row may have been typed
+   * above an app's export, so it doesn't count as a sign of a spreadsheet.
+   */
+  readonly sideColumns: SideColumns | undefined;
+  /** For a JSON file, the name of the deck that contains its cards. */
+  readonly title?: string;
+  /** The number of column names or, if there are none to go by, the most common number of cells in a row. */
+  readonly typicalColumnCount: number;
+  /** Whether there's any text beyond the last column that we read. */
+  readonly hasMoreColumns: boolean;
+  readonly remarks: readonly ImportWarning[];
+}
+
+/** We look for the header row within this many rows, because there may be a title above it. */
+const MAX_HEADER_SEARCH_ROWS = 10;
+
+/** To decide whether the first row is a header row, we compare it with this many rows below it. */
+const COMPARISON_ROW_COUNT = 50;
+
+export type TableError = 'tooManyRows' | 'longHeader';
+
+/** Parses delimited text or a Markdown table, guessing whatever the learner hasn't chosen. */
+export function readTable(
+  text: string,
+  choices: TableChoices,
+  onProgress: ReportProgress,
+): Result<CardTable, TableError> {
+  const lines = splitIntoLines(text);
+  const headers = readHeaders(lines);
+  for (const [key, value] of headers.values) {
+    if (key !== 'columns' && value.length > MAX_HEADER_CHARACTERS) return failed('longHeader');
+  }
+  const standardSeparator = chooseStandardSeparator(lines, headers);
+  const isSeparatorCertain = headers.lines > 0 || isMarkdownTable(lines, standardSeparator, headers);
+  const separators = isSeparatorCertain ? [standardSeparator] : rankSeparators(lines, headers.lines, standardSeparator);
+  const separator = choices.separator ?? separators[0] ?? standardSeparator;
+  const isMarkdown = isMarkdownTable(lines, separator, headers);
+  const parsed = readNonEmptyRows(lines, separator, headers, onProgress);
+  if (parsed === null) return failed('tooManyRows');
+  const allRows =
+    !isSeparatorCertain && separator === separators[0]
+      ? splitAtSimilarSeparators(parsed.allRows, separator)
+      : parsed.allRows;
+  return ok(buildCardTable({ ...parsed, allRows, headers, separator, separators, isMarkdown }, choices));
+}
+
+interface ParsedRows extends Pick<CardTable, 'headers' | 'separator' | 'separators' | 'isMarkdown' | 'remarks'> {
+  /** Every row, including any title and header row. */
+  readonly allRows: readonly SourceRow[];
+  /** The column names, if the rows are JSON objects. */
+  readonly keys?: readonly string[];
+}
+
+/** Separates any title and header row from the cards' rows, and guesses whether the cells are HTML. */
+export function buildCardTable(file: ParsedRows, choices: TableChoices): CardTable {
+  const { allRows, keys, headers, separator, separators, isMarkdown } = file;
+  const declaredNames = keys ?? headers.values.get('columns')?.split(separator);
+  const { firstRowIndex, hasNames, sideColumns } = analyseHeaderRow(file, choices.hasNames);
+  const headerRow = hasNames && !keys ? allRows[firstRowIndex] : undefined;
+  const warnings = [
+    ...file.remarks,
+    ...allRows.slice(0, firstRowIndex).map((row): ImportWarning => ({ row, kind: 'title' })),
+  ];
+  const columnNames = headerRow?.cells ?? declaredNames ?? [];
+  const bodyRows = allRows.slice(headerRow ? firstRowIndex + 1 : firstRowIndex);
+  const rows = headers.isAnki ? bodyRows : joinUnquotedCells(bodyRows, separator, columnNames);
+  const columnCount = rows.reduce((max, { cells }) => Math.max(max, cells.length), columnNames.length);
+  const names = Array.from(
+    { length: Math.min(columnCount, MAX_IMPORT_COLUMNS) },
+    (_, index) => columnNames[index]?.trim() ?? '',
+  );
+  const rowWidths = rows.map(({ cells }) => cells.length).filter((length) => length > 1);
+  const namedRows = keys ? rows : attachNamedQuizItems(rows, names);
+  // Anki's columns are a note's fields and metadata, so a file with its headers is only a quiz if the names say so.
+  const quizTable = readQuizTable(namedRows, headers.isAnki ? [] : names, choices.isQuiz);
+  const htmlHeader = getHeaderValue(headers, 'html').toLowerCase();
+  const isHtmlGuessed =
+    htmlHeader !== 'true' &&
+    htmlHeader !== 'false' &&
+    isProbablyHtml(rows, headers, separator === '\t' && !hasSheetHeader({ hasNames, sideColumns }));
+  return {
+    headers,
+    separators,
+    hasKeys: keys !== undefined,
+    isMarkdown: isMarkdown && choices.isHtml !== true,
+    ambiguousFirstRow: findAmbiguousFirstRow(file, firstRowIndex, quizTable),
+    separator,
+    hasNames,
+    sideColumns,
+    isHtml: choices.isHtml ?? (htmlHeader === 'true' || isHtmlGuessed),
+    isHtmlGuessed: isHtmlGuessed && !isMarkdown,
+    isPlainText: !(choices.isHtml ?? htmlHeader !== 'false'),
+    notation: choices.notation,
+    names,
+    typicalColumnCount: (sideColumns ? declaredNames?.length : columnNames.length) || (findMostCommon(rowWidths) ?? 1),
+    ...quizTable,
+    remarks: warnings,
+    hasMoreColumns:
+      columnCount > MAX_IMPORT_COLUMNS &&
+      rows.some(({ cells }) => dropBlankCells(cells.slice(MAX_IMPORT_COLUMNS)).length > 0),
+  };
+}
+
+/** Whether the header row shows that the file is from a spreadsheet, rather than Quizlet or an old version of Anki. */
+export const hasSheetHeader = ({ hasNames, sideColumns }: Pick<CardTable, 'hasNames' | 'sideColumns'>): boolean =>
+  hasNames && !sideColumns;
+
+/** Like `findTableStart`, but also handles JSON, and the header rows that only `findSideColumns` recognises. */
+function analyseHeaderRow({ allRows, keys, headers }: ParsedRows, hasNamesChoice: boolean | undefined) {
+  if (keys) return { firstRowIndex: 0, hasNames: true, sideColumns: undefined };
+  const sideColumns = hasNamesChoice === false ? undefined : findHeaderSideColumns(allRows, headers);
+  return { ...findTableStart(allRows, headers, sideColumns ? true : hasNamesChoice), sideColumns };
+}
+
+/** Returns the question and answer columns of a header row that `findTableStart` alone would take for a card. */
+function findHeaderSideColumns(rows: readonly SourceRow[], headers: FileHeaders): SideColumns | undefined {
+  const { firstRowIndex, hasNames } = findTableStart(rows, headers, undefined);
+  // Anki's own exports declare these columns, and never have a header row.
+  const isAnkiExport = (['guid', 'notetype', 'deck', 'tags'] as const).some(
+    (role) => getDeclaredColumn(headers, role) >= 0,
+  );
+  return hasNames || isAnkiExport
+    ? undefined
+    : findSideColumns(rows[firstRowIndex]?.cells.slice(0, MAX_IMPORT_COLUMNS) ?? []);
+}
+
+/**
+ * Returns the non-empty rows, plus a warning for each comment line that looks like a row. Returns `null` if there are
+ * too many rows.
+ */
+function readNonEmptyRows(
+  lines: readonly string[],
+  separator: string,
+  headers: FileHeaders,
+  onProgress: ReportProgress,
+): { readonly allRows: readonly SourceRow[]; readonly remarks: ImportWarning[] } | null {
+  const allRows: SourceRow[] = [];
+  const warnings: ImportWarning[] = [];
+  const rows = isMarkdownTable(lines, separator, headers)
+    ? parseMarkdownRows(lines, headers.lines)
+    : parseDelimitedRows(lines, separator, headers.lines, headers.isAnki);
+  for (const row of rows) {
+    onProgress(row.line / lines.length);
+    const nonEmptyCells = dropBlankCells(row.cells);
+    // A Markdown table has a row of dashes below its header row.
+    if (
+      nonEmptyCells.length === 0 ||
+      (separator === '|' && nonEmptyCells.every((cell) => /^\s*:?-+:?\s*$/.test(cell)))
+    ) {
+      continue;
+    }
+    if (!headers.isAnki || !lines[row.line]?.startsWith('#')) allRows.push(row);
+    else if (nonEmptyCells.length > 1) warnings.push({ row, kind: 'comment' });
+    if (allRows.length > MAX_IMPORT_ROWS) return null;
+  }
+  return { allRows, remarks: warnings };
+}
+
+/** Looks for the row of dashes below a Markdown table's header row, such as `|---|:-:|`, in the first 50 lines. */
+const isMarkdownTable = (lines: readonly string[], separator: string, { isAnki }: FileHeaders): boolean =>
+  separator === '|' &&
+  !isAnki &&
+  lines.slice(0, 50).some((line) => /^[\s|:]*-[\s|:-]*\|[\s:-]*$/.test(line.slice(0, 300)));
+
+/** Returns the first row's cells if they might be column names, but not certainly. The learner can then choose. */
+function findAmbiguousFirstRow(
+  { allRows: rows, headers, isMarkdown, keys }: ParsedRows,
+  firstRowIndex: number,
+  { quizLayout }: QuizTable,
+): readonly string[] | undefined {
+  const cells = rows[firstRowIndex]?.cells ?? [];
+  const namesOptions = quizLayout?.options[0]?.label !== undefined;
+  if (isMarkdown || keys || headers.isAnki || namesOptions || hasBothSideNames(cells)) return undefined;
+  return looksLikeColumnNames(cells) ||
+    findSideColumns(cells.slice(0, MAX_IMPORT_COLUMNS)) ||
+    findTableStart(rows, headers, undefined).hasNames
+    ? cells
+    : undefined;
+}
+
+/**
+ * Splits the text into lines, without any byte order mark or NULs. Rows copied from a chat or a README may still be
+ * inside a code fence, so the fence lines are blanked out.
+ */
+function splitIntoLines(text: string): readonly string[] {
+  const lines = text
+    .replace(/^\uFEFF+/, '')
+    .replaceAll('\0', '')
+    .split(/\r?\r?\n|\r/);
+  const outerLineIndexes = [lines.findIndex((line) => line !== ''), lines.findLastIndex((line) => line !== '')];
+  const isFenced = outerLineIndexes.every((index) => /^```\w*$/.test(lines[index] ?? ''));
+  return isFenced ? lines.map((line, index) => (outerLineIndexes.includes(index) ? '' : line)) : lines;
+}
+
+/**
+ * Returns the declared separator if the rows use it, and otherwise a guess. We have to check, because a spreadsheet
+ * that re-saves a file keeps the headers but may change the separator.
+ */
+function chooseStandardSeparator(lines: readonly string[], headers: FileHeaders): string {
+  const declaredSeparator = getDeclaredSeparator(headers);
+  const isUsed =
+    declaredSeparator !== undefined &&
+    lines.some((line, index) => index >= headers.lines && line.includes(declaredSeparator));
+  return isUsed ? declaredSeparator : guessSeparator(lines, headers.lines);
+}
+
+/** Finds the index of the first row below any title (`firstRowIndex`), and whether it's a header row (`hasNames`). */
+function findTableStart(rows: readonly SourceRow[], headers: FileHeaders, hasNamesChoice: boolean | undefined) {
+  const topRows = rows.slice(0, MAX_HEADER_SEARCH_ROWS).map(({ cells }) => cells.slice(0, MAX_IMPORT_COLUMNS));
+  // A first row with one of Quorum's GUIDs is a card from our own export, whatever its cells say.
+  const hasQuorumGuid = topRows[0]?.[getDeclaredColumn(headers, 'guid')]?.startsWith('quorum-') === true;
+  // Ignore these columns, so that a note of type "Cloze" in the deck "Definitions" isn't mistaken for a header row.
+  const metadataColumns = (['notetype', 'deck', 'tags'] as const).map((role) => getDeclaredColumn(headers, role));
+  const fields = topRows[0]?.filter((_, column) => !metadataColumns.includes(column)) ?? [];
+  if (headers.isAnki) {
+    return { firstRowIndex: 0, hasNames: hasNamesChoice ?? (!hasQuorumGuid && hasBothSideNames(fields)) };
+  }
+  // A row that names both sides, or a quiz's columns, is the header row, unless there's a card above it.
+  const headerIndex = topRows.findIndex((cells) => hasBothSideNames(cells) || hasQuizNames(cells));
+  const looksLikeCard = (cells: readonly string[]) =>
+    dropBlankCells(cells).length > 1 && cells.some((cell) => /[?？]/.test(cell));
+  if (headerIndex >= 0 && hasNamesChoice !== false && !topRows.slice(0, headerIndex).some(looksLikeCard)) {
+    return { firstRowIndex: headerIndex, hasNames: true };
+  }
+  // Otherwise the table starts at the first row with several cells or a cloze. Anything above that is a title.
+  const firstRowIndex = Math.max(
+    0,
+    topRows.findIndex((cells) => dropBlankCells(cells).length > 1 || cells.some(containsCloze)),
+  );
+  const cells = topRows[firstRowIndex] ?? [];
+  const rowsBelow = rows.slice(firstRowIndex + 1, firstRowIndex + 1 + COMPARISON_ROW_COUNT).map((row) => row.cells);
+  return {
+    firstRowIndex,
+    hasNames: hasNamesChoice ?? (!cells.some(containsCloze) && isHeaderRow(cells, rowsBelow)),
+  };
+}
+
+/**
+ * Guesses whether the cells are HTML, from the first 1,000 rows. Old Anki exports don't declare their HTML, so one row
+ * with a tag is enough for a possible export. In a spreadsheet, an occasional tag is more likely to be literal text, so
+ * we require 30% of the rows, and at least three.
+ */
+function isProbablyHtml(rows: readonly SourceRow[], headers: FileHeaders, mayBeAnkiExport: boolean): boolean {
+  const sample = rows.slice(0, 1000);
+  const htmlFraction = fractionWhere(sample, ({ cells }) => cells.some(looksLikeHtml));
+  return headers.isAnki || mayBeAnkiExport ? htmlFraction > 0 : htmlFraction >= 0.3 && htmlFraction * sample.length > 2;
+}

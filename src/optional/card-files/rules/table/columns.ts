@@ -1,0 +1,200 @@
+/** Guesses which columns hold the sides of a card. Each Anki note type has its own fields, and so its own mapping. */
+import { looksLikeQuestion, type ColumnRole, findColumnRole } from './column-names.ts';
+import { getDeclaredColumn, getHeaderValue } from './file-headers.ts';
+import { listOptionColumns } from '#optional/card-files/rules/quiz/quiz-layout.ts';
+import { findAnswerKeyColumns, isOptionColumnName } from '#optional/card-files/rules/quiz/quiz-names.ts';
+import { dropBlankCells, type SourceRow, fractionWhere, isVaried } from './source-rows.ts';
+import { type CardTable, hasSheetHeader } from './card-table.ts';
+
+/** Column indexes, or -1 for none. */
+export interface ColumnMapping {
+  readonly question: number;
+  readonly answer: number;
+  /** Extra text that goes below the answer. */
+  readonly remark: number;
+  readonly tags: number;
+}
+
+/** A special index meaning every column that has no other role. They can all go below the answer. */
+export const ALL_OTHER_COLUMNS = -2;
+
+const MAX_SAMPLE_ROWS = 200;
+
+export const getNoteTypeName = ({ headers }: CardTable, { cells }: SourceRow): string =>
+  cells[getDeclaredColumn(headers, 'notetype')]?.trim() || getHeaderValue(headers, 'notetype');
+
+export function findGuidColumn({ headers, names }: CardTable): number {
+  const declaredColumn = getDeclaredColumn(headers, 'guid');
+  return declaredColumn >= 0 ? declaredColumn : names.findIndex((name) => findColumnRole(name) === 'guid');
+}
+
+/** Lists every column except the GUID column and any that the headers declare as the note type, deck or tags. */
+export function listFieldColumns(table: CardTable): readonly number[] {
+  const metadataColumns = (['notetype', 'deck', 'tags'] as const).map((role) => getDeclaredColumn(table.headers, role));
+  metadataColumns.push(findGuidColumn(table));
+  return [...table.names.keys()].filter((column) => !metadataColumns.includes(column));
+}
+
+/** Returns the first rows of each note type. A file without note types has a single entry, with an empty name. */
+export function sampleRowsByNoteType(table: CardTable): ReadonlyMap<string, readonly SourceRow[]> {
+  const samples = new Map<string, SourceRow[]>();
+  for (const row of table.rows) {
+    const noteType = getNoteTypeName(table, row);
+    const sample = samples.get(noteType) ?? [];
+    if (sample.length < MAX_SAMPLE_ROWS) sample.push(row);
+    samples.set(noteType, sample);
+  }
+  return samples;
+}
+
+/** The evidence that the guesses are based on. */
+interface ColumnEvidence {
+  /** The columns that could hold a side, from `listFieldColumns`. */
+  readonly fieldColumns: readonly number[];
+  /** The `named…` fields are the columns that have that role according to their name, if any. */
+  readonly namedQuestion: number | undefined;
+  readonly namedAnswer: number | undefined;
+  readonly namedTags: number | undefined;
+  /** Returns a column's non-empty cells in the sample, each cut to its last 500 characters. */
+  readonly getCells: (column: number) => readonly string[];
+  /** Whether at least half of a column's cells in the sample are non-empty. */
+  readonly isMostlyFilled: (column: number) => boolean;
+}
+
+/**
+ * Guesses the mapping for one note type. For multiple-choice questions, the answer column is the answer key or, if the
+ * correct options are flagged instead, the first column of options.
+ */
+export function guessColumns(table: CardTable, sample: readonly SourceRow[]): ColumnMapping {
+  const columns = guessPlainColumns(table, sample);
+  if (!sample.some(({ quiz }) => quiz)) return columns;
+  const remark = table.names.findIndex((name) => findColumnRole(name) === 'remark');
+  if (table.isQuiz && table.quizLayout) {
+    const { question, key } = table.quizLayout;
+    const quizColumns = [key, ...listOptionColumns(table.quizLayout)].filter((column) => column >= 0);
+    return {
+      question,
+      answer: quizColumns[0] ?? -1,
+      remark,
+      tags: quizColumns.includes(columns.tags) ? -1 : columns.tags,
+    };
+  }
+  const answer = findAnswerKeyColumns(table.names)[0] ?? table.names.findIndex(isOptionColumnName);
+  return answer < 0 || answer === columns.question ? columns : { ...columns, answer, remark };
+}
+
+/** Guesses the mapping, ignoring any multiple-choice options. `guessColumns` adjusts the result for those. */
+export function guessPlainColumns(table: CardTable, sample: readonly SourceRow[]): ColumnMapping {
+  const fieldColumns = listFieldColumns(table);
+  const getCells = (column: number) => dropBlankCells(sample.map(({ cells }) => cells[column]?.slice(-500) ?? ''));
+  // One-letter names sort last, because next to a column called "Answer", a column called "A" is a quiz's first option.
+  const rankedFields = fieldColumns.toSorted(
+    (a, b) => Number(table.names[a]?.length === 1) - Number(table.names[b]?.length === 1),
+  );
+  const findNamedColumn = (...roles: ColumnRole[]) =>
+    roles.flatMap((role) => rankedFields.filter((column) => findColumnRole(table.names[column] ?? '') === role))[0];
+  const evidence: ColumnEvidence = {
+    fieldColumns,
+    namedQuestion: table.sideColumns?.question ?? findNamedColumn('question', 'term'),
+    namedAnswer: table.sideColumns?.answer ?? findNamedColumn('answer', 'meaning'),
+    namedTags: findNamedColumn('tags', 'topic'),
+    getCells,
+    isMostlyFilled: (column) => getCells(column).length >= sample.length / 2,
+  };
+  const { question, answer } = guessSides(evidence);
+  const remark = findNamedColumn('remark') ?? -1;
+  const getQuestionFraction = (column: number) => fractionWhere(getCells(column), looksLikeQuestion);
+  const isOrderKnown =
+    table.headers.isAnki || evidence.namedAnswer !== undefined || evidence.namedQuestion !== undefined;
+  // If nothing declares the order, swap the sides when only the supposed answers look like questions.
+  const isSwapped = !isOrderKnown && getQuestionFraction(answer) > 0.5 && getQuestionFraction(question) === 0;
+  return {
+    ...(isSwapped ? { question: answer, answer: question } : { question, answer }),
+    remark: remark === answer ? -1 : remark,
+    tags: guessTags(table, evidence, Math.max(question, answer)),
+  };
+}
+
+/** Chooses the question column and then the answer column. Each is -1 if there's no candidate. */
+function guessSides(evidence: ColumnEvidence): Pick<ColumnMapping, 'question' | 'answer'> {
+  const { fieldColumns, namedQuestion, namedAnswer, namedTags, getCells, isMostlyFilled } = evidence;
+  const isUnassigned = (column: number) => column !== namedAnswer && column !== namedTags;
+  const textColumns = fieldColumns.filter((column) => column !== namedTags && getCells(column).some(hasWords));
+  const availableColumns = (textColumns.length < 2 ? fieldColumns : textColumns).filter(isUnassigned);
+  // Unless a column is named as the answer, the last one isn't a candidate, because the answer has to follow.
+  const candidates = (namedAnswer === undefined ? availableColumns.slice(0, -1) : availableColumns).filter(
+    isMostlyFilled,
+  );
+  // A column of numbers or topics often comes before the question, so prefer one with questions or with varied text.
+  const question =
+    namedQuestion ??
+    candidates.find((column) => fractionWhere(getCells(column), looksLikeQuestion) > 0.5) ??
+    candidates.find((column) => textColumns.length > 2 && isVaried(getCells(column))) ??
+    availableColumns[0] ??
+    fieldColumns.find(isUnassigned) ??
+    -1;
+  const laterColumns = availableColumns.filter((column) => column > question);
+  const isCloze = fractionWhere(getCells(question), (cell) => cell.includes('{{c')) > 0.5;
+  // A cloze card's extra text is often empty, so its answer is simply the next field.
+  const nextColumn = isCloze
+    ? fieldColumns.find((column) => column > question && column !== namedTags)
+    : laterColumns.find(isMostlyFilled);
+  return {
+    question,
+    answer: namedAnswer ?? nextColumn ?? laterColumns[0] ?? fieldColumns.find((column) => column > question) ?? -1,
+  };
+}
+
+/** Returns the declared or named tags column, or else the last column if it looks like tags, or else -1. */
+function guessTags(
+  table: CardTable,
+  { fieldColumns, namedTags, getCells }: ColumnEvidence,
+  lastSideColumn: number,
+): number {
+  const declaredColumn = getDeclaredColumn(table.headers, 'tags');
+  if (declaredColumn >= 0) return declaredColumn;
+  if (namedTags !== undefined) return namedTags;
+  const lastColumn = table.separator === '\t' ? table.names.length - 1 : table.typicalColumnCount - 1;
+  return !hasSheetHeader(table) &&
+    lastColumn > lastSideColumn &&
+    fieldColumns.includes(lastColumn) &&
+    looksLikeTags(getCells(lastColumn))
+    ? lastColumn
+    : -1;
+}
+
+/** Finds the columns that have text in at least one row whose note type doesn't use them. */
+export function findUnusedColumns(
+  table: CardTable,
+  columnsByType: ReadonlyMap<string, ColumnMapping>,
+): readonly number[] {
+  const optionColumns = table.isQuiz && table.quizLayout ? listOptionColumns(table.quizLayout) : [];
+  const isOptionByColumn = table.names.map(
+    (name, column) => isOptionColumnName(name) || optionColumns.includes(column),
+  );
+  const isUsed = (row: SourceRow, column: number) =>
+    (row.quiz !== undefined && isOptionByColumn[column] === true) ||
+    Object.values(columnsByType.get(getNoteTypeName(table, row)) ?? {}).some(
+      (mappedColumn) => mappedColumn === column || mappedColumn === ALL_OTHER_COLUMNS,
+    );
+  // Unless the file has tabs or a note type column, a row with more cells than usual gets its own warning instead.
+  const allowsUnevenRows = table.separator === '\t' || getDeclaredColumn(table.headers, 'notetype') >= 0;
+  return listFieldColumns(table)
+    .filter((column) => allowsUnevenRows || column < table.typicalColumnCount)
+    .filter((column) => table.rows.some((row) => row.cells[column]?.trim() && !isUsed(row, column)));
+}
+
+/** Whether the cell has anything besides images and sounds. */
+const hasWords = (cell: string): boolean => cell.replaceAll(/<img[^>]*>|\[sound:[^\]]*\]/g, '').trim() !== '';
+
+/**
+ * Whether a column looks like tags: its cells aren't sentences or just numbers, and its words either repeat or look
+ * like identifiers.
+ */
+function looksLikeTags(cells: readonly string[]): boolean {
+  if (cells.length === 0 || fractionWhere(cells, (cell) => /[<>?!。]|\.\s*$/.test(cell)) > 0.05) return false;
+  const words = cells.flatMap((cell) => cell.trim().split(/[\s,]+/));
+  if (words.every((word) => /^[\d.]+$/.test(word))) return false;
+  const areIdentifiers = words.length <= 3 * cells.length && words.every((word) => /^[a-z\d_-]+$|::/.test(word));
+  return areIdentifiers || new Set(words).size <= words.length / 2;
+}

@@ -1,0 +1,188 @@
+/**
+ * Questions about how to parse a file, which only the learner can answer for certain. Each one only appears if it
+ * applies to the file, and starts with our guess selected if we have one.
+ */
+import { formatList } from '#base/format-list.ts';
+import { formatCount } from '#base/plural.ts';
+import type { StyleGuess } from '#optional/card-files/rules/markdown/markdown-cards.ts';
+import { type MarkdownStyle, markdownStyles } from '#optional/card-files/rules/markdown/card-styles.ts';
+import { dropBlankCells } from '#optional/card-files/rules/table/source-rows.ts';
+import type { TableGuesses } from '#optional/card-files/services/source-preview.ts';
+import { OptionList } from '#view/ui/answers/option-list.tsx';
+import { SelectField } from '#view/features/cards/select-field.tsx';
+import { describeColumn, HtmlChoice, LabelledCheckbox } from './column-choices.tsx';
+import type { ImportModel } from './import-model.ts';
+import { truncateWithEllipsis } from './import-messages.ts';
+import type { ImportPreviewData } from './load-preview.ts';
+import { SeparatorChoice } from './separator-choices.tsx';
+
+const styleLabels: Readonly<Record<MarkdownStyle, string>> = {
+  headings: 'Headings',
+  lines: 'Lines or list items',
+  labels: 'Labels such as Q: and A:',
+  obsidian: 'Obsidian’s ::, ? and ==',
+  tagged: 'Lines with #card',
+  tables: 'Table rows',
+  folds: 'Collapsible answers',
+  pairs: 'Lines with =',
+  slides: 'Slides',
+  paragraphs: 'First lines of paragraphs',
+};
+
+export function ParsingChoices({
+  model,
+  preview,
+}: {
+  readonly model: ImportModel;
+  readonly preview: ImportPreviewData;
+}) {
+  const { styles: styleGuess, guesses: tableGuesses, unanswered: unansweredCount } = preview;
+  return (
+    <>
+      {styleGuess && <StyleChoice model={model} styleGuess={styleGuess} />}
+      <AmbiguousLinesChoice model={model} warnings={preview.remarks} />
+      {tableGuesses && <QuizChoice model={model} table={tableGuesses.table} />}
+      <NotationChoice model={model} warnings={preview.remarks} />
+      {tableGuesses && <SeparatorChoice model={model} table={tableGuesses.table} />}
+      {tableGuesses && <FirstRowChoice model={model} table={tableGuesses.table} />}
+      {tableGuesses?.table.isHtmlGuessed && <HtmlChoice model={model} table={tableGuesses.table} />}
+      {unansweredCount > 0 && (
+        <LabelledCheckbox
+          label={`Import ${formatCount(unansweredCount, 'card')} without an answer (suspended)`}
+          isChecked={model.choices.value.includesUnanswered === true}
+          onChange={(includesUnanswered) => void model.choose({ includesUnanswered })}
+        />
+      )}
+    </>
+  );
+}
+
+/**
+ * Asks which style of cards the Markdown uses. We guess a style for each file, so there may be none, one or several.
+ */
+function StyleChoice({ model, styleGuess }: { readonly model: ImportModel; readonly styleGuess: StyleGuess }) {
+  const { guessed: guessedStyles, counts: cardCounts, doubtfulLabels } = styleGuess;
+  const onlyStyle = guessedStyles.length === 1 ? guessedStyles[0] : undefined;
+  const noStyleLabel = guessedStyles.length === 0 ? 'None, as in a document' : 'A different one in each file';
+  return (
+    <>
+      {guessedStyles.length === 0 && !model.choices.value.style && (
+        <p>This reads like a document. If it does contain cards, choose their style.</p>
+      )}
+      {doubtfulLabels && !model.choices.value.style && (
+        <p>
+          Do {formatList(doubtfulLabels.map((label) => `“${label}”`))} label the questions and answers? If so, choose
+          the style “{styleLabels.labels}”.
+        </p>
+      )}
+      <SelectField
+        label="Card style"
+        value={model.choices.value.style ?? onlyStyle ?? ''}
+        options={[
+          ...(onlyStyle ? [] : [['', noStyleLabel] as const]),
+          ...Array.from(
+            cardCounts,
+            ([style, count]) => [style, `${styleLabels[style]} (${formatCount(count, 'card')})`] as const,
+          ),
+        ]}
+        onChange={(value) => void model.choose({ style: markdownStyles.find((style) => style === value) })}
+      />
+    </>
+  );
+}
+
+/**
+ * Asks how to read Markdown lines that could either start a card or continue an answer. It stays on screen once the
+ * learner has chosen, even if no such warnings remain.
+ */
+function AmbiguousLinesChoice({
+  model,
+  warnings,
+}: {
+  readonly model: ImportModel;
+  readonly warnings: ImportPreviewData['remarks'];
+}) {
+  const ambiguousLines = warnings.filter(({ kind }) => kind === 'readAsQuestion' || kind === 'readAsAnswer');
+  const { doubtfulLines: ambiguousLinesChoice } = model.choices.value;
+  if (ambiguousLines.length === 0 && ambiguousLinesChoice === undefined) return null;
+  const example = `“${truncateWithEllipsis(ambiguousLines[0]?.row.cells[0] ?? '', 60)}”`;
+  const linesText =
+    ambiguousLines.length === 1 ? example : `${formatCount(ambiguousLines.length, 'line')}, such as ${example},`;
+  return (
+    <OptionList
+      legend={`${ambiguousLines.length > 0 ? `${linesText} could start a card or continue an answer. ` : ''}How should lines like this be read?`}
+      options={[
+        { id: '', text: 'As listed under “Worth checking”' },
+        { id: 'questions', text: 'Always as a question' },
+        { id: 'answers', text: 'Always as part of an answer' },
+      ]}
+      chosen={ambiguousLinesChoice ?? ''}
+      onChoose={(id) => void model.choose({ doubtfulLines: id === 'questions' || id === 'answers' ? id : undefined })}
+    />
+  );
+}
+
+/** Asks about a table that has the structure of a quiz. Unless we're certain, the learner has to answer to go on. */
+function QuizChoice({ model, table }: { readonly model: ImportModel; readonly table: TableGuesses['table'] }) {
+  if (!table.quizLayout) return null;
+  const { key, isCertain } = table.quizLayout;
+  const isQuiz = model.choices.value.isQuiz ?? (isCertain || undefined);
+  const keyText = key < 0 ? '' : `, and column ${describeColumn(table, key)} says which option is correct`;
+  return (
+    <OptionList
+      legend="Are these multiple-choice questions?"
+      options={[
+        { id: 'true', text: `Yes${keyText}` },
+        { id: 'false', text: 'No, they’re ordinary cards' },
+      ]}
+      chosen={isQuiz === undefined ? null : String(isQuiz)}
+      // Any columns that the learner has chosen were meant for the other reading.
+      onChoose={(id) => void model.choose({ isQuiz: id === 'true', columns: new Map() })}
+    />
+  );
+}
+
+/** The ways in which a multiple-choice file can identify the correct option. */
+const notations = [
+  { id: 'fromZero', text: 'An option, counting from 0' },
+  { id: 'fromOne', text: 'An option, counting from 1 or A' },
+  { id: 'text', text: 'The answer itself' },
+] as const;
+
+/**
+ * Asks what a multiple-choice answer key means, if some key could refer to several options or the learner has already
+ * chosen.
+ */
+function NotationChoice({
+  model,
+  warnings,
+}: {
+  readonly model: ImportModel;
+  readonly warnings: ImportPreviewData['remarks'];
+}) {
+  const { notation } = model.choices.value;
+  if (notation === undefined && !warnings.some(({ kind }) => kind === 'ambiguousOption')) return null;
+  return (
+    <OptionList
+      legend="What does an answer such as “1” mean in this file?"
+      options={[{ id: '', text: 'Not sure, so show each possibility' }, ...notations]}
+      chosen={notation ?? ''}
+      onChoose={(chosenId) => void model.choose({ notation: notations.find(({ id }) => id === chosenId)?.id })}
+    />
+  );
+}
+
+function FirstRowChoice({ model, table }: { readonly model: ImportModel; readonly table: TableGuesses['table'] }) {
+  if (!table.ambiguousFirstRow) return null;
+  return (
+    <OptionList
+      legend={`What is the first row, “${truncateWithEllipsis(dropBlankCells(table.ambiguousFirstRow).join(', '), 60)}”?`}
+      options={[
+        { id: 'names', text: 'Column names' },
+        { id: 'card', text: 'A card' },
+      ]}
+      chosen={(model.choices.value.hasNames ?? table.hasNames) ? 'names' : 'card'}
+      onChoose={(id) => void model.choose({ hasNames: id === 'names' })}
+    />
+  );
+}

@@ -1,0 +1,75 @@
+/** Selects, stores and previews an import's images. They're stored before the cards are. */
+import { failed, ok, type Result } from '#base/result.ts';
+import { findImageIds } from '#content/own-cards/card-images.ts';
+import { storageName } from '#device/services/browser/storage-names.ts';
+import type { CardImage, ImageError, ImageStore } from '#device/services/images/image-service.ts';
+import type { Services } from '#device/services/services.ts';
+import { readNamedImage, readNamedImages, type NamedImage, type ReadMediaFile } from '#device/storage/named-images.ts';
+import type { PackageResults } from '#optional/card-files/worker/package-worker.ts';
+import type { ImportPlan } from './import-plan.ts';
+import type { ImportSource } from './import-source.ts';
+import { askImportWorker, startPackageWorker } from './import-workers.ts';
+import type { SourcePreviewError } from './source-preview.ts';
+
+export type { NamedImage };
+
+/**
+ * An export names each image after its original's ID, but contains a copy without metadata. If this device has the
+ * original, the import reads that instead, so that the exported cards still match the learner's own.
+ */
+export function withStoredOriginals(source: ImportSource, images: ImageStore): ImportSource {
+  if (source.kind === 'package') return source;
+  const readMediaFile: ReadMediaFile = async (name, maxBytes) => {
+    const id = /^([0-9a-f]{32})(?:\.\w+)?$/.exec(name)?.[1];
+    const original = id === undefined ? undefined : await images.get(id);
+    return original?.ok && original.value ? original.value.bytes : source.readMediaFile(name, maxBytes);
+  };
+  return { ...source, readMediaFile };
+}
+
+/**
+ * Returns the images that the plan's cards refer to, without duplicates. Unchanged cards count too, because their
+ * images may be missing from the device.
+ */
+export function selectPlanImages({ texts }: ImportPlan, sourceImages: readonly NamedImage[]): readonly NamedImage[] {
+  if (sourceImages.length === 0) return [];
+  const sides = texts.flatMap(({ outcome, mine: fieldsBeforeImport }) => {
+    const { prompt = '', answer = '' } =
+      outcome.kind === 'deleted' ? {} : { ...fieldsBeforeImport, ...outcome.edit?.texts };
+    return [prompt, answer];
+  });
+  const referencedIds = new Set(sides.flatMap(findImageIds));
+  // `delete` only returns true the first time it sees an ID, which removes duplicates.
+  return sourceImages.filter(({ id }) => referencedIds.delete(id));
+}
+
+/** Resolves with the IDs of the images that weren't already on the device. On an error, none of them is stored. */
+export async function storeImportImages(
+  { images }: Pick<Services, 'images'>,
+  source: ImportSource,
+  imagesToStore: readonly NamedImage[],
+  onProgress: (fraction: number) => void,
+): Promise<Result<readonly string[], ImageError | SourcePreviewError>> {
+  if (imagesToStore.length === 0) return ok([]);
+  const capacityCheck = await images.checkCapacity(new Map(imagesToStore.map(({ id, size }) => [id, size])));
+  if (!capacityCheck.ok) return capacityCheck;
+  if (source.kind !== 'package') {
+    return images
+      .add(readNamedImages(imagesToStore, source.readMediaFile, onProgress))
+      .catch(() => failed('unreadable' as const));
+  }
+  const result = await askImportWorker<PackageResults['store']>(
+    startPackageWorker,
+    { kind: 'store', file: source.file, images: imagesToStore, database: storageName('imageDatabase') },
+    { onProgress },
+  );
+  return result.ok ? result.value.answer : result;
+}
+
+/** Loads an image for the preview straight from the import source, because it hasn't been stored yet. */
+export async function loadPreviewImage(source: ImportSource, name: string): Promise<CardImage | undefined> {
+  if (source.kind !== 'package') return readNamedImage(name, source.readMediaFile).catch(() => undefined);
+  const request = { kind: 'show', file: source.file, name } as const;
+  const result = await askImportWorker<PackageResults['show']>(startPackageWorker, request);
+  return result.ok ? result.value.answer : undefined;
+}

@@ -1,0 +1,57 @@
+/** Builds the import preview for any kind of source, in a worker. It doesn't write anything. */
+import { storageName } from '#device/services/browser/storage-names.ts';
+import type { Services } from '#device/services/services.ts';
+import { createVersionId } from '#device/services/study/version-id.ts';
+import type { NamedImage } from '#device/storage/named-images.ts';
+import type { CardsPreview, PlanChoices, PreviewResult } from '#optional/card-files/worker/import/cards-preview.ts';
+import type { TableGuesses, TextChoices, TextImportError } from '#optional/card-files/worker/import/text-cards.ts';
+import { mergePreviewChunks } from '#optional/card-files/worker/import/worker-replies.ts';
+import type { PackageError } from '#optional/card-files/worker/package/archive.ts';
+import type { PackageDeck } from '#optional/card-files/worker/package/read-package.ts';
+import type { ImportSource } from './import-source.ts';
+import { askImportWorker, type ImportWorkerError, startPackageWorker, startTextWorker } from './import-workers.ts';
+
+export type { CardsPreview, PackageDeck, TableGuesses };
+
+export interface SourceChoices extends TextChoices, PlanChoices {
+  /** The names of the decks in an Anki package that the learner has excluded. */
+  readonly leftOutDecks?: readonly string[];
+}
+
+export type SourcePreviewError = PackageError | TextImportError | ImportWorkerError;
+
+export interface SourcePreviewOptions {
+  /** The images that were found the last time this source was read. */
+  readonly knownImages: readonly NamedImage[];
+  readonly onProgress: (fraction: number) => void;
+  /** Terminates the worker. After an abort, ignore the result. */
+  readonly signal: AbortSignal;
+}
+
+type SourcePreviewResult = PreviewResult<SourcePreviewError>;
+
+export async function previewSource(
+  services: Services,
+  source: ImportSource,
+  choices: SourceChoices,
+  options: SourcePreviewOptions,
+): Promise<SourcePreviewResult> {
+  // A worker can't upgrade the database or rebuild its rows. Reading on the main thread first does both, if needed.
+  const settingsResult = await services.progress.row('settings', 'all');
+  if (!settingsResult.ok) return settingsResult;
+  const courseCardIds = (await services.content.deck()).cards.map(({ id }) => id);
+  const now = services.clock.now();
+  const planning = { name: source.name, now, version: createVersionId(services), choices, courseCards: courseCardIds };
+  const { knownImages } = options;
+  const { leftOutDecks = [] } = choices;
+  const ask = askImportWorker<SourcePreviewResult>;
+  const request = { kind: 'preview', planning, database: storageName('database') } as const;
+  const result = await (source.kind === 'package'
+    ? ask(startPackageWorker, { ...request, reading: { file: source.file, leftOutDecks, knownImages, now } }, options)
+    : ask(
+        startTextWorker,
+        { ...request, reading: { kind: source.kind, files: source.files, choices, knownImages, now } },
+        { ...options, readMediaFile: source.readMediaFile },
+      ));
+  return result.ok ? mergePreviewChunks(result.value.answer, result.value.chunks) : result;
+}

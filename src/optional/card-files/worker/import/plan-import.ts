@@ -1,0 +1,345 @@
+/**
+ * Works out what an import would do to each of the learner's cards. It doesn't read any files or save anything.
+ * `card-keys.ts` explains the terms row, card text and identity.
+ */
+import { computeChecksum } from '#base/checksum.ts';
+import { ok, type Result } from '#base/result.ts';
+import type { IncomingCard } from '#optional/card-files/rules/file-card.ts';
+import type { ReportProgress } from '#optional/card-files/rules/limits.ts';
+import { ownCardId } from '#content/own-cards/own-card-id.ts';
+import { type CardText, listCardVariants } from '#content/own-cards/own-card.ts';
+import { resolveDeckName, getStoredDeckName, suggestDeckName } from '#study/progress/decks/deck-naming.ts';
+import {
+  listCurrentDeckNames,
+  type DeckImport,
+  formatImportLabel,
+  buildDeckImports,
+  selectImportsWithCards,
+  findImportLabel,
+  parseImportLabelName,
+  PASTED_IMPORT_NAME,
+} from '#study/progress/decks/imports.ts';
+import { writingToCardText } from '#study/progress/decks/own-card-fields.ts';
+import { hasWritingContent } from '#study/progress/writing/writing.ts';
+import type { Instant } from '#study/scheduling/study-day.ts';
+import type { LogReader } from '#device/storage/log-reader.ts';
+import type { StorageError } from '#device/storage/progress-store.ts';
+import { classifyFileRows, reconcileReversedCards } from './card-keys.ts';
+import { type PreviousImportGuess, guessPreviousImport } from './guess-previous-import.ts';
+import { getLastImportedRow } from './import-history.ts';
+import { keepTagsAndReversal } from './import-merge.ts';
+import { readExistingCards } from './existing-cards.ts';
+import { hasImages, matchCards, type MatchedCard, type CardMatchResult } from './match-cards.ts';
+import { diffAgainstImport, type RewordedPair, type ImportVersionDiff } from './newer-version.ts';
+import { type ExistingCards, type PlannedText, planText, type UnmatchedText } from './plan-text.ts';
+import { getLastImportedText } from './stored-texts.ts';
+
+export interface ImportContext {
+  /** The file's name, or `PASTED_IMPORT_NAME`. */
+  readonly name: string;
+  /** The deck name given in the file. It's ignored for an update, because the deck already has a name. */
+  readonly declaredName?: string | undefined;
+  readonly now: Instant;
+  /** The version given to every card text that this import writes. */
+  readonly version: string;
+  /**
+   * The ID of the import that the learner says this file is a newer version of, or '' if they say it's a different
+   * deck. If absent, we guess.
+   */
+  readonly continues?: string | undefined;
+  /**
+   * The ID of the import whose Update action the learner started from. That counts as confirmation, unless none of the
+   * cards match.
+   */
+  readonly updates?: string | undefined;
+}
+
+/** An earlier import that the file may be a newer version of, and what updating it would change. */
+export interface PossibleUpdate
+  extends Pick<DeckImport, 'id'>, Pick<ImportVersionDiff, 'changedById' | 'lacking' | 'hasMatch'> {
+  readonly deckName: string;
+  /**
+   * How many stored card texts have a row with the same identity but different content. They only change if the learner
+   * confirms the update.
+   */
+  readonly changed: number;
+  /**
+   * How many stored card texts have a row that looks like a rewording. They only change if the learner confirms the
+   * update.
+   */
+  readonly reworded: number;
+  /** Whether any of the file's rows has an ID (a GUID). */
+  readonly hasIds: boolean;
+  /** Whether the learner must say if the file is a newer version before the import can go ahead. */
+  readonly needsAnswer: boolean;
+}
+
+export interface ImportPlan {
+  readonly version: string;
+  /** The import that the file updates or creates. */
+  readonly import: Pick<DeckImport, 'id' | 'label' | 'names'>;
+  /** The suggested deck name. The learner can change it in the preview. */
+  readonly deckName: string;
+  /** The name that the deck would get if this import didn't save one. */
+  readonly impliedName: string;
+  /** The deck's current name. Absent for a new deck. */
+  readonly continuedName?: string;
+  /**
+   * The keys of the planned card texts that this import gains. Cards that the learner added manually are never
+   * included.
+   */
+  readonly holds: readonly string[];
+  /** The keys of card texts to remove from this import. They stay in the other imports that contain them. */
+  readonly releases?: readonly string[];
+  /** What happens to each card text in the file, apart from the skipped ones. */
+  readonly texts: readonly PlannedText[];
+  /** The indexes of incoming cards that are skipped as exact duplicates of an earlier card in the file. */
+  readonly repeated: readonly number[];
+  /** The indexes of incoming cards that are skipped because they're too long. */
+  readonly tooLong: readonly number[];
+  /** The indexes of incoming cards that are skipped because the learner has them as the reverse of another card. */
+  readonly known: readonly number[];
+  /** The card texts that belong only to the import being updated, and are no longer in the file. */
+  readonly unmatched: readonly UnmatchedText[];
+  /** The IDs of the cards that the learner has chosen to suspend. */
+  readonly cardsToSuspend?: readonly string[];
+  /**
+   * An earlier import that the file may update, to ask the learner about. Absent if there's none, if they've already
+   * answered, or if the answer would make no difference.
+   */
+  readonly doubt?: PossibleUpdate;
+}
+
+/**
+ * Matches the file's rows to stored card texts, decides whether the file updates an earlier import, and then plans each
+ * card text.
+ */
+export async function planImport(
+  log: LogReader,
+  incoming: readonly IncomingCard[],
+  context: ImportContext,
+  onProgress: ReportProgress = () => {},
+): Promise<Result<ImportPlan, StorageError>> {
+  const existingResult = await readExistingCards(log);
+  if (!existingResult.ok) return existingResult;
+  const existing = existingResult.value;
+  const writings = [...existing.stored.values()];
+  const decks = buildDeckImports(writings, existing.importsRow);
+  const importsWithCards = selectImportsWithCards(decks, writings);
+  // A card that the learner wrote in a deck was never in its file, so it can't be missing from a newer one.
+  const imports = decks.map((deck) => ({
+    ...deck,
+    keys: new Set([...deck.keys].filter((key) => !isWrittenByHand(key, existing))),
+  }));
+  const file = classifyFileRows(incoming, existing.stored);
+  const matching = matchCards(file, existing, existing.importsRow, context.continues === '');
+  const guess = findPreviousImport(context, matching, imports);
+  const diff = guess && diffAgainstImport(matching, guess.previousImport, imports, existing);
+  const { continuedImport, confirmedDiff, possibleUpdate } =
+    guess && diff ? decideUpdate(context, guess, diff, importsWithCards) : NO_UPDATE;
+
+  const { cards, backs } = reconcileReversedCards((confirmedDiff ?? matching).cards, existing.stored);
+  const label = formatImportLabel(
+    context.name === PASTED_IMPORT_NAME && continuedImport ? parseImportLabelName(continuedImport.label) : context.name,
+    context.now,
+  );
+  const keysInOtherImports = new Set(
+    imports.filter((deckImport) => deckImport !== continuedImport).flatMap(({ keys }) => [...keys]),
+  );
+  const planningContext = { existing, label, keysInOtherImports };
+  const { texts, tooLong } = planTexts(cards, confirmedDiff?.pairs ?? [], planningContext, onProgress);
+  const id = continuedImport?.id ?? computeNewImportId(context, cards, imports);
+  const plannedImport = { id, label, names: listCurrentDeckNames(id, existing.importsRow) };
+  return ok({
+    version: context.version,
+    import: plannedImport,
+    deckName: continuedImport
+      ? suggestDeckName(continuedImport, importsWithCards)
+      : suggestDeckName(plannedImport, importsWithCards, context.declaredName),
+    impliedName: getStoredDeckName(plannedImport) ?? resolveDeckName(plannedImport, importsWithCards),
+    ...(continuedImport && {
+      continuedName: getStoredDeckName(continuedImport) ?? resolveDeckName(continuedImport, importsWithCards),
+    }),
+    holds: texts
+      .map(({ key }) => key)
+      .filter((key) => !continuedImport?.keys.has(key) && !isWrittenByHand(key, existing)),
+    texts,
+    repeated: file.repeated,
+    tooLong,
+    known: backs,
+    unmatched: continuedImport && diff ? diff.missingKeys.flatMap((key) => buildUnmatchedText(key, existing)) : [],
+    ...(possibleUpdate && texts.length > 0 && { doubt: possibleUpdate }),
+  });
+}
+
+/**
+ * Returns the import that the learner named, or else our guess. Returns `undefined` if they said it's a different deck.
+ */
+function findPreviousImport(
+  context: ImportContext,
+  matching: CardMatchResult,
+  imports: readonly DeckImport[],
+): PreviousImportGuess | undefined {
+  if (context.continues === '') return undefined;
+  const previousImport = imports.find(({ id }) => id === (context.continues ?? context.updates));
+  return previousImport ? { previousImport, isLikely: false } : guessPreviousImport(context.name, matching, imports);
+}
+
+interface UpdateDecision {
+  /** The existing import that the file joins. */
+  readonly continuedImport?: DeckImport;
+  /** Only set if the learner has confirmed that the file is a newer version. */
+  readonly confirmedDiff?: ImportVersionDiff;
+  readonly possibleUpdate?: PossibleUpdate;
+}
+
+const NO_UPDATE: UpdateDecision = {};
+
+/**
+ * Decides whether the file joins the earlier import, and whether to ask the learner. Without their confirmation, it
+ * only joins if the guess is likely and there's nothing that they must be asked.
+ */
+function decideUpdate(
+  { continues, updates }: ImportContext,
+  { previousImport, isLikely }: PreviousImportGuess,
+  diff: ImportVersionDiff,
+  importsWithCards: readonly DeckImport[],
+): UpdateDecision {
+  const { id } = previousImport;
+  const { cards, pairs, hasMatch, lacking, changedById, replacedCount } = diff;
+  if (continues === id || (updates === id && hasMatch)) return { continuedImport: previousImport, confirmedDiff: diff };
+  const changedCards = [
+    ...cards.filter(({ foundBy }) => foundBy === 'question'),
+    ...pairs.filter(({ isShared }) => isShared),
+  ];
+  const rewordedCount = pairs.filter(({ isShared }) => !isShared).length;
+  // Two different decks could easily use the same IDs, or share a file name and a card.
+  const mayBeAnotherDeck = (changedById > 0 && !hasMatch) || (isLikely && lacking + replacedCount > 0);
+  const needsAnswer = changedCards.length + rewordedCount > 0 || updates === id || mayBeAnotherDeck;
+  const hasIds = cards.some(({ card }) => card.hasId);
+  const deckName = resolveDeckName(previousImport, importsWithCards);
+  const possibleUpdate = {
+    id,
+    deckName,
+    changed: changedCards.length,
+    changedById,
+    reworded: rewordedCount,
+    lacking,
+    hasIds,
+    hasMatch,
+    needsAnswer,
+  };
+  if (!isLikely || needsAnswer) return { possibleUpdate };
+  // The file joins by default. If cards would change by ID, the learner can still say that it's a different deck.
+  return changedById > 0 ? { continuedImport: previousImport, possibleUpdate } : { continuedImport: previousImport };
+}
+
+/**
+ * Derives the ID from the file's name and keys, so that two devices that import it before syncing end up with one
+ * import. For pasted text, or if that ID is taken, it's derived from `version` instead.
+ */
+function computeNewImportId(
+  { name, version }: ImportContext,
+  cards: readonly MatchedCard[],
+  imports: readonly DeckImport[],
+): string {
+  const fileChecksum = computeChecksum([name, ...cards.map(({ key }) => key)].join(' '));
+  return name === PASTED_IMPORT_NAME || imports.some(({ id }) => id === fileChecksum)
+    ? computeChecksum(version)
+    : fileChecksum;
+}
+
+function isWrittenByHand(key: string, { stored }: ExistingCards): boolean {
+  const writing = stored.get(key);
+  return writing !== undefined && findImportLabel(writing) === undefined;
+}
+
+/**
+ * Describes a card text that's missing from the file. Returns a list of one, or an empty list if the card text is
+ * deleted or has no content.
+ */
+function buildUnmatchedText(key: string, { stored, rows: cardRows }: ExistingCards): readonly UnmatchedText[] {
+  const writing = stored.get(key);
+  if (!hasWritingContent(writing)) return [];
+  const text = writingToCardText(writing);
+  const cardIds = listCardVariants(text).map((variant) => ownCardId(key, variant));
+  return [{ prompt: text.prompt, cards: cardIds.filter((cardId) => cardRows.get(cardId)?.isSuspended !== true) }];
+}
+
+interface PlanningContext {
+  readonly existing: ExistingCards;
+  /** The import label for any new card text. */
+  readonly label: string;
+  /** The keys of the card texts that belong to another import. */
+  readonly keysInOtherImports: ReadonlySet<string>;
+}
+
+/** Plans each card. Those that exceed the length limits get no plan, and their indexes are listed in `tooLong`. */
+function planTexts(
+  cards: readonly MatchedCard[],
+  pairs: readonly RewordedPair[],
+  context: PlanningContext,
+  onProgress: ReportProgress,
+): Pick<ImportPlan, 'texts' | 'tooLong'> {
+  const pairsByIndex = new Map(pairs.map((pair) => [pair.index, pair]));
+  const texts: PlannedText[] = [];
+  const tooLong: number[] = [];
+  for (const [position, matchedCard] of cards.entries()) {
+    onProgress(position / cards.length);
+    const pair = pairsByIndex.get(matchedCard.index);
+    const plannedText = pair ? planPair(matchedCard, pair, context) : planMatch(matchedCard, context);
+    if (plannedText) texts.push(plannedText);
+    else tooLong.push(matchedCard.index);
+  }
+  return { texts, tooLong };
+}
+
+/** Plans a row against the card text with its key. Returns `null` if the text is too long. */
+function planMatch(
+  matchedCard: MatchedCard,
+  { existing, label, keysInOtherImports }: PlanningContext,
+  isPaired = false,
+): PlannedText | null {
+  const { key, card, foundBy, keyIfNew } = matchedCard;
+  const isShared = foundBy !== 'id' && keysInOtherImports.has(key);
+  const text = isShared ? buildSharedText(matchedCard, existing) : card.text;
+  const plannedText = planText({ ...matchedCard, card: { ...card, text } }, existing, label, isPaired);
+  return plannedText && keyIfNew !== undefined ? { ...plannedText, pair: { row: keyIfNew } } : plannedText;
+}
+
+/**
+ * Returns the text to import for a card that's shared with another import. If the row was matched by content and the
+ * last import was Markdown, we keep that Markdown so that its emphasis isn't lost. We don't if the row has an ID (as an
+ * Anki note does) or an image, because it may then contain more than the export that was imported before.
+ */
+function buildSharedText({ key, card, foundBy }: MatchedCard, existing: ExistingCards): CardText {
+  const text = keepTagsAndReversal(card.text, getLastImportedRow(existing.histories.get(key), key));
+  if (foundBy !== 'text' || card.hasId || card.lacksPictures || hasImages(text)) return text;
+  const lastText = getLastImportedText(key, existing);
+  return lastText.markup === 'markdown' ? { ...text, ...lastText } : text;
+}
+
+/**
+ * Plans a possible rewording both ways, so that the learner can choose: as an update of the paired card text, and as a
+ * separate card (`apart`). Returns `null` if the text is too long for either.
+ */
+function planPair(
+  matchedCard: MatchedCard,
+  { key, isDoubtful, isShared }: RewordedPair,
+  context: PlanningContext,
+): PlannedText | null {
+  const { index, card, keyIfNew = matchedCard.key } = matchedCard;
+  const pairedPlan = planMatch({ index, card, key }, context, true);
+  const unpairedPlan = planMatch(matchedCard, context);
+  if (pairedPlan === null || unpairedPlan === null) return null;
+  const { markup, prompt, answer } = card.text;
+  const rewording = {
+    last: getLastImportedText(key, context.existing),
+    now: { markup, prompt, answer },
+    isDoubtful,
+    isShared,
+    apart: unpairedPlan,
+    unmatched: isShared ? [] : buildUnmatchedText(key, context.existing),
+  };
+  return { ...pairedPlan, pair: { row: keyIfNew, rewording } };
+}

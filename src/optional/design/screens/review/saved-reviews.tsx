@@ -1,0 +1,77 @@
+import { useState } from 'preact/hooks';
+import type { Question } from '#content/track.ts';
+import { hasWritingConflict, getFieldText, type WritingRow } from '#study/progress/writing/writing.ts';
+import { formatSystemName } from '#study/progress/writing/design-review-fields.ts';
+import { summariseDesignReview } from '#optional/design/services/review-summary.ts';
+import { formatRiskCount } from '#optional/design/services/review-text.ts';
+import { ConfirmDialog, type Confirmation } from '#view/features/writing/confirm-dialog.tsx';
+import { Button } from '#view/ui/controls/button.tsx';
+import { ProgressRing } from '#view/ui/drawing/progress-ring.tsx';
+import { EmptyState } from '#view/ui/layout/empty-state.tsx';
+import { Footer } from '#view/ui/layout/footer.tsx';
+import { IconButton } from '#view/ui/controls/icon-button.tsx';
+import { announce } from '#view/ui/layout/live-region.tsx';
+import { Sheet } from '#view/ui/layout/sheet.tsx';
+import type { DesignReviewModel } from './design-review-model.ts';
+import styles from './design-review-screen.module.css';
+
+interface SavedReviewsProps {
+  /** Most recently edited first. */
+  readonly reviews: readonly WritingRow[];
+  readonly model: DesignReviewModel;
+  readonly questions: readonly Question[];
+}
+
+const getReviewName = (review: WritingRow): string => formatSystemName(getFieldText(review, 'system'));
+
+export function SavedReviews({ reviews, model, questions }: SavedReviewsProps) {
+  const [confirmation, setConfirmation] = useState<Confirmation | null>(null);
+  const remove = async (review: WritingRow): Promise<void> => {
+    if (!(await model.remove(review))) return;
+    announce(`Deleted ${getReviewName(review)}.`);
+    // The button that opened the dialog was removed along with its row, so focus the heading instead.
+    document.querySelector<HTMLElement>('main h2[tabindex]')?.focus();
+  };
+  const askToRemove = (review: WritingRow): void =>
+    setConfirmation({
+      title: `Delete ${getReviewName(review)}?`,
+      text: 'This deletes the review and its answers, here and on your other devices.',
+      action: 'Delete',
+      onConfirm: () => void remove(review),
+    });
+  return (
+    <>
+      <h2 class={styles.listTitle} tabIndex={-1}>
+        Your design reviews
+      </h2>
+      {reviews.length === 0 ? (
+        <EmptyState title="No reviews yet">
+          Pick a system you run or have to approve, and work through the course’s questions.
+        </EmptyState>
+      ) : (
+        <Sheet tone="list">
+          {reviews.map((review) => (
+            <div key={review.key} class={styles.kept}>
+              <ProgressRing nodes={questions.map(({ id }) => ({ isLit: getFieldText(review, id).trim() !== '' }))} />
+              <button type="button" data-print="yes" onClick={() => model.open(review)}>
+                <span>{getReviewName(review)}</span>
+                <span class="quiet">
+                  {questions.filter(({ id }) => getFieldText(review, id).trim()).length} of {questions.length} answered
+                  · {formatRiskCount(summariseDesignReview(review, questions))}
+                  {hasWritingConflict(review) && ' · has conflicting versions'}
+                </span>
+              </button>
+              <IconButton icon="cross" label={`Delete ${getReviewName(review)}`} onClick={() => askToRemove(review)} />
+            </div>
+          ))}
+        </Sheet>
+      )}
+      <Footer>
+        <Button variant="go" onClick={model.startNewReview}>
+          New review
+        </Button>
+      </Footer>
+      <ConfirmDialog confirmation={confirmation} onClose={() => setConfirmation(null)} />
+    </>
+  );
+}

@@ -1,0 +1,94 @@
+import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
+import type { WhatIf } from '#content/simulations/what-if.ts';
+import { useUrlSync } from '#view/features/page/use-url-sync.ts';
+import { protocolCatalog } from '#simulation/protocols/catalog.ts';
+import { useServices } from '#device/services/services.ts';
+import { useMediaQuery } from '#view/ui/layout/use-media-query.ts';
+import { LabWorkspace } from './workspace.tsx';
+import { readInitialRun, useSaveRunOnLeave } from './saved-run.ts';
+import { createLabModel, type LabModel } from './lab-model.ts';
+import { ProtocolDialog } from './protocol-dialog.tsx';
+import { parseLabFragment } from './settings-link.ts';
+import { getLabGuide } from '#optional/lab/rules/guides/guides.ts';
+import { serialiseLabSettings } from '#optional/lab/rules/settings-params.ts';
+
+interface LabProps {
+  /** Gives the page the name of the protocol on the board. */
+  readonly onProtocolNameChange: (name: string | undefined) => void;
+  /** Whether the protocol dialog is open. Its button is in the page's header. */
+  readonly isProtocolDialogOpen: boolean;
+  /** Called when the protocol dialog closes, whether or not a protocol was chosen. */
+  readonly onCloseProtocolDialog: () => void;
+}
+
+/** Loads all the protocols, and then renders the lab. */
+export function Lab({ onProtocolNameChange, isProtocolDialogOpen, onCloseProtocolDialog }: LabProps) {
+  const { content, navigation } = useServices();
+  const [loadedLab, setLoadedLab] = useState<{ readonly model: LabModel; readonly whatIfs: readonly WhatIf[] } | null>(
+    null,
+  );
+  const [isUnavailable, setUnavailable] = useState(false);
+  const hasMotion = !useMediaQuery('(prefers-reduced-motion: reduce)');
+  useEffect(() => {
+    const load = async () => {
+      const [entries, { whatIfs }] = await Promise.all([
+        Promise.all(Object.values(protocolCatalog).map((loadEntry) => loadEntry())),
+        content.whatIfs(),
+      ]);
+      const { settings: linkedSettings, ownRunSettings } = readInitialRun(navigation);
+      const model = createLabModel(entries, linkedSettings);
+      const linkedWhatIf = whatIfs.find(({ id }) => id === linkedSettings?.ask);
+      if (linkedWhatIf) model.ask(linkedWhatIf);
+      if (ownRunSettings) model.ownRunSettings.value = ownRunSettings;
+      // Only the introduction plays automatically. Someone who follows a link wants to see the moment that it leads to.
+      if (linkedSettings === undefined && hasMotion) model.play();
+      setLoadedLab({ model, whatIfs });
+    };
+    load().catch(() => setUnavailable(true));
+  }, []);
+  useSettingsInUrl(loadedLab?.model, loadedLab?.whatIfs ?? []);
+  useSaveRunOnLeave(loadedLab?.model);
+  const protocolName = loadedLab ? formatProtocolName(loadedLab.model) : undefined;
+  useEffect(() => onProtocolNameChange(protocolName), [protocolName]);
+  if (isUnavailable) {
+    return <p>The protocols haven’t been downloaded to this device yet. Connect to the internet and reload.</p>;
+  }
+  return (
+    loadedLab && (
+      <>
+        <LabWorkspace {...loadedLab} hasMotion={hasMotion} />
+        {isProtocolDialogOpen && <ProtocolDialog model={loadedLab.model} onClose={onCloseProtocolDialog} />}
+      </>
+    )
+  );
+}
+
+/**
+ * Returns the protocol's name with its enabled switches, as in "Raft + Pre-Vote", because the board doesn't show those.
+ */
+function formatProtocolName({ entries, settings }: LabModel): string {
+  const { protocol, options } = settings.value;
+  const entry = entries.find(({ id }) => id === protocol);
+  const enabledOptions = Object.keys(getLabGuide(protocol).switches ?? {}).filter(
+    (option) => options?.[option] === true,
+  );
+  if (entry === undefined) return 'Choose one';
+  return [entry.name, ...enabledOptions.map((option) => entry.optionFields?.[option]?.label)].join(' + ');
+}
+
+/**
+ * Keeps the settings in the URL's fragment, so that Back and bookmarks restore them. Also pauses the run on unmount.
+ */
+function useSettingsInUrl(model: LabModel | undefined, whatIfs: readonly WhatIf[]): void {
+  useUrlSync({
+    fragment: model?.urlFragment.value,
+    onChange: ({ fragment }) => {
+      const linkedSettings = parseLabFragment(fragment);
+      if (!model || !linkedSettings || serialiseLabSettings(linkedSettings) === model.urlFragment.peek()) return;
+      const linkedWhatIf = whatIfs.find(({ id }) => id === linkedSettings.ask);
+      if (linkedWhatIf) model.ask(linkedWhatIf);
+      else model.startRun(linkedSettings);
+    },
+  });
+  useLayoutEffect(() => () => model?.pause(), [model]);
+}

@@ -1,0 +1,141 @@
+import { findFactValue, getNodeRole, getNodeSummary } from '#optional/lab/rules/guides/guide.ts';
+import type { LabMoment } from '#optional/lab/rules/moment.ts';
+import type { FactColumn, NodeSummary } from '#simulation/simulator/node-summary.ts';
+import { getTermHue } from '#content/figures/term-hues.ts';
+import styles from './pictures.module.css';
+
+/**
+ * A node's row is a list of cells, such as its log. Only this many of the newest cells are shown, with the newest last.
+ */
+const MAX_CELLS = 7;
+const MAX_CELLS_BESIDE_FACTS = 3;
+
+/**
+ * Shows the data that each node holds. If `showsReplicas` is set, the nodes are shown in a table with a column per
+ * fact, and those in the same state share a colour. Otherwise, the nodes hold different kinds of data, so each
+ * gets its own line.
+ */
+export function HoldingsPicture({
+  moment,
+  showsReplicas,
+}: {
+  readonly moment: LabMoment;
+  readonly showsReplicas: boolean;
+}) {
+  const { setUp, world } = moment;
+  const { config, names, order, clients, guide } = setUp;
+  const nodes = order
+    .filter((node) => !showsReplicas || !clients.includes(node))
+    .map((node) => ({ node, summary: getNodeSummary(config, world, node) }));
+  if (!showsReplicas) {
+    return (
+      <dl class={styles.holdings}>
+        {nodes.map(({ node, summary }) => (
+          <div key={node}>
+            <dt>{names[node]}</dt>
+            <dd>
+              {summary.facts?.map(({ name, value }) => (
+                <span key={name}>
+                  {name}{' '}
+                  <b key={value} class={styles.value}>
+                    {value}
+                  </b>{' '}
+                </span>
+              ))}
+              {summary.row && (
+                <span>
+                  {summary.row.name} <Cells summary={summary} isShort />
+                </span>
+              )}
+              {!summary.row && !summary.facts?.length && (
+                <span>{getNodeRole(config, world, node) ?? 'holds nothing'}</span>
+              )}
+            </dd>
+          </div>
+        ))}
+      </dl>
+    );
+  }
+  const headings = guide.columns ?? {};
+  const columns = Object.keys(headings) as FactColumn[];
+  const cellsHeading = nodes.find(({ summary }) => summary.row)?.summary.row?.name;
+  const states = nodes.map(({ summary }) =>
+    JSON.stringify([columns.map((column) => findFactValue(summary, column)), summary.row?.cells]),
+  );
+  const distinctStates = [...new Set(states)];
+  return (
+    <>
+      <table
+        class={styles.replicas}
+        aria-label="The replicas"
+        data-pair={nodes.length < 3}
+        style={{ '--rows': nodes.length }}
+      >
+        <thead>
+          <tr>
+            <th scope="col">
+              <span class="hidden-text">Replica</span>
+            </th>
+            {[...Object.values(headings), ...(cellsHeading ? [cellsHeading] : [])].map((name) => (
+              <th key={name} scope="col">
+                {name}
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {nodes.map(({ node, summary }, index) => (
+            // The offset of 3 starts the cycle of colours at indigo.
+            <tr key={node} data-hue={getTermHue(3 + distinctStates.indexOf(states[index] ?? ''))}>
+              <th scope="row">{names[node]}</th>
+              {columns.map((column) => {
+                const value = findFactValue(summary, column);
+                return (
+                  <td key={column}>
+                    {value === undefined ? (
+                      '–'
+                    ) : (
+                      <b key={value} class={styles.value}>
+                        {value}
+                      </b>
+                    )}
+                  </td>
+                );
+              })}
+              {cellsHeading && (
+                <td>
+                  <Cells summary={summary} />
+                </td>
+              )}
+            </tr>
+          ))}
+        </tbody>
+      </table>
+      {nodes.length > 1 && (
+        <p class={styles.legend}>
+          {distinctStates.length === 1
+            ? 'They’re all in the same state.'
+            : `They’re in ${distinctStates.length} different states.`}
+        </p>
+      )}
+    </>
+  );
+}
+
+function Cells({ summary: { row }, isShort = false }: { readonly summary: NodeSummary; readonly isShort?: boolean }) {
+  const cells = row?.cells ?? [];
+  if (cells.length === 0) return <>none</>;
+  const maxCells = isShort ? MAX_CELLS_BESIDE_FACTS : MAX_CELLS;
+  return (
+    <>
+      {cells.length > maxCells && `${cells.length - maxCells} earlier, then `}
+      {cells.slice(-maxCells).map(({ text, tag, mark }, index) => (
+        <b key={`${index} ${text} ${tag}`} class={styles.value} data-mark={mark}>
+          {text}
+          {tag !== undefined && <small> {tag}</small>}
+          <span class="hidden-text">{mark ? `, ${mark}; ` : '; '}</span>
+        </b>
+      ))}
+    </>
+  );
+}

@@ -1,0 +1,142 @@
+import { useId, useState } from 'preact/hooks';
+import type { WritingEdit } from '#study/progress/log/event.ts';
+import { MAX_IDENTIFIER_CHARACTERS } from '#study/progress/log/log-limits.ts';
+import { buildDeleteEdit, buildWritingEdit, buildTextsWrittenEvents } from '#study/progress/writing/writing-edits.ts';
+import { hasWritingContent, getFieldText, type WritingRow } from '#study/progress/writing/writing.ts';
+import { createVersionId } from '#device/services/study/version-id.ts';
+import type { StorageError } from '#device/services/study/progress-service.ts';
+import type { Services } from '#device/services/services.ts';
+import { loadAndWatch, createModelState, useScreenModel } from '#view/features/page/screen-model.ts';
+import { StorageNotice } from '#view/features/saving/storage-notice.tsx';
+import { createWriteQueue } from '#device/services/journal/write-queue.ts';
+import { LengthNotice } from '#view/features/writing/length-notice.tsx';
+import { ConfirmDialog, type Confirmation } from '#view/features/writing/confirm-dialog.tsx';
+import { ConflictResolver } from '#view/features/writing/conflict-resolver.tsx';
+import { checkTextLength } from '#view/features/writing/text-length.ts';
+import { serialiseLabSettings } from '#optional/lab/rules/settings-params.ts';
+import { Button } from '#view/ui/controls/button.tsx';
+import { IconButton } from '#view/ui/controls/icon-button.tsx';
+import { announce } from '#view/ui/layout/live-region.tsx';
+import type { LabModel } from './lab-model.ts';
+import styles from './lab-fields.module.css';
+import { labHref, parseLabFragment } from './settings-link.ts';
+
+/**
+ * Each saved configuration is stored as a writing (a versioned record of text that the learner typed). The row's key is
+ * the configuration's name, and its only field, `link`, holds the settings as a URL fragment.
+ */
+function createSavedConfigsModel(services: Services) {
+  const { state, set } = createModelState({ rows: [] as readonly WritingRow[], error: null as StorageError | null });
+  const queue = createWriteQueue(services, (error) => set({ error }));
+  const load = async () => {
+    const rows = await services.progress.rows('labSetUp');
+    if (rows.ok) set({ rows: rows.value.toSorted((a, b) => a.key.localeCompare(b.key)) });
+  };
+  /** Resolves to whether the edit was saved. A `null` edit means that nothing changed, which counts as saved. */
+  const write = async (edit: WritingEdit | null) =>
+    edit === null || queue.write(buildTextsWrittenEvents('labSetUp', [edit], createVersionId(services)));
+  return {
+    state,
+    watch: () => loadAndWatch(services.progress, load, ['labSetUp']),
+    /** Replaces any configuration with the same name. */
+    save: (name: string, link: string) =>
+      write(
+        buildWritingEdit(
+          name,
+          state.value.rows.find(({ key }) => key === name),
+          { link },
+        ),
+      ),
+    remove: (row: WritingRow) => write(buildDeleteEdit(row)),
+    retry: queue.flush,
+  };
+}
+
+/** A form that saves the lab's current settings under a name, and a list of the configurations saved so far. */
+export function SavedLabConfigs({ model }: { readonly model: LabModel }) {
+  const savedConfigs = useScreenModel(createSavedConfigsModel);
+  const { rows, error } = savedConfigs.state.value;
+  const [name, setName] = useState('');
+  const [confirmation, setConfirmation] = useState<Confirmation | null>(null);
+  const nameFieldId = useId();
+  const canSave = name.trim() !== '' && checkTextLength(name.trim(), MAX_IDENTIFIER_CHARACTERS) === null;
+  const save = async () => {
+    setName('');
+    if (await savedConfigs.save(name.trim(), serialiseLabSettings(model.settings.peek()))) {
+      announce(`Saved “${name.trim()}”.`);
+    }
+  };
+  const saveOrAsk = (): void => {
+    if (!hasWritingContent(rows.find(({ key }) => key === name.trim()))) return void save();
+    setConfirmation({
+      title: `Replace “${name.trim()}”?`,
+      text: 'You already have a configuration with this name. To keep both, cancel and choose another name.',
+      action: 'Replace',
+      onConfirm: () => void save(),
+    });
+  };
+  const remove = async (row: WritingRow) => {
+    if (!(await savedConfigs.remove(row))) return;
+    announce(`Deleted “${row.key}”.`);
+    // The button that opened the dialog was removed along with its row.
+    document.getElementById(nameFieldId)?.focus();
+  };
+  const askToRemove = (row: WritingRow): void =>
+    setConfirmation({
+      title: `Delete “${row.key}”?`,
+      text: 'This deletes the saved configuration, here and on your other devices.',
+      action: 'Delete',
+      onConfirm: () => void remove(row),
+    });
+  return (
+    <>
+      <form
+        class={styles.save}
+        onSubmit={(event) => {
+          event.preventDefault();
+          if (canSave) saveOrAsk();
+        }}
+      >
+        <div class={styles.field}>
+          <label class={styles.label} for={nameFieldId}>
+            Configuration name
+          </label>
+          <input
+            id={nameFieldId}
+            class={styles.number}
+            type="text"
+            value={name}
+            autoComplete="off"
+            onInput={(event) => setName(event.currentTarget.value)}
+          />
+        </div>
+        <Button type="submit" isDisabled={!canSave}>
+          Save
+        </Button>
+      </form>
+      <LengthNotice text={name.trim()} limit={MAX_IDENTIFIER_CHARACTERS} />
+      <StorageNotice error={error} onRetry={() => void savedConfigs.retry()} />
+      <ul class={styles.faults} aria-label="Saved configurations">
+        {rows.filter(hasWritingContent).map((row) => (
+          <li key={row.key}>
+            <a
+              href={labHref(getFieldText(row, 'link'))}
+              onClick={(event) => {
+                event.preventDefault();
+                const settings = parseLabFragment(getFieldText(row, 'link'));
+                if (settings) model.startRun(settings);
+              }}
+            >
+              {row.key}
+            </a>
+            <IconButton icon="cross" label={`Delete “${row.key}”`} onClick={() => askToRemove(row)} />
+          </li>
+        ))}
+      </ul>
+      {rows.map((row) => (
+        <ConflictResolver key={row.key} kind="labSetUp" row={row} labels={{ link: `“${row.key}”` }} />
+      ))}
+      <ConfirmDialog confirmation={confirmation} onClose={() => setConfirmation(null)} />
+    </>
+  );
+}

@@ -1,0 +1,92 @@
+import { useState } from 'preact/hooks';
+import type { Screen } from '#view/features/page/screen.ts';
+import { PageSection, ProgressTabPage } from '#view/features/page/progress-tab-page.tsx';
+import { useSync } from './use-sync.ts';
+import { ConflictList } from '#view/features/writing/conflict-list.tsx';
+import { Notice } from '#view/ui/layout/notice.tsx';
+import { Sheet } from '#view/ui/layout/sheet.tsx';
+import { moveFocus } from '#view/ui/layout/focus.ts';
+import { Banner } from '#view/ui/drawing/banner.tsx';
+import { DrawingView } from '#view/ui/drawing/drawing-view.tsx';
+import { syncDrawing } from './sync-drawing.ts';
+import { SyncCodeSection } from './sync-code-section.tsx';
+import { ConnectionSection } from './connection-section.tsx';
+import { JoinForm } from './join-form.tsx';
+import { href } from '#device/services/browser/navigation-service.ts';
+import { AccessForm } from './access-form.tsx';
+import { SyncStatusSection } from './sync-status-section.tsx';
+
+export const syncScreen: Screen<null> = {
+  load: async () => null,
+  title: () => 'Sync',
+  View: SyncView,
+};
+
+/** Lets the learner set up or join sync, and shows its status once it's on. */
+function SyncView() {
+  const sync = useSync();
+  // The pressed button disappears after connecting or disconnecting, so the content that replaces it takes the focus.
+  const [lastAction, setLastAction] = useState<'connected' | 'disconnected' | null>(null);
+  const onConnected = () => setLastAction('connected');
+  if (sync === null) return <ProgressTabPage title="Sync" notice={null} children={null} />;
+  if (!isSecureContext) {
+    const message =
+      'Sync needs this site to be served over HTTPS, because browsers only offer encryption on secure sites.';
+    return <ProgressTabPage title="Sync" notice={<Notice tone="bad">{message}</Notice>} children={null} />;
+  }
+  const { pairing } = sync.state.value;
+  if (pairing !== null) {
+    return (
+      <ProgressTabPage title="Sync" notice={null}>
+        <div class="stack" key="status">
+          <SyncStatusSection sync={sync} access={pairing.access} wasJustEnabled={lastAction === 'connected'} />
+          <ConflictList />
+          <SyncCodeSection sync={sync} pairing={pairing} />
+        </div>
+        <div class="stack" key="connection">
+          <ConnectionSection sync={sync} pairing={pairing} onDisconnected={() => setLastAction('disconnected')} />
+        </div>
+      </ProgressTabPage>
+    );
+  }
+  const introduction = (
+    <p tabIndex={-1} key={lastAction} ref={lastAction === 'disconnected' ? focusOnMount : null}>
+      {lastAction === 'disconnected'
+        ? 'Sync is off on this device. Your progress is still here, and whatever was synced is still in the storage.'
+        : 'Sync keeps your phone and your laptop up to date, using storage you already have. Your progress is encrypted before it leaves this device.'}{' '}
+      Join with a code, or <a href="#first-device">set up the first device</a>. To move your progress without setting
+      anything up, <a href={href('/you/settings/#backup')}>use a backup</a>.
+    </p>
+  );
+  return (
+    <ProgressTabPage
+      title="Sync"
+      notice={
+        <>
+          <Banner>
+            <DrawingView drawing={syncDrawing} />
+          </Banner>
+          {introduction}
+        </>
+      }
+    >
+      <div class="stack">
+        <PageSection title="Join with a code">
+          <Sheet>
+            <p>If another device already syncs, show its code under Settings, Sync. A saved code works too.</p>
+            <JoinForm sync={sync} onConnected={onConnected} />
+          </Sheet>
+        </PageSection>
+      </div>
+      <div class="stack">
+        <PageSection title="Set up the first device" id="first-device">
+          <Sheet>
+            <AccessForm sync={sync} onConnected={onConnected} />
+          </Sheet>
+        </PageSection>
+      </div>
+    </ProgressTabPage>
+  );
+}
+
+const focusOnMount = (element: HTMLElement | null): void => moveFocus(element, { scrolls: true });

@@ -1,0 +1,127 @@
+/**
+ * A sync remote in a Git repository on GitHub or Gitea. Files are listed with the trees API, because the contents API
+ * stops at 1,000 files. They're read with the blobs API, because the contents API returns nothing for files over 1 MB.
+ */
+import * as z from 'zod/mini';
+import { failed, ok } from '#base/result.ts';
+import { fromBase64, toBase64 } from '#device/storage/base64.ts';
+import { type HttpRequest, parseResponseJson, type SyncNetwork, sendRequest } from './http.ts';
+import { MAX_REMOTE_FILES } from './sync-limits.ts';
+import { getRemoteUrl, type RemoteAccess } from './pairing.ts';
+import { classifyErrorResponse } from './error-responses.ts';
+import { type RemoteResult, REMOTE_FOLDER, type Remote, type RemoteError, type RemoteFile } from './remote.ts';
+
+const repositorySchema = z.object({ private: z.boolean(), default_branch: z.string(), empty: z.optional(z.boolean()) });
+const treeSchema = z.object({
+  tree: z.nullable(
+    z.array(z.object({ path: z.string(), type: z.string(), sha: z.string(), size: z.optional(z.number()) })),
+  ),
+  truncated: z.boolean(),
+  /** The number of entries across all pages. Only Gitea paginates trees. */
+  total_count: z.optional(z.number()),
+});
+const blobSchema = z.object({ content: z.string() });
+const writeResponseSchema = z.object({ content: z.object({ sha: z.string() }) });
+
+/** GitHub asks for a second between writes, which also keeps us under its limit of 80 a minute. */
+const GITHUB_WRITE_DELAY_MS = 1000;
+/**
+ * GitHub recommends at most 1 MB per file and six pushes a minute. The delay leaves room for the log's upload, and for
+ * the next sync's first bundle, which isn't delayed.
+ */
+const GITHUB_BUNDLE_LIMITS = { bytes: 1_000_000, gapMs: 15_000 };
+
+export function openRepository(
+  access: Extract<RemoteAccess, { kind: 'github' | 'gitea' }>,
+  network: SyncNetwork,
+): Remote {
+  const isGitHub = access.kind === 'github';
+  let hasWritten = false;
+
+  /** Sends an authenticated API request, which is a GET by default, and validates the response against `schema`. */
+  async function ask<Value>(
+    path: string,
+    schema: z.ZodMiniType<Value>,
+    request?: Omit<HttpRequest, 'headers'>,
+  ): Promise<RemoteResult<Value>> {
+    // `X-GitHub-Api-Version` is omitted, because it has been known to fail GitHub's own CORS check.
+    const headers = {
+      authorization: `Bearer ${access.token}`,
+      accept: isGitHub ? 'application/vnd.github+json' : 'application/json',
+      ...(request && { 'content-type': 'application/json' }),
+    };
+    const response = await sendRequest(network, getRemoteUrl(access) + path, { method: 'GET', ...request, headers });
+    if (!response.ok) return response;
+    if (response.value.status >= 400) return failed(classifyErrorResponse(response.value, access, network.nowMs()));
+    const parseResult = schema.safeParse(parseResponseJson(response.value));
+    return parseResult.success ? ok(parseResult.data) : failed({ kind: 'unexpected', status: response.value.status });
+  }
+
+  async function listFilesAt(ref: string): Promise<RemoteResult<readonly RemoteFile[]>> {
+    const files: RemoteFile[] = [];
+    for (let page = 1, entryCount = 0; ; page++) {
+      const pageParams = isGitHub ? '' : `&per_page=1000&page=${page}`;
+      const treeResult = await ask(`/git/trees/${encodeURIComponent(ref)}?recursive=true${pageParams}`, treeSchema);
+      if (!treeResult.ok) return treeResult;
+      const { truncated, total_count: totalCount } = treeResult.value;
+      const entries = treeResult.value.tree ?? [];
+      entryCount += entries.length;
+      for (const { path, type, sha, size = 0 } of entries) {
+        const name = path.slice(REMOTE_FOLDER.length);
+        if (type === 'blob' && path === REMOTE_FOLDER + name && !name.includes('/')) {
+          files.push({ name, version: sha, bytes: size });
+        }
+      }
+      // GitHub doesn't paginate trees, so its truncated listing can't be completed.
+      if (entryCount > MAX_REMOTE_FILES || (truncated && totalCount === undefined)) {
+        return failed({ kind: 'too-large' });
+      }
+      if (entryCount >= (totalCount ?? 0) || entries.length === 0) return ok(files);
+    }
+  }
+
+  return {
+    isSerial: isGitHub,
+    // A self-hosted GitHub may be behind a proxy.
+    errorsHaveCorsHeaders: new URL(getRemoteUrl(access)).host === 'api.github.com',
+    ...(isGitHub && { bundleLimits: GITHUB_BUNDLE_LIMITS }),
+    check: async () => {
+      const repository = await ask('', repositorySchema);
+      if (!repository.ok) return repository;
+      return repository.value.private ? ok(undefined) : failed({ kind: 'public-repository' });
+    },
+    list: async () => {
+      const headListResult = await listFilesAt('HEAD');
+      if (headListResult.ok || !mayMeanEmptyRepository(headListResult.error)) return headListResult;
+      // A repository without commits has no tree, so we have to distinguish it from one that doesn't exist.
+      const repository = await ask('', repositorySchema);
+      if (!repository.ok) return repository;
+      if (repository.value.empty === true) return ok([]);
+      const branchListResult = await listFilesAt(repository.value.default_branch);
+      return !branchListResult.ok && mayMeanEmptyRepository(branchListResult.error) ? ok([]) : branchListResult;
+    },
+    read: async ({ version }) => {
+      const blobResult = await ask(`/git/blobs/${encodeURIComponent(version)}`, blobSchema);
+      if (!blobResult.ok) return blobResult;
+      const content = fromBase64(blobResult.value.content);
+      return content === null ? failed({ kind: 'unexpected', status: 200 }) : ok({ content, version });
+    },
+    write: async (name, content, replacedVersion) => {
+      if (isGitHub && hasWritten) await network.wait(GITHUB_WRITE_DELAY_MS);
+      hasWritten = true;
+      const body = JSON.stringify({ message: 'Sync', content: toBase64(content), sha: replacedVersion ?? undefined });
+      // Gitea creates a file with POST and updates it with PUT. GitHub uses PUT for both.
+      const method = isGitHub || replacedVersion !== null ? 'PUT' : 'POST';
+      const writeResult = await ask(`/contents/${REMOTE_FOLDER}${name}`, writeResponseSchema, { method, body });
+      if (writeResult.ok) return ok(writeResult.value.content.sha);
+      // Listing succeeded, so the repository exists. GitHub responds with 404 if the token is read-only.
+      return writeResult.error.kind === 'not-found' ? failed({ ...writeResult.error, kind: 'forbidden' }) : writeResult;
+    },
+  };
+}
+
+/**
+ * When asked for an empty repository's tree, GitHub responds with 409, and Gitea with 400 or 404. We accept 422 too.
+ */
+const mayMeanEmptyRepository = (error: RemoteError): boolean =>
+  error.kind === 'not-found' || ('status' in error && [400, 409, 422].includes(error.status));

@@ -1,9 +1,0 @@
-import type { LabSettings } from '#simulation/lab/lab-settings.ts';
-import { parseLabSettings } from '#simulation/lab/settings-params.ts';
-import { href } from '#device/services/device/navigation-service.ts';
-
-export const labHref = (fragment: string): string => href(`/lab/#${fragment}`);
-
-/** Parses the settings in a link's fragment. Returns `undefined` if it doesn't name a protocol. */
-export const parseLabFragment = (fragment: string): LabSettings | undefined =>
-  parseLabSettings(new URLSearchParams(fragment.replace(/^#/, '')));

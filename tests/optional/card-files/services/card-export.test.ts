@@ -1,0 +1,125 @@
+/** Follows an export from the learner's decks to a colleague's import. */
+import { strToU8, zipSync } from 'fflate';
+import { expect, test } from 'vitest';
+import { findPossibleAnkiFile } from '#study/progress/decks/anki-origin.ts';
+import { exportCards } from '#optional/card-files/services/card-export.ts';
+import { getOwnCardWritings, readCardList } from '#device/services/cards/card-list.ts';
+import { findExportDeckNames, importDeckId } from '#device/services/cards/decks.ts';
+import { openImportSource } from '#optional/card-files/services/import-source.ts';
+import { buildFileWithImages } from '#device/services/images/image-files.ts';
+import { createImportModel } from '#optional/card-files/screens/import-model.ts';
+import { fakeServices, type FakeServices } from '#tests/support/fake-services.tsx';
+import { stubImportWorker } from '#tests/support/import-worker.ts';
+import { importCards, incomingCard, numberedCards, readCardLines } from '#tests/support/own-cards.ts';
+import { unwrapError, unwrapValue } from '#tests/support/stores.ts';
+
+const mixedCards = [
+  incomingCard({ prompt: 'Owl?', answer: 'Hoots', tags: ['night'] }),
+  incomingCard({ prompt: 'Gull', answer: 'Mouette', isReversed: true }),
+  incomingCard({ prompt: '{{c1::Wrens}} are {{c2::small}}' }),
+];
+
+/** Imports the cards on a new device, and exports them again. */
+async function exportDeck(fileName: string, cards = mixedCards) {
+  const services = fakeServices();
+  await importCards(services, cards, 'mine', fileName);
+  const list = await unwrapValue(readCardList(services));
+  const ownCards = list.own.map(({ card }) => card);
+  const { name, buildFiles } = exportCards(ownCards, list.collection.rows, findExportDeckNames(list, ''));
+  const saved = await unwrapValue(buildFileWithImages(services.images, [], name, buildFiles));
+  const unzipped = buildFiles(new Map()).map((file) => new File([file.text], file.name));
+  return { services, file: new File([saved.content], saved.name), unzipped };
+}
+
+async function importFiles(services: FakeServices, files: readonly File[]) {
+  stubImportWorker(services);
+  const model = createImportModel(services);
+  await model.open(files);
+  const step = model.step.value;
+  if (step.kind !== 'preview') throw new Error(model.error.value?.message);
+  expect([step.preview.remarks, step.preview.plan.doubt]).toEqual([[], undefined]);
+  await model.apply(step, step.preview.plan);
+}
+
+async function describeDecks(services: FakeServices) {
+  const { own, importedDecks } = await unwrapValue(readCardList(services));
+  const cardIds = own.map(({ card }) => card.id).toSorted();
+  return { cardIds, names: importedDecks.map(({ name }) => name).toSorted(), lines: await readCardLines(services) };
+}
+
+test('a deck with several note types is a ZIP file, which imports whole whether or not it’s been unzipped', async () => {
+  const { services, file, unzipped } = await exportDeck('vögel.csv');
+  expect(file.name).toBe('Vögel.zip');
+  for (const versions of [
+    [[file], unzipped],
+    [unzipped, [file]],
+  ]) {
+    const colleague = fakeServices();
+    for (const files of versions) {
+      await importFiles(colleague, files);
+      expect(await describeDecks(colleague)).toEqual(await describeDecks(services));
+    }
+  }
+});
+
+test('decks with one note type are single files, and a colleague gets each as its own deck without being asked', async () => {
+  const exports = [await exportDeck('gulls.csv', [mixedCards[1]!]), await exportDeck('wrens.csv', [mixedCards[2]!])];
+  expect(exports.map(({ file }) => file.name)).toEqual(['Gulls.txt', 'Wrens.txt']);
+  const colleague = fakeServices();
+  for (const { file } of exports) await importFiles(colleague, [file]);
+  expect(await describeDecks(colleague)).toMatchObject({ names: ['Gulls', 'Wrens'], cardIds: { length: 4 } });
+});
+
+test('files are only joined if they’re from one export and still have its headers', async () => {
+  const [birds, trees] = [(await exportDeck('birds.csv')).unzipped, (await exportDeck('trees.csv')).unzipped];
+  const resaved = new File([(await birds[1]!.text()).replaceAll('\t', ',').replaceAll('\n', ',,\n')], birds[1]!.name);
+  for (const files of [
+    [birds[0]!, trees[1]!],
+    [birds[0]!, resaved],
+  ]) {
+    expect(await unwrapError(openImportSource(files))).toBe('severalFiles');
+    const entries = await Promise.all(files.map(async (file) => [file.name, strToU8(await file.text())]));
+    const zip = new File([new Uint8Array(zipSync(Object.fromEntries(entries)))], 'both.zip');
+    expect(await unwrapError(openImportSource([zip]))).toBe('severalDecks');
+  }
+});
+
+test('an export by release 8318d0c6 still imports, by itself or in its ZIP file', async () => {
+  const text = [
+    '#separator:tab\n#html:true\n#notetype column:6\n#guid column:1\n#deck column:2\n#tags column:5',
+    'quorum-own.a\tQuorum\tGull\tMouette\tquorum::suspended\tBasic (and reversed card)',
+    'quorum-own.b\tQuorum\t{{c1::Wrens}} sing\t\t\tCloze\n',
+  ].join('\n');
+  const zip = new Uint8Array(zipSync({ 'quorum-cards.txt': strToU8(text) }));
+  for (const file of [new File([text], 'quorum-cards.txt'), new File([zip], 'quorum-cards.zip')]) {
+    const colleague = fakeServices();
+    await importFiles(colleague, [file]);
+    expect(await describeDecks(colleague)).toEqual({
+      cardIds: ['own.a.back', 'own.a.front', 'own.b.1'],
+      names: ['Quorum cards'],
+      lines: ['Gull → Mouette', '{{c1::Wrens}} sing → '],
+    });
+  }
+});
+
+test('a card that two decks share is exported in the open one, or else in the older one', async () => {
+  const services = fakeServices();
+  await importCards(services, numberedCards(1), 'mine', 'older.csv');
+  const newer = await importCards(services, numberedCards(1), 'mine', 'newer.csv', '');
+  const list = await unwrapValue(readCardList(services));
+  const findName = (deckId: string) => findExportDeckNames(list, deckId).get(list.own[0]!.card.id);
+  expect([findName(importDeckId(newer.import)), findName('')]).toEqual(['Newer', 'Older']);
+});
+
+test.each([
+  [['birds.apkg'], 'birds.apkg'],
+  [['Selected Notes.txt'], 'Selected Notes.txt'],
+  [[`${'a'.repeat(70)}.apkg`], 'a'.repeat(60)],
+  [['birds.csv', 'birds.COLPKG'], 'birds.COLPKG'],
+  [['birds.csv', 'birds.md'], undefined],
+])('a card imported from %j may have come from Anki in %j', async (fileNames, expected) => {
+  const services = fakeServices();
+  for (const name of fileNames) await importCards(services, numberedCards(1), 'mine', name, '');
+  const { own, imports } = await unwrapValue(readCardList(services));
+  expect(getOwnCardWritings(own).map((writing) => findPossibleAnkiFile(writing, imports))).toEqual([expected]);
+});

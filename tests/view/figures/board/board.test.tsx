@@ -1,0 +1,263 @@
+// @vitest-environment happy-dom
+import { cleanup, createEvent, fireEvent, render, screen, within } from '@testing-library/preact';
+import { useMemo, useState } from 'preact/hooks';
+import { expect, test, vi } from 'vitest';
+import { startPlay, playMove } from '#simulation/puzzles/play.ts';
+import { listBoardMoves } from '#simulation/puzzles/board-moves.ts';
+import { buildReplayBoard } from '#view/figures/game-replay/replay-board.ts';
+import { Board } from '#view/figures/board/board.tsx';
+import { buildScenery, buildGameScenery } from '#view/figures/board/scenery.ts';
+import type { PuzzleSystem } from '#content/puzzles/puzzle-system.ts';
+import { latencyMapGame } from '#simulation/puzzles/games/latency-map-game.ts';
+import { lastState } from '#simulation/simulator/replay.ts';
+import type { BoardNode, BoardState } from '#simulation/simulator/board.ts';
+import { createShopGame } from '#tests/simulation/puzzles/shop-game.ts';
+
+/** Renders a playable board with a customer and a shop. */
+function renderShopBoard(overrides: Partial<PuzzleSystem> = {}) {
+  const game = createShopGame(overrides);
+  const scenery = buildGameScenery(game, []);
+  const PlayableBoard = () => {
+    const [play, setPlay] = useState(() => startPlay(game.system));
+    const state = lastState(play.replay);
+    const board = useMemo(() => buildReplayBoard(game, play.replay), [play]);
+    return (
+      <Board
+        {...board}
+        scenery={scenery}
+        moves={listBoardMoves(game, state)}
+        onMove={(index) => setPlay(playMove(game.system, play, index))}
+      />
+    );
+  };
+  render(<PlayableBoard />);
+}
+
+/** Returns the props for a board that only displays a state, and has no moves. */
+const buildStaticProps = (state: BoardState) => ({ state, scenery: buildScenery([{ board: state }]) });
+/**
+ * Lists the inboxes. A chip stands for a message in flight, and tapping an inbox delivers the selected chip's message.
+ */
+const listInboxes = () => [...document.querySelectorAll<HTMLElement>('[data-inbox]')];
+const PAYMENT_CHIP_TEXT = 'pay 20, try 1, key k1 Customer → Shop';
+
+/**
+ * Lists the buttons on and beside the stage, which is the board's drawing area. They're only for tapping, so keyboards
+ * and screen readers can't reach them.
+ */
+const listBoardButtons = () => [...document.querySelectorAll<HTMLElement>('[aria-hidden=true] button')];
+const listButtonLabels = () => listBoardButtons().map(({ textContent }) => textContent);
+/** Clicks the first tap-only button whose text matches. A string is treated as a regular expression too. */
+function tap(name: string | RegExp): void {
+  const button = listBoardButtons().find(({ textContent }) => (textContent ?? '').match(name)?.[0]);
+  if (!button) throw new Error(`“${name}” is none of: ${listButtonLabels().join('; ')}`);
+  fireEvent.click(button);
+}
+
+const getMoveList = () => screen.getByRole('group', { name: 'Possible moves' });
+const listMoveButtons = () => within(getMoveList()).queryAllByRole('button');
+const listMoveSentences = () => listMoveButtons().map(({ firstChild }) => firstChild?.textContent);
+/** Clicks a move in the accessible "Possible moves" list. */
+const pressListedMove = (name: RegExp) => fireEvent.click(within(getMoveList()).getByRole('button', { name }));
+const PAYMENT_REQUEST_TEXT = 'Customer’s request to pay 20 (try 1)';
+
+/** Returns the data attributes of the element that animates a message's journey. */
+const getFlightData = () => document.querySelector<HTMLElement>('[data-flight]')?.dataset;
+
+test('one tap makes a machine’s only move, and one tap delivers a message with an animation', () => {
+  renderShopBoard();
+  tap(/pays\s20/);
+  fireEvent.click(listInboxes()[0]!);
+  expect(screen.getByText(/^Shop is up: charged 20/)).toBeTruthy();
+  expect(listButtonLabels()).not.toContain(PAYMENT_CHIP_TEXT);
+  expect(getFlightData()).toMatchObject({ flight: 'arrives', label: 'pay 20, try 1, key k1' });
+});
+
+test('a message’s menu shows its full description, and a dropped message doesn’t arrive', () => {
+  renderShopBoard();
+  tap(/pays\s20/);
+  tap(PAYMENT_CHIP_TEXT);
+  expect(screen.getByText(`${PAYMENT_REQUEST_TEXT} is on its way to Shop.`)).toBeTruthy();
+  tap(/^Drop$/);
+  expect(listButtonLabels()).not.toContain('Drop');
+  expect(getFlightData()).toMatchObject({ flight: 'lost' });
+});
+
+test('the drop button lists the messages, or says that none can be dropped', () => {
+  renderShopBoard();
+  tap('Drop a message');
+  expect(screen.getByText('You can’t drop a message now.')).toBeTruthy();
+  tap(/pays/);
+  tap('Drop a message');
+  tap(/^Drop$/);
+  expect(getFlightData()).toMatchObject({ flight: 'lost' });
+});
+
+test('only the selected chip has inboxes, the newest chip is selected automatically, and a tap selects another', () => {
+  renderShopBoard({ broken: 'noIdempotencyKey' });
+  tap(/pays\s20/);
+  tap('request times out');
+  const getSelectedLabel = () => document.querySelector('[data-selected=true] b')?.textContent;
+  expect([getSelectedLabel(), listInboxes().length]).toEqual(['pay 20, try 2', 1]);
+  tap('pay 20, try 1');
+  expect([getSelectedLabel(), listInboxes().length]).toEqual(['pay 20, try 1', 1]);
+  fireEvent.click(listInboxes()[0]!);
+  expect([getSelectedLabel(), listInboxes().map(({ dataset }) => dataset['inbox'])]).toEqual([
+    'charged, try 1',
+    ['Customer'],
+  ]);
+});
+
+test('notes about facts that no node knows are shown below the stage', () => {
+  render(<Board {...buildStaticProps({ ...partitionedState, notes: ['x chosen by A and B'] })} />);
+  expect(screen.getByText('x chosen by A and B')).toBeTruthy();
+});
+
+test('a second tap on a chip closes its menu', () => {
+  renderShopBoard();
+  pressListedMove(/pays 20/);
+  tap(PAYMENT_CHIP_TEXT);
+  tap(PAYMENT_CHIP_TEXT);
+  expect(listButtonLabels()).not.toContain('Drop');
+});
+
+test('a message that cannot arrive says why', () => {
+  renderShopBoard({ budget: { crashes: 1, drops: 0 }, sheltered: [1], moves: ['request', 'deliver', 'crash'] });
+  pressListedMove(/pays 20/);
+  pressListedMove(/Shop crashes/);
+  tap(PAYMENT_CHIP_TEXT);
+  expect(screen.getByText(`${PAYMENT_REQUEST_TEXT} can’t arrive while Shop is down.`)).toBeTruthy();
+  expect(listButtonLabels()).not.toContain('Deliver');
+  expect(listMoveSentences()).toEqual([]);
+});
+
+const buildServer = (name: string): BoardNode => ({
+  name,
+  status: 'up',
+  role: null,
+  troubles: [],
+  summary: {},
+});
+const partitionedState: BoardState = {
+  nodes: [buildServer('A'), buildServer('B'), buildServer('C')],
+  messages: [{ key: 'order', from: 0, to: 1, brief: 'order', noun: 'A’s order' }],
+  cuts: [[0, 2]],
+};
+
+test('only a message that has arrived has a line and an arrow to its receiver', () => {
+  const countStrokes = (hasArrived: boolean): number => {
+    const messages = [{ key: 'order', from: 0, to: 1, brief: 'order', noun: 'A’s order', hasArrived }];
+    return render(<Board {...buildStaticProps({ ...partitionedState, messages })} />).container.querySelectorAll(
+      '[data-routes] path',
+    ).length;
+  };
+  expect([false, true].map(countStrokes)).toEqual([1, 3]);
+});
+
+test('a message’s route is solid where it has already travelled, and dashed for the rest', () => {
+  renderShopBoard();
+  tap(/pays/);
+  const lines = [...document.querySelectorAll('[data-routes] path')];
+  expect(lines.map((line) => line.parentElement?.getAttribute('data-state'))).toEqual([null, 'dashed']);
+});
+
+test('a read-only board draws its cut links and its messages, and offers no moves', () => {
+  render(<Board {...buildStaticProps(partitionedState)} />);
+  expect(document.querySelectorAll('[data-cut]')).toHaveLength(1);
+  expect(screen.getByText(/^B is up\. In flight: A’s order\.$/)).toBeTruthy();
+  expect(document.querySelector('[data-makes]')).toBeNull();
+});
+
+test('a forbidden move is shown with its rule, on its machine and in the list, and cannot be made', () => {
+  const onMove = vi.fn();
+  const rule = 'The entry is from an earlier term.';
+  const forbidden = [{ handle: { on: 'node', node: 0, verb: 'Commit' }, rule }] as const;
+  render(<Board {...buildStaticProps(partitionedState)} forbidden={forbidden} onMove={onMove} />);
+  fireEvent.click(screen.getByTitle('A'));
+  expect(document.querySelector('[data-menu] [data-forbidden]')?.textContent).toBe(`Not allowed: Commit. ${rule}`);
+  pressListedMove(/^Not allowed: Commit\. The entry/);
+  expect(onMove).not.toHaveBeenCalled();
+});
+
+test('every move on the board is also in the list, which is all that keyboards and screen readers can reach', () => {
+  renderShopBoard();
+  pressListedMove(/pays 20/);
+  expect(listMoveSentences()).toEqual([
+    `${PAYMENT_REQUEST_TEXT} reaches Shop`,
+    `${PAYMENT_REQUEST_TEXT} is lost on its way to Shop`,
+    'Customer’s request times out',
+  ]);
+  expect(screen.getAllByRole('button')).toEqual(listMoveButtons());
+  expect(listBoardButtons().map(({ tabIndex }) => tabIndex)).toEqual(listBoardButtons().map(() => -1));
+  // Replace the text's brackets with wildcards, so that the regular expression doesn't read them as a group.
+  expect(screen.getByText(new RegExp(`In flight: ${PAYMENT_REQUEST_TEXT.replaceAll(/[()]/g, '.')}\\.$`))).toBeTruthy();
+});
+
+test('a tap on the board doesn’t move the focus', () => {
+  renderShopBoard();
+  const [firstButton] = listBoardButtons();
+  if (!firstButton) throw new Error('there are buttons');
+  const mouseDownEvent = createEvent.mouseDown(firstButton);
+  fireEvent(firstButton, mouseDownEvent);
+  expect(mouseDownEvent.defaultPrevented).toBe(true);
+});
+
+test('the focus keeps its position in the list, moves up if the list shrinks, and moves to a notice if it’s empty', () => {
+  renderShopBoard({ moves: ['request', 'deliver', 'drop', 'fire: retry timer'] });
+  pressListedMove(/pays 20/);
+  listMoveButtons()[2]?.focus();
+  pressListedMove(/times out/);
+  expect(document.activeElement).toBe(listMoveButtons()[2]);
+  cleanup();
+  renderShopBoard({ moves: ['request', 'deliver to Shop', 'drop'] });
+  pressListedMove(/pays 20/);
+  listMoveButtons()[1]?.focus();
+  pressListedMove(/is lost/);
+  expect(listMoveSentences()).toEqual([]);
+  expect(document.activeElement).toBe(screen.getByText('No move is possible.'));
+});
+
+test('a long log is only read out in full after all the machines have been summarised', () => {
+  const cells = ['u', 'v', 'w', 'x', 'y'].map((text) => ({ text }));
+  const summary = { row: { name: 'log', cells, isOnDisk: true } };
+  const nodes = ['A', 'B'].map((name): BoardNode => ({ name, status: 'up', role: null, troubles: [], summary }));
+  render(<Board {...buildStaticProps({ nodes, messages: [] })} />);
+  expect(
+    screen.getAllByText(/log/, { selector: 'p.hidden-text' }).map(({ textContent }) => textContent?.trim()),
+  ).toEqual([
+    'A is up. On disk: log: 5 entries, the last is y.',
+    'B is up. On disk: log: 5 entries, the last is y.',
+    'The whole log of A: u, v, w, x, y.',
+    'The whole log of B: u, v, w, x, y.',
+  ]);
+});
+
+test('number keys make moves, and the arrow keys, Home and End navigate the list', () => {
+  renderShopBoard();
+  const pressKey = (name: string) => fireEvent.keyDown(document.activeElement ?? document.body, { key: name });
+  pressKey('1');
+  expect(listMoveSentences()).toHaveLength(3);
+  listMoveButtons()[0]?.focus();
+  const focusedIndexes = ['ArrowDown', 'ArrowDown', 'ArrowDown', 'ArrowUp', 'Home', 'End'].map((name) => {
+    pressKey(name);
+    return listMoveButtons().indexOf(document.activeElement as HTMLElement);
+  });
+  expect(focusedIndexes).toEqual([1, 2, 2, 1, 0, 2]);
+  // Move 2 in the list loses the request, which leaves only the timeout.
+  pressKey('2');
+  expect(listMoveSentences()).toEqual(['Customer’s request times out']);
+});
+
+test('a map tells screen readers how far each site is from the others', () => {
+  const { board, system } = latencyMapGame.game();
+  render(<Board {...buildStaticProps(board(system.init()))} />);
+  expect(document.querySelector('[data-name=Virginia]')?.textContent).toContain(
+    '74 to California, 74 to Ireland, 223 to Singapore, 165 to Tokyo',
+  );
+});
+
+test('a note about logs identifies an entry by the term on its box rather than by its index', () => {
+  const notes = ['committed entry 2, of term 3, is on 2 of 3 servers'];
+  render(<Board {...buildStaticProps({ nodes: [], messages: [], comparesLogs: true, notes })} />);
+  expect(screen.getByText('last committed entry (term 3) is on 2 of 3 servers')).toBeTruthy();
+});

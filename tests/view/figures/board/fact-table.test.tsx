@@ -1,0 +1,104 @@
+// @vitest-environment happy-dom
+import { cleanup, fireEvent, render, screen, within } from '@testing-library/preact';
+import { expect, test, vi } from 'vitest';
+import { createGameSync } from '#authoring/loaded-protocols.ts';
+import { solveMoveStep } from '#authoring/prove/step-moves.ts';
+import type { StepActionOf } from '#content/lessons/step.ts';
+import { buildReplayBoard } from '#view/figures/game-replay/replay-board.ts';
+import { listBoardMoves } from '#simulation/puzzles/board-moves.ts';
+import { createStepPlay } from '#view/figures/game-replay/step-play.ts';
+import { Board } from '#view/figures/board/board.tsx';
+import { buildGameScenery, type Scenery } from '#view/figures/board/scenery.ts';
+import { buildStepBoardConfig } from '#view/figures/timeline/step-story.ts';
+import { resolveOpeningPath } from '#simulation/puzzles/round-paths.ts';
+import { lastState, replayAll } from '#simulation/simulator/replay.ts';
+
+/** A Paxos step that opens after A has accepted x in ballot 1, and C has just started ballot 3. */
+const overtakeAction: StepActionOf<'move'> = {
+  kind: 'move',
+  prompt: 'How can z still be chosen?',
+  system: { protocol: 'paxos', moves: ['request', 'deliver'] },
+  start: [
+    'A proposes x',
+    'A’s prepare request for ballot 1 reaches B',
+    'B’s promise for ballot 1 reaches A',
+    'C proposes z',
+  ],
+  goal: { is: 'z', of: 'chosen' },
+  moves: 3,
+  missed: 'No.',
+};
+const gameResult = createGameSync(overtakeAction.system);
+if (!gameResult.ok) throw new Error(gameResult.error.reason);
+const game = gameResult.value;
+const openingPath = resolveOpeningPath(game, overtakeAction);
+
+/** Replaces any earlier board with the position after `path`, and returns its moves and an `onMove` spy. */
+function renderBoard(scenery: Scenery, path = openingPath) {
+  cleanup();
+  const { replay } = replayAll(game.system, path);
+  const moves = listBoardMoves(game, lastState(replay));
+  const onMove = vi.fn();
+  render(<Board {...buildReplayBoard(game, replay)} scenery={scenery} moves={moves} onMove={onMove} />);
+  return { moves, onMove };
+}
+
+/** Builds the scenery that the lesson step would have with these overrides. */
+function buildStepScenery(overrides: Partial<StepActionOf<'move'>>): Scenery {
+  const solution = solveMoveStep(overtakeAction);
+  if (!solution.ok) throw new Error(solution.error);
+  const { hides } = buildStepBoardConfig(
+    createStepPlay(game, { ...overtakeAction, solution: solution.value, ...overrides }),
+  ).timelineOptions;
+  return buildGameScenery(game, openingPath, hides);
+}
+
+const listTexts = (elements: Iterable<Element>) => [...elements].map(({ textContent }) => textContent?.trim());
+const listRowHeadings = () => listTexts(screen.getAllByRole('rowheader'));
+const listChipLabels = () => listTexts(document.querySelectorAll('[data-chip] b')).toSorted();
+
+test('servers of the same kind share a table with headings and named cells, instead of having their own tags', () => {
+  renderBoard(buildGameScenery(game, openingPath));
+  const table = within(screen.getByRole('table', { name: 'Server state' }));
+  expect(listTexts(table.getAllByRole('columnheader'))).toEqual(['A', 'B', 'C']);
+  expect(table.getByRole('row', { name: 'accepted x at 1 none none' })).toBeTruthy();
+  expect(listTexts(document.querySelectorAll('[data-cell="promised of C"] [data-tag]'))).toEqual(['3 (just changed)']);
+  expect(document.querySelector('[data-machine] [data-tag]')).toBeNull();
+});
+
+test('the table has all its rows before any server holds anything', () => {
+  const scenery = buildGameScenery(game, openingPath);
+  const headingsByPath = [[], openingPath].map((path) => (renderBoard(scenery, path), listRowHeadings()));
+  expect(headingsByPath).toEqual(headingsByPath.map(() => ['state', 'promised', 'accepted', 'wants', 'answered by']));
+});
+
+test('a screen reader gets a fact either in the table or with its server, but never in both places', () => {
+  renderBoard(buildGameScenery(game, openingPath, ['promised']));
+  expect(listRowHeadings()).not.toContain('promised');
+  expect(screen.getByText(/^A is up/).textContent).toMatch(/On disk: promised ballot 1\./);
+});
+
+test.each<[Partial<StepActionOf<'move'>>, string[]]>([
+  [{}, ['promised', 'accepted']],
+  [{ shows: ['role', 'accepted'] }, ['state', 'accepted']],
+  [{ hides: ['role', 'wants'] }, ['promised', 'accepted', 'answered by']],
+])('a step with the keys %j shows %j', (overrides, expectedHeadings) => {
+  renderBoard(buildStepScenery(overrides));
+  expect(listRowHeadings()).toEqual(expectedHeadings);
+});
+
+test('a message stays visible after its sender has sent a newer one', () => {
+  renderBoard(buildGameScenery(game, openingPath));
+  expect(listChipLabels()).toEqual(['accept x at 1', 'prepare 1', 'prepare 3']);
+});
+
+test('the oldest of four messages is collapsed, and can still be delivered from the “more messages” menu', () => {
+  const busyPath = resolveOpeningPath(game, {
+    start: [...overtakeAction.start!, 'C’s prepare request for ballot 3 reaches B'],
+  });
+  const { moves, onMove } = renderBoard(buildGameScenery(game, busyPath), busyPath);
+  fireEvent.click(screen.getByText('1 more message'));
+  fireEvent.click(screen.getByText('Deliver'));
+  const oldestDelivery = moves.find(({ sentence }) => sentence === 'A’s prepare request for ballot 1 reaches C');
+  expect(onMove).toHaveBeenCalledWith(oldestDelivery?.index);
+});
