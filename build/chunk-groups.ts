@@ -120,7 +120,7 @@ const DAILY_PATH_PACKAGES = /^(preact|@preact\/signals|idb$)/;
  */
 const IMPORT_WORKER_GROUPS = Object.entries({
   'import-log': '/storage/log-reader.ts',
-  'import-rows': '/card-files/json/json-table.ts',
+  'import-rows': '/card-files/rules/json/json-table.ts',
 }).map(([name, file]) => ({ name, test: (id: string) => id.endsWith(file + WORKER_COPY_SUFFIX) }));
 
 /**
