@@ -3,7 +3,7 @@ import { failed } from '#base/result.ts';
 import type { ContentService } from '#device/services/content/content-service.ts';
 import { createJournal } from '#device/services/journal/journal.ts';
 import type { Services } from '#device/services/services.ts';
-import type { ProgressStore } from '#device/services/study/progress-service.ts';
+import type { ProgressStore } from '#device/storage/progress-store.ts';
 import { createNavigation, type AppNavigation } from './app-navigation.ts';
 
 const throwNoStorage = (): never => {

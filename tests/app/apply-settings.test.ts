@@ -2,7 +2,7 @@ import { afterEach, expect, test, vi } from 'vitest';
 import { applySettings } from '#app/apply-settings.ts';
 import { ok } from '#base/result.ts';
 import { defaultSettings, type Settings } from '#study/progress/log/settings.ts';
-import type { ProgressStore } from '#device/services/study/progress-service.ts';
+import type { ProgressStore } from '#device/storage/progress-store.ts';
 import { fakeServices } from '#tests/support/fake-services.tsx';
 import { shortcutsEnabled } from '#view/ui/controls/shortcuts-enabled.ts';
 

@@ -8,7 +8,7 @@ import type { Instant } from '#study/scheduling/study-day.ts';
 import type { ContentService } from '#device/services/content/content-service.ts';
 import { removeAllVisits } from '#device/services/browser/visits.ts';
 import { createJournal } from '#device/services/journal/journal.ts';
-import type { ProgressStore, StorageError } from '#device/services/study/progress-service.ts';
+import type { ProgressStore, StorageError } from '#device/storage/progress-store.ts';
 import { ServicesContext, type Services } from '#device/services/services.ts';
 import { createMemoryStore } from '#tests/support/memory-store.ts';
 import { createMemoryImageStore } from '#tests/support/images.ts';

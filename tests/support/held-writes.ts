@@ -1,4 +1,4 @@
-import type { ProgressStore } from '#device/services/study/progress-service.ts';
+import type { ProgressStore } from '#device/storage/progress-store.ts';
 import type { FakeServices } from './fake-services.tsx';
 
 /**

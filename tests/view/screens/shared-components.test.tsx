@@ -8,7 +8,7 @@ import { getParagraphPath } from '#view/features/reading/paragraph-path.ts';
 import { ReferencesProvider } from '#view/features/reading/references-provider.tsx';
 import { describeStorageError } from '#view/features/saving/describe-storage-error.ts';
 import { StorageNotice } from '#view/features/saving/storage-notice.tsx';
-import type { StorageError } from '#device/services/study/progress-service.ts';
+import type { StorageError } from '#device/storage/progress-store.ts';
 import { ServicesContext } from '#device/services/services.ts';
 import { fakeServices, renderWithServices } from '#tests/support/fake-services.tsx';
 import { LiveRegion } from '#view/ui/layout/live-region.tsx';

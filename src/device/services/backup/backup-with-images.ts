@@ -11,7 +11,7 @@ import {
   type StoreImagesResult,
   storeArchiveImages,
 } from '#device/services/images/image-files.ts';
-import type { ImageError } from '#device/services/images/image-service.ts';
+import type { ImageError } from '#device/storage/image-store.ts';
 import type { Services } from '#device/services/services.ts';
 import { readBackupText } from '#device/storage/backup-file.ts';
 import { withInterruptionTracking } from './interruptions.ts';

@@ -11,7 +11,7 @@ import { buildTextsWrittenEvents, buildUndeleteEdit } from '#study/progress/writ
 import { isWritingDeleted, type WritingRow } from '#study/progress/writing/writing.ts';
 import type { Services } from '#device/services/services.ts';
 import { runInterruptibleAction } from '#device/services/study/interruptible.ts';
-import type { ProgressStore, StorageError } from '#device/services/study/progress-service.ts';
+import type { ProgressStore, StorageError } from '#device/storage/progress-store.ts';
 import { createVersionId } from '#device/services/study/version-id.ts';
 import { readBackupWritings } from '#device/storage/backup-rows.ts';
 

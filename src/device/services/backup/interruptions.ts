@@ -4,7 +4,7 @@
 import { signal } from '@preact/signals';
 import type { Result } from '#base/result.ts';
 import { storageName } from '#device/services/browser/storage-names.ts';
-import type { ImageStore } from '#device/services/images/image-service.ts';
+import type { ImageStore } from '#device/storage/image-store.ts';
 import { runInterruptibleAction, isInterrupted } from '#device/storage/interruptible.ts';
 import type { StorageError } from '#device/storage/progress-store.ts';
 import {

@@ -1,7 +1,7 @@
 import type { Signal } from '@preact/signals';
 import type { LogLossDetector } from '#device/services/browser/device-service.ts';
 import { readFirstPaint } from '#device/services/browser/first-paint.ts';
-import type { StoreSummary } from '#device/services/study/progress-service.ts';
+import type { StoreSummary } from '#device/storage/progress-store.ts';
 import { writeWebStorage, readWebStorage } from '#device/services/browser/web-storage.ts';
 
 /**

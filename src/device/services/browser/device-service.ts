@@ -1,6 +1,6 @@
 import type { ReadonlySignal } from '@preact/signals';
 import type { FirstPaint } from './first-paint.ts';
-import type { StoreSummary } from '#device/services/study/progress-service.ts';
+import type { StoreSummary } from '#device/storage/progress-store.ts';
 
 export interface StorageState {
   /** Whether the browser has agreed never to evict the app's storage. */

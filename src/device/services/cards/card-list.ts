@@ -18,7 +18,7 @@ import {
 import { compareText } from '#study/progress/log/event-order.ts';
 import { IMPORT_FIELD, hasWritingContent, getFieldText, type WritingRow } from '#study/progress/writing/writing.ts';
 import type { Services } from '#device/services/services.ts';
-import type { StorageError } from '#device/services/study/progress-service.ts';
+import type { StorageError } from '#device/storage/progress-store.ts';
 import { readCollection } from '#device/services/study/read-collection.ts';
 import { mapInSlices } from './time-slicing.ts';
 import { writingToOwnCards, type StudyCard, getCardWording } from './study-card.ts';

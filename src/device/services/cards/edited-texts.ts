@@ -2,7 +2,7 @@ import { ok, type Result } from '#base/result.ts';
 import { toUndoVersion } from '#study/progress/decks/imports.ts';
 import { isKnownEvent } from '#study/progress/projections/subjects.ts';
 import { IMPORT_FIELD } from '#study/progress/writing/writing.ts';
-import type { ProgressStore, StorageError } from '#device/services/study/progress-service.ts';
+import type { ProgressStore, StorageError } from '#device/storage/progress-store.ts';
 
 /** Returns the keys of the own-card texts that the learner has written or edited by hand. This reads the whole log. */
 export async function readEditedKeys(progress: ProgressStore): Promise<Result<ReadonlySet<string>, StorageError>> {

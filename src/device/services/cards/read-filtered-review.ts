@@ -5,7 +5,7 @@ import type { Collection } from '#study/planner/collection.ts';
 import { type FilteredReview, buildFilteredReview, isNewToday } from '#study/planner/filtered-review.ts';
 import { type Review, buildReview } from '#study/planner/review.ts';
 import type { Services } from '#device/services/services.ts';
-import type { StorageError } from '#device/services/study/progress-service.ts';
+import type { StorageError } from '#device/storage/progress-store.ts';
 import { readCollection } from '#device/services/study/read-collection.ts';
 import {
   type CardFilter,

@@ -2,7 +2,7 @@ import { ok, type Result } from '#base/result.ts';
 import type { Deck } from '#content/compiled.ts';
 import { isOwnCardId, getOwnCardKey } from '#content/own-cards/own-card-id.ts';
 import { hasWritingContent } from '#study/progress/writing/writing.ts';
-import type { ProgressStore, StorageError } from '#device/services/study/progress-service.ts';
+import type { ProgressStore, StorageError } from '#device/storage/progress-store.ts';
 import { writingToOwnCards, type StudyCard } from './study-card.ts';
 
 /** Reads only the texts that are needed for the own cards in `ids`. Deleted cards are omitted. */

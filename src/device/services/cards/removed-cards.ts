@@ -1,6 +1,6 @@
 import { ownCardId } from '#content/own-cards/own-card-id.ts';
 import { type CardText, listCardVariants } from '#content/own-cards/own-card.ts';
-import type { ProgressStore } from '#device/services/study/progress-service.ts';
+import type { ProgressStore } from '#device/storage/progress-store.ts';
 
 /** Counts the reviewed cards that a text would stop producing after an edit. A row that can't be read counts too. */
 export async function countRemovedReviewedCards(

@@ -2,7 +2,7 @@ import type { Result } from '#base/result.ts';
 import { emptyImportsRow } from '#study/progress/decks/imports.ts';
 import { buildSeparationEvents } from '#study/progress/decks/separate-cards.ts';
 import type { Services } from '#device/services/services.ts';
-import type { StorageError } from '#device/services/study/progress-service.ts';
+import type { StorageError } from '#device/storage/progress-store.ts';
 import { createVersionId } from '#device/services/study/version-id.ts';
 
 /** Separates the fused cards with these keys in one transaction. A whole deck's worth wouldn't fit in the journal. */

@@ -3,7 +3,8 @@ import { failed, ok, type Result } from '#base/result.ts';
 import { toStorageError } from '#device/storage/errors.ts';
 import type { ArchiveError, BuildTextFiles, ImageArchive } from '#device/storage/image-archive.ts';
 import type { StorageError } from '#device/storage/progress-store.ts';
-import type { CardImage, ImageError, ImageStore } from './image-service.ts';
+import type { CardImage } from '#device/storage/image-file.ts';
+import type { ImageError, ImageStore } from '#device/storage/image-store.ts';
 
 export type { ArchiveError, ImageArchive };
 

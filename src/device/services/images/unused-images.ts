@@ -3,10 +3,10 @@ import { findImageIds } from '#content/own-cards/card-images.ts';
 import { collectCardImageIds } from '#study/progress/decks/images-in-use.ts';
 import { hasWritingContent } from '#study/progress/writing/writing.ts';
 import { serialiseAllDrafts } from '#device/services/browser/drafts.ts';
-import type { StorageError } from '#device/services/study/progress-service.ts';
+import type { StorageError } from '#device/storage/progress-store.ts';
 import { runInterruptibleAction } from '#device/storage/interruptible.ts';
 import type { Services } from '../services.ts';
-import type { ImageError } from './image-service.ts';
+import type { ImageError } from '#device/storage/image-store.ts';
 
 /** Removes any of these images that no card or draft refers to, and returns how many were removed. */
 export async function removeUnusedImages(

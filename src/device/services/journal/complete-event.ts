@@ -18,7 +18,7 @@ import {
   previewGrades,
   type GradePreview,
 } from '#device/services/study/grading.ts';
-import type { StorageError } from '#device/services/study/progress-service.ts';
+import type { StorageError } from '#device/storage/progress-store.ts';
 import type { Services } from '../services.ts';
 import { nullIfUnavailable } from '#device/services/content/null-if-unavailable.ts';
 import type { JournalEntry } from './journal.ts';

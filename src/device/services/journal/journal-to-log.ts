@@ -1,6 +1,6 @@
 import { failed, ok, type Result } from '#base/result.ts';
 import type { EventBody, ProgressEvent } from '#study/progress/log/event.ts';
-import type { StorageError } from '#device/services/study/progress-service.ts';
+import type { StorageError } from '#device/storage/progress-store.ts';
 import type { Services } from '../services.ts';
 import type { JournalEntry } from './journal.ts';
 import { isUnscheduled } from './pending-event.ts';

@@ -3,7 +3,7 @@
  * written to the log behind it.
  */
 import type { ProgressEvent } from '#study/progress/log/event.ts';
-import type { StorageError } from '#device/services/study/progress-service.ts';
+import type { StorageError } from '#device/storage/progress-store.ts';
 import type { PendingEvent } from './pending-event.ts';
 import { createWriteQueue } from './write-queue.ts';
 

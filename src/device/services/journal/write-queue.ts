@@ -2,7 +2,7 @@ import { failed, type Result } from '#base/result.ts';
 import type { ProgressEvent } from '#study/progress/log/event.ts';
 import type { PendingEvent } from './pending-event.ts';
 import { moveEntryToLog, moveJournalToLog } from './journal-to-log.ts';
-import type { StorageError } from '#device/services/study/progress-service.ts';
+import type { StorageError } from '#device/storage/progress-store.ts';
 import type { Services } from '#device/services/services.ts';
 
 /** A read or write of the log. */

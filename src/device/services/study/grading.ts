@@ -14,7 +14,7 @@ import { fsrs } from '#study/scheduling/fsrs.ts';
 import { grades, type Grade } from '#study/scheduling/memory.ts';
 import { adjustRetention } from '#study/scheduling/forgetting-ratio.ts';
 import { describeDue, toStudyDay, type Instant, type StudyDay } from '#study/scheduling/study-day.ts';
-import type { StorageError } from './progress-service.ts';
+import type { StorageError } from '#device/storage/progress-store.ts';
 import type { Services } from '../services.ts';
 import { readSettings } from './read-settings.ts';
 

@@ -7,7 +7,7 @@ import type { QuestionHistory } from '#study/assessment/start-attempt.ts';
 import type { Standing } from '#study/progress/course/standing.ts';
 import type { QuizHistoryRow } from '#study/progress/projections/rows.ts';
 import type { Services } from '../services.ts';
-import type { StorageError } from './progress-service.ts';
+import type { StorageError } from '#device/storage/progress-store.ts';
 import { readQuizRows, readQuizzes } from './read-quizzes.ts';
 import { readStanding } from './read-standing.ts';
 

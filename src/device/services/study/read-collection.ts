@@ -3,7 +3,7 @@ import { type Collection, type StudyRows, buildCollection } from '#study/planner
 import { emptyQuizHistory } from '#study/progress/course/quiz-history.ts';
 import { toStudyDay } from '#study/scheduling/study-day.ts';
 import type { Services } from '#device/services/services.ts';
-import type { StorageError } from './progress-service.ts';
+import type { StorageError } from '#device/storage/progress-store.ts';
 import { readStanding } from './read-standing.ts';
 import { readSettings } from './read-settings.ts';
 

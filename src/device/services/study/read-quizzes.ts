@@ -3,7 +3,7 @@ import { emptyQuizHistory } from '#study/progress/course/quiz-history.ts';
 import type { Quizzes } from '#study/progress/course/quiz-status.ts';
 import type { QuizRow } from '#study/progress/projections/rows.ts';
 import type { Services } from '../services.ts';
-import type { StorageError } from './progress-service.ts';
+import type { StorageError } from '#device/storage/progress-store.ts';
 
 /** Reads the results of the quizzes and exams, and the attempts that are under way. */
 export async function readQuizzes(progress: Services['progress']): Promise<Result<Quizzes, StorageError>> {

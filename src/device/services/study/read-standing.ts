@@ -2,7 +2,7 @@ import { ok, type Result } from '#base/result.ts';
 import { computeStanding, type Standing } from '#study/progress/course/standing.ts';
 import { nullIfUnavailable } from '#device/services/content/null-if-unavailable.ts';
 import type { Services } from '../services.ts';
-import type { StorageError } from './progress-service.ts';
+import type { StorageError } from '#device/storage/progress-store.ts';
 
 /**
  * Returns which sections the learner knows, and which modules' checks they've passed or begun. All screens use this, so

@@ -27,7 +27,7 @@ import {
 } from '#optional/card-files/services/import-plan.ts';
 import type { ImportSource, ImportSourceError } from '#optional/card-files/services/import-source.ts';
 import type { SourcePreviewError } from '#optional/card-files/services/source-preview.ts';
-import type { ImageError } from '#device/services/images/image-service.ts';
+import type { ImageError } from '#device/storage/image-store.ts';
 import { describeBackupError } from '#view/features/backup/backup-messages.ts';
 import { describeStorageError } from '#view/features/saving/describe-storage-error.ts';
 

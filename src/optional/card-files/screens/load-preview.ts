@@ -11,7 +11,7 @@ import {
   type SourceChoices,
 } from '#optional/card-files/services/source-preview.ts';
 import type { Services } from '#device/services/services.ts';
-import type { StorageError } from '#device/services/study/progress-service.ts';
+import type { StorageError } from '#device/storage/progress-store.ts';
 import { readSettings } from '#device/services/study/read-settings.ts';
 import { describeNewCardPace, describeHistoryOutlook } from './history-outlook.ts';
 

@@ -24,7 +24,7 @@ import {
   type WritingRow,
 } from '#study/progress/writing/writing.ts';
 import type { Services } from '#device/services/services.ts';
-import type { StorageError } from '#device/services/study/progress-service.ts';
+import type { StorageError } from '#device/storage/progress-store.ts';
 import {
   changesImportMembership,
   type ImportPlan,

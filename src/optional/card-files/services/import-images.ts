@@ -2,7 +2,8 @@
 import { failed, ok, type Result } from '#base/result.ts';
 import { findImageIds } from '#content/own-cards/card-images.ts';
 import { storageName } from '#device/services/browser/storage-names.ts';
-import type { CardImage, ImageError, ImageStore } from '#device/services/images/image-service.ts';
+import type { CardImage } from '#device/storage/image-file.ts';
+import type { ImageError, ImageStore } from '#device/storage/image-store.ts';
 import type { Services } from '#device/services/services.ts';
 import { readNamedImage, readNamedImages, type NamedImage, type ReadMediaFile } from '#device/storage/named-images.ts';
 import type { PackageResults } from '#optional/card-files/worker/package-worker.ts';

@@ -4,7 +4,7 @@ import { MAX_IDENTIFIER_CHARACTERS } from '#study/progress/log/log-limits.ts';
 import { buildDeleteEdit, buildWritingEdit, buildTextsWrittenEvents } from '#study/progress/writing/writing-edits.ts';
 import { hasWritingContent, getFieldText, type WritingRow } from '#study/progress/writing/writing.ts';
 import { createVersionId } from '#device/services/study/version-id.ts';
-import type { StorageError } from '#device/services/study/progress-service.ts';
+import type { StorageError } from '#device/storage/progress-store.ts';
 import type { Services } from '#device/services/services.ts';
 import { loadAndWatch, createModelState, useScreenModel } from '#view/features/page/screen-model.ts';
 import { StorageNotice } from '#view/features/saving/storage-notice.tsx';

@@ -2,7 +2,7 @@
 import { writingToCardText } from '#study/progress/decks/own-card-fields.ts';
 import { hasWritingContent } from '#study/progress/writing/writing.ts';
 import { whenIdle } from '#device/services/browser/when-idle.ts';
-import type { ProgressStore } from '#device/services/study/progress-service.ts';
+import type { ProgressStore } from '#device/storage/progress-store.ts';
 import { onWindowEvents } from '#view/ui/layout/window-event.ts';
 
 /** Checks the cards now and whenever they change, and tries again after a failed download. */

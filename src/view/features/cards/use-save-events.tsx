@@ -1,7 +1,7 @@
 import { useMemo, useState } from 'preact/hooks';
 import type { EventBody } from '#study/progress/log/event.ts';
 import { useServices } from '#device/services/services.ts';
-import type { StorageError } from '#device/services/study/progress-service.ts';
+import type { StorageError } from '#device/storage/progress-store.ts';
 import { StorageNotice } from '#view/features/saving/storage-notice.tsx';
 import { createWriteQueue } from '#device/services/journal/write-queue.ts';
 

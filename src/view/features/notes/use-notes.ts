@@ -1,6 +1,6 @@
 import { signal } from '@preact/signals';
 import { moveJournalToLog } from '#device/services/journal/journal-to-log.ts';
-import type { StorageError } from '#device/services/study/progress-service.ts';
+import type { StorageError } from '#device/storage/progress-store.ts';
 import { loadAndWatch, useScreenModel } from '#view/features/page/screen-model.ts';
 import { rowsToNotes, type LearnerNote } from './note.ts';
 

@@ -1,4 +1,4 @@
-import type { StorageError } from '#device/services/study/progress-service.ts';
+import type { StorageError } from '#device/storage/progress-store.ts';
 
 /** Says why progress could not be saved or read, and what the learner can do about it. */
 export function describeStorageError(error: StorageError): string {

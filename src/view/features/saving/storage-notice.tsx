@@ -1,5 +1,5 @@
 import { Deferred } from '#view/ui/layout/deferred.tsx';
-import type { StorageError } from '#device/services/study/progress-service.ts';
+import type { StorageError } from '#device/storage/progress-store.ts';
 
 interface StorageNoticeProps {
   readonly error: StorageError | null;

@@ -23,7 +23,7 @@ import {
 } from '#study/progress/writing/writing.ts';
 import { isAnswerField, describeFieldVersion } from '#study/progress/writing/design-review-fields.ts';
 import { createVersionId } from '#device/services/study/version-id.ts';
-import type { StorageError } from '#device/services/study/progress-service.ts';
+import type { StorageError } from '#device/storage/progress-store.ts';
 import { useServices } from '#device/services/services.ts';
 import { StorageNotice } from '#view/features/saving/storage-notice.tsx';
 import { createWriteQueue } from '#device/services/journal/write-queue.ts';

@@ -22,7 +22,7 @@ import { openDraft } from '#device/services/browser/drafts.ts';
 import type { JournalEntry } from '#device/services/journal/journal.ts';
 import { moveEntryToLog } from '#device/services/journal/journal-to-log.ts';
 import { createVersionId } from '#device/services/study/version-id.ts';
-import type { StorageError } from '#device/services/study/progress-service.ts';
+import type { StorageError } from '#device/storage/progress-store.ts';
 import type { Services } from '#device/services/services.ts';
 import { loadAndWatch, createModelState } from '#view/features/page/screen-model.ts';
 import { createWriteQueue } from '#device/services/journal/write-queue.ts';

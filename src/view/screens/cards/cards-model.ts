@@ -8,7 +8,7 @@ import { type FirstCardPage, readFirstCardPage } from '#device/services/cards/fi
 import type { Services } from '#device/services/services.ts';
 import { runInterruptibleAction } from '#device/services/study/interruptible.ts';
 import { createVersionId } from '#device/services/study/version-id.ts';
-import type { StorageError } from '#device/services/study/progress-service.ts';
+import type { StorageError } from '#device/storage/progress-store.ts';
 import { loadAndWatch, createLatestLoader } from '#view/features/page/screen-model.ts';
 import { describeStorageError } from '#view/features/saving/describe-storage-error.ts';
 import { createWriteQueue } from '#device/services/journal/write-queue.ts';

@@ -13,7 +13,7 @@ import { type CardList, readCardList } from '#device/services/cards/card-list.ts
 import type { StudyCard } from '#device/services/cards/study-card.ts';
 import type { HistoryStateKey } from '#device/services/browser/navigation-service.ts';
 import type { Services } from '#device/services/services.ts';
-import type { StorageError } from '#device/services/study/progress-service.ts';
+import type { StorageError } from '#device/storage/progress-store.ts';
 import { onWindowEvents } from '#view/ui/layout/window-event.ts';
 import { isDoubleTap } from '#view/features/cards/double-tap.ts';
 import { preloadCardRenderers } from '#view/features/cards/preload-renderers.ts';

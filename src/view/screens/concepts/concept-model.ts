@@ -5,7 +5,7 @@ import { isTaught } from '#study/progress/course/played-steps.ts';
 import { computeMastery, type ConceptMastery } from '#study/progress/mastery/mastery.ts';
 import { readCardList } from '#device/services/cards/card-list.ts';
 import { getConceptCards } from '#study/planner/concept-cards.ts';
-import type { StorageError } from '#device/services/study/progress-service.ts';
+import type { StorageError } from '#device/storage/progress-store.ts';
 import type { Services } from '#device/services/services.ts';
 import { createWriteQueue } from '#device/services/journal/write-queue.ts';
 import { toCardWithStatus, type CardWithStatus } from './concept-card-status.ts';

@@ -5,7 +5,7 @@ import { buildOutageAnswerEvent, buildOutageFinishEvents } from '#study/progress
 import type { Grade } from '#study/scheduling/memory.ts';
 import { toStudyDay } from '#study/scheduling/study-day.ts';
 import { useServices } from '#device/services/services.ts';
-import type { StorageError } from '#device/services/study/progress-service.ts';
+import type { StorageError } from '#device/storage/progress-store.ts';
 import { createWriteQueue } from '#device/services/journal/write-queue.ts';
 import { chooseOutageOption, inspectPart, isFinishingStep, type OutagePlayState } from './outage-play.ts';
 import { useOutagePlayState } from './use-play-state.ts';

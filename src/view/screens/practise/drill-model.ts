@@ -14,7 +14,7 @@ import {
 } from '#study/assessment/drill-metadata.ts';
 import { loadDrills } from '#device/services/content/load-drills.ts';
 import { computeContentDigest, openVisitRecord } from '#device/services/browser/visits.ts';
-import type { StorageError } from '#device/services/study/progress-service.ts';
+import type { StorageError } from '#device/storage/progress-store.ts';
 import type { Services } from '#device/services/services.ts';
 import type { QuestionProgress } from '#view/features/item/open-item.ts';
 import { createModelState } from '#view/features/page/screen-model.ts';

@@ -8,7 +8,7 @@ import { type ConceptMastery, computeMastery } from '#study/progress/mastery/mas
 import type { StudyDay } from '#study/scheduling/study-day.ts';
 import { nullIfUnavailable } from '#device/services/content/null-if-unavailable.ts';
 import type { Services } from '#device/services/services.ts';
-import type { StorageError } from '#device/services/study/progress-service.ts';
+import type { StorageError } from '#device/storage/progress-store.ts';
 import { readStudyRows } from '#device/services/study/read-collection.ts';
 import { readQuizzes } from '#device/services/study/read-quizzes.ts';
 import { loadAndWatch, createLatestLoader } from '#view/features/page/screen-model.ts';

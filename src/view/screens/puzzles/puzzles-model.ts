@@ -2,7 +2,7 @@ import { signal } from '@preact/signals';
 import type { PuzzleSummary } from '#content/compiled.ts';
 import { computePuzzleProgress } from '#study/progress/course/puzzle-progress.ts';
 import type { PuzzleRow } from '#study/progress/projections/rows.ts';
-import type { StorageError } from '#device/services/study/progress-service.ts';
+import type { StorageError } from '#device/storage/progress-store.ts';
 import type { Services } from '#device/services/services.ts';
 import { loadAndWatch } from '#view/features/page/screen-model.ts';
 import { readStanding } from '#device/services/study/read-standing.ts';

@@ -7,7 +7,7 @@ import type { CardRow } from '#study/progress/projections/rows.ts';
 import { readOwnCards } from '#device/services/cards/read-own-cards.ts';
 import { getCardWording, type StudyCard } from '#device/services/cards/study-card.ts';
 import { href } from '#device/services/browser/navigation-service.ts';
-import type { StorageError } from '#device/services/study/progress-service.ts';
+import type { StorageError } from '#device/storage/progress-store.ts';
 import { useServices } from '#device/services/services.ts';
 import { CardPrompt, renderCardAnswer } from '#view/features/cards/card-face.tsx';
 import { StorageNotice } from '#view/features/saving/storage-notice.tsx';

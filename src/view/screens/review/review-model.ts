@@ -11,7 +11,7 @@ import type { LoadedReview } from '#device/services/cards/read-filtered-review.t
 import { readOwnCards } from '#device/services/cards/read-own-cards.ts';
 import { takeCachedCollection } from '#device/services/study/collection-cache.ts';
 import { previewGrades } from '#device/services/study/grading.ts';
-import type { StorageError } from '#device/services/study/progress-service.ts';
+import type { StorageError } from '#device/storage/progress-store.ts';
 import { readStudyRows, readCollection } from '#device/services/study/read-collection.ts';
 import type { Services } from '#device/services/services.ts';
 import { preloadCardRenderers } from '#view/features/cards/preload-renderers.ts';

@@ -5,7 +5,7 @@ import { hasWritingContent } from '#study/progress/writing/writing.ts';
 import { buildReviewLogCsv } from '#device/services/backup/review-log-csv.ts';
 import { designReviewMarkdown } from '#optional/design/services/design-entry.ts';
 import { fullHref } from '#device/services/browser/navigation-service.ts';
-import type { StorageError } from '#device/services/study/progress-service.ts';
+import type { StorageError } from '#device/storage/progress-store.ts';
 import type { Services } from '#device/services/services.ts';
 
 interface ExportFile {

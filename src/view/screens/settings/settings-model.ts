@@ -2,7 +2,7 @@ import { computed, signal } from '@preact/signals';
 import { defaultSettings, type SettingName, type Settings } from '#study/progress/log/settings.ts';
 import type { OutlookInput } from '#study/planner/outlook.ts';
 import { nullIfUnavailable } from '#device/services/content/null-if-unavailable.ts';
-import type { StorageError } from '#device/services/study/progress-service.ts';
+import type { StorageError } from '#device/storage/progress-store.ts';
 import type { Services } from '#device/services/services.ts';
 import type { Deadline } from '#study/planner/deadline.ts';
 import { getDayPlan } from '#study/planner/day-plan.ts';

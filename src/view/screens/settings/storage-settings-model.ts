@@ -1,6 +1,6 @@
 import { describeDownloadFailure } from '#view/features/page/download-failure.tsx';
 import type { StorageState } from '#device/services/browser/device-service.ts';
-import type { StoreSummary } from '#device/services/study/progress-service.ts';
+import type { StoreSummary } from '#device/storage/progress-store.ts';
 import type { Services } from '#device/services/services.ts';
 import { describeBackupError } from '#view/features/backup/backup-messages.ts';
 import type { CommandOutcome } from '#view/features/backup/outcome-notice.tsx';

@@ -2,7 +2,7 @@ import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import type { Practice } from '#study/planner/practice-queue.ts';
 import { useServices } from '#device/services/services.ts';
-import type { StorageError } from '#device/services/study/progress-service.ts';
+import type { StorageError } from '#device/storage/progress-store.ts';
 import { StorageNotice } from '#view/features/saving/storage-notice.tsx';
 import styles from './returning.module.css';
 

@@ -2,7 +2,7 @@ import { signal } from '@preact/signals';
 import type { TrackIndex } from '#content/compiled.ts';
 import type { DayOverview } from '#study/planner/day-overview.ts';
 import { readFirstPaint } from '#device/services/browser/first-paint.ts';
-import type { StorageError } from '#device/services/study/progress-service.ts';
+import type { StorageError } from '#device/storage/progress-store.ts';
 import type { Services } from '#device/services/services.ts';
 import { startCollectionCache, stopCollectionCache } from '#device/services/study/collection-cache.ts';
 import { loadAndWatch, createLatestLoader } from '#view/features/page/screen-model.ts';

@@ -3,7 +3,7 @@ import { signal } from '@preact/signals';
 import { beforeEach, expect, test } from 'vitest';
 import { readFirstPaint, saveFirstPaint } from '#device/services/browser/first-paint.ts';
 import { createLogLossDetector } from '#device/services/backup/log-loss-detector.ts';
-import type { StoreSummary } from '#device/services/study/progress-service.ts';
+import type { StoreSummary } from '#device/storage/progress-store.ts';
 
 beforeEach(() => localStorage.clear());
 

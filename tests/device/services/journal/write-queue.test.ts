@@ -2,7 +2,7 @@
 import { expect, test, vi } from 'vitest';
 import { failed, ok } from '#base/result.ts';
 import { createWriteQueue } from '#device/services/journal/write-queue.ts';
-import type { StorageError } from '#device/services/study/progress-service.ts';
+import type { StorageError } from '#device/storage/progress-store.ts';
 import { fakeServices, type FakeServices } from '#tests/support/fake-services.tsx';
 import { unwrapValue } from '#tests/support/stores.ts';
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { EventBody } from '#study/progress/log/event.ts';
 import { createLazyProgressStore } from '#device/services/study/lazy-progress.ts';
-import type { ProgressStore } from '#device/services/study/progress-service.ts';
+import type { ProgressStore } from '#device/storage/progress-store.ts';
 import { createMemoryStore } from '#tests/support/memory-store.ts';
 import { createTokenCounter, unwrapError, unwrapValue } from '#tests/support/stores.ts';
 

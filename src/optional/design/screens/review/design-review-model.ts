@@ -2,7 +2,7 @@ import { buildDeleteEdit, buildTextsWrittenEvents } from '#study/progress/writin
 import { createEmptyWriting, hasWritingContent, type WritingRow } from '#study/progress/writing/writing.ts';
 import { designReviewQuery } from '#study/progress/writing/design-review-fields.ts';
 import { createVersionId } from '#device/services/study/version-id.ts';
-import type { StorageError } from '#device/services/study/progress-service.ts';
+import type { StorageError } from '#device/storage/progress-store.ts';
 import type { Services } from '#device/services/services.ts';
 import { createWriteQueue } from '#device/services/journal/write-queue.ts';
 import { loadAndWatch, createModelState } from '#view/features/page/screen-model.ts';
