@@ -30,10 +30,10 @@ jobs:
             command: npm test
           - name: end-to-end
             node: '24'
-            command: npm run test:long -- 'everything else'
+            command: npm run test:long -- long:journeys
           - name: long-runs
             node: '24'
-            command: npm run test:long -- 'only tests use' 'long searches' 'one journey' 'long runs in chromium'
+            command: npm run test:long -- searches webkit-journeys
     runs-on: ubuntu-latest
     # The tests need Debian's packages of the browsers. These leave processes behind that only an init collects, and
     # they need more shared memory than a container normally has.

@@ -45,7 +45,7 @@ export function isSupportedNode(version) {
 }
 
 /** On another version, npm can leave out a tool's native code without an error, and the build then fails. */
-export function requireNode() {
+function requireNode() {
   if (isSupportedNode(process.versions.node)) return;
   console.error(
     `Quorum needs Node 20.19 or a later 20, 22.13 or a later 22, or 24 and newer, but this is Node ${process.versions.node}. Get the LTS version from nodejs.org, then run the command again.`,
@@ -68,7 +68,7 @@ export function markAsInstalled() {
   writeFileSync(mark, installation());
 }
 
-export const hasPackages = () => existsSync(mark) && readFileSync(mark, 'utf8') === installation();
+const hasPackages = () => existsSync(mark) && readFileSync(mark, 'utf8') === installation();
 
 function requirePackages() {
   if (hasPackages()) return;

@@ -1,20 +1,60 @@
-// `npm test`: installs what is missing, then runs the quick steps. `npm test -- types lint` runs only the steps that
-// are named, and these may be of any set. `npm test -- changed` runs only what your changes can affect.
-import { runChangedSteps } from './changed-steps.mjs';
-import { setUpTests } from './install.mjs';
-import { runSteps } from './run-steps.mjs';
-import { changedStages, longStages, quickStages, releaseStages } from './steps.mjs';
+// @ts-check
+// `npm test`, `npm run test:long` and `npm run test:release`. A suite's steps are the npm scripts that start with its
+// name, such as `quick:lint`. This file is JavaScript and imports no package, because it runs before they're installed.
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { root, run, setUp } from './set-up.mjs';
 
-await setUpTests();
-const words = process.argv.slice(2);
-const wanted = words.filter((word) => word !== 'changed');
+const SUITES = ['quick', 'long', 'release'];
+const CHANGED_STEPS = ['quick:format', 'quick:types', 'quick:lint', 'quick:content', 'long:unused', 'changed:source'];
 
-if (words.includes('changed')) process.exitCode = await runChangedSteps(changedStages, wanted);
-else if (wanted.length === 0) process.exitCode = await runSteps(quickStages, wanted);
-else process.exitCode = await runSteps([...quickStages, ...longStages, ...releaseStages], wanted);
+const [suite = 'quick', ...words] = process.argv.slice(2);
+const steps = chooseSteps();
+setUp();
 
-if (words.length === 0)
-  console.log(`
-"npm run test:long" adds the tests for the design tool, the lab, card import,
-sync and our own tooling, the other browser tests, the long searches and the
-check for unused code.`);
+// A failure doesn't end the run, so that you see all of them.
+const results = steps.map(runStep);
+console.log();
+for (const { step, hasPassed, seconds } of results) {
+  console.log(`${hasPassed ? 'passed' : 'FAILED'} ${seconds.toFixed(1).padStart(7)} s  ${step}`);
+}
+const failedCount = results.filter(({ hasPassed }) => !hasPassed).length;
+console.log(`Steps: ${results.length - failedCount} passed, ${failedCount} failed`);
+process.exitCode = failedCount === 0 ? 0 : 1;
+
+/**
+ * Words choose the steps whose names contain them, from this suite and the slower ones. A word that chooses nothing
+ * ends the process, because a run without it would seem to have passed it.
+ * @returns {readonly string[]}
+ */
+function chooseSteps() {
+  if (words.length === 0) return listSteps(suite);
+  const available = words.includes('changed') ? CHANGED_STEPS : SUITES.slice(SUITES.indexOf(suite)).flatMap(listSteps);
+  const filters = words.filter((word) => word !== 'changed');
+  const unknown = filters.filter((word) => !available.some((step) => step.includes(word)));
+  if (unknown.length > 0) {
+    console.error(`Unknown step ${unknown.join(' or ')}. Available steps:\n  ${available.join('\n  ')}`);
+    process.exit(1);
+  }
+  return available.filter((step) => filters.length === 0 || filters.some((word) => step.includes(word)));
+}
+
+/**
+ * @param {string} suiteName
+ * @returns {readonly string[]}
+ */
+function listSteps(suiteName) {
+  /** @type {{ scripts: Record<string, string> }} */
+  const { scripts } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
+  return Object.keys(scripts).filter((name) => name.startsWith(`${suiteName}:`));
+}
+
+/**
+ * @param {string} step
+ * @returns {{ step: string, hasPassed: boolean, seconds: number }}
+ */
+function runStep(step) {
+  const startedMs = performance.now();
+  const hasPassed = run('npm', ['run', step]) === 0;
+  return { step, hasPassed, seconds: (performance.now() - startedMs) / 1000 };
+}

@@ -1,4 +1,3 @@
-// @vitest-environment happy-dom
 import { fireEvent, render } from '@testing-library/preact';
 import type { ComponentChildren } from 'preact';
 import { expect, test, vi } from 'vitest';

@@ -1,6 +1,6 @@
 /**
  * A learner can ask whether a figure's protocol could ever fail, which a search answers. These tests check the stored
- * results of those searches, and `prove/figure-searches.slow.test.ts` reruns the searches.
+ * results of those searches, and `prove/figure-searches.proof.test.ts` reruns the searches.
  */
 import { join } from 'node:path';
 import { expect, test } from 'vitest';

@@ -68,19 +68,6 @@ test.each([
   expect(runSetUp(cwd, process.versions.node).hasInstalled).toBe(isReinstalled);
 });
 
-test.each([0, 1])('the test commands log npm’s output, and only print it after a failure: exit code %i', (exitCode) => {
-  const cwd = createProject();
-  for (const folder of ['build/commands', 'tests/support']) cpSync(folder, join(cwd, folder), { recursive: true });
-  writeFileSync(join(cwd, 'npm'), `#!/bin/sh\necho Fetching >&2\nexit ${exitCode}\n`);
-  writeFileSync(join(cwd, 'npm.cmd'), `@echo Fetching\r\n@exit /b ${exitCode}\r\n`);
-  const script = "import('./build/commands/install.mjs').then(({ setUpTests }) => setUpTests())";
-  const env = { ...process.env, PATH: cwd + delimiter + process.env['PATH'] };
-  const { status, stdout, stderr } = spawnSync(process.execPath, ['-e', script], { cwd, env, encoding: 'utf8' });
-  expect(status).toBe(exitCode);
-  expect((stdout + stderr).includes('Fetching')).toBe(exitCode !== 0);
-  expect(readFileSync(join(cwd, '.cache/test-logs/install.log'), 'utf8')).toContain('Fetching');
-});
-
 const { satisfies } = require('semver') as { satisfies: (version: string, range: string) => boolean };
 const readJson = (file: string) => JSON.parse(readFileSync(file, 'utf8'));
 const { '': lockedRoot, ...lockedPackages } = readJson('package-lock.json').packages as Record<

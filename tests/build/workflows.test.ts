@@ -1,7 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { chosenSteps, type TestStep } from '#build/commands/run-steps.mjs';
-import { longStages, quickStages, releaseStages } from '#build/commands/steps.mjs';
+import manifest from '../../package.json' with { type: 'json' };
 
 const workflow = readFileSync('.github/workflows/all-tests.yml', 'utf8');
 const jobs = Array.from(workflow.matchAll(/^ +node: '?(.+?)'?\n +command: (.+)$/gm), ([, node, command = '']) => ({
@@ -13,21 +12,18 @@ const commands = [...new Set(jobs.map(({ command }) => command))];
 /** The workflows run this command after `npm test`. */
 const FOLLOW_UP_COMMAND = 'npm run test:long -- unused tooling';
 
-function listCommandSteps(command: string): readonly TestStep[] {
-  if (command === 'npm test') return [...chosenSteps(quickStages, []), ...listCommandSteps(FOLLOW_UP_COMMAND)];
-  expect(command).toMatch(/^npm run test:long --( '[^']+'| \w+)+$/);
-  const stepFilters = Array.from(command.matchAll(/(?<= -- .*)('[^']+'|\w+)/g), ([word]) => word.replaceAll("'", ''));
-  return chosenSteps([...longStages, ...releaseStages], stepFilters);
-}
+const steps = Object.keys(manifest.scripts).filter((name) => /^(quick|long|release):/.test(name));
+const findSteps = (word: string): readonly string[] => steps.filter((name) => name.includes(word));
 
-const listSortedNames = (steps: readonly TestStep[]): readonly string[] => steps.map(({ name }) => name).toSorted();
+function listCommandSteps(command: string): readonly string[] {
+  if (command === 'npm test') return [...findSteps('quick:'), ...listCommandSteps(FOLLOW_UP_COMMAND)];
+  return command.replace('npm run test:long -- ', '').split(' ').flatMap(findSteps);
+}
 
 test('the long suite is split into two jobs, and together the commands run every step once', () => {
   expect(workflow).toContain('- run: HOME=/root ${{ matrix.command }}');
   expect(commands.filter((command) => command.includes('test:long'))).toHaveLength(2);
-  expect(listSortedNames(commands.flatMap(listCommandSteps))).toEqual(
-    listSortedNames([...quickStages, ...longStages].flat(2)),
-  );
+  expect(commands.flatMap(listCommandSteps).toSorted()).toEqual(['quick:', 'long:'].flatMap(findSteps).toSorted());
 });
 
 test('the quick tests run on the oldest Node that the package allows, and on the newest', () => {
@@ -38,10 +34,7 @@ test('the quick tests run on the oldest Node that the package allows, and on the
 });
 
 test('every OS and Node version also runs Knip and the tests for the optional features and the tooling', () => {
-  expect(listSortedNames(listCommandSteps(FOLLOW_UP_COMMAND))).toEqual([
-    'source of the optional features and tooling',
-    'unused code',
-  ]);
+  expect(listCommandSteps(FOLLOW_UP_COMMAND)).toEqual(['long:unused', 'long:source-of-features-and-tooling']);
   const step = `${FOLLOW_UP_COMMAND}\n        if: \${{ !cancelled()`;
   expect(workflow).toContain(`${step} && matrix.command == 'npm test' }}`);
   expect(readFileSync('.github/workflows/tests.yml', 'utf8')).toContain(`${step} }}`);

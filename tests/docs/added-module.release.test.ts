@@ -24,10 +24,9 @@ test('the content check passes', async () => {
 });
 
 test('the Node tests that read the course pass', async () => {
-  const projectFlags = ['pure', 'shared', 'page', 'isolated', 'site'].map((name) => `--project ${name}`).join(' ');
   const output = await runGuideCommand(
     repoCopy,
-    `npx vitest related authoring/parse/read-content.ts --run --reporter tap ${projectFlags}`,
+    'npx vitest related authoring/parse/read-content.ts --run --reporter tap --project "core*" --project "rest*" --project site',
   );
   expect(output).toMatch(/^ok .*tests\/authoring\/course\.test\.ts/m);
 });

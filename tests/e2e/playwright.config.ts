@@ -1,29 +1,40 @@
 import { defineConfig, devices } from '@playwright/test';
 import { ensureHeadlessChromium } from '#tests/support/chromium.mjs';
+import { setupProjects, sharedConfig, withOwnOutput } from './shared-config.ts';
 
 const isRoot = process.getuid?.() === 0;
 
 // oxlint-disable-next-line no-default-export -- Playwright asks for one
 export default defineConfig({
-  testDir: '.',
-  testMatch: '**/*.spec.ts',
-  // `npm test` runs the learning loop. `npm run test:long` runs the other projects, except tests tagged for a release.
+  ...sharedConfig,
+  // A test's suffix decides its suite, and in the release suite its folder decides its step (docs/testing.md).
   projects: [
-    { name: 'loop', testMatch: 'learning-loop.spec.ts' },
-    { name: 'rest', testIgnore: 'learning-loop.spec.ts' },
-    // These tests compute more, so other work on the machine can delay them much longer than the short tests.
-    { name: 'long', testDir: '../long', expect: { timeout: 120_000 }, use: { actionTimeout: 120_000 } },
-  ],
-  outputDir: '../../node_modules/.cache/playwright',
-  // Each worker starts its own server on its own port, and a small machine can handle two of them.
-  workers: 2,
+    ...setupProjects,
+    { name: 'quick', testMatch: 'tests/e2e/**/*.quick.spec.ts' },
+    {
+      name: 'journeys',
+      testMatch: 'tests/{e2e,long}/**/*.spec.ts',
+      testIgnore: '*.{quick,walk,release}.spec.ts',
+      dependencies: ['sites'],
+    },
+    { name: 'walks', testMatch: 'tests/{e2e,long}/**/*.walk.spec.ts' },
+    {
+      name: 'release',
+      testMatch: 'tests/{e2e,long}/**/*.release.spec.ts',
+      testIgnore: ['tests/e2e/last-release/**', 'tests/long/orca/**'],
+      dependencies: ['sites'],
+    },
+    {
+      name: 'last-release',
+      testMatch: 'tests/e2e/last-release/*.release.spec.ts',
+      dependencies: ['sites', 'last-release-sites'],
+    },
+    // Only one Orca can run at a time.
+    { name: 'screen-reader', testMatch: 'tests/long/orca/*.release.spec.ts', workers: 1 },
+  ].map(withOwnOutput),
+  // Each worker starts its own server on its own port. Browsers often wait, so two cores keep three workers busy.
+  workers: 3,
   fullyParallel: true,
-  // Generous, because the machine may be busy with other work. A long timeout doesn't slow down passing tests.
-  timeout: 600_000,
-  expect: { timeout: 60_000 },
-  forbidOnly: Boolean(process.env['CI']),
-  reporter: [['list'], ['../support/reporters/failure-list.ts'], ['../support/reporters/playwright-times.ts']],
-  globalSetup: './build-first.ts',
   use: {
     ...devices['Pixel 7'],
     // Study days depend on the local time, so the tests need a fixed time zone.
@@ -32,7 +43,7 @@ export default defineConfig({
     // Any installed Chromium will do. Playwright downloads its own only if there is none.
     launchOptions: { executablePath: await ensureHeadlessChromium(), args: isRoot ? ['--no-sandbox'] : [] },
     // If an element doesn't appear within this time, the test fails and says what it was looking for.
-    actionTimeout: 60_000,
+    actionTimeout: 120_000,
     // Tracing every test would take longer than most of the tests. Run a failed test with `--trace on` to get a trace.
     trace: 'off',
   },

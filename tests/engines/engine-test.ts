@@ -3,6 +3,7 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { test as base } from '@playwright/test';
 import { createProfileFolder, removeProfiles } from '#tests/support/browser-profile.ts';
+import { ensureEngine } from '#tests/support/engines.mjs';
 import { thisVersion } from '../e2e/support/builds.ts';
 import { type ReplaceableSite, serveReplaceable } from '../e2e/support/replaceable-site.ts';
 import { createEngineDevice, type EngineDevice } from './device.ts';
@@ -29,6 +30,9 @@ export const test = base.extend<EngineOptions & EngineFixtures>({
     await site.close();
   },
   newDevice: async ({ engine }, use, testInfo) => {
+    const isInstalled = engine === 'chromium' || ensureEngine(engine);
+    testInfo.skip(!isInstalled && !process.env['CI'], `${engine} is not installed.`);
+    if (!isInstalled) throw new Error(`${engine} could not be installed.`);
     const folder = await createProfileFolder();
     const devices: EngineDevice[] = [];
     try {

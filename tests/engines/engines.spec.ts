@@ -1,4 +1,4 @@
-/** Tests the essential features in every browser engine: learning, starting offline, updating and backups. */
+/** Tests updates, migrations and backups in every browser engine. */
 import { writeFile } from 'node:fs/promises';
 import { expect } from '@playwright/test';
 import type { LogEvent } from '#study/progress/log/event.ts';
@@ -13,15 +13,7 @@ import {
 } from '../e2e/support/builds.ts';
 import { getStudiedBackup } from '../e2e/support/studied-weeks.ts';
 import { test } from './engine-test.ts';
-import {
-  answerFirstQuestion,
-  applyUpdate,
-  gradeCard,
-  readStoredLog,
-  readSection,
-  restoreBackup,
-  saveBackup,
-} from './learner.ts';
+import { applyUpdate, gradeCard, readStoredLog, restoreBackup, saveBackup, isInstalled } from './learner.ts';
 import type { ScreenDriver } from './screen-driver.ts';
 
 /** Restores three weeks of study, after which some cards are due. Returns the number of events in the log. */
@@ -34,43 +26,6 @@ async function restoreStudiedWeeks(screen: ScreenDriver, url: string): Promise<n
   await restoreBackup(screen, url, file, eventCount);
   return eventCount;
 }
-
-/** Whether the service worker controls the page, which means that the whole app is cached on the device. */
-const isInstalled = (screen: ScreenDriver) =>
-  screen.evaluate<boolean>(`navigator.serviceWorker.ready.then(() => navigator.serviceWorker.controller !== null)`);
-
-test(
-  'a learner reads a section, reviews its cards without a server after a restart, and every answer is saved',
-  { tag: '@submission' },
-  async ({ site, newDevice }) => {
-    const device = await newDevice();
-    const { screen } = device;
-    await screen.open(site.url);
-    await answerFirstQuestion(screen);
-    await screen.tap('link', 'Start the first lesson');
-    await readSection(screen);
-    await expect.poll(async () => (await readStoredLog(screen)).map(({ kind }) => kind)).toContain('sectionRead');
-
-    await screen.tap('link', 'Done for today');
-    await expect.poll(() => isInstalled(screen)).toBe(true);
-
-    await site.close();
-    await device.restartBrowser();
-    await screen.open(site.url);
-    await screen.tap('link', /new cards/);
-    let gradedCount = 0;
-    do {
-      await gradeCard(screen);
-      gradedCount++;
-    } while (await screen.has('button', 'Show answer'));
-    await screen.waitForText('Done for today');
-
-    await device.restartBrowser();
-    await screen.open(site.url);
-    const reviews = (await readStoredLog(screen)).filter((event) => 'during' in event && event.during === 'review');
-    expect(reviews).toHaveLength(gradedCount);
-  },
-);
 
 for (const [name, installedVersion, newVersion] of [
   ['this version', thisVersion, nextVersion],

@@ -110,3 +110,7 @@ export async function saveBackup(screen: ScreenDriver): Promise<void> {
 }
 
 export const applyUpdate = (screen: ScreenDriver): Promise<void> => screen.tap('button', 'Update now');
+
+/** Whether the service worker controls the page, which means that the whole app is cached on the device. */
+export const isInstalled = (screen: ScreenDriver) =>
+  screen.evaluate<boolean>(`navigator.serviceWorker.ready.then(() => navigator.serviceWorker.controller !== null)`);

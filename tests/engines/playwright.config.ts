@@ -1,21 +1,26 @@
-import { defineConfig } from '@playwright/test';
+import { defineConfig, type Project } from '@playwright/test';
+import { setupProjects, sharedConfig, withOwnOutput } from '../e2e/shared-config.ts';
 import type { EngineOptions } from './engine-test.ts';
+
+const WALKS = 'tests/engines/**/*.walk.spec.ts';
+/** The long suite runs these in WebKit, and the release suite runs them in the other engines. */
+const WEBKIT_JOURNEYS = 'tests/engines/**/*.webkit.spec.ts';
+const everyTest: Project = { testMatch: 'tests/engines/**/*.spec.ts', dependencies: ['sites', 'last-release-sites'] };
+
+const projects: Project<EngineOptions>[] = [
+  ...setupProjects,
+  { name: 'webkit-journeys', use: { engine: 'webkit' }, testMatch: WEBKIT_JOURNEYS },
+  { name: 'webkit-walks', use: { engine: 'webkit' }, testMatch: WALKS },
+  { ...everyTest, name: 'webkit', use: { engine: 'webkit' }, testIgnore: [WALKS, WEBKIT_JOURNEYS] },
+  { ...everyTest, name: 'firefox', use: { engine: 'firefox' }, testIgnore: WALKS },
+  { ...everyTest, name: 'chromium', use: { engine: 'chromium' }, testIgnore: WALKS },
+];
 
 // oxlint-disable-next-line no-default-export -- Playwright asks for one
 export default defineConfig<EngineOptions>({
-  testDir: '.',
-  outputDir: '../../node_modules/.cache/playwright-engines',
+  ...sharedConfig,
+  projects: projects.map(withOwnOutput),
   // Run one test at a time, because each browser starts several processes.
   workers: 1,
-  // The timeouts are generous because the machine may be busy with other work. That doesn't slow down passing tests.
-  timeout: 300_000,
-  expect: { timeout: 60_000, toPass: { timeout: 60_000 } },
-  forbidOnly: Boolean(process.env['CI']),
-  reporter: [['list'], ['../support/reporters/failure-list.ts'], ['../support/reporters/playwright-times.ts']],
-  globalSetup: '../e2e/build-first.ts',
-  projects: [
-    { name: 'chromium', use: { engine: 'chromium' } },
-    { name: 'webkit', use: { engine: 'webkit' } },
-    { name: 'firefox', use: { engine: 'firefox' } },
-  ],
+  expect: { ...sharedConfig.expect, toPass: { timeout: 60_000 } },
 });

@@ -4,3 +4,5 @@ export function findChromium(): Promise<string | undefined>;
 export function ensureChromium(): Promise<string>;
 /** The path of a headless Chromium, which is quicker, or else of any Chromium. Installs one if there is none. */
 export function ensureHeadlessChromium(): Promise<string>;
+/** Installs the font that phones use, if it's missing and can be installed. */
+export function ensurePhoneFont(): void;

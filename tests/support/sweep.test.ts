@@ -17,16 +17,18 @@ test('a sample is spread across all cases, keeps their order, and depends only o
 
 test('WHOLE_SWEEPS=1 selects every case', () => {
   vi.stubEnv('WHOLE_SWEEPS', '1');
+  vi.stubEnv('MODE', 'sample');
   expect(sampleCases(cases, 50)).toEqual(cases);
   expect(chooseSweepSize(8, 500)).toBe(500);
   expect(sampleUntilRelease(cases, 2)).toEqual(cases);
 });
 
-test('a submission reruns a few cheap proofs, and a release reruns all of them', () => {
+test('the long suite reruns a few cheap proofs, and the release suite reruns all of them', () => {
   vi.stubEnv('WHOLE_SWEEPS', '');
+  vi.stubEnv('MODE', 'sample');
   const isCheap = (index: number) => index < 3;
   expect(sampleUntilRelease(cases, 2, isCheap).map(isCheap)).toEqual([true, true]);
   expect(() => sampleUntilRelease(cases, 2, () => false)).toThrow('would test nothing');
-  vi.stubEnv('ALL_PROOFS', '1');
+  vi.stubEnv('MODE', 'test');
   expect(sampleUntilRelease(cases, 2, isCheap)).toEqual(cases);
 });

@@ -18,15 +18,15 @@ export function sampleCases<Case>(cases: readonly Case[], size: number, seed = 1
 }
 
 /**
- * Samples proofs that are expensive and rarely break. A submission reruns `size` of the cheap ones. They all run in a
- * full sweep, and in the `release` Vitest project, which reruns every file that calls this function.
+ * Samples the cases of an `x.proof.test.ts`, which are expensive and rarely break. The long suite passes Vitest
+ * `--mode sample`, and then reruns `size` of the cheap ones. Any other run has them all.
  */
 export function sampleUntilRelease<Case>(
   cases: readonly Case[],
   size: number,
   isCheap: (testCase: Case) => boolean = () => true,
 ): readonly Case[] {
-  if (isFullSweep() || process.env['ALL_PROOFS'] === '1') return cases;
+  if (isFullSweep() || process.env['MODE'] !== 'sample') return cases;
   const cheapCases = cases.filter(isCheap);
   if (cheapCases.length === 0) throw new Error('No case is cheap enough, so the sample would test nothing.');
   return drawSample(cheapCases, size, 1);

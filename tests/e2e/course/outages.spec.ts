@@ -2,7 +2,6 @@
  * A reader plays the on-call engineer in a real outage, from the alert to the closing card. After the course, Today
  * offers one outage a week.
  */
-import { readdirSync, readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { DAY_MS } from '#study/scheduling/study-day.ts';
 import { restoreBackup } from '#tests/support/browser.ts';
@@ -13,33 +12,9 @@ import { finishCourse } from '#tools/screenshots/tab-scenes.ts';
 import { expect, open, waitForAppStart, test } from '../support/app-test.ts';
 import { expectAnnounced, expectFocusOn } from '#tests/e2e/support/announcements.ts';
 import { currentReviewCard, waitForReadingTime } from '../support/learner.ts';
-import { findOutageLayoutIssues, playOutage } from '../support/outage.ts';
-import { listContentKeys, tagWalkCases } from '../support/walk.ts';
-import { test as sharedTabTest } from '#tests/e2e/support/shared-tab-test.ts';
+import { playOutage } from '../support/outage.ts';
 
 test.use({ reducedMotion: 'reduce' });
-
-const outagesFolder = `${repositoryRoot}/content/distributed-systems/outages`;
-const outages = readdirSync(outagesFolder).map((name): { id: string } =>
-  JSON.parse(readFileSync(`${outagesFolder}/${name}`, 'utf8')),
-);
-
-for (const [{ id }, testDetails] of tagWalkCases(outages, listContentKeys)) {
-  sharedTabTest(`every stage of ${id} fits a phone, with nothing overlapping`, testDetails, async ({ page }) => {
-    const allIssues: string[] = [];
-    for (const width of [360, 320]) {
-      await page.setViewportSize({ width, height: 740 });
-      await open(page, `outages/${id}/?width=${width}`);
-      await playOutage(page, async (state) => {
-        const issues = await findOutageLayoutIssues(page, { mayScroll: width < 360 });
-        allIssues.push(...issues.map((issue) => `${width} px, ${state}: ${issue}`));
-      });
-    }
-    expect(allIssues).toEqual([]);
-    await page.getByRole('link', { name: 'All outages' }).click();
-    await expect(page.getByRole('link', { name: /✓ finished/ })).toHaveAttribute('href', new RegExp(`/${id}/$`));
-  });
-}
 
 const weeklyOutageLink = (page: Page) => page.getByRole('link', { name: /^This week’s real outage/ });
 

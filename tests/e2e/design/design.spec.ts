@@ -8,7 +8,6 @@ import { expect, waitForInstall, open, waitForAppStart, test } from '../support/
 import { thisVersion } from '../support/builds.ts';
 import { expectAnnounced, expectFocusOn } from '#tests/e2e/support/announcements.ts';
 import { readSection } from '../support/learner.ts';
-import { tagWalkCases } from '../support/walk.ts';
 import { holdRequests } from '../support/hold-requests.ts';
 
 const doneTwiceRisk = (page: Page) => page.locator('#risk-doneTwice');
@@ -216,38 +215,6 @@ test('a finding can be saved as a card that names its configuration', async ({ p
   await open(page, 'cards/');
   await page.getByRole('searchbox').fill('Idempotency key: None');
   await expect(page.getByText(/A retried call.*Retries: 3 or more/s)).toBeVisible();
-});
-
-test.describe('on a phone of 360 × 740', () => {
-  test.use({ viewport: { width: 360, height: 740 } });
-
-  const models = ['postgresql', 'redis', 'etcd', 'kafka', 'cassandra', 'lock', 'retry', 'outbox'];
-  // Database models and pattern models load separate code, so the sample needs one of each.
-  const listModelKinds = (model: string) => [['lock', 'retry', 'outbox'].includes(model) ? 'pattern' : 'database'];
-  for (const [model, testDetails] of tagWalkCases(models, listModelKinds)) {
-    test(
-      `the verdict on the defaults of ${model} starts on screen, and late results don’t move it`,
-      testDetails,
-      async ({ page }) => {
-        // Record every vertical position that the first risk row ever has.
-        await page.addInitScript(() => {
-          const tops = new Set<number>();
-          Object.assign(globalThis, { tops });
-          new MutationObserver(() => {
-            const row = document.querySelector('[id^=risk-]');
-            if (row) tops.add(row.getBoundingClientRect().top);
-          }).observe(document, { childList: true, subtree: true, characterData: true });
-        });
-        await open(page, `design/${model}/#v=1`);
-        await expect(page.locator('#compare')).toBeVisible();
-        await expect(page.getByText('Comparing other configurations…')).toHaveCount(0);
-        expect(await page.evaluate(() => Reflect.get(globalThis, 'tops').size)).toBe(1);
-        const footerBox = await page.locator('[data-foot]').boundingBox();
-        const rowBox = await page.locator('[id^=risk-]').first().boundingBox();
-        expect((rowBox?.y ?? Infinity) + (rowBox?.height ?? 0)).toBeLessThanOrEqual(footerBox?.y ?? 0);
-      },
-    );
-  }
 });
 
 test.describe('without the service worker', () => {

@@ -1,14 +1,12 @@
 /**
  * Lost progress is restored from a snapshot that the app made, and progress moves to another device in a backup file.
  */
-import { open as openFile, readFile, rm } from 'node:fs/promises';
+import { open as openFile, rm } from 'node:fs/promises';
 import { waitForAppStart, waitForSnapshot } from '#tests/support/browser.ts';
 import { expect, open } from '../support/app-test.ts';
-import { lastRelease } from '../support/builds.ts';
 import { test } from '../support/devices-test.ts';
 import { expectAnnounced, expectFocusOn } from '#tests/e2e/support/announcements.ts';
 import { reviewCounter, gradeCard, openReview } from '../support/learner.ts';
-import { lastReleaseTag } from '../support/release-tags.ts';
 import { dumpDatabase } from '#tests/e2e/support/database.ts';
 import { expireFirstShare, refuseSharing } from '../support/sharing.ts';
 import { restoreStudiedWeeks } from '../support/studied-weeks.ts';
@@ -45,30 +43,6 @@ test('if storage is cleared during a review, the app notices immediately and can
   await expect(reviewCounter(page)).toBeVisible();
   await expect(clearedNotice).toBeHidden();
 });
-
-test(
-  'the last release trusts this version’s backup header, and restores the whole backup',
-  lastReleaseTag,
-  async ({ page, newDevice, site }) => {
-    const oldDevice = await newDevice(lastRelease);
-    await restoreStudiedWeeks(page, site.url);
-    await open(page, 'you/settings/');
-    const [download] = await Promise.all([
-      page.waitForEvent('download'),
-      page.getByRole('button', { name: 'Save a backup' }).click(),
-    ]);
-    const [header = ''] = (await readFile(await download.path(), 'utf8')).split('\n');
-    expect(JSON.parse(header)).toMatchObject({ version: 1, course: 'distributed-systems: Distributed Systems' });
-
-    await open(oldDevice, 'you/settings/');
-    await oldDevice.locator('input[type=file]').setInputFiles(await download.path());
-    // The date is only shown if the header's digest is correct.
-    await expect(oldDevice.getByRole('dialog')).toContainText('This file was saved');
-    await oldDevice.getByRole('button', { name: 'Restore progress' }).click();
-    await expect(oldDevice.locator('main').getByText(/^Progress restored/)).toBeVisible();
-    expect((await dumpDatabase(oldDevice)).events).toEqual((await dumpDatabase(page)).events);
-  },
-);
 
 test('a screen reader can follow a backup that needs a second tap, on top of the dialog that started it', async ({
   page,

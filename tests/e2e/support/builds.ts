@@ -52,7 +52,7 @@ export const thisVersionInSubfolder: SiteBuild = defineLazyBuild('below', { base
 );
 export const nextVersionInSubfolder: SiteBuild = defineNextBuild('below-next', thisVersionInSubfolder);
 
-/** The last release, built from its actual commit. Only tests with `lastReleaseTag` may read its `outDir`. */
+/** The last release, built from its actual commit. Only the release suite may read its `outDir`. */
 const defineLastReleaseBuild = (example?: string): SiteBuild => ({
   base: '/',
   id: LAST_RELEASE,
@@ -94,8 +94,8 @@ function defineNextBuild(name: string, currentBuild: SiteBuild): SiteBuild {
 }
 
 /**
- * Defines a build that's written the first time its `outDir` is read. The test commands do that before they start a
- * browser, and all test runs on the same sources then share the result.
+ * Defines a build that's written the first time its `outDir` is read. The setup projects do that before the tests
+ * start, and all test runs on the same sources then share the result.
  */
 function defineLazyBuild(name: string, version: Omit<SiteBuild, 'outDir'>, write: (folder: string) => void): SiteBuild {
   const outDir = join(cacheFolder, `${buildId}-${name}`);

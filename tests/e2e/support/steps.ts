@@ -141,3 +141,5 @@ export function findStepLayoutIssuesInPage(): string[] {
   }
   return issues;
 }
+
+export const stepDiagram = (page: Page) => page.locator('[data-step] :is([data-scene], [data-board])');

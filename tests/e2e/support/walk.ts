@@ -1,18 +1,18 @@
 /**
- * A walk is a browser test of every case of something, such as every step or every outage. A submission runs a fixed
- * sample with one case of each kind, and a release's "whole walks" step runs all the cases.
+ * A walk is a browser test of every case of something, such as every step or every outage. The long suite runs a
+ * fixed sample with one case of each kind, and the release suite runs all the cases.
  */
 import type { TestDetails } from '@playwright/test';
 import { chooseSweepSize } from '#tests/support/sweep.ts';
 
-/** Pairs each case with its test details, whose tags determine which runs include it. */
+/** Pairs each case with its test details, which tag the cases outside the sample. */
 export function tagWalkCases<Case>(
   cases: readonly Case[],
   getKinds: (testCase: Case) => readonly string[],
 ): readonly (readonly [Case, TestDetails])[] {
   if (cases.length === 0) throw new Error('The walk has no cases.');
   const sample = chooseSweepSize(pickCoveringSample(cases, getKinds), cases);
-  return cases.map((testCase) => [testCase, { tag: sample.includes(testCase) ? '@walk' : ['@walk', '@release'] }]);
+  return cases.map((testCase) => [testCase, sample.includes(testCase) ? {} : { tag: '@unsampled' }]);
 }
 
 /**

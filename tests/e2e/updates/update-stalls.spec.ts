@@ -1,16 +1,13 @@
 /** Tests updates when a download stalls, or when the new worker takes over at a bad time. */
 import type { Locator, Page } from '@playwright/test';
 import { measureSiteBytes } from '#build/site-bytes.ts';
-import { isLastReleaseMissing } from '#tests/support/other-commits.ts';
-import { expect, waitForInstall, open, waitForAppStart } from '../support/app-test.ts';
-import { lastRelease, nextVersion, readStartScriptUrl, thisVersion } from '../support/builds.ts';
-import type { SiteBuild } from '../support/builds.ts';
+import { expect, open, waitForAppStart } from '../support/app-test.ts';
+import { nextVersion, readStartScriptUrl, thisVersion } from '../support/builds.ts';
 import { answerItem, readRemainingItems, readCurrentItem } from '../support/check-taker.ts';
 import { fixCheckSeed } from '#tests/e2e/support/fixed-seed.ts';
 import {
   hasWaitingWorker,
   listCachedFiles,
-  checkForNewVersion,
   expectRunningBuild,
   serveReplaceable,
   updatePrompt,
@@ -18,31 +15,18 @@ import {
 } from '../support/replaceable-site.ts';
 import { dumpDatabase } from '#tests/e2e/support/database.ts';
 import { delayWorkerActivation, waitForIdleWork, readSentWorkerMessages, test } from '../support/update-test.ts';
-import { lastReleaseTag } from '../support/release-tags.ts';
+import { expectChunksToSurviveTakeover, publishUpdate, visitAndInstall } from '#tests/e2e/support/takeover.ts';
 
 // A stalled download times out after a minute. This timeout is shorter, so that no test can pass just by waiting for
 // that.
 const expectSoon = expect.configure({ timeout: 40_000 });
 const OPTIONAL_CONTENT_PATTERN = /content\/optional\//;
-const NO_HISTORY_REASON = 'The last release is built from the history, which this copy of the sources does not have.';
-
 let site: ReplaceableSite;
-test.afterEach(() => site?.close());
+test.beforeEach(async () => {
+  site = await serveReplaceable(thisVersion);
+});
 
-async function visitAndInstall(page: Page, build: SiteBuild, stalledPaths?: RegExp): Promise<void> {
-  site = await serveReplaceable(build);
-  if (stalledPaths) site.stall(stalledPaths);
-  await open(page, `${site.url}learn/`);
-  await waitForInstall(page);
-  await waitForIdleWork(page);
-  if (stalledPaths) await expect.poll(site.listStalledPaths).toHaveLength(1);
-}
-
-async function publishUpdate(page: Page, build: SiteBuild): Promise<void> {
-  await site.replace(build);
-  expect(await checkForNewVersion(page)).toBe(true);
-  await expect(updatePrompt(page)).toBeVisible();
-}
+test.afterEach(() => site.close());
 
 /** Follows a link inside the app, so that the page doesn't reload. */
 const navigateInApp = (page: Page, path: string): Promise<void> =>
@@ -52,9 +36,6 @@ const navigateInApp = (page: Page, path: string): Promise<void> =>
   );
 
 const firstQuestionIndicator = (page: Page): Locator => page.getByRole('img', { name: /^Question 1 of/ });
-/** The progress text that the Learn tab shows a new learner. */
-const progressHint = (page: Page): Locator => page.getByText(/^Next · /).first();
-
 async function startCheck(page: Page): Promise<void> {
   await navigateInApp(page, '/check/5.1/');
   await page.getByRole('button', { name: 'Start', exact: true }).click();
@@ -63,16 +44,12 @@ async function startCheck(page: Page): Promise<void> {
   await expect.poll(async () => (await dumpDatabase(page)).events.map(({ kind }) => kind)).toContain('checkStarted');
 }
 
-/** Returns the cleanup locks that service workers currently hold. */
-const listWorkerLocks = (page: Page): Promise<readonly unknown[]> =>
-  page.evaluate(async () =>
-    ((await navigator.locks.query()).held ?? []).filter(({ name }) => name?.includes('-tidy ')),
-  );
-
 test('a stalled download doesn’t stop an update from being installed, offered or applied', async ({ page }) => {
-  await visitAndInstall(page, thisVersion, OPTIONAL_CONTENT_PATTERN);
+  site.stall(OPTIONAL_CONTENT_PATTERN);
+  await visitAndInstall(page, site);
+  await expect.poll(site.listStalledPaths).toHaveLength(1);
   const [firstStalledPath] = site.listStalledPaths();
-  await publishUpdate(page, nextVersion);
+  await publishUpdate(page, site, nextVersion);
   expect(site.listStalledPaths()).toEqual([firstStalledPath]);
 
   // The browser's next update check stalls too, and a page that's starting mustn't wait for it.
@@ -109,8 +86,8 @@ test('tapping Update shows progress, and if the new worker takes over during a c
   context,
 }) => {
   await fixCheckSeed(context);
-  await visitAndInstall(page, thisVersion);
-  await publishUpdate(page, nextVersion);
+  await visitAndInstall(page, site);
+  await publishUpdate(page, site, nextVersion);
   const activateWorker = await delayWorkerActivation(page);
   await updatePrompt(page).click();
   await expect(page.getByRole('button', { name: 'Updating…' })).toBeDisabled();
@@ -130,50 +107,5 @@ test('tapping Update shows progress, and if the new worker takes over during a c
   await expectRunningBuild(page, nextVersion);
 });
 
-for (const [name, oldBuild, newBuild] of [
-  ['this version', thisVersion, nextVersion],
-  ['the last release', lastRelease, thisVersion],
-] as const) {
-  test(
-    `a page of ${name} keeps its chunks if the new worker takes over before the page is idle`,
-    oldBuild === lastRelease ? lastReleaseTag : {},
-    async ({ page, context }) => {
-      test.skip(oldBuild === lastRelease && isLastReleaseMissing(), NO_HISTORY_REASON);
-      await visitAndInstall(page, oldBuild);
-      await publishUpdate(page, newBuild);
-      // Hold back idle callbacks until the test dispatches `becomeidle`.
-      await page.addInitScript(() => {
-        const pendingCallbacks: (() => void)[] = [];
-        const becomeIdle = (): void => {
-          Object.assign(window, { requestIdleCallback: (callback: () => void) => setTimeout(callback) });
-          for (const callback of pendingCallbacks) callback();
-        };
-        addEventListener('becomeidle', becomeIdle);
-        Object.assign(window, { requestIdleCallback: (callback: () => void) => pendingCallbacks.push(callback) });
-      });
-      await open(page, `${site.url}learn/`);
-      await expect(progressHint(page)).toBeVisible();
-      await expect.poll(() => listWorkerLocks(page)).toEqual([]);
-      await page.evaluate(async () =>
-        (await navigator.serviceWorker.ready).waiting?.postMessage({ type: 'SKIP_WAITING' }),
-      );
-      await expect.poll(() => hasWaitingWorker(page)).toBe(false);
-
-      await site.close();
-      await context.setOffline(true);
-      await page.evaluate(() => dispatchEvent(new Event('becomeidle')));
-      await waitForIdleWork(page);
-      await expect(updatePrompt(page)).toBeVisible();
-      // The worker handles events in order, so if it's going to delete files, it will have started by the end of this
-      // request.
-      await page.evaluate(() => fetch('/boot.js').then(({ ok }) => ok));
-      await expect.poll(() => listWorkerLocks(page)).toEqual([]);
-      expect(await listCachedFiles(page)).toContain(readStartScriptUrl(oldBuild));
-      await page.getByRole('navigation', { name: 'Main' }).getByRole('link', { name: 'Practise' }).click();
-      await expect(page.getByRole('heading', { level: 1 })).toHaveText('Practise');
-      await expectRunningBuild(page, oldBuild);
-      await open(page, site.url);
-      await expectRunningBuild(page, newBuild);
-    },
-  );
-}
+test('a page keeps its chunks if the new worker takes over before the page is idle', ({ page }) =>
+  expectChunksToSurviveTakeover(page, site, thisVersion, nextVersion));

@@ -1,4 +1,4 @@
-/** Searches that are too large for a phone. `every/proofs.slow.test.ts` has the smaller ones, for every protocol. */
+/** Searches that are too large for a phone. `every/rules.proof.test.ts` has the smaller ones, for every protocol. */
 import { describe, expect, test } from 'vitest';
 import { paxosConfig, paxosEntry } from '#simulation/protocols/paxos/entry.ts';
 import type { Paxos } from '#simulation/protocols/paxos/messages.ts';

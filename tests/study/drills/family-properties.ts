@@ -1,5 +1,5 @@
 /**
- * Properties that must hold for every drill family. `guessing.slow.test.ts` has one more, which needs far more seeds.
+ * Properties that must hold for every drill family. `guessing.proof.test.ts` has one more, which needs far more seeds.
  */
 import { beforeAll, describe, expect, test } from 'vitest';
 import { arrangeItemChoices } from '#study/assessment/arrange-choices.ts';

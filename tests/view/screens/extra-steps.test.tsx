@@ -1,4 +1,3 @@
-// @vitest-environment happy-dom
 /**
  * Tests how a lesson's extra steps affect the rest of the app: their cards, questions and drills, and the links to
  * them.

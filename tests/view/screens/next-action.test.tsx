@@ -1,4 +1,3 @@
-// @vitest-environment happy-dom
 /** Whatever the learner has done, all the screens must agree on their progress and on what comes next. */
 import { cleanup, fireEvent, screen, waitFor } from '@testing-library/preact';
 import * as fc from 'fast-check';

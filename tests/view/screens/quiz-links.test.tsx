@@ -1,4 +1,3 @@
-// @vitest-environment happy-dom
 /** Tests the links to the concepts' quizzes and the exam. */
 import { cleanup, screen, waitFor } from '@testing-library/preact';
 import { expect, test } from 'vitest';

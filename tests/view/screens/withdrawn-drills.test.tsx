@@ -1,4 +1,3 @@
-// @vitest-environment happy-dom
 /**
  * Drills that approve of storing an idempotency key in memory have been withdrawn, so every screen that picks a seed
  * must skip them.

@@ -1,4 +1,3 @@
-// @vitest-environment happy-dom
 import { render, screen } from '@testing-library/preact';
 import { expect, test } from 'vitest';
 import { DrawingView } from '#view/ui/drawing/drawing-view.tsx';

@@ -1,4 +1,3 @@
-// @vitest-environment happy-dom
 /**
  * Checks that no design verdict is more reassuring than the released one. The sample identifies caveats by position, so
  * they can be reworded.

@@ -1,4 +1,3 @@
-// @vitest-environment happy-dom
 /** Figures and puzzles have links that open their run in the lab. */
 import { cleanup, fireEvent, screen, waitFor } from '@testing-library/preact';
 import { expect, test } from 'vitest';

@@ -1,4 +1,3 @@
-// @vitest-environment happy-dom
 import { act, render, screen } from '@testing-library/preact';
 import { createRef } from 'preact';
 import { expect, test } from 'vitest';

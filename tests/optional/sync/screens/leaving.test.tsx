@@ -1,4 +1,3 @@
-// @vitest-environment happy-dom
 /** Tests the dialogs that make a device forget its sync code. */
 import { fireEvent, screen, within } from '@testing-library/preact';
 import { expect, test, vi } from 'vitest';

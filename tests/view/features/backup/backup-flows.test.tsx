@@ -1,5 +1,4 @@
 /** Tests what Settings says about a backup, and what a restore offers. */
-// @vitest-environment happy-dom
 import { fireEvent, screen, within } from '@testing-library/preact';
 import { beforeEach, expect, test, vi } from 'vitest';
 import { failed } from '#base/result.ts';

@@ -1,5 +1,4 @@
 /** Tests what happens when a backup contains progress from a different course. */
-// @vitest-environment happy-dom
 import { fireEvent, screen, within } from '@testing-library/preact';
 import { expect, test } from 'vitest';
 import type { EventBody } from '#study/progress/log/event.ts';

@@ -1,4 +1,3 @@
-// @vitest-environment happy-dom
 import { fireEvent, render } from '@testing-library/preact';
 import { expect, test } from 'vitest';
 import { RecallButtons } from '#view/features/cards/recall-buttons.tsx';

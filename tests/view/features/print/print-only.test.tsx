@@ -1,4 +1,3 @@
-// @vitest-environment happy-dom
 import { act, render, screen, waitFor, within } from '@testing-library/preact';
 import { expect, test } from 'vitest';
 import { moduleScreen } from '#view/screens/module/module-screen.tsx';

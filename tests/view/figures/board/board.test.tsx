@@ -1,4 +1,3 @@
-// @vitest-environment happy-dom
 import { cleanup, createEvent, fireEvent, render, screen, within } from '@testing-library/preact';
 import { useMemo, useState } from 'preact/hooks';
 import { expect, test, vi } from 'vitest';

@@ -1,4 +1,3 @@
-// @vitest-environment happy-dom
 /**
  * The page around an animated run can re-render just as the run ends, for example because the answer was saved. These
  * tests check that the last step and the run's outcome are still announced correctly.

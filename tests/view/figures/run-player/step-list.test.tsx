@@ -1,4 +1,3 @@
-// @vitest-environment happy-dom
 import { render, screen, waitFor } from '@testing-library/preact';
 import { expect, test } from 'vitest';
 import { StepList } from '#view/figures/run-player/step-list.tsx';

@@ -1,4 +1,3 @@
-// @vitest-environment happy-dom
 import { act, screen, waitFor } from '@testing-library/preact';
 import { expect, test } from 'vitest';
 import type { EventBody } from '#study/progress/log/event.ts';

@@ -1,4 +1,3 @@
-// @vitest-environment happy-dom
 /**
  * Tests the behaviour that every step action's widget must have, using each action's sample. An action (a step's `ask`)
  * is what the learner does to answer, such as choosing an option or turning a dial. A marked action has a correct

@@ -1,4 +1,3 @@
-// @vitest-environment happy-dom
 import { screen, waitFor } from '@testing-library/preact';
 import { expect, test } from 'vitest';
 import { hashCodeLines } from '#authoring/lint/code-rules.ts';

@@ -1,4 +1,3 @@
-// @vitest-environment happy-dom
 import { fireEvent, screen, waitFor } from '@testing-library/preact';
 import { beforeEach, expect, test } from 'vitest';
 import { getFixtureAsk, convertToSteps, getFixtureStep } from '#tests/authoring/steps-fixture.ts';

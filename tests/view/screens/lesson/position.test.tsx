@@ -1,4 +1,3 @@
-// @vitest-environment happy-dom
 /** The learner's position is saved by an answer, by Show answer and by Next, and by nothing else. */
 import { cleanup, screen } from '@testing-library/preact';
 import { beforeEach, expect, onTestFinished, test } from 'vitest';

@@ -1,4 +1,3 @@
-// @vitest-environment happy-dom
 import { screen } from '@testing-library/preact';
 import { beforeEach, expect, test } from 'vitest';
 import type { LearnerNote } from '#view/features/notes/note.ts';

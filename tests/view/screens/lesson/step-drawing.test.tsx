@@ -1,4 +1,3 @@
-// @vitest-environment happy-dom
 import { cleanup, render, screen } from '@testing-library/preact';
 import { expect, test } from 'vitest';
 import { PrintedSection } from '#view/features/print/printed-reading.tsx';

@@ -1,4 +1,3 @@
-// @vitest-environment happy-dom
 import { cleanup, screen } from '@testing-library/preact';
 import { beforeEach, expect, test } from 'vitest';
 import { outageScreen } from '#view/screens/outages/outage-screen.tsx';

@@ -1,4 +1,3 @@
-// @vitest-environment happy-dom
 /** Progress for a course that has quizzes, puzzles and an exam. */
 import { cleanup, screen, within } from '@testing-library/preact';
 import { beforeEach, expect, test } from 'vitest';

@@ -1,4 +1,3 @@
-// @vitest-environment happy-dom
 import { cleanup, render, screen, within } from '@testing-library/preact';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';

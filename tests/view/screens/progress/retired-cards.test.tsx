@@ -1,4 +1,3 @@
-// @vitest-environment happy-dom
 /** If the learner has reworded a retired card, every link to that card must lead to their wording on Progress. */
 import { cleanup, screen, waitFor } from '@testing-library/preact';
 import { beforeEach, expect, test } from 'vitest';

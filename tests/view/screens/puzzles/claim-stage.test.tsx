@@ -1,4 +1,3 @@
-// @vitest-environment happy-dom
 import { cleanup, screen, waitFor } from '@testing-library/preact';
 import type { Window as HappyWindow } from 'happy-dom';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';

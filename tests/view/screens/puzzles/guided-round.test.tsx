@@ -1,4 +1,3 @@
-// @vitest-environment happy-dom
 import { cleanup, fireEvent, screen, waitFor, within } from '@testing-library/preact';
 import type { Window as HappyWindow } from 'happy-dom';
 import { afterEach, beforeEach, expect, test } from 'vitest';

@@ -1,4 +1,3 @@
-// @vitest-environment happy-dom
 import { screen } from '@testing-library/preact';
 import { expect, test } from 'vitest';
 import { puzzlesScreen } from '#view/screens/puzzles/puzzles-screen.tsx';

@@ -1,4 +1,3 @@
-// @vitest-environment happy-dom
 import { cleanup, screen, within } from '@testing-library/preact';
 import { expect, test } from 'vitest';
 import { questionsScreen } from '#view/screens/questions/questions-screen.tsx';

@@ -1,4 +1,3 @@
-// @vitest-environment happy-dom
 import { cleanup, render, screen } from '@testing-library/preact';
 import { beforeEach, expect, test } from 'vitest';
 import { changeSetting, learner, resetLearner, studyFor } from '#tests/support/planned-day.ts';

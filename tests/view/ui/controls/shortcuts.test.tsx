@@ -1,4 +1,3 @@
-// @vitest-environment happy-dom
 import { fireEvent, render, screen, waitFor } from '@testing-library/preact';
 import { beforeEach, expect, onTestFinished, test } from 'vitest';
 import { trackClickedButton } from '#view/ui/controls/key-owner.ts';

@@ -87,7 +87,7 @@ test.each(protocols)(
           name: 'Known to be unsafe',
           changed: 'yes',
         });
-        // For a broken rule, the screen searches for the run. `verdicts.slow.test.tsx` covers every rule.
+        // For a broken rule, the screen searches for the run. `verdicts.proof.test.tsx` covers every rule.
         if (changedSettings.broken !== undefined || checkedSettings.has(JSON.stringify(changedSettings))) continue;
         checkedSettings.add(JSON.stringify(changedSettings));
         const model = createLabModel([entry], settings);

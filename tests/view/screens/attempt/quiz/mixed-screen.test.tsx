@@ -1,4 +1,3 @@
-// @vitest-environment happy-dom
 import { cleanup, fireEvent, screen } from '@testing-library/preact';
 import { beforeEach, expect, test } from 'vitest';
 import { mixedScreen } from '#view/screens/attempt/quiz/mixed-screen.tsx';
