@@ -166,7 +166,7 @@ function buildModuleSummary(module: CourseModule, course: Course, sectionIdByCar
     deeper: module.deeper.map(summariseSection),
     keyConcepts: listKeyConceptIds(module, course),
     ...(canMakeRevisionSheet(module.sections.map(({ value }) => value)) && { hasRevisionSheet: true }),
-    items: module.items.length,
+    checkItemCount: module.items.length,
   };
 }
 

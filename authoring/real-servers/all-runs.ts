@@ -14,7 +14,7 @@ import { postgresqlIsolationRuns } from './runs/postgresql-isolation.ts';
 import { redisRuns } from './runs/redis.ts';
 import { zookeeperRuns } from './runs/zookeeper.ts';
 
-export const allFieldRuns: readonly {
+export const allRealServerRuns: readonly {
   readonly id: string;
   readonly system: RecordedRun['system'];
   readonly play: RunScript;

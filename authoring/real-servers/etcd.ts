@@ -4,9 +4,9 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { RecordedMessage, RecordedRun } from '#content/figures/record.ts';
 import { PeerLinks, type EtcdPeer } from './peer-links.ts';
-import { unstartedProcess, waitFor, type Recorder, type FieldServer } from './recorder.ts';
+import { unstartedProcess, waitFor, type Recorder, type RealServer } from './recorder.ts';
 
-interface Member extends FieldServer, EtcdPeer {
+interface Member extends RealServer, EtcdPeer {
   /** The port for clients. */
   readonly port: number;
 }
@@ -94,7 +94,7 @@ export class EtcdCluster {
   }
 
   /** A pseudo-server that lists every endpoint, so that a client talks to whichever member responds. */
-  get anyMember(): FieldServer {
+  get anyMember(): RealServer {
     const environment = buildClientEnvironment(this.members.map(({ port }) => port));
     return { name: 'any member', environment, process: unstartedProcess };
   }

@@ -2,9 +2,9 @@
 import { appendFileSync, existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { openProxyLink, type ProxyLink } from './proxy-link.ts';
-import { unstartedProcess, waitFor, type CommandResult, type Recorder, type FieldServer } from './recorder.ts';
+import { unstartedProcess, waitFor, type CommandResult, type Recorder, type RealServer } from './recorder.ts';
 
-export interface PostgresServer extends FieldServer {
+export interface PostgresServer extends RealServer {
   readonly port: number;
   readonly folder: string;
 }

@@ -1,12 +1,12 @@
 /** A PostgreSQL connection that stays open, so that a transaction can span several commands. */
-import { waitFor, type Recorder, type RunningProcess, type FieldServer } from './recorder.ts';
+import { waitFor, type Recorder, type RunningProcess, type RealServer } from './recorder.ts';
 
 export class PsqlSession {
   readonly #recorder: Recorder;
   readonly #who: string;
   readonly #psql: RunningProcess;
 
-  constructor(recorder: Recorder, who: string, server: FieldServer) {
+  constructor(recorder: Recorder, who: string, server: RealServer) {
     this.#recorder = recorder;
     this.#who = who;
     this.#psql = recorder.start(['psql', '-At'], server.environment);

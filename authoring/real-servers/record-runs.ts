@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { formatCount } from '#base/plural.ts';
 import type { RecordedRun } from '#content/figures/record.ts';
-import { allFieldRuns } from './all-runs.ts';
+import { allRealServerRuns } from './all-runs.ts';
 import { runCodeBlocks } from './blocks/run-blocks.ts';
 import { writeContentFile } from '../write-content.ts';
 import { describeFactChanges, mergeRecording } from './merge-recording.ts';
@@ -27,11 +27,11 @@ export async function main(root: string): Promise<number> {
   });
   if (values.blocks) return (await runCodeBlocks(root, positionals, values.write)) === 0 ? 0 : 1;
   const lists = readRunnableCommandLists(root);
-  const unknownIds = positionals.filter((id) => ![...allFieldRuns, ...lists].some((entry) => entry.id === id));
+  const unknownIds = positionals.filter((id) => ![...allRealServerRuns, ...lists].some((entry) => entry.id === id));
   for (const id of unknownIds) console.error(`There is no run ${id}.`);
   if (unknownIds.length > 0) return 1;
   const isSelected = ({ id }: { readonly id: string }) => positionals.length === 0 || positionals.includes(id);
-  const selectedRuns = values.lists ? [] : allFieldRuns.filter(isSelected);
+  const selectedRuns = values.lists ? [] : allRealServerRuns.filter(isSelected);
   const recordsFolder = join(root, 'content/distributed-systems/records');
   mkdirSync(recordsFolder, { recursive: true });
   let mismatchCount = 0;
@@ -59,7 +59,7 @@ export async function main(root: string): Promise<number> {
  * counts as a failure in CI.
  */
 async function recordRun(
-  { id, system, play }: (typeof allFieldRuns)[number],
+  { id, system, play }: (typeof allRealServerRuns)[number],
   file: string,
   { shouldWrite, shouldPrint }: { readonly shouldWrite: boolean; readonly shouldPrint: boolean },
 ): Promise<boolean> {

@@ -13,7 +13,7 @@ import type { RecordedMessage, RecordedRun, RecordedStep } from '#content/figure
 export type EnvironmentVariables = Readonly<Record<string, string>>;
 
 /** A server in the cluster. `environment` tells command-line clients how to reach it. */
-export interface FieldServer {
+export interface RealServer {
   /** The server's name in the transcript, which can change when its role does. */
   name: string;
   readonly environment: EnvironmentVariables;
@@ -49,7 +49,7 @@ export interface CommandResult {
 
 interface CommandOptions {
   /** The server that the command should talk to. */
-  readonly at?: FieldServer;
+  readonly at?: RealServer;
   readonly timeoutMs?: number;
   /** Shortens the output in the transcript, for example to the lines that matter. The caller still gets all of it. */
   readonly shorten?: (output: string) => string;
@@ -134,7 +134,7 @@ export class Recorder {
   }
 
   /** Starts and records a long-running command. Its later output is recorded in separate steps. */
-  startAndRecord(who: string, command: string, server: FieldServer): RunningProcess {
+  startAndRecord(who: string, command: string, server: RealServer): RunningProcess {
     this.step({ who, at: server.name, command });
     return this.start(['bash', '-c', command], server.environment, {
       onLine: (line) => {
@@ -201,7 +201,7 @@ export class Recorder {
     };
   }
 
-  async kill(server: FieldServer): Promise<void> {
+  async kill(server: RealServer): Promise<void> {
     this.event(server.name, 'kill -9');
     server.process.signal('SIGKILL');
     await server.process.exited;

@@ -1,9 +1,9 @@
 /** Starts small Redis servers whose clocks can be skewed. */
 import { existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { unstartedProcess, waitFor, type Recorder, type FieldServer } from './recorder.ts';
+import { unstartedProcess, waitFor, type Recorder, type RealServer } from './recorder.ts';
 
-export interface RedisServer extends FieldServer {
+export interface RedisServer extends RealServer {
   readonly port: number;
   /** A file with the offset of the server's wall clock, in seconds. */
   readonly clockFile: string;

@@ -6,7 +6,7 @@ import { findPostgresFolder } from './postgresql.ts';
 import { findFaketimeLibrary } from './redis.ts';
 import { ZOOKEEPER_JAR_PATH } from './zookeeper.ts';
 
-export type FieldProgram = keyof typeof versionCommands;
+export type ProgramName = keyof typeof versionCommands;
 
 /** The Debian packages that the runs need. */
 const debianPackages: readonly { readonly name: string; readonly isInstalled: () => boolean }[] = [
@@ -48,7 +48,7 @@ const hasProgram = (name: string): boolean =>
  * Returns the program's version, such as `15.4`. Pass `programFolder` if the run used a server from that folder rather
  * than the system's own.
  */
-export function readProgramVersion(program: FieldProgram, programFolder?: string): string {
+export function readProgramVersion(program: ProgramName, programFolder?: string): string {
   const command = versionCommands[program];
   const resolvedCommand = programFolder === undefined ? command : `${programFolder}/${basename(command)}`;
   const output = execFileSync('bash', ['-c', resolvedCommand], { encoding: 'utf8' });

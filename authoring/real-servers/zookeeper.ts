@@ -3,12 +3,12 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { connect } from 'node:net';
 import { join } from 'node:path';
 import { openProxyLink, type ProxyLink } from './proxy-link.ts';
-import { waitFor, type CommandResult, type Recorder, type RunningProcess, type FieldServer } from './recorder.ts';
+import { waitFor, type CommandResult, type Recorder, type RunningProcess, type RealServer } from './recorder.ts';
 
 /** Debian's package installs the JAR here. The JAR itself lists its other dependencies. */
 export const ZOOKEEPER_JAR_PATH = '/usr/share/java/zookeeper.jar';
 
-interface ZooKeeperServer extends FieldServer {
+interface ZooKeeperServer extends RealServer {
   /** The server's ZooKeeper ID (`myid`), counting from 1. */
   readonly number: number;
   readonly port: number;

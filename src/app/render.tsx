@@ -52,7 +52,7 @@ export async function pagePaths(content: ContentService): Promise<string[]> {
     ...keyConcepts.filter(({ hasQuiz }) => hasQuiz).map(({ id }) => getQuizPath(id)),
     ...modules.map(({ id }) => `/learn/${id}/`),
     ...modules.filter(({ status }) => status === 'complete').map(({ id }) => `/revise/${id}/`),
-    ...modules.filter(({ items }) => items > 0).map(({ id }) => `/check/${id}/`),
+    ...modules.filter(({ checkItemCount }) => checkItemCount > 0).map(({ id }) => `/check/${id}/`),
     ...modules.flatMap(({ id, sections, deeper }) =>
       [...sections, ...deeper].flatMap((section) => [
         `/learn/${id}/${section.id}/`,

@@ -62,7 +62,7 @@ export interface ModuleSummary extends Pick<Module, 'id' | 'title' | 'hue' | 'st
   readonly keyConcepts: readonly string[];
   readonly hasRevisionSheet?: true;
   /** The number of items that the module's check can draw from, or 0 if there are none yet. */
-  readonly items: number;
+  readonly checkItemCount: number;
 }
 
 /** A run that was recorded on real servers, without the fields that only tests need. */

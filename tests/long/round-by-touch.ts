@@ -112,7 +112,7 @@ export async function playByTouch(
     const { replay } = replayAll(game.system, path.slice(0, tap.from));
     const state = lastState(replay);
     const moveIndex = tap.moves[0]!;
-    const handle = game.handles(state, game.system.moves(state)[moveIndex])[0]!;
+    const handle = game.listMoveHandles(state, game.system.moves(state)[moveIndex])[0]!;
     const recentChips = selectRecentChips(
       buildMessageChips(buildReplayBoard(game, replay).state),
       listBoardMoves(game, state, compileCondition(round.goal, game)),

@@ -2,9 +2,9 @@
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Config } from '#optional/design/rules/models/redis/settings.ts';
-import { unstartedProcess, waitFor, type Recorder, type FieldServer } from '../recorder.ts';
+import { unstartedProcess, waitFor, type Recorder, type RealServer } from '../recorder.ts';
 
-export interface RedisProcess extends FieldServer {
+export interface RedisProcess extends RealServer {
   /** The process's own loopback IP address. */
   readonly address: string;
   /** The data directory. The configuration file is outside it. */

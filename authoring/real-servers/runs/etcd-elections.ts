@@ -6,7 +6,7 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { startEtcd } from '../etcd.ts';
-import { waitFor, type Recorder, type RunningProcess, type RunScripts, type FieldServer } from '../recorder.ts';
+import { waitFor, type Recorder, type RunningProcess, type RunScripts, type RealServer } from '../recorder.ts';
 
 export const etcdElectionRuns: RunScripts = {
   election: async (recorder) => {
@@ -177,7 +177,7 @@ export const etcdElectionRuns: RunScripts = {
 /**
  * Uses strace to delay each of the member's `fdatasync` calls. Stop the returned process to make the disk fast again.
  */
-async function slowDownDisk(recorder: Recorder, member: FieldServer, seconds: number): Promise<RunningProcess> {
+async function slowDownDisk(recorder: Recorder, member: RealServer, seconds: number): Promise<RunningProcess> {
   const straceCommand = `strace -qq -f -o /dev/null -e trace=fdatasync -e inject=fdatasync:delay_enter=${seconds * 1e6}`;
   const slowDisk = recorder.start([...straceCommand.split(' '), '-p', `${member.process.pid}`]);
   await sleep(1000);

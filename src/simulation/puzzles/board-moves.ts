@@ -23,7 +23,7 @@ export function listBoardMoves(
   return moves.flatMap((move, index) => {
     const nextState = game.system.apply(state, move);
     if (!game.isWithin(nextState) && !isGoal(nextState)) return [];
-    return { index, sentence: numberIfDuplicate(sentences, index), handles: game.handles(state, move) };
+    return { index, sentence: numberIfDuplicate(sentences, index), handles: game.listMoveHandles(state, move) };
   });
 }
 

@@ -22,7 +22,7 @@ export function withForbiddenMoves(game: Game, { goal, refusals = [] }: Pick<Rou
         (when === undefined || compileCondition(when, game)(state)),
     )?.rule;
   const toForbiddenMoves = (state: unknown, move: unknown, rule: string | undefined): readonly ForbiddenMove[] =>
-    rule === undefined ? [] : game.handles(state, move).map((handle) => ({ handle, rule }));
+    rule === undefined ? [] : game.listMoveHandles(state, move).map((handle) => ({ handle, rule }));
   const listMovesBeyondLimits = (state: unknown) =>
     game.system.moves(state).flatMap((move) => {
       const nextState = game.system.apply(state, move);

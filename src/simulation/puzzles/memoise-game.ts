@@ -15,7 +15,7 @@ export function memoiseGame(game: Game): Game {
     system: { ...system, moves: memoiseByObject(system.moves), apply: memoiseByStateAndMove(system.apply) },
     board: memoiseByObject(game.board),
     describeMove: memoiseByStateAndMove(game.describeMove),
-    handles: memoiseByStateAndMove(game.handles),
+    listMoveHandles: memoiseByStateAndMove(game.listMoveHandles),
   };
 }
 

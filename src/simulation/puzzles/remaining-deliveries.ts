@@ -31,7 +31,7 @@ function listDeliveries(game: Game, state: unknown, isGoal: (state: unknown) => 
   const deliveries: Delivery[] = [];
   let hasOtherMoves = false;
   for (const [index, move] of game.system.moves(state).entries()) {
-    const [handle] = game.handles(state, move);
+    const [handle] = game.listMoveHandles(state, move);
     if (handle?.on === 'message' && idleKeys.has(handle.key)) continue;
     if (handle?.on !== 'message' || handle.kind !== 'deliver') {
       hasOtherMoves = true;

@@ -26,7 +26,7 @@ export function applyStoryWording<State, Move>(game: Game<State, Move>, system: 
     ...game,
     bounds: replacePhrasesDeep(game.bounds, words),
     describeMove: (state, move) => replacePhrasesDeep(game.describeMove(state, move), words),
-    handles: (state, move) => replacePhrasesDeep(game.handles(state, move), words),
+    listMoveHandles: (state, move) => replacePhrasesDeep(game.listMoveHandles(state, move), words),
     board: (state) => toDisplayBoard(replacePhrasesDeep(game.board(state), words)),
   };
 }

@@ -69,7 +69,7 @@ export function createWorldGame(entry: CatalogEntry, puzzleSystem: PuzzleSystem)
       notes: entry.notes?.(world, names).slice(0, MAX_NOTES) ?? [],
     }),
     listWithheldMoves: (world) => unrestrictedSystem.moves(world).filter((move) => !isMoveAllowed(move)),
-    handles: (world, move) => listMoveHandles(config, world, move),
+    listMoveHandles: (world, move) => listMoveHandles(config, world, move),
     listMoveNames,
     picture: { kind: 'worlds', config, variant: puzzleSystem },
   };

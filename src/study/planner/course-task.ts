@@ -27,7 +27,7 @@ const QUESTIONS_PER_MINUTE = 2;
  * accepting an offer to start the course would then reopen a finished day.
  */
 export function hasStartedCourse({ standing, days, now }: DeadlineRequest): boolean {
-  const { sections, begun, open: openAttempts } = standing;
+  const { sections, begun, openAttempts } = standing;
   const today = toStudyDay(now);
   const workDays = [
     ...days.filter((row) => row.sectionsRead + row.checksFinished > 0).map(({ day }) => day),
@@ -61,7 +61,7 @@ export function buildCourseTask(
 /** Estimates the time needed to finish a step, in whole minutes. */
 export function estimateStepMinutes(step: CourseStep): number {
   if (step.kind === 'check') {
-    return Math.max(1, Math.ceil((ITEMS_PER_CHECK - (step.open?.answers.length ?? 0)) / QUESTIONS_PER_MINUTE));
+    return Math.max(1, Math.ceil((ITEMS_PER_CHECK - (step.openAttempt?.answers.length ?? 0)) / QUESTIONS_PER_MINUTE));
   }
   const { minutes, steps: lessonStepCount } = step.section;
   // Subtract the part that's already done: `step.at` lesson steps. The cards at the end of the section count as one

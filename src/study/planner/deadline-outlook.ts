@@ -48,7 +48,7 @@ export function estimateDeadlineOutlook(collection: Collection, deadline: Deadli
 
 function sumStepMinutes({ steps, stepsFinishedToday }: Deadline, includesToday: boolean): number {
   const finishedMinutes = stepsFinishedToday.map((step) =>
-    step.kind === 'section' ? step.section.minutes : estimateStepMinutes({ ...step, open: undefined }),
+    step.kind === 'section' ? step.section.minutes : estimateStepMinutes({ ...step, openAttempt: undefined }),
   );
   return sum(steps.map(estimateStepMinutes)) + (includesToday ? sum(finishedMinutes) : 0);
 }

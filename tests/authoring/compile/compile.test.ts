@@ -131,7 +131,7 @@ test('the track index summarises its modules and sections', () => {
   expect(index).toMatchObject({ minutes: 2, keyConcepts: [{ id: 'crossing', name: 'Crossing', module: '9.1' }] });
   expect(index.modules[0]).toMatchObject({
     minutes: 2,
-    items: 23,
+    checkItemCount: 23,
     keyConcepts: ['crossing'],
     sections: [{ id: 'two-harbours', minutes: 2, steps: 3, isText: true, cards: 3 }],
   });

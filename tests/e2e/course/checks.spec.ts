@@ -115,8 +115,8 @@ test('an expert tests out of two modules, skips a section, takes a note, finishe
   await open(page, 'search/?q=ingrid');
   await expect(page.getByText('Ask Ingrid about this')).toBeVisible();
 
-  for (const { id, items } of readCourseModules()) {
-    if (items === 0 || ['5.1', '5.2', '5.3'].includes(id)) continue;
+  for (const { id, checkItemCount } of readCourseModules()) {
+    if (checkItemCount === 0 || ['5.1', '5.2', '5.3'].includes(id)) continue;
     await open(page, `check/${id}/`);
     await takeCheck(page, id);
   }

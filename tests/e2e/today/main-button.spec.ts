@@ -136,8 +136,8 @@ async function studyFirstDay(page: Page): Promise<Journey> {
 }
 
 const listCoursePages = (): readonly string[] =>
-  readCourseModules().flatMap(({ id: module, sections, items }) =>
-    sections.map(({ id }) => `/learn/${module}/${id}/`).concat(items > 0 ? `/check/${module}/` : []),
+  readCourseModules().flatMap(({ id: module, sections, checkItemCount }) =>
+    sections.map(({ id }) => `/learn/${module}/${id}/`).concat(checkItemCount > 0 ? `/check/${module}/` : []),
   );
 
 test('on the first day, the main button leads past the install offer, through one section and back to Today', async ({

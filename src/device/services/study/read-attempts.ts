@@ -44,7 +44,9 @@ export async function readAttempts(
       : await readQuizRows(progress, listAttemptIds(quizHistory, topic));
   if (!attempts.ok) return attempts;
   // The questions in an unfinished attempt count as seen, so that another attempt doesn't give their answers away.
-  const reservedIds = [...standing.value.open.values(), ...quizzes.value.open.values()].flatMap(({ items }) => items);
+  const reservedIds = [...standing.value.openAttempts.values(), ...quizzes.value.openAttempts.values()].flatMap(
+    ({ items }) => items,
+  );
   const questionHistory = {
     seenIds: markAsSeen(seen.value?.items ?? [], reservedIds),
     missedIds: (practice.value?.missed ?? []).map(({ item }) => item),

@@ -21,7 +21,7 @@ export async function readQuizzes(progress: Services['progress']): Promise<Resul
   const openEntries = unfinished.flatMap(({ topic, attempt }) =>
     rows.value.filter((row) => row.attempt === attempt && row.answers.length > 0).map((row) => [topic, row] as const),
   );
-  return ok({ history, open: new Map(openEntries) });
+  return ok({ history, openAttempts: new Map(openEntries) });
 }
 
 export async function readQuizRows(

@@ -19,7 +19,7 @@ export interface GamePresentation<State, GameMove> {
   readonly explainMove?: (before: State, move: GameMove, after: State) => string | null;
   readonly board: (state: State) => BoardState;
   /** Returns the places on the board where the player can make this move. */
-  readonly handles: (state: State, move: GameMove) => readonly MoveHandle[];
+  readonly listMoveHandles: (state: State, move: GameMove) => readonly MoveHandle[];
   /** Lists the moves that a rule currently forbids. The board shows each one with its rule. */
   readonly forbidden?: (state: State) => readonly ForbiddenMove[];
   /**

@@ -64,7 +64,7 @@ export const gossipRoundsGame: GameEntry<GossipRounds, GossipMove> = {
         })),
         messages: [],
       }),
-      handles: (_, { from, to }) => [
+      listMoveHandles: (_, { from, to }) => [
         { on: 'node', node: from, verb: `Tell ${nodeLetter(to)}` },
         { on: 'node', node: to, verb: `${nodeLetter(from)} tells ${nodeLetter(to)}` },
       ],

@@ -95,7 +95,7 @@ export const latencyMapGame: GameEntry<ReplicaPlacement, PlacementStep> = {
           waits: [getReadLatencies(placement), getWriteLatencies(placement)].filter((latencies) => latencies !== null),
         },
       }),
-      handles: (placement, step) => [
+      listMoveHandles: (placement, step) => [
         { on: 'node', node: 'site' in step ? step.site : (placement.leader ?? 0), verb: getButtonLabel(step) },
       ],
       draw: (before, step) => drawStep(network, before, step),

@@ -74,7 +74,7 @@ export const latencyOutageGame: GameEntry<OutageState, OutageMove> = {
         trails: state.hasWritten ? withoutFailedFollower(state).followers.map((site) => [leader, site]) : [],
         notes: [describeOutcome(state)],
       }),
-      handles: (state, move) => [{ on: 'node', node: getMoveSite(move), verb: describeMove(state, move) }],
+      listMoveHandles: (state, move) => [{ on: 'node', node: getMoveSite(move), verb: describeMove(state, move) }],
       draw: (before, move) => [
         { kind: 'local', node: getMoveSite(move), label: move.kind === 'crash' ? 'fails' : describeOutcome(before) },
       ],

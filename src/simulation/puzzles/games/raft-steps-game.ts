@@ -90,7 +90,7 @@ export const raftStepsGame: GameEntry<RaftStepsState, RaftStep> = {
         })),
         messages: [],
       }),
-      handles: (state, step) => [{ on: 'node', node: step.leader, verb: getButtonLabel(state, step) }],
+      listMoveHandles: (state, step) => [{ on: 'node', node: step.leader, verb: getButtonLabel(state, step) }],
       forbidden: (state) =>
         findForbiddenSteps(state).map(({ step, rule }) => ({
           handle: { on: 'node', node: step.leader, verb: getButtonLabel(state, step) },

@@ -109,7 +109,7 @@ export const splitVoteGame: GameEntry<SplitVoteState, SplitVoteStep> = {
           noun: getMessageNoun(message),
         })),
       }),
-      handles: (_, step) => [getMoveHandle(step)],
+      listMoveHandles: (_, step) => [getMoveHandle(step)],
       forbidden: (state) => listForbiddenMoves(options, state),
       draw: (before, step, after) => drawStep(timeouts, before, step, after),
     };
@@ -275,7 +275,7 @@ export const electionTimeoutsGame: GameEntry<ServerTimeouts, number> = {
         })),
         messages: [],
       }),
-      handles: (timeouts, server) => [
+      listMoveHandles: (timeouts, server) => [
         { on: 'node', node: server, verb: `Raise the timeout to ${(timeouts[server] ?? 0) + 1} ticks` },
       ],
       draw: (_, server, after) => [{ kind: 'local', node: server, label: `timeout ${after[server] ?? 0}` }],

@@ -46,7 +46,9 @@ export function listPositionFacts(roundInPlay: RoundInPlay, state: unknown): rea
   const { nodes, messages, cuts = [], notes = [] } = buildGuidedBoard(roundInPlay, state);
   const nonMessageMoves = game.system
     .moves(state)
-    .filter((move) => game.handles(state, move)[0]?.on !== 'message' && game.isWithin(game.system.apply(state, move)));
+    .filter(
+      (move) => game.listMoveHandles(state, move)[0]?.on !== 'message' && game.isWithin(game.system.apply(state, move)),
+    );
   return [
     ...nodes.flatMap((node) =>
       listNodeFacts(node).map((phrase) => `${node.name}: ${phrase.replaceAll('\u00A0', ' ')}`),

@@ -47,7 +47,7 @@ export function findMistakeAfterMove(
  * sees such a move either.
  */
 function isIdleMessageMove(roundInPlay: RoundInPlay, state: unknown, move: unknown): boolean {
-  const [handle] = roundInPlay.game.handles(state, move);
+  const [handle] = roundInPlay.game.listMoveHandles(state, move);
   return (
     handle?.on === 'message' &&
     buildGuidedBoard(roundInPlay, state).messages.some((message) => message.key === handle.key && message.isIdle)

@@ -2,10 +2,10 @@
 import type { ModuleSummary, SectionSummary } from '#content/compiled.ts';
 import { toStudyDay, type Instant } from '#study/scheduling/study-day.ts';
 import type { CheckRow } from '#study/progress/projections/rows.ts';
-import { compareByTurn, type Standing } from './standing.ts';
+import { compareByRecency, type Standing } from './standing.ts';
 
-/** `turn` ranks steps by how recently the learner worked on them. Higher is more recent. */
-export type FinishedStep = { readonly module: ModuleSummary; readonly turn: number } & (
+/** The step that the learner worked on last has the highest `recency`. */
+export type FinishedStep = { readonly module: ModuleSummary; readonly recency: number } & (
   | { readonly kind: 'section'; readonly section: SectionSummary }
   | { readonly kind: 'check'; readonly result: NonNullable<CheckRow['result']> }
 );
@@ -25,12 +25,12 @@ export function listStepsFinishedOn(now: Instant, { modules, sections, checks }:
       const wasPassed = pass !== undefined && pass.day !== day;
       const steps = [...(wasPassed ? [] : module.sections), ...module.deeper].flatMap((section): FinishedStep[] => {
         const row = rowsReadThatDay.find((candidate) => candidate.section === section.id);
-        return row ? [{ kind: 'section', module, section, turn: row.turn }] : [];
+        return row ? [{ kind: 'section', module, section, recency: row.recency }] : [];
       });
       const attempt = wasPassed ? undefined : (pass ?? attempts.findLast((row) => row.day === day));
       return attempt?.result
-        ? [...steps, { kind: 'check', module, result: attempt.result, turn: attempt.turn }]
+        ? [...steps, { kind: 'check', module, result: attempt.result, recency: attempt.recency }]
         : steps;
     })
-    .sort(compareByTurn);
+    .sort(compareByRecency);
 }

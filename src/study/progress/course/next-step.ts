@@ -1,11 +1,11 @@
 /**
- * Chooses the next step of the course (a section or a check), based on what the learner has read and passed. A row's
- * `turn` ranks it by how recently the learner worked on it, and higher is more recent.
+ * Chooses the next step of the course (a section or a check), based on what the learner has read and passed. A deeper
+ * section is optional reading, so the only one that the course asks for is its closing section.
  */
 import type { ModuleSummary, SectionSummary } from '#content/compiled.ts';
 import { canStillPass } from '#study/assessment/check-result.ts';
 import type { CheckRow } from '#study/progress/projections/rows.ts';
-import { compareByTurn, isAttemptListed, type Standing } from './standing.ts';
+import { compareByRecency, isAttemptListed, type Standing } from './standing.ts';
 
 export type CourseStep =
   | {
@@ -19,12 +19,12 @@ export type CourseStep =
        */
       readonly at: number | null;
     }
-  // `open` is the unfinished attempt to continue, if there's one that can still be passed.
-  | { readonly kind: 'check'; readonly module: ModuleSummary; readonly open: CheckRow | undefined };
+  // `openAttempt` is the unfinished attempt to continue, if there's one that can still be passed.
+  | { readonly kind: 'check'; readonly module: ModuleSummary; readonly openAttempt: CheckRow | undefined };
 
 interface Work {
   readonly module: string;
-  readonly turn: number;
+  readonly recency: number;
 }
 
 export const getCourseStepPath = (step: CourseStep): string =>
@@ -42,15 +42,15 @@ export function listCourseSteps(standing: Standing): readonly CourseStep[] {
   const steps = [...modules.slice(startIndex), ...modules.slice(0, startIndex)].flatMap((module) =>
     listStepsInModule(module, standing),
   );
-  const getFailureTurn = (step: CourseStep): number => findLastFailure(step, standing)?.turn ?? 0;
-  const untriedSteps = steps.filter((step) => getFailureTurn(step) === 0);
-  const failedChecks = steps.filter((step) => getFailureTurn(step) > 0);
+  const getFailureRecency = (step: CourseStep): number => findLastFailure(step, standing)?.recency ?? 0;
+  const untriedSteps = steps.filter((step) => getFailureRecency(step) === 0);
+  const failedChecks = steps.filter((step) => getFailureRecency(step) > 0);
   // The closing section doesn't interrupt a check either.
   const closingIndex = 1 + untriedSteps.findLastIndex((step) => step.kind === 'section' || isUnderWay(step, standing));
   const closingStep = findClosingStep(standing);
   return [
     ...(closingStep ? untriedSteps.toSpliced(closingIndex, 0, closingStep) : untriedSteps),
-    ...failedChecks.sort((a, b) => getFailureTurn(a) - getFailureTurn(b)),
+    ...failedChecks.sort((a, b) => getFailureRecency(a) - getFailureRecency(b)),
   ];
 }
 
@@ -81,7 +81,7 @@ export const findLastFailure = (step: CourseStep, { checks }: Standing): Standin
   step.kind === 'check'
     ? checks
         .filter(({ module, result }) => module === step.module.id && result?.passed === false)
-        .sort(compareByTurn)
+        .sort(compareByRecency)
         .at(-1)
     : undefined;
 
@@ -116,14 +116,14 @@ export function buildSectionStep(module: ModuleSummary, section: SectionSummary,
 
 /** Returns `null` if the module has no check, or has already been passed. */
 export function findPendingCheckStep(module: ModuleSummary, standing: Standing): CourseStep | null {
-  if (module.items === 0 || standing.passed.has(module.id)) return null;
-  const openAttempt = standing.open.get(module.id);
-  return { kind: 'check', module, open: openAttempt && canStillPass(openAttempt) ? openAttempt : undefined };
+  if (module.checkItemCount === 0 || standing.passed.has(module.id)) return null;
+  const openAttempt = standing.openAttempts.get(module.id);
+  return { kind: 'check', module, openAttempt: openAttempt && canStillPass(openAttempt) ? openAttempt : undefined };
 }
 
 /** Whether the step is a check whose open attempt is the last thing that the learner worked on. */
 const isUnderWay = (step: CourseStep, standing: Standing): boolean =>
-  step.kind === 'check' && step.open !== undefined && Object.is(step.open, findLastWork(standing));
+  step.kind === 'check' && step.openAttempt !== undefined && Object.is(step.openAttempt, findLastWork(standing));
 
 /**
  * Returns the row of the core section or the attempt that the learner worked on last. Anything that they do in a module
@@ -137,10 +137,10 @@ function findLastWork({ modules, sections, checks, begun, passed }: Standing): W
       const rows = module.sections.flatMap(({ id }) => {
         const row = sections.find(({ section, isRead }) => section === id && (isRead || begun.has(id)));
         // The row names the module that the section was in at the time.
-        return row ? { module: module.id, turn: row.turn } : [];
+        return row ? { module: module.id, recency: row.recency } : [];
       });
       return [...rows, ...attempts];
     })
-    .sort(compareByTurn)
+    .sort(compareByRecency)
     .at(-1);
 }

@@ -5,7 +5,7 @@ import { findLatestResult, isTakenOn } from './quiz-history.ts';
 export interface Quizzes {
   readonly history: QuizHistoryRow;
   /** Each topic's latest attempt, by topic, if it has at least one answer but no result yet. */
-  readonly open: ReadonlyMap<string, QuizRow>;
+  readonly openAttempts: ReadonlyMap<string, QuizRow>;
 }
 
 export type QuizStatus =
@@ -14,8 +14,8 @@ export type QuizStatus =
   | { readonly kind: 'finished'; readonly result: QuizResult };
 
 /** An unfinished attempt comes before the latest result, unless it can't be continued until tomorrow. */
-export function computeQuizStatus({ history, open }: Quizzes, topic: string, today: StudyDay): QuizStatus {
-  const attempt = isTakenOn(history, topic, today) ? undefined : open.get(topic);
+export function computeQuizStatus({ history, openAttempts }: Quizzes, topic: string, today: StudyDay): QuizStatus {
+  const attempt = isTakenOn(history, topic, today) ? undefined : openAttempts.get(topic);
   if (attempt) return { kind: 'open', answered: attempt.answers.length, of: attempt.items.length };
   const result = findLatestResult(history, topic);
   return result ? { kind: 'finished', result } : { kind: 'notTaken' };

@@ -9,18 +9,18 @@ import type { CheckRow, CourseOrderRow, PromptRow, SectionRow } from '#study/pro
 import { addSecondHalfRows } from './split-sections.ts';
 
 /**
- * `turn` ranks sections and attempts by how recently the learner worked on them. Higher is more recent, and the minimum
- * is 1. Rereading a section doesn't change its turn.
+ * `recency` ranks sections and attempts by when the learner last worked on them. Higher is more recent, and the minimum
+ * is 1. Rereading a section doesn't change its recency.
  */
-type WithTurn<Row> = Row & { readonly turn: number };
+type WithRecency<Row> = Row & { readonly recency: number };
 
 export interface Standing {
   /** The course's modules. */
   readonly modules: readonly ModuleSummary[];
-  /** Sorted by `turn`, so the most recently studied section is last. */
-  readonly sections: readonly WithTurn<SectionRow>[];
+  /** Sorted by `recency`, so the most recently studied section is last. */
+  readonly sections: readonly WithRecency<SectionRow>[];
   /** Every attempt, in the order in which they were started. */
-  readonly checks: readonly WithTurn<CheckRow>[];
+  readonly checks: readonly WithRecency<CheckRow>[];
   readonly prompts: readonly PromptRow[];
   /** The lesson steps that have been answered or seen, in the form `section#step` (see `getPlayedSteps`). */
   readonly played: ReadonlySet<string>;
@@ -31,7 +31,7 @@ export interface Standing {
   /** The modules whose check was passed at least once. */
   readonly passed: ReadonlySet<string>;
   /** Each module's latest attempt, by module ID, if it has at least one answer but no result yet. */
-  readonly open: ReadonlyMap<string, WithTurn<CheckRow>>;
+  readonly openAttempts: ReadonlyMap<string, WithRecency<CheckRow>>;
   /** Whether at least one module is passed, and so is every module that has a check. */
   readonly isCoursePassed: boolean;
 }
@@ -45,9 +45,9 @@ interface StandingRows {
 
 export function computeStanding(modules: readonly ModuleSummary[], rows: StandingRows): Standing {
   const { prompts = [] } = rows;
-  const rowsWithTurns = assignTurns(rows);
-  const { checks } = rowsWithTurns;
-  const sections = addSecondHalfRows(rowsWithTurns.sections, modules, prompts).toSorted(compareByTurn);
+  const rowsWithRecency = assignRecency(rows);
+  const { checks } = rowsWithRecency;
+  const sections = addSecondHalfRows(rowsWithRecency.sections, modules, prompts).toSorted(compareByRecency);
   const played = getPlayedSteps(prompts);
   const passed = new Set(checks.filter(({ result }) => result?.passed).map(({ module }) => module));
   const coveredSectionIds = modules
@@ -70,9 +70,9 @@ export function computeStanding(modules: readonly ModuleSummary[], rows: Standin
     known: new Set([...readSectionIds, ...coveredSectionIds]),
     begun: new Set(startedSectionIds),
     passed,
-    open: new Map([...latestAttempts].filter(([, check]) => check.result === null && isAttemptListed(check))),
-    // `items` is the number of questions in a module's check, so 0 means that it has no check.
-    isCoursePassed: unpassedModules.length < modules.length && unpassedModules.every(({ items }) => items === 0),
+    openAttempts: new Map([...latestAttempts].filter(([, check]) => check.result === null && isAttemptListed(check))),
+    isCoursePassed:
+      unpassedModules.length < modules.length && unpassedModules.every(({ checkItemCount }) => checkItemCount === 0),
   };
 }
 
@@ -94,27 +94,27 @@ export const findLastCheckResult = (
  */
 export function findCourseFinishingPass({ checks, isCoursePassed }: Standing): CheckRow | undefined {
   if (!isCoursePassed) return undefined;
-  const passes = checks.filter(({ result }) => result?.passed).sort(compareByTurn);
+  const passes = checks.filter(({ result }) => result?.passed).sort(compareByRecency);
   return passes.findLast((pass) => pass === passes.find(({ module }) => module === pass.module));
 }
 
-export function compareByTurn(a: WithTurn<object>, b: WithTurn<object>): number {
-  return a.turn - b.turn;
+export function compareByRecency(a: WithRecency<object>, b: WithRecency<object>): number {
+  return a.recency - b.recency;
 }
 
 /**
- * Adds a `turn` to each row, and sorts the attempts by when they were started. Rows that are too old to be in the
- * `courseOrder` row get turn 1, and those attempts are sorted by their timestamps.
+ * Adds a `recency` to each row, and sorts the attempts by when they were started. Rows that are too old to be in the
+ * `courseOrder` row get a recency of 1, and those attempts are sorted by their timestamps.
  */
-function assignTurns({ sections = [], checks = [], order }: StandingRows): Pick<Standing, 'sections' | 'checks'> {
+function assignRecency({ sections = [], checks = [], order }: StandingRows): Pick<Standing, 'sections' | 'checks'> {
   const { worked = [], started = [] } = order ?? {};
-  // `indexOf` gives -1 for a subject that isn't listed, so adding 2 makes 1 the lowest turn.
-  const getTurn = (subject: string): number => worked.indexOf(subject) + 2;
+  // `indexOf` gives -1 for a subject that isn't listed, so adding 2 makes 1 the lowest recency.
+  const getRecency = (subject: string): number => worked.indexOf(subject) + 2;
   const getStartIndex = ({ attempt }: CheckRow): number => started.indexOf(attempt);
   return {
-    sections: sections.map((row) => ({ ...row, turn: getTurn(`section:${row.section}`) })),
+    sections: sections.map((row) => ({ ...row, recency: getRecency(`section:${row.section}`) })),
     checks: checks
-      .map((row) => ({ ...row, turn: getTurn(`check:${row.attempt}`) }))
+      .map((row) => ({ ...row, recency: getRecency(`check:${row.attempt}`) }))
       .sort((a, b) => getStartIndex(a) - getStartIndex(b) || a.startedAt - b.startedAt),
   };
 }

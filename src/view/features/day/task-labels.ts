@@ -43,8 +43,8 @@ export function describeCourseStep(step: CourseStep, standing: Standing): StepDe
     const note = number === null ? 'Go deeper' : `${moduleId} · Section ${number} of ${sections.length}`;
     return { title, note: isClosing ? 'Final section' : note, label: 'Start section', path };
   }
-  if (step.open) {
-    const note = `${step.open.answers.length} of ${step.open.items.length} answered`;
+  if (step.openAttempt) {
+    const note = `${step.openAttempt.answers.length} of ${step.openAttempt.items.length} answered`;
     return { title: `Finish check ${moduleId}`, note, label: 'Continue', path: `${path}#continue` };
   }
   if (hasLostAttempt(step, standing)) {
@@ -70,10 +70,10 @@ export function describeCourseStep(step: CourseStep, standing: Standing): StepDe
 
 /**
  * Whether the module's unfinished check attempt has too many wrong answers to pass. In that case, and no other, the
- * attempt is in the standing but not in `step.open`.
+ * attempt is in the standing but not in `step.openAttempt`.
  */
-export const hasLostAttempt = (step: CourseStep, { open: unfinishedAttempts }: Standing): boolean =>
-  step.kind === 'check' && !step.open && unfinishedAttempts.has(step.module.id);
+export const hasLostAttempt = (step: CourseStep, { openAttempts }: Standing): boolean =>
+  step.kind === 'check' && !step.openAttempt && openAttempts.has(step.module.id);
 
 /** "12 cards", or "up to 45 cards" if the time limit may stop the review before the last one. */
 export const formatReviewSize = ({ cards, retries, mayRunOutOfTime }: ReviewTask): string =>

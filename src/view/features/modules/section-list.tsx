@@ -50,7 +50,7 @@ export function CoreSections({ state, isOverview = false, isCurrent = true, ...l
     isOverview && state?.next?.kind === 'section' && state.next.section.isClosing ? [state.next.section] : [];
   const entries = [
     ...[...module.sections, ...closing].map((section) => createSectionEntry(section, listProps)),
-    ...(module.items > 0 ? [checkEntry] : []),
+    ...(module.checkItemCount > 0 ? [checkEntry] : []),
   ];
   // Until the log has been read, assume that the first entry is next. The index is -1 if nothing is left to do.
   const nextIndex = state ? entries.findIndex(({ path }) => state.next && path === getCourseStepPath(state.next)) : 0;

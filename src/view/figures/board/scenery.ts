@@ -101,7 +101,9 @@ export function buildGameScenery(
   const likelyStates = replayAll(system, path).replay.states;
   const toPosition = (state: unknown): Position => ({
     board: game.board(state),
-    moves: system.moves(state).map((move, index) => ({ index, sentence: '', handles: game.handles(state, move) })),
+    moves: system
+      .moves(state)
+      .map((move, index) => ({ index, sentence: '', handles: game.listMoveHandles(state, move) })),
   });
   // Don't reserve space for buttons that are only used in a round's opening moves.
   const positions = likelyStates.map((state, moveCount) =>

@@ -22,7 +22,7 @@ export function describeLastMove(game: Game, replay: Replay<unknown, unknown>): 
   if (decision !== undefined) return decision;
   const board = game.board(after);
   if (JSON.stringify(game.board(before)) !== JSON.stringify(board)) return sentence;
-  const [handle] = game.handles(before, lastMove);
+  const [handle] = game.listMoveHandles(before, lastMove);
   const actingNodeIndex = handle?.on === 'node' ? handle.node : undefined;
   return board.messages.some(({ from }) => from === actingNodeIndex)
     ? `${sentence}. Nothing changes, and what ${names[actingNodeIndex ?? 0]} sent before is still on its way`

@@ -87,7 +87,7 @@ const formatAttempt = (name: string | undefined, verb: string): string =>
  */
 export const listArrivedMessages = (game: Game, { states, moves }: Replay<unknown, unknown>): readonly BoardMessage[] =>
   moves.flatMap((move, index) => {
-    const [handle] = game.handles(states[index], move);
+    const [handle] = game.listMoveHandles(states[index], move);
     if (handle?.on !== 'message' || handle.kind === 'drop') return [];
     const message = game.board(states[index]).messages.find(({ key }) => key === handle.key);
     return message ? [{ ...message, key: `${index} ${message.key}`, isIdle: false, hasArrived: true }] : [];

@@ -20,14 +20,14 @@ export function buildReplayBoard(game: Game, replay: Replay<unknown, unknown>): 
   const moveCount = moves.length;
   // In a hand-written game, a move with handles on two nodes means that the first node tells the second something.
   const trails = moves.flatMap((move, index): [number, number][] => {
-    const [from, to] = game.picture.kind === 'steps' ? game.handles(states[index], move) : [];
+    const [from, to] = game.picture.kind === 'steps' ? game.listMoveHandles(states[index], move) : [];
     return from?.on === 'node' && to?.on === 'node' ? [[from.node, to.node]] : [];
   });
   const board = game.board(state);
   return {
     state: { ...board, messages: addMessageAges(board.messages, game, states), ...(trails.length > 0 && { trails }) },
     before: moveCount === 0 ? undefined : game.board(states[moveCount - 1]),
-    lastMove: moveCount === 0 ? undefined : game.handles(states[moveCount - 1], moves[moveCount - 1])[0],
+    lastMove: moveCount === 0 ? undefined : game.listMoveHandles(states[moveCount - 1], moves[moveCount - 1])[0],
     forbidden: game.forbidden?.(state),
   };
 }

@@ -29,7 +29,7 @@ export function createStepPlay(fullGame: Game, ask: StepActionOf<'move'>): StepP
   const start = resolveOpeningPath(fullGame, ask);
   const { states, moves } = replayAll(fullGame.system, [...start, ...getSolutionMoveIndexes(ask)]).replay;
   const solutionMessageKeys = listMessageKeys(
-    moves.flatMap((move, index) => (index < start.length ? [] : fullGame.handles(states[index], move))),
+    moves.flatMap((move, index) => (index < start.length ? [] : fullGame.listMoveHandles(states[index], move))),
   );
   // Drop the requests' timing, because the step's own text explains it. If the step lists the facts to show, drop the
   // notes too.

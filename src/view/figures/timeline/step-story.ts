@@ -23,7 +23,9 @@ export function buildStepBoardConfig(play: StepPlay): TimelineBoardConfig {
   const { game, ask, start } = play;
   const solution = getSolutionMoveIndexes(ask);
   const states = replayStepMoves(play, solution).states.slice(start.length);
-  const handles = states.flatMap((state) => game.system.moves(state).flatMap((move) => game.handles(state, move)));
+  const handles = states.flatMap((state) =>
+    game.system.moves(state).flatMap((move) => game.listMoveHandles(state, move)),
+  );
   return buildTimelineBoardConfig(
     {
       timelineOptions: { ...ask.timeline, hides: getHiddenFacts(game, ask, states) },

@@ -68,7 +68,7 @@ function LearnView({ data: { index, front, drawings } }: { readonly data: LearnD
                 />
                 <a class={styles.all} href={href(`/learn/${module.id}/`)}>
                   {module.sections.length === 1 ? '1 section' : `All ${module.sections.length} sections`}
-                  {module.items > 0 && ' and the check'}
+                  {module.checkItemCount > 0 && ' and the check'}
                 </a>
                 {module.deeper.length > 0 && (
                   <a class={styles.deeper} href={href(`/learn/${module.id}/`)}>

@@ -96,7 +96,7 @@ function ModuleView({ data }: { readonly data: ModuleData }) {
         <div class={`stack roomy ${styles.summary}`}>
           {content.module.summary && <Prose as="p" class="read" text={content.module.summary} />}
           {isWritten ? (
-            module.items > 0 && <CheckPrompt module={module.id} state={state} />
+            module.checkItemCount > 0 && <CheckPrompt module={module.id} state={state} />
           ) : (
             <Notice>
               This module’s sections haven’t been written yet. You can already read its concepts and review their cards.
@@ -149,7 +149,7 @@ function ModuleView({ data }: { readonly data: ModuleData }) {
 
 function getNextStepLabel(nextStep: ModuleState['next'], sectionStatuses: SectionStatuses): string {
   if (!nextStep) return 'See what’s next';
-  if (nextStep.kind === 'check') return nextStep.open ? 'Finish your check' : 'Take the check';
+  if (nextStep.kind === 'check') return nextStep.openAttempt ? 'Finish your check' : 'Take the check';
   return `${sectionStatuses.get(nextStep.section.id) === 'open' ? 'Continue' : 'Start'}: ${nextStep.section.title}`;
 }
 

@@ -34,7 +34,7 @@ export const revisionScreen: Screen<RevisionData> = {
 };
 
 function RevisionView({ data: { content, sources } }: { readonly data: RevisionData }) {
-  const { id, title, hue, items: checkItemCount } = content.summary;
+  const { id, title, hue, checkItemCount } = content.summary;
   return (
     <ReferencesProvider sources={sources} meanings={content.meanings}>
       <StudyFrame

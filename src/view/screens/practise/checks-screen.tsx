@@ -35,7 +35,7 @@ export const checksScreen: Screen<ChecksData> = {
       content.deck().catch(nullIfUnavailable),
     ]);
     return {
-      modules: modules.filter(({ items: itemCount }) => itemCount > 0),
+      modules: modules.filter(({ checkItemCount }) => checkItemCount > 0),
       quizConcepts: keyConcepts.filter(({ hasQuiz }) => hasQuiz),
       drills: deck?.drills ?? [],
     };
@@ -97,7 +97,7 @@ function ChecksView({ data: { modules, quizConcepts, drills } }: { readonly data
 
 function CheckTile({ module, standing }: { readonly module: ModuleSummary; readonly standing: Standing }) {
   const state = computeModuleState(module, standing);
-  const unfinishedAttempt = standing.open.get(module.id);
+  const unfinishedAttempt = standing.openAttempts.get(module.id);
   return (
     <Tile
       href={href(`/check/${module.id}/`)}

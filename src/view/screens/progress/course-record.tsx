@@ -63,7 +63,7 @@ export function CourseRecord({ index, track, state, name, children }: CourseReco
       <div class={styles.head}>
         <div class={styles.emblems} aria-hidden>
           {modules
-            .filter(({ items }) => items > 0)
+            .filter(({ checkItemCount }) => checkItemCount > 0)
             .map((module) => (
               <span key={module.id} data-hue={module.hue}>
                 <CheckRing state={computeModuleState(module, state)} />
@@ -146,7 +146,8 @@ function AttemptHistory({
                 <LinkRow href={href(`/check/${check.module}/${check.result ? `#${check.attempt}` : ''}`)}>
                   <span>{modules.find(({ id }) => id === check.module)?.title ?? check.module} </span>
                   <span class="quiet">
-                    {formatAttemptResult(check, state.open.get(check.module) === check)} · {formatFullDate(check.day)}
+                    {formatAttemptResult(check, state.openAttempts.get(check.module) === check)} ·{' '}
+                    {formatFullDate(check.day)}
                   </span>
                 </LinkRow>
               </div>

@@ -38,7 +38,7 @@ export function ModuleCards({
         const isUntouched =
           state.state === 'new' &&
           !state.best &&
-          !standing.open.has(module.id) &&
+          !standing.openAttempts.has(module.id) &&
           !masteries.some((mastery) => mastery.concept.module === module.id && hasResult(mastery));
         return (
           <li
@@ -126,7 +126,7 @@ function ModuleHeader({ state, standing, isUntouched }: ModuleHeaderProps): VNod
       ) : (
         <span class={`quiet ${styles.facts}`}>
           <span>{formatSectionProgress(state)} </span>
-          <CheckScore state={state} isOpen={standing.open.has(module.id)} />
+          <CheckScore state={state} isOpen={standing.openAttempts.has(module.id)} />
           {isPassed && lastResult && !lastResult.passed && (
             <b class={styles.note}>{`Latest attempt: ${lastResult.right} of ${lastResult.of} `}</b>
           )}
@@ -149,7 +149,7 @@ function CheckScore({
   readonly state: ModuleState;
   readonly isOpen: boolean;
 }): VNode | null {
-  if (module.items === 0) return null;
+  if (module.checkItemCount === 0) return null;
   if (!best) return <span>{isOpen ? 'Check in progress' : 'Check not taken yet'} </span>;
   return (
     <b class={isPassed ? styles.passed : undefined}>

@@ -19,7 +19,7 @@ export function describeCourseProgress(modules: readonly ModuleSummary[], standi
   const sectionTotal = formatCount(modules.flatMap((module) => module.sections).length, 'section');
   const doneCount = states.reduce((sum, state) => sum + state.done, 0);
   const minutesLeft = states.reduce((sum, state) => sum + state.minutesLeft, 0);
-  const checksLeft = states.filter(({ module, isPassed }) => module.items > 0 && !isPassed).length;
+  const checksLeft = states.filter(({ module, isPassed }) => module.checkItemCount > 0 && !isPassed).length;
   const remainingParts = [
     minutesLeft > 0 && `About ${formatCount(minutesLeft, 'minute')}`,
     checksLeft > 0 && formatCount(checksLeft, 'check'),

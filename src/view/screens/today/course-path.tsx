@@ -41,14 +41,16 @@ function ModuleSteps({ module, day: { plan, rows } }: { readonly module: ModuleS
   const checkStep = { id: 'check', title: 'Module check', path: `/check/${module.id}/`, isDone: passed.has(module.id) };
   return (
     <ol class={styles.stops}>
-      {[...sectionSteps, ...(module.items > 0 && !isDeeper ? [checkStep] : [])].map(({ id, title, path, isDone }) => (
-        <li key={id} data-done={isDone}>
-          <a href={href(path)} aria-current={id === nextStepId ? 'step' : undefined}>
-            {title}
-            {isDone && <span class="hidden-text">, done</span>}
-          </a>
-        </li>
-      ))}
+      {[...sectionSteps, ...(module.checkItemCount > 0 && !isDeeper ? [checkStep] : [])].map(
+        ({ id, title, path, isDone }) => (
+          <li key={id} data-done={isDone}>
+            <a href={href(path)} aria-current={id === nextStepId ? 'step' : undefined}>
+              {title}
+              {isDone && <span class="hidden-text">, done</span>}
+            </a>
+          </li>
+        ),
+      )}
     </ol>
   );
 }

@@ -75,7 +75,7 @@ function buildOfferTile(offer: DayOffer, day: DayOverview): OfferTile {
       const { step } = offer;
       const { title, note, path } = describeCourseStep(step, day.rows);
       // `open` is a check's unfinished attempt, and `at` is the position in an unfinished section.
-      const isStarted = step.kind === 'check' ? step.open !== undefined : step.at !== null;
+      const isStarted = step.kind === 'check' ? step.openAttempt !== undefined : step.at !== null;
       // A section with no number is an optional one.
       const stepLabel = step.kind === 'section' && step.number !== null ? 'Next section' : note;
       const tile = { module: step.module.id, illustration: getStepIllustration(step, day.rows), title, path };

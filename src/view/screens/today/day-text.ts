@@ -122,7 +122,7 @@ function getCourseLink({ plan: { tasks, open }, rows }: DayOverview): ActionLink
   const step = open[0]?.kind === 'course' ? open[0].step : null;
   // `number` is the section's 1-based position in its module, and `at` is `null` unless it's in progress.
   if (step?.kind !== 'section' || step.number !== 1 || step.at !== null) return null;
-  const { id, items } = step.module;
-  const canTakeCheckFirst = items > 0 && attempts.every(({ module }) => module !== id);
+  const { id, checkItemCount } = step.module;
+  const canTakeCheckFirst = checkItemCount > 0 && attempts.every(({ module }) => module !== id);
   return canTakeCheckFirst ? { label: 'Know this? Take the check first', path: `/check/${id}/` } : null;
 }

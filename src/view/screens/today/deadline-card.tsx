@@ -58,7 +58,8 @@ function findMissedDatePrompt({ modules, rows, today }: DayOverview): DeadlinePr
   const isFirstDayAfter =
     readyBy > 0 && readyBy < today && listStudiedDays(rows.days, today - 1).every(({ day }) => day <= readyBy);
   const module = modules.find(({ id }) => id === readyByModule);
-  const isUnfinished = readyByModule === '' ? !rows.isCoursePassed : module?.items && !rows.passed.has(module.id);
+  const isUnfinished =
+    readyByModule === '' ? !rows.isCoursePassed : module?.checkItemCount && !rows.passed.has(module.id);
   if (!isFirstDayAfter || !isUnfinished) return undefined;
   const title = `Your deadline was ${formatDate(readyBy, today)}`;
   return { title, note: 'You’re back to the usual pace.', action: 'Set a new date' };

@@ -45,7 +45,7 @@ export function FirstVisit({
       </section>
       <section class={`stack loose ${styles.about}`}>
         <p>Quorum is a course on {subject} that runs on your phone, works offline and needs no account.</p>
-        {firstModule && firstModule.items > 0 && (
+        {firstModule && firstModule.checkItemCount > 0 && (
           <p>
             Know some of it already? <a href={href(`/check/${firstModule.id}/`)}>Take the check first</a>, and skip what
             you pass.

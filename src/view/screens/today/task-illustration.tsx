@@ -78,10 +78,10 @@ export function getPracticeIllustration(practice: Practice): TaskIllustration {
  */
 export function getStepIllustration(step: CourseStep, standing: Standing): TaskIllustration {
   if (step.kind === 'section') return `section:${step.section.id}`;
-  const lastResult = step.open ? null : findLastCheckResult(step.module.id, standing);
+  const lastResult = step.openAttempt ? null : findLastCheckResult(step.module.id, standing);
   const { right: litCount, of: questionCount } = lastResult ?? {
-    right: step.open?.answers.length ?? 0,
-    of: step.open?.items.length ?? ITEMS_PER_CHECK,
+    right: step.openAttempt?.answers.length ?? 0,
+    of: step.openAttempt?.items.length ?? ITEMS_PER_CHECK,
   };
   return {
     nodes: Array.from({ length: questionCount }, (_, index) => ({ isLit: index < litCount })),

@@ -19,7 +19,7 @@ const buildModule = (
   sections: sections.map((section) => ({ id: section, title: section, minutes: 4, steps: 3, cards: 2, endCards: 0 })),
   deeper: [],
   keyConcepts: [`${id}-concept`],
-  items: 20,
+  checkItemCount: 20,
   ...overrides,
 });
 const findNextStep = (...args: Parameters<typeof buildStandingFromRows>) =>
@@ -36,7 +36,7 @@ const wrongAnswer = {
 } as const;
 const firstModule = buildModule('5.1', ['a', 'b']);
 const secondModule = buildModule('5.2', ['c']);
-const outlineModule = buildModule('5.3', [], { status: 'outline', items: 0 });
+const outlineModule = buildModule('5.3', [], { status: 'outline', checkItemCount: 0 });
 const modules = [firstModule, secondModule, outlineModule];
 
 /** Builds the row of an unfinished section. `lastDay` is when it was last open. */
@@ -99,7 +99,7 @@ test('an open check comes first until the learner goes back to reading, even if 
   expect(findNextStep(modules, [readSection('a')], [openAttempt])).toEqual({
     kind: 'check',
     module: firstModule,
-    open: expect.anything(),
+    openAttempt: expect.anything(),
   });
   expect(findNextStep(modules, [readSection('a'), openSection('b', 1, 40)], [openAttempt])).toMatchObject({
     section: { id: 'b' },
@@ -115,7 +115,7 @@ test('otherwise the order is the first unread section, then the module’s check
   expect(findNextStep(modules, [readSection('a'), readSection('b')], [])).toEqual({
     kind: 'check',
     module: firstModule,
-    open: undefined,
+    openAttempt: undefined,
   });
   expect(
     findNextStep(modules, [readSection('a'), readSection('b')], [checkAttempt('5.1', 4), checkAttempt('5.1', null)]),
@@ -132,7 +132,9 @@ test('otherwise the order is the first unread section, then the module’s check
 });
 
 test('a module without a check is done once it is read', () => {
-  expect(findNextStep([buildModule('5.1', ['a'], { items: 0 }), secondModule], [readSection('a')], [])).toMatchObject({
+  expect(
+    findNextStep([buildModule('5.1', ['a'], { checkItemCount: 0 }), secondModule], [readSection('a')], []),
+  ).toMatchObject({
     kind: 'section',
     module: secondModule,
   });
@@ -226,12 +228,12 @@ test('a check attempt can’t be resumed if it was abandoned, or if it can no lo
   const findStepAfter = (...checks: CheckRow[]) =>
     findNextStep([firstModule], [readSection('a'), { ...readSection('b'), lastDay: 9 }], checks);
   // A pass needs 8 out of 10, so it's still possible after two misses, but not after three.
-  expect(findStepAfter(attemptWithMisses(2))).toMatchObject({ kind: 'check', open: expect.anything() });
-  expect(findStepAfter(attemptWithMisses(3))).toMatchObject({ kind: 'check', open: undefined });
+  expect(findStepAfter(attemptWithMisses(2))).toMatchObject({ kind: 'check', openAttempt: expect.anything() });
+  expect(findStepAfter(attemptWithMisses(3))).toMatchObject({ kind: 'check', openAttempt: undefined });
   expect(
     findStepAfter({ ...attemptWithMisses(1), startedAt: 1 }, { ...checkAttempt('5.1', 5), startedAt: 2 }),
   ).toMatchObject({
-    open: undefined,
+    openAttempt: undefined,
   });
 });
 

@@ -8,7 +8,7 @@ const createStubGame = (sentences: readonly string[]): Game =>
     system: { moves: () => sentences.map((_, index) => index), apply: () => null },
     isWithin: () => true,
     describeMove: (_: unknown, moveIndex: number) => sentences[moveIndex],
-    handles: (_: unknown, moveIndex: number) => [{ on: 'node', node: moveIndex, verb: sentences[moveIndex] }],
+    listMoveHandles: (_: unknown, moveIndex: number) => [{ on: 'node', node: moveIndex, verb: sentences[moveIndex] }],
   }) as unknown as Game;
 
 const listMoveSentences = (sentences: readonly string[]) =>

@@ -203,7 +203,7 @@ describe('where lines start and end', () => {
       const deliveredMessages = story.events.flatMap(({ kind, move }) => {
         if (kind !== 'arrival') return [];
         const state = replay.states[move - 1];
-        const [handle] = game.handles(state, replay.moves[move - 1]);
+        const [handle] = game.listMoveHandles(state, replay.moves[move - 1]);
         return game.board(state).messages.filter(({ key }) => handle?.on === 'message' && key === handle.key);
       });
       const { scene, inFlight } = layOutStory(story, CANVAS_WIDTH);

@@ -124,7 +124,7 @@ const buildSection = (id: string, overrides: Partial<SectionSummary> = {}): Sect
   ...overrides,
 });
 const buildModule = (id: string, sections: SectionSummary[], deeper: SectionSummary[]): ModuleSummary => ({
-  ...{ id, title: id, hue: 'teal', status: 'complete', topics: [], minutes: 10, keyConcepts: [], items: 20 },
+  ...{ id, title: id, hue: 'teal', status: 'complete', topics: [], minutes: 10, keyConcepts: [], checkItemCount: 20 },
   ...{ sections, deeper },
 });
 const DAY_MS = 86_400_000;

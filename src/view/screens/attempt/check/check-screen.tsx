@@ -26,7 +26,7 @@ export const checkScreen: Screen<CheckData> = {
     const [bank, { modules }] = await Promise.all([content.check(module), content.track()]);
     if (!bank) return undefined;
     const moduleIndex = modules.findIndex(({ id }) => id === module);
-    const otherModules = modules.filter(({ id, items: itemCount }) => id !== module && itemCount > 0);
+    const otherModules = modules.filter(({ id, checkItemCount }) => id !== module && checkItemCount > 0);
     return {
       bank,
       sections: modules[moduleIndex]?.sections ?? [],

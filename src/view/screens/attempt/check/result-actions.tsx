@@ -122,11 +122,11 @@ function listContinueActions({ label, path, step, ahead }: NextAction, hasTested
   // `ahead` is the next course step when today's plan doesn't include it. It's listed after the planned action.
   if (ahead) return [{ label, href: href(path) }, ...listContinueActions(ahead, hasTestedOut)];
   if (step?.kind !== 'section') return [{ label, href: href(path) }];
-  const { id: moduleId, items: itemCount } = step.module;
+  const { id: moduleId, checkItemCount } = step.module;
   const checkAction = { label: `Take check ${moduleId}`, href: href(`/check/${moduleId}/`) };
   return [
     { label: `Continue to ${moduleId}`, href: href(path) },
-    ...(hasTestedOut && itemCount > 0 ? [checkAction] : []),
+    ...(hasTestedOut && checkItemCount > 0 ? [checkAction] : []),
   ];
 }
 
