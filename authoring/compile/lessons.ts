@@ -41,7 +41,10 @@ function assignScreenNumbers(steps: readonly Step[]): readonly LessonStep[] {
   });
 }
 
-/** Turns the question that opens a text section into a `choose` step. The correct option's `why` becomes the step's. */
+/**
+ * Turns the question that opens a text section into a `choose` step. A step explains its correct answer in its own
+ * `why`, so that explanation moves from the option to the step. The wrong options keep their explanations.
+ */
 function guessToStep({ prompt, options }: Guess, { drawing }: Section): LessonStep {
   const { facts: text, question } = splitPrompt(prompt);
   return {
@@ -65,8 +68,8 @@ function guessToStep({ prompt, options }: Guess, { drawing }: Section): LessonSt
  */
 function screensToSteps(screens: readonly SectionScreen[]): readonly LessonStep[] {
   let screenNumber = 0;
-  return screens.map(({ id, isInserted, savedAs, replaces, drawing, ...page }) => {
-    screenNumber = savedAs ?? screenNumber + (isInserted ? 0 : 1);
+  return screens.map(({ id, isInserted, savedAs: releasedNumber, replaces, drawing, ...page }) => {
+    screenNumber = releasedNumber ?? screenNumber + (isInserted ? 0 : 1);
     return { id, screen: screenNumber, replaces, drawing, page };
   });
 }

@@ -24,7 +24,10 @@ export interface Lesson extends Omit<Section, 'steps' | 'extra' | 'guess' | 'scr
   /** The number of main steps. */
   readonly mainSteps: number;
   readonly extraTitle?: string;
-  /** The screen number that's saved as the reading position for the cards at the end. */
+  /**
+   * The screen number that's saved as the reading position for the cards at the end. Renaming this key would discard
+   * every saved visit, because a visit's checksum covers its lesson's JSON.
+   */
   readonly cardsScreen: number;
 }
 

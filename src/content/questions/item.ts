@@ -166,7 +166,10 @@ export const item = z.discriminatedUnion('kind', [
 
 export type ItemOption = z.infer<typeof option>;
 export type Item = z.infer<typeof item> & { readonly twin?: Twin };
-/** An item's ID and position in the course. This is enough to choose a drill before its question has been generated. */
+/**
+ * An item's ID and position in the course. This is enough to choose a drill before its question has been generated.
+ * `teaches` refers to the paragraph that teaches the answer, as in `section-id#block-id`.
+ */
 export type ItemMetadata = Pick<Item, 'id' | 'objective' | 'concept' | 'card' | 'teaches' | 'idea' | 'twin'>;
 export type ItemOf<Kind extends Item['kind']> = Extract<Item, { kind: Kind }>;
 

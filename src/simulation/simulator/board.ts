@@ -103,7 +103,10 @@ export interface CustomerLatencies {
   readonly isLowerBound: boolean;
 }
 
-/** The board element that a move's button is attached to. `verb` is the button's label. */
+/**
+ * A handle is where the player taps to make a move: the message, node or board that the move's button is attached to.
+ * `verb` is the button's label.
+ */
 export type MoveHandle =
   | { readonly on: 'message'; readonly key: string; readonly verb: string; readonly kind: keyof typeof messageVerbs }
   /** Moves in hand-written games have no `kind`. */

@@ -24,7 +24,7 @@ export interface GossipDurable {
 export interface GossipVolatile {
   /** The number of rounds in which the node has sent the rumour. It's capped at 9 to keep the state space finite. */
   readonly rounds: number;
-  /** Whether the node is still spreading the rumour. */
+  /** Whether the node is still spreading the rumour. Don't rename it, because the digest in a lab link covers keys. */
   readonly tells: boolean;
 }
 export type Gossip = Protocol<GossipDurable, GossipVolatile, GossipMessage, GossipTimer, string, string>;
