@@ -3,7 +3,7 @@ import type { OwnWords } from '#content/lessons/own-words.ts';
 import { getMajorRevision } from '#content/revision.ts';
 import { isArticle, type Lesson, type LessonStep } from '#content/lessons/lesson.ts';
 import { toSectionLogKey } from '#content/lessons/section-log-key.ts';
-import type { Grade } from '#study/scheduling/memory.ts';
+import { gradeCoveredPoints } from '#study/assessment/own-words-grade.ts';
 import type { PendingEvent } from '#device/services/journal/pending-event.ts';
 import type { Step } from '#device/services/journal/step-saver.ts';
 import { moveToPosition, markExtraStepSeen, saveLessonPosition, listStepsToRepeat } from './lesson-navigation.ts';
@@ -109,10 +109,4 @@ export function answerInOwnWords(
   return card
     ? [...transition, { kind: 'recallAnswered', card: card.id, major: getMajorRevision(card), grade, elapsedMs }]
     : transition;
-}
-
-/** Covering every point is `good`, covering at least half is `hard`, and anything less is `again`. */
-export function gradeCoveredPoints(coveredCount: number, pointCount: number): Grade {
-  if (coveredCount === pointCount) return 'good';
-  return coveredCount >= pointCount / 2 ? 'hard' : 'again';
 }

@@ -3,7 +3,6 @@ import { cleanup, fireEvent, screen, waitFor, within } from '@testing-library/pr
 import { beforeEach, expect, test } from 'vitest';
 import type { ModelsBlock } from '#content/reference/models.ts';
 import { MIN_READING_MS } from '#view/features/cards/double-tap.ts';
-import { gradeCoveredPoints } from '#view/screens/lesson/lesson-answers.ts';
 import { lessonScreen } from '#view/screens/lesson/lesson-screen.tsx';
 import { addDeeperSection } from '#tests/authoring/fixture.ts';
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
@@ -276,13 +275,3 @@ test('an answer in the learner’s own words is saved as it’s typed, and the p
   await reopen('#why-wait');
   expect(await screen.findByText(/You covered 2 of 3 points/)).toBeTruthy();
 });
-
-test.each([
-  [3, 3, 'good'],
-  [2, 3, 'hard'],
-  [2, 4, 'hard'],
-  [1, 3, 'again'],
-  [0, 2, 'again'],
-])('covering %d of %d points grades a card “%s”', (coveredCount, pointCount, grade) =>
-  expect(gradeCoveredPoints(coveredCount, pointCount)).toBe(grade),
-);
