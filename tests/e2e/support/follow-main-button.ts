@@ -131,6 +131,6 @@ export async function studyFirstDay(page: Page): Promise<Journey> {
 }
 
 export const listCoursePages = (): readonly string[] =>
-  readCourseModules().flatMap(({ id: module, sections, items }) =>
-    sections.map(({ id }) => `/learn/${module}/${id}/`).concat(items > 0 ? `/check/${module}/` : []),
+  readCourseModules().flatMap(({ id: module, sections, checkItemCount }) =>
+    sections.map(({ id }) => `/learn/${module}/${id}/`).concat(checkItemCount > 0 ? `/check/${module}/` : []),
   );
