@@ -43,7 +43,7 @@ function defineProjects(
   ];
 }
 
-export default defineConfig({
+export default defineConfig(({ mode }) => ({
   test: {
     // Newer versions of Node have their own `localStorage`, which shadows the test page's. Node 20 lacks the flag.
     execArgv: 'localStorage' in globalThis ? ['--no-experimental-webstorage'] : [],
@@ -71,7 +71,11 @@ export default defineConfig({
       ...defineProjects('rest', restFiles, [suffixedFiles], sharedProcess),
       ...defineProjects('protocols', [`${protocolsFolder}/**/*.test.*`], [suffixedFiles], sharedProcess),
       ...defineProjects('slow', ['tests/**/*.slow.test.*'], [], { ...sharedProcess, testTimeout: HALF_AN_HOUR_MS }),
-      ...defineProjects('proofs', ['tests/**/*.proof.test.*'], [], { ...sharedProcess, testTimeout: HALF_AN_HOUR_MS }),
+      ...defineProjects('proofs', ['tests/**/*.proof.test.*'], [], {
+        ...sharedProcess,
+        testTimeout: HALF_AN_HOUR_MS,
+        env: { SAMPLED_PROOFS: mode === 'sample' ? '1' : '' },
+      }),
       ...defineProjects('release', ['tests/**/*.release.test.*'], [], { ...ownProcess, testTimeout: HALF_AN_HOUR_MS }),
       {
         extends: true,
@@ -85,4 +89,4 @@ export default defineConfig({
       },
     ],
   },
-});
+}));

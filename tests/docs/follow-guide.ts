@@ -113,7 +113,7 @@ function copyExample(repoCopy: string, command: string): void {
 export async function runGuideCommand(repoCopy: string, command: string): Promise<string> {
   // Remove the variables that Vitest sets, which would tell the child process that it's running in a test.
   const environment = Object.entries(process.env).filter(
-    ([name]) => !/^(VITEST|WHOLE_SWEEPS|MODE|TEST|NODE_ENV|VITE_)/.test(name),
+    ([name]) => !/^(VITEST|WHOLE_SWEEPS|TEST|NODE_ENV|VITE_)/.test(name),
   );
   // The Windows shell doesn't support variables before a command or a comment after it, so split those off.
   const [, assignments = '', bareCommand = ''] = /^((?:[A-Z_]+=\S+ )*)(.*?)(?: +#.*)?$/.exec(command) ?? [];

@@ -17,7 +17,7 @@ test('a sample is spread across all cases, keeps their order, and depends only o
 
 test('WHOLE_SWEEPS=1 selects every case', () => {
   vi.stubEnv('WHOLE_SWEEPS', '1');
-  vi.stubEnv('MODE', 'sample');
+  vi.stubEnv('SAMPLED_PROOFS', '1');
   expect(sampleCases(cases, 50)).toEqual(cases);
   expect(chooseSweepSize(8, 500)).toBe(500);
   expect(sampleUntilRelease(cases, 2)).toEqual(cases);
@@ -25,10 +25,10 @@ test('WHOLE_SWEEPS=1 selects every case', () => {
 
 test('the long suite reruns a few cheap proofs, and the release suite reruns all of them', () => {
   vi.stubEnv('WHOLE_SWEEPS', '');
-  vi.stubEnv('MODE', 'sample');
+  vi.stubEnv('SAMPLED_PROOFS', '1');
   const isCheap = (index: number) => index < 3;
   expect(sampleUntilRelease(cases, 2, isCheap).map(isCheap)).toEqual([true, true]);
   expect(() => sampleUntilRelease(cases, 2, () => false)).toThrow('would test nothing');
-  vi.stubEnv('MODE', 'test');
+  vi.stubEnv('SAMPLED_PROOFS', '');
   expect(sampleUntilRelease(cases, 2, isCheap)).toEqual(cases);
 });

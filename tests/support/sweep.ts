@@ -26,7 +26,7 @@ export function sampleUntilRelease<Case>(
   size: number,
   isCheap: (testCase: Case) => boolean = () => true,
 ): readonly Case[] {
-  if (isFullSweep() || process.env['MODE'] !== 'sample') return cases;
+  if (isFullSweep() || process.env['SAMPLED_PROOFS'] !== '1') return cases;
   const cheapCases = cases.filter(isCheap);
   if (cheapCases.length === 0) throw new Error('No case is cheap enough, so the sample would test nothing.');
   return drawSample(cheapCases, size, 1);
