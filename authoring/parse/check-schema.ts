@@ -3,6 +3,7 @@
  * was expected.
  */
 import * as z from 'zod';
+import { formatList } from '#base/format-list.ts';
 import { formatCount } from '#base/plural.ts';
 import { failed, ok, type Result } from '#base/result.ts';
 import type { ContentIssue } from '../issue.ts';
@@ -21,7 +22,6 @@ import {
   type AnySchema,
 } from './inspect-schema.ts';
 import {
-  joinWithAnd,
   describeExpectedValue,
   describeJsonLocation,
   quoteValue,
@@ -162,7 +162,7 @@ function reportUnknownKey({ keys, value, schema }: JsonNode, key: string): Misma
   );
   const message = `there is no key ${quoteValue(key)} here.`;
   if (nearest === undefined) {
-    return { keys: [...keys, key], reason: `${message} The keys are ${joinWithAnd(validKeys.map(quoteValue))}.` };
+    return { keys: [...keys, key], reason: `${message} The keys are ${formatList(validKeys.map(quoteValue))}.` };
   }
   return {
     keys: [...keys, key],

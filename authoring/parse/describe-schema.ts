@@ -2,15 +2,14 @@
  * Helpers for error messages, which describe in plain English what a schema expects, what the author wrote, and where.
  */
 import * as z from 'zod';
+import { formatList } from '#base/format-list.ts';
 import { formatCount } from '#base/plural.ts';
 import { unwrapSchema, isObject, isOptionalSchema, getMember, type KeyPath, type AnySchema } from './inspect-schema.ts';
 
 const MAX_QUOTE_LENGTH = 40;
 
 export const quoteValue = (value: unknown): string => (typeof value === 'string' ? `“${value}”` : String(value));
-export const joinWithAnd = (words: readonly string[]): string => new Intl.ListFormat('en-GB').format(words);
-export const joinWithOr = (words: readonly string[]): string =>
-  new Intl.ListFormat('en-GB', { type: 'disjunction' }).format(new Set(words));
+export const joinWithOr = (words: readonly string[]): string => formatList([...new Set(words)], 'or');
 
 /** Returns a phrase that completes “must be …”. */
 export function describeExpectedValue(wrappedSchema: AnySchema): string {
@@ -74,7 +73,7 @@ function describeRequiredKeys({ shape }: z.ZodObject): string {
   const requiredKeys = Object.keys(shape).filter((key) => !isOptionalSchema(shape[key] as AnySchema));
   // The author writes a run's `lanes`, which the build converts to `nodes`.
   const authoredKeys = requiredKeys.map((key) => (key === 'nodes' && 'simulation' in shape ? 'lanes' : key));
-  return authoredKeys.length === 0 ? '' : ` with ${joinWithAnd(authoredKeys.map(quoteValue))}`;
+  return authoredKeys.length === 0 ? '' : ` with ${formatList(authoredKeys.map(quoteValue))}`;
 }
 
 /** Returns a phrase that completes “but it is …”. */
@@ -88,7 +87,7 @@ export function describeActualValue(value: unknown): string {
   }
   if (!isObject(value)) return String(value);
   const keys = Object.keys(value);
-  return keys.length === 0 ? 'an empty object' : `an object with ${joinWithAnd(keys.map(quoteValue))}`;
+  return keys.length === 0 ? 'an empty object' : `an object with ${formatList(keys.map(quoteValue))}`;
 }
 
 /** Names the last key in the path for a message, as in `“at”` or `entry 2 of “hints”`. */

@@ -2,6 +2,7 @@
  * Validates a change to a picture. It reports names that the picture doesn't have, and values that its kind doesn't
  * allow.
  */
+import { formatList } from '#base/format-list.ts';
 import {
   applyPictureChange,
   isStructuredPicture,
@@ -18,7 +19,7 @@ import {
 import type { Scene } from '#content/figures/scene.ts';
 import { checkSchema } from '../parse/check-schema.ts';
 import { findNearestWord } from '../parse/nearest-word.ts';
-import { joinWithAnd, quoteValue } from '#authoring/parse/describe-schema.ts';
+import { quoteValue } from '#authoring/parse/describe-schema.ts';
 
 /**
  * The lists of parts in a picture that's positioned in pixels, as opposed to a structured picture, which has a `kind`.
@@ -72,7 +73,7 @@ export function describeUnknownName(name: string, validNames: readonly string[],
   const nearest = findNearestWord(name, validNames);
   const message = `the picture has no ${noun} ${quoteValue(name)}`;
   if (nearest !== undefined) return `${message}. Did you mean ${quoteValue(nearest)}?`;
-  return validNames.length === 0 ? message : `${message}, only ${joinWithAnd(validNames.map(quoteValue))}`;
+  return validNames.length === 0 ? message : `${message}, only ${formatList(validNames.map(quoteValue))}`;
 }
 
 function findPixelChangeErrors(before: Scene, change: PictureChange): readonly string[] {

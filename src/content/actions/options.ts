@@ -1,4 +1,5 @@
 /** Helpers for the actions whose answer is picked from a list of options, targets or dial positions. */
+import { formatList } from '#base/format-list.ts';
 import type { Marking, StepOption } from './action-rules.ts';
 import type { PictureChange } from '#content/figures/picture.ts';
 import type { StepAction } from '#content/lessons/step.ts';
@@ -58,7 +59,6 @@ export function describeCorrectOptions(options: readonly StepOption[], conjuncti
   // Without quotation marks, several long phrases would run together into a garbled sentence.
   const needsQuotes = texts.length > 1 && texts.some((text) => text.split(' ').length > 2 && !text.includes('“'));
   const phrases = needsQuotes ? texts.map((text) => `“${text}”`) : texts;
-  const lastPhrase = phrases.pop() ?? '';
-  const sentence = phrases.length === 0 ? lastPhrase : `${phrases.join(', ')} ${conjunction} ${lastPhrase}`;
+  const sentence = formatList(phrases, conjunction);
   return /[.?]”?$/.test(sentence) ? sentence : `${sentence}.`;
 }

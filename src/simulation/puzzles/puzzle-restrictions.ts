@@ -1,4 +1,5 @@
 /** Applies a puzzle's restrictions to a system: which states aren't explored, and which moves the player can't make. */
+import { formatList } from '#base/format-list.ts';
 import { failed, ok, type Result } from '#base/result.ts';
 import type { PuzzleSystem } from '#content/puzzles/puzzle-system.ts';
 import type { System } from '#simulation/simulator/system.ts';
@@ -64,5 +65,5 @@ export function describeMoveRestriction({ moves }: PuzzleSystem): readonly strin
   if (moves === undefined) return [];
   // A move's kind is the first word of its name: "elect: S1" gives "elect", and "deliver to A" gives "deliver".
   const kinds = moves.map((name) => name.replace(/[: ].*/, '')).map((kind) => moveKindLabels[kind] ?? kind);
-  return [`no moves except this round’s ${new Intl.ListFormat('en-GB').format(new Set(kinds))}`];
+  return [`no moves except this round’s ${formatList([...new Set(kinds)])}`];
 }

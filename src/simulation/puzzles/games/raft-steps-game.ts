@@ -2,6 +2,7 @@
  * Presents the model in `raft-steps.ts` as a game. Every log, including `committed`, is a string with one digit per
  * entry, which gives the entry's term.
  */
+import { formatList } from '#base/format-list.ts';
 import { unreachable } from '#base/assert.ts';
 import type { SummaryCell } from '#simulation/simulator/node-summary.ts';
 import type { GameEntry, GameDiagramEvent } from './game-entry.ts';
@@ -19,8 +20,7 @@ import {
 import { createForbiddenStepFinder } from './raft-steps-forbidden.ts';
 
 const getServerName = (server: number): string => `S${server + 1}`;
-const formatServerList = (servers: readonly number[]): string =>
-  `${servers.slice(0, -1).map(getServerName).join(', ')} and ${getServerName(servers.at(-1) ?? 0)}`;
+const formatServerList = (servers: readonly number[]): string => formatList(servers.map(getServerName));
 
 /**
  * `terms` is the highest term allowed, and `entries` is the maximum log length. `fromFigure8` starts from the Raft

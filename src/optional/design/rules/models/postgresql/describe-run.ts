@@ -1,4 +1,5 @@
 /** Describes the moves and outcomes of a PostgreSQL run in sentences. */
+import { formatList } from '#base/format-list.ts';
 import { capitalise } from '#base/capitalise.ts';
 import { zoneName } from '#optional/design/rules/zones.ts';
 import { findPromotableStandbys, reachesArbiter, willPrimaryStepDown } from './failover.ts';
@@ -15,8 +16,7 @@ import {
 import type { Move, ServerMove, ZoneMove } from './moves.ts';
 import { postgresServerName, waitsForStandbys, type Config } from './settings.ts';
 
-const joinWithAnd = (names: readonly string[]): string => names.join(', ').replace(/, ([^,]+)$/, ' and $1');
-const formatServerNames = (ids: readonly number[]): string => joinWithAnd(ids.map(postgresServerName));
+const formatServerNames = (ids: readonly number[]): string => formatList(ids.map(postgresServerName));
 const getManagerName = ({ failover }: Config): string => (failover === 'cnpg' ? 'CloudNativePG' : 'Patroni');
 const dcsFaultPhrases = { crash: 'crashes', powerLoss: 'loses power', lostDisk: 'loses its disk', cut: 'is cut off' };
 
@@ -37,9 +37,9 @@ function describeZoneFault(config: Config, { dcsZone }: Cluster, { kind, zone, h
   if (config.dcs === 'apart') zoneContents.push('one of etcd’s three servers');
   const majorityNote = config.dcs === 'zone' && !hasMajority ? ', while etcd’s majority is in another zone' : '';
   if (kind === 'lostZone') {
-    return `${zoneName(zone)} is permanently lost, along with ${joinWithAnd(zoneContents)}${majorityNote}`;
+    return `${zoneName(zone)} is permanently lost, along with ${formatList(zoneContents)}${majorityNote}`;
   }
-  return `A network partition cuts off ${zoneName(zone)}, which contains ${joinWithAnd(zoneContents)}${majorityNote}`;
+  return `A network partition cuts off ${zoneName(zone)}, which contains ${formatList(zoneContents)}${majorityNote}`;
 }
 
 const rolePhrases = { former: 'the old primary', primary: 'the primary', standby: 'standby' };
