@@ -38,4 +38,11 @@ if (nodeEnv === undefined) delete process.env.NODE_ENV;
 mkdirSync(dirname(bundle), { recursive: true });
 writeFileSync(bundle, output[0].code);
 const { main } = await import(pathToFileURL(bundle).href).finally(() => rmSync(bundle));
-process.exitCode = await main(process.cwd());
+try {
+  process.exitCode = await main(process.cwd());
+} catch (error) {
+  // If `parseArgs` rejects an argument, its message says which one, and a stack trace would only bury that.
+  if (!String(error?.code).startsWith('ERR_PARSE_ARGS_')) throw error;
+  console.error(error.message);
+  process.exitCode = 1;
+}

@@ -5,7 +5,9 @@ import { existsSync, readFileSync, statSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { extname, join, normalize, resolve, sep } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { parseArgs } from 'node:util';
 import { gzipSync } from 'node:zlib';
+import { portOf } from './hosting/options.mjs';
 import { siteHeaders } from './hosting/site-headers.mjs';
 
 const types = {
@@ -132,17 +134,26 @@ function read({ bodies, readFile }, file, isZipped) {
 }
 
 /** `node build/serve.mjs [--root dist] [--base /] [--port 4173] [--no-store]` */
-async function main(words) {
-  const option = (name, otherwise) => (words.includes(name) ? words[words.indexOf(name) + 1] : otherwise);
-  const root = option('--root', 'dist');
-  if (!existsSync(root)) console.warn(`There is no site in ${root} yet. Build one with "npm run build".`);
-  const { url } = await serve({
-    root,
-    base: option('--base', process.env.BASE_PATH || '/'),
-    port: Number(option('--port', process.env.PORT || '4173')),
-    noStore: words.includes('--no-store'),
+async function main(args) {
+  const { values } = parseArgs({
+    args,
+    options: {
+      root: { type: 'string', default: 'dist' },
+      base: { type: 'string', default: process.env.BASE_PATH || '/' },
+      port: { type: 'string', default: process.env.PORT || '4173' },
+      'no-store': { type: 'boolean', default: false },
+    },
   });
+  const { root, base, 'no-store': noStore } = values;
+  const port = portOf(values.port);
+  if (!existsSync(root)) console.warn(`There is no site in ${root} yet. Build one with "npm run build".`);
+  const { url } = await serve({ root, base, port, noStore });
   console.log(`Quorum is at ${url}`);
 }
 
-if (process.argv[1] && import.meta.url === pathToFileURL(process.argv[1]).href) await main(process.argv.slice(2));
+if (process.argv[1] && import.meta.url === pathToFileURL(process.argv[1]).href) {
+  await main(process.argv.slice(2)).catch((error) => {
+    console.error(error.message);
+    process.exitCode = 1;
+  });
+}

@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs';
+import { readFileSync, statSync } from 'node:fs';
 import type { Simulation } from '#content/simulations/simulation.ts';
 import { formatIssue } from '../issue.ts';
 import { decodeContentFile } from '#authoring/parse/decode-file.ts';
@@ -11,6 +11,10 @@ export function main(): number {
   const [file] = process.argv.slice(3);
   if (file === undefined) {
     console.error('Specify a content file: npm run content:runs -- content/…/sections/….json');
+    return 1;
+  }
+  if (!statSync(file, { throwIfNoEntry: false })?.isFile()) {
+    console.error(`There is no file ${file}.`);
     return 1;
   }
   const runAndPrint: RunSimulation = (simulation) => {

@@ -1,11 +1,11 @@
 import { existsSync, mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { parseArgs } from 'node:util';
 import { formatCount } from '#base/plural.ts';
 import type { RecordedRun } from '#content/figures/record.ts';
 import { allFieldRuns } from './all-runs.ts';
 import { runCodeBlocks } from './blocks/run-blocks.ts';
 import { writeContentFile } from '../write-content.ts';
+import { parseFieldArguments } from './field-arguments.ts';
 import { describeFactChanges, mergeRecording } from './merge-recording.ts';
 import { readRunnableCommandLists, runCommandLists } from './lists/run-command-lists.ts';
 import { MissingServerError } from './newer-servers.ts';
@@ -15,16 +15,7 @@ import { readProgramVersion } from './systems.ts';
 
 /** The part of `npm run field` that runs inside the namespaces. See `commands/field.ts` for its stages and options. */
 export async function main(root: string): Promise<number> {
-  const { values, positionals } = parseArgs({
-    args: process.argv.slice(3),
-    options: {
-      write: { type: 'boolean', default: false },
-      lists: { type: 'boolean', default: false },
-      blocks: { type: 'boolean', default: false },
-      zsh: { type: 'boolean', default: false },
-    },
-    allowPositionals: true,
-  });
+  const { values, positionals } = parseFieldArguments(process.argv.slice(3));
   if (values.blocks) return (await runCodeBlocks(root, positionals, values.write)) === 0 ? 0 : 1;
   const lists = readRunnableCommandLists(root);
   const unknownIds = positionals.filter((id) => ![...allFieldRuns, ...lists].some((entry) => entry.id === id));

@@ -57,7 +57,7 @@ export function readOptions(words, env) {
   return { command, folder, base };
 }
 
-function portOf(text) {
+export function portOf(text) {
   if (/^\s*\d+\s*$/.test(text) && Number(text) <= 65_535) return Number(text);
   throw new Error(`The port must be a whole number from 0 to 65535, not "${text}".`);
 }

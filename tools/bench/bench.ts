@@ -11,6 +11,7 @@
 import { mkdirSync } from 'node:fs';
 import { cpus, loadavg } from 'node:os';
 import { basename, join } from 'node:path';
+import { parseArgs } from 'node:util';
 import { removeProfiles } from '#tests/support/browser-profile.ts';
 import { ensureDist } from '#tests/support/built-site.ts';
 import { resolveCommit } from '#tests/support/other-commits.ts';
@@ -24,33 +25,38 @@ import { runBenchmarks } from './run-benchmarks.ts';
  * detecting a 10% difference takes about twice as many.
  */
 const fullEffort: BenchEffort = { loads: 25, grades: 30, runs: 3, scale: 1 };
-const effortByFlag: Readonly<Record<string, BenchEffort>> = {
-  '--quick': { loads: 1, grades: 10, runs: 1, scale: 1 },
-  '--short': { loads: 1, grades: 3, runs: 1, scale: 0.02 },
-};
+const quickEffort: BenchEffort = { loads: 1, grades: 10, runs: 1, scale: 1 };
+const shortEffort: BenchEffort = { loads: 1, grades: 3, runs: 1, scale: 0.02 };
 
 export async function main(root: string): Promise<number> {
-  // Skip `node`, `run.mjs` and this file, and split `--against=abc` into two arguments.
-  const allArgs = process.argv.slice(3).flatMap((arg) => arg.split(/(?<=^--against)=/));
-  const commits = allArgs.flatMap((arg, index) => (arg === '--against' ? [allArgs[index + 1] ?? ''] : []));
-  const args = allArgs.filter((_, index) => allArgs[index - 1] !== '--against');
-  const missingCommit = commits.find((commit) => resolveCommit(commit) === undefined);
+  const { values, positionals: names } = parseArgs({
+    args: process.argv.slice(3),
+    options: {
+      quick: { type: 'boolean' },
+      short: { type: 'boolean' },
+      against: { type: 'string', multiple: true },
+      alone: { type: 'boolean' },
+    },
+    allowPositionals: true,
+  });
+  const missingCommit = values.against?.find((commit) => resolveCommit(commit) === undefined);
   if (missingCommit !== undefined) {
     console.error(`--against needs a commit, and the history of this repository has no "${missingCommit}".`);
     return 1;
   }
-  const validArgs = [...Object.keys(allBenchmarks), ...Object.keys(effortByFlag), '--against', '--alone'];
-  const unknownArgs = args.filter((arg) => !validArgs.includes(arg));
-  if (unknownArgs.length > 0) {
-    console.error(`The bench does not know ${unknownArgs.join(', ')}. It knows ${validArgs.join(', ')}.`);
+  const validNames = Object.keys(allBenchmarks);
+  const unknownNames = names.filter((name) => !validNames.includes(name));
+  if (unknownNames.length > 0) {
+    console.error(`The bench does not know ${unknownNames.join(', ')}. It knows ${validNames.join(', ')}.`);
     return 1;
   }
-  const namedBenchmarks = Object.entries(allBenchmarks).filter(([name]) => args.includes(name));
-  const selectedBenchmarks = namedBenchmarks.length > 0 ? namedBenchmarks : Object.entries(allBenchmarks);
-  const effort = args.map((arg) => effortByFlag[arg]).findLast(Boolean) ?? fullEffort;
+  const selectedBenchmarks = Object.entries(allBenchmarks).filter(
+    ([name]) => names.length === 0 || names.includes(name),
+  );
+  const effort = values.short ? shortEffort : values.quick ? quickEffort : fullEffort;
 
   // `--alone` and `--short` skip the default comparisons, so they only compare against commits that are named.
-  const baselineCommits = commits.length > 0 || args.includes('--alone') || effort.scale < 1 ? commits : undefined;
+  const baselineCommits = values.against ?? (values.alone || values.short ? [] : undefined);
 
   ensureDist();
   const tempFolder = join(root, 'node_modules/.cache/quorum-bench');

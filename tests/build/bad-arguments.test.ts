@@ -1,0 +1,12 @@
+import { spawnSync } from 'node:child_process';
+import { expect, test } from 'vitest';
+
+test.each([
+  ['build/run.mjs authoring/commands/field.ts --wirte', '--wirte'],
+  ['build/serve.mjs --prot 80', '--prot'],
+  ['build/serve.mjs --port eighty', 'eighty'],
+])('`node %s` fails with a single line that names the bad argument', (command, badArgument) => {
+  const { status, stderr } = spawnSync(process.execPath, command.split(' '), { encoding: 'utf8' });
+  expect(status).toBe(1);
+  expect(stderr.trim().split('\n')).toEqual([expect.stringContaining(badArgument)]);
+});
