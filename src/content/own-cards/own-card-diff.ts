@@ -1,9 +1,9 @@
 /**
  * Computes a word-level diff between two versions of a card's side, so that the changes can be highlighted in place.
  */
+import { diffArrays } from 'diff';
 import { fillClozes, parseClozes } from './clozes.ts';
 import { plainTextToMarkdown } from './markdown-escapes.ts';
-import type { TextRun } from './own-card-sides.ts';
 import type { CardText } from './own-card.ts';
 
 export interface SideVersion {
@@ -11,15 +11,20 @@ export interface SideVersion {
   readonly markup: CardText['markup'];
 }
 
-/** A side, split into runs. In both lists, `isCloze` marks the runs that differ rather than real clozes. */
+/** A run of text in which either every word differs from the other version, or none does. */
+export interface DiffRun {
+  readonly text: string;
+  readonly isChanged: boolean;
+}
+
 export interface CardSideDiffRuns {
   /** The side as Markdown, with its real clozes filled in. */
-  readonly markdownRuns: readonly TextRun[];
+  readonly markdownRuns: readonly DiffRun[];
   /**
    * The side's raw source. Only set if the two versions have the same words but different source, as when the
    * formatting, a cloze, a link or an image has changed.
    */
-  readonly sourceRuns?: readonly TextRun[];
+  readonly sourceRuns?: readonly DiffRun[];
 }
 
 /** Diffs `side` against `otherSide`, and returns `side` with its added or changed words marked. */
@@ -27,13 +32,7 @@ export function diffCardSides(side: SideVersion, otherSide: SideVersion): CardSi
   const tokens = tokeniseForDiff(toFilledMarkdown(side));
   const otherTokens = tokeniseForDiff(toFilledMarkdown(otherSide));
   const markdownRuns = buildDiffRuns(tokens, otherTokens);
-  // Diff in both directions, because words that only `otherSide` has leave no mark in `markdownRuns`.
-  if (
-    [...markdownRuns, ...buildDiffRuns(otherTokens, tokens)].some(({ isCloze }) => isCloze) ||
-    side.text === otherSide.text
-  ) {
-    return { markdownRuns };
-  }
+  if (side.text === otherSide.text || !haveSameWords(tokens, otherTokens)) return { markdownRuns };
   return { markdownRuns, sourceRuns: buildDiffRuns(tokeniseSource(side), tokeniseSource(otherSide)) };
 }
 
@@ -72,33 +71,35 @@ const tokeniseForDiff = (markdown: string): readonly Token[] =>
 const tokeniseSource = ({ text }: SideVersion): readonly Token[] =>
   Array.from(text.matchAll(/[\p{L}\p{N}]+|[^]/gu), ([token]) => ({ text: token, isWord: true }));
 
+const listWords = (tokens: readonly Token[]): readonly Token[] => tokens.filter(({ isWord }) => isWord);
+const listTexts = (tokens: readonly Token[]): string[] => tokens.map(({ text }) => text);
+
+const haveSameWords = (tokens: readonly Token[], otherTokens: readonly Token[]): boolean =>
+  JSON.stringify(listTexts(listWords(tokens))) === JSON.stringify(listTexts(listWords(otherTokens)));
+
 /**
- * Joins `tokens` into runs, setting `isCloze` on the words that the diff against `otherTokens` reports as changed.
+ * Joins `tokens` into runs, setting `isChanged` on the words that the diff against `otherTokens` reports as changed.
  * Consecutive changed words are merged into one run, along with the single spaces between them.
  */
-function buildDiffRuns(tokens: readonly Token[], otherTokens: readonly Token[]): readonly TextRun[] {
-  const words = tokens.filter(({ isWord }) => isWord);
-  const changedWords = findChangedWords(
-    words,
-    otherTokens.filter(({ isWord }) => isWord),
-  );
+function buildDiffRuns(tokens: readonly Token[], otherTokens: readonly Token[]): readonly DiffRun[] {
+  const changedWords = findChangedWords(listWords(tokens), listWords(otherTokens));
   const isChanged = (index: number): boolean => changedWords.has(tokens[index] as Token);
-  const runs: TextRun[] = [];
+  const runs: DiffRun[] = [];
   for (const [index, { text }] of tokens.entries()) {
     const isHighlighted = isChanged(index) || (text === ' ' && isChanged(index - 1) && isChanged(index + 1));
-    const runToExtend = runs.at(-1)?.isCloze === isHighlighted ? runs.pop() : undefined;
-    runs.push({ text: (runToExtend?.text ?? '') + text, isCloze: isHighlighted });
+    const runToExtend = runs.at(-1)?.isChanged === isHighlighted ? runs.pop() : undefined;
+    runs.push({ text: (runToExtend?.text ?? '') + text, isChanged: isHighlighted });
   }
   return runs;
 }
 
 /**
- * The cost of a diff is the product of the two lengths. Above this limit, every word from the first change to the last
- * counts as changed.
+ * At worst, the cost of a diff is the product of the two lengths. Above this limit, every word from the first change to
+ * the last counts as changed.
  */
 const MAX_COMPARISONS = 1_000_000;
 
-/** Returns the words that aren't in the longest common subsequence (LCS) of the two lists. */
+/** Returns the words that aren't in the longest common subsequence of the two lists. */
 function findChangedWords(words: readonly Token[], otherWords: readonly Token[]): ReadonlySet<Token> {
   const minLength = Math.min(words.length, otherWords.length);
   let prefixLength = 0;
@@ -113,27 +114,10 @@ function findChangedWords(words: readonly Token[], otherWords: readonly Token[])
   }
   const ours = words.slice(prefixLength, words.length - suffixLength);
   const theirs = otherWords.slice(prefixLength, otherWords.length - suffixLength);
-  const changedWords = new Set(ours);
-  if (ours.length * theirs.length > MAX_COMPARISONS) return changedWords;
-  const width = theirs.length + 1;
-  // A flattened table, in which cell (i, j) is the LCS length of `ours.slice(i)` and `theirs.slice(j)`.
-  const lcsLengths = new Uint16Array((ours.length + 1) * width);
-  const getLcsLength = (i: number, j: number): number => lcsLengths[i * width + j] ?? 0;
-  const isSameWord = (i: number, j: number): boolean => ours[i]?.text === theirs[j]?.text;
-  for (let i = ours.length - 1; i >= 0; i--) {
-    for (let j = theirs.length - 1; j >= 0; j--) {
-      lcsLengths[i * width + j] = isSameWord(i, j)
-        ? getLcsLength(i + 1, j + 1) + 1
-        : Math.max(getLcsLength(i + 1, j), getLcsLength(i, j + 1));
-    }
-  }
-  // Walk along one LCS, removing its words from `changedWords`.
-  for (let i = 0, j = 0; i < ours.length && j < theirs.length;) {
-    if (isSameWord(i, j)) {
-      changedWords.delete(ours[i++] as Token);
-      j++;
-    } else if (getLcsLength(i + 1, j) >= getLcsLength(i, j + 1)) i++;
-    else j++;
-  }
-  return changedWords;
+  if (ours.length * theirs.length > MAX_COMPARISONS) return new Set(ours);
+  // With the added words left out, this has one entry for each word of `ours`.
+  const isRemoved = diffArrays(listTexts(ours), listTexts(theirs)).flatMap(({ added, removed, value }) =>
+    added ? [] : value.map(() => removed),
+  );
+  return new Set(ours.filter((_, index) => isRemoved[index]));
 }

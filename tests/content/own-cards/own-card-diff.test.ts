@@ -1,15 +1,19 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { renderSideHtml } from '#optional/card-files/rules/export/side-html.ts';
-import { diffCardSides } from '#content/own-cards/own-card-diff.ts';
-import type { TextRun } from '#content/own-cards/own-card-sides.ts';
+import { diffCardSides, type DiffRun } from '#content/own-cards/own-card-diff.ts';
 
 const toMarkdownSide = (text: string) => ({ text, markup: 'markdown' as const });
 const diffMarkdown = (text: string, otherText: string) =>
   diffCardSides(toMarkdownSide(text), toMarkdownSide(otherText));
-const renderRuns = (runs: readonly TextRun[]) => renderSideHtml([{ kind: 'markdown', runs }], true, new Map());
-/** In a diff, `isCloze` marks the runs that differ. */
-const listHighlights = (runs: readonly TextRun[] = []) => runs.filter(({ isCloze }) => isCloze).map(({ text }) => text);
+const renderRuns = (runs: readonly DiffRun[]) =>
+  renderSideHtml(
+    [{ kind: 'markdown', runs: runs.map(({ text, isChanged }) => ({ text, isCloze: isChanged })) }],
+    true,
+    new Map(),
+  );
+const listHighlights = (runs: readonly DiffRun[] = []) =>
+  runs.filter(({ isChanged }) => isChanged).map(({ text }) => text);
 
 test.each([
   [
@@ -58,7 +62,7 @@ test('if two texts are too long to diff, their common prefix and suffix still ar
   const [textA = '', textB = ''] = ['a', 'b'].map((word) => `Start ${`${word} `.repeat(15_000)}end`);
   expect(
     diffMarkdown(textA, textB)
-      .markdownRuns.filter(({ isCloze }) => !isCloze)
+      .markdownRuns.filter(({ isChanged }) => !isChanged)
       .map(({ text }) => text),
   ).toEqual(['Start ', ' end']);
 });

@@ -1,6 +1,7 @@
 import { useMemo } from 'preact/hooks';
 import { hasMarkdownSyntax } from '#content/own-cards/markdown-syntax.ts';
-import { diffCardSides, type SideVersion } from '#content/own-cards/own-card-diff.ts';
+import { diffCardSides, type DiffRun, type SideVersion } from '#content/own-cards/own-card-diff.ts';
+import type { TextRun } from '#content/own-cards/own-card-sides.ts';
 import styles from './card-side-diff.module.css';
 import { OwnCardSide } from './own-card-side.tsx';
 
@@ -14,22 +15,24 @@ export function CardSideDiffView({ side, other }: { readonly side: SideVersion; 
     [side.text, side.markup, other.text, other.markup],
   );
   const kind = hasMarkdownSyntax(renderedRuns.map(({ text }) => text).join('')) ? 'markdown' : 'text';
-  // The diff uses `isCloze` to flag the runs that differ.
-  const highlights = renderedRuns.filter(({ isCloze }) => isCloze).map(({ text }) => text);
+  const highlights = renderedRuns.filter(({ isChanged }) => isChanged).map(({ text }) => text);
   // A single run means that the whole side differs, so listing it would only repeat it.
   const shouldListHighlights =
     highlights.length > 0 && highlights.length <= MAX_SPOKEN_HIGHLIGHTS && renderedRuns.length > 1;
   return (
     <div class={styles.side} translate={false}>
-      <OwnCardSide segments={[{ kind, runs: renderedRuns }]} isShown isDiff />
+      <OwnCardSide segments={[{ kind, runs: renderedRuns.map(toTextRun) }]} isShown isDiff />
       {/* Screen readers don't say which words are highlighted. */}
       {shouldListHighlights && <span class="hidden-text"> Only here: {highlights.join(', ')}</span>}
       {sourceRuns && (
         <div class={`quiet ${styles.typed}`}>
           The text is the same. This version is typed as:
-          <OwnCardSide segments={[{ kind: 'text', runs: sourceRuns }]} isShown isDiff />
+          <OwnCardSide segments={[{ kind: 'text', runs: sourceRuns.map(toTextRun) }]} isShown isDiff />
         </div>
       )}
     </div>
   );
 }
+
+/** A highlight has to get through the Markdown parser just as a cloze does, so the renderer receives it as one. */
+const toTextRun = ({ text, isChanged }: DiffRun): TextRun => ({ text, isCloze: isChanged });
