@@ -39,11 +39,7 @@ export function createServices(content: ContentService): RunningServices {
   const searches = createLazyService(() =>
     import.meta.env.WITHOUT_LAB
       ? rejectExcludedImport()
-      : import('#device/services/simulation/worker-search.ts').then(({ runSearch, runProof, runPathSearch }) => ({
-          run: runSearch,
-          prove: runProof,
-          findPath: runPathSearch,
-        })),
+      : import('#device/services/simulation/worker-search.ts').then(({ workerSearches }) => workerSearches),
   );
   /**
    * Flushes the journal (answers that are waiting in localStorage) to the log, because that's where backups and new

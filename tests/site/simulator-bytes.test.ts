@@ -88,8 +88,7 @@ test('the search worker works offline, shares its code with the pages, and doesn
 
 test('only the lab, the puzzles and the design models load the simulator at startup', () => {
   const site = measureSiteBytes(distFolder);
-  const isSimulatorChunk = ({ file }: { readonly file: string }) =>
-    /\/(simulator|protocols|protocol-search)-/.test(file);
+  const isSimulatorChunk = ({ file }: { readonly file: string }) => /\/(simulator|protocols)-/.test(file);
   expect(site.chunks.some(isSimulatorChunk)).toBe(true);
   const isSimulatorPage = (page: string) => /^(puzzles\/.+|design\/.+|lab)\/index\.html$/.test(page);
   expect(

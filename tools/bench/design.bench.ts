@@ -5,6 +5,7 @@ import { computeDesignAnswers } from '#optional/design/rules/answers.ts';
 import type { DesignModel, SettingValues, DesignConfig } from '#optional/design/rules/model.ts';
 import type { DesignRequest } from '#optional/design/rules/replies.ts';
 import { completeSettings } from '#optional/design/rules/model-settings.ts';
+import type { PageMessage } from '#device/workers/serve-tasks.ts';
 import { allDesignModels } from '#tests/optional/design/rules/configs.ts';
 import { distFolder } from '#tests/support/built-site.ts';
 import { type BenchContext, measureInChromium } from './bench-run.ts';
@@ -117,7 +118,7 @@ async function measureVerdictMs(page: Page, url: string, config: DesignConfig): 
       const worker = new Worker(workerUrl, { type: 'module' });
       worker.addEventListener('error', ({ message }) => reject(new Error(message)));
       worker.addEventListener('message', () => resolve(worker.terminate()));
-      worker.postMessage(request);
+      worker.postMessage({ kind: 'call', task: 'analyseDesign', request } satisfies PageMessage);
     });
   return (
     CPU_SLOWDOWN_FACTOR *

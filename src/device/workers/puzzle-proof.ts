@@ -1,12 +1,10 @@
-/**
- * Determines whether the goal of a puzzle round is reachable, and describes the result. The search runs in slices, and
- * doesn't depend on threads or clocks.
- */
+/** Determines whether the goal of a puzzle round is reachable, and describes the result. */
 import type { Condition, PuzzleSystem } from '#content/puzzles/puzzle-system.ts';
 import { loadGame } from '#simulation/puzzles/load-game.ts';
 import { describeMovePath, proveInSlices } from '#simulation/puzzles/prove.ts';
 import { pathToGoalInSlices, type PathToGoal } from '#simulation/puzzles/path-to-goal.ts';
 import type { SearchProgress } from '#simulation/simulator/search.ts';
+import { type Reporter, runWithReports } from './serve-tasks.ts';
 
 export interface ProofRequest {
   readonly system: PuzzleSystem;
@@ -17,21 +15,21 @@ export interface ProofRequest {
 
 /** Asks whether a player can still reach the goal, and how. */
 export interface PathRequest extends ProofRequest {
-  /** The moves made so far. Only this kind of request has this field, so `runSearchRequest` tests for it. */
+  /** The moves made so far. */
   readonly made: readonly number[];
 }
 
-/** The search couldn't start. `why` is a full sentence. */
-interface StartFailure {
+/** The search couldn't run. `why` is a full sentence. */
+export interface SearchFailure {
   readonly kind: 'failed';
   readonly why: string;
 }
-export type PathSearchResult = PathToGoal | StartFailure;
+export type PathSearchResult = PathToGoal | SearchFailure;
 
-/** A search that either reached its limit or couldn't start. */
+/** A search that either reached its limit or couldn't run. */
 export type InconclusiveResult =
   | { readonly kind: 'unknown'; readonly states: number; readonly limit: number }
-  | StartFailure;
+  | SearchFailure;
 
 export type RoundProofResult =
   | {
@@ -49,15 +47,14 @@ export type RoundProofResult =
     }
   | InconclusiveResult;
 
-/** Yields its progress after every `sliceSize` states that it expands. The caller can stop at any yield. */
-export async function* proveRoundInSlices(
+export async function searchRound(
   { system, goal, limit }: ProofRequest,
-  sliceSize?: number,
-): AsyncGenerator<SearchProgress, RoundProofResult> {
+  page: Reporter<SearchProgress>,
+): Promise<RoundProofResult> {
   const gameResult = await loadGame(system);
   if (!gameResult.ok) return { kind: 'failed', why: `The puzzle cannot be set up: ${gameResult.error.reason}.` };
   const game = gameResult.value;
-  const proof = yield* proveInSlices(game, goal, { limit, ...(sliceSize !== undefined && { slice: sliceSize }) });
+  const proof = runWithReports(proveInSlices(game, goal, { limit }), page);
   switch (proof.kind) {
     case 'possible':
       return { kind: 'possible', moves: describeMovePath(game, proof.path), states: proof.states };
@@ -70,15 +67,11 @@ export async function* proveRoundInSlices(
   }
 }
 
-/** Yields its progress in the same way as `proveRoundInSlices`. */
-export async function* searchPathToGoal(
+export async function searchPathToGoal(
   { system, goal, limit, made }: PathRequest,
-  sliceSize?: number,
-): AsyncGenerator<SearchProgress, PathSearchResult> {
+  page: Reporter<SearchProgress>,
+): Promise<PathSearchResult> {
   const gameResult = await loadGame(system);
   if (!gameResult.ok) return { kind: 'failed', why: `The puzzle cannot be set up: ${gameResult.error.reason}.` };
-  return yield* pathToGoalInSlices(gameResult.value, goal, made, {
-    limit,
-    ...(sliceSize !== undefined && { slice: sliceSize }),
-  });
+  return runWithReports(pathToGoalInSlices(gameResult.value, goal, made, { limit }), page);
 }

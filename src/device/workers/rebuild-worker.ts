@@ -1,5 +1,7 @@
-/** The worker that rebuilds the rows by replaying the log. See `log-replay.ts`. */
-import { createRebuilder, type RebuildRequest } from './log-replay.ts';
+/** The worker that rebuilds the rows by replaying the log. */
+import { replayPageLog } from './log-replay.ts';
+import { serveTasks } from './serve-tasks.ts';
 
-const handleRequest = createRebuilder((reply) => postMessage(reply));
-addEventListener('message', (event: MessageEvent<RebuildRequest>) => handleRequest(event.data));
+const tasks = { replayPageLog };
+export type RebuildTasks = typeof tasks;
+serveTasks(tasks);

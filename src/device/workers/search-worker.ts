@@ -1,9 +1,8 @@
-/** The worker that runs protocol searches and puzzle proofs. See `protocol-search.ts`. */
-import { createSearcher, type SearchWorkerRequest } from './protocol-search.ts';
+/** The worker that runs protocol searches and puzzle proofs. */
+import { searchProtocol } from './protocol-search.ts';
+import { searchPathToGoal, searchRound } from './puzzle-proof.ts';
+import { serveTasks } from './serve-tasks.ts';
 
-const handleRequest = createSearcher((reply) => postMessage(reply));
-// A rejected promise in a worker doesn't reach the page, but an error passed to `reportError` does.
-addEventListener(
-  'message',
-  (event: MessageEvent<SearchWorkerRequest>) => void handleRequest(event.data).catch(reportError),
-);
+const tasks = { searchProtocol, searchRound, searchPathToGoal };
+export type SearchTasks = typeof tasks;
+serveTasks(tasks);

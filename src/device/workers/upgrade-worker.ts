@@ -1,8 +1,9 @@
-/** Upgrades the database, and replies with the result. */
+/** The worker that upgrades the database. */
 import { ok } from '#base/result.ts';
 import { browserDependencies } from '#device/storage/browser-dependencies.ts';
 import { openOrUpgrade, type UpgradeReply, type UpgradeRequest } from '#device/storage/database.ts';
 import { migrate } from '#device/storage/migrations.ts';
+import { serveTasks } from './serve-tasks.ts';
 
 async function upgradeDatabase({ name, oldSchema }: UpgradeRequest): Promise<UpgradeReply> {
   const openResult = await openOrUpgrade(
@@ -16,7 +17,6 @@ async function upgradeDatabase({ name, oldSchema }: UpgradeRequest): Promise<Upg
   return ok(null);
 }
 
-// A rejected promise doesn't reach the page, but a reported error does. The page then runs the upgrade itself.
-addEventListener('message', ({ data }: MessageEvent<UpgradeRequest>) => {
-  upgradeDatabase(data).then((reply) => postMessage(reply), reportError);
-});
+const tasks = { upgradeDatabase };
+export type UpgradeTasks = typeof tasks;
+serveTasks(tasks);

@@ -35,15 +35,13 @@ test.each(sampleUntilRelease(storedClaims, 0))(
 test.each(sampleUntilRelease(onDeviceClaims, 4, ({ key }) => results[key]!.states <= 3_000))(
   'a phone can answer the question in $section by itself ($key)',
   async ({ key, simulation }) => {
-    const search = searchProtocol({
+    const request = {
       ...simulation,
       shown: listFigureMoves(simulation),
       limit: MAX_DEVICE_SEARCH_WORLDS,
-    } as ProtocolSearchRequest);
-    let result = await search.next();
-    while (!result.done) result = await search.next();
+    } as ProtocolSearchRequest;
     const { kind, states } = results[key]!;
-    expect(result.value).toMatchObject(
+    expect(await searchProtocol(request, { report: () => {} })).toMatchObject(
       kind === 'holds'
         ? { kind, states, hasFewerFaults: false }
         : { kind, ...(simulation.breaks !== undefined && { invariant: simulation.breaks }) },

@@ -1,7 +1,7 @@
 import { IDBDatabase, IDBObjectStore } from 'fake-indexeddb';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { failed, ok } from '#base/result.ts';
-import { askStorageWorker } from '#device/services/ask-storage-worker.ts';
+import { restoreInWorker } from '#device/services/backup/worker-restore.ts';
 import { withInterruptionTracking } from '#device/services/backup/interruptions.ts';
 import { storageName } from '#device/services/browser/storage-names.ts';
 import { openImageStore } from '#device/storage/image-store.ts';
@@ -10,6 +10,7 @@ import { deleteEverything } from '#view/screens/settings/deletion.ts';
 import { openKnownFiles } from '#optional/sync/worker/known-files.ts';
 import { fakeServices } from '#tests/support/fake-services.tsx';
 import { resetIndexedDb, openTestStore, unwrapValue } from '#tests/support/stores.ts';
+import { stubWorker } from '#tests/support/stub-worker.ts';
 
 const page = new EventTarget();
 /** `persisted` is true if the page is frozen in the back/forward cache, and false if it's closed for good. */
@@ -17,6 +18,7 @@ const leavePage = (persisted = true) => page.dispatchEvent(Object.assign(new Eve
 const returnToPage = () => page.dispatchEvent(new Event('pageshow'));
 const writeEvent = (store = openTestStore()) =>
   store.append([{ kind: 'conceptKept', concept: 'quorum' }], { at: 1, offset: 0 });
+const startRestore = () => restoreInWorker({ file: 'a backup', database: 'quorum', channel: 'quorum' }, () => {});
 
 beforeEach(() => {
   resetIndexedDb();
@@ -84,16 +86,13 @@ test('a frozen page starts no transaction until the learner returns to it', asyn
 });
 
 test('a worker is terminated when its page is frozen, and a new one responds after Back', async () => {
-  const terminate = vi.fn();
   const resolvers: ((answer: string) => void)[] = [];
-  const pendingAnswer = askStorageWorker<never, never, string>(
-    () => ({ postMessage: () => {}, addEventListener: () => {}, terminate }),
-    (_worker, resolve) => void resolvers.push(resolve),
-  );
+  const workers = stubWorker({ restore: () => new Promise((resolve) => resolvers.push(resolve)) });
+  const pendingAnswer = startRestore();
+  await expect.poll(() => resolvers).toHaveLength(1);
   leavePage();
   await new Promise(setImmediate);
-  expect(terminate).toHaveBeenCalledOnce();
-  expect(resolvers).toHaveLength(1);
+  expect(workers).toMatchObject([{ isTerminated: true }]);
   returnToPage();
   await expect.poll(() => resolvers).toHaveLength(2);
   resolvers[1]?.('second');
@@ -157,14 +156,14 @@ test('an interrupted import is not repeated after Back, and is recorded as unfin
 test('if the page is left between two steps of an import, it starts no worker and removes no image after Back', async () => {
   const images = openImageStore('images');
   await unwrapValue(images.add([{ id: 'shared', type: 'image/png', bytes: new Uint8Array(1) }]));
-  const startWorker = vi.fn();
+  const workers = stubWorker({});
   const result = await withInterruptionTracking(importWork, async () => {
     leavePage();
     returnToPage();
-    await askStorageWorker(startWorker, () => {});
+    await startRestore();
     return images.remove(['shared']);
   });
   expect(result).toEqual(interruptedResult);
-  expect(startWorker).not.toHaveBeenCalled();
+  expect(workers).toEqual([]);
   expect([...(await unwrapValue(images.sizes())).keys()]).toEqual(['shared']);
 });

@@ -1,25 +1,12 @@
 import { expect, test } from 'vitest';
-import {
-  createSearcher,
-  searchProtocol,
-  type ProtocolSearchRequest,
-  type SearchReply,
-} from '#device/workers/protocol-search.ts';
+import { searchProtocol, type ProtocolSearchRequest } from '#device/workers/protocol-search.ts';
 
 /** A search of the payment protocol with all of its rules intact. `limit` is the maximum number of states to visit. */
 const paymentRequest: ProtocolSearchRequest = { protocol: 'request-response', limit: 50_000 };
 
-/** Returns every message that the worker sends in reply to a request. */
-async function collectReplies(request: ProtocolSearchRequest): Promise<readonly SearchReply[]> {
-  const replies: SearchReply[] = [];
-  await createSearcher((reply) => replies.push(structuredClone(reply)))(request);
-  return replies;
-}
-
-async function getAnswer(request: ProtocolSearchRequest) {
-  const lastReply = (await collectReplies(request)).at(-1);
-  return lastReply?.kind === 'answer' ? lastReply.answer : undefined;
-}
+/** The answer is cloned, as it is on its way to the page. */
+const getAnswer = async (request: ProtocolSearchRequest) =>
+  structuredClone(await searchProtocol(request, { report: () => {} }));
 
 test('if a rule is missing, the answer is the shortest run that breaks an invariant, both as text and as moves for the lab', async () => {
   expect(await getAnswer({ ...paymentRequest, broken: 'noIdempotencyKey' })).toMatchObject({
@@ -93,18 +80,13 @@ test('a search that reaches its limit reports an unknown result', async () => {
 });
 
 test('progress is reported periodically, and keeps increasing', async () => {
-  const replies = await collectReplies({ protocol: 'two-phase-commit', limit: 50_000 });
-  const stateCounts = replies.flatMap((reply) => (reply.kind === 'progress' ? [reply.progress.states] : []));
+  const stateCounts: number[] = [];
+  await searchProtocol(
+    { protocol: 'two-phase-commit', limit: 50_000 },
+    { report: ({ states }) => stateCounts.push(states) },
+  );
   expect(stateCounts).toHaveLength(2);
   expect(stateCounts).toEqual(stateCounts.toSorted((a, b) => a - b));
-  expect(replies.at(-1)?.kind).toBe('answer');
-});
-
-test('a search can be stopped between two slices, and then does nothing more', async () => {
-  const steps = searchProtocol(paymentRequest, 10);
-  expect((await steps.next()).done).toBe(false);
-  await steps.return({ kind: 'unknown', states: 0, limit: 0 });
-  expect(await steps.next()).toEqual({ done: true, value: undefined });
 });
 
 test('unknown protocols, unknown rules and impossible requests are explained in a sentence', async () => {

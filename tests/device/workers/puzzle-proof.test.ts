@@ -1,19 +1,11 @@
 import { expect, test } from 'vitest';
 import type { ProvenRound } from '#content/compiled.ts';
-import { proveRoundInSlices, type RoundProofResult, type PathRequest } from '#device/workers/puzzle-proof.ts';
-import { createSearcher, type SearchReply } from '#device/workers/protocol-search.ts';
+import { searchPathToGoal, searchRound, type PathRequest } from '#device/workers/puzzle-proof.ts';
 import { fixturePuzzle } from '#tests/support/fixture-puzzle.ts';
 
-async function proveRound(
-  { system, goal }: Pick<ProvenRound, 'system' | 'goal'>,
-  limit = 50_000,
-): Promise<RoundProofResult> {
-  const steps = proveRoundInSlices({ system, goal, limit });
-  for (;;) {
-    const { done, value } = await steps.next();
-    if (done) return value;
-  }
-}
+const page = { report: () => {} };
+const proveRound = ({ system, goal }: Pick<ProvenRound, 'system' | 'goal'>, limit = 50_000) =>
+  searchRound({ system, goal, limit }, page);
 
 test('the worker finds the same proof that is stored with each round', async () => {
   for (const round of fixturePuzzle.rounds) {
@@ -40,23 +32,12 @@ test('a search with too many states gives an unknown result, and a puzzle that c
   });
 });
 
-test('the search worker also proves puzzles', async () => {
-  const [round] = fixturePuzzle.rounds as [ProvenRound];
-  const replies: SearchReply[] = [];
-  await createSearcher((reply) => replies.push(reply))({ system: round.system, goal: round.goal, limit: 100 });
-  expect(replies.at(-1)).toMatchObject({ kind: 'answer', answer: { kind: 'possible' } });
-});
-
 test('the worker also finds a path from a player’s position to the goal, and reports a search that cannot start', async () => {
   const [{ system, goal }] = fixturePuzzle.rounds as [ProvenRound];
-  const getLastReply = async (overrides: Partial<PathRequest>) => {
-    const replies: SearchReply[] = [];
-    const request = { system, goal, limit: 100, made: [], ...overrides };
-    await createSearcher((reply) => replies.push(structuredClone(reply)))(request);
-    return replies.at(-1);
-  };
+  const findPath = async (overrides: Partial<PathRequest>) =>
+    structuredClone(await searchPathToGoal({ system, goal, limit: 100, made: [], ...overrides }, page));
   // `made` is the player's moves so far. `openUntil` is the number of moves after which the goal was last reachable.
-  expect(await getLastReply({ made: [0] })).toEqual({ kind: 'answer', answer: { kind: 'open', path: [0, 1] } });
-  expect(await getLastReply({ made: [0, 0, 0] })).toEqual({ kind: 'answer', answer: { kind: 'lost', openUntil: 2 } });
-  expect(await getLastReply({ system: { protocol: 'ferries' } })).toMatchObject({ answer: { kind: 'failed' } });
+  expect(await findPath({ made: [0] })).toEqual({ kind: 'open', path: [0, 1] });
+  expect(await findPath({ made: [0, 0, 0] })).toEqual({ kind: 'lost', openUntil: 2 });
+  expect(await findPath({ system: { protocol: 'ferries' } })).toMatchObject({ kind: 'failed' });
 });

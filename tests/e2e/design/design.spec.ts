@@ -112,10 +112,10 @@ test('changing the configuration cancels the old search, and shows no answer unt
   await expect(doneTwiceRisk(page)).toContainText('Not found');
 });
 
-test('without workers, the search runs on the main thread', async ({ page }) => {
-  await page.addInitScript(() => Reflect.deleteProperty(globalThis, 'Worker'));
+test('if the worker can’t be downloaded, the page says that the search failed', async ({ page, context }) => {
+  await context.route('**/design-search-*.js', (route) => route.abort());
   await open(page, noIdempotencyKeyPath);
-  await expect(page.getByRole('button', { name: 'Test this configuration' })).toBeVisible();
+  await expect(page.getByRole('main').getByText('The search failed on this device.')).toBeVisible();
 });
 
 test('a shared link opens the same configuration, including a fault that was excluded', async ({ page, context }) => {

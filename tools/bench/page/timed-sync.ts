@@ -1,12 +1,16 @@
 /** Runs the app's real sync worker on the benchmark's databases, and grades cards while it's running. */
 import { assert } from '#base/assert.ts';
 import type { EventBody } from '#study/progress/log/event.ts';
+import { callWorker, type StartWorker } from '#device/services/call-worker.ts';
 import { browserDependencies } from '#device/storage/browser-dependencies.ts';
 import { createIndexedDbStore } from '#device/storage/indexeddb-store.ts';
 import type { Pairing } from '#optional/sync/worker/pairing.ts';
-import type { SyncReply, SyncRequest } from '#optional/sync/worker/sync-worker.ts';
+import type { SyncTasks } from '#optional/sync/worker/sync-worker.ts';
 
 const course = { id: 'bench', title: 'Bench', contentIds: [] };
+
+const startSyncWorker: StartWorker<SyncTasks> = () =>
+  new Worker(new URL('../../../src/optional/sync/worker/sync-worker.ts', import.meta.url), { type: 'module' });
 
 const openStore = (name: string) => createIndexedDbStore({ ...browserDependencies, name });
 
@@ -14,9 +18,6 @@ const openStore = (name: string) => createIndexedDbStore({ ...browserDependencie
  * Runs one sync, and resolves with the number of events received. `device` is also the name of that device's database.
  */
 export async function runSync(device: string, pairing: Pairing): Promise<number> {
-  const worker = new Worker(new URL('../../../src/optional/sync/worker/sync-worker.ts', import.meta.url), {
-    type: 'module',
-  });
   const names = {
     database: device,
     imageDatabase: `${device}-images`,
@@ -24,19 +25,15 @@ export async function runSync(device: string, pairing: Pairing): Promise<number>
     syncDatabase: `${device}-sync`,
     channel: device,
   };
-  const doneReply = await new Promise<Extract<SyncReply, { kind: 'done' }>>((resolve, reject) => {
-    worker.addEventListener('error', reject);
-    worker.addEventListener('message', ({ data }: MessageEvent<SyncReply>) => data.kind === 'done' && resolve(data));
-    worker.postMessage({
-      course,
-      pairing,
-      task: { isThorough: false, nowMs: Date.now() },
-      names,
-    } satisfies SyncRequest);
-  });
-  worker.terminate();
-  assert(doneReply.result.ok && 'received' in doneReply.result.value, JSON.stringify(doneReply.result));
-  return doneReply.result.value.received;
+  const task = { isThorough: false, nowMs: Date.now() };
+  const result = await callWorker(
+    startSyncWorker,
+    'runSyncTask',
+    { course, pairing, task, names },
+    { report: () => {} },
+  );
+  assert(result !== null && result.ok && 'received' in result.value, JSON.stringify(result));
+  return result.value.received;
 }
 
 /** Simulates a day's study: appends each grade in a separate write, with timestamps five seconds apart. */

@@ -15,7 +15,7 @@ export interface BackupDependencies {
   readonly clock: Clock;
   /** Supplies the course's name and sections. Without it, the backup is still saved, but doesn't name a course. */
   readonly content?: Pick<ContentService, 'track'>;
-  /** Restores a backup in a worker. Resolves with `null` if the worker is unavailable or fails. */
+  /** Restores a backup in a worker. Resolves with `null` if the worker fails, and the restore then runs here. */
   readonly restoreInWorker?: (
     file: Blob | string,
     onProgress: (fraction: number) => void,

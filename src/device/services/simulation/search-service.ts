@@ -6,7 +6,7 @@ export type { ProofRequest, PathRequest } from '#device/workers/puzzle-proof.ts'
 export type { ProtocolSearchRequest } from '#device/workers/protocol-search.ts';
 
 /** The caller has aborted the search. */
-interface StoppedOutcome {
+export interface StoppedOutcome {
   readonly kind: 'stopped';
 }
 export type SearchOutcome = ProtocolSearchResult | StoppedOutcome;
@@ -18,7 +18,10 @@ export interface SearchOptions {
   readonly signal: AbortSignal;
 }
 
-/** Runs long searches without blocking the page. Every function rejects if the search code can't be loaded. */
+/**
+ * Runs long searches without blocking the page. If the worker fails, the outcome is `failed`, and if the code that
+ * starts it can't be loaded, the function rejects.
+ */
 export interface SearchService {
   /** Checks whether a cluster can violate one of its invariants. */
   readonly run: (request: ProtocolSearchRequest, options: SearchOptions) => Promise<SearchOutcome>;

@@ -1,83 +1,24 @@
-import type { SearchWorkerResult, SearchWorkerRequest, SearchReply } from '#device/workers/protocol-search.ts';
-import { askWorker, type TypedWorker } from '../ask-worker.ts';
-import type {
-  ProofOutcome,
-  ProofRequest,
-  SearchOptions,
-  SearchOutcome,
-  ProtocolSearchRequest,
-  PathOutcome,
-  PathRequest,
-} from './search-service.ts';
+import type { SearchTasks } from '#device/workers/search-worker.ts';
+import type { SearchFailure } from '#device/workers/puzzle-proof.ts';
+import { callWorker, type StartWorker } from '../call-worker.ts';
+import type { SearchOptions, SearchService, StoppedOutcome } from './search-service.ts';
 
-export type SearchWorker = TypedWorker<SearchWorkerRequest, SearchReply>;
-
-/** Even a slow phone explores this many simulated states well within 50 ms, so the page stays responsive. */
-const WORLDS_PER_SLICE = 50;
-const SLICES_PER_PROGRESS_REPORT = 40;
-
-const startSearchWorker = (): SearchWorker =>
+const startSearchWorker: StartWorker<SearchTasks> = () =>
   new Worker(new URL('../../workers/search-worker.ts', import.meta.url), { type: 'module' });
 
-type WorkerFactory = (() => SearchWorker) | null;
-type Outcome = SearchWorkerResult | { readonly kind: 'stopped' };
+export const workerSearches: SearchService = {
+  run: (request, options) => search('searchProtocol', request, options),
+  prove: (request, options) => search('searchRound', request, options),
+  findPath: (request, options) => search('searchPathToGoal', request, options),
+};
 
-/**
- * Searches in a worker, which is terminated when the search ends. If the worker is unavailable or fails, this searches
- * on the main thread in slices.
- */
-export const runSearch = (
-  request: ProtocolSearchRequest,
-  options: SearchOptions,
-  startWorker: WorkerFactory = startSearchWorker,
-) => searchWithFallback(request, options, startWorker) as Promise<SearchOutcome>;
-
-/** Like `runSearch`, but for the goal of a puzzle. */
-export const runProof = (
-  request: ProofRequest,
-  options: SearchOptions,
-  startWorker: WorkerFactory = startSearchWorker,
-) => searchWithFallback(request, options, startWorker) as Promise<ProofOutcome>;
-
-/** Like `runSearch`, but for the path from a player's position to the goal. */
-export const runPathSearch = (
-  request: PathRequest,
-  options: SearchOptions,
-  startWorker: WorkerFactory = startSearchWorker,
-) => searchWithFallback(request, options, startWorker) as Promise<PathOutcome>;
-
-async function searchWithFallback(
-  request: SearchWorkerRequest,
-  options: SearchOptions,
-  startWorker: WorkerFactory,
-): Promise<Outcome> {
-  const { onProgress, signal } = options;
-  if (signal.aborted) return { kind: 'stopped' };
-  const outcome = await askWorker<SearchWorkerRequest, SearchReply, Outcome>(startWorker, (worker, resolve) => {
-    signal.addEventListener('abort', () => resolve({ kind: 'stopped' }), { once: true });
-    worker.addEventListener('message', ({ data }) => {
-      if (data.kind === 'answer') resolve(data.answer);
-      else if (!signal.aborted) onProgress(data.progress);
-    });
-    worker.postMessage(request);
-  });
-  return outcome ?? searchOnMainThread(request, options);
-}
-
-async function searchOnMainThread(
-  request: SearchWorkerRequest,
+async function search<Name extends keyof SearchTasks>(
+  task: Name,
+  request: Parameters<SearchTasks[Name]>[0],
   { onProgress, signal }: SearchOptions,
-): Promise<Outcome> {
-  const { runSearchRequest } = await import('#device/workers/protocol-search.ts');
-  const steps = runSearchRequest(request, WORLDS_PER_SLICE);
-  for (let slice = 1; ; slice++) {
-    if (signal.aborted) return { kind: 'stopped' };
-    const step = await steps.next();
-    if (step.done) return step.value;
-    if (slice % SLICES_PER_PROGRESS_REPORT === 0) onProgress(step.value);
-    await yieldToPage();
-  }
+): Promise<Awaited<ReturnType<SearchTasks[Name]>> | StoppedOutcome | SearchFailure> {
+  const result = await callWorker(startSearchWorker, task, request, { report: onProgress }, signal);
+  if (result !== null) return result;
+  if (signal.aborted) return { kind: 'stopped' };
+  return { kind: 'failed', why: 'The solver failed: it couldn’t run. Reload the page to try again.' };
 }
-
-/** Lets the page handle taps and paint before the search continues. */
-const yieldToPage = (): Promise<void> => new Promise((resolve) => setTimeout(resolve));

@@ -1,41 +1,30 @@
 import { ok } from '#base/result.ts';
-import type { EventBody, ProgressEvent } from '#study/progress/log/event.ts';
+import type { ProgressEvent } from '#study/progress/log/event.ts';
 import type { ProgressStore } from '#device/storage/progress-store.ts';
-import type { AppendReply, AppendRequest, LogNames } from '#device/workers/log-worker.ts';
-import { askStorageWorker } from '../ask-storage-worker.ts';
-import type { TypedWorker } from '../ask-worker.ts';
+import type { LogNames, LogTasks } from '#device/workers/log-worker.ts';
+import { callWorker, type StartWorker } from '../call-worker.ts';
+import { restartIfFrozen } from '../restart-if-frozen.ts';
 
 type Append = ProgressStore['append'];
 
 /** An import's events are up to 100 KB each. Sending only a few at a time doesn't delay a frame. */
 const EVENTS_PER_MESSAGE = 4;
 
-const startLogWorker = (): TypedWorker<AppendRequest, AppendReply> =>
+const startLogWorker: StartWorker<LogTasks> = () =>
   new Worker(new URL('../../workers/log-worker.ts', import.meta.url), { type: 'module' });
 
 /**
- * Appends events to the log in a worker. Resolves with `null` if the worker is unavailable or fails, and the caller can
- * then retry with the same token.
+ * Appends events to the log in a worker. Resolves with `null` if the worker fails, and the caller can then retry with
+ * the same token.
  */
-export function appendInWorker(
+export async function appendInWorker(
   names: LogNames,
-  ...[bodies, time, token, onProgress]: Required<Parameters<Append>>
+  ...[bodies, time, token, report]: Required<Parameters<Append>>
 ): Promise<Awaited<ReturnType<Append>> | null> {
-  return askStorageWorker(startLogWorker, (worker, resolve) => {
-    let sentCount = 0;
-    const sendNext = (): void => {
-      const batch: readonly EventBody[] = bodies.slice(sentCount, (sentCount += EVENTS_PER_MESSAGE));
-      // Once all the events have been sent, a final message tells the worker to append them.
-      worker.postMessage(batch.length > 0 ? { bodies: batch } : { ...names, time, token });
-    };
-    // The worker only sends back the events' heads, so the last branch merges them with the bodies that we already
-    // have.
-    worker.addEventListener('message', ({ data }) => {
-      if (data.kind === 'received') sendNext();
-      else if (data.kind === 'progress') onProgress(data.fraction);
-      else if (!data.heads.ok) resolve(data.heads);
-      else resolve(ok(data.heads.value.map((head, index) => ({ ...bodies[index], ...head }) as ProgressEvent)));
-    });
-    sendNext();
-  });
+  const ask = async (start: number) => bodies.slice(start, start + EVENTS_PER_MESSAGE);
+  const heads = await restartIfFrozen((signal) =>
+    callWorker(startLogWorker, 'append', { ...names, time, token }, { report, ask }, signal),
+  );
+  if (!heads?.ok) return heads;
+  return ok(heads.value.map((head, index) => ({ ...bodies[index], ...head }) as ProgressEvent));
 }

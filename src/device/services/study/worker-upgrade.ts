@@ -3,8 +3,9 @@
  * upgrade that is already committing, but it can always terminate a worker, so the upgrade runs in one.
  */
 import type { UpgradeReply, UpgradeRequest } from '#device/storage/database.ts';
-import { askStorageWorker } from '../ask-storage-worker.ts';
-import type { TypedWorker } from '../ask-worker.ts';
+import type { UpgradeTasks } from '#device/workers/upgrade-worker.ts';
+import { callWorker, type StartWorker } from '../call-worker.ts';
+import { restartIfFrozen } from '../restart-if-frozen.ts';
 
 /**
  * A worker also fails to load once the page has started to navigate away. This delay lets such a page freeze before it
@@ -12,17 +13,13 @@ import type { TypedWorker } from '../ask-worker.ts';
  */
 const FALLBACK_DELAY_MS = 1000;
 
-const startUpgradeWorker = (): TypedWorker<UpgradeRequest, UpgradeReply> =>
+const startUpgradeWorker: StartWorker<UpgradeTasks> = () =>
   new Worker(new URL('../../workers/upgrade-worker.ts', import.meta.url), { type: 'module' });
 
 /** Resolves with `null` if the worker fails, so that the page can run the upgrade itself. */
 export async function upgradeInWorker(request: UpgradeRequest): Promise<UpgradeReply | null> {
-  const reply = await askStorageWorker<UpgradeRequest, UpgradeReply, UpgradeReply>(
-    startUpgradeWorker,
-    (worker, resolve) => {
-      worker.addEventListener('message', ({ data }) => resolve(data));
-      worker.postMessage(request);
-    },
+  const reply = await restartIfFrozen((signal) =>
+    callWorker(startUpgradeWorker, 'upgradeDatabase', request, undefined, signal),
   );
   if (reply === null) await new Promise((resolve) => setTimeout(resolve, FALLBACK_DELAY_MS));
   return reply;

@@ -2,14 +2,15 @@
 import { failed, ok, type Result } from '#base/result.ts';
 import { findImageIds } from '#content/own-cards/card-images.ts';
 import { storageName } from '#device/services/browser/storage-names.ts';
+import { callWorker } from '#device/services/call-worker.ts';
+import { restartIfFrozen } from '#device/services/restart-if-frozen.ts';
 import type { CardImage } from '#device/storage/image-file.ts';
 import type { ImageError, ImageStore } from '#device/storage/image-store.ts';
 import type { Services } from '#device/services/services.ts';
 import { readNamedImage, readNamedImages, type NamedImage, type ReadMediaFile } from '#device/storage/named-images.ts';
-import type { PackageResults } from '#optional/card-files/worker/package-worker.ts';
 import type { ImportPlan } from './import-plan.ts';
 import type { ImportSource } from './import-source.ts';
-import { askImportWorker, startPackageWorker } from './import-workers.ts';
+import { startPackageWorker } from './import-workers.ts';
 import type { SourcePreviewError } from './source-preview.ts';
 
 export type { NamedImage };
@@ -59,18 +60,15 @@ export async function storeImportImages(
       .add(readNamedImages(imagesToStore, source.readMediaFile, onProgress))
       .catch(() => failed('unreadable' as const));
   }
-  const result = await askImportWorker<PackageResults['store']>(
-    startPackageWorker,
-    { kind: 'store', file: source.file, images: imagesToStore, database: storageName('imageDatabase') },
-    { onProgress },
+  const request = { file: source.file, images: imagesToStore, database: storageName('imageDatabase') };
+  const result = await restartIfFrozen((signal) =>
+    callWorker(startPackageWorker, 'storeImages', request, { report: onProgress }, signal),
   );
-  return result.ok ? result.value.answer : result;
+  return result ?? failed('noReader');
 }
 
 /** Loads an image for the preview straight from the import source, because it hasn't been stored yet. */
 export async function loadPreviewImage(source: ImportSource, name: string): Promise<CardImage | undefined> {
   if (source.kind !== 'package') return readNamedImage(name, source.readMediaFile).catch(() => undefined);
-  const request = { kind: 'show', file: source.file, name } as const;
-  const result = await askImportWorker<PackageResults['show']>(startPackageWorker, request);
-  return result.ok ? result.value.answer : undefined;
+  return (await callWorker(startPackageWorker, 'readImage', { file: source.file, name }, undefined)) ?? undefined;
 }

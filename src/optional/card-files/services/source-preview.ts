@@ -1,15 +1,22 @@
 /** Builds the import preview for any kind of source, in a worker. It doesn't write anything. */
+import { failed } from '#base/result.ts';
 import { storageName } from '#device/services/browser/storage-names.ts';
+import { callWorker } from '#device/services/call-worker.ts';
+import { restartIfFrozen } from '#device/services/restart-if-frozen.ts';
 import type { Services } from '#device/services/services.ts';
 import { createVersionId } from '#device/services/study/version-id.ts';
 import type { NamedImage } from '#device/storage/named-images.ts';
 import type { CardsPreview, PlanChoices, PreviewResult } from '#optional/card-files/worker/import/cards-preview.ts';
 import type { TableGuesses, TextChoices, TextImportError } from '#optional/card-files/worker/import/text-cards.ts';
-import { mergePreviewChunks } from '#optional/card-files/worker/import/worker-replies.ts';
+import {
+  mergePreviewChunks,
+  type PreviewChunk,
+  type PreviewReport,
+} from '#optional/card-files/worker/import/worker-replies.ts';
 import type { PackageError } from '#optional/card-files/worker/package/archive.ts';
 import type { PackageDeck } from '#optional/card-files/worker/package/read-package.ts';
 import type { ImportSource } from './import-source.ts';
-import { askImportWorker, type ImportWorkerError, startPackageWorker, startTextWorker } from './import-workers.ts';
+import { type ImportWorkerError, startPackageWorker, startTextWorker } from './import-workers.ts';
 
 export type { CardsPreview, PackageDeck, TableGuesses };
 
@@ -44,14 +51,30 @@ export async function previewSource(
   const planning = { name: source.name, now, version: createVersionId(services), choices, courseCards: courseCardIds };
   const { knownImages } = options;
   const { leftOutDecks = [] } = choices;
-  const ask = askImportWorker<SourcePreviewResult>;
-  const request = { kind: 'preview', planning, database: storageName('database') } as const;
-  const result = await (source.kind === 'package'
-    ? ask(startPackageWorker, { ...request, reading: { file: source.file, leftOutDecks, knownImages, now } }, options)
-    : ask(
-        startTextWorker,
-        { ...request, reading: { kind: source.kind, files: source.files, choices, knownImages, now } },
-        { ...options, readMediaFile: source.readMediaFile },
-      ));
-  return result.ok ? mergePreviewChunks(result.value.answer, result.value.chunks) : result;
+  const request = { planning, database: storageName('database') };
+
+  const callPreviewTask = (
+    report: (report: PreviewReport) => void,
+    signal: AbortSignal,
+  ): Promise<SourcePreviewResult | null> => {
+    if (source.kind === 'package') {
+      const reading = { file: source.file, leftOutDecks, knownImages, now };
+      return callWorker(startPackageWorker, 'preview', { ...request, reading }, { report }, signal);
+    }
+    const reading = { kind: source.kind, files: source.files, choices, knownImages, now };
+    const ask = ([name, maxBytes]: [string, number]) => source.readMediaFile(name, maxBytes);
+    // The call only rejects if a media file can't be read.
+    return callWorker(startTextWorker, 'preview', { ...request, reading }, { report, ask }, signal).catch(() =>
+      failed('unreadable' as const),
+    );
+  };
+  const result = await restartIfFrozen(async (signal) => {
+    const chunks: PreviewChunk[] = [];
+    const preview = await callPreviewTask(
+      (report) => (typeof report === 'number' ? options.onProgress(report) : chunks.push(report)),
+      signal,
+    );
+    return preview && mergePreviewChunks(preview, chunks);
+  }, options.signal);
+  return result ?? failed('noReader');
 }

@@ -8,53 +8,57 @@ import type { CardImage } from '#device/storage/image-file.ts';
 import { type ImageError, openImageStore } from '#device/storage/image-store.ts';
 import { createLogReader } from '#device/storage/log-reader.ts';
 import { readNamedImage, readNamedImages, type NamedImage } from '#device/storage/named-images.ts';
+import { type Reporter, serveTasks } from '#device/workers/serve-tasks.ts';
 import { previewCards, type PreviewResult } from './import/cards-preview.ts';
 import type { PreviewRequest } from './import/text-requests.ts';
-import { createProgressReporter, sendPreviewChunks, type WorkerReply } from './import/worker-replies.ts';
+import { createProgressReporter, type PreviewReport, sendPreviewChunks } from './import/worker-replies.ts';
 import { openArchive, type PackageError } from './package/archive.ts';
 import { loadSqlite } from './package/anki-database.ts';
 import { type PackageReadOptions, readPackage, toPackageError } from './package/read-package.ts';
 
-export type PackageRequest =
-  | PreviewRequest<PackageReadOptions>
-  /** Reads one image from the package, for display. */
-  | { readonly kind: 'show'; readonly file: Blob; readonly name: string }
-  /** Saves these images from the package to the image database. */
-  | { readonly kind: 'store'; readonly file: Blob; readonly images: readonly NamedImage[]; readonly database: string };
-
-/** The final result of each kind of request. */
-export interface PackageResults {
-  /** The planned texts and warnings are missing from this, because they've already been sent in chunks. */
-  readonly preview: PreviewResult<PackageError>;
-  readonly show: CardImage | undefined;
-  /** The IDs of the images that weren't already stored. */
-  readonly store: Result<readonly string[], PackageError | ImageError>;
+/** The planned texts and warnings are missing from the answer, because they've already been reported in chunks. */
+async function preview(
+  { reading, planning, database }: PreviewRequest<PackageReadOptions>,
+  { report }: Reporter<PreviewReport>,
+): Promise<PreviewResult<PackageError>> {
+  // Load SQLite first, so that a failed download isn't reported as a damaged package.
+  await loadSqlite();
+  const result = await previewCards(
+    (onProgress) => readPackage(reading, onProgress),
+    planning,
+    createLogReader(database),
+    createProgressReporter(report),
+  );
+  return sendPreviewChunks(result, report);
 }
 
-const reply = (message: WorkerReply<PackageResults[keyof PackageResults]>): void => postMessage(message);
-const onProgress = createProgressReporter(reply);
+async function readImage({
+  file,
+  name,
+}: {
+  readonly file: Blob;
+  readonly name: string;
+}): Promise<CardImage | undefined> {
+  return readNamedImage(name, (await openArchive(file)).readMediaFile);
+}
 
-async function handleRequest(request: PackageRequest): Promise<PackageResults[keyof PackageResults]> {
-  if (request.kind === 'preview') {
-    const { reading, planning, database } = request;
-    // Load SQLite first, so that a failed download isn't reported as a damaged package.
-    await loadSqlite();
-    const log = createLogReader(database);
-    return sendPreviewChunks(
-      await previewCards((report) => readPackage(reading, report), planning, log, onProgress),
-      reply,
-    );
-  }
-  if (request.kind === 'show') return readNamedImage(request.name, (await openArchive(request.file)).readMediaFile);
+/** Saves images from the package to the image database, and returns the IDs of those that weren't already stored. */
+async function storeImages(
+  {
+    file,
+    images,
+    database,
+  }: { readonly file: Blob; readonly images: readonly NamedImage[]; readonly database: string },
+  { report }: Reporter<number>,
+): Promise<Result<readonly string[], PackageError | ImageError>> {
   try {
-    const { readMediaFile } = await openArchive(request.file);
-    return await openImageStore(request.database).add(readNamedImages(request.images, readMediaFile, onProgress));
+    const { readMediaFile } = await openArchive(file);
+    return await openImageStore(database).add(readNamedImages(images, readMediaFile, createProgressReporter(report)));
   } catch (error) {
     return failed(toPackageError(error));
   }
 }
 
-// A rejected promise in a worker doesn't reach the page, but an error passed to `reportError` does.
-addEventListener('message', ({ data }: MessageEvent<PackageRequest>) => {
-  handleRequest(data).then((answer) => reply({ kind: 'done', answer }), reportError);
-});
+const tasks = { preview, readImage, storeImages };
+export type PackageTasks = typeof tasks;
+serveTasks(tasks);

@@ -24,12 +24,15 @@ export type DesignReply =
   | { readonly kind: 'singles'; readonly singles: readonly Alternative[] }
   | { readonly kind: 'combinations'; readonly combinations: Combinations };
 
-export async function* generateDesignReplies({ setUp, changes }: DesignRequest): AsyncGenerator<DesignReply> {
+export async function analyseDesign(
+  { setUp, changes }: DesignRequest,
+  { report }: { readonly report: (reply: DesignReply) => void },
+): Promise<void> {
   const model = await designModels[setUp.model]?.();
   assert(model !== undefined, `there is a model “${setUp.model}”`);
   const answers = computeDesignAnswers(model, setUp);
-  yield { kind: 'answers', answers };
+  report({ kind: 'answers', answers });
   const singles = findAlternatives(model, setUp, answers.answers, changes);
-  yield { kind: 'singles', singles };
-  yield { kind: 'combinations', combinations: findCombinations(model, setUp, answers.answers, changes, singles) };
+  report({ kind: 'singles', singles });
+  report({ kind: 'combinations', combinations: findCombinations(model, setUp, answers.answers, changes, singles) });
 }

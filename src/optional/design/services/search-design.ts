@@ -1,7 +1,6 @@
-import { generateDesignReplies, type DesignReply, type DesignRequest } from '#optional/design/rules/replies.ts';
-import { askWorker, type TypedWorker } from '#device/services/ask-worker.ts';
-
-type DesignWorker = TypedWorker<DesignRequest, DesignReply>;
+import { callWorker, type StartWorker } from '#device/services/call-worker.ts';
+import type { DesignReply, DesignRequest } from '#optional/design/rules/replies.ts';
+import type { DesignTasks } from '#optional/design/worker/design-search.ts';
 
 interface DesignSearchOptions {
   /** Never called after the signal has aborted. */
@@ -9,30 +8,11 @@ interface DesignSearchOptions {
   readonly signal: AbortSignal;
 }
 
-const startDesignWorker = (): DesignWorker =>
+const startDesignWorker: StartWorker<DesignTasks> = () =>
   new Worker(new URL('../worker/design-search.ts', import.meta.url), { type: 'module' });
 
-/**
- * Searches a configuration in a worker, which is terminated when the search ends or the signal aborts. If the worker is
- * unavailable or fails, this falls back to the main thread, and rejects if that fails too.
- */
+/** Searches a configuration in a worker, until the search ends or the signal aborts. Rejects if the worker fails. */
 export async function searchDesign(request: DesignRequest, { onReply, signal }: DesignSearchOptions): Promise<void> {
-  if (signal.aborted) return;
-  const hasEnded = await askWorker<DesignRequest, DesignReply, true>(startDesignWorker, (worker, resolve) => {
-    signal.addEventListener('abort', () => resolve(true), { once: true });
-    worker.addEventListener('message', ({ data }) => {
-      if (!signal.aborted) onReply(data);
-      // This is the last reply.
-      if (data.kind === 'combinations') resolve(true);
-    });
-    worker.postMessage(request);
-  });
-  if (hasEnded) return;
-  for await (const reply of generateDesignReplies(request)) {
-    if (signal.aborted) return;
-    onReply(reply);
-    // Yield, so that the page can paint the reply and handle taps before the search continues.
-    await new Promise((resolve) => setTimeout(resolve));
-    if (signal.aborted) return;
-  }
+  const answer = await callWorker(startDesignWorker, 'analyseDesign', request, { report: onReply }, signal);
+  if (answer === null && !signal.aborted) throw new Error('The design worker failed.');
 }

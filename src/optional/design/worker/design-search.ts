@@ -1,9 +1,7 @@
-/** The worker that runs the design tool's searches. It posts each reply as soon as it's ready. */
-import { generateDesignReplies, type DesignRequest } from '#optional/design/rules/replies.ts';
+/** The worker that runs the design tool's searches. */
+import { serveTasks } from '#device/workers/serve-tasks.ts';
+import { analyseDesign } from '#optional/design/rules/replies.ts';
 
-async function handleRequest(request: DesignRequest): Promise<void> {
-  for await (const reply of generateDesignReplies(request)) postMessage(reply);
-}
-
-// A rejected promise in a worker doesn't reach the page, but an error passed to `reportError` does.
-addEventListener('message', (event: MessageEvent<DesignRequest>) => void handleRequest(event.data).catch(reportError));
+const tasks = { analyseDesign };
+export type DesignTasks = typeof tasks;
+serveTasks(tasks);

@@ -9,8 +9,8 @@ import { storageName } from '#device/services/browser/storage-names.ts';
 import { whenIdle } from '#device/services/browser/when-idle.ts';
 import { browserDependencies } from '#device/storage/browser-dependencies.ts';
 import { openKnownFiles } from '#optional/sync/worker/known-files.ts';
-import type { SyncReply, SyncRequest, SyncResult } from '#optional/sync/worker/sync-worker.ts';
-import { askWorker, type TypedWorker } from '#device/services/ask-worker.ts';
+import type { SyncTasks } from '#optional/sync/worker/sync-worker.ts';
+import { callWorker, type StartWorker } from '#device/services/call-worker.ts';
 import { createSync, type SyncTaskRunner, type SyncServiceDependencies } from './create-sync.ts';
 import type { SyncService } from './sync-service.ts';
 import { syncNeedsAttention } from './sync-status.ts';
@@ -62,7 +62,7 @@ export function openSync(
   return sync;
 }
 
-const startWorker = (): TypedWorker<SyncRequest, SyncReply> =>
+const startWorker: StartWorker<SyncTasks> = () =>
   new Worker(new URL('../worker/sync-worker.ts', import.meta.url), { type: 'module' });
 
 const createTaskRunner =
@@ -77,15 +77,9 @@ const createTaskRunner =
       bundleDatabase: storageName('bundleDatabase'),
       channel: storageName('channel'),
     };
-    // Without a factory, no worker starts and the result is `null`, just as if the sync were aborted or the worker
-    // failed.
-    const workerFactory = navigator.onLine && !abortSignal.aborted ? startWorker : null;
-    const result = await askWorker<SyncRequest, SyncReply, SyncResult | null>(workerFactory, (worker, resolve) => {
-      abortSignal.addEventListener('abort', () => resolve(null));
-      worker.addEventListener('message', ({ data }) =>
-        data.kind === 'done' ? resolve(data.result) : onProgress(data.progress),
-      );
-      worker.postMessage({ ...request, course, names: storageNames });
-    });
+    const workerRequest = { ...request, course, names: storageNames };
+    const result = navigator.onLine
+      ? await callWorker(startWorker, 'runSyncTask', workerRequest, { report: onProgress }, abortSignal)
+      : null;
     return result ?? failed({ kind: navigator.onLine ? 'no-worker' : 'offline' });
   };

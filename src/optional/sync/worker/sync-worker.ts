@@ -6,6 +6,7 @@ import type { Result } from '#base/result.ts';
 import type { CourseIdentity } from '#study/progress/log/course-identity.ts';
 import { browserDependencies } from '#device/storage/browser-dependencies.ts';
 import { openImageStore } from '#device/storage/image-store.ts';
+import { type Reporter, serveTasks } from '#device/workers/serve-tasks.ts';
 import type { SyncNetwork } from './http.ts';
 import { openKnownFiles } from './known-files.ts';
 import { openRemote } from './open-remote.ts';
@@ -29,10 +30,6 @@ export interface SyncRequest {
 
 export type SyncResult = Result<SyncReport | ConnectionTestResult, SyncError>;
 
-export type SyncReply =
-  | { readonly kind: 'progress'; readonly progress: SyncProgress }
-  | { readonly kind: 'done'; readonly result: SyncResult };
-
 const network: SyncNetwork = {
   fetch: (url, init) => fetch(url, init),
   isOnline: () => navigator.onLine,
@@ -41,8 +38,10 @@ const network: SyncNetwork = {
   random: () => Math.random(),
 };
 
-async function handleRequest({ course, pairing, task, names }: SyncRequest): Promise<void> {
-  const reply = (message: SyncReply): void => postMessage(message);
+async function runSyncTask(
+  { course, pairing, task, names }: SyncRequest,
+  page: Reporter<SyncProgress>,
+): Promise<SyncResult> {
   const channel = new BroadcastChannel(names.channel);
   const log = openSyncedLog({ ...browserDependencies, name: names.database, channel });
   const dependencies = {
@@ -55,12 +54,13 @@ async function handleRequest({ course, pairing, task, names }: SyncRequest): Pro
     address: getRemoteUrl(pairing.access),
     key: await importSyncKey(pairing.key),
     network,
-    onProgress: (progress: SyncProgress) => reply({ kind: 'progress', progress }),
+    onProgress: page.report,
   };
   const result = await (task === 'test' ? testConnection(dependencies) : sync(dependencies, task));
   log.close();
-  reply({ kind: 'done', result });
+  return result;
 }
 
-// A rejected promise in a worker doesn't reach the page, but an error passed to `reportError` does.
-addEventListener('message', ({ data }: MessageEvent<SyncRequest>) => void handleRequest(data).catch(reportError));
+const tasks = { runSyncTask };
+export type SyncTasks = typeof tasks;
+serveTasks(tasks);

@@ -2,31 +2,16 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { replayLog } from '#study/progress/projections/replay.ts';
 import { fsrs } from '#study/scheduling/fsrs.ts';
-import { replayInWorker, type ReplayWorker } from '#device/services/study/worker-replay.ts';
-import { createRebuilder, type RebuildReply } from '#device/workers/log-replay.ts';
+import { replayInWorker } from '#device/services/study/worker-replay.ts';
+import { replayPageLog } from '#device/workers/log-replay.ts';
 import { buildNextEvent, buildGradeEvent, historyArbitrary } from '#tests/support/histories.ts';
-
-/** Runs the worker's code on this thread. Messages are cloned, as they are between threads. */
-function createLocalWorker(): ReplayWorker & { isTerminated: boolean } {
-  let onMessage = (_event: { readonly data: RebuildReply }): void => {};
-  const handleRequest = createRebuilder((reply) => queueMicrotask(() => onMessage({ data: structuredClone(reply) })));
-  const worker = {
-    isTerminated: false,
-    postMessage: (request: Parameters<typeof handleRequest>[0]) => handleRequest(structuredClone(request)),
-    addEventListener: (type: string, listener: typeof onMessage) => {
-      if (type === 'message') onMessage = listener;
-    },
-    terminate: () => {
-      worker.isTerminated = true;
-    },
-  };
-  return worker as ReplayWorker & { isTerminated: boolean };
-}
+import { crash, stubWorker } from '#tests/support/stub-worker.ts';
 
 test('a replay in a worker gives the same rows as a replay on this thread', async () => {
+  stubWorker({ replayPageLog });
   await fc.assert(
     fc.asyncProperty(historyArbitrary, async ({ all: allEvents }) => {
-      expect(await replayInWorker(allEvents, () => {}, createLocalWorker)).toEqual(replayLog(allEvents, fsrs));
+      expect(await replayInWorker(allEvents, () => {})).toEqual(replayLog(allEvents, fsrs));
     }),
     { numRuns: 30 },
   );
@@ -39,34 +24,17 @@ test('a long log is sent in chunks, progress is reported, and the worker is term
     ...buildNextEvent([], 'a', { ...body, card: `card-${index}` }, startMs + index),
     id: `a-${index + 1}-n`,
   }));
-  const worker = createLocalWorker();
+  const workers = stubWorker({ replayPageLog });
   const fractions: number[] = [];
-  const rows = await replayInWorker(
-    log,
-    (fraction) => fractions.push(fraction),
-    () => worker,
-  );
+  const rows = await replayInWorker(log, (fraction) => fractions.push(fraction));
   // There's one row per card, plus one for the day.
   expect(rows?.size).toBe(11_001);
-  // The worker reports its progress every 5,000 events (`EVENTS_PER_REPLY`).
+  // The worker reports its progress every 5,000 events (`EVENTS_PER_REPORT`).
   expect(fractions).toEqual([5000 / 11_000, 10_000 / 11_000]);
-  expect(worker.isTerminated).toBe(true);
+  expect(workers).toMatchObject([{ isTerminated: true }]);
 });
 
-test('if there is no worker, or if it fails, the result is null so that the caller replays the log itself', async () => {
-  expect(await replayInWorker([], () => {}, null)).toBeNull();
-  const failingWorker: ReplayWorker = {
-    postMessage: () => {},
-    addEventListener: (type: string, listener: unknown) => {
-      if (type === 'error') queueMicrotask(listener as () => void);
-    },
-    terminate: () => {},
-  };
-  expect(
-    await replayInWorker(
-      [],
-      () => {},
-      () => failingWorker,
-    ),
-  ).toBeNull();
+test('if the worker fails, the result is null so that the caller replays the log itself', async () => {
+  stubWorker({ replayPageLog: crash });
+  expect(await replayInWorker([], () => {})).toBeNull();
 });

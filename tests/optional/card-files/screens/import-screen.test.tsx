@@ -8,7 +8,8 @@ import { readCardList } from '#device/services/cards/card-list.ts';
 import { exportToTable } from '#tests/support/card-files.ts';
 import { type FakeServices, fakeServices, renderScreen } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
-import { stubImportWorker } from '#tests/support/import-worker.ts';
+import { createTextTasks } from '#optional/card-files/worker/import/text-requests.ts';
+import { stubWorker } from '#tests/support/stub-worker.ts';
 import { withManyCards } from '#tests/support/many-cards.ts';
 import { deleteCard, editCard, importCards, incomingCard } from '#tests/support/own-cards.ts';
 import { press } from '#tests/support/press.ts';
@@ -18,7 +19,7 @@ const content = fixtureContent(withManyCards(3));
 let services: FakeServices;
 beforeEach(() => {
   services = fakeServices(content);
-  stubImportWorker(services);
+  stubWorker(createTextTasks(() => services.progress));
 });
 
 /** Only matches paragraphs, because the live region repeats a headline when it changes. */

@@ -9,7 +9,8 @@ import { openImportSource } from '#optional/card-files/services/import-source.ts
 import { buildFileWithImages } from '#device/services/images/image-files.ts';
 import { createImportModel } from '#optional/card-files/screens/import-model.ts';
 import { fakeServices, type FakeServices } from '#tests/support/fake-services.tsx';
-import { stubImportWorker } from '#tests/support/import-worker.ts';
+import { createTextTasks } from '#optional/card-files/worker/import/text-requests.ts';
+import { stubWorker } from '#tests/support/stub-worker.ts';
 import { importCards, incomingCard, numberedCards, readCardLines } from '#tests/support/own-cards.ts';
 import { unwrapError, unwrapValue } from '#tests/support/stores.ts';
 
@@ -32,7 +33,7 @@ async function exportDeck(fileName: string, cards = mixedCards) {
 }
 
 async function importFiles(services: FakeServices, files: readonly File[]) {
-  stubImportWorker(services);
+  stubWorker(createTextTasks(() => services.progress));
   const model = createImportModel(services);
   await model.open(files);
   const step = model.step.value;

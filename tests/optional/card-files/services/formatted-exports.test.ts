@@ -19,7 +19,8 @@ import { buildFileWithImages } from '#device/services/images/image-files.ts';
 import { createImportModel } from '#optional/card-files/screens/import-model.ts';
 import { exportToTable } from '#tests/support/card-files.ts';
 import { fakeServices } from '#tests/support/fake-services.tsx';
-import { stubImportWorker } from '#tests/support/import-worker.ts';
+import { createTextTasks } from '#optional/card-files/worker/import/text-requests.ts';
+import { stubWorker } from '#tests/support/stub-worker.ts';
 import { testImage } from '#tests/support/images.ts';
 import { readCardLines, importCards, incomingCard } from '#tests/support/own-cards.ts';
 import { unwrapError, unwrapValue } from '#tests/support/stores.ts';
@@ -230,7 +231,7 @@ test('a colleague who imports a shared file gets the same Markdown with copies o
     buildFileWithImages(laptop.images, images, 'quorum-cards.txt', buildFiles, async ({ id }) => copies.get(id)),
   );
   const importSharedFile = async (services: ReturnType<typeof createDevice>) => {
-    stubImportWorker(services);
+    stubWorker(createTextTasks(() => services.progress));
     const model = createImportModel(services);
     await model.open([new File([content], name)]);
     const step = model.step.value;

@@ -78,11 +78,10 @@ test.each([0, 1, 2, 3, 4, 5, 6])(
   'heartbeats with a timeout of %i s are assessed as unsafe exactly when a search finds a false suspicion',
   async (timeout) => {
     const example = (await protocolCatalog['heartbeats']!()).example(undefined, undefined, { timeout });
-    const search = searchProtocol({ protocol: 'heartbeats', options: { timeout }, limit: 200_000 });
-    let searchStep = await search.next();
-    while (!searchStep.done) searchStep = await search.next();
+    const request = { protocol: 'heartbeats', options: { timeout }, limit: 200_000 };
+    const answer = await searchProtocol(request, { report: () => {} });
     const { assessment, config } = await loadTestLabConfig({ protocol: 'heartbeats', seed: 1, options: { timeout } });
-    expect(searchStep.value.kind).toBe(assessment?.kind === 'unsafe' ? 'found' : 'holds');
+    expect(answer.kind).toBe(assessment?.kind === 'unsafe' ? 'found' : 'holds');
     if (assessment?.kind !== 'unsafe') return;
     // The unsafe run must stay within the message delays that the assessment mentions.
     let world = initialWorld(config);

@@ -78,13 +78,7 @@ test('a history that isn’t linearizable is drawn, and the operation that doesn
   expect(screen.getByRole('img', { name: /^Each client operation/ })).toBeTruthy();
 });
 
-async function runSearch(request: ProtocolSearchRequest) {
-  const search = searchProtocol(request);
-  for (;;) {
-    const result = await search.next();
-    if (result.done) return result.value;
-  }
-}
+const runSearch = (request: ProtocolSearchRequest) => searchProtocol(request, { report: () => {} });
 
 const shortestRunCases = [
   ['request-response', 'noIdempotencyKey', 'Charged at most once'],

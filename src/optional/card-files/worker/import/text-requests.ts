@@ -1,42 +1,29 @@
 import type { LogReader } from '#device/storage/log-reader.ts';
 import type { ReadMediaFile } from '#device/storage/named-images.ts';
-import { type PlanOptions, previewCards, type PreviewResult } from './cards-preview.ts';
-import { readTextCards, type TextImportError, type TextReadOptions } from './text-cards.ts';
-import { createProgressReporter, sendPreviewChunks, type WorkerReply } from './worker-replies.ts';
-
-interface MediaResponse {
-  readonly kind: 'medium';
-  readonly bytes: Awaited<ReturnType<ReadMediaFile>>;
-}
+import type { Asker, Reporter } from '#device/workers/serve-tasks.ts';
+import { type PlanOptions, previewCards } from './cards-preview.ts';
+import { readTextCards, type TextReadOptions } from './text-cards.ts';
+import { createProgressReporter, type PreviewReport, sendPreviewChunks } from './worker-replies.ts';
 
 export interface PreviewRequest<ReadOptions> {
-  readonly kind: 'preview';
   readonly reading: ReadOptions;
   readonly planning: PlanOptions;
   readonly database: string;
 }
 
-export type TextRequest = PreviewRequest<TextReadOptions> | MediaResponse;
+type MediaAsker = Asker<Parameters<ReadMediaFile>, Awaited<ReturnType<ReadMediaFile>>>;
 
-/** Previews a table, JSON or Markdown files. The worker reads the log itself, but asks the page for each image. */
-export function createTextRequestHandler(
-  reply: (message: WorkerReply<PreviewResult<TextImportError>>) => void,
-  openLog: (database: string) => LogReader,
-): (request: TextRequest) => Promise<void> {
-  const pendingMediaRequests: ((bytes: MediaResponse['bytes']) => void)[] = [];
-  const readMediaFile: ReadMediaFile = (name, maxBytes) =>
-    new Promise((resolve) => {
-      pendingMediaRequests.push(resolve);
-      reply({ kind: 'medium', name, maxBytes });
-    });
-  return async (request) => {
-    if (request.kind === 'medium') return pendingMediaRequests.shift()?.(request.bytes);
+export type TextTasks = ReturnType<typeof createTextTasks>;
+
+/** The worker reads the log itself, but asks the page for each image. */
+export const createTextTasks = (openLog: (database: string) => LogReader) => ({
+  preview: async (request: PreviewRequest<TextReadOptions>, { report, ask }: Reporter<PreviewReport> & MediaAsker) => {
     const preview = await previewCards(
-      (onProgress) => readTextCards(request.reading, readMediaFile, onProgress),
+      (onProgress) => readTextCards(request.reading, (name, maxBytes) => ask([name, maxBytes]), onProgress),
       request.planning,
       openLog(request.database),
-      createProgressReporter(reply),
+      createProgressReporter(report),
     );
-    reply({ kind: 'done', answer: sendPreviewChunks(preview, reply) });
-  };
-}
+    return sendPreviewChunks(preview, report);
+  },
+});

@@ -1,28 +1,23 @@
-/** The messages that the workers for text files and for Anki packages send to the page. */
+/** The reports that the workers for text files and for Anki packages send to the page. */
 import { ok } from '#base/result.ts';
 import type { ReportProgress } from '#optional/card-files/rules/limits.ts';
 import type { ImportWarning } from '#optional/card-files/rules/import-warning.ts';
 import type { PlannedText } from './plan-text.ts';
 import type { PreviewResult } from './cards-preview.ts';
 
-export type WorkerReply<Answer> =
-  | { readonly kind: 'progress'; readonly fraction: number }
-  /** Asks the page for a media file. The page responds to these in order. */
-  | { readonly kind: 'medium'; readonly name: string; readonly maxBytes: number }
-  | PreviewChunk
-  | { readonly kind: 'done'; readonly answer: Answer };
+/** A number is the progress, from 0 to 1. */
+export type PreviewReport = number | PreviewChunk;
 
 /** Reports progress at most once for each 1%. */
-export function createProgressReporter(send: (reply: WorkerReply<never>) => void): ReportProgress {
+export function createProgressReporter(send: ReportProgress): ReportProgress {
   let lastFraction = 0;
   return (fraction) => {
-    if (fraction - lastFraction >= 0.01) send({ kind: 'progress', fraction: (lastFraction = fraction) });
+    if (fraction - lastFraction >= 0.01) send((lastFraction = fraction));
   };
 }
 
 /** A preview's long lists are sent in chunks, because receiving them at once would delay a frame on the page. */
 export interface PreviewChunk {
-  readonly kind: 'part';
   readonly texts: readonly PlannedText[];
   readonly remarks: readonly ImportWarning[];
 }
@@ -37,14 +32,14 @@ export function sendPreviewChunks<ReadError>(
   if (!preview.ok) return preview;
   const { plan, remarks } = preview.value;
   for (let start = 0; start < plan.texts.length; start += ITEMS_PER_CHUNK) {
-    send({ kind: 'part', texts: plan.texts.slice(start, start + ITEMS_PER_CHUNK), remarks: [] });
+    send({ texts: plan.texts.slice(start, start + ITEMS_PER_CHUNK), remarks: [] });
   }
   for (let start = 0, end = 0; start < remarks.length; start = end) {
     end = start + ITEMS_PER_CHUNK;
     // The page counts affected rows by comparing `row` objects, and objects that arrive in different messages are never
     // identical. So all of a row's warnings have to go in the same chunk.
     while (end < remarks.length && remarks[end]?.row.number === remarks[end - 1]?.row.number) end++;
-    send({ kind: 'part', texts: [], remarks: remarks.slice(start, end) });
+    send({ texts: [], remarks: remarks.slice(start, end) });
   }
   return ok({ ...preview.value, plan: { ...plan, texts: [] }, remarks: [] });
 }

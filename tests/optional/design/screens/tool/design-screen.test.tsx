@@ -1,15 +1,17 @@
 // @vitest-environment happy-dom
 import { cleanup, fireEvent, screen, waitFor } from '@testing-library/preact';
-import { expect, test } from 'vitest';
+import { beforeEach, expect, test } from 'vitest';
 import { loadCompiledContent } from '#build/compiled-content.ts';
 import type { DesignPages } from '#content/compiled.ts';
 import { markupToPlainText } from '#content/text/markup.ts';
+import { analyseDesign } from '#optional/design/rules/replies.ts';
 import { designScreen } from '#optional/design/screens/tool/design-screen.tsx';
 import { designReviewMarkdown } from '#optional/design/services/review-markdown.ts';
 import { parseSavedConfigs } from '#optional/design/services/saved-config.ts';
 import { fakeServices, renderScreen } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { unwrapValue } from '#tests/support/stores.ts';
+import { stubWorker } from '#tests/support/stub-worker.ts';
 
 const pages = JSON.parse(
   loadCompiledContent(process.cwd()).files.find(({ name }) => name === 'optional/designs')?.json ?? '',
@@ -17,6 +19,8 @@ const pages = JSON.parse(
 const createServices = () => fakeServices({ ...fixtureContent(), designs: async () => pages });
 /** The settings, as a URL fragment, for retries without an idempotency key. These are the `retry` model's defaults. */
 const NO_KEY_FRAGMENT = 'work=own&retries=3&key=none&v=1';
+
+beforeEach(() => void stubWorker({ analyseDesign }));
 
 async function renderDesign(model: string, fragment = '', services = createServices()) {
   history.replaceState(history.state, '', `/design/${model}/${fragment && `#${fragment}`}`);

@@ -1,0 +1,22 @@
+import { onFreeze, waitForPageResume } from '#device/storage/frozen-page.ts';
+import { isInterrupted } from '#device/storage/interruptible.ts';
+
+/**
+ * Wraps a call to a worker that opens a database. If the page is frozen, the worker would freeze too while holding its
+ * locks, so we abort the call and repeat it when the page resumes. Inside `runInterruptibleAction`, or once `signal`
+ * has aborted, this resolves with `null` instead.
+ */
+export async function restartIfFrozen<Answer>(
+  call: (signal: AbortSignal) => Promise<Answer | null>,
+  signal?: AbortSignal,
+): Promise<Answer | null> {
+  while (!isInterrupted() && !signal?.aborted) {
+    const controller = new AbortController();
+    signal?.addEventListener('abort', () => controller.abort());
+    const unsubscribe = onFreeze(() => controller.abort());
+    const answer = await call(controller.signal).finally(unsubscribe);
+    if (answer !== null || !controller.signal.aborted) return answer;
+    await waitForPageResume();
+  }
+  return null;
+}
