@@ -10,7 +10,8 @@ export async function restartIfFrozen<Answer>(
   call: (signal: AbortSignal) => Promise<Answer | null>,
   signal?: AbortSignal,
 ): Promise<Answer | null> {
-  while (!isInterrupted() && !signal?.aborted) {
+  for (;;) {
+    if (isInterrupted() || signal?.aborted) return null;
     const controller = new AbortController();
     signal?.addEventListener('abort', () => controller.abort());
     const unsubscribe = onFreeze(() => controller.abort());
@@ -18,5 +19,4 @@ export async function restartIfFrozen<Answer>(
     if (answer !== null || !controller.signal.aborted) return answer;
     await waitForPageResume();
   }
-  return null;
 }

@@ -2,6 +2,7 @@
  * The worker's half of `callWorker`. A worker serves one or more _tasks_, which are async functions that take a request
  * and the page's callbacks. Each call gets a new worker.
  */
+import { assert } from '#base/assert.ts';
 
 export type WorkerTasks = Readonly<Record<string, (request: never, page: never) => Promise<unknown>>>;
 
@@ -44,8 +45,10 @@ export function serveTasks(tasks: WorkerTasks, scope: WorkerScope = self): void 
   };
   scope.addEventListener('message', ({ data }) => {
     if (data.kind === 'response') return pendingQuestions.shift()?.(data.response);
-    // `callWorker` has checked the task's name and arguments at compile time.
-    tasks[data.task]!(data.request as never, page as never)
+    const task = tasks[data.task];
+    assert(task !== undefined, `the worker serves ${data.task}`);
+    // The types of the arguments were checked where the page called `callWorker`.
+    task(data.request as never, page as never)
       .then((answer) => scope.postMessage({ kind: 'answer', answer }))
       // A rejected promise in a worker doesn't reach the page, but an error passed to `reportError` does.
       .catch((error: unknown) => scope.reportError(error));
