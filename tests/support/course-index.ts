@@ -1,7 +1,7 @@
 import type { ConceptPages, Deck, ModuleContent, SearchFile } from '#content/compiled.ts';
 import { buildSearchIndex, type CourseSearchIndex } from '#study/text-search/course-index.ts';
 import { buildSearchDocuments, type SearchDocument } from '#study/text-search/search-documents.ts';
-import { getPinnedFiles } from '#tests/support/pinned-course.ts';
+import { getPinnedFiles } from './pinned-course.ts';
 
 /** Builds a search index synchronously, instead of in slices as the app does. */
 export function buildIndexAtOnce(

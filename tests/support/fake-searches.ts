@@ -1,13 +1,12 @@
 import type {
   ProofOutcome,
-  ProofRequest,
   SearchOptions,
   SearchOutcome,
-  ProtocolSearchRequest,
   SearchService,
   PathOutcome,
-  PathRequest,
 } from '#device/services/simulation/search-service.ts';
+import type { ProofRequest, PathRequest } from '#device/workers/puzzle-proof.ts';
+import type { ProtocolSearchRequest } from '#device/workers/protocol-search.ts';
 
 /** A search that the app has started. The test reports its progress and decides how it ends. */
 export interface FakeSearch<Question = ProtocolSearchRequest, Outcome = SearchOutcome> {

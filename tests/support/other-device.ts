@@ -1,7 +1,7 @@
 import type { EventBody } from '#study/progress/log/event.ts';
 import type { Clock } from '#device/services/browser/clock.ts';
 import { createBackupService } from '#device/services/backup/log-backup.ts';
-import { createMemoryStore } from '#tests/support/memory-store.ts';
+import { createMemoryStore } from './memory-store.ts';
 import { unwrapValue } from './stores.ts';
 
 /** Returns the text of a backup from another of the learner's devices, whose log contains these events. */

@@ -6,8 +6,8 @@ import { expect } from 'vitest';
 import { buildReview } from '#study/planner/review.ts';
 import { getCourseStepPath } from '#study/progress/course/next-step.ts';
 import type { SettingName } from '#study/progress/log/settings.ts';
-import { createPinnedContent } from '#tests/support/pinned-course.ts';
-import { createDailyLearner, type DailyLearner } from '#tests/support/daily-learner.ts';
+import { createPinnedContent } from './pinned-course.ts';
+import { createDailyLearner, type DailyLearner } from './daily-learner.ts';
 
 export const content = createPinnedContent();
 export const [{ modules }, deck] = await Promise.all([content.track(), content.deck()]);

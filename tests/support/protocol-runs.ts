@@ -11,8 +11,8 @@ import type { ScheduleOptions } from '#simulation/simulator/schedule-options.ts'
 import { search, type SearchResult } from '#simulation/simulator/search.ts';
 import { formatScriptLine } from '#simulation/simulator/script-line.ts';
 import { systemOf } from '#simulation/simulator/system.ts';
-import { chooseSweepSize } from '#tests/support/sweep.ts';
-import { formatTranscript } from '#tests/support/transcript.ts';
+import { chooseSweepSize } from './sweep.ts';
+import { formatTranscript } from './transcript.ts';
 import type { RunConfig, World } from '#simulation/simulator/world.ts';
 
 /**

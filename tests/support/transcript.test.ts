@@ -3,7 +3,7 @@ import { initialWorld } from '#simulation/simulator/apply.ts';
 import { listPossibleMoves } from '#simulation/simulator/moves.ts';
 import { schedule } from '#simulation/simulator/schedule.ts';
 import { formatScriptLine } from '#simulation/simulator/script-line.ts';
-import { formatTranscript } from '#tests/support/transcript.ts';
+import { formatTranscript } from './transcript.ts';
 import { noFaults } from '#simulation/simulator/world.ts';
 import { toyConfig } from '../simulation/simulator/toy-protocol.ts';
 

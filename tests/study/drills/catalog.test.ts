@@ -2,7 +2,7 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { drillFamilies } from '#study/drills/catalog.ts';
-import { sampleDrill } from '#tests/study/drills/sample-drill.ts';
+import { sampleDrill } from './sample-drill.ts';
 import { compareVectors } from '#study/drills/families/compare-vectors.ts';
 import { scoreGuessers, getCorrectAnswerTexts } from './guessers.ts';
 

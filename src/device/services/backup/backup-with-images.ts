@@ -3,19 +3,19 @@ import { ok, type Result } from '#base/result.ts';
 import { findImageIds } from '#content/own-cards/card-images.ts';
 import { collectCardImageIds } from '#study/progress/decks/images-in-use.ts';
 import {
-  type ArchiveError,
   openArchiveIfZip,
   buildFileWithImages,
   type FileWithImages,
-  type ImageArchive,
   type StoreImagesResult,
   storeArchiveImages,
 } from '#device/services/images/image-files.ts';
+import type { ArchiveError, ImageArchive } from '#device/storage/image-archive.ts';
 import type { ImageError } from '#device/storage/image-store.ts';
 import type { Services } from '#device/services/services.ts';
 import { readBackupText } from '#device/storage/backup-file.ts';
 import { withInterruptionTracking } from './interruptions.ts';
-import type { BackupError, BackupSummary, RestoreReport } from './backup-service.ts';
+import type { BackupError, BackupSummary } from './backup-service.ts';
+import type { RestoreReport } from '#device/storage/restore-backup.ts';
 
 type Dependencies = Pick<Services, 'backup' | 'images'>;
 type BackupResult<Value> = Promise<Result<Value, BackupError | ImageError | ArchiveError>>;

@@ -6,8 +6,6 @@ import type { StorageError } from '#device/storage/progress-store.ts';
 import type { CardImage } from '#device/storage/image-file.ts';
 import type { ImageError, ImageStore } from '#device/storage/image-store.ts';
 
-export type { ArchiveError, ImageArchive };
-
 export interface FileWithImages {
   readonly name: string;
   readonly content: string | Blob;

@@ -2,9 +2,6 @@ import type { SearchProgress } from '#simulation/simulator/search.ts';
 import type { RoundProofResult, ProofRequest, PathSearchResult, PathRequest } from '#device/workers/puzzle-proof.ts';
 import type { ProtocolSearchResult, ProtocolSearchRequest } from '#device/workers/protocol-search.ts';
 
-export type { ProofRequest, PathRequest } from '#device/workers/puzzle-proof.ts';
-export type { ProtocolSearchRequest } from '#device/workers/protocol-search.ts';
-
 /** The caller has aborted the search. */
 interface StoppedOutcome {
   readonly kind: 'stopped';

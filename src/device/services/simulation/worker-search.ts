@@ -1,14 +1,12 @@
-import type { SearchWorkerResult, SearchWorkerRequest, SearchReply } from '#device/workers/protocol-search.ts';
-import { askWorker, type TypedWorker } from '../ask-worker.ts';
 import type {
-  ProofOutcome,
-  ProofRequest,
-  SearchOptions,
-  SearchOutcome,
+  SearchWorkerResult,
+  SearchWorkerRequest,
+  SearchReply,
   ProtocolSearchRequest,
-  PathOutcome,
-  PathRequest,
-} from './search-service.ts';
+} from '#device/workers/protocol-search.ts';
+import { askWorker, type TypedWorker } from '../ask-worker.ts';
+import type { ProofOutcome, SearchOptions, SearchOutcome, PathOutcome } from './search-service.ts';
+import type { ProofRequest, PathRequest } from '#device/workers/puzzle-proof.ts';
 
 export type SearchWorker = TypedWorker<SearchWorkerRequest, SearchReply>;
 

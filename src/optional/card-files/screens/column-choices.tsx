@@ -4,7 +4,8 @@ import { ALL_OTHER_COLUMNS, type ColumnMapping } from '#optional/card-files/rule
 import { parseField } from '#optional/card-files/rules/html/html-text.ts';
 import { MAX_IMPORT_COLUMNS } from '#optional/card-files/rules/limits.ts';
 import { isCustomSeparator } from '#optional/card-files/rules/table/separator.ts';
-import type { SourceChoices, TableGuesses } from '#optional/card-files/services/source-preview.ts';
+import type { SourceChoices } from '#optional/card-files/services/source-preview.ts';
+import type { TableGuesses } from '#optional/card-files/worker/import/text-cards.ts';
 import styles from '#view/features/cards/card-forms.module.css';
 import { SelectField } from '#view/features/cards/select-field.tsx';
 import type { ImportModel } from './import-model.ts';

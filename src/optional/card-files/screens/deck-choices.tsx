@@ -1,5 +1,5 @@
 import { useState } from 'preact/hooks';
-import type { PackageDeck } from '#optional/card-files/services/source-preview.ts';
+import type { PackageDeck } from '#optional/card-files/worker/package/read-package.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { CollapsibleRow } from '#view/features/page/collapsible-row.tsx';
 import { LabelledCheckbox } from './column-choices.tsx';

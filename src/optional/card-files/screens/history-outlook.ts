@@ -3,7 +3,7 @@ import type { Settings } from '#study/progress/log/settings.ts';
 import { isWeekly, getReviewMinutes } from '#study/planner/rhythm.ts';
 import { estimateReviewMinutes } from '#study/scheduling/review-time.ts';
 import type { StudyDay } from '#study/scheduling/study-day.ts';
-import type { PlannedSchedule } from '#optional/card-files/services/import-plan.ts';
+import type { PlannedSchedule } from '#optional/card-files/worker/import/import-schedules.ts';
 
 /**
  * Describes how importing these schedules would affect the learner's reviews: how many cards would be due at once, and

@@ -20,11 +20,8 @@ import {
 } from '#optional/card-files/rules/import-warning.ts';
 import { MAX_IMAGE_BYTES } from '#content/own-cards/card-images.ts';
 import { MAX_CARD_CHARACTERS } from '#content/own-cards/card-limit.ts';
-import {
-  countCardsByOutcome,
-  type ImportPlan,
-  listPlannedSchedules,
-} from '#optional/card-files/services/import-plan.ts';
+import { countCardsByOutcome, listPlannedSchedules } from '#optional/card-files/services/import-plan.ts';
+import type { ImportPlan } from '#optional/card-files/worker/import/plan-import.ts';
 import type { ImportSource, ImportSourceError } from '#optional/card-files/services/import-source.ts';
 import type { SourcePreviewError } from '#optional/card-files/services/source-preview.ts';
 import type { ImageError } from '#device/storage/image-store.ts';

@@ -8,12 +8,12 @@ import { withInterruptionTracking } from '#device/services/backup/interruptions.
 import { applyImport, undoImport } from '#optional/card-files/services/card-import.ts';
 import {
   selectPlanImages,
-  type NamedImage,
   storeImportImages,
   withStoredOriginals,
 } from '#optional/card-files/services/import-images.ts';
+import type { NamedImage } from '#device/storage/named-images.ts';
 import { removeUnusedImages } from '#device/services/images/unused-images.ts';
-import type { ImportPlan } from '#optional/card-files/services/import-plan.ts';
+import type { ImportPlan } from '#optional/card-files/worker/import/plan-import.ts';
 import { type ImportInput, openImportSource, type ImportSource } from '#optional/card-files/services/import-source.ts';
 import type { SourceChoices } from '#optional/card-files/services/source-preview.ts';
 import { openDraft } from '#device/services/browser/drafts.ts';

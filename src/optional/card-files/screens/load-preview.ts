@@ -4,12 +4,12 @@ import { toStudyDay } from '#study/scheduling/study-day.ts';
 import { listPlannedSchedules } from '#optional/card-files/services/import-plan.ts';
 import type { ImportSource } from '#optional/card-files/services/import-source.ts';
 import {
-  type CardsPreview,
   previewSource,
   type SourcePreviewOptions,
   type SourcePreviewError,
   type SourceChoices,
 } from '#optional/card-files/services/source-preview.ts';
+import type { CardsPreview } from '#optional/card-files/worker/import/cards-preview.ts';
 import type { Services } from '#device/services/services.ts';
 import type { StorageError } from '#device/storage/progress-store.ts';
 import { readSettings } from '#device/services/study/read-settings.ts';

@@ -8,12 +8,9 @@ import { cardSideToPlainText } from '#content/own-cards/card-plain-text.ts';
 import { fillClozes, parseClozes } from '#content/own-cards/clozes.ts';
 import type { SideVersion } from '#content/own-cards/own-card-diff.ts';
 import type { FieldTexts } from '#study/progress/writing/writing.ts';
-import {
-  countCardsByOutcome,
-  type ImportPlan,
-  type PlannedText,
-  listShortenedTexts,
-} from '#optional/card-files/services/import-plan.ts';
+import { countCardsByOutcome, listShortenedTexts } from '#optional/card-files/services/import-plan.ts';
+import type { ImportPlan } from '#optional/card-files/worker/import/plan-import.ts';
+import type { PlannedText } from '#optional/card-files/worker/import/plan-text.ts';
 import { OptionList } from '#view/ui/answers/option-list.tsx';
 import { Button } from '#view/ui/controls/button.tsx';
 import { announce } from '#view/ui/layout/live-region.tsx';

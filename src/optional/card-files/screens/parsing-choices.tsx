@@ -7,7 +7,7 @@ import { formatCount } from '#base/plural.ts';
 import type { StyleGuess } from '#optional/card-files/rules/markdown/markdown-cards.ts';
 import { type MarkdownStyle, markdownStyles } from '#optional/card-files/rules/markdown/card-styles.ts';
 import { dropBlankCells } from '#optional/card-files/rules/table/source-rows.ts';
-import type { TableGuesses } from '#optional/card-files/services/source-preview.ts';
+import type { TableGuesses } from '#optional/card-files/worker/import/text-cards.ts';
 import { OptionList } from '#view/ui/answers/option-list.tsx';
 import { SelectField } from '#view/features/cards/select-field.tsx';
 import { describeColumn, HtmlChoice, LabelledCheckbox } from './column-choices.tsx';

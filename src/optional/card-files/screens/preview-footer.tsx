@@ -5,10 +5,10 @@ import { normaliseDeckName } from '#study/progress/decks/deck-naming.ts';
 import {
   changesImportMembership,
   countCardsByOutcome,
-  type ImportPlan,
   renamesDeck,
   listPlannedSchedules,
 } from '#optional/card-files/services/import-plan.ts';
+import type { ImportPlan } from '#optional/card-files/worker/import/plan-import.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { Footer } from '#view/ui/layout/footer.tsx';
 import type { ImportModel, PreviewStep } from './import-model.ts';

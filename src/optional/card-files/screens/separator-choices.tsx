@@ -1,6 +1,6 @@
 /** Lets the learner choose a table's separator, or type one that we didn't detect. */
 import { standardSeparators } from '#optional/card-files/rules/table/separator.ts';
-import type { TableGuesses } from '#optional/card-files/services/source-preview.ts';
+import type { TableGuesses } from '#optional/card-files/worker/import/text-cards.ts';
 import { OptionList } from '#view/ui/answers/option-list.tsx';
 import { SelectField } from '#view/features/cards/select-field.tsx';
 import type { ImportModel } from './import-model.ts';

@@ -16,8 +16,6 @@ import { type OwnCard, listCardVariants } from '#content/own-cards/own-card.ts';
 import type { CardRow } from '#study/progress/projections/rows.ts';
 import { courseCardToAnkiNote } from './course-note.ts';
 
-export type { NoteTypeFile };
-
 type CardRows = ReadonlyMap<string, CardRow>;
 
 interface ExportedCards {

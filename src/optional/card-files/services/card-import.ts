@@ -25,13 +25,9 @@ import {
 } from '#study/progress/writing/writing.ts';
 import type { Services } from '#device/services/services.ts';
 import type { StorageError } from '#device/storage/progress-store.ts';
-import {
-  changesImportMembership,
-  type ImportPlan,
-  type PlannedText,
-  renamesDeck,
-  listSchedulesToWrite,
-} from './import-plan.ts';
+import { changesImportMembership, renamesDeck, listSchedulesToWrite } from './import-plan.ts';
+import type { ImportPlan } from '#optional/card-files/worker/import/plan-import.ts';
+import type { PlannedText } from '#optional/card-files/worker/import/plan-text.ts';
 import { mapInSlices } from '#device/services/cards/time-slicing.ts';
 
 type ImportServices = Pick<Services, 'progress' | 'clock'>;

@@ -7,12 +7,10 @@ import type { ImageError, ImageStore } from '#device/storage/image-store.ts';
 import type { Services } from '#device/services/services.ts';
 import { readNamedImage, readNamedImages, type NamedImage, type ReadMediaFile } from '#device/storage/named-images.ts';
 import type { PackageResults } from '#optional/card-files/worker/package-worker.ts';
-import type { ImportPlan } from './import-plan.ts';
+import type { ImportPlan } from '#optional/card-files/worker/import/plan-import.ts';
 import type { ImportSource } from './import-source.ts';
 import { askImportWorker, startPackageWorker } from './import-workers.ts';
 import type { SourcePreviewError } from './source-preview.ts';
-
-export type { NamedImage };
 
 /**
  * An export names each image after its original's ID, but contains a copy without metadata. If this device has the

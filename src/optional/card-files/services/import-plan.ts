@@ -7,8 +7,6 @@ import type { ImportPlan } from '#optional/card-files/worker/import/plan-import.
 import type { TextOutcome, PlannedText } from '#optional/card-files/worker/import/plan-text.ts';
 import { changesSides } from '#optional/card-files/worker/import/planned-changes.ts';
 
-export type { ImportPlan, PlannedSchedule, PlannedText };
-
 /** Drops the imported schedules, so that every card starts as new. */
 export const withoutSchedules = (plan: ImportPlan): ImportPlan => ({
   ...plan,

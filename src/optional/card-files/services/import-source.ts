@@ -5,7 +5,8 @@ import { isJson } from '#optional/card-files/rules/json/is-json.ts';
 import { MAX_IMPORT_FILE_BYTES } from '#optional/card-files/rules/limits.ts';
 import { hasMarkdownExtension, isMarkdown, type TextFile } from '#optional/card-files/rules/markdown/is-markdown.ts';
 import { PASTED_IMPORT_NAME } from '#study/progress/decks/imports.ts';
-import { type ArchiveError, openArchiveIfZip } from '#device/services/images/image-files.ts';
+import { openArchiveIfZip } from '#device/services/images/image-files.ts';
+import type { ArchiveError } from '#device/storage/image-archive.ts';
 import type { ReadMediaFile } from '#device/storage/named-images.ts';
 import { type CardFileError, readFileText } from './card-file-text.ts';
 

@@ -3,15 +3,12 @@ import { storageName } from '#device/services/browser/storage-names.ts';
 import type { Services } from '#device/services/services.ts';
 import { createVersionId } from '#device/services/study/version-id.ts';
 import type { NamedImage } from '#device/storage/named-images.ts';
-import type { CardsPreview, PlanChoices, PreviewResult } from '#optional/card-files/worker/import/cards-preview.ts';
-import type { TableGuesses, TextChoices, TextImportError } from '#optional/card-files/worker/import/text-cards.ts';
+import type { PlanChoices, PreviewResult } from '#optional/card-files/worker/import/cards-preview.ts';
+import type { TextChoices, TextImportError } from '#optional/card-files/worker/import/text-cards.ts';
 import { mergePreviewChunks } from '#optional/card-files/worker/import/worker-replies.ts';
 import type { PackageError } from '#optional/card-files/worker/package/archive.ts';
-import type { PackageDeck } from '#optional/card-files/worker/package/read-package.ts';
 import type { ImportSource } from './import-source.ts';
 import { askImportWorker, type ImportWorkerError, startPackageWorker, startTextWorker } from './import-workers.ts';
-
-export type { CardsPreview, PackageDeck, TableGuesses };
 
 export interface SourceChoices extends TextChoices, PlanChoices {
   /** The names of the decks in an Anki package that the learner has excluded. */

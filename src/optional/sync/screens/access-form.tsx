@@ -7,7 +7,7 @@ import {
   parseAccessFields,
   getRemoteWebUrl,
 } from '#optional/sync/services/access-fields.ts';
-import type { Pairing, RemoteAccess } from '#optional/sync/services/sync-service.ts';
+import type { Pairing, RemoteAccess } from '#optional/sync/worker/pairing.ts';
 import { OptionList } from '#view/ui/answers/option-list.tsx';
 import { Button } from '#view/ui/controls/button.tsx';
 import { Disclosure } from '#view/ui/controls/disclosure.tsx';

@@ -1,6 +1,6 @@
 /** Setup instructions for each kind of sync storage, granting only the permissions that sync needs. */
 import { siteOrigin } from '#device/services/browser/navigation-service.ts';
-import type { RemoteAccess } from '#optional/sync/services/sync-service.ts';
+import type { RemoteAccess } from '#optional/sync/worker/pairing.ts';
 import { Disclosure } from '#view/ui/controls/disclosure.tsx';
 import { CodeBlock } from '#view/ui/text/code-block.tsx';
 import { s3Providers } from './s3-providers.ts';

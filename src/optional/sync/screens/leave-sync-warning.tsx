@@ -1,7 +1,8 @@
 import { useEffect, useState } from 'preact/hooks';
 import { formatEventCount } from '#view/features/backup/backup-messages.ts';
 import { useServices } from '#device/services/services.ts';
-import type { Pairing, SyncService } from '#optional/sync/services/sync-service.ts';
+import type { SyncService } from '#optional/sync/services/sync-service.ts';
+import type { Pairing } from '#optional/sync/worker/pairing.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { announce } from '#view/ui/layout/live-region.tsx';
 import { Notice } from '#view/ui/layout/notice.tsx';

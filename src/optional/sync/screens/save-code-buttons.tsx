@@ -1,7 +1,7 @@
 import { saveFile } from '#view/features/files/save-file.ts';
 import { useServices } from '#device/services/services.ts';
 import { encodeSyncCode } from '#optional/sync/services/sync-code.ts';
-import type { Pairing } from '#optional/sync/services/sync-service.ts';
+import type { Pairing } from '#optional/sync/worker/pairing.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { CopyButton } from '#view/ui/controls/copy-button.tsx';
 import { announce } from '#view/ui/layout/live-region.tsx';

@@ -4,7 +4,8 @@ import { describeBackupError, formatLogLimit } from '#view/features/backup/backu
 import { formatCourseMismatch } from '#view/features/backup/other-course.ts';
 import type { SyncCodeError } from '#optional/sync/services/sync-code.ts';
 import { getRemoteWebUrl } from '#optional/sync/services/access-fields.ts';
-import type { SyncFailure, RemoteAccess, SyncProblem, SyncStatus } from '#optional/sync/services/sync-service.ts';
+import type { SyncFailure, SyncProblem, SyncStatus } from '#optional/sync/services/sync-service.ts';
+import type { RemoteAccess } from '#optional/sync/worker/pairing.ts';
 import { isUnconfirmedFailure } from '#optional/sync/services/sync-status.ts';
 
 /**

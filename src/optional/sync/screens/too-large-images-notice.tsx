@@ -2,7 +2,7 @@ import { useEffect, useState } from 'preact/hooks';
 import { collectCardImageIds } from '#study/progress/decks/images-in-use.ts';
 import { hasWritingContent, getFieldText, type WritingRow } from '#study/progress/writing/writing.ts';
 import { useServices } from '#device/services/services.ts';
-import type { TooLargeImage } from '#optional/sync/services/sync-service.ts';
+import type { TooLargeImage } from '#optional/sync/worker/sync-types.ts';
 import { describeOversizedImages } from './sync-error-messages.ts';
 import { Notice } from '#view/ui/layout/notice.tsx';
 import styles from './sync-screen.module.css';

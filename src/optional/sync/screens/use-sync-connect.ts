@@ -1,6 +1,7 @@
 import { useState } from 'preact/hooks';
 import type { CommandOutcome } from '#view/features/backup/outcome-notice.tsx';
-import type { Pairing, SyncProblem, SyncService } from '#optional/sync/services/sync-service.ts';
+import type { SyncProblem, SyncService } from '#optional/sync/services/sync-service.ts';
+import type { Pairing } from '#optional/sync/worker/pairing.ts';
 import { announce } from '#view/ui/layout/live-region.tsx';
 import { describeSyncProblem } from './sync-error-messages.ts';
 

@@ -5,9 +5,6 @@ import type { StorageError } from '#device/storage/progress-store.ts';
 import type { Pairing } from '#optional/sync/worker/pairing.ts';
 import type { SyncError, SyncProgress, SyncReport } from '#optional/sync/worker/sync-types.ts';
 
-export type { Pairing, RemoteAccess } from '#optional/sync/worker/pairing.ts';
-export type { TooLargeImage } from '#optional/sync/worker/sync-types.ts';
-
 /** `no-worker` means that the sync worker failed to load, crashed or was aborted. */
 export type SyncProblem = SyncError | { readonly kind: 'no-worker' };
 

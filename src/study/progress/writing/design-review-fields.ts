@@ -11,7 +11,7 @@
 import { computeChecksum } from '#base/checksum.ts';
 import { markupToPlainText } from '#content/text/markup.ts';
 import type { Question, QuestionTrap } from '#content/track.ts';
-import { listFieldNames, getFieldText, type WritingRow } from '#study/progress/writing/writing.ts';
+import { listFieldNames, getFieldText, type WritingRow } from './writing.ts';
 
 export const CONFIG_FIELD_PREFIX = 'set-up:';
 

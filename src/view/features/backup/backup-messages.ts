@@ -1,8 +1,9 @@
 import { formatList } from '#base/format-list.ts';
 import { formatCount, pluralise } from '#base/plural.ts';
-import type { BackupError, BackupSummary, RestoreReport } from '#device/services/backup/backup-service.ts';
+import type { BackupError, BackupSummary } from '#device/services/backup/backup-service.ts';
+import type { RestoreReport } from '#device/storage/restore-backup.ts';
 import type { DeletableKind, DeletedSince } from '#device/services/backup/deleted-since.ts';
-import type { ArchiveError } from '#device/services/images/image-files.ts';
+import type { ArchiveError } from '#device/storage/image-archive.ts';
 import type { ImageError } from '#device/storage/image-store.ts';
 import { MAX_TOTAL_IMAGE_BYTES, MAX_IMAGE_COUNT } from '#content/own-cards/card-images.ts';
 import { MAX_BACKUP_BYTES, MAX_LOG_EVENTS } from '#study/progress/log/log-limits.ts';

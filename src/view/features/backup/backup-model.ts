@@ -1,6 +1,7 @@
 import { formatCount } from '#base/plural.ts';
 import { recordBackupDay, recordBackupDayIfNewDevice } from '#device/services/backup/backup-day.ts';
-import type { BackupSummary, RestoreReport } from '#device/services/backup/backup-service.ts';
+import type { BackupSummary } from '#device/services/backup/backup-service.ts';
+import type { RestoreReport } from '#device/storage/restore-backup.ts';
 import {
   type MissingBackupImages,
   createBackupFile,

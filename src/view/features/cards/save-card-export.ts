@@ -1,6 +1,6 @@
 import { formatCount } from '#base/plural.ts';
 import type { CardRow } from '#study/progress/projections/rows.ts';
-import type { NoteTypeFile } from '#optional/card-files/services/card-export.ts';
+import type { NoteTypeFile } from '#optional/card-files/rules/export/anki-text-export.ts';
 import type { StudyCard } from '#device/services/cards/study-card.ts';
 import { buildFileWithImages } from '#device/services/images/image-files.ts';
 import type { Services } from '#device/services/services.ts';

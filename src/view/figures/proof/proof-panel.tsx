@@ -1,6 +1,7 @@
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { Simulation } from '#content/simulations/simulation.ts';
-import type { SearchOutcome, ProtocolSearchRequest } from '#device/services/simulation/search-service.ts';
+import type { SearchOutcome } from '#device/services/simulation/search-service.ts';
+import type { ProtocolSearchRequest } from '#device/workers/protocol-search.ts';
 import { useServices } from '#device/services/services.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { Disclosure } from '#view/ui/controls/disclosure.tsx';

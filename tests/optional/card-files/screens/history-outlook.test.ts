@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { defaultSettings } from '#study/progress/log/settings.ts';
 import { describeHistoryOutlook } from '#optional/card-files/screens/history-outlook.ts';
-import type { PlannedSchedule } from '#optional/card-files/services/import-plan.ts';
+import type { PlannedSchedule } from '#optional/card-files/worker/import/import-schedules.ts';
 
 // The default limit is 15 minutes, and a card takes 20 seconds, so half of the review fits 22 cards.
 test.each([
