@@ -91,7 +91,7 @@ async function deleteAllProgress(
 ): ReturnType<ProgressStore['deleteEverything']> {
   const [{ deleteLegacyTexts }, { isInterrupted }] = await Promise.all([
     import('#device/services/study/legacy-texts.ts'),
-    import('#device/storage/interruptible.ts'),
+    import('#device/page-freeze/interruptible.ts'),
   ]);
   const result = await store.deleteEverything();
   // If the page was frozen during the deletion, the journal may now contain newer answers, so leave it alone.

@@ -1,5 +1,5 @@
-import { onFreeze, waitForPageResume } from '#device/storage/frozen-page.ts';
-import { isInterrupted } from '#device/storage/interruptible.ts';
+import { onFreeze, waitForPageResume } from '#device/page-freeze/freeze-events.ts';
+import { isInterrupted } from '#device/page-freeze/interruptible.ts';
 import { askWorker, type TypedWorker } from './ask-worker.ts';
 
 const FROZEN = Symbol('frozen');

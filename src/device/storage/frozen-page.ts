@@ -4,31 +4,10 @@
  * connection doesn't release the locks, so we abort the transactions, and retry the work if the page resumes.
  */
 import { type IDBPDatabase, unwrap, wrap } from 'idb';
+import { isFrozen, onFreeze, waitForPageResume } from '#device/page-freeze/freeze-events.ts';
 import { abortTransaction } from './abort.ts';
 
-const freezeListeners = new Set<() => void>();
 const watchedDatabases = new WeakSet<IDBDatabase>();
-/** Only set while the page is frozen. Resolves when it resumes. */
-let resumePromise: Promise<unknown> | undefined;
-
-function onPageHide({ persisted: isEnteringCache }: PageTransitionEvent): void {
-  // Only a page that goes into the back/forward cache is frozen. Any other page is unloaded.
-  if (!isEnteringCache) return;
-  const pageShown = new Promise((resolve) => addEventListener('pageshow', resolve, { once: true }));
-  resumePromise = pageShown.then(() => (resumePromise = undefined));
-  for (const listener of freezeListeners) listener();
-}
-
-/** Calls `listener` just before the page is frozen. Returns a function that unsubscribes. */
-export function onFreeze(listener: () => void): () => void {
-  // Node has no page events. In a browser, adding the same listener again has no effect.
-  globalThis.addEventListener?.('pagehide', onPageHide);
-  freezeListeners.add(listener);
-  return () => void freezeListeners.delete(listener);
-}
-
-/** Resolves when the page resumes, or immediately if it isn't frozen. */
-export const waitForPageResume = (): Promise<unknown> => resumePromise ?? Promise.resolve();
 
 /**
  * Runs `work` on `database`. If the page freezes, its transactions are aborted to release their locks, and `work` is
@@ -40,7 +19,7 @@ export async function withFreezeRetry<Schema, Value>(
 ): Promise<Value> {
   watchTransactions(unwrap(database as IDBPDatabase));
   for (;;) {
-    if (resumePromise) await resumePromise;
+    if (isFrozen()) await waitForPageResume();
     let wasFrozen = false;
     const unsubscribe = onFreeze(() => (wasFrozen = true));
     try {

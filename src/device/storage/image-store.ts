@@ -8,7 +8,7 @@ import { MAX_TOTAL_IMAGE_BYTES, MAX_IMAGE_COUNT } from '#content/own-cards/card-
 import { toStorageError } from './errors.ts';
 import { withFreezeRetry } from './frozen-page.ts';
 import type { CardImage } from './image-file.ts';
-import { throwIfInterrupted } from './interruptible.ts';
+import { throwIfInterrupted } from '#device/page-freeze/interruptible.ts';
 import type { StorageError } from './progress-store.ts';
 
 /**

@@ -1,6 +1,6 @@
 import { unwrap, type IDBPTransaction } from 'idb';
 import { abortTransaction } from './abort.ts';
-import { throwIfInterrupted } from './interruptible.ts';
+import { throwIfInterrupted } from '#device/page-freeze/interruptible.ts';
 import type { Connection, ProgressSchema } from './schema.ts';
 
 type Stores = ['log', 'rows', 'meta'];

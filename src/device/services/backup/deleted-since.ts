@@ -10,7 +10,7 @@ import { writingToCardText } from '#study/progress/decks/own-card-fields.ts';
 import { buildTextsWrittenEvents, buildUndeleteEdit } from '#study/progress/writing/writing-edits.ts';
 import { isWritingDeleted, type WritingRow } from '#study/progress/writing/writing.ts';
 import type { Services } from '#device/services/services.ts';
-import { runInterruptibleAction } from '#device/services/study/interruptible.ts';
+import { runInterruptibleAction } from '#device/page-freeze/interruptible.ts';
 import type { ProgressStore, StorageError } from '#device/storage/progress-store.ts';
 import { createVersionId } from '#device/services/study/version-id.ts';
 import { readBackupWritings } from '#device/storage/backup-rows.ts';

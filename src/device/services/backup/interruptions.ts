@@ -5,7 +5,7 @@ import { signal } from '@preact/signals';
 import type { Result } from '#base/result.ts';
 import { storageName } from '#device/services/browser/storage-names.ts';
 import type { ImageStore } from '#device/storage/image-store.ts';
-import { runInterruptibleAction, isInterrupted } from '#device/storage/interruptible.ts';
+import { runInterruptibleAction, isInterrupted } from '#device/page-freeze/interruptible.ts';
 import type { StorageError } from '#device/storage/progress-store.ts';
 import {
   clearUnfinishedWork,

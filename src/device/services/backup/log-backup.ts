@@ -2,7 +2,7 @@ import type { Result } from '#base/result.ts';
 import { failed, ok } from '#base/result.ts';
 import { readBackupText } from '#device/storage/backup-file.ts';
 import { summariseBackup, serialiseBackup } from '#device/storage/backup-text.ts';
-import { isInterrupted } from '#device/storage/interruptible.ts';
+import { isInterrupted } from '#device/page-freeze/interruptible.ts';
 import type { ProgressStore } from '#device/storage/progress-store.ts';
 import type { RestoreError, RestoreReport } from '#device/storage/restore-backup.ts';
 import type { BackupService } from './backup-service.ts';

@@ -4,7 +4,7 @@ import { collectCardImageIds } from '#study/progress/decks/images-in-use.ts';
 import { hasWritingContent } from '#study/progress/writing/writing.ts';
 import { serialiseAllDrafts } from '#device/services/browser/drafts.ts';
 import type { StorageError } from '#device/storage/progress-store.ts';
-import { runInterruptibleAction } from '#device/storage/interruptible.ts';
+import { runInterruptibleAction } from '#device/page-freeze/interruptible.ts';
 import type { Services } from '../services.ts';
 import type { ImageError } from '#device/storage/image-store.ts';
 

@@ -18,7 +18,7 @@ import { type ImportInput, openImportSource, type ImportSource } from '#optional
 import type { SourceChoices } from '#optional/card-files/services/source-preview.ts';
 import { openDraft } from '#device/services/browser/drafts.ts';
 import type { Services } from '#device/services/services.ts';
-import { runInterruptibleAction } from '#device/services/study/interruptible.ts';
+import { runInterruptibleAction } from '#device/page-freeze/interruptible.ts';
 import { type ImportError, describeImportError } from './import-messages.ts';
 import { type ImportPreviewData, loadImportPreview } from './load-preview.ts';
 

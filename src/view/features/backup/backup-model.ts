@@ -12,7 +12,7 @@ import type { DeletedSince } from '#device/services/backup/deleted-since.ts';
 import { countMissingImages } from '#device/services/images/missing-images.ts';
 import type { Services } from '#device/services/services.ts';
 import type { Snapshot } from '#device/services/snapshots/snapshot.ts';
-import { runInterruptibleAction } from '#device/services/study/interruptible.ts';
+import { runInterruptibleAction } from '#device/page-freeze/interruptible.ts';
 import {
   describeBackupError,
   describeDeletedSince,

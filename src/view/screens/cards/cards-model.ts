@@ -6,7 +6,7 @@ import { type CardFilter, filterCards, emptyCardFilter } from '#device/services/
 import { type CardList, readCardList } from '#device/services/cards/card-list.ts';
 import { type FirstCardPage, readFirstCardPage } from '#device/services/cards/first-cards.ts';
 import type { Services } from '#device/services/services.ts';
-import { runInterruptibleAction } from '#device/services/study/interruptible.ts';
+import { runInterruptibleAction } from '#device/page-freeze/interruptible.ts';
 import { createVersionId } from '#device/services/study/version-id.ts';
 import type { StorageError } from '#device/storage/progress-store.ts';
 import { loadAndWatch, createLatestLoader } from '#view/features/page/screen-model.ts';

@@ -6,7 +6,7 @@ import { removeAllDrafts } from '#device/services/browser/drafts.ts';
 import { writeWebStorage } from '#device/services/browser/web-storage.ts';
 import { removeAllVisits } from '#device/services/browser/visits.ts';
 import type { Services } from '#device/services/services.ts';
-import { runInterruptibleAction, isInterrupted } from '#device/services/study/interruptible.ts';
+import { runInterruptibleAction, isInterrupted } from '#device/page-freeze/interruptible.ts';
 import type { StorageError } from '#device/storage/progress-store.ts';
 import { describeBackupError } from '#view/features/backup/backup-messages.ts';
 import type { CommandOutcome } from '#view/features/backup/outcome-notice.tsx';

@@ -1,11 +1,10 @@
 /**
- * When the learner navigates away, the browser may freeze the page (see `frozen-page.ts`). Reads and pending saves are
+ * When the learner navigates away, the browser may freeze the page (see `freeze-events.ts`). Reads and pending saves are
  * retried when the page resumes. A deletion or an import mustn't be, because the learner may have changed the log on
  * another page in the meantime.
  */
 import { failed, type Result } from '#base/result.ts';
-import { onFreeze } from './frozen-page.ts';
-import type { StorageError } from './progress-store.ts';
+import { onFreeze } from './freeze-events.ts';
 
 /** The running actions that have been interrupted by a page freeze. */
 const interruptedActions = new Set<symbol>();
@@ -17,7 +16,7 @@ const interruptedActions = new Set<symbol>();
  */
 export async function runInterruptibleAction<Value, ExpectedError>(
   action: () => Promise<Result<Value, ExpectedError>>,
-): Promise<Result<Value, ExpectedError | StorageError>> {
+): Promise<Result<Value, ExpectedError | { readonly kind: 'interrupted' }>> {
   const actionId = Symbol();
   const unsubscribe = onFreeze(() => interruptedActions.add(actionId));
   try {
