@@ -15,6 +15,7 @@ import type { SyncControls } from '#device/services/lazy-sync.ts';
 import { createLazyService } from '#device/services/lazy-service.ts';
 import type { ProgressStore } from '#device/storage/progress-store.ts';
 import { createNavigation, type AppNavigation } from './app-navigation.ts';
+import { optionalFeatures } from './optional-features.ts';
 import { pageAgeMs } from './page-age.ts';
 
 export interface RunningServices {
@@ -56,7 +57,7 @@ export function createServices(content: ContentService): RunningServices {
   const snapshots = createLazyService(async () => (await loadBackupServices()).snapshots);
   let syncControls: SyncControls | undefined;
   const openSync = async (): Promise<SyncControls> => {
-    const createSyncControls = await (await import('#optional/sync/screens/sync-entry.ts')).loadSync();
+    const { openSync: createSyncControls } = await import('#optional/sync/services/open-sync.ts');
     return (syncControls ??= createSyncControls({ progress, clock, device, flushPendingWrites }, content));
   };
   const navigation = createNavigation(update, async () => {
@@ -77,6 +78,7 @@ export function createServices(content: ContentService): RunningServices {
     backup,
     snapshots,
     sync: { isOn: () => readWebStorage('localStorage', 'syncCode') !== null, open: openSync },
+    optional: optionalFeatures,
     newSeed,
   };
   return { services, navigation, update };

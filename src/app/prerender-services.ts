@@ -5,6 +5,7 @@ import { createJournal } from '#device/services/journal/journal.ts';
 import type { Services } from '#device/services/services.ts';
 import type { ProgressStore } from '#device/storage/progress-store.ts';
 import { createNavigation, type AppNavigation } from './app-navigation.ts';
+import { optionalFeatures } from './optional-features.ts';
 
 const throwNoStorage = (): never => {
   throw new Error('nothing is stored in the build');
@@ -43,6 +44,7 @@ export function createPrerenderServices(content: ContentService): { services: Se
     pageAgeMs: () => 0,
     backup: { exportBackup: denyAccess, describe: denyAccess, restore: denyAccess },
     sync: { isOn: () => false, open: throwNoStorage },
+    optional: optionalFeatures,
     device: {
       install: signal('unavailable'),
       promptInstall: () => Promise.resolve(),

@@ -1,6 +1,7 @@
 import { signal } from '@preact/signals';
 import { render, type RenderResult } from '@testing-library/preact';
 import type { ComponentChildren } from 'preact';
+import { optionalFeatures } from '#app/optional-features.ts';
 import { createRouter } from '#app/router.ts';
 import { failed } from '#base/result.ts';
 import type { RouteParams, Screen } from '#view/features/page/screen.ts';
@@ -91,6 +92,7 @@ export function fakeServices(content: ContentService = fixtureContent()): FakeSe
     },
     snapshots: fakeSnapshots(),
     sync: { isOn: () => false, open: () => Promise.reject(new Error('Use `fakeSync` for a test of sync.')) },
+    optional: optionalFeatures,
     navigation: {
       ...createRouter(),
       // A test without a DOM has no history, so every screen opens in its initial state.

@@ -12,6 +12,7 @@ import type { NavigationService } from './browser/navigation-service.ts';
 import type { SearchService } from './simulation/search-service.ts';
 import type { SnapshotService } from './snapshots/snapshot-service.ts';
 import type { LazySync } from './lazy-sync.ts';
+import type { OptionalFeatures } from './optional-features.ts';
 
 /** Everything that a screen can use from the outside world. Tests pass in fakes. */
 export interface Services {
@@ -31,6 +32,7 @@ export interface Services {
   readonly backup: BackupService;
   readonly snapshots: SnapshotService;
   readonly sync: LazySync;
+  readonly optional: OptionalFeatures;
   readonly device: DeviceService;
   readonly navigation: NavigationService;
   /** The simulator's searches, for the lab and the puzzles. */

@@ -4,7 +4,6 @@ import { ownCardToAnkiNote } from '#optional/card-files/rules/export/own-note.ts
 import {
   type AnkiNote,
   DEFAULT_DECK,
-  type NoteTypeFile,
   serialiseAnkiNotes,
   SUSPENDED_TAG,
 } from '#optional/card-files/rules/export/anki-text-export.ts';
@@ -14,25 +13,12 @@ import type { DeckCard } from '#content/compiled.ts';
 import { getOwnCardKey, ownCardId } from '#content/own-cards/own-card-id.ts';
 import { type OwnCard, listCardVariants } from '#content/own-cards/own-card.ts';
 import type { CardRow } from '#study/progress/projections/rows.ts';
+import type { ExportedCards, ExportedFile } from '#device/services/optional-features.ts';
 import { courseCardToAnkiNote } from './course-note.ts';
 
 type CardRows = ReadonlyMap<string, CardRow>;
 
-interface ExportedCards {
-  /** The name to save the export under, if it turns out to be a single text file. */
-  readonly name: string;
-  /** Builds one file for each note type. `fileNames` maps each image's ID to the name that the text should use. */
-  readonly buildFiles: (fileNames: ImageFileNames) => readonly NoteTypeFile[];
-  /** The IDs of the images that the cards use. */
-  readonly images: readonly string[];
-  /**
-   * The number of cards. One own-card text can generate several (one per cloze or direction). It's always exported in
-   * full, so they all count.
-   */
-  readonly count: number;
-}
-
-export const isWithinImportLimits = (cardCount: number, files: readonly NoteTypeFile[]): boolean =>
+export const isWithinImportLimits = (cardCount: number, files: readonly ExportedFile[]): boolean =>
   cardCount <= MAX_IMPORT_CARDS && new Blob(files.map(({ text }) => text)).size <= MAX_IMPORT_FILE_BYTES;
 
 /**

@@ -1,8 +1,8 @@
 import { formatCount } from '#base/plural.ts';
 import type { CardRow } from '#study/progress/projections/rows.ts';
-import type { NoteTypeFile } from '#optional/card-files/rules/export/anki-text-export.ts';
 import type { StudyCard } from '#device/services/cards/study-card.ts';
 import { buildFileWithImages } from '#device/services/images/image-files.ts';
+import type { ExportedFile } from '#device/services/optional-features.ts';
 import type { Services } from '#device/services/services.ts';
 import { describeBackupError } from '#view/features/backup/backup-messages.ts';
 import { formatImageCountSuffix, describeUnexportedImages } from '#view/features/backup/image-messages.ts';
@@ -14,20 +14,20 @@ const LOAD_FAILED_MESSAGE = 'Couldn’t load the export. Go online, reload the p
 
 /** Loads the exporter on demand and saves the file. Resolves to `null` if the learner cancels. */
 export async function saveCardExport(
-  { device, images }: Services,
+  { device, images, optional }: Services,
   cards: readonly StudyCard[],
   rows: ReadonlyMap<string, CardRow>,
   deckNamesByCard: ReadonlyMap<string, string>,
 ): Promise<CommandOutcome | null> {
   const modules = await Promise.all([
-    import('#optional/card-files/services/card-export.ts'),
+    optional.loadCardExporter(),
     import('#device/services/images/clean-image.ts'),
   ]).catch(() => null);
   if (!modules) return { isSuccess: false, message: await describeDownloadFailure(device, LOAD_FAILED_MESSAGE) };
   const [exporter, { cleanImage }] = modules;
   const cardExport = exporter.exportCards(cards, rows, deckNamesByCard);
   // The callback below captures the text files, so that they can be checked against the import limits.
-  let textFiles: readonly NoteTypeFile[] = [];
+  let textFiles: readonly ExportedFile[] = [];
   let stillCount = 0;
   const file = await buildFileWithImages(
     images,

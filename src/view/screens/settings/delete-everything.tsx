@@ -8,8 +8,6 @@ import { Deferred } from '#view/ui/layout/deferred.tsx';
 import type { StorageSettingsModel } from './storage-settings-model.ts';
 import styles from './settings-screen.module.css';
 
-const loadLeaveSyncWarning = async () => (await import('#optional/sync/screens/sync-entry.ts')).loadLeaveSyncWarning();
-
 interface DeleteEverythingProps {
   readonly model: StorageSettingsModel;
   readonly backup: BackupModel;
@@ -17,7 +15,7 @@ interface DeleteEverythingProps {
 
 /** The "Delete everything" button and its confirmation dialog, which offers a backup and a final sync first. */
 export function DeleteEverything({ model, backup }: DeleteEverythingProps) {
-  const { sync } = useServices();
+  const { sync, optional } = useServices();
   const [isOpen, setOpen] = useState(false);
   const { deletionOutcome, hasDesignReviews } = model.state.value;
   // Deleting has to wait for a backup that is still being prepared or shared.
@@ -74,7 +72,7 @@ export function DeleteEverything({ model, backup }: DeleteEverythingProps) {
           another course.
         </p>
         {sync.isOn() && (
-          <Deferred load={loadLeaveSyncWarning} props={{}}>
+          <Deferred load={optional.loadLeaveSyncWarning} props={{}}>
             <p>Some of your progress may not have reached your storage yet.</p>
           </Deferred>
         )}

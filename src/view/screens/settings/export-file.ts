@@ -3,7 +3,6 @@ import { formatCount } from '#base/plural.ts';
 import { ok, type Result } from '#base/result.ts';
 import { hasWritingContent } from '#study/progress/writing/writing.ts';
 import { buildReviewLogCsv } from '#device/services/backup/review-log-csv.ts';
-import { designReviewMarkdown } from '#optional/design/services/design-entry.ts';
 import { fullHref } from '#device/services/browser/navigation-service.ts';
 import type { StorageError } from '#device/storage/progress-store.ts';
 import type { Services } from '#device/services/services.ts';
@@ -17,7 +16,7 @@ interface ExportFile {
   readonly message: string;
 }
 
-type Dependencies = Pick<Services, 'progress' | 'content'>;
+type Dependencies = Pick<Services, 'progress' | 'content' | 'optional'>;
 
 const exportBuilders = { reviews: buildReviewLogFile, 'design-reviews': buildDesignReviewsFile } as const;
 
@@ -33,13 +32,18 @@ async function buildReviewLogFile({ progress }: Dependencies): Promise<Result<Ex
   return ok({ name, type: 'text/csv', text: buildReviewLogCsv(events.value), message });
 }
 
-async function buildDesignReviewsFile({ progress, content }: Dependencies): Promise<Result<ExportFile, StorageError>> {
+async function buildDesignReviewsFile({
+  progress,
+  content,
+  optional,
+}: Dependencies): Promise<Result<ExportFile, StorageError>> {
   const [questionsContent, rows] = await Promise.all([content.questions(), progress.rows('designReview')]);
   if (!rows.ok) return rows;
   const reviews = rows.value.filter(hasWritingContent).sort((a, b) => b.changedAt - a.changedAt);
   const name = 'quorum-design-reviews.md';
   const type = 'text/markdown';
   if (reviews.length === 0) return ok({ name, type, text: '', message: 'There’s no design review to save yet.' });
-  const text = reviews.map((review) => designReviewMarkdown(review, questionsContent.questions, fullHref)).join('\n');
+  const formatReview = await optional.loadDesignReviewFormatter();
+  const text = reviews.map((review) => formatReview(review, questionsContent.questions, fullHref)).join('\n');
   return ok({ name, type, text, message: `Saved ${formatCount(reviews.length, 'design review')} as ${name}.` });
 }

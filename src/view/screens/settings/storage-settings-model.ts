@@ -87,7 +87,7 @@ export function createStorageSettingsModel(services: Services) {
     saveExport: (kind: DataExportKind) =>
       runExclusively(async () => {
         const { buildDataExport } = await import('./export-file.ts');
-        const file = await buildDataExport(kind, { progress, content }).catch(nullIfUnavailable);
+        const file = await buildDataExport(kind, services).catch(nullIfUnavailable);
         if (file === null) {
           return {
             exportOutcome: { isSuccess: false, message: await describeDownloadFailure(device, NOT_DOWNLOADED_MESSAGE) },

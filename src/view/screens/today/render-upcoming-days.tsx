@@ -7,6 +7,7 @@ import { DAY_MS, type Instant, type StudyDay } from '#study/scheduling/study-day
 import { nullIfUnavailable } from '#device/services/content/null-if-unavailable.ts';
 import type { RememberedDay } from '#device/services/browser/remembered-days.ts';
 import { ServicesContext, type Services } from '#device/services/services.ts';
+import { preloadSyncNotice } from './preload-sync-notice.ts';
 import { DayView } from './returning.tsx';
 import { readToday } from '#device/services/study/read-day.ts';
 import { StudyWeek } from './study-week.tsx';
@@ -26,6 +27,7 @@ export async function* renderUpcomingDays(
   const courseFiles = await Promise.all([content.track(), content.deck(), content.puzzles()]).catch(nullIfUnavailable);
   const result = courseFiles && (await readToday(services, courseFiles[0]));
   if (!result?.ok) return;
+  await preloadSyncNotice(services);
   for (let daysAhead = 0; daysAhead < DAYS_TO_RENDER; daysAhead++) {
     const day = result.value.getDayOverview({ ...now, at: now.at + daysAhead * DAY_MS });
     // The notice about edit conflicts has a button, which wouldn't work until the app has started.

@@ -7,6 +7,7 @@ import type { Services } from '#device/services/services.ts';
 import { startCollectionCache, stopCollectionCache } from '#device/services/study/collection-cache.ts';
 import { loadAndWatch, createLatestLoader } from '#view/features/page/screen-model.ts';
 import { loadDayContent, readToday } from '#device/services/study/read-day.ts';
+import { preloadSyncNotice } from './preload-sync-notice.ts';
 
 export interface TodayState {
   /** The ID of the option that the learner chose for the course's first question, or `null`. */
@@ -24,7 +25,7 @@ export function createTodayModel(services: Services, track: TrackIndex) {
 
   const load = createLatestLoader(async (isLatest) => {
     const cacheForReview = startCollectionCache(progress);
-    const result = await readToday(services, track);
+    const [result] = await Promise.all([readToday(services, track), preloadSyncNotice(services)]);
     if (isDisposed || !isLatest()) return;
     error.value = result.ok ? null : result.error;
     if (!result.ok) return;
