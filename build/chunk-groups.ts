@@ -44,7 +44,8 @@ export const chunkRules: Readonly<Record<string, ChunkRule>> = {
       'src/device/services/backup/log-loss-detector.ts',
     ],
   },
-  today: { files: ['src/view/screens/today/returning.tsx'] },
+  // Today's first render waits for the sync notice, so the notice mustn't need a file of its own.
+  today: { files: ['src/view/screens/today/returning.tsx', 'src/optional/sync/screens/sync-problem-notice.tsx'] },
 
   rules: { folders: ['src/study/scheduling', 'src/view/features/formatting'] },
   progress: { folders: ['src/study/progress', 'src/study/planner'] },
@@ -77,13 +78,21 @@ export const chunkRules: Readonly<Record<string, ChunkRule>> = {
   pictures: { folders: ['src/view/figures/pictures'] },
 
   // Otherwise, each small module would be a file of a few hundred bytes, with its own entry in the precache list.
-  'storage-parts': { smallIn: ['src/device/storage'] },
-  'service-parts': { smallIn: ['src/device/services'] },
+  'storage-parts': { smallIn: ['src/device/page-freeze', 'src/device/storage'] },
+  'service-parts': {
+    smallIn: ['src/device/services'],
+  },
   'figure-parts': { smallIn: ['src/view/ui', 'src/view/figures'] },
   'feature-parts': { smallIn: ['src/view/features'] },
   notices: { smallIn: ['src/app'] },
   // Reading a section's text needs the rules of every step action, so these modules are too big to count as small.
   'section-text': { files: ['src/view/features/reading/load-paragraph.ts', 'src/content/lessons/step-pictures.ts'] },
+
+  // An optional feature's small modules stay out of the chunks above, which nearly every page loads.
+  'saved-config': {
+    files: ['saved-config', 'review-options'].map((name) => `src/optional/design/services/${name}.ts`),
+  },
+  'sync-status': { files: ['src/optional/sync/screens/sync-status-link.tsx'] },
 };
 
 /**
@@ -101,8 +110,7 @@ const BUNDLER_HELPERS = /vite\/preload-helper|@oxc-project.runtime/;
 
 /**
  * A module counts as small if its source, plus any static imports that aren't in an earlier chunk, fits in this many
- * bytes, not counting CSS. Modules in a `design` folder never count as small, because only the design screens may load
- * them.
+ * bytes, not counting CSS.
  */
 const MAX_SMALL_MODULE_BYTES = 8300;
 
@@ -133,7 +141,6 @@ export function buildChunkGroups(root: string, rules: typeof chunkRules): Rolldo
   // The modules that earlier rules have claimed. It grows with each rule below, so the order of the rules matters.
   const assignedModules = new Set<string>();
   const isSmall = (file: string): boolean =>
-    !file.includes('/design/') &&
     fitsSmallModuleLimit(root, listReachableModules([file], getStaticImports, assignedModules)) &&
     !listReachableModules([file], getStaticImports, new Set()).some((module) => HEAVY_FOLDERS.test(module));
   const groups = Object.entries(rules).map(([name, rule]) => {
