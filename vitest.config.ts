@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { defineConfig } from 'vitest/config';
-import { optionalFeatureRules, pureLayers } from './tools/import-rules/import-rules.ts';
+import { pureLayers } from './tools/import-rules/import-rules.ts';
 
 // A test file's name says what kind of test it is, as docs/testing.md explains.
 const isolatedTests = ['tests/**/*.isolated.test.{ts,tsx}'];
@@ -49,9 +49,7 @@ const sampledProofTests = findFilesMatching(/^import .*\bsampleUntilRelease\b.*'
 
 /** The path prefixes of the optional features' tests. Most of them mirror the features' paths in `src`. */
 const optionalFeaturePrefixes = [
-  ...Object.values(optionalFeatureRules).flatMap(({ paths }) =>
-    paths.map((path) => path.replace(/^src/, 'tests').replace(/\.ts$/, '.')),
-  ),
+  'tests/optional/',
   'tests/device/services/cards/import',
   'tests/view/screens/cards/import',
   'tests/released/design-',

@@ -1,48 +1,32 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { readFolderImports, parseImports, type ImportEdge } from '#build/import-graph.ts';
 import { ARCHITECTURE_DOC_PATH, updateFolderTable } from '#tools/import-rules/folder-table.ts';
-import {
-  coreFiles,
-  folderRules,
-  layers,
-  optionalFeatureRules,
-  packageRules,
-  getFolderPath,
-  ROUTES_PATH,
-} from '#tools/import-rules/import-rules.ts';
+import { folderRules, getFolderPath, layers, packageRules, pureLayers } from '#tools/import-rules/import-rules.ts';
 
-const imports = Object.keys(folderRules).flatMap((folder) => readFolderImports('.', getFolderPath(folder)));
+const folders = Object.keys(folderRules);
+const imports = ['src', 'authoring'].flatMap((folder) => readFolderImports('.', folder));
 
 /** Returns the key in `folderRules` that applies to a file, such as `ui` for `src/view/ui/styles/icon.tsx`. */
 const findRuleFolder = (file: string): string | undefined =>
-  Object.keys(folderRules).find((folder) => file.startsWith(`${getFolderPath(folder)}/`));
-const findScreenName = (file: string) => /^src\/view\/screens\/([^/]+)\//.exec(file)?.[1];
-const findOptionalFeature = (file: string): string | undefined =>
-  coreFiles.includes(file)
-    ? undefined
-    : Object.keys(optionalFeatureRules).find((feature) =>
-        optionalFeatureRules[feature]!.paths.some((path) => file.startsWith(path)),
-      );
+  file === 'src/main.tsx' ? 'app' : folders.find((folder) => file.startsWith(`${getFolderPath(folder)}/`));
+/** The other optional features have a single screen each, so their subfolders aren't separate screens. */
+const findScreenFolder = (file: string) => /^src\/(view|optional\/design)\/screens\/[^/]+\//.exec(file)?.[0];
+const findOptionalFeature = (path: string) => /^(?:src|tests)\/optional\/([^/]+)\//.exec(path)?.[1];
 
 /** Describes the rule that an import breaks, or returns `null` if the import is allowed. */
-function findViolation({ from, to, isType }: Omit<ImportEdge, 'isDynamic'>): string | null {
+function findViolation({ from, to, isType, isDynamic }: ImportEdge): string | null {
   const fromFolder = findRuleFolder(from)!;
   const toFolder = findRuleFolder(to);
-  if (findScreenName(from) && findScreenName(to) && findScreenName(from) !== findScreenName(to)) {
+  if (findScreenFolder(from) && findScreenFolder(to) && findScreenFolder(from) !== findScreenFolder(to)) {
     return 'a screen imports no other screen';
-  }
-  const feature = findOptionalFeature(to);
-  if (feature !== undefined && feature !== findOptionalFeature(from) && fromFolder !== 'authoring') {
-    const { entry } = optionalFeatureRules[feature]!;
-    const isRoute = from === ROUTES_PATH && to.endsWith('-screen.tsx');
-    if (to !== entry && !isRoute) return `${feature} is reached only through the routes and ${entry}`;
   }
   if (toFolder === fromFolder || to.startsWith('virtual:') || (to.startsWith('node:') && fromFolder === 'authoring')) {
     return null;
   }
-  const { imports: allowedFolders, importsTypes = [] } = folderRules[fromFolder]!;
   if (toFolder !== undefined) {
+    const { imports: allowedFolders, importsTypes = [], importsLazily = [] } = folderRules[fromFolder]!;
+    if (importsLazily.includes(toFolder)) return isDynamic || isType ? null : `load ${toFolder} with import()`;
     return allowedFolders.includes(toFolder) || (isType && importsTypes.includes(toFolder))
       ? null
       : `${fromFolder} may not import ${toFolder}`;
@@ -52,36 +36,58 @@ function findViolation({ from, to, isType }: Omit<ImportEdge, 'isDynamic'>): str
 }
 
 const listSubfolders = (path: string) =>
-  readdirSync(path, { withFileTypes: true }).flatMap((entry) => (entry.isDirectory() ? [entry.name] : []));
+  readdirSync(path, { withFileTypes: true }).flatMap((entry) => (entry.isDirectory() ? [`${path}/${entry.name}`] : []));
 
-test('src contains the six layers, and every folder in a layer has import rules', () => {
-  expect(listSubfolders('src').toSorted()).toEqual(Object.keys(layers).toSorted());
-  for (const layer of ['simulation', 'study', 'device', 'view'] as const) {
-    expect(new Set(readdirSync(`src/${layer}`))).toEqual(new Set(layers[layer]));
-  }
-  expect(Object.keys(folderRules)).toEqual([...Object.values(layers).flat(), 'authoring']);
+/** Lists every folder that a folder's rule allows, in any form. */
+function listAllowedFolders(folder: string): readonly string[] {
+  const { imports: allowedFolders, importsTypes = [], importsLazily = [] } = folderRules[folder]!;
+  return [...allowedFolders, ...importsTypes, ...importsLazily];
+}
+
+test('every file in src has import rules, and every folder that has rules exists', () => {
+  const files = readdirSync('src', { recursive: true, encoding: 'utf8' })
+    .map((file) => `src/${file.replaceAll('\\', '/')}`)
+    .filter((file) => /\.(tsx?|css)$/.test(file));
+  expect(files.filter((file) => findRuleFolder(file) === undefined)).toEqual([]);
+  expect(folders.map(getFolderPath).filter((path) => !existsSync(path))).toEqual([]);
 });
 
-test('the rules don’t allow any folder to import from a higher layer', () => {
-  const getLayerIndex = (folder: string) =>
-    Object.values<readonly string[]>(layers).findIndex((layerFolders) => layerFolders.includes(folder));
-  for (const folder of Object.values(layers).flat()) {
-    const { imports: allowedFolders, importsTypes = [] } = folderRules[folder]!;
-    expect(
-      [...allowedFolders, ...importsTypes].filter(
-        (importedFolder) => getLayerIndex(importedFolder) > getLayerIndex(folder),
-      ),
-      folder,
-    ).toEqual([]);
+test('the rules only let the core import from its own layer or a lower one', () => {
+  const foldersByLayer = Object.values<readonly string[]>(layers);
+  for (const [index, layerFolders] of foldersByLayer.entries()) {
+    const lowerFolders = foldersByLayer.slice(0, index + 1).flat();
+    expect(lowerFolders).toEqual(expect.arrayContaining(layerFolders.flatMap(listAllowedFolders)));
   }
 });
 
-test('a folder’s tests are filed under the same layer as its code', () => {
-  for (const [layer, layerFolders] of Object.entries<readonly string[]>(layers)) {
-    if (layerFolders.includes(layer)) continue;
-    expect(layerFolders).toEqual(expect.arrayContaining(listSubfolders(`tests/${layer}`)));
-    expect(listSubfolders('tests').filter((folder) => layerFolders.includes(folder))).toEqual([]);
+test('the rules only let an optional feature import the core and its own lower folders', () => {
+  const names = ['rules', 'worker', 'services', 'screens'];
+  for (const folder of folders.filter((candidate) => getFolderPath(candidate).startsWith('src/optional/'))) {
+    const [feature, name = ''] = folder.split('/');
+    expect(names).toContain(name);
+    const coreFolders = name === 'rules' ? pureLayers.map((layer) => layers[layer]) : Object.values(layers);
+    const lowerFolders = names.slice(0, names.indexOf(name)).map((lowerName) => `${feature}/${lowerName}`);
+    expect([...coreFolders.flat(), ...lowerFolders], folder).toEqual(
+      expect.arrayContaining([...listAllowedFolders(folder)]),
+    );
   }
+});
+
+test('the folders of the tests mirror src', () => {
+  const parents = ['tests/simulation', 'tests/study', 'tests/device', 'tests/view', 'tests/optional'];
+  const testFolders = [...parents, ...listSubfolders('tests/optional')].flatMap(listSubfolders);
+  // A feature's `released` folder checks what earlier releases stored, and its `support` folder has its test helpers.
+  const mirroredFolders = testFolders.filter((path) => !/^tests\/optional\/.+\/(released|support)$/.test(path));
+  expect(mirroredFolders.filter((path) => !existsSync(path.replace('tests', 'src')))).toEqual([]);
+  const nestedNames = folders.filter((folder) => getFolderPath(folder).split('/').length > 2);
+  expect(nestedNames.filter((folder) => existsSync(`tests/${folder.split('/')[0]}`))).toEqual([]);
+});
+
+test('an optional feature’s tests import no other feature', () => {
+  const crossings = readFolderImports('.', 'tests/optional').filter(
+    ({ from, to }) => findOptionalFeature(to) && findOptionalFeature(to) !== findOptionalFeature(from),
+  );
+  expect(crossings).toEqual([]);
 });
 
 test('every import follows the rules in tools/import-rules/import-rules.ts', () => {
@@ -89,47 +95,57 @@ test('every import follows the rules in tools/import-rules/import-rules.ts', () 
   expect(imports.filter(findViolation).map((edge) => `${edge.from} → ${edge.to}: ${findViolation(edge)}`)).toEqual([]);
 });
 
+const findViolations = (from: string, code: string) => parseImports(from, code).map(findViolation);
+
 test.each([
-  ['src/base/a.ts', 'src/app/app.tsx'],
-  ['src/app/a.ts', 'authoring/parse/parse.ts'],
-  ['src/app/a.ts', 'tests/support/scripted-learner.ts'],
-  ['src/view/screens/today/a.ts', 'src/view/screens/lesson/lesson-model.ts'],
-  ['src/view/screens/today/a.ts', 'src/device/storage/database.ts'],
-  ['src/view/ui/a.ts', 'src/content/text/markup.ts'],
-  ['src/view/screens/today/a.ts', 'idb'],
-  ['src/device/services/a.ts', 'zod/mini'],
-  ['src/study/progress/a.ts', '@preact/signals'],
-  ['src/app/a.ts', 'a-package-without-a-rule'],
-  ['src/app/a.ts', 'node:fs'],
-])('%s may not import %s', (from, to) => {
-  expect(findViolation({ from, to, isType: false })).not.toBeNull();
+  // Layers and screens.
+  ['src/base/a.ts', "import '#app/app.tsx';"],
+  ['src/app/a.ts', "import '#authoring/parse/parse.ts';"],
+  ['src/app/a.ts', "import '#tests/support/scripted-learner.ts';"],
+  ['src/view/screens/today/a.ts', "import '#view/screens/lesson/a.ts';"],
+  ['src/optional/design/screens/tool/a.ts', "import '#optional/design/screens/review/a.ts';"],
+  ['src/optional/lab/screens/a.ts', "import '#view/screens/lesson/a.ts';"],
+  ['src/view/screens/today/a.ts', "import '#device/storage/a.ts';"],
+  ['src/optional/sync/screens/a.ts', "import '#device/storage/a.ts';"],
+  ['src/view/ui/a.ts', "import '#content/text/a.ts';"],
+  ['src/view/ui/a.ts', "import type { A } from '#device/services/a.ts';"],
+  // The core never imports a feature, in any form.
+  ['src/view/screens/today/a.ts', "import '#optional/sync/screens/a.ts';"],
+  ['src/view/features/page/a.ts', "import type { A } from '#optional/lab/rules/a.ts';"],
+  ['src/view/screens/settings/a.ts', "import('#optional/design/services/a.ts');"],
+  ['src/device/storage/a.ts', "export * from '#optional/card-files/rules/a.ts';"],
+  ['src/device/services/a.ts', "new Worker(new URL('../../optional/sync/worker/a.ts', import.meta.url));"],
+  // A feature imports neither another feature nor the app.
+  ['src/optional/lab/screens/a.ts', "import type { A } from '#optional/design/rules/a.ts';"],
+  ['src/optional/lab/screens/a.ts', "import '#app/routes.ts';"],
+  // Inside a feature, imports go one way, and its rules are pure.
+  ['src/optional/sync/services/a.ts', "import type { A } from '#optional/sync/screens/a.ts';"],
+  ['src/optional/sync/worker/a.ts', "import '#optional/sync/services/a.ts';"],
+  ['src/optional/sync/screens/a.ts', "import '#optional/sync/worker/a.ts';"],
+  ['src/optional/design/rules/a.ts', "import '#optional/design/worker/a.ts';"],
+  ['src/optional/design/rules/a.ts', "import type { A } from '#device/storage/a.ts';"],
+  // The app loads a feature on demand, and authoring only needs its rules.
+  ['src/app/a.ts', "import '#optional/sync/screens/a.ts';"],
+  ['authoring/a.ts', "import '#optional/design/services/a.ts';"],
+  // Packages.
+  ['src/view/screens/today/a.ts', "import 'idb';"],
+  ['src/device/services/a.ts', "import 'zod/mini';"],
+  ['src/study/progress/a.ts', "import '@preact/signals';"],
+  ['src/optional/lab/rules/a.ts', "import 'preact';"],
+  ['src/app/a.ts', "import 'a-package-without-a-rule';"],
+  ['src/app/a.ts', "import 'node:fs';"],
+])('%s may not contain %s', (from, code) => {
+  expect(findViolations(from, code)).toEqual([expect.any(String)]);
 });
 
 test.each([
-  ['src/view/screens/today/a.ts', "import { a } from '#optional/design/rules/catalog.ts';", 'the design tool'],
-  ['src/optional/lab/screens/a.ts', "export * from '#optional/design/rules/catalog.ts';", 'the design tool'],
-  ['src/view/features/page/a.ts', "import type { A } from '#optional/lab/rules/lab-settings.ts';", 'the lab'],
-  ['src/app/a.ts', "import('#optional/card-files/screens/import-screen.tsx');", 'the import of cards'],
-  [ROUTES_PATH, "import('#optional/sync/screens/join-form.tsx');", 'sync'],
-  ['src/device/services/a.ts', "new Worker(new URL('../workers/sync-worker.ts', import.meta.url));", 'sync'],
-])('in %s, %s bypasses the entry point of %s', (from, code, feature) => {
-  expect(parseImports(from, code).map(findViolation)).toEqual([expect.stringContaining(`${feature} is reached only`)]);
-});
-
-test.each(Object.entries(optionalFeatureRules))(
-  'the paths listed for %s are in use, and the architecture doc names its entry point',
-  (feature, rule) => {
-    expect(rule.paths.filter((path) => !imports.some(({ to }) => to.startsWith(path)))).toEqual([]);
-    expect(findOptionalFeature(rule.entry)).toBe(feature);
-    expect(readFileSync(ARCHITECTURE_DOC_PATH, 'utf8')).toContain(rule.entry);
-  },
-);
-
-test('a UI component may import types from a pure folder, but not from a service', () => {
-  expect(findViolation({ from: 'src/view/ui/a.ts', to: 'src/content/text/markup.ts', isType: true })).toBeNull();
-  expect(
-    findViolation({ from: 'src/view/ui/a.ts', to: 'src/device/services/services.ts', isType: true }),
-  ).not.toBeNull();
+  ['src/view/ui/a.ts', "import type { A } from '#content/text/a.ts';"],
+  ['src/view/screens/today/a.ts', "import type { A } from '#device/storage/a.ts';"],
+  ['src/optional/sync/screens/a.ts', "import type { A } from '#optional/sync/worker/a.ts';"],
+  ['src/app/a.ts', "import('#optional/sync/screens/a.ts');"],
+  ['authoring/a.ts', "import '#optional/design/rules/a.ts';"],
+])('%s may contain %s', (from, code) => {
+  expect(findViolations(from, code)).toEqual([null]);
 });
 
 test('src/view/screens only contains folders that have a screen', () => {

@@ -4,11 +4,22 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { launchOf, localProgram } from '#build/commands/set-up.mjs';
-import { getFolderPath, pureFolders, pureLayers } from '#tools/import-rules/import-rules.ts';
+import { folderRules, getFolderPath, layers, pureLayers } from '#tools/import-rules/import-rules.ts';
 import pureProject from '../../src/tsconfig.pure.json' with { type: 'json' };
 
 /** A temporary project with one violation per file, so that nothing is ever planted in the real source tree. */
 const tempProject = mkdtempSync(join(tmpdir(), 'planted-'));
+
+const folders = Object.keys(folderRules);
+const pureFolders = [
+  ...pureLayers.flatMap((layer) => layers[layer]),
+  ...folders.filter((folder) => folder.endsWith('/rules')),
+];
+const screenPaths = [
+  'src/view/screens/today',
+  'src/view/features/page',
+  ...folders.filter((folder) => folder.endsWith('/screens')).map(getFolderPath),
+];
 
 /** Each `says` pattern matches the name of the lint rule that should report the file. */
 const violations: readonly { readonly file: string; readonly code: string; readonly says: RegExp }[] = [
@@ -31,8 +42,8 @@ const violations: readonly { readonly file: string; readonly code: string; reado
   },
   ...['location.hash', 'window.history.state', 'document.location', "addEventListener('popstate', () => {})"].flatMap(
     (code, index) =>
-      ['screens/today', 'features/page'].map((folder) => ({
-        file: `src/view/${folder}/address-${index}.ts`,
+      screenPaths.map((path) => ({
+        file: `${path}/address-${index}.ts`,
         code: `export const planted = () => ${code};\n`,
         says: /no-restricted-(globals|properties)/,
       })),
@@ -73,8 +84,8 @@ test('every file and folder that has a lint override exists', () => {
   expect(paths.filter((path) => !existsSync(path))).toEqual([]);
 });
 
-test('the compiler checks every pure layer without the DOM types', () => {
-  expect(pureProject.include).toEqual(pureLayers);
+test('the compiler checks every pure layer and every feature’s rules without the DOM types', () => {
+  expect(pureProject.include).toEqual([...pureLayers, 'optional/*/rules']);
 });
 
 test('a pure folder that uses the DOM doesn’t compile', () => {

@@ -10,44 +10,39 @@ interface FolderRule {
   readonly imports: readonly string[];
   /** The folders that it may import types from, but not code. */
   readonly importsTypes?: readonly string[];
+  /** The folders whose code it may only load with `import()`. */
+  readonly importsLazily?: readonly string[];
 }
 
 /**
- * The six layers of `src`, each with its folders. A layer imports only from itself and from the layers before it.
- * `base` and `content` count as a single folder each.
+ * The core's six layers, each with its folders. A layer imports only from itself and from the layers before it. `base`
+ * and `content` count as a single folder each.
  */
 export const layers = {
   base: ['base'],
   content: ['content'],
-  simulation: ['simulator', 'protocols', 'narration', 'puzzles', 'lab', 'design'],
-  study: ['scheduling', 'assessment', 'progress', 'planner', 'drills', 'text-search', 'card-files'],
-  device: ['storage', 'sync', 'workers', 'services', 'service-worker', 'fallbacks'],
-  view: ['ui', 'figures', 'features', 'screens', 'app'],
+  simulation: ['simulator', 'protocols', 'narration', 'puzzles'],
+  study: ['scheduling', 'assessment', 'progress', 'planner', 'drills', 'text-search'],
+  device: ['page-freeze', 'storage', 'workers', 'services', 'service-worker', 'fallbacks'],
+  view: ['ui', 'figures', 'features', 'screens'],
 } as const;
 
 /**
  * These layers compile without DOM types and may not use a clock or randomness, so the same input always gives the same
- * result.
+ * result. The same goes for an optional feature's `rules`.
  */
 export const pureLayers = ['base', 'content', 'simulation', 'study'] as const;
 
-export const pureFolders: readonly string[] = pureLayers.flatMap((layer) => layers[layer]);
+const pureFolders: readonly string[] = pureLayers.flatMap((layer) => layers[layer]);
 
-/**
- * Returns a folder's path, such as `src/view/ui` for `ui`. A folder outside the layers, such as `authoring`, is
- * returned unchanged.
- */
-export function getFolderPath(folder: string): string {
-  const [layer] = Object.entries<readonly string[]>(layers).find(([, folders]) => folders.includes(folder)) ?? [];
-  if (layer === undefined) return folder;
-  return layer === folder ? `src/${folder}` : `src/${layer}/${folder}`;
-}
+const workerImports = ['workers', 'storage', 'page-freeze', ...pureFolders];
+const serviceImports = ['services', ...workerImports];
+const viewImports = ['figures', 'ui', 'services', 'page-freeze', ...pureFolders];
+const screenImports = ['features', ...viewImports];
+/** The view can only call these folders through a service, but it may import their types. */
+const behindServices = ['storage', 'workers'];
 
-/**
- * The rules for the folders of `src`, and for `authoring`. Nothing in `src` may import `authoring`, `build`, `tests` or
- * `tools`.
- */
-export const folderRules: Readonly<Record<string, FolderRule>> = {
+const coreRules: Readonly<Record<string, FolderRule>> = {
   base: {
     owns: 'result types, assertions and seeded random numbers',
     imports: [],
@@ -71,14 +66,6 @@ export const folderRules: Readonly<Record<string, FolderRule>> = {
   puzzles: {
     owns: 'games, goals, attempts, share links and proofs',
     imports: ['protocols', 'content', 'simulator', 'base'],
-  },
-  lab: {
-    owns: 'lab configurations, runs and comparisons',
-    imports: ['narration', 'protocols', 'content', 'simulator', 'base'],
-  },
-  design: {
-    owns: 'models of real products, and their verdicts',
-    imports: ['protocols', 'simulator', 'base'],
   },
   scheduling: {
     owns: 'FSRS, study days, due dates and the review session',
@@ -104,25 +91,21 @@ export const folderRules: Readonly<Record<string, FolderRule>> = {
     owns: 'full-text search and ranking',
     imports: ['content', 'base'],
   },
-  'card-files': {
-    owns: 'parsing and writing card files',
-    imports: ['scheduling', 'content', 'base'],
+  'page-freeze': {
+    owns: 'noticing when the browser freezes the page',
+    imports: ['base'],
   },
   storage: {
     owns: 'the log and its rows in IndexedDB',
-    imports: ['progress', 'scheduling', 'assessment', 'content', 'base'],
-  },
-  sync: {
-    owns: 'syncing the log through a repository or bucket',
-    imports: ['storage', 'progress', 'base'],
+    imports: ['page-freeze', 'progress', 'scheduling', 'assessment', 'content', 'base'],
   },
   workers: {
     owns: 'code that runs off the main thread',
-    imports: ['sync', 'storage', ...pureFolders],
+    imports: workerImports,
   },
   services: {
     owns: 'the screens’ interface to the outside world',
-    imports: ['sync', 'storage', 'workers', ...pureFolders],
+    imports: serviceImports,
   },
   'service-worker': {
     owns: 'caching the app for offline use',
@@ -139,93 +122,104 @@ export const folderRules: Readonly<Record<string, FolderRule>> = {
   },
   figures: {
     owns: 'rendering diagrams, boards and simulated runs',
-    imports: ['ui', 'services', ...pureFolders],
+    imports: viewImports,
+    importsTypes: behindServices,
   },
   features: {
     owns: 'components shared by screens, such as a card',
-    imports: ['figures', 'ui', 'services', ...pureFolders],
+    imports: viewImports,
+    importsTypes: behindServices,
   },
   screens: {
     owns: 'each route’s view and model',
-    imports: ['features', 'figures', 'ui', 'services', ...pureFolders],
+    imports: screenImports,
+    importsTypes: behindServices,
   },
+};
+
+/**
+ * The rules for `src/optional`. A feature's folder imports from the core and from the same feature, in the order
+ * `screens → services → worker → rules`.
+ */
+const optionalRules: Readonly<Record<string, FolderRule>> = {
+  'card-files/rules': { owns: 'parsing and writing card files', imports: ['scheduling', 'content', 'base'] },
+  'card-files/worker': {
+    owns: 'reading a file and planning its import',
+    imports: ['card-files/rules', ...workerImports],
+  },
+  'card-files/services': {
+    owns: 'importing and exporting cards',
+    imports: ['card-files/worker', 'card-files/rules', ...serviceImports],
+  },
+  'card-files/screens': buildScreensRule('card-files', 'the import screen'),
+
+  'design/rules': { owns: 'models of real products, and their verdicts', imports: ['protocols', 'simulator', 'base'] },
+  'design/worker': { owns: 'searching a model', imports: ['design/rules', ...workerImports] },
+  'design/services': {
+    owns: 'starting searches, and summarising design reviews',
+    imports: ['design/worker', 'design/rules', ...serviceImports],
+  },
+  'design/screens': buildScreensRule('design', 'the design tool and design reviews'),
+
+  'lab/rules': {
+    owns: 'lab configurations, runs and comparisons',
+    imports: ['narration', 'protocols', 'content', 'simulator', 'base'],
+  },
+  'lab/screens': buildScreensRule('lab', 'the lab'),
+
+  'sync/worker': {
+    owns: 'syncing the log through a repository or bucket',
+    imports: ['storage', 'page-freeze', 'progress', 'base'],
+  },
+  'sync/services': { owns: 'deciding when to sync', imports: ['sync/worker', ...serviceImports] },
+  'sync/screens': buildScreensRule('sync', 'the sync screen and notices'),
+};
+
+function buildScreensRule(feature: string, owns: string): FolderRule {
+  return {
+    owns,
+    imports: [`${feature}/services`, `${feature}/rules`, ...screenImports],
+    importsTypes: [`${feature}/worker`, ...behindServices],
+  };
+}
+
+const listOptionalFolders = (name: string): readonly string[] =>
+  Object.keys(optionalRules).filter((folder) => folder.endsWith(`/${name}`));
+
+/** Nothing in `src` may import `authoring`, `build`, `tests` or `tools`. */
+export const folderRules: Readonly<Record<string, FolderRule>> = {
+  ...coreRules,
+  ...optionalRules,
   app: {
     owns: 'routes, the app shell, startup and prerendering',
-    imports: ['screens', 'features', 'figures', 'ui', 'services', 'storage', 'workers', ...pureFolders],
+    imports: ['screens', ...screenImports, ...serviceImports],
+    importsLazily: [...listOptionalFolders('screens'), ...listOptionalFolders('services')],
   },
   authoring: {
     owns: 'validating, proving and compiling `content/`',
-    imports: ['figures', 'services', ...pureFolders],
+    imports: ['figures', 'services', ...pureFolders, ...listOptionalFolders('rules')],
   },
 };
 
-interface OptionalFeature {
-  /** The path prefixes of the feature's files. */
-  readonly paths: readonly string[];
-  /** The only one of its files that the rest of `src` may import. */
-  readonly entry: string;
+/** Returns a folder's path, such as `src/view/ui` for `ui`, or `src/optional/lab/rules` for `lab/rules`. */
+export function getFolderPath(folder: string): string {
+  if (folder === 'authoring') return folder;
+  if (folder in optionalRules) return `src/optional/${folder}`;
+  const [layer = folder] =
+    Object.entries<readonly string[]>(layers).find(([, folders]) => folders.includes(folder)) ?? [];
+  return layer === folder ? `src/${folder}` : `src/${layer}/${folder}`;
 }
 
-/** The routes file may also import an optional feature's screens. */
-export const ROUTES_PATH = 'src/app/routes.ts';
-
-/**
- * These files are in an optional feature's folder but belong to the core: the fields of a stored design review, and
- * base64 encoding.
- */
-export const coreFiles: readonly string[] = [
-  'src/study/progress/writing/design-review-fields.ts',
-  'src/device/storage/base64.ts',
+const preactFolders = [
+  'ui',
+  'services',
+  'figures',
+  'features',
+  'screens',
+  'app',
+  ...listOptionalFolders('services'),
+  ...listOptionalFolders('screens'),
 ];
-
-/**
- * The optional features, which a newcomer can skip. The rest of `src`, including the other optional features, must go
- * through a feature's `entry`, but `authoring` may import any file.
- */
-export const optionalFeatureRules: Readonly<Record<string, OptionalFeature>> = {
-  'the design tool': {
-    paths: [
-      'src/optional/design/rules/',
-      'src/optional/design/worker/design-search.ts',
-      'src/optional/design/services/',
-      'src/optional/design/services/',
-      'src/optional/design/screens/tool/',
-      'src/optional/design/screens/review/',
-    ],
-    entry: 'src/optional/design/services/design-entry.ts',
-  },
-  'the lab': {
-    paths: ['src/optional/lab/rules/', 'src/optional/lab/screens/'],
-    entry: 'src/optional/lab/screens/lab-screen.tsx',
-  },
-  'the import of cards': {
-    paths: [
-      'src/optional/card-files/rules/',
-      'src/optional/card-files/worker/import',
-      'src/optional/card-files/worker/package',
-      'src/optional/card-files/services/card-export.ts',
-      'src/optional/card-files/services/card-file-text.ts',
-      'src/optional/card-files/services/card-import.ts',
-      'src/optional/card-files/services/course-note.ts',
-      'src/device/services/cards/import-',
-      'src/optional/card-files/services/source-preview.ts',
-      'src/optional/card-files/screens/',
-    ],
-    entry: 'src/optional/card-files/services/card-export.ts',
-  },
-  sync: {
-    paths: [
-      'src/optional/sync/worker/',
-      'src/optional/sync/worker/sync-worker.ts',
-      'src/optional/sync/services/',
-      'src/optional/sync/screens/',
-      'src/optional/sync/screens/',
-    ],
-    entry: 'src/optional/sync/screens/sync-entry.ts',
-  },
-};
-
-const preactFolders = ['ui', 'services', 'figures', 'features', 'screens', 'app'];
 
 /**
  * The folders that may import each package. The build bundles these packages, so `package.json` lists them under
@@ -237,23 +231,23 @@ export const packageRules: Readonly<Record<string, readonly string[]>> = {
   'preact-render-to-string': ['app'],
   'core-js': ['fallbacks'],
   fflate: ['fallbacks'],
-  idb: ['storage', 'sync'],
-  zod: ['content', 'storage', 'sync', 'authoring'],
-  'jsonc-parser': ['authoring', 'card-files'],
+  idb: ['storage', 'sync/worker'],
+  zod: ['content', 'storage', 'sync/worker', 'authoring'],
+  'jsonc-parser': ['authoring', 'card-files/rules'],
   'ts-fsrs': ['scheduling'],
   'workbox-precaching': ['service-worker'],
-  qr: ['screens'],
-  htmlparser2: ['card-files'],
-  '@sqlite.org/sqlite-wasm': ['workers'],
-  '@zip.js/zip.js': ['workers', 'storage'],
+  qr: ['sync/screens'],
+  htmlparser2: ['card-files/rules'],
+  '@sqlite.org/sqlite-wasm': ['card-files/worker'],
+  '@zip.js/zip.js': ['card-files/worker', 'storage'],
   '@pdf-lib/upng': ['services'],
-  fzstd: ['workers'],
-  pbf: ['workers'],
+  fzstd: ['card-files/worker'],
+  pbf: ['card-files/worker'],
   minisearch: ['text-search'],
   stemmer: ['text-search'],
-  aws4fetch: ['sync'],
+  aws4fetch: ['sync/worker'],
   '@noble/hashes': ['storage'],
-  'markdown-it': ['content', 'card-files'],
+  'markdown-it': ['content', 'card-files/rules'],
   temml: ['features'],
   '@fontsource/stix-two-math': ['features'],
 };
