@@ -13,6 +13,8 @@ test.each([
   ['src/view/ui/controls/button.tsx', 'shell'],
   ['src/view/ui/controls/button.module.css', 'shell'],
   ['src/study/scheduling/session.ts', 'review'],
+  ['src/optional/sync/screens/sync-problem-notice.tsx', 'today'],
+  ['src/optional/sync/services/sync-backoff.ts', undefined],
   ['src/view/ui/controls/dialog.tsx', 'widgets'],
   ['src/app/not-found.tsx', 'notices'],
   ['src/device/storage/event-schema.ts', undefined],

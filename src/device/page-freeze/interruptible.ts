@@ -1,5 +1,5 @@
 /**
- * When the learner navigates away, the browser may freeze the page (see `freeze-events.ts`). Reads and pending saves are
+ * When the learner navigates away, the browser may freeze the page. Reads and pending saves are
  * retried when the page resumes. A deletion or an import mustn't be, because the learner may have changed the log on
  * another page in the meantime.
  */
