@@ -55,7 +55,7 @@ const readsByModule: readonly (readonly [module: string, reads: readonly string[
   ['tests/support/programs.mjs', NOTHING],
   ['tests/support/protocol-runs.ts', ['tests/golden/']],
   ['tests/support/public-questions.ts', ['tests/view/screens/search/questions/']],
-  ['tests/support/sync/', NOTHING],
+  ['tests/optional/sync/support/', NOTHING],
   ['tests/view/ui/contrast.test.ts', ['src/view/ui/styles/']],
 ];
 

@@ -1,7 +1,7 @@
 /** Tests in every engine that progress syncs between two devices in both directions, through the fake GitHub. */
 import { expect } from '@playwright/test';
 import { encodeSyncCode, generateSyncKey } from '#optional/sync/services/sync-code.ts';
-import { startFakeGitHub } from '#tests/support/sync/fake-github.ts';
+import { startFakeGitHub } from '#tests/optional/sync/support/fake-github.ts';
 import { test } from './engine-test.ts';
 import { readStoredLog } from './learner.ts';
 import type { ScreenDriver } from './screen-driver.ts';

@@ -5,7 +5,7 @@
 import type { Page } from '@playwright/test';
 import { MAX_IMPORT_CARDS } from '#optional/card-files/rules/limits.ts';
 import { expect, open, test } from '#tests/e2e/support/app-test.ts';
-import { buildLargeSheet } from '#tests/support/card-files.ts';
+import { buildLargeSheet } from '#tests/optional/card-files/support/card-files.ts';
 import { largestImportTag } from '../e2e/support/release-tags.ts';
 
 const buttonNamed = (page: Page, name: string) => page.getByRole('button', { name, exact: true });

@@ -1,10 +1,10 @@
 /** Runs the contract tests for sync storage against real servers. */
 import { describe } from 'vitest';
-import { startGarage } from '#tests/support/sync/garage.ts';
-import { startGitea } from '#tests/support/sync/gitea.ts';
-import { getServerSkipReason } from '#tests/support/sync/install-servers.ts';
-import { testRemoteContract } from '#tests/support/sync/remote-contract.ts';
-import { startSeaweedFs } from '#tests/support/sync/seaweedfs.ts';
+import { startGarage } from '#tests/optional/sync/support/garage.ts';
+import { startGitea } from '#tests/optional/sync/support/gitea.ts';
+import { getServerSkipReason } from '#tests/optional/sync/support/install-servers.ts';
+import { testRemoteContract } from '#tests/optional/sync/support/remote-contract.ts';
+import { startSeaweedFs } from '#tests/optional/sync/support/seaweedfs.ts';
 
 for (const [name, startServer] of [
   ['garage', startGarage],

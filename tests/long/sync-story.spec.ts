@@ -3,10 +3,10 @@
  * responses and close tabs, and still end up with the same data.
  */
 import type { Page } from '@playwright/test';
-import { startGarage } from '#tests/support/sync/garage.ts';
-import { startGitea } from '#tests/support/sync/gitea.ts';
-import { getServerSkipReason } from '#tests/support/sync/install-servers.ts';
-import { startSeaweedFs } from '#tests/support/sync/seaweedfs.ts';
+import { startGarage } from '#tests/optional/sync/support/garage.ts';
+import { startGitea } from '#tests/optional/sync/support/gitea.ts';
+import { getServerSkipReason } from '#tests/optional/sync/support/install-servers.ts';
+import { startSeaweedFs } from '#tests/optional/sync/support/seaweedfs.ts';
 import { expect, open, test } from '../e2e/support/app-test.ts';
 import { gradeCard, openReview } from '../e2e/support/learner.ts';
 import { dumpDatabase, readStoredRows } from '#tests/e2e/support/database.ts';

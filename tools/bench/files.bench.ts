@@ -1,10 +1,10 @@
 /** Measures how long the app takes to load a learner's files: a spreadsheet, an Anki package and a backup. */
 import type { Page } from '@playwright/test';
 import { DAY_MS } from '#study/scheduling/study-day.ts';
-import { buildAnkiPackage, ANKI_CREATION_DAY } from '#tests/support/anki-packages.ts';
+import { buildAnkiPackage, ANKI_CREATION_DAY } from '#tests/optional/card-files/support/anki-packages.ts';
 import { openApp } from '#tests/support/browser.ts';
 import { distFolder } from '#tests/support/built-site.ts';
-import { buildLargeSheet } from '#tests/support/card-files.ts';
+import { buildLargeSheet } from '#tests/optional/card-files/support/card-files.ts';
 import type { BenchContext } from './bench-run.ts';
 import { measureBulkWrite } from './bulk-write.ts';
 import { formatRoundedNumber, type BenchResult, median, formatBenchMs } from './measure.ts';

@@ -10,7 +10,7 @@ import { ownCardId } from '#content/own-cards/own-card-id.ts';
 import { buildCardSides } from '#content/own-cards/own-card-sides.ts';
 import { type CardText, emptyCardText, listCardVariants } from '#content/own-cards/own-card.ts';
 import { exportCards } from '#optional/card-files/services/card-export.ts';
-import { readGuessedTableCards, readMarkdownText } from '#tests/support/card-files.ts';
+import { readGuessedTableCards, readMarkdownText } from '#tests/optional/card-files/support/card-files.ts';
 import type { BenchContext } from './bench-run.ts';
 import { formatRoundedNumber, type BenchResult, formatBenchMs } from './measure.ts';
 

@@ -3,7 +3,7 @@ import type { Page } from '@playwright/test';
 import { submitSyncAccess, syncStatusRegion } from '#tests/e2e/support/syncing.ts';
 import { waitForRememberedDays, waitForSnapshot, openApp } from '#tests/support/browser.ts';
 import { distFolder } from '#tests/support/built-site.ts';
-import { startFakeGitHub } from '#tests/support/sync/fake-github.ts';
+import { startFakeGitHub } from '#tests/optional/sync/support/fake-github.ts';
 import { type BenchContext, measureInChromium } from './bench-run.ts';
 import { timeDailyStart } from './daily-start.ts';
 import type { BenchResult } from './measure.ts';

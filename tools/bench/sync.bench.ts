@@ -7,7 +7,7 @@ import { MAX_APPENDABLE_FILE_CHARACTERS } from '#optional/sync/worker/sync-limit
 import type { Pairing } from '#optional/sync/worker/pairing.ts';
 import { importSyncKey, seal } from '#optional/sync/worker/sealing.ts';
 import { generateSyncKey } from '#optional/sync/services/sync-code.ts';
-import { type FakeGitHub, startFakeGitHub } from '#tests/support/sync/fake-github.ts';
+import { type FakeGitHub, startFakeGitHub } from '#tests/optional/sync/support/fake-github.ts';
 import { type BenchContext, measureInChromium } from './bench-run.ts';
 import { buildBenchPage } from './build-page.ts';
 import { measureBulkWrite } from './bulk-write.ts';

@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { buildAnkiPackage } from '#tests/support/anki-packages.ts';
+import { buildAnkiPackage } from '#tests/optional/card-files/support/anki-packages.ts';
 import { computeChecksum } from '#base/checksum.ts';
 import { buildWritingEdit, buildTextsWrittenEvents } from '#study/progress/writing/writing-edits.ts';
 import type { ScriptedLearner } from '#tests/support/scripted-learner.ts';

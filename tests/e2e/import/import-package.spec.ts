@@ -4,8 +4,8 @@
  */
 import type { Page } from '@playwright/test';
 import { DAY_MS } from '#study/scheduling/study-day.ts';
-import { buildAnkiPackage, ANKI_CREATION_DAY } from '#tests/support/anki-packages.ts';
-import { buildLargeSheet } from '#tests/support/card-files.ts';
+import { buildAnkiPackage, ANKI_CREATION_DAY } from '#tests/optional/card-files/support/anki-packages.ts';
+import { buildLargeSheet } from '#tests/optional/card-files/support/card-files.ts';
 import { createNoisePng } from '#tests/support/images.ts';
 import { expect, firstMorning, open } from '../support/app-test.ts';
 import { test } from '../support/devices-test.ts';

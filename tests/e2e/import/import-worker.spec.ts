@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { buildLargeSheet } from '#tests/support/card-files.ts';
+import { buildLargeSheet } from '#tests/optional/card-files/support/card-files.ts';
 import { expect, waitForInstall, open, test } from '../support/app-test.ts';
 
 const importSummary = (page: Page) => page.locator('main p:focus');

@@ -1,7 +1,7 @@
 /** Tests sync in a real browser, against the fake GitHub. `tests/long` has the scenarios that use real servers. */
 import { readFileSync } from 'node:fs';
 import type { BrowserContext, Locator, Page } from '@playwright/test';
-import { type FakeGitHub } from '#tests/support/sync/fake-github.ts';
+import { type FakeGitHub } from '#tests/optional/sync/support/fake-github.ts';
 import { expect, waitForInstall, open } from '../support/app-test.ts';
 import { test } from '../support/devices-test.ts';
 import { gradeCard, openReview } from '../support/learner.ts';

@@ -3,7 +3,7 @@ import type { Page } from '@playwright/test';
 import { serve } from '#build/serve.mjs';
 import { encodeSyncCode, generateSyncKey } from '#optional/sync/services/sync-code.ts';
 import { isLastReleaseMissing } from '#tests/support/other-commits.ts';
-import { startFakeGitHub, type FakeGitHub } from '#tests/support/sync/fake-github.ts';
+import { startFakeGitHub, type FakeGitHub } from '#tests/optional/sync/support/fake-github.ts';
 import { test as base } from './app-test.ts';
 import type { SiteBuild } from './builds.ts';
 

@@ -1,6 +1,6 @@
 /** Tests a backlog, where more cards are due than fit in the daily time limit. */
 import { DAY_MS } from '#study/scheduling/study-day.ts';
-import { buildAnkiPackage, ANKI_CREATION_DAY } from '#tests/support/anki-packages.ts';
+import { buildAnkiPackage, ANKI_CREATION_DAY } from '#tests/optional/card-files/support/anki-packages.ts';
 import { expect, firstMorning, open, test } from '../support/app-test.ts';
 import { reviewCounter, gradeCard, openReview } from '../support/learner.ts';
 import { buttonNamed } from '../support/own-cards.ts';

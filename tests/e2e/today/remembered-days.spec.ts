@@ -5,7 +5,7 @@
 import type { Page } from '@playwright/test';
 import { encodeSyncCode, generateSyncKey } from '#optional/sync/services/sync-code.ts';
 import { waitForRememberedDays } from '#tests/support/browser.ts';
-import { startFakeGitHub } from '#tests/support/sync/fake-github.ts';
+import { startFakeGitHub } from '#tests/optional/sync/support/fake-github.ts';
 import { expect, waitForInstall, open, waitForAppStart, test } from '../support/app-test.ts';
 import { gradeCard, currentReviewCard, openReview, reviewAll } from '../support/learner.ts';
 import { captureElementStyles } from '#tests/e2e/support/element-styles.ts';

@@ -5,7 +5,7 @@ import { appendFileSync, cpSync, readdirSync, rmSync, writeFileSync } from 'node
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
 import { serve } from '#build/serve.mjs';
-import { buildAnkiPackage } from '#tests/support/anki-packages.ts';
+import { buildAnkiPackage } from '#tests/optional/card-files/support/anki-packages.ts';
 import { expect, waitForInstall, open, test as base } from '../support/app-test.ts';
 import { thisVersion } from '../support/builds.ts';
 import { buttonNamed } from '../support/own-cards.ts';

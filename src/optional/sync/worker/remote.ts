@@ -1,5 +1,5 @@
 /**
- * A remote is the repository or bucket that a learner syncs with. `tests/support/sync/remote-contract.ts` checks that
+ * A remote is the repository or bucket that a learner syncs with. `tests/optional/sync/support/remote-contract.ts` checks that
  * every kind of remote behaves the same.
  */
 import type { Result } from '#base/result.ts';

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import type { DeckCard } from '#content/compiled.ts';
 import type { LogEvent } from '#study/progress/log/event.ts';
 import { buildReviewLogCsv } from '#device/services/backup/review-log-csv.ts';
-import { exportToTable } from '#tests/support/card-files.ts';
+import { exportToTable } from '#tests/optional/card-files/support/card-files.ts';
 import { replayCardRow, buildNextEvent, buildGradeEvent } from '#tests/support/histories.ts';
 
 /** Noon on 1 March 2026, which is study day 20,513. The due day in these tests, 20,516, is 4 March. */

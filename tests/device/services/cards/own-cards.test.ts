@@ -15,7 +15,7 @@ import { undoImport } from '#optional/card-files/services/card-import.ts';
 import { readCardList } from '#device/services/cards/card-list.ts';
 import { createVersionId } from '#device/services/study/version-id.ts';
 import { readCollection } from '#device/services/study/read-collection.ts';
-import { exportToTable } from '#tests/support/card-files.ts';
+import { exportToTable } from '#tests/optional/card-files/support/card-files.ts';
 import { fakeServices, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { withManyCards } from '#tests/support/many-cards.ts';

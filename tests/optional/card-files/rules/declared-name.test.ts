@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { buildAnkiPackage } from '#tests/support/anki-packages.ts';
-import { readCardFileText } from '#tests/support/card-files.ts';
-import { readPackageBytes } from '#tests/support/read-package.ts';
+import { buildAnkiPackage } from '#tests/optional/card-files/support/anki-packages.ts';
+import { readCardFileText } from '#tests/optional/card-files/support/card-files.ts';
+import { readPackageBytes } from '#tests/optional/card-files/support/read-package.ts';
 import { unwrapValue } from '#tests/support/stores.ts';
 
 const cards = [{ question: 'Owl?', answer: 'Hoots', title: 'A card' }];

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { summariseCardFile } from '#tests/support/card-files.ts';
+import { summariseCardFile } from '#tests/optional/card-files/support/card-files.ts';
 
 const items = [
   { question: 'Lease?', answer: 'A lock' },

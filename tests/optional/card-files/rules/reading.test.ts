@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { readTable } from '#optional/card-files/rules/table/card-table.ts';
 import { listCardVariants } from '#content/own-cards/own-card.ts';
-import { readGuessedTableCards, summariseCardFile } from '#tests/support/card-files.ts';
+import { readGuessedTableCards, summariseCardFile } from '#tests/optional/card-files/support/card-files.ts';
 
 const readCardSummaries = async (fileText: string) =>
   (await readGuessedTableCards(fileText)).cards.map(({ text }) => `${text.prompt} → ${text.answer}`);

@@ -5,7 +5,7 @@ import type { FileCards } from '#optional/card-files/rules/file-card.ts';
 import { escapeCardHtml, renderSideHtml } from '#optional/card-files/rules/export/side-html.ts';
 import { ownCardId } from '#content/own-cards/own-card-id.ts';
 import { buildCardSides } from '#content/own-cards/own-card-sides.ts';
-import { readGuessedTableCards, readMarkdownText } from '#tests/support/card-files.ts';
+import { readGuessedTableCards, readMarkdownText } from '#tests/optional/card-files/support/card-files.ts';
 
 /** Renders each card's answer as HTML, without the `<p>` tags. */
 const renderAnswers = (result: FileCards | null): readonly string[] =>

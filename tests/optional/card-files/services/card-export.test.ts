@@ -9,7 +9,7 @@ import { openImportSource } from '#optional/card-files/services/import-source.ts
 import { buildFileWithImages } from '#device/services/images/image-files.ts';
 import { createImportModel } from '#optional/card-files/screens/import-model.ts';
 import { fakeServices, type FakeServices } from '#tests/support/fake-services.tsx';
-import { stubImportWorker } from '#tests/support/import-worker.ts';
+import { stubImportWorker } from '#tests/optional/card-files/support/import-worker.ts';
 import { importCards, incomingCard, numberedCards, readCardLines } from '#tests/support/own-cards.ts';
 import { unwrapError, unwrapValue } from '#tests/support/stores.ts';
 

@@ -23,11 +23,15 @@ import {
 } from '#optional/card-files/services/import-plan.ts';
 import { createCardGradedEvent, previewGrades } from '#device/services/study/grading.ts';
 import { createVersionId } from '#device/services/study/version-id.ts';
-import { buildAnkiPackage, reversedNoteType, type TestAnkiNote } from '#tests/support/anki-packages.ts';
+import {
+  buildAnkiPackage,
+  reversedNoteType,
+  type TestAnkiNote,
+} from '#tests/optional/card-files/support/anki-packages.ts';
 import { fakeServices, type FakeServices } from '#tests/support/fake-services.tsx';
 import { createMemoryStore } from '#tests/support/memory-store.ts';
 import { readCardLines, editCard, incomingCard } from '#tests/support/own-cards.ts';
-import { readPackageBytes } from '#tests/support/read-package.ts';
+import { readPackageBytes } from '#tests/optional/card-files/support/read-package.ts';
 import { unwrapValue } from '#tests/support/stores.ts';
 import { type ImportContext, planImport } from '#optional/card-files/worker/import/plan-import.ts';
 

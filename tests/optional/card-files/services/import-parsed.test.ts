@@ -4,7 +4,7 @@ import type { IncomingCard } from '#optional/card-files/rules/file-card.ts';
 import { applyImport } from '#optional/card-files/services/card-import.ts';
 import { countCardsByOutcome, findUnpairedKeys, unpairTexts } from '#optional/card-files/services/import-plan.ts';
 import { createVersionId } from '#device/services/study/version-id.ts';
-import { readCardFileText } from '#tests/support/card-files.ts';
+import { readCardFileText } from '#tests/optional/card-files/support/card-files.ts';
 import { fakeServices, type FakeServices } from '#tests/support/fake-services.tsx';
 import { editCard, readCardLines } from '#tests/support/own-cards.ts';
 import { unwrapValue } from '#tests/support/stores.ts';

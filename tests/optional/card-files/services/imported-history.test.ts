@@ -24,12 +24,12 @@ import {
   reversedNoteType,
   type TestAnkiCard,
   type TestAnkiNote,
-} from '#tests/support/anki-packages.ts';
+} from '#tests/optional/card-files/support/anki-packages.ts';
 import { fakeServices, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { withManyCards } from '#tests/support/many-cards.ts';
 import { deleteCard, editCard, importCards, incomingCard } from '#tests/support/own-cards.ts';
-import { packageImportTime, readPackageBytes } from '#tests/support/read-package.ts';
+import { packageImportTime, readPackageBytes } from '#tests/optional/card-files/support/read-package.ts';
 import { unwrapValue } from '#tests/support/stores.ts';
 import { appendTestEvents, appendGrade } from '#tests/support/studying.ts';
 

@@ -22,9 +22,9 @@ import {
   type TestAnkiCard,
   type TestAnkiNote,
   type TestNoteType,
-} from '#tests/support/anki-packages.ts';
+} from '#tests/optional/card-files/support/anki-packages.ts';
 import { createNoisePng, testImage } from '#tests/support/images.ts';
-import { packageImportTime, readPackageBytes } from '#tests/support/read-package.ts';
+import { packageImportTime, readPackageBytes } from '#tests/optional/card-files/support/read-package.ts';
 import { unwrapValue } from '#tests/support/stores.ts';
 
 const today = toStudyDay(packageImportTime);

@@ -14,9 +14,9 @@ import { testImage } from '#tests/support/images.ts';
 import { importCards, incomingCard } from '#tests/support/own-cards.ts';
 import { press } from '#tests/support/press.ts';
 import { unwrapValue } from '#tests/support/stores.ts';
-import { fakeSync } from '#tests/support/sync/fake-sync.ts';
-import { createMemoryRemote } from '#tests/support/sync/memory-remote.ts';
-import { buildSyncKey } from '#tests/support/sync/syncing-device.ts';
+import { fakeSync } from '#tests/optional/sync/support/fake-sync.ts';
+import { createMemoryRemote } from '#tests/optional/sync/support/memory-remote.ts';
+import { buildSyncKey } from '#tests/optional/sync/support/syncing-device.ts';
 
 vi.stubGlobal('isSecureContext', true);
 

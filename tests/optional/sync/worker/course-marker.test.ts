@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import { failed } from '#base/result.ts';
 import { testConnection } from '#optional/sync/worker/test-connection.ts';
 import { unwrapValue } from '#tests/support/stores.ts';
-import { createMemoryRemote } from '#tests/support/sync/memory-remote.ts';
-import { createSyncingDevice } from '#tests/support/sync/syncing-device.ts';
+import { createMemoryRemote } from '#tests/optional/sync/support/memory-remote.ts';
+import { createSyncingDevice } from '#tests/optional/sync/support/syncing-device.ts';
 
 const ferries = { id: 'ferries', title: 'Ferries' };
 const moon = { id: 'moon', title: 'The Moon' };

@@ -10,7 +10,7 @@ import { openRemote } from '#optional/sync/worker/open-remote.ts';
 import type { RemoteAccess } from '#optional/sync/worker/pairing.ts';
 import type { RemoteError } from '#optional/sync/worker/remote.ts';
 import { unwrapError } from '#tests/support/stores.ts';
-import { loopbackNetwork } from '#tests/support/sync/storage-server.ts';
+import { loopbackNetwork } from '#tests/optional/sync/support/storage-server.ts';
 
 type RemoteMethod = 'list' | 'read' | 'write';
 /** For a bucket, `message` starts with the S3 error code and a colon. */

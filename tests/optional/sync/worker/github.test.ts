@@ -6,10 +6,10 @@ import type { RemoteError } from '#optional/sync/worker/remote.ts';
 import { sync } from '#optional/sync/worker/sync.ts';
 import { testImage } from '#tests/support/images.ts';
 import { unwrapError, unwrapValue } from '#tests/support/stores.ts';
-import { type FakeGitHub, type FakeReply, startFakeGitHub } from '#tests/support/sync/fake-github.ts';
-import { testRemoteContract } from '#tests/support/sync/remote-contract.ts';
-import { loopbackNetwork } from '#tests/support/sync/storage-server.ts';
-import { createSyncingDevice } from '#tests/support/sync/syncing-device.ts';
+import { type FakeGitHub, type FakeReply, startFakeGitHub } from '#tests/optional/sync/support/fake-github.ts';
+import { testRemoteContract } from '#tests/optional/sync/support/remote-contract.ts';
+import { loopbackNetwork } from '#tests/optional/sync/support/storage-server.ts';
+import { createSyncingDevice } from '#tests/optional/sync/support/syncing-device.ts';
 
 describe('the Remote contract', () => testRemoteContract(startFakeGitHub));
 

@@ -7,8 +7,8 @@ import type { RemoteError } from '#optional/sync/worker/remote.ts';
 import { syncImages } from '#optional/sync/worker/sync-images.ts';
 import { testImage } from '#tests/support/images.ts';
 import { unwrapError, unwrapValue } from '#tests/support/stores.ts';
-import { createMemoryRemote } from '#tests/support/sync/memory-remote.ts';
-import { MORNING_MS, createSyncingDevice } from '#tests/support/sync/syncing-device.ts';
+import { createMemoryRemote } from '#tests/optional/sync/support/memory-remote.ts';
+import { MORNING_MS, createSyncingDevice } from '#tests/optional/sync/support/syncing-device.ts';
 
 const [firstImage, secondImage] = await Promise.all([testImage(1), testImage(2)]);
 

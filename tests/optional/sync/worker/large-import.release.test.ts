@@ -3,8 +3,8 @@ import { buildWritingEdit, buildTextsWrittenEvents } from '#study/progress/writi
 import { getFieldText } from '#study/progress/writing/writing.ts';
 import { MAX_SYNC_DOWNLOAD_BYTES } from '#optional/sync/worker/sync-limits.ts';
 import { unwrapValue } from '#tests/support/stores.ts';
-import { createMemoryRemote } from '#tests/support/sync/memory-remote.ts';
-import { MORNING_MS, createSyncingDevice } from '#tests/support/sync/syncing-device.ts';
+import { createMemoryRemote } from '#tests/optional/sync/support/memory-remote.ts';
+import { MORNING_MS, createSyncingDevice } from '#tests/optional/sync/support/syncing-device.ts';
 
 const CARD_COUNT = 20_000;
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { chooseSweepSize } from '#tests/support/sweep.ts';
-import { runRandomSyncSchedule } from '#tests/support/sync/schedule.ts';
+import { runRandomSyncSchedule } from '#tests/optional/sync/support/schedule.ts';
 
 /**
  * A schedule here is a seeded random sequence of actions and faults. Set `SYNC_SCHEDULES` to choose how many are run.

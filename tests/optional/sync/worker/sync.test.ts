@@ -7,8 +7,13 @@ import { MAX_SYNC_DOWNLOAD_BYTES, MAX_DECOMPRESSED_FILE_BYTES } from '#optional/
 import { importSyncKey, seal } from '#optional/sync/worker/sealing.ts';
 import { sync } from '#optional/sync/worker/sync.ts';
 import { unwrapError, unwrapValue } from '#tests/support/stores.ts';
-import { createMemoryRemote } from '#tests/support/sync/memory-remote.ts';
-import { buildPastGrades, buildSyncKey, MORNING_MS, createSyncingDevice } from '#tests/support/sync/syncing-device.ts';
+import { createMemoryRemote } from '#tests/optional/sync/support/memory-remote.ts';
+import {
+  buildPastGrades,
+  buildSyncKey,
+  MORNING_MS,
+  createSyncingDevice,
+} from '#tests/optional/sync/support/syncing-device.ts';
 
 /**
  * Sets up two devices that are in sync, after each has recorded one event. `putOther` stores `otherFile`, an encrypted

@@ -14,7 +14,7 @@ import { fakeServices, renderScreen, renderWithServices, type FakeServices } fro
 import { fakeShareSheet, INSTALLED_IPHONE } from '#tests/support/fake-share-sheet.ts';
 import { press } from '#tests/support/press.ts';
 import { unwrapValue } from '#tests/support/stores.ts';
-import { buildSyncKey } from '#tests/support/sync/syncing-device.ts';
+import { buildSyncKey } from '#tests/optional/sync/support/syncing-device.ts';
 import { announce, LiveRegion } from '#view/ui/layout/live-region.tsx';
 
 let services: FakeServices;

@@ -4,7 +4,11 @@ import { ownCardId } from '#content/own-cards/own-card-id.ts';
 import { type CardText, emptyCardText, listPromptVariants } from '#content/own-cards/own-card.ts';
 import { exportCards } from '#optional/card-files/services/card-export.ts';
 import { readFileText } from '#optional/card-files/services/card-file-text.ts';
-import { exportToTable, readCardFileText, readGuessedTableCards } from '#tests/support/card-files.ts';
+import {
+  exportToTable,
+  readCardFileText,
+  readGuessedTableCards,
+} from '#tests/optional/card-files/support/card-files.ts';
 import { replayCardRow, buildNextEvent } from '#tests/support/histories.ts';
 import { unwrapValue } from '#tests/support/stores.ts';
 

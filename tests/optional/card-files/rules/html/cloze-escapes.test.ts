@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { ownCardId } from '#content/own-cards/own-card-id.ts';
 import { buildCardSides } from '#content/own-cards/own-card-sides.ts';
 import { listCardVariants } from '#content/own-cards/own-card.ts';
-import { readGuessedTableCards } from '#tests/support/card-files.ts';
+import { readGuessedTableCards } from '#tests/optional/card-files/support/card-files.ts';
 
 /** Imports a field and returns each card's question twice, with its clozes in brackets: first hidden, then revealed. */
 async function renderQuestions(field: string, fileHeader = '#separator:tab\n#html:true\n') {

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { expandTexMacros } from '#optional/card-files/rules/html/tex-macros.ts';
 import { fillClozes, parseClozes } from '#content/own-cards/clozes.ts';
-import { buildAnkiPackage } from '#tests/support/anki-packages.ts';
-import { readPackageBytes } from '#tests/support/read-package.ts';
+import { buildAnkiPackage } from '#tests/optional/card-files/support/anki-packages.ts';
+import { readPackageBytes } from '#tests/optional/card-files/support/read-package.ts';
 import { unwrapValue } from '#tests/support/stores.ts';
 
 const tex = String.raw;

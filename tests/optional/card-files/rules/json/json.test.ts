@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { MAX_IMPORT_CARDS } from '#optional/card-files/rules/limits.ts';
-import { summariseCardFile } from '#tests/support/card-files.ts';
+import { summariseCardFile } from '#tests/optional/card-files/support/card-files.ts';
 
 test.each([
   '[{"id": 1, "question": "Lease?", "answer": "A lock"}, {"id": 2, "question": "Quorum?", "answer": "Most"}]',

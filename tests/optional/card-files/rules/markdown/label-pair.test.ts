@@ -1,7 +1,7 @@
 /** Tests recognising the labels of a card's sides by their structure, in any language. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { readMarkdownText, summariseCardFile } from '#tests/support/card-files.ts';
+import { readMarkdownText, summariseCardFile } from '#tests/optional/card-files/support/card-files.ts';
 
 const sides = [
   ['Tall tree?', 'Oak'],

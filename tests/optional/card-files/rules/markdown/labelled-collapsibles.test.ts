@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { summariseCardFile } from '#tests/support/card-files.ts';
+import { summariseCardFile } from '#tests/optional/card-files/support/card-files.ts';
 
 /** Builds two `<details>` elements. The second is a copy of the first with "Lease" replaced by "Term". */
 function buildTwoCollapsibles(question: string, answer: string): string {

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { isMarkdown } from '#optional/card-files/rules/markdown/is-markdown.ts';
 import { readMarkdownCards } from '#optional/card-files/rules/markdown/markdown-cards.ts';
 import { markdownStyles } from '#optional/card-files/rules/markdown/card-styles.ts';
-import { readMarkdownText } from '#tests/support/card-files.ts';
+import { readMarkdownText } from '#tests/optional/card-files/support/card-files.ts';
 
 const IMAGE_ID = 'a'.repeat(32);
 /** Reads Markdown notes in which the only images that can be found are those whose names end in `here.png`. */

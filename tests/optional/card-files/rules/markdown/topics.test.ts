@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { readMarkdownText } from '#tests/support/card-files.ts';
+import { readMarkdownText } from '#tests/optional/card-files/support/card-files.ts';
 
 const readTags = async (text: string) => (await readMarkdownText(text))?.cards.map((card) => card.text.tags.join());
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { readCardFileText, summariseCardFile } from '#tests/support/card-files.ts';
+import { readCardFileText, summariseCardFile } from '#tests/optional/card-files/support/card-files.ts';
 import { unwrapValue } from '#tests/support/stores.ts';
 
 const options = ['Follower', 'Leader', 'Client'];

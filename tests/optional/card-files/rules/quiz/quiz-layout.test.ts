@@ -1,7 +1,7 @@
 /** Tests recognising a quiz by its structure, in languages whose column names we don't know. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { readCardFileText, summariseCardFile } from '#tests/support/card-files.ts';
+import { readCardFileText, summariseCardFile } from '#tests/optional/card-files/support/card-files.ts';
 import { unwrapValue } from '#tests/support/stores.ts';
 
 const questions = [

@@ -1,7 +1,12 @@
 import { describe, expect, test } from 'vitest';
-import { buildAnkiPackage, basicNoteType, clozeNoteType, reversedNoteType } from '#tests/support/anki-packages.ts';
-import { readCardFileText, summariseCardFile } from '#tests/support/card-files.ts';
-import { readPackageBytes } from '#tests/support/read-package.ts';
+import {
+  buildAnkiPackage,
+  basicNoteType,
+  clozeNoteType,
+  reversedNoteType,
+} from '#tests/optional/card-files/support/anki-packages.ts';
+import { readCardFileText, summariseCardFile } from '#tests/optional/card-files/support/card-files.ts';
+import { readPackageBytes } from '#tests/optional/card-files/support/read-package.ts';
 import { unwrapValue } from '#tests/support/stores.ts';
 
 const collapsible = (summary: string, content: string): string =>

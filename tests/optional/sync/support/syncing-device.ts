@@ -11,9 +11,9 @@ import { importSyncKey } from '#optional/sync/worker/sealing.ts';
 import type { SyncDependencies } from '#optional/sync/worker/sync-types.ts';
 import { sync } from '#optional/sync/worker/sync.ts';
 import { openSyncedLog } from '#optional/sync/worker/synced-log.ts';
-import { buildGradeEvent } from '../histories.ts';
-import { createMemoryImageStore } from '../images.ts';
-import { openTestStore, fakeDatabaseDependencies, unwrapValue } from '../stores.ts';
+import { buildGradeEvent } from '#tests/support/histories.ts';
+import { createMemoryImageStore } from '#tests/support/images.ts';
+import { openTestStore, fakeDatabaseDependencies, unwrapValue } from '#tests/support/stores.ts';
 
 export const buildSyncKey = (byte: number): string => toBase64(new Uint8Array(32).fill(byte));
 

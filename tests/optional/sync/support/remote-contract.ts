@@ -10,8 +10,8 @@ import type { RemoteAccess } from '#optional/sync/worker/pairing.ts';
 import type { Remote, RemoteFile } from '#optional/sync/worker/remote.ts';
 import { importSyncKey } from '#optional/sync/worker/sealing.ts';
 import { testConnection } from '#optional/sync/worker/test-connection.ts';
-import { testImage } from '../images.ts';
-import { unwrapError, unwrapValue } from '../stores.ts';
+import { testImage } from '#tests/support/images.ts';
+import { unwrapError, unwrapValue } from '#tests/support/stores.ts';
 import { loopbackNetwork, type StorageServer } from './storage-server.ts';
 import { buildPastGrades, buildSyncKey, type SyncingDevice, createSyncingDevice } from './syncing-device.ts';
 

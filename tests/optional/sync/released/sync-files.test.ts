@@ -14,10 +14,10 @@ import { openSyncedLog } from '#optional/sync/worker/synced-log.ts';
 import { testConnection } from '#optional/sync/worker/test-connection.ts';
 import { getPinnedFiles } from '#tests/support/pinned-course.ts';
 import { fakeDatabaseDependencies, resetIndexedDb, unwrapValue } from '#tests/support/stores.ts';
-import { createMemoryRemote } from '#tests/support/sync/memory-remote.ts';
-import { createSyncingDevice, MORNING_MS } from '#tests/support/sync/syncing-device.ts';
-import { linesOf, releasesWithSync, sample } from './samples.ts';
-import { listDumpEvents, listDumpRecords, readStorageDump, restoreStorageDump } from './storage-dump.ts';
+import { createMemoryRemote } from '#tests/optional/sync/support/memory-remote.ts';
+import { createSyncingDevice, MORNING_MS } from '#tests/optional/sync/support/syncing-device.ts';
+import { linesOf, releasesWithSync, sample } from '#tests/released/samples.ts';
+import { listDumpEvents, listDumpRecords, readStorageDump, restoreStorageDump } from '#tests/released/storage-dump.ts';
 
 const { ids: contentIds } = getPinnedFiles().get('stored-ids') as { ids: string[] };
 

@@ -15,8 +15,8 @@ import { allSubjectKinds } from '#device/storage/subject-kinds.ts';
 import type { RemoteError } from '#optional/sync/worker/remote.ts';
 import type { SyncDependencies } from '#optional/sync/worker/sync-types.ts';
 import { sync } from '#optional/sync/worker/sync.ts';
-import { buildGradeEvent } from '../histories.ts';
-import { resetIndexedDb, unwrapValue } from '../stores.ts';
+import { buildGradeEvent } from '#tests/support/histories.ts';
+import { resetIndexedDb, unwrapValue } from '#tests/support/stores.ts';
 import { type MemoryRemote, createMemoryRemote } from './memory-remote.ts';
 import { MORNING_MS, type SyncingDevice, createSyncingDevice } from './syncing-device.ts';
 

@@ -8,13 +8,13 @@ import { readCardList } from '#device/services/cards/card-list.ts';
 import { countCardsByOutcome, findUnpairedKeys } from '#optional/card-files/services/import-plan.ts';
 import { separateFusedCards } from '#device/services/cards/separate-fused-cards.ts';
 import { planImport } from '#optional/card-files/worker/import/plan-import.ts';
-import { readCardFileText } from '#tests/support/card-files.ts';
+import { readCardFileText } from '#tests/optional/card-files/support/card-files.ts';
 import { fakeServices, type FakeServices } from '#tests/support/fake-services.tsx';
 import { createMemoryStore } from '#tests/support/memory-store.ts';
 import { editCard, importCards, readCardLines } from '#tests/support/own-cards.ts';
-import { readPackageBytes } from '#tests/support/read-package.ts';
+import { readPackageBytes } from '#tests/optional/card-files/support/read-package.ts';
 import { unwrapValue } from '#tests/support/stores.ts';
-import { linesOf, sample } from './samples.ts';
+import { linesOf, sample } from '#tests/released/samples.ts';
 
 interface CardFile {
   readonly name: string;
