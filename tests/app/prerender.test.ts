@@ -14,7 +14,7 @@ test('every path has a page with one h1, no style attribute and no personal data
     expect(html, path).not.toContain('style=');
     expect(html, path).not.toMatch(/\btomorrow\b|\bin \d+ days\b|\d cards? ·|Continue|Done for today/);
     expect(title).toContain('Quorum');
-    expect(chunks[0]).toMatch(/^src\/view\/screens\//);
+    expect(chunks[0]).toMatch(/^src\/(view|optional\/[^/]+)\/screens\//);
   }
 });
 
