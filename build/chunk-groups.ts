@@ -79,9 +79,7 @@ export const chunkRules: Readonly<Record<string, ChunkRule>> = {
 
   // Otherwise, each small module would be a file of a few hundred bytes, with its own entry in the precache list.
   'storage-parts': { smallIn: ['src/device/page-freeze', 'src/device/storage'] },
-  'service-parts': {
-    smallIn: ['src/device/services'],
-  },
+  'service-parts': { smallIn: ['src/device/services'] },
   'figure-parts': { smallIn: ['src/view/ui', 'src/view/figures'] },
   'feature-parts': { smallIn: ['src/view/features'] },
   notices: { smallIn: ['src/app'] },
