@@ -1,5 +1,5 @@
-import { onFreeze, waitForPageResume } from '#device/storage/frozen-page.ts';
-import { isInterrupted } from '#device/storage/interruptible.ts';
+import { onFreeze, waitForPageResume } from '#device/page-freeze/freeze-events.ts';
+import { isInterrupted } from '#device/page-freeze/interruptible.ts';
 
 /**
  * Wraps a call to a worker that opens a database. If the page is frozen, the worker would freeze too while holding its

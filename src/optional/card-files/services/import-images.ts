@@ -8,12 +8,10 @@ import type { CardImage } from '#device/storage/image-file.ts';
 import type { ImageError, ImageStore } from '#device/storage/image-store.ts';
 import type { Services } from '#device/services/services.ts';
 import { readNamedImage, readNamedImages, type NamedImage, type ReadMediaFile } from '#device/storage/named-images.ts';
-import type { ImportPlan } from './import-plan.ts';
+import type { ImportPlan } from '#optional/card-files/worker/import/plan-import.ts';
 import type { ImportSource } from './import-source.ts';
 import { startPackageWorker } from './import-workers.ts';
 import type { SourcePreviewError } from './source-preview.ts';
-
-export type { NamedImage };
 
 /**
  * An export names each image after its original's ID, but contains a copy without metadata. If this device has the

@@ -14,11 +14,8 @@ import {
   type PreviewReport,
 } from '#optional/card-files/worker/import/worker-replies.ts';
 import type { PackageError } from '#optional/card-files/worker/package/archive.ts';
-import type { PackageDeck } from '#optional/card-files/worker/package/read-package.ts';
 import type { ImportSource } from './import-source.ts';
 import { type ImportWorkerError, startPackageWorker, startTextWorker } from './import-workers.ts';
-
-export type { CardsPreview, PackageDeck, TableGuesses };
 
 export interface SourceChoices extends TextChoices, PlanChoices {
   /** The names of the decks in an Anki package that the learner has excluded. */

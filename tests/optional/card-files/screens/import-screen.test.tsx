@@ -4,7 +4,7 @@ import { failed } from '#base/result.ts';
 import { importScreen } from '#optional/card-files/screens/import-screen.tsx';
 import { toNamedImportDecks } from '#view/screens/cards/named-decks.ts';
 import { readCardList } from '#device/services/cards/card-list.ts';
-import { exportToTable } from '#tests/support/card-files.ts';
+import { exportToTable } from '#tests/optional/card-files/support/card-files.ts';
 import { type FakeServices, fakeServices, renderScreen } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { createTextTasks } from '#optional/card-files/worker/import/text-requests.ts';

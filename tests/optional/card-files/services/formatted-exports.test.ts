@@ -17,7 +17,7 @@ import { readCardList } from '#device/services/cards/card-list.ts';
 import { openImportSource } from '#optional/card-files/services/import-source.ts';
 import { buildFileWithImages } from '#device/services/images/image-files.ts';
 import { createImportModel } from '#optional/card-files/screens/import-model.ts';
-import { exportToTable } from '#tests/support/card-files.ts';
+import { exportToTable } from '#tests/optional/card-files/support/card-files.ts';
 import { fakeServices } from '#tests/support/fake-services.tsx';
 import { createTextTasks } from '#optional/card-files/worker/import/text-requests.ts';
 import { stubWorker } from '#tests/support/stub-worker.ts';
