@@ -5,7 +5,7 @@ import { createHarmFinder } from '#optional/design/rules/harm-finder.ts';
 import { countFindingFaults } from '#optional/design/rules/risks.ts';
 import { expectDesignProperties } from '#tests/optional/design/rules/properties.ts';
 import { allDesignModels, listOfferedSettings } from '#tests/optional/design/rules/configs.ts';
-import { sampleCases, chooseSweepSize } from '../support/sweep.ts';
+import { sampleCases, chooseSweepSize } from '#tests/support/sweep.ts';
 
 interface HarmFinderModule {
   readonly createHarmFinder: typeof createHarmFinder;
