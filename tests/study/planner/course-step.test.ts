@@ -74,7 +74,7 @@ describe('the course task', () => {
     expect([await readTaskKinds(), (await readOffers())[0]]).toEqual([['courseDone'], '/check/5.2/']);
     learner.wait(1);
     // Seven questions are left, at two a minute, rounded up.
-    expect((await readPlan()).open.at(-1)).toMatchObject({ step: { open: { module: '5.2' } }, minutes: 4 });
+    expect((await readPlan()).open.at(-1)).toMatchObject({ step: { openAttempt: { module: '5.2' } }, minutes: 4 });
   });
 
   test('offers nothing for the check of a module that no longer exists', async () => {
@@ -92,7 +92,7 @@ describe('the course task', () => {
     await learner.check('5.1', 6);
     learner.wait(-days);
     await learner.check('5.1', 3, 3);
-    expect((await learner.day()).offers[0]).toMatchObject({ step: { open: { result: null } } });
+    expect((await learner.day()).offers[0]).toMatchObject({ step: { openAttempt: { result: null } } });
   });
 
   test('is the closing section once the other sections are done, before any check', async () => {

@@ -6,8 +6,8 @@ import { restartIfFrozen } from '#device/services/restart-if-frozen.ts';
 import type { Services } from '#device/services/services.ts';
 import { createVersionId } from '#device/services/study/version-id.ts';
 import type { NamedImage } from '#device/storage/named-images.ts';
-import type { CardsPreview, PlanChoices, PreviewResult } from '#optional/card-files/worker/import/cards-preview.ts';
-import type { TableGuesses, TextChoices, TextImportError } from '#optional/card-files/worker/import/text-cards.ts';
+import type { PlanChoices, PreviewResult } from '#optional/card-files/worker/import/cards-preview.ts';
+import type { TextChoices, TextImportError } from '#optional/card-files/worker/import/text-cards.ts';
 import {
   mergePreviewChunks,
   type PreviewChunk,
