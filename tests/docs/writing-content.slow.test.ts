@@ -8,10 +8,10 @@ import { findCodeBlocks } from './code-blocks.ts';
 
 const root = resolve(import.meta.dirname, '../..');
 
-test('the README’s card passes the content check in the file that the README names', () => {
-  const readme = readFileSync(join(root, 'README.md'), 'utf8');
-  const card = findCodeBlocks(readme).find(({ language }) => language === 'json')!;
-  const path = /`(content\/\S+\/cards\/\S+\.json)`/.exec(readme)![1];
+test('the guide’s first card passes the content check in the file that the guide names', () => {
+  const guide = readFileSync(join(root, 'docs/writing-content.md'), 'utf8');
+  const card = findCodeBlocks(guide).find(({ language }) => language === 'json')!;
+  const path = /`(content\/\S+\/cards\/\S+\.json)`/.exec(guide)![1];
   // A reader may already have pasted the card into the course.
   const files = readContent(root).map((file) =>
     file.path === path && !file.text.includes('"what-a-failover-is"')
