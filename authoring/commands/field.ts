@@ -11,7 +11,8 @@ import { findMissingPackages } from '../real-servers/systems.ts';
  * 3. Runs the sections' code blocks. `--blocks` runs only this stage.
  *
  * Pass IDs to test only those runs and lists, which skips stage 3. With `--blocks`, the IDs select blocks instead.
- * `--write` saves the results. This file only prepares the environment, and `real-servers/record-runs.ts` runs the stages.
+ * `--write` saves the results. This file only prepares the environment, and `real-servers/record-runs.ts` runs the
+ * stages.
  */
 export function main(root: string): number {
   const args = process.argv.slice(3);

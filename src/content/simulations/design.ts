@@ -1,6 +1,7 @@
 /**
  * The schema for a design model's prose. Its settings, questions and behaviour are code, in
- * `src/optional/design/rules/models`. Each question asks whether faults can cause a particular *harm*, such as lost data.
+ * `src/optional/design/rules/models`. Each question asks whether faults can cause a particular *harm*, such as lost
+ * data.
  */
 import * as z from 'zod';
 import { drawing } from '#content/figures/drawing.ts';

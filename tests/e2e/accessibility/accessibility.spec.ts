@@ -1,6 +1,6 @@
 /**
- * The text size and theme settings. `tests/long/accessibility.walk.spec.ts` checks every screen with a screen reader and
- * with large text.
+ * The text size and theme settings. `tests/long/accessibility.walk.spec.ts` checks every screen with a screen reader
+ * and with large text.
  */
 import { expect, open, test } from '../support/app-test.ts';
 import { readStoredRow } from '#tests/e2e/support/database.ts';

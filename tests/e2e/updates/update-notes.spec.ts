@@ -1,4 +1,7 @@
-/** Tests the note on Today that explains an update. `tests/e2e/last-release/update.release.spec.ts` covers it with a real update. */
+/**
+ * Tests the note on Today that explains an update. `tests/e2e/last-release/update.release.spec.ts` covers it with a
+ * real update.
+ */
 import type { Locator, Page } from '@playwright/test';
 import { expect, open } from '../support/app-test.ts';
 import { test } from '../support/devices-test.ts';

@@ -7,7 +7,9 @@ import { announce } from '#view/ui/layout/live-region.tsx';
 import { Notice } from '#view/ui/layout/notice.tsx';
 import { useSync } from './use-sync.ts';
 
-/** Tells the learner on Today that sync needs their help. It's on the path to the first card, so keep its imports small. */
+/**
+ * Tells the learner on Today that sync needs their help. It's on the path to the first card, so keep its imports small.
+ */
 export function SyncProblemNotice({ rowClass }: { readonly rowClass: string | undefined }) {
   // Until the sync service has loaded, use the status that it last stored.
   const status = useSync()?.state.value ?? parseSyncStatus(readWebStorage('localStorage', 'syncStatus'));

@@ -1,6 +1,6 @@
 /**
- * A remote is the repository or bucket that a learner syncs with. `tests/optional/sync/support/remote-contract.ts` checks that
- * every kind of remote behaves the same.
+ * A remote is the repository or bucket that a learner syncs with. `tests/optional/sync/support/remote-contract.ts`
+ * checks that every kind of remote behaves the same.
  */
 import type { Result } from '#base/result.ts';
 import type { Bytes } from '#device/storage/base64.ts';
