@@ -30,7 +30,7 @@ test('a suite installs the packages, runs all its steps although one fails, and 
 test.each([
   ['quick types lint', ['quick:types', 'quick:lint']],
   ['quick tooling', ['long:source-of-features-and-tooling']],
-  ['quick source', ['quick:source', 'long:source-of-features-and-tooling']],
+  ['quick source', ['quick:source-and-site', 'long:source-of-features-and-tooling']],
   ['quick changed source', ['changed:source']],
   ['release walks', ['release:walks', 'release:webkit-walks']],
   ['release proofs', ['release:proofs']],

@@ -20,7 +20,7 @@ const projects: Project<EngineOptions>[] = [
 export default defineConfig<EngineOptions>({
   ...sharedConfig,
   projects: projects.map(withOwnOutput),
-  // Run one test at a time, because each browser starts several processes.
-  workers: 1,
+  // Each browser starts several processes, so a small machine can only handle two.
+  workers: 2,
   expect: { ...sharedConfig.expect, toPass: { timeout: 60_000 } },
 });
