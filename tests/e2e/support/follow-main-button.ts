@@ -19,7 +19,7 @@ export const FAILED_CHECK_PATH = '/check/5.1/';
 const MAX_PRESSES_PER_PAGE = 150;
 
 /** Everything that the learner has come across, with each list in the order it was seen. */
-type Journey = Record<'pages' | 'puzzles' | 'questions' | 'concepts', string[]>;
+type Journey = Record<'pages' | 'practice' | 'puzzles' | 'questions' | 'concepts', string[]>;
 
 export const mainButton = (page: Page): Locator => page.locator(MAIN_BUTTON_SELECTOR);
 const getPath = (page: Page): string => new URL(page.url()).pathname;
@@ -92,9 +92,17 @@ async function takeCheck(page: Page, module: string, mistakeCount: number): Prom
 const advanceOneMinute = async (page: Page): Promise<void> =>
   page.clock.setFixedTime((await page.evaluate(() => Date.now())) + 60_000);
 
+/** The main button can't solve a puzzle, so this learner puts all practice off, which has to end the day. */
+async function putOffPractice(page: Page, journey: Journey): Promise<void> {
+  journey.practice.push(getPath(page));
+  await open(page, '');
+  await page.getByRole('button', { name: 'Not today' }).click();
+  await expect(page.getByRole('heading', { name: 'Done for today' })).toBeVisible();
+}
+
 /**
  * Starts from Today and follows the main button until it ends the day. A day has at most one review and one section or
- * check.
+ * check, and then one quiz or puzzle.
  */
 export async function studyForADay(page: Page, journey: Journey): Promise<void> {
   const tasks: string[] = [];
@@ -103,6 +111,7 @@ export async function studyForADay(page: Page, journey: Journey): Promise<void> 
     await followMainButton(page);
     const [, kind, module = ''] = getPath(page).split('/');
     if (kind === '') return expect(page.getByRole('heading', { name: 'Done for today' })).toBeVisible();
+    if (kind === 'quiz' || kind === 'puzzles') return putOffPractice(page, journey);
     const task = kind === 'review' ? 'review' : 'course';
     expect(tasks, `the main button leads past the plan, to ${getPath(page)}`).not.toContain(task);
     tasks.push(task);
@@ -118,7 +127,7 @@ export async function studyForADay(page: Page, journey: Journey): Promise<void> 
 }
 
 export async function studyFirstDay(page: Page): Promise<Journey> {
-  const journey: Journey = { pages: [], puzzles: [], questions: [], concepts: [] };
+  const journey: Journey = { pages: [], practice: [], puzzles: [], questions: [], concepts: [] };
   await fixCheckSeed(page.context());
   await open(page, '');
   await page.evaluate(() => dispatchEvent(new Event('beforeinstallprompt')));
