@@ -12,12 +12,14 @@ const protocolsFolder = 'tests/simulation/protocols';
 const siteFolder = 'tests/site';
 
 const restFiles = [...optionalFolders, ...toolingFolders].map((folder) => `${folder}/**/*.test.*`);
+const guideFiles = 'tests/docs/*.release.test.ts';
 const suffixedFiles = '**/*.{isolated,slow,proof,release}.test.*';
 
 const HALF_AN_HOUR_MS = 1_800_000;
 const fromRoot = (path: string): string => normalizePath(join(import.meta.dirname, path));
 
 const ownProcess: TestOptions = { setupFiles: 'tests/support/every-test.ts' };
+const releaseOptions: TestOptions = { ...ownProcess, testTimeout: HALF_AN_HOUR_MS };
 /** Most files share a process, because starting one for each file takes longer than most tests do. */
 const sharedProcess: TestOptions = {
   isolate: false,
@@ -76,7 +78,8 @@ export default defineConfig(({ mode }) => ({
         testTimeout: HALF_AN_HOUR_MS,
         env: { SAMPLED_PROOFS: mode === 'sample' ? '1' : '' },
       }),
-      ...defineProjects('release', ['tests/**/*.release.test.*'], [], { ...ownProcess, testTimeout: HALF_AN_HOUR_MS }),
+      ...defineProjects('release', ['tests/**/*.release.test.*'], [guideFiles], releaseOptions),
+      { extends: true, test: { ...releaseOptions, name: 'guides', include: [guideFiles] } },
       {
         extends: true,
         // These tests measure what a learner downloads. The site is built first if it's missing or stale.
