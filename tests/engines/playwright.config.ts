@@ -20,7 +20,7 @@ const projects: Project<EngineOptions>[] = [
 export default defineConfig<EngineOptions>({
   ...sharedConfig,
   projects: projects.map(withOwnOutput),
-  // Each browser starts several processes, so a small machine can only handle two.
-  workers: 2,
+  // The first test in an engine may have to install it, and apt-get can't run twice at once.
+  workers: 1,
   expect: { ...sharedConfig.expect, toPass: { timeout: 60_000 } },
 });
