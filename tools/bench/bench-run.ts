@@ -61,13 +61,3 @@ export async function* measureInChromium(
     await Promise.all([browser.close(), close()]);
   }
 }
-
-/** Calls `run` several times in sequence, so that the runs don't slow each other down. */
-export async function repeatSequentially<Value>(
-  count: number,
-  run: (index: number) => Promise<Value>,
-): Promise<readonly Value[]> {
-  const results: Value[] = [];
-  for (let index = 0; index < count; index++) results.push(await run(index));
-  return results;
-}

@@ -7,6 +7,7 @@ import { benchGrading } from './grading.bench.ts';
 import { benchLearners } from './learners.bench.ts';
 import { benchOwnCards } from './own-cards.bench.ts';
 import { benchPages } from './pages.bench.ts';
+import { benchPractice } from './practice.bench.ts';
 import { benchProofs } from './proofs.bench.ts';
 import { benchQueue } from './queue.bench.ts';
 import { benchLongLog, benchRelaunch } from './relaunch.bench.ts';
@@ -26,6 +27,7 @@ export const allBenchmarks: Readonly<Record<string, Benchmark>> = {
   pages: benchPages,
   relaunch: benchRelaunch,
   'long-log': benchLongLog,
+  practice: benchPractice,
   update: benchUpdate,
   grading: benchGrading,
   table: benchBoard,

@@ -6,53 +6,72 @@ import { mkdtempSync } from 'node:fs';
 import { join } from 'node:path';
 import { chromium, type Page } from '@playwright/test';
 import { assert } from '#base/assert.ts';
-import { type BenchContext, getBenchLaunchOptions, withServedFolder, repeatSequentially } from './bench-run.ts';
+import { type BenchContext, getBenchLaunchOptions, withServedFolder } from './bench-run.ts';
 import type { BenchResult } from './measure.ts';
 import { measureCpuMs } from './cpu-time.ts';
 import { phonePageOptions, CPU_SLOWDOWN_FACTOR } from './throttle.ts';
-import { buildComparisonRows } from './turns.ts';
+import { buildComparisonRows, measureInTurns } from './turns.ts';
+import type { BenchSite } from './versions.ts';
 
 const BASELINE_NAME = 'bare writing';
+/** The highest acceptable ratio to the baseline. */
+const MAX_BASELINE_RATIO = 1.5;
+const MAX_TURNS = 7;
 
-/**
- * Runs `work` and then the baseline in a new browser profile for each run, and returns rows that compare their CPU
- * times. `work` must fill the empty `quorum` database, and resolve with the CPU time in ms of the part that's being
- * measured.
- */
+/** Each time is CPU time in ms. */
+interface BulkWriteTimes {
+  readonly writeMs: number;
+  /** The time of a preview that comes before the write, if there is one. */
+  readonly previewMs?: number;
+}
+
+/** Must fill the empty `quorum` database. */
+type BulkWrite = (page: Page, url: string) => Promise<BulkWriteTimes>;
+
+/** Runs `work` on each site in turns, and returns rows that compare the first site with the others and the baseline. */
 export async function measureBulkWrite(
   { tempFolder, effort }: BenchContext,
-  siteFolder: string,
+  sites: readonly BenchSite[],
   what: string,
-  work: (page: Page, url: string) => Promise<number>,
+  work: BulkWrite,
 ): Promise<readonly BenchResult[]> {
-  const turns = await withServedFolder(siteFolder, (url) =>
-    repeatSequentially(effort.runs, async () => {
-      // An incognito context would keep the databases in memory, and a service worker would download files during the
-      // measurement.
-      const options = { ...(await getBenchLaunchOptions()), ...phonePageOptions, serviceWorkers: 'block' } as const;
-      const context = await chromium.launchPersistentContext(mkdtempSync(join(tempFolder, 'bulk-')), options);
-      try {
-        const page = context.pages()[0] ?? (await context.newPage());
-        page.setDefaultTimeout(240_000);
-        const appMs = await work(page, url);
-        // Leave the app, so that its background work doesn't run while the baseline is timed.
-        await page.goto(`${url}version.json`);
-        const baseline = await page.evaluateHandle(prepareBaselineWrite);
-        assert(await baseline.evaluate(({ records }) => records > 0), 'the work has written something');
-        return { appMs, bareMs: await measureCpuMs(page, () => baseline.evaluate(({ write }) => write())) };
-      } finally {
-        await context.close();
-      }
-    }),
+  const series = await measureInTurns(sites, Math.min(effort.loads, MAX_TURNS), ({ root }) =>
+    withServedFolder(root, (url) => measureInNewProfile(tempFolder, url, work)),
   );
-  const series = [
-    { name: what, results: turns.map(({ appMs }) => appMs) },
-    { name: BASELINE_NAME, results: turns.map(({ bareMs }) => bareMs) },
-  ];
-  // The goal is to take at most 1.5 times as long as the baseline.
-  return buildComparisonRows(`${what}, processor time × 4`, series, (ms) => CPU_SLOWDOWN_FACTOR * ms, {
-    [BASELINE_NAME]: 1.5,
-  });
+  const ownResults = series[0]?.results ?? [];
+  const baseline = { name: BASELINE_NAME, results: ownResults.map(({ bareMs }) => ({ writeMs: bareMs })) };
+  const writeRows = buildComparisonRows(
+    `${what}, processor time × 4`,
+    [...series, baseline],
+    ({ writeMs }) => CPU_SLOWDOWN_FACTOR * writeMs,
+    { [BASELINE_NAME]: MAX_BASELINE_RATIO },
+  );
+  if (ownResults[0]?.previewMs === undefined) return writeRows;
+  const getPreviewMs = ({ previewMs = Number.NaN }: BulkWriteTimes): number => CPU_SLOWDOWN_FACTOR * previewMs;
+  return [...writeRows, ...buildComparisonRows('its preview, which writes nothing', series, getPreviewMs)];
+}
+
+async function measureInNewProfile(
+  tempFolder: string,
+  url: string,
+  work: BulkWrite,
+): Promise<BulkWriteTimes & { readonly bareMs: number }> {
+  // An incognito context would keep the databases in memory, and a service worker would download files during the
+  // measurement.
+  const options = { ...(await getBenchLaunchOptions()), ...phonePageOptions, serviceWorkers: 'block' } as const;
+  const context = await chromium.launchPersistentContext(mkdtempSync(join(tempFolder, 'bulk-')), options);
+  try {
+    const page = context.pages()[0] ?? (await context.newPage());
+    page.setDefaultTimeout(240_000);
+    const times = await work(page, url);
+    // Leave the app, so that its background work doesn't run while the baseline is timed.
+    await page.goto(`${url}version.json`);
+    const baseline = await page.evaluateHandle(prepareBaselineWrite);
+    assert(await baseline.evaluate(({ records }) => records > 0), 'the work has written something');
+    return { ...times, bareMs: await measureCpuMs(page, () => baseline.evaluate(({ write }) => write())) };
+  } finally {
+    await context.close();
+  }
 }
 
 /**

@@ -3,17 +3,16 @@ import type { Page } from '@playwright/test';
 import { DAY_MS } from '#study/scheduling/study-day.ts';
 import { buildAnkiPackage, ANKI_CREATION_DAY } from '#tests/optional/card-files/support/anki-packages.ts';
 import { openApp } from '#tests/support/browser.ts';
-import { distFolder } from '#tests/support/built-site.ts';
 import { buildLargeSheet } from '#tests/optional/card-files/support/card-files.ts';
 import type { BenchContext } from './bench-run.ts';
 import { measureBulkWrite } from './bulk-write.ts';
-import { formatRoundedNumber, type BenchResult, median, formatBenchMs } from './measure.ts';
+import { formatRoundedNumber, type BenchResult } from './measure.ts';
 import { measureCpuMs } from './cpu-time.ts';
-import { CPU_SLOWDOWN_FACTOR } from './throttle.ts';
+import { prepareBenchSites } from './versions.ts';
 import { OWN_CARD_COUNT, createYearLearnerBackup } from './year-learner.ts';
 
 /** Measures importing a CSV file. */
-export function benchImport(context: BenchContext): AsyncIterable<BenchResult> {
+export function benchImport(context: BenchContext): Promise<readonly BenchResult[]> {
   const cardCount = OWN_CARD_COUNT * context.effort.scale;
   return measureImport(
     context,
@@ -27,7 +26,7 @@ export function benchImport(context: BenchContext): AsyncIterable<BenchResult> {
  * Measures importing an Anki package. The cards' due dates are spread over 365 days, of which 36 are in the past, so
  * about a tenth of the cards are overdue.
  */
-export function benchPackages(context: BenchContext): AsyncIterable<BenchResult> {
+export function benchPackages(context: BenchContext): Promise<readonly BenchResult[]> {
   const ankiToday = Math.floor(Date.now() / DAY_MS) - ANKI_CREATION_DAY;
   const notes = Array.from({ length: OWN_CARD_COUNT * context.effort.scale }, (_, index) => ({
     fields: [
@@ -42,35 +41,29 @@ export function benchPackages(context: BenchContext): AsyncIterable<BenchResult>
   return measureImport(context, label, 'team.colpkg', buildAnkiPackage(notes, 3, {}));
 }
 
-async function* measureImport(
+function measureImport(
   context: BenchContext,
   label: string,
   fileName: string,
   buffer: Buffer,
-): AsyncIterable<BenchResult> {
-  const previewTimes: number[] = [];
-  yield* await measureBulkWrite(context, distFolder, `${label}: saving`, async (page, url) => {
+): Promise<readonly BenchResult[]> {
+  return measureBulkWrite(context, prepareBenchSites(context), `${label}: saving`, async (page, url) => {
     await openApp(page, `${url}cards/import/`);
     await page.getByRole('button', { name: 'Choose a file', disabled: false }).waitFor();
-    previewTimes.push(await measureCpuMsUntilText(page, 'Found', () => chooseFile(page, fileName, buffer)));
-    return measureCpuMsUntilText(page, 'Added', () => page.getByRole('button', { name: /^Import \d+ cards/ }).click());
+    const previewMs = await measureCpuMsUntilText(page, 'Found', () => chooseFile(page, fileName, buffer));
+    const button = page.getByRole('button', { name: /^Import \d+ cards/ });
+    return { previewMs, writeMs: await measureCpuMsUntilText(page, 'Added', () => button.click()) };
   });
-  yield {
-    // The leading spaces indent this result below the previous one.
-    what: '  its preview, which writes nothing',
-    measured: formatBenchMs(CPU_SLOWDOWN_FACTOR * median(previewTimes)),
-    budget: '',
-  };
 }
 
 export async function benchRestore(context: BenchContext): Promise<readonly BenchResult[]> {
   const backup = Buffer.from(await createYearLearnerBackup(context));
-  return measureBulkWrite(context, distFolder, 'restoring the backup of a year', async (page, url) => {
+  return measureBulkWrite(context, prepareBenchSites(context), 'restoring the backup of a year', async (page, url) => {
     await openApp(page, `${url}you/settings/`);
     await chooseFile(page, 'quorum.jsonl', backup);
     const button = page.getByRole('dialog').getByRole('button', { name: 'Restore progress' });
     await button.waitFor();
-    return measureCpuMsUntilText(page, 'Progress restored', () => button.click());
+    return { writeMs: await measureCpuMsUntilText(page, 'Progress restored', () => button.click()) };
   });
 }
 

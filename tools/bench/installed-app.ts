@@ -1,10 +1,14 @@
 /** Installs the app in a browser profile, and times how long it takes to start from there. */
 import { chromium, type Page } from '@playwright/test';
 import { waitForRememberedDays, waitForSnapshot, restoreBackup } from '#tests/support/browser.ts';
-import { getBenchLaunchOptions } from './bench-run.ts';
+import { getBenchLaunchOptions, withServedFolder } from './bench-run.ts';
 import { type DailyStartTimes, timeDailyStart } from './daily-start.ts';
 import { addStopwatch } from './stopwatch.ts';
 import { phonePageOptions, throttleCpu } from './throttle.ts';
+import type { BenchSite } from './versions.ts';
+
+/** The name of the site in `bare/`, which has no app to restore a backup in. */
+export const BARE_PAGE_NAME = 'a bare page';
 
 export interface BenchDevice {
   readonly name: string;
@@ -43,6 +47,31 @@ export async function installApp(page: Page, baseUrl: string, backup: string): P
   await waitForRememberedDays(page);
   await timeDailyStart(page, baseUrl);
   await waitForSnapshot(page);
+}
+
+/** Installs each site in its own browser profile, and restores this backup in the app. */
+export async function installOnDevices(
+  folder: string,
+  sites: readonly BenchSite[],
+  backup: string,
+): Promise<readonly BenchDevice[]> {
+  const devices: BenchDevice[] = [];
+  for (const { name, root } of sites) {
+    const profile = `${folder}-${devices.length}`;
+    const url = await withServedFolder(root, async (baseUrl) => {
+      await withProfilePage(profile, (page) =>
+        name === BARE_PAGE_NAME ? installBarePage(page, baseUrl) : installApp(page, baseUrl, backup),
+      );
+      return baseUrl;
+    });
+    devices.push({ name, profile, url });
+  }
+  return devices;
+}
+
+async function installBarePage(page: Page, baseUrl: string): Promise<void> {
+  await timeDailyStart(page, baseUrl);
+  await page.evaluate(async () => void (await navigator.serviceWorker.ready));
 }
 
 export async function timeOfflineStart(page: Page, url: string): Promise<DailyStartTimes> {

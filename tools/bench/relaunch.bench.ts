@@ -3,25 +3,29 @@
  * started.
  */
 import { join } from 'node:path';
-import type { Page } from '@playwright/test';
 import { LAST_RELEASE } from '#tests/support/other-commits.ts';
-import { type BenchContext, withServedFolder } from './bench-run.ts';
-import { type DailyStartTimes, timeDailyStart } from './daily-start.ts';
-import { type BenchDevice, installApp, timeOfflineStart, withProfilePage } from './installed-app.ts';
+import type { BenchContext } from './bench-run.ts';
+import type { DailyStartTimes } from './daily-start.ts';
+import {
+  BARE_PAGE_NAME,
+  type BenchDevice,
+  installOnDevices,
+  timeOfflineStart,
+  withProfilePage,
+} from './installed-app.ts';
 import type { BenchResult } from './measure.ts';
 import { createReturningLearnerBackup } from './returning-learner.ts';
 import { buildComparisonRows, measureInTurns } from './turns.ts';
-import { type BenchSite, prepareBenchSites } from './versions.ts';
+import { prepareBenchSites } from './versions.ts';
 import { createYearLearnerBackup } from './year-learner.ts';
 
-const BASELINE_NAME = 'a bare page';
 /** The highest acceptable ratio to the last release's time. */
 const goals = { [LAST_RELEASE]: 1 };
 
 export async function* benchRelaunch(bench: BenchContext): AsyncIterable<BenchResult> {
   const { loads } = bench.effort;
-  const sites = [...prepareBenchSites(bench), { name: BASELINE_NAME, root: join(bench.root, 'tools/bench/bare') }];
-  const devices = await installAll(
+  const sites = [...prepareBenchSites(bench), { name: BARE_PAGE_NAME, root: join(bench.root, 'tools/bench/bare') }];
+  const devices = await installOnDevices(
     join(bench.tempFolder, 'usual'),
     sites,
     await createReturningLearnerBackup(bench.root),
@@ -40,7 +44,7 @@ export async function* benchRelaunch(bench: BenchContext): AsyncIterable<BenchRe
 /** Measures how quickly the app starts for a learner with a year's log. */
 export async function* benchLongLog(bench: BenchContext): AsyncIterable<BenchResult> {
   const turns = Math.min(bench.effort.loads, 5);
-  const devices = await installAll(
+  const devices = await installOnDevices(
     join(bench.tempFolder, 'year'),
     prepareBenchSites(bench),
     await createYearLearnerBackup(bench),
@@ -51,31 +55,6 @@ export async function* benchLongLog(bench: BenchContext): AsyncIterable<BenchRes
   const what = 'after a year, offline relaunch, 4× CPU: Today offers the review';
   yield* buildComparisonRows(what, series, ({ today }) => today, goals);
   yield* buildComparisonRows('  tapping at once, the first card works', series, ({ card }) => card, goals);
-}
-
-/** Installs each site in its own browser profile, and restores this backup in the app. */
-async function installAll(
-  folder: string,
-  sites: readonly BenchSite[],
-  backup: string,
-): Promise<readonly BenchDevice[]> {
-  const devices: BenchDevice[] = [];
-  for (const { name, root } of sites) {
-    const profile = `${folder}-${devices.length}`;
-    const url = await withServedFolder(root, async (baseUrl) => {
-      await withProfilePage(profile, (page) =>
-        name === BASELINE_NAME ? installBaseline(page, baseUrl) : installApp(page, baseUrl, backup),
-      );
-      return baseUrl;
-    });
-    devices.push({ name, profile, url });
-  }
-  return devices;
-}
-
-async function installBaseline(page: Page, baseUrl: string): Promise<void> {
-  await timeDailyStart(page, baseUrl);
-  await page.evaluate(async () => void (await navigator.serviceWorker.ready));
 }
 
 const timeRelaunch = ({ profile, url }: BenchDevice): Promise<DailyStartTimes> =>

@@ -8,6 +8,7 @@ import { type BenchContext, measureInChromium } from './bench-run.ts';
 import { timeDailyStart } from './daily-start.ts';
 import type { BenchResult } from './measure.ts';
 import { openDeviceWithBackup, createReturningLearnerBackup } from './returning-learner.ts';
+import { timePageLoad } from './stopwatch.ts';
 import { throttleCpu } from './throttle.ts';
 import { buildComparisonRows, measureInTurns } from './turns.ts';
 import { createYearLearnerBackup } from './year-learner.ts';
@@ -64,17 +65,10 @@ async function finishBackgroundWork(page: Page, url: string): Promise<void> {
 }
 
 async function timePages(page: Page, url: string): Promise<PageMetrics> {
-  const timeUntil = async (path: string, selector: string) => {
-    await page.goto(url + path, { waitUntil: 'commit' });
-    return page.evaluate(
-      (targetSelector) => stopwatch.until(() => document.querySelector(targetSelector)).then(stopwatch.painted),
-      selector,
-    );
-  };
   const restoreSpeed = await throttleCpu(page);
   const { today, card } = await timeDailyStart(page, url);
-  const concept = await timeUntil('concepts/uncertainty/', '#your-memory > *');
-  const cards = await timeUntil('cards/?all', 'ul[aria-label=Cards]');
+  const concept = await timePageLoad(page, `${url}concepts/uncertainty/`, '#your-memory > *');
+  const cards = await timePageLoad(page, `${url}cards/?all`, 'ul[aria-label=Cards]');
   await restoreSpeed();
   // A long list shows its first rows before the rest have loaded, so wait for all of them before measuring the heap.
   await page.getByRole('button', { name: 'Select', exact: true }).waitFor();

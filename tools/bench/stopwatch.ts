@@ -25,6 +25,15 @@ export async function addStopwatch(target: Page | BrowserContext): Promise<void>
   await target.addInitScript(installStopwatch);
 }
 
+/** Opens a URL, and returns the time in ms until an element that matches `selector` is painted. */
+export async function timePageLoad(page: Page, url: string, selector: string): Promise<number> {
+  await page.goto(url, { waitUntil: 'commit' });
+  return page.evaluate(
+    (target) => stopwatch.until(() => document.querySelector(target)).then(stopwatch.painted),
+    selector,
+  );
+}
+
 /** Runs in the page, so it can't refer to anything outside itself. */
 function installStopwatch(): void {
   const findEnabledButton: Stopwatch['findEnabledButton'] = (name) =>

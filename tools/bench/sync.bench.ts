@@ -14,6 +14,7 @@ import { measureBulkWrite } from './bulk-write.ts';
 import { formatRoundedNumber, formatKilobytes, type BenchResult, median, formatBenchMs } from './measure.ts';
 import type { PageBenches } from './page/page.ts';
 import { measureCpuMs } from './cpu-time.ts';
+import { THIS_VERSION_NAME } from './versions.ts';
 import { parseBackupEvents, createYearLearnerBackup } from './year-learner.ts';
 
 const DAY_MS = 86_400_000;
@@ -30,14 +31,15 @@ export async function* benchSync(bench: BenchContext): AsyncIterable<BenchResult
     const pairing = await createRepositoryWithHistory(github, history);
     yield* await measureBulkWrite(
       bench,
-      siteFolder,
+      [{ name: THIS_VERSION_NAME, root: siteFolder }],
       `a new device joins ${formatRoundedNumber(history.length)} events`,
       async (page, url) => {
         await page.goto(url);
-        return measureCpuMs(page, async () => {
+        const writeMs = await measureCpuMs(page, async () => {
           const received = await createPageCaller(page)('runSync', 'quorum', pairing);
           assert(received === history.length, 'a new device receives the whole log');
         });
+        return { writeMs };
       },
     );
     yield* measureInChromium(siteFolder, async function* (browser, url) {

@@ -79,12 +79,15 @@ export async function readStoredRow<Kind extends SubjectKind>(
   return rows.find(({ subject }) => subject === `${kind}:${key}`)?.row as RowsByKind[Kind] | undefined;
 }
 
-/** Returns all the stored rows of one kind. */
+/** Returns all the stored rows of one kind. They're selected inside the page, because a long log is slow to transfer. */
 export async function readStoredRows<Kind extends SubjectKind>(
   page: Page,
   kind: Kind,
 ): Promise<readonly RowsByKind[Kind][]> {
-  return selectDumpRows(await dumpDatabase(page), kind);
+  return page.evaluate(
+    `(${dumpDatabaseInPage.toString()})().then(({ rows }) =>
+      rows.filter(({ subject }) => subject.startsWith('${kind}:')).map(({ row }) => row))`,
+  );
 }
 
 export function selectDumpRows<Kind extends SubjectKind>(

@@ -1,0 +1,88 @@
+/** Times Today, Progress, a quiz and the exam in the installed app, for a beginner and after ten years of study. */
+import { join } from 'node:path';
+import type { Page } from '@playwright/test';
+import type { TrackIndex } from '#content/compiled.ts';
+import { readShippedContent } from '#tests/e2e/support/course.ts';
+import { fixCheckSeed } from '#tests/e2e/support/fixed-seed.ts';
+import type { BenchContext } from './bench-run.ts';
+import { timeDailyStart } from './daily-start.ts';
+import { installOnDevices, withProfilePage } from './installed-app.ts';
+import type { BenchResult } from './measure.ts';
+import { type QuizTimes, timeQuiz } from './quiz-times.ts';
+import { createReturningLearnerBackup } from './returning-learner.ts';
+import { timePageLoad } from './stopwatch.ts';
+import { throttleCpu } from './throttle.ts';
+import { buildComparisonRows, measureInTurns } from './turns.ts';
+import { prepareBenchSites } from './versions.ts';
+import { createYearLearnerBackup, parseBackupEvents } from './year-learner.ts';
+
+const YEARS = 10;
+const MAX_TURNS = 5;
+
+interface PageTimes {
+  readonly today: number;
+  readonly card: number;
+  readonly progress: number;
+  /** The size of the JavaScript heap once Progress is shown, including garbage. */
+  readonly heapBytes: number;
+}
+
+export async function* benchPractice(bench: BenchContext): AsyncIterable<BenchResult> {
+  const { effort } = bench;
+  yield* measureLog(bench, await createReturningLearnerBackup(bench.root));
+  yield* measureLog(
+    bench,
+    await createYearLearnerBackup({ ...bench, effort: { ...effort, scale: effort.scale * YEARS } }),
+  );
+}
+
+async function* measureLog(bench: BenchContext, backup: string): AsyncIterable<BenchResult> {
+  const eventCount = parseBackupEvents(backup).length;
+  const what = `${eventCount.toLocaleString('en')} events, 4× CPU`;
+  const turns = Math.min(bench.effort.loads, MAX_TURNS);
+  const folder = join(bench.tempFolder, `practice-${eventCount}`);
+  const devices = await installOnDevices(folder, prepareBenchSites(bench), backup);
+  const pageSeries = await measureInTurns(devices, turns, ({ profile, url }) =>
+    withProfilePage(profile, (page) => timePages(page, url)),
+  );
+  yield* buildComparisonRows(`${what}: Today offers the review`, pageSeries, ({ today }) => today);
+  yield* buildComparisonRows(`${what}: the first card works`, pageSeries, ({ card }) => card);
+  yield* buildComparisonRows(`${what}: Progress`, pageSeries, ({ progress }) => progress);
+  for (const { name, results } of pageSeries) {
+    const megabytes = Math.max(...results.map(({ heapBytes }) => heapBytes)) / 2 ** 20;
+    yield { what: `  the largest heap of ${name}`, measured: `${Math.round(megabytes)} MB`, budget: '' };
+  }
+
+  // A quiz can only be taken once a day, so each turn takes another. Only this version is timed.
+  const quizIds = readShippedContent<TrackIndex>('track').keyConcepts.map(({ id }) => id);
+  const quizSeries = await measureInTurns(devices.slice(0, 1), turns, ({ profile, url }) =>
+    withProfilePage(profile, (page) => timeQuizAndExam(page, url, quizIds.shift() ?? '')),
+  );
+  for (const [kind, name] of [
+    ['quiz', 'a quiz'],
+    ['exam', 'the exam'],
+  ] as const) {
+    yield* buildComparisonRows(`${what}: starting ${name}`, quizSeries, (times) => times[kind].start);
+    yield* buildComparisonRows(`${what}: the result of ${name}`, quizSeries, (times) => times[kind].result);
+  }
+}
+
+async function timePages(page: Page, url: string): Promise<PageTimes> {
+  await page.context().setOffline(true);
+  await throttleCpu(page);
+  const { today, card } = await timeDailyStart(page, url);
+  // The page only links to the course record once it has read the log.
+  const progress = await timePageLoad(page, `${url}you/`, 'main a[href$="you/record/"]');
+  const devTools = await page.context().newCDPSession(page);
+  const { totalSize } = await devTools.send('Runtime.getHeapUsage');
+  return { today, card, progress, heapBytes: totalSize };
+}
+
+async function timeQuizAndExam(page: Page, url: string, quizId: string): Promise<Record<'quiz' | 'exam', QuizTimes>> {
+  await page.context().setOffline(true);
+  await fixCheckSeed(page.context());
+  return {
+    quiz: await timeQuiz(page, `${url}quiz/${quizId}/`, 'quiz'),
+    exam: await timeQuiz(page, `${url}exam/`, 'exam'),
+  };
+}
