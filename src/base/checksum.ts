@@ -3,11 +3,12 @@
  * not tampering, because anyone can compute a new checksum.
  */
 export function computeChecksum(text: string): string {
-  let lowBits = 0xdeadbeef;
+  // `| 0` makes the constants signed 32-bit integers, so that the loop doesn't need floating-point numbers.
+  let lowBits = 0xdeadbeef | 0;
   let highBits = 0x41c6ce57;
-  for (let index = 0; index < text.length; index++) {
+  for (let index = 0, { length } = text; index < length; index++) {
     const charCode = text.charCodeAt(index);
-    lowBits = Math.imul(lowBits ^ charCode, 2654435761);
+    lowBits = Math.imul(lowBits ^ charCode, 2654435761 | 0);
     highBits = Math.imul(highBits ^ charCode, 1597334677);
   }
   lowBits = Math.imul(lowBits ^ (lowBits >>> 16), 2246822507) ^ Math.imul(highBits ^ (highBits >>> 13), 3266489909);

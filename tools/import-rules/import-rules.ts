@@ -232,7 +232,7 @@ export const packageRules: Readonly<Record<string, readonly string[]>> = {
   'core-js': ['fallbacks'],
   fflate: ['fallbacks'],
   idb: ['storage', 'sync/worker'],
-  zod: ['content', 'storage', 'sync/worker', 'authoring'],
+  zod: ['content', 'storage', 'workers', 'sync/worker', 'authoring'],
   'jsonc-parser': ['authoring', 'card-files/rules'],
   'ts-fsrs': ['scheduling'],
   'workbox-precaching': ['service-worker'],

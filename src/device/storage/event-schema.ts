@@ -272,8 +272,11 @@ export function validateEvent(value: unknown): Result<LogEvent, string> {
   const event = value as LogEvent;
   // Each known kind's schema includes the head, so there's no need to spend time checking the head separately.
   const isObject = typeof value === 'object' && value !== null;
-  const parseResult = (isObject && isKnownEvent(event) ? schemas[event.kind] : anyEvent).safeParse(value);
-  if (!parseResult.success) return failed(describeEventIssues(value, parseResult.error.issues));
+  const schema = isObject && isKnownEvent(event) ? schemas[event.kind] : anyEvent;
+  // `validate` is faster than parsing, but doesn't say what's wrong.
+  if (!z.validate(schema, value)) {
+    return failed(describeEventIssues(value, schema.safeParse(value).error?.issues ?? []));
+  }
   const { id, device, seq, at, tick } = event;
   const idParts = parseEventId(id);
   if (idParts?.device !== device || idParts.seq !== seq) {
@@ -285,5 +288,8 @@ export function validateEvent(value: unknown): Result<LogEvent, string> {
 
 function isDeeperThan(value: unknown, maxDepth: number): boolean {
   if (typeof value !== 'object' || value === null) return false;
-  return maxDepth === 0 || Object.values(value).some((child) => isDeeperThan(child, maxDepth - 1));
+  if (maxDepth === 0) return true;
+  // Unlike `Object.values`, this doesn't allocate an array for every object in the log.
+  for (const key in value) if (isDeeperThan((value as Record<string, unknown>)[key], maxDepth - 1)) return true;
+  return false;
 }

@@ -2,6 +2,7 @@
  * Packs events into log batches, and uses the batches' index entries to find all the events for a subject. See
  * `schema.ts` for these terms.
  */
+import { groupBy } from '#base/group-by.ts';
 import type { LogEvent } from '#study/progress/log/event.ts';
 import { MAX_UTC_OFFSET_MINUTES } from '#study/progress/log/log-limits.ts';
 import { compareText, type ClockCorrection, findClockCorrections } from '#study/progress/log/event-order.ts';
@@ -90,8 +91,8 @@ export async function readClockCorrections(transaction: Transaction): Promise<re
 }
 
 function sortBySubject(events: readonly LogEvent[]): readonly LogEvent[] {
-  const subjectByEvent = new Map(events.map((event) => [event, getIndexEntries(event)[0] ?? '']));
-  return [...events].sort((a, b) => compareText(subjectByEvent.get(a) ?? '', subjectByEvent.get(b) ?? ''));
+  const groups = groupBy(events, (event) => getIndexEntries(event)[0] ?? '');
+  return [...groups].sort(([a], [b]) => compareText(a, b)).flatMap(([, group]) => group);
 }
 
 export function splitIntoChunks<Value>(values: readonly Value[], size: number): readonly (readonly Value[])[] {

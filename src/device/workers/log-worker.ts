@@ -3,6 +3,8 @@
  * database itself, because sending it the whole log would block the page. It announces changes on the broadcast channel
  * that the tabs use.
  */
+// This must come first, because zod only compiles the schemas that are created after it has loaded.
+import 'zod/compile';
 import { ok, type Result } from '#base/result.ts';
 import type { EventBody, EventHead } from '#study/progress/log/event.ts';
 import type { Instant } from '#study/scheduling/study-day.ts';
@@ -10,6 +12,7 @@ import { browserDependencies } from '#device/storage/browser-dependencies.ts';
 import { createIndexedDbStore } from '#device/storage/indexeddb-store.ts';
 import type { ProgressStore, StorageError } from '#device/storage/progress-store.ts';
 import { restoreBackup } from '#device/storage/restore-backup.ts';
+import { createProgressReporter } from './progress-reporter.ts';
 import { type Asker, askForBatches, type Reporter, serveTasks } from './serve-tasks.ts';
 
 /** The names of the database and of the broadcast channel between tabs. */
@@ -24,7 +27,7 @@ export type RestoreRequest = LogNames & { readonly file: Blob | string };
 type AppendRequest = LogNames & { readonly time: Instant; readonly token: string };
 
 const restore = (request: RestoreRequest, { report }: Reporter<number>) =>
-  withStore(request, (store) => restoreBackup(store, request.file, report));
+  withStore(request, (store) => restoreBackup(store, request.file, createProgressReporter(report)));
 
 /** Only returns each event's head (its ID, device, counters and time), because the page already has the bodies. */
 async function append(

@@ -14,6 +14,7 @@ import { runInterruptibleAction } from '#device/page-freeze/interruptible.ts';
 import type { ProgressStore, StorageError } from '#device/storage/progress-store.ts';
 import { createVersionId } from '#device/services/study/version-id.ts';
 import { readBackupWritings } from '#device/storage/backup-rows.ts';
+import type { RestoreReport } from '#device/storage/restore-backup.ts';
 
 const DELETABLE_KINDS = ['ownCard', 'note', 'designReview', 'labSetUp'] as const;
 
@@ -27,12 +28,18 @@ export interface DeletedSince {
   readonly bringBack: () => Promise<Result<unknown, StorageError>>;
 }
 
-/** Call this after restoring `backupText`. Resolves with `null` if there's nothing, or if the log can't be read. */
+/**
+ * Call this with a restore's report and the backup's text. Resolves with `null` if there's nothing, or if the log can't
+ * be read.
+ */
 export async function findDeletedSince(
   services: Pick<Services, 'progress' | 'clock' | 'newSeed'>,
-  backupText: string,
+  { text: backupText, added, alreadyInLog, leftOut }: RestoreReport & { readonly text: string },
 ): Promise<DeletedSince | null> {
   const { progress, clock } = services;
+  // If the log has exactly the backup's events, as on a new device, nothing can have been deleted since.
+  const summary = await progress.summary();
+  if (leftOut.length === 0 && summary.ok && summary.value.events === added + alreadyInLog) return null;
   const deletedByKind = new Map<DeletableKind, readonly WritingRow[]>();
   for (const kind of DELETABLE_KINDS) {
     const writings = await findDeletedWritings(progress, kind, backupText);

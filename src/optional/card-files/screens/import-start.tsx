@@ -1,3 +1,4 @@
+import { useComputed } from '@preact/signals';
 import { useEffect, useState } from 'preact/hooks';
 import type { Drawing } from '#content/figures/drawing.ts';
 import { Button } from '#view/ui/controls/button.tsx';
@@ -43,7 +44,7 @@ const drawing: Drawing = {
 
 /** The first step, where the learner chooses or drops files, or pastes text. */
 export function ImportStart({ model }: { readonly model: ImportModel }) {
-  const isBusy = model.operation.value !== null;
+  const isBusy = useComputed(() => model.operation.value !== null).value;
   const pastedText = model.pastedText.value;
   // The paste section opens once there's text, such as a restored draft, and stays open if that text is cleared.
   const [hadText, setHadText] = useState(false);

@@ -11,7 +11,8 @@ import { readNamedImage, readNamedImages, type NamedImage } from '#device/storag
 import { type Reporter, serveTasks } from '#device/workers/serve-tasks.ts';
 import { previewCards, type PreviewResult } from './import/cards-preview.ts';
 import type { PreviewRequest } from './import/text-requests.ts';
-import { createProgressReporter, type PreviewReport, sendPreviewChunks } from './import/worker-replies.ts';
+import { createProgressReporter } from '#device/workers/progress-reporter.ts';
+import { type PreviewReport, sendPreviewChunks } from './import/worker-replies.ts';
 import { openArchive, type PackageError } from './package/archive.ts';
 import { loadSqlite } from './package/anki-database.ts';
 import { type PackageReadOptions, readPackage, toPackageError } from './package/read-package.ts';

@@ -1,3 +1,4 @@
+import { signal } from '@preact/signals';
 import { formatCount } from '#base/plural.ts';
 import { recordBackupDay, recordBackupDayIfNewDevice } from '#device/services/backup/backup-day.ts';
 import type { BackupSummary } from '#device/services/backup/backup-service.ts';
@@ -43,8 +44,6 @@ interface BackupState {
   /** The snapshots that the app took automatically, newest first. */
   readonly snapshots: readonly Snapshot[];
   readonly isBusy: boolean;
-  /** How much of the restore is done, from 0 to 1, or `null` if no restore is running. */
-  readonly restoreFraction: number | null;
   /** The result of the last command, or `null` if there's nothing to show. */
   readonly outcome: CommandOutcome | null;
   /** The IDs of the events that the last restore added, which are needed to undo it. */
@@ -76,9 +75,13 @@ export function createBackupModel(services: Services) {
     chosenBackup: null,
     snapshots: [],
     isBusy: false,
-    restoreFraction: null,
     ...noOutcome,
   });
+  /**
+   * How much of the restore is done, from 0 to 1, or `null` if no restore is running. It isn't part of `state`, so that
+   * a progress report doesn't render the whole screen again.
+   */
+  const restoreFraction = signal<number | null>(null);
   const loadSnapshots = async () => set({ snapshots: await snapshots.list() });
 
   /**
@@ -96,7 +99,8 @@ export function createBackupModel(services: Services) {
       try {
         set(await run());
       } finally {
-        set({ isBusy: false, restoreFraction: null });
+        restoreFraction.value = null;
+        set({ isBusy: false });
       }
     });
     lastCommand = command.catch(() => {});
@@ -104,8 +108,8 @@ export function createBackupModel(services: Services) {
   };
 
   const restoreFile = async (file: File | string): Promise<Partial<BackupState>> => {
-    set({ restoreFraction: 0 });
-    const result = await restoreBackupFile({ backup, images }, file, (fraction) => set({ restoreFraction: fraction }));
+    restoreFraction.value = 0;
+    const result = await restoreBackupFile({ backup, images }, file, (fraction) => (restoreFraction.value = fraction));
     await loadSnapshots();
     if (!result.ok) return toFailure(describeRestoreError(result.error));
     const {
@@ -123,7 +127,7 @@ export function createBackupModel(services: Services) {
     }
     // The restore has succeeded, so it's reported even if this code can't be loaded.
     const deletedSince = await import('#device/services/backup/deleted-since.ts').then(
-      ({ findDeletedSince }) => findDeletedSince(services, result.value.text),
+      ({ findDeletedSince }) => findDeletedSince(services, result.value),
       () => null,
     );
     const message =
@@ -177,6 +181,7 @@ export function createBackupModel(services: Services) {
 
   return {
     state,
+    restoreFraction,
     loadSnapshots,
     /** Clears the last outcome, so that the dialog for deleting everything doesn't show a stale one. */
     clearOutcome: () => set(noOutcome),

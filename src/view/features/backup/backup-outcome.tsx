@@ -20,7 +20,8 @@ interface BackupOutcomeProps {
  * undone here.
  */
 export function BackupOutcome({ model, onDismiss }: BackupOutcomeProps) {
-  const { outcome, restoreFraction, addedIds, leftOut, deletedSince, isBusy } = model.state.value;
+  const { outcome, addedIds, leftOut, deletedSince, isBusy } = model.state.value;
+  const restoreFraction = model.restoreFraction.value;
   if (restoreFraction !== null) {
     return (
       <div class="stack tight">

@@ -41,7 +41,9 @@ function createConflictsModel({ progress, content }: Services) {
   const conflicts = signal<readonly { readonly kind: WritingKind; readonly row: WritingRow }[]>([]);
   const labels = signal<Readonly<Record<string, string>>>(fieldLabels);
   const load = async () => {
-    const conflictsByKind = writingKinds.map(async (kind) => {
+    // There are usually no conflicts, and counting them is much cheaper than reading every writing.
+    const count = await progress.countWritingConflicts();
+    const conflictsByKind = (count.ok && count.value === 0 ? [] : writingKinds).map(async (kind) => {
       const rows = await progress.rows(kind);
       return (rows.ok ? rows.value : []).filter(hasWritingConflict).map((row) => ({ kind, row }));
     });

@@ -42,9 +42,8 @@ interface ParsedNoteText extends Omit<NoteText, 'front' | 'back'> {
   readonly back: ParsedSide;
   /** The question split at its collapsed sections, or `null` if it has none. */
   readonly collapsibleQuestion: CollapsibleQuestion | null;
+  readonly frontHtml: string;
   readonly backHtml: string;
-  /** The question as it would appear in an Anki text export. It's used to recognise cards imported from one. */
-  readonly exportedQuestion: string;
 }
 
 /**
@@ -119,7 +118,10 @@ function listExportIdentities(
   firstField: string,
 ): readonly string[] {
   const fronts = noteText.identity === note.guid && firstField !== '' ? [firstField] : [];
-  return [...new Set([...fronts, noteText.exportedQuestion])]
+  // An export of cards, rather than notes, has the rendered question. That's usually just the first field.
+  const { frontHtml } = noteText;
+  const exportedQuestion = frontHtml === note.fields[0] ? firstField : parseField(frontHtml, true).unescaped;
+  return [...new Set([...fronts, exportedQuestion])]
     .filter(Boolean)
     .flatMap((front) => [`${noteType.name}\n${front}`, `\n${front}`]);
 }
@@ -170,8 +172,8 @@ async function parseNoteText(
     collapsibleQuestion: await readCollapsibleQuestion(html.front.html, (fragment) =>
       parseSide({ ...html.front, html: fragment }),
     ),
+    frontHtml: html.front.html,
     backHtml: html.back.html,
-    exportedQuestion: parseField(html.front.html, true).unescaped,
   });
   const parsed = await parseSides(noteText);
   const isBlank = (side: ParsedSide): boolean => isEmptySide(side) && side.lost.length === 0;

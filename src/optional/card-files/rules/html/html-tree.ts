@@ -31,8 +31,16 @@ export const isHiddenElement = ({ name, attributes }: HtmlElement): boolean =>
 /** Whether the HTML has a `<br>` or a block tag. If a field has neither, its newlines are meant as line breaks. */
 export const hasLineBreakTags = (html: string): boolean => LINE_BREAK_TAG_REGEX.test(html);
 
+/** Several steps of an import read the same field in turn, so the last tree is cached. */
+let lastParsed: { readonly html: string; readonly nodes: readonly HtmlNode[] } | undefined;
+
 /** Returns the top-level nodes. A `<` that doesn't start a real tag is kept as text. */
 export function parseHtml(html: string): readonly HtmlNode[] {
+  if (lastParsed?.html !== html) lastParsed = { html, nodes: buildHtmlTree(html) };
+  return lastParsed.nodes;
+}
+
+function buildHtmlTree(html: string): readonly HtmlNode[] {
   const root: HtmlNode[] = [];
   const childrenStack = [root];
   const parser = new Parser({

@@ -59,10 +59,12 @@ export function joinRuns(runs: readonly Pick<LineRun, 'text'>[]): string {
 }
 
 /**
- * Renders the runs with the marks from `MARKS[depth]` inwards. `before` and `after` are the adjacent characters ('' at
+ * Renders the runs with the marks from `MARKS[minDepth]` inwards. `before` and `after` are the adjacent characters ('' at
  * the ends of the line), which determine whether Markdown delimiters such as asterisks will work.
  */
-function renderRuns(runs: readonly LineRun[], depth: number, before: string, after: string): string {
+function renderRuns(runs: readonly LineRun[], minDepth: number, before: string, after: string): string {
+  // Skip the marks that none of the runs has. If that's all of them, `depth` is -1.
+  const depth = MARKS.findIndex((name, index) => index >= minDepth && runs.some(({ marks }) => name in marks));
   const mark = MARKS[depth];
   // Group by this depth's mark or, once there are no marks left, by the kind of run.
   const groups = groupAdjacentRuns(runs, (run) =>

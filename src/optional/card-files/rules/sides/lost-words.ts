@@ -18,10 +18,10 @@ export function findLostWords(source: string, cardText: string): readonly string
   // The import skips a card this long anyway.
   if (plainCardText.length > 2 * MAX_CARD_CHARACTERS) return [];
   if (plainCardText.includes(source)) return [];
-  const cardWords = new Set(plainCardText.match(WORD_PATTERN));
-  const unmatchedWords = [...new Set(source.match(WORD_PATTERN))]
-    .filter((word) => !cardWords.has(word))
-    .slice(0, MAX_SUBSTRING_SEARCHES);
+  const sourceWords = [...new Set(source.match(WORD_PATTERN))];
+  // Indexing the card's words is only worthwhile if there are too many to search for.
+  const cardWords = new Set(sourceWords.length > MAX_SUBSTRING_SEARCHES ? plainCardText.match(WORD_PATTERN) : []);
+  const unmatchedWords = sourceWords.filter((word) => !cardWords.has(word)).slice(0, MAX_SUBSTRING_SEARCHES);
   return unmatchedWords.filter((word) => !plainCardText.includes(word)).slice(0, MAX_LOST_WORDS);
 }
 

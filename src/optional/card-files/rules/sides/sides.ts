@@ -168,10 +168,11 @@ export function unifyMarkup(
   readonly texts: readonly Omit<FieldText, 'media'>[];
 } {
   if (sides.every(({ markdown }) => !markdown)) return { markup: '', texts: sides.map(({ plain }) => plain) };
-  const texts = sides.map(
-    ({ markdown, plain }) =>
-      markdown ?? { text: plainTextToMarkdown(plain.text), unescaped: plainTextToMarkdown(plain.unescaped) },
-  );
+  const texts = sides.map(({ markdown, plain }) => {
+    if (markdown) return markdown;
+    const text = plainTextToMarkdown(plain.text);
+    return { text, unescaped: plain.unescaped === plain.text ? text : plainTextToMarkdown(plain.unescaped) };
+  });
   if (isExact) return { markup: 'markdown', texts };
   const expandedTexts = expandTexMacros(texts.map(({ text }) => text));
   const expandedUnescapedTexts = expandTexMacros(texts.map((side) => side.unescaped));

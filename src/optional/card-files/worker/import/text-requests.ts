@@ -3,7 +3,8 @@ import type { ReadMediaFile } from '#device/storage/named-images.ts';
 import type { Asker, Reporter } from '#device/workers/serve-tasks.ts';
 import { type PlanOptions, previewCards } from './cards-preview.ts';
 import { readTextCards, type TextReadOptions } from './text-cards.ts';
-import { createProgressReporter, type PreviewReport, sendPreviewChunks } from './worker-replies.ts';
+import { createProgressReporter } from '#device/workers/progress-reporter.ts';
+import { type PreviewReport, sendPreviewChunks } from './worker-replies.ts';
 
 export interface PreviewRequest<ReadOptions> {
   readonly reading: ReadOptions;

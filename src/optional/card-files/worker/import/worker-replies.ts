@@ -1,20 +1,11 @@
 /** The reports that the workers for text files and for Anki packages send to the page. */
 import { ok } from '#base/result.ts';
-import type { ReportProgress } from '#optional/card-files/rules/limits.ts';
 import type { ImportWarning } from '#optional/card-files/rules/import-warning.ts';
 import type { PlannedText } from './plan-text.ts';
 import type { PreviewResult } from './cards-preview.ts';
 
 /** A number is the progress, from 0 to 1. */
 export type PreviewReport = number | PreviewChunk;
-
-/** Reports progress at most once for each 1%. */
-export function createProgressReporter(send: ReportProgress): ReportProgress {
-  let lastFraction = 0;
-  return (fraction) => {
-    if (fraction - lastFraction >= 0.01) send((lastFraction = fraction));
-  };
-}
 
 /** A preview's long lists are sent in chunks, because receiving them at once would delay a frame on the page. */
 export interface PreviewChunk {
