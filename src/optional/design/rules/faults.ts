@@ -14,6 +14,8 @@ export const faultKinds = [
 
 export type FaultKind = (typeof faultKinds)[number];
 
+export const isFaultKind = (kind: string): kind is FaultKind => (faultKinds as readonly string[]).includes(kind);
+
 /** The most faults that a search allows in one run. At most one of them is a lost zone. */
 export const MAX_SEARCH_FAULTS = 3;
 

@@ -104,7 +104,10 @@ export interface DesignQuestion {
  * a key.
  */
 export interface DesignSystem<State, Move> extends System<State, Move> {
-  /** A key that ignores which zone each server is in, so that searches without a lost zone visit far fewer states. */
+  /**
+   * A key that ignores which zone each server is in, so that a search visits far fewer states once no zone is left to
+   * lose.
+   */
   readonly keyWithoutZones?: (state: State) => string;
   /**
    * The full list of moves, if `moves` prunes those that can't matter. The property tests check that both lists give

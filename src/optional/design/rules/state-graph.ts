@@ -43,7 +43,9 @@ export function createStateGraph<State, Move>(system: DesignSystem<State, Move>)
 
   function getOrCreateNode(state: State): Node {
     const key = system.key(state);
-    const node = nodes.get(key) ?? { index: nodes.size, key, state, edges: null };
+    const knownNode = nodes.get(key);
+    if (knownNode) return knownNode;
+    const node = { index: nodes.size, key, state, edges: null };
     nodes.set(key, node);
     return node;
   }

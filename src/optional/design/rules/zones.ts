@@ -2,6 +2,7 @@
  * How servers are spread across zones. A placement such as "1+2" gives the number of servers in each of up to three
  * zones.
  */
+import { assert } from '#base/assert.ts';
 import type { DesignSetting, SettingValues } from './model.ts';
 import { alert, findIndices, mark, type StepEvent } from './step-events.ts';
 
@@ -49,16 +50,36 @@ export function evenZonesSetting(countServers: (earlierSettings: SettingValues) 
 }
 
 /**
- * Combines the servers' state keys into one that ignores the order of servers within a zone, and the order of the
- * zones. `zones` gives each server's zone. Without it, they're all in one.
+ * Combines the servers' states into a key that ignores the order of servers within a zone, and the order of the zones.
+ * Each state must be packed into a whole number below 65,535, which becomes one character. `zones` gives each server's
+ * zone. Without it, they're all in one.
  */
-export function keyByZone(serverKeys: readonly string[], zones?: readonly number[]): string {
-  const groups: string[][] = [];
-  serverKeys.forEach((serverKey, index) => (groups[zones?.[index] ?? 0] ??= []).push(serverKey));
-  return groups
-    .map((group) => group.sort().join())
-    .sort()
-    .join('|');
+export function keyByZone(serverCodes: readonly number[], zones?: readonly number[]): string {
+  // Each entry holds a server's code, with its zone in the two lowest bits.
+  const entries: number[] = [];
+  for (let server = 0; server < serverCodes.length; server++) {
+    const zone = zones?.[server] ?? 0;
+    assert(zone < MAX_ZONES, 'a state key only has room for three zones');
+    entries.push((serverCodes[server] as number) * 4 + zone);
+  }
+  const zoneKeys = ['', '', ''];
+  // Character 0 is left free to separate the zones.
+  for (const entry of sortInPlace(entries)) zoneKeys[entry & 3] += String.fromCharCode((entry >> 2) + 1);
+  return sortInPlace(zoneKeys).join('\0');
+}
+
+/**
+ * An insertion sort. A search computes a key after every move, and on a handful of items, the built-in `sort` spends
+ * most of its time allocating its work area.
+ */
+function sortInPlace<Item extends number | string>(items: Item[]): Item[] {
+  for (let end = 1; end < items.length; end++) {
+    const item = items[end] as Item;
+    let index = end;
+    for (; index > 0 && (items[index - 1] as Item) > item; index--) items[index] = items[index - 1] as Item;
+    items[index] = item;
+  }
+  return items;
 }
 
 /** Returns each server's zone, counting from 0. For example, "1+2" gives 0, 1, 1. */

@@ -1,5 +1,9 @@
 import { expect, test } from 'vitest';
-import { parseZonePlacement, zonesSetting } from '#optional/design/rules/zones.ts';
+import { computeDesignAnswers } from '#optional/design/rules/answers.ts';
+import type { DesignModel } from '#optional/design/rules/model.ts';
+import { keyByZone, parseZonePlacement, zonesSetting } from '#optional/design/rules/zones.ts';
+import { allDesignModels, sampleOfferedSettings } from './configs.ts';
+import { countFaultsNeeded } from './faults-needed.ts';
 
 const createSetting = (firstServer?: string) => zonesSetting(({ servers }) => Number(servers), firstServer);
 const listPlacements = (servers: string, firstServer?: string) =>
@@ -23,3 +27,35 @@ test('adding servers keeps the number of zones that the learner chose', () => {
   expect(createSetting().initial({ servers: '5' }, '3')).toBe('5');
   expect(createSetting().initial({ servers: '5' }, '1+1+1')).toBe('2+2+1');
 });
+
+test('a key ignores the order of servers and zones, but not which servers share a zone', () => {
+  const key = keyByZone([0, 7, 7], [0, 0, 1]);
+  expect(keyByZone([7, 7, 0], [0, 2, 2])).toBe(key);
+  expect(keyByZone([0, 7, 7], [0, 1, 1])).not.toBe(key);
+  // Otherwise a fourth zone could make two different states look alike, and the search would skip one.
+  expect(() => keyByZone([0], [3])).toThrow('three zones');
+});
+
+test.each(allDesignModels.filter(({ id }) => ['cassandra', 'kafka', 'redis'].includes(id)))(
+  'ignoring the zones once none is left to lose doesn’t change a fault count for $id',
+  (model) => {
+    const modelWithZones: DesignModel = {
+      ...model,
+      searches: (settings) =>
+        Object.fromEntries(
+          Object.entries(model.searches(settings)).map(([id, search]) => {
+            const { keyWithoutZones: _, ...system } = search.system;
+            return [id, { ...search, system }];
+          }),
+        ),
+    };
+    for (const settings of sampleOfferedSettings(model, 12, 3)) {
+      const countFaults = (searchedModel: DesignModel) =>
+        computeDesignAnswers(searchedModel, { model: model.id, settings, ruledOut: [] }).answers.map((answer) => [
+          countFaultsNeeded(answer, 'servers'),
+          countFaultsNeeded(answer, 'zone'),
+        ]);
+      expect(countFaults(model), JSON.stringify(settings)).toEqual(countFaults(modelWithZones));
+    }
+  },
+);

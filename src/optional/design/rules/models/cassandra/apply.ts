@@ -58,7 +58,16 @@ function applyNodeFailure(cluster: Cluster, state: State, { kind, nodes }: NodeF
   return { ...updateReplicas(nextState, cluster.replicas, { isOwed: false }), coordinator: null, isCut: false };
 }
 
-const updateReplicas = (state: State, nodes: readonly number[], change: Partial<RowReplica>): State => ({
-  ...state,
-  copies: state.copies.map((replica, node) => (nodes.includes(node) ? { ...replica, ...change } : replica)),
+function updateReplicas(state: State, nodes: readonly number[], change: Partial<RowReplica>): State {
+  // Unlike `map`, `slice` returns the same kind of array once V8 has optimised it, so callers aren't compiled again.
+  const copies = state.copies.slice();
+  for (const node of nodes) copies[node] = updateReplica(replicaAt(state, node), change);
+  return { ...state, copies };
+}
+
+/** Copying the fields explicitly is faster than spreading, because the changes have so many different object shapes. */
+const updateReplica = (replica: RowReplica, change: Partial<RowReplica>): RowReplica => ({
+  holds: change.holds ?? replica.holds,
+  status: change.status ?? replica.status,
+  isOwed: change.isOwed ?? replica.isOwed,
 });

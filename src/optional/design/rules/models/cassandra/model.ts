@@ -1,5 +1,5 @@
 /** Models one row of a Cassandra table in one or two data centres. */
-import { faultKinds } from '#optional/design/rules/faults.ts';
+import { isFaultKind } from '#optional/design/rules/faults.ts';
 import type { DesignModel, DesignSystem, HarmSearch } from '#optional/design/rules/model.ts';
 import { keyByZone } from '#optional/design/rules/zones.ts';
 import { applyCassandraMove } from './apply.ts';
@@ -130,15 +130,23 @@ const createSingleWriteSearches = (cluster: Cluster): Readonly<Record<string, Ha
   },
 });
 
+const clientCodes = { idle: 0, waiting: 1, confirmed: 2 };
+const readCodes = { none: 0, old: 1, new: 2 };
+const holdsCodes = { old: 0, accepted: 1, new: 2 };
+const statusCodes = { up: 0, down: 1, destroyed: 2 };
+
 /** Creates the system for one write, with the moves that matter for the harm in `focus`. */
 function createSystem(cluster: Cluster, focus: CassandraSearchFocus): DesignSystem<State, Move> {
+  // A node that isn't a replica gets -1.
+  const centres = cluster.nodes.map((node) => cluster.replicasByCentre.findIndex((members) => members.includes(node)));
+  /** Packs each node's fields into a mixed-radix number. */
   const getStateKey = (state: State, zones?: readonly number[]): string => {
-    const nodeKeys = state.copies.map(({ holds, status, isOwed }, node) => {
-      const centre = cluster.replicasByCentre.findIndex((members) => members.includes(node));
-      // The status is identified by its second letter, because `down` and `destroyed` share their first.
-      return `${centre}${holds[0]}${status[1]}${isOwed ? 'o' : ''}${node === state.coordinator ? 'C' : ''}`;
+    const codes = state.copies.map(({ holds, status, isOwed }, node) => {
+      const stateCode = (((centres[node] as number) + 1) * 3 + holdsCodes[holds]) * 3 + statusCodes[status];
+      return stateCode * 4 + Number(isOwed) * 2 + Number(node === state.coordinator);
     });
-    return `${state.client}${state.lastRead}${state.isCut}${keyByZone(nodeKeys, zones)}`;
+    const clientCode = clientCodes[state.client] * 3 + readCodes[state.lastRead ?? 'none'];
+    return String.fromCharCode(clientCode * 2 + Number(state.isCut)) + keyByZone(codes, zones);
   };
   return {
     init: () => ({
@@ -153,7 +161,7 @@ function createSystem(cluster: Cluster, focus: CassandraSearchFocus): DesignSyst
     apply: (state, move) => applyCassandraMove(cluster, state, move),
     key: (state) => getStateKey(state, cluster.zones),
     keyWithoutZones: (state) => getStateKey(state),
-    faultOf: (move) => faultKinds.find((kind) => kind === move.kind) ?? null,
+    faultOf: ({ kind }) => (isFaultKind(kind) ? kind : null),
     isRepair: ({ kind }) => kind === 'restart' || kind === 'replace' || kind === 'heal',
     hasSucceeded: ({ client }) => client === 'confirmed',
     sentence: (move, state) => describeCassandraMove(cluster, move, state),

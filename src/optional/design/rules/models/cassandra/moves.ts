@@ -11,13 +11,23 @@ export interface NodeFailure {
 }
 
 /** Lists the failures of each node in `upNodes`, and the loss of each zone. */
-export const listNodeFailures = ({ zones, nodes }: Cluster, upNodes: readonly number[]): readonly NodeFailure[] => [
-  ...upNodes.flatMap((node) => (['crash', 'powerLoss', 'lostDisk'] as const).map((kind) => ({ kind, nodes: [node] }))),
-  ...[...new Set(zones)].map((zone) => ({
-    kind: 'lostZone' as const,
+export type NodeFailureLister = (upNodes: readonly number[]) => readonly NodeFailure[];
+
+/** The search keeps every state's moves, so they're created once and shared between the states. */
+export function createNodeFailureLister({ zones, nodes }: Cluster): NodeFailureLister {
+  const failuresByNode = nodes.map((node) =>
+    (['crash', 'powerLoss', 'lostDisk'] as const).map((kind): NodeFailure => ({ kind, nodes: [node] })),
+  );
+  const zoneLosses = [...new Set(zones)].map((zone): NodeFailure => ({
+    kind: 'lostZone',
     nodes: nodes.filter((node) => zones[node] === zone),
-  })),
-];
+  }));
+  return (upNodes) => {
+    const failures: NodeFailure[] = [];
+    for (const node of upNodes) failures.push(...(failuresByNode[node] ?? []));
+    return failures.concat(zoneLosses);
+  };
+}
 
 export type Move =
   | NodeFailure
@@ -47,6 +57,7 @@ interface MoveContext {
   readonly isPruned: boolean;
   readonly writeQuorums: Quorums;
   readonly readQuorums: Quorums;
+  readonly listNodeFailures: NodeFailureLister;
 }
 
 /** If `isPruned` is true, the generator omits moves that can't cause the harm any sooner. */
@@ -57,7 +68,8 @@ export function createCassandraMoveGenerator(
 ): (state: State) => readonly Move[] {
   const writeQuorums = listQuorums(cluster, cluster.writeLevel, 0);
   const readQuorums = cluster.readerCentres.flatMap((centre) => listQuorums(cluster, cluster.readLevel, centre));
-  const context: MoveContext = { cluster, focus, isPruned, writeQuorums, readQuorums };
+  const listNodeFailures = createNodeFailureLister(cluster);
+  const context: MoveContext = { cluster, focus, isPruned, writeQuorums, readQuorums, listNodeFailures };
   return (state) => {
     // A read of the old value is the harm, so it ends the run.
     if (state.lastRead === 'old') return [];
@@ -76,7 +88,7 @@ export function createCassandraMoveGenerator(
  * one.
  */
 function listMovesBeforeWrite(
-  { cluster, isPruned }: MoveContext,
+  { cluster, isPruned, listNodeFailures }: MoveContext,
   state: State,
   upNodes: readonly number[],
 ): readonly Move[] {
@@ -84,7 +96,7 @@ function listMovesBeforeWrite(
   return [
     ...listSendMoves(cluster, upNodes),
     ...listRecoveryMoves(cluster, state, upNodes),
-    ...listNodeFailures(cluster, upNodes),
+    ...listNodeFailures(upNodes),
   ];
 }
 
@@ -134,7 +146,7 @@ function listCatchUpMoves(
  * search waits until the client relies on the write, and only fails single nodes that have or coordinate it.
  */
 function listFaults(
-  { cluster, focus, isPruned }: MoveContext,
+  { cluster, focus, isPruned, listNodeFailures }: MoveContext,
   state: State,
   upNodes: readonly number[],
 ): readonly Move[] {
@@ -142,10 +154,10 @@ function listFaults(
   const moves: Move[] = [];
   // At consistency level ANY, a hint alone is enough to acknowledge a write once every replica has failed.
   if (!isPruned || (cluster.writeLevel === 'ANY' && state.client === 'waiting')) {
-    moves.push(...listNodeFailures(cluster, upNodes));
+    moves.push(...listNodeFailures(upNodes));
   } else if (isReliedOn(focus, state)) {
     const involvedNodes = upNodes.filter((node) => node === coordinator || replicaAt(state, node).holds !== 'old');
-    moves.push(...listNodeFailures(cluster, involvedNodes));
+    moves.push(...listNodeFailures(involvedNodes));
   }
   const canCutMatter = !isPruned || isReliedOn(focus, state) || cluster.writeLevel === 'ANY';
   if (coordinator !== null && canCutMatter) moves.push({ kind: isCut ? 'heal' : 'cut' });
@@ -220,17 +232,17 @@ function listRecoveryMoves(
   state: State,
   upNodes: readonly number[],
 ): readonly Move[] {
-  return replicas.flatMap((node): Move[] => {
+  const moves: Move[] = [];
+  for (const node of replicas) {
     const { status } = replicaAt(state, node);
-    if (status !== 'destroyed') return status === 'down' ? [{ kind: 'restart', nodes: [node] }] : [];
+    if (status === 'down') moves.push({ kind: 'restart', nodes: [node] });
+    if (status !== 'destroyed') continue;
     const peers = upNodes.filter((peer) => replicas.includes(peer) && !(state.isCut && peer === state.coordinator));
-    const localPeers = peers.filter((peer) =>
-      replicasByCentre.some((centre) => centre.includes(node) && centre.includes(peer)),
-    );
-    return [...(localPeers.length > 0 ? localPeers : peers), node].map((from) => ({
-      kind: 'replace',
-      nodes: [node],
-      from,
-    }));
-  });
+    const centre = replicasByCentre.find((members) => members.includes(node));
+    const localPeers = peers.filter((peer) => centre?.includes(peer));
+    const nodes = [node];
+    for (const from of localPeers.length > 0 ? localPeers : peers) moves.push({ kind: 'replace', nodes, from });
+    moves.push({ kind: 'replace', nodes, from: node });
+  }
+  return moves;
 }

@@ -4,7 +4,7 @@ import { NETWORK_CHANGE, note } from '#optional/design/rules/step-events.ts';
 import { keyByZone } from '#optional/design/rules/zones.ts';
 import { buildClusterBoard } from './board.ts';
 import { failureEvents } from './events.ts';
-import { listNodeFailures, type NodeFailure } from './moves.ts';
+import { createNodeFailureLister, type NodeFailure } from './moves.ts';
 import { filterReachableQuorums, listQuorums } from './quorums.ts';
 import type { Cluster } from './settings.ts';
 import { describeNodeFailure, formatNodeLetters } from './describe-run.ts';
@@ -55,19 +55,23 @@ export function createOutageSearch(
                 .length === 0,
           ),
     );
+  const listNodeFailures = createNodeFailureLister(cluster);
+  /** The non-replica node represents all the cluster's other nodes, so it never fails on its own. */
+  const listFailureMoves = ({ down }: OutageState): readonly OutageMove[] =>
+    listNodeFailures(cluster.replicas.filter((node) => !down.includes(node)));
   const getStateKey = ({ down, side, origins, isServed }: OutageState, zones?: readonly number[]): string => {
-    const nodeKeys = nodes.map(
-      (node) =>
-        `${replicasByCentre.findIndex((centre) => centre.includes(node))}${down.includes(node)}${side.includes(node)}`,
-    );
-    return `${isServed}${origins.join()}${keyByZone(nodeKeys, zones)}`;
+    const codes = nodes.map((node) => {
+      const centre = replicasByCentre.findIndex((members) => members.includes(node));
+      return (centre + 1) * 4 + Number(down.includes(node)) * 2 + Number(side.includes(node));
+    });
+    return `${isServed}${origins.join()}${keyByZone(codes, zones)}`;
   };
   return {
     system: {
       init: () => ({ down: [], side: [], origins: request === 'read' ? cluster.readerCentres : [0], isServed: false }),
       moves: (state) => {
         if (state.isServed) return [];
-        const faults = cause === 'cuts' ? listPartitionMoves(cluster) : listFailureMoves(cluster, state);
+        const faults = cause === 'cuts' ? listPartitionMoves(cluster) : listFailureMoves(state);
         return [...(findUnmetLevel(state) ? [] : [{ kind: 'serve' } as const]), ...faults];
       },
       apply: (state, move) => applyOutageMove(cluster, state, move),
@@ -107,13 +111,6 @@ export function createOutageSearch(
     },
   };
 }
-
-/** The non-replica node represents all the cluster's other nodes, so it never fails on its own. */
-const listFailureMoves = (cluster: Cluster, { down }: OutageState): readonly OutageMove[] =>
-  listNodeFailures(
-    cluster,
-    cluster.replicas.filter((node) => !down.includes(node)),
-  );
 
 /** Each move lists the nodes left on the client's side: the first data centre, one replica, or a non-replica node. */
 function listPartitionMoves({ nodes, zones, replicasByCentre, replicas }: Cluster): readonly OutageMove[] {

@@ -24,5 +24,10 @@ export interface State {
 export const replicaAt = (state: State, node: number): RowReplica => state.copies[node] as RowReplica;
 
 /** Returns the indices of the nodes that match the predicate. */
-export const findReplicas = (state: State, predicate: (replica: RowReplica, node: number) => boolean): number[] =>
-  state.copies.map((_, node) => node).filter((node) => predicate(replicaAt(state, node), node));
+export function findReplicas(state: State, predicate: (replica: RowReplica, node: number) => boolean): number[] {
+  const matches: number[] = [];
+  for (let node = 0; node < state.copies.length; node++) {
+    if (predicate(replicaAt(state, node), node)) matches.push(node);
+  }
+  return matches;
+}

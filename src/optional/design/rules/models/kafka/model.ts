@@ -133,22 +133,21 @@ function createSystem(config: Config, focus: KafkaSearchFocus, clientName = 'Pro
   const { onBrokers, elsewhere }: ControllerPlacement =
     focus === 'outage' ? config.controllers : { onBrokers: [], elsewhere: [] };
   const allZones = [...config.zones, ...elsewhere];
-  /**
-   * A broker's role in the state key: `L` for the leader, `l` for the last leader, `z` for a deposed (zombie) leader.
-   */
-  const getRoleLetter = (state: State, brokerId: number, isDeposed: boolean): string => {
-    if (brokerId === state.leader) return 'L';
-    if (brokerId === state.lastLeader) return 'l';
-    return isDeposed && focus === 'read' ? 'z' : '';
+  /** The leader, the last leader and a deposed (zombie) leader each get their own code. Other brokers get 0. */
+  const getRoleCode = (state: State, brokerId: number, isDeposed: boolean): number => {
+    if (brokerId === state.leader) return 1;
+    if (brokerId === state.lastLeader) return 2;
+    return isDeposed && focus === 'read' ? 3 : 0;
   };
+  /** Packs each broker's fields into a mixed-radix number, above the 0 and 1 of a controller that runs elsewhere. */
   const getStateKey = (state: State, zones?: readonly number[]): string => {
-    const brokerKeys = state.brokers.map(({ copies, isDown, isCut, isDeposed, standing }, brokerId) => {
-      const roleLetter = getRoleLetter(state, brokerId, isDeposed);
-      // A trailing `+` marks a broker that's also a controller.
-      return `${copies}${getStatusLetter(isDown, isCut)}${standing[0]}${roleLetter}${onBrokers.includes(brokerId) ? '+' : ''}`;
+    const codes = state.brokers.map(({ copies, isDown, isCut, isDeposed, standing }, brokerId) => {
+      const stateCode = (copies * 3 + (isDown ? 2 : Number(isCut))) * 3 + standingCodes[standing];
+      return 2 + (stateCode * 4 + getRoleCode(state, brokerId, isDeposed)) * 2 + Number(onBrokers.includes(brokerId));
     });
-    const controllerKeys = elsewhere.map((_, controller) => (state.downControllers.includes(controller) ? '-' : '+'));
-    return `${state.producer}${state.isVisible}${state.missedAt}${keyByZone([...brokerKeys, ...controllerKeys], zones)}`;
+    elsewhere.forEach((_, controller) => codes.push(Number(state.downControllers.includes(controller))));
+    const recordCode = (((state.missedAt ?? -1) + 1) * 2 + Number(state.isVisible)) * 4 + producerCodes[state.producer];
+    return String.fromCharCode(recordCode) + keyByZone(codes, zones);
   };
   return {
     init: () => ({
@@ -181,7 +180,5 @@ function createSystem(config: Config, focus: KafkaSearchFocus, clientName = 'Pro
   };
 }
 
-function getStatusLetter(isDown: boolean, isCut: boolean): string {
-  if (isDown) return 'd';
-  return isCut ? 'c' : 'u';
-}
+const producerCodes = { idle: 0, waiting: 1, unsure: 2, confirmed: 3 };
+const standingCodes = { inSync: 0, eligible: 1, out: 2 };

@@ -45,7 +45,11 @@ export type KafkaSearchFocus = 'loss' | 'read' | 'duplicate' | 'outage' | 'split
 const canControllersAct = ({ controllers }: Config, focus: KafkaSearchFocus, state: State): boolean =>
   focus !== 'outage' || hasControllerMajority(controllers, state);
 
-export function listAllKafkaMoves(config: Config, focus: KafkaSearchFocus, state: State): readonly Move[] {
+export const listAllKafkaMoves = (config: Config, focus: KafkaSearchFocus, state: State): readonly Move[] =>
+  listMoves(config, focus, state, true);
+
+/** `canServersFail` says whether to list the failures of brokers, controllers and zones, and the network partitions. */
+function listMoves(config: Config, focus: KafkaSearchFocus, state: State, canServersFail: boolean): readonly Move[] {
   // A run ends at a stale read. It also ends at the acknowledgement, unless the search follows the record after that.
   if (state.missedAt !== null || (state.producer === 'confirmed' && focus !== 'loss' && focus !== 'read')) return [];
   const hasActiveController = canControllersAct(config, focus, state);
@@ -54,15 +58,15 @@ export function listAllKafkaMoves(config: Config, focus: KafkaSearchFocus, state
     const [electionKind, candidates] = findLeaderCandidates(config, state);
     if (candidates.length > 0) return candidates.map((brokerId) => ({ kind: 'elect', at: brokerId, by: electionKind }));
   }
-  return [
-    ...(hasActiveController
-      ? findSilentBrokers(state).map((brokerId) => ({ kind: 'fence', at: brokerId }) as const)
-      : []),
-    ...listLeaderMoves(config, focus, state),
-    ...(hasActiveController ? listRepairs(state) : []),
-    ...(focus === 'split' ? [] : listBrokerFailures(config, state)),
-    ...(focus === 'outage' ? listControllerFailures(config, state) : listNetworkPartitions(state)),
-  ];
+  const moves: Move[] = hasActiveController
+    ? findSilentBrokers(state).map((brokerId) => ({ kind: 'fence', at: brokerId }))
+    : [];
+  moves.push(...listLeaderMoves(config, focus, state));
+  if (hasActiveController) moves.push(...listRepairs(state));
+  if (!canServersFail) return moves;
+  if (focus !== 'split') moves.push(...listBrokerFailures(config, state));
+  moves.push(...(focus === 'outage' ? listControllerFailures(config, state) : listNetworkPartitions(state)));
+  return moves;
 }
 
 /** Omits moves that can't cause the harm any sooner than the same move at another point in the run. */
@@ -87,16 +91,13 @@ export function listPrunedKafkaMoves(config: Config, focus: KafkaSearchFocus, st
   }
   // Keep restarts, heals and rejoins only in the searches that need them, and drop the faults that can't lead to the
   // harm.
-  return listAllKafkaMoves(config, focus, state).filter((move) => {
+  return listMoves(config, focus, state, faultPhases[focus].includes(state.producer)).filter((move) => {
     if (move.kind === 'restart' || move.kind === 'heal') {
       return focus === 'duplicate' || (tracksRecord && state.leader === null);
     }
     if (move.kind === 'rejoin') return focus !== 'loss';
-    return (
-      getKafkaFaultKind(move) === null ||
-      getKafkaFaultKind(move) === 'lostMessage' ||
-      isFaultWorthTrying(focus, state, move)
-    );
+    const fault = getKafkaFaultKind(move);
+    return fault === null || fault === 'lostMessage' || isFaultWorthTrying(focus, state, move);
   });
 }
 
@@ -113,26 +114,27 @@ const faultKindByMove: Readonly<Partial<Record<Move['kind'], FaultKind>>> = {
 export const getKafkaFaultKind = (move: Move): FaultKind | null =>
   move.kind === 'controllerFails' ? move.by : (faultKindByMove[move.kind] ?? null);
 
-/** Whether this fault, at this point in the run, could contribute to the harm in `focus`. */
+/** The producer's states in which a failure or a network partition could contribute to each harm. */
+const faultPhases: Readonly<Record<KafkaSearchFocus, readonly State['producer'][]>> = {
+  outage: ['idle'],
+  split: ['idle'],
+  duplicate: ['waiting'],
+  read: ['idle', 'waiting', 'confirmed'],
+  loss: ['waiting', 'confirmed'],
+};
+
+/** Whether this fault, in one of the `faultPhases`, hits brokers that could contribute to the harm in `focus`. */
 function isFaultWorthTrying(focus: KafkaSearchFocus, state: State, move: Move): boolean {
+  if (focus === 'outage' || focus === 'split') return true;
   const affectedBrokers = getAffectedBrokers(move);
-  const affectsLeader = affectedBrokers.some((brokerId) => brokerId === state.leader);
+  const affectsLeader = state.leader !== null && affectedBrokers.includes(state.leader);
+  if (focus === 'duplicate') return affectsLeader;
+  if (state.producer === 'idle') return affectsLeader && move.kind === 'cut' && affectedBrokers.length === 1;
   const affectsRecord = affectedBrokers.some((brokerId) => brokerAt(state, brokerId).copies > 0);
   // Before the acknowledgement, a fault can only help to lose the record by stopping followers from getting it.
-  const canLeadToLoss = state.producer === 'confirmed' ? affectsRecord : state.producer === 'waiting' && !affectsRecord;
-  switch (focus) {
-    case 'outage':
-    case 'split':
-      return state.producer === 'idle';
-    case 'duplicate':
-      return state.producer === 'waiting' && affectsLeader;
-    case 'read':
-      if (state.producer === 'idle') return affectsLeader && move.kind === 'cut' && affectedBrokers.length === 1;
-      // Losing the record also makes a fetch miss it.
-      return canLeadToLoss || (state.producer === 'confirmed' && affectsLeader);
-    case 'loss':
-      return canLeadToLoss;
-  }
+  if (state.producer === 'waiting') return !affectsRecord;
+  // Losing the record also makes a fetch miss it.
+  return affectsRecord || (focus === 'read' && affectsLeader);
 }
 
 function getAffectedBrokers(move: Move): readonly number[] {
@@ -230,7 +232,7 @@ const failureKinds: readonly BrokerFailure[] = ['crash', 'powerLoss', 'lostDisk'
 function listBrokerFailures({ zones }: Config, state: State): readonly Move[] {
   const moves: Move[] = [];
   for (const brokerId of findBrokers(state, ({ isDown }) => !isDown)) {
-    moves.push(...failureKinds.map((kind) => ({ kind, at: brokerId })));
+    for (const kind of failureKinds) moves.push({ kind, at: brokerId });
   }
   for (const zone of new Set(zones)) {
     moves.push({ kind: 'lostZone', brokers: findBrokers(state, (_, brokerId) => zones[brokerId] === zone) });

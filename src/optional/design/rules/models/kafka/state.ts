@@ -49,7 +49,9 @@ export const brokerAt = (state: State, brokerId: number): Broker => state.broker
 /** Returns the indices of the brokers that match the predicate. */
 export function findBrokers(state: State, predicate: (broker: Broker, brokerId: number) => boolean): number[] {
   const matches: number[] = [];
-  state.brokers.forEach((broker, brokerId) => predicate(broker, brokerId) && matches.push(brokerId));
+  for (let brokerId = 0; brokerId < state.brokers.length; brokerId++) {
+    if (predicate(brokerAt(state, brokerId), brokerId)) matches.push(brokerId);
+  }
   return matches;
 }
 
@@ -62,9 +64,21 @@ export const reachesController = ({ isDown, isCut }: Broker): boolean => !isDown
 export const findSilentBrokers = (state: State): number[] =>
   findBrokers(state, (broker) => broker.standing === 'inSync' && !reachesController(broker));
 
-export const updateBrokers = (state: State, brokerIds: readonly number[], change: Partial<Broker>): State => ({
-  ...state,
-  brokers: state.brokers.map((broker, brokerId) => (brokerIds.includes(brokerId) ? { ...broker, ...change } : broker)),
+export function updateBrokers(state: State, brokerIds: readonly number[], change: Partial<Broker>): State {
+  // Unlike `map`, `slice` returns the same kind of array once V8 has optimised it, so callers aren't compiled again.
+  const brokers = state.brokers.slice();
+  for (const brokerId of brokerIds) brokers[brokerId] = updateBroker(brokerAt(state, brokerId), change);
+  return { ...state, brokers };
+}
+
+/** Copying the fields explicitly is faster than spreading, because the changes have so many different object shapes. */
+const updateBroker = (broker: Broker, change: Partial<Broker>): Broker => ({
+  copies: change.copies ?? broker.copies,
+  isDown: change.isDown ?? broker.isDown,
+  isCut: change.isCut ?? broker.isCut,
+  isDeposed: change.isDeposed ?? broker.isDeposed,
+  isWiped: change.isWiped ?? broker.isWiped,
+  standing: change.standing ?? broker.standing,
 });
 
 /**
