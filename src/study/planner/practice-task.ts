@@ -2,6 +2,7 @@
 import { QUIZ_MINUTES, countExamItems, estimateExamMinutes } from '#study/assessment/quiz-size.ts';
 import { EXAM_TOPIC } from '#study/progress/course/quiz-history.ts';
 import { PUZZLE_MINUTES } from '#study/progress/mastery/puzzle-part.ts';
+import type { StudyDay } from '#study/scheduling/study-day.ts';
 import type { Collection } from './collection.ts';
 import { countDaysLeft } from './deadline-pace.ts';
 import type { Deadline } from './deadline.ts';
@@ -55,15 +56,16 @@ function selectRequiredPractice(
   isHandled: (practice: Practice) => boolean,
 ): readonly Practice[] {
   const due = listDuePractice(collection);
-  if (isWeekly(collection.settings, collection.today)) return isWeeklyPracticeDay(collection) ? due : [];
+  const queue = due.length > 0 || deadline ? due : listFirstExam(collection);
+  if (isWeekly(collection.settings, collection.today)) return isWeeklyPracticeDay(collection) ? queue : [];
   if (deadline?.isLastQuarter) {
     const covered = due.filter(({ concept }) => deadline.module === null || deadline.module.id === concept.module);
     // The exam waits for a day of its own, unless only two study days are left: one for it, and one for its rechecks.
     const hasTimeToWait = countDaysLeft(collection.settings, collection.today) > 2;
-    const exam = covered.length > 0 && hasTimeToWait ? [] : listDeadlineExam(collection, deadline);
+    const exam = deadline.module || (covered.length > 0 && hasTimeToWait) ? [] : listExam(collection, deadline.setDay);
     if (covered.length + exam.length > 0) return [...covered, ...exam];
   }
-  return due.some(isHandled) ? due.filter(isHandled) : due.slice(0, 1);
+  return queue.some(isHandled) ? queue.filter(isHandled) : queue.slice(0, 1);
 }
 
 /** That's the review day or, if the learner missed it, their next visit. */
@@ -72,15 +74,22 @@ function isWeeklyPracticeDay({ settings, studyRows, today }: Collection): boolea
   return reviewDay === today || getLastVisit(studyRows.days, today) < reviewDay;
 }
 
-/** A deadline for the whole course asks for one exam, from the day after the last lesson. */
-function listDeadlineExam(collection: Collection, { module, setDay }: Deadline): readonly Practice[] {
+/** Without a deadline the exam is optional, so it stops being a task once the learner has put it off. */
+function listFirstExam(collection: Collection): readonly Practice[] {
+  const { studyRows, today } = collection;
+  const wasPutOff = studyRows.practice?.postponed?.some(({ topic, day }) => topic === EXAM_TOPIC && day !== today);
+  return wasPutOff ? [] : listExam(collection, -Infinity);
+}
+
+/** The exam is due from the day after the last lesson, unless it has been taken since `firstCountedDay`. */
+function listExam(collection: Collection, firstCountedDay: StudyDay): readonly Practice[] {
   const { deck, studyRows, today } = collection;
   const itemCount = countExamItems(deck.masteryGoals);
   const examDays = studyRows.quizHistory.results.filter(({ topic }) => topic === EXAM_TOPIC).map(({ day }) => day);
   const dueDay = Math.max(
     ...deck.masteryGoals.filter(({ hasQuiz }) => hasQuiz).map((concept) => findFirstPracticeDay(concept, collection)),
   );
-  const wasTaken = examDays.some((day) => day >= setDay && day !== today);
-  if (module !== null || itemCount === 0 || dueDay > today || wasTaken) return [];
+  const wasTaken = examDays.some((day) => day >= firstCountedDay && day !== today);
+  if (itemCount === 0 || dueDay > today || wasTaken) return [];
   return [{ kind: 'exam', topic: EXAM_TOPIC, itemCount, dueDay, isFinishedToday: examDays.includes(today) }];
 }

@@ -102,6 +102,23 @@ describe('with every concept due', () => {
     }
   });
 
+  test.each([
+    ['taken', () => learner.quiz(undefined)],
+    ['put off', putOff],
+  ])('the exam follows the last entry, and isn’t asked for again once it’s %s', async (_, dealWithExam) => {
+    for (const topic of listTopics()) {
+      expect(await readTopics()).toEqual([topic]);
+      await learner.practise((await readTask())!.practice);
+      expect(await readTopics()).toEqual([]);
+      learner.wait(1);
+    }
+    expect(await readTopics()).toEqual(['exam']);
+    await dealWithExam();
+    expect((await readTaskKinds()).at(-1)).toBe('practiceDone');
+    learner.wait(1);
+    expect(await readTopics()).toEqual([]);
+  });
+
   test('a weekly learner is asked for everything on their day, or on their next visit if they miss it', async () => {
     await learner.review();
     await changeSetting('reviewOn', weekdays[getWeekday(learner.today() + 2)]!);

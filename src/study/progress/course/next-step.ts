@@ -31,14 +31,14 @@ export const getCourseStepPath = (step: CourseStep): string =>
   step.kind === 'section' ? `/learn/${step.module.id}/${step.section.id}/` : `/check/${step.module.id}/`;
 
 /**
- * Lists the steps that are left, in the order in which the course asks for them. It starts in the module that the
- * learner last worked in, and wraps around to the earlier ones. The closing section follows the last core section, and
- * failed checks come last, with the oldest failure first.
+ * Lists the steps that are left, in the order in which the course asks for them. It starts in the learner's current
+ * module, and wraps around to the earlier ones. The closing section follows the last core section, and failed checks
+ * come last, with the oldest failure first.
  */
 export function listCourseSteps(standing: Standing): readonly CourseStep[] {
   const { modules } = standing;
-  const lastModuleId = findLastWork(standing)?.module;
-  const startIndex = lastModuleId === undefined ? 0 : modules.findIndex(({ id }) => id === lastModuleId);
+  const currentModuleId = findCurrentModuleId(standing);
+  const startIndex = currentModuleId === undefined ? 0 : modules.findIndex(({ id }) => id === currentModuleId);
   const steps = [...modules.slice(startIndex), ...modules.slice(0, startIndex)].flatMap((module) =>
     listStepsInModule(module, standing),
   );
@@ -52,6 +52,16 @@ export function listCourseSteps(standing: Standing): readonly CourseStep[] {
     ...(closingStep ? untriedSteps.toSpliced(closingIndex, 0, closingStep) : untriedSteps),
     ...failedChecks.sort((a, b) => getFailureRecency(a) - getFailureRecency(b)),
   ];
+}
+
+/** Returns the module that the learner last worked in. If they've passed it, a partly read module takes its place. */
+function findCurrentModuleId(standing: Standing): string | undefined {
+  const { modules, known, passed } = standing;
+  const lastModuleId = findLastWork(standing)?.module;
+  if (lastModuleId === undefined || !passed.has(lastModuleId)) return lastModuleId;
+  const isPartlyRead = ({ sections }: ModuleSummary): boolean =>
+    sections.some(({ id }) => known.has(id)) && sections.some(({ id }) => !known.has(id));
+  return modules.find(isPartlyRead)?.id ?? lastModuleId;
 }
 
 /**

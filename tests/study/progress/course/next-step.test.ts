@@ -206,6 +206,13 @@ test('a pass covers its whole module, and the course continues after that module
   ).toBeNull();
 });
 
+test('after a pass, a module that was left partly read comes before the next one', () => {
+  const threeModules = [firstModule, secondModule, buildModule('5.3', ['e'])];
+  const checks = [checkAttempt('5.1', 5), checkAttempt('5.2', 10)];
+  expect(findNextStep(threeModules, [readSection('a')], checks)).toMatchObject({ section: { id: 'b' } });
+  expect(findNextStep(threeModules, [], checks)).toMatchObject({ section: { id: 'e' } });
+});
+
 test('a pass closes a section that was left open, but a learner who goes back to an earlier module stays there', () => {
   const threeModules = [firstModule, secondModule, buildModule('5.3', ['e'])];
   const passedCheck = (module: string) => ({
