@@ -68,3 +68,6 @@ function getStatus(parts: readonly MasteryPart[]): ConceptMastery['status'] {
   if (parts.some(isRecheckDue)) return 'recheck';
   return parts.every(({ isDone }) => isDone) ? 'mastered' : 'started';
 }
+
+export const countConcepts = (masteries: readonly ConceptMastery[], status: ConceptMastery['status']): number =>
+  masteries.filter((mastery) => mastery.status === status).length;

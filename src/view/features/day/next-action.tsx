@@ -45,7 +45,11 @@ export function getNextCourseAction(day: DayOverview | null): NextAction {
   if (day.isDone) return { ...DONE_FOR_TODAY, ahead: stepAction };
   const { open: openTasks } = day.plan;
   const hasOnlyOtherTasks = openTasks.length > 0 && openTasks.every(({ kind }) => kind !== 'course');
-  return hasOnlyOtherTasks ? { ...getNextDayAction(day), ahead: stepAction } : stepAction;
+  if (!hasOnlyOtherTasks) return stepAction;
+  // The two buttons share a row, which has no room for a concept's name.
+  const [task] = openTasks;
+  const shortLabel = task?.kind === 'practice' && { label: `Today’s ${task.practice.kind}` };
+  return { ...getNextDayAction(day), ...shortLabel, ahead: stepAction };
 }
 
 /**

@@ -7,7 +7,7 @@ import { STUDY_MORE_LINK } from '#view/features/day/task-labels.ts';
 import { formatMasteryStatus } from '#view/features/mastery/mastery-text.ts';
 import { RowList } from '#view/features/page/collapsible-row.tsx';
 import gridStyles from '#view/features/page/tile-grid.module.css';
-import { computeMastery } from '#study/progress/mastery/mastery.ts';
+import { type ConceptMastery, computeMastery, findPart } from '#study/progress/mastery/mastery.ts';
 import { emptyCardFilter } from '#device/services/cards/card-filter.ts';
 import type { CardList } from '#device/services/cards/card-list.ts';
 import { countCardsByDeck, type DeckCounts, emptyDeckCounts } from '#device/services/cards/decks.ts';
@@ -104,12 +104,9 @@ interface ConceptTilesProps extends Pick<OwnDecksProps, 'countsByDeckId'> {
   readonly list: CardList | null;
 }
 
-/** A tile for each key concept's deck, with that concept's status. */
+/** A tile for each key concept's deck, with how many of its cards are remembered and the concept's status. */
 function ConceptTiles({ data, list, countsByDeckId }: ConceptTilesProps): VNode {
-  const statuses = useMemo(() => {
-    const masteries = list ? computeMastery(list.collection) : [];
-    return new Map(masteries.map((mastery) => [mastery.concept.id, formatMasteryStatus(mastery)]));
-  }, [list]);
+  const masteries = useMemo(() => (list ? computeMastery(list.collection) : []), [list]);
   const decks = listConceptDecks(data).filter(({ id }) => !list || countsByDeckId.has(id));
   return (
     <ul class={gridStyles.above}>
@@ -122,15 +119,35 @@ function ConceptTiles({ data, list, countsByDeckId }: ConceptTilesProps): VNode 
             picture={<DrawingView drawing={deck.concept?.drawing} isDecorative />}
             title={deck.name}
             note={
-              <span class={styles.standing}>
-                {statuses.get(deck.concept?.id ?? '')}
-                <TodayBadge count={countsByDeckId.get(deck.id)?.today ?? 0} />
-              </span>
+              <ConceptNote
+                mastery={masteries.find(({ concept }) => concept.id === deck.concept?.id)}
+                todayCount={countsByDeckId.get(deck.id)?.today ?? 0}
+              />
             }
           />
         </li>
       ))}
     </ul>
+  );
+}
+
+interface ConceptNoteProps {
+  readonly mastery: ConceptMastery | undefined;
+  readonly todayCount: number;
+}
+
+function ConceptNote({ mastery, todayCount }: ConceptNoteProps): VNode {
+  const cards = mastery?.status === 'notStarted' ? undefined : mastery && findPart(mastery, 'cards');
+  return (
+    <span class={styles.standing}>
+      {cards && (
+        <span class={styles.remembered}>
+          {cards.rememberedCount} of {cards.cardCount} remembered<span class="hidden-text">, </span>
+        </span>
+      )}
+      {mastery && formatMasteryStatus(mastery)}
+      <TodayBadge count={todayCount} />
+    </span>
   );
 }
 
@@ -160,18 +177,21 @@ function TodayBadge({ count }: { readonly count: number }): VNode | null {
   );
 }
 
-/** Offers today's review. If there isn't one, says what's coming up and offers a way to keep studying. */
+/** Offers today's review and Cram. If there's no review, says what's coming up and offers a way to keep studying. */
 function TodayActions({ list }: { readonly list: CardList }): VNode {
-  const { action, upcomingText } = useMemo(() => {
-    const studyAction = getReviewAction(list, emptyCardFilter) ?? getCramAction(list, emptyCardFilter, list.cards);
+  const { action, cramPath, upcomingText } = useMemo(() => {
+    const cramAction = getCramAction(list, emptyCardFilter, list.cards);
+    const studyAction = getReviewAction(list, emptyCardFilter) ?? cramAction;
     return {
       action: studyAction,
+      cramPath: cramAction?.path,
       upcomingText: studyAction?.kind === 'review' ? '' : describeUpcomingPlan(list.collection),
     };
   }, [list]);
   if (action?.kind === 'review') {
     return (
       <div class={styles.actions}>
+        {cramPath && <Button href={href(cramPath)}>Cram</Button>}
         <Button variant="go" href={href(action.path)}>
           {action.label}
         </Button>

@@ -1,12 +1,11 @@
 import { formatCount } from '#base/plural.ts';
 import type { DayOverview } from '#study/planner/day-overview.ts';
 import { getLastVisit } from '#study/planner/recent-days.ts';
-import type { ConceptMastery } from '#study/progress/mastery/mastery.ts';
+import { type ConceptMastery, countConcepts } from '#study/progress/mastery/mastery.ts';
 import { formatDeadlineOutlook } from '#view/features/day/deadline-text.ts';
 import {
   COURSE_FINISHED_TITLE,
   type ProgressHeadline,
-  countConcepts,
   describeCourseProgress,
   hasMasteredAny,
 } from './progress-text.ts';

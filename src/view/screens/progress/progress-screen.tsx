@@ -18,7 +18,7 @@ import { findExamOffer } from '#study/planner/exam-offer.ts';
 import { chooseSuggestion } from '#study/planner/suggestion.ts';
 import { listCourseSteps } from '#study/progress/course/next-step.ts';
 import { emptyStanding } from '#study/progress/course/standing.ts';
-import type { MasteryPart } from '#study/progress/mastery/mastery.ts';
+import { type MasteryPart, countConcepts } from '#study/progress/mastery/mastery.ts';
 import { CourseRing } from './course-ring.tsx';
 import { ExamCard } from './exam-card.tsx';
 import { describeProgress } from './headline.ts';
@@ -33,7 +33,6 @@ import { createProgressModel, type ProgressScreenState } from './progress-model.
 import styles from './progress-screen.module.css';
 import {
   CARDS_MISSING_NOTE,
-  countConcepts,
   describeCourseProgress,
   type ProgressHeadline,
   countStartedOwnCards,

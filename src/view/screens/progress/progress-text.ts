@@ -32,9 +32,6 @@ export function describeCourseProgress(modules: readonly ModuleSummary[], standi
   ];
 }
 
-export const countConcepts = (masteries: readonly ConceptMastery[], status: ConceptMastery['status']): number =>
-  masteries.filter((mastery) => mastery.status === status).length;
-
 /** Progress counts sections until a concept is mastered. One that only lacks a recheck has been, so it counts too. */
 export const hasMasteredAny = (masteries: readonly ConceptMastery[]): boolean =>
   masteries.some(({ status, parts }) => status !== 'notStarted' && parts.every(({ isDone }) => isDone));

@@ -1,7 +1,7 @@
 import { formatList } from '#base/format-list.ts';
 import { formatCount } from '#base/plural.ts';
 import type { Collection } from '#study/planner/collection.ts';
-import { type ConceptMastery, computeMastery, findPart } from '#study/progress/mastery/mastery.ts';
+import { type ConceptMastery, computeMastery, countConcepts, findPart } from '#study/progress/mastery/mastery.ts';
 
 /**
  * Names the concepts that have been mastered since the cards were in the state of `earlierRows`, and those whose Cards
@@ -13,7 +13,8 @@ export function describeMasteryChanges(collection: Collection, earlierRows: Coll
   const masteredNames = current
     .filter(({ status }, index) => status === 'mastered' && earlier[index]?.status !== 'mastered')
     .map(({ concept }) => concept.name);
-  const gain = masteredNames.length > 0 ? `You’ve now mastered ${formatList(masteredNames)}.` : '';
+  const total = `${countConcepts(current, 'mastered')} of ${formatCount(current.length, 'key concept')}`;
+  const gain = masteredNames.length > 0 ? `You’ve now mastered ${formatList(masteredNames)}. That’s ${total}.` : '';
   return [gain, ...current.map((mastery, index) => describeSlip(mastery, earlier[index]))].filter(Boolean).join(' ');
 }
 

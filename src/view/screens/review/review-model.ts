@@ -18,6 +18,7 @@ import { preloadCardRenderers } from '#view/features/cards/preload-renderers.ts'
 import { createStepSaver, type Step } from '#device/services/journal/step-saver.ts';
 import { createAnswerClock } from '#view/features/page/answer-clock.ts';
 import { createModelState } from '#view/features/page/screen-model.ts';
+import { loadMissedQuestions, loadNewQuestion } from './load-questions.ts';
 import { answerQuestion, closeQuestion, skipQuestion } from './question-transitions.ts';
 import { countPromisedCardsLeft } from './review-size.ts';
 import {
@@ -42,10 +43,6 @@ import { openReviewVisit, type ReviewVisitRecord } from './review-visit.ts';
  * queue. The rest are read before the first answer is saved, and until then the learner can't get past the second card.
  */
 const INITIAL_TEXT_COUNT = 2;
-
-/** If the questions can't be loaded, the review simply asks the cards themselves. */
-const loadQuestions = (loader: 'loadMissedQuestions' | 'loadNewQuestion', services: Services, review: LoadedReview) =>
-  import('./load-questions.ts').then((loaders) => loaders[loader](services, review)).catch(() => []);
 
 /** Reads the learner's own cards among the review's first `count` entries, or among all of them. */
 const readOwnCardsInReview = ({ progress }: Services, { entries, collection }: LoadedReview, count?: number) =>
@@ -124,7 +121,7 @@ export function createReviewModel(services: Services) {
 
   const prepareNewQuestion = async (review: LoadedReview) => {
     await saver.add(readNextStepData);
-    const newQuestions = await loadQuestions('loadNewQuestion', services, review);
+    const newQuestions = await loadNewQuestion(services, review).catch(() => []);
     // In the meantime, this review may have ended or another may have started.
     if (newQuestions.length > 0 && state.value.review === review) {
       set({ questions: [...state.value.questions, ...newQuestions] });
@@ -160,8 +157,8 @@ export function createReviewModel(services: Services) {
       const review = reviewResult.value;
       // If the query contains no filter (it may be just a tracking parameter), this is the normal daily review.
       if (!review.filter) filterQuery = '';
-      // Missed questions come first, so the review has to wait for them.
-      const questions = review.missed.length > 0 ? await loadQuestions('loadMissedQuestions', services, review) : [];
+      // Missed questions come first, so the review has to wait for them. If they can't be loaded, it asks their cards.
+      const questions = review.missed.length > 0 ? await loadMissedQuestions(services, review).catch(() => []) : [];
       const ownCardsResult = await readOwnCardsInReview(services, review, INITIAL_TEXT_COUNT);
       if (!ownCardsResult.ok) return ownCardsResult;
       void preloadCardRenderers(ownCardsResult.value.values());

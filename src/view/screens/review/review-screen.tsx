@@ -15,6 +15,7 @@ import { StudyFrame } from '#view/ui/layout/study-frame.tsx';
 import { Button } from '#view/ui/controls/button.tsx';
 import { Deferred } from '#view/ui/layout/deferred.tsx';
 import { Footer } from '#view/ui/layout/footer.tsx';
+import { Notice } from '#view/ui/layout/notice.tsx';
 import { GradeButtons } from '#view/ui/answers/grade-buttons.tsx';
 import { ProgressDots } from '#view/ui/drawing/progress-dots.tsx';
 import { IconButton } from '#view/ui/controls/icon-button.tsx';
@@ -22,6 +23,7 @@ import { Icon } from '#view/ui/styles/icon.tsx';
 import { announce } from '#view/ui/layout/live-region.tsx';
 import { useShortcuts } from '#view/ui/controls/shortcuts.ts';
 import { CardFace } from '#view/features/cards/card-face.tsx';
+import { CardOrigin } from '#view/features/cards/card-origin.tsx';
 import { CardSurface } from '#view/features/cards/card-surface.tsx';
 import { PageHeader } from '#view/features/page/page-header.tsx';
 import type { Screen } from '#view/features/page/screen.ts';
@@ -45,14 +47,10 @@ export const reviewScreen: Screen<TrackIndex> = {
   View: ReviewView,
 };
 
-/** This is loaded while the learner reads the question, so that it is ready when the answer is shown. */
-const loadCardOrigin = async () => (await import('#view/features/cards/card-origin.tsx')).CardOrigin;
-
 const loadCardMenu = async () => (await import('./card-menu.tsx')).CardMenu;
 const loadOftenMissedNotice = async () => (await import('./card-menu.tsx')).OftenMissedNotice;
 const loadQuestionView = async () => (await import('./question-view.tsx')).QuestionView;
 const loadReviewEnd = async () => (await import('./review-end.tsx')).ReviewEnd;
-const loadCardRemovedNotice = async () => (await import('./card-removed-notice.tsx')).CardRemovedNotice;
 
 /**
  * Holds the review's model in the history entry while the learner looks something up, so Back returns to the same card.
@@ -114,10 +112,7 @@ function ReviewView({ data: { modules } }: { readonly data: TrackIndex }) {
         </p>
       )}
       {notice && notice.undo === undos.at(-1) && (
-        <Deferred
-          load={loadCardRemovedNotice}
-          props={{ message: notice.message, onUndo: () => undoAndAnnounce(model) }}
-        />
+        <Notice actions={<Button onClick={() => undoAndAnnounce(model)}>Undo</Button>}>{notice.message}</Notice>
       )}
       {question && (
         <Deferred
@@ -270,9 +265,12 @@ function OpenCard({ onLeave, ...props }: CardActionsProps & { readonly onLeave: 
           <p class="quiet">However you rate this card, the question you missed comes back until you get it right.</p>
         )}
         {isAnswerShown && isLeech(row) && <Deferred load={loadOftenMissedNotice} props={{ ...props, onLeave }} />}
-        <Deferred
-          load={loadCardOrigin}
-          props={{ card, row, isShown: isAnswerShown, sources: review?.collection.deck.sources ?? [], onLeave }}
+        <CardOrigin
+          card={card}
+          row={row}
+          isShown={isAnswerShown}
+          sources={review?.collection.deck.sources ?? []}
+          onLeave={onLeave}
         />
       </CardSurface>
       <AnswerButtons model={model} />

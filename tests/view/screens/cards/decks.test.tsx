@@ -63,10 +63,10 @@ test('each deck shows its share of the review, and its page has a button that re
   await openPath('/cards/');
   expect(await findDeckLines()).toEqual([
     'On call Imported · 2 cards, 2 today',
-    expect.stringMatching(/Crossing Cards and quiz left, 3 today$/),
+    expect.stringMatching(/Crossing 0 of 3 remembered, Cards and quiz left, 3 today$/),
     'Browse all cards Search and filter 5 cards',
   ]);
-  expect(await findLinkPath('Review 5 cards')).toBe('/review/');
+  expect([await findLinkPath('Review 5 cards'), await findLinkPath('Cram')]).toEqual(['/review/', '/cards/cram/']);
   const deckPath = await findLinkPath(/^Crossing/);
   await openPath(deckPath);
   await screen.findByRole('heading', { level: 1, name: 'Crossing' });
@@ -210,7 +210,7 @@ test('a deck with a due card doesn’t say “Not started”, even if its lesson
   await appendGrade(services, 'watch-1', 'again');
   services.advanceTime({ days: 1 });
   await openPath('/cards/');
-  expect((await findDeckLines())[0]).toMatch(/Crossing Lesson, cards and quiz left, 1 today$/);
+  expect((await findDeckLines())[0]).toMatch(/Crossing 0 of 3 remembered, Lesson, cards and quiz left, 1 today$/);
 });
 
 test('a suspended card still counts as started if it has been reviewed, but is no longer in the reviews', async () => {

@@ -55,11 +55,7 @@ const courseBeforeUpdate = buildCourse(6, cardsBeforeUpdate);
 const courseAfterUpdate = buildCourse(5, cardsAfterUpdate);
 
 // Preload these modules, so that a review's questions arrive within a few turns of the event loop.
-await Promise.all([
-  import('#view/screens/review/load-questions.ts'),
-  import('#view/screens/review/question-view.tsx'),
-  import('#study/drills/build-drill.ts'),
-]);
+await Promise.all([import('#view/screens/review/question-view.tsx'), import('#study/drills/build-drill.ts')]);
 
 /**
  * Creates a learner who has passed the check, recalled five cards on `daysKnown` days and then missed the questions in

@@ -187,7 +187,10 @@ test.each<[string, number, (today: number) => Partial<Settings>, string]>([
 test('the ending names a concept that the review has mastered, but only that once, and says when a miss undoes that', async () => {
   await setUpLearner(1);
   const deck = await services.content.deck();
-  const masteryGoals = deck.masteryGoals.map((goal) => ({ ...goal, puzzles: [] }));
+  const masteryGoals = deck.masteryGoals.flatMap((goal) => [
+    { ...goal, puzzles: [] },
+    { ...goal, id: 'other', name: 'Other', hasQuiz: true as const },
+  ]);
   services = { ...services, content: { ...services.content, deck: async () => ({ ...deck, masteryGoals }) } };
   await appendGrade(services, 'watch-1', 'good');
   for (const expectedCount of [1, 0]) {
@@ -197,7 +200,9 @@ test('the ending names a concept that the review has mastered, but only that onc
     await reload();
     await grade('Good');
     await screen.findByRole('heading', { name: 'You knew it' });
-    expect(screen.queryAllByText('You’ve now mastered Crossing.')).toHaveLength(expectedCount);
+    expect(screen.queryAllByText('You’ve now mastered Crossing. That’s 1 of 2 key concepts.')).toHaveLength(
+      expectedCount,
+    );
   }
   services.advanceTime({
     days: (await unwrapValue(services.progress.row('card', 'watch-1')))!.dueDay! - toStudyDay(services.clock.now()),

@@ -391,3 +391,19 @@ test('after the course, a day without cards asks for nothing, and only offers th
   await waitFor(() => expect(screen.queryByText('If you have time')).toBeNull());
   expect((await screen.findByRole('list', { name: 'Done so far' })).textContent).toBe('1 section1 outage');
 });
+
+test('Today says so once the last key concept is mastered', async () => {
+  const deck = await services.content.deck();
+  const masteryGoals = deck.masteryGoals.flatMap((goal) => [goal, { ...goal, id: 'other' }]);
+  await appendEvents(sectionReadEvent, ...buildCheckEvents(true), ...buildFinishedQuiz('quiz-crossing', 5));
+  for (let day = 0; day < 2; day++) {
+    for (const { id } of deck.cards) await appendGrade(services, id);
+    services.advanceTime({ days: 1 });
+  }
+  await renderToday({ ...services, content: { ...services.content, deck: async () => ({ ...deck, masteryGoals }) } });
+  await screen.findByRole('link', { name: /^Take the .* quiz$|^Review/ });
+  const tileQuery = { name: /You’ve mastered all 2 key concepts/ };
+  expect(screen.queryByRole('link', tileQuery)).toBeNull();
+  await appendEvents(...buildFinishedQuiz('quiz-other', 5));
+  expect((await screen.findByRole('link', tileQuery)).getAttribute('href')).toBe('/you/record/');
+});
