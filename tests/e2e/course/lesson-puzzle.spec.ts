@@ -31,7 +31,9 @@ test('a learner makes a wrong move on the first board, undoes it, and goes from 
   await expect(puzzleLink).toBeVisible();
 });
 
-test('a section’s ending shows its core puzzle without scrolling, and no button covers it', async ({ page }) => {
+test('a section’s ending shows its core puzzle without scrolling on a tablet and a laptop, and no button covers it', async ({
+  page,
+}) => {
   await open(page, 'learn/5.1/slow-or-dead/');
   await buttonNamed(page, 'Skip section').click();
   await expect(sectionSavedIndicator(page)).toBeVisible();
@@ -39,7 +41,6 @@ test('a section’s ending shows its core puzzle without scrolling, and no butto
   for (const [width, height] of [
     [820, 1180],
     [1366, 650],
-    [360, 740],
   ] as const) {
     await page.setViewportSize({ width, height });
     await expect(puzzleLink).toBeInViewport({ ratio: 1 });
@@ -50,6 +51,17 @@ test('a section’s ending shows its core puzzle without scrolling, and no butto
     };
     await expect.poll(measureGap).toBeGreaterThan(0);
   }
+});
+
+test('on a phone, the puzzle follows a section’s takeaways instead of covering them', async ({ page }) => {
+  await open(page, 'learn/5.1/slow-or-dead/');
+  await buttonNamed(page, 'Skip section').click();
+  const puzzleLink = page.locator('a[href*="/puzzles/accuse-the-living/"]');
+  await expect(puzzleLink).toBeVisible();
+  const lastTakeaway = (await page.locator('[data-summary] ol > li').last().boundingBox())!;
+  expect((await puzzleLink.boundingBox())!.y).toBeGreaterThanOrEqual(lastTakeaway.y + lastTakeaway.height);
+  await page.evaluate(() => scrollTo(0, document.documentElement.scrollHeight));
+  await expect(puzzleLink).toBeInViewport({ ratio: 1 });
 });
 
 test('a pending message stays in place as the history grows, and the solved board stays below the step’s text', async ({

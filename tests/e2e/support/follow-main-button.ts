@@ -68,7 +68,7 @@ async function playSection(page: Page, journey: Journey): Promise<void> {
   await waitForSection(page);
   await pressUntilFinished(page);
   await expect(sectionSavedIndicator(page)).toBeVisible();
-  journey.puzzles.push(...(await readHrefs(page.locator('[data-foot]').getByRole('link', { name: /^Puzzle: / }))));
+  journey.puzzles.push(...(await readHrefs(page.getByRole('link', { name: /^Puzzle: / }))));
   for (const sentence of await page.locator('[data-summary] dd').all()) {
     await expect(sentence).toBeInViewport();
     journey.concepts.push(await sentence.innerText());
@@ -76,7 +76,8 @@ async function playSection(page: Page, journey: Journey): Promise<void> {
   journey.questions.push(...(await readHrefs(page.getByRole('link', { name: /^A question to ask/ }))));
 }
 
-async function takeCheck(page: Page, module: string, mistakeCount: number): Promise<void> {
+/** Takes a check from its start page to its result. */
+export async function takeCheck(page: Page, module: string, mistakeCount: number): Promise<void> {
   await mainButton(page).click();
   await expect.poll(() => readRemainingItems(page, module)).toHaveLength(10);
   const items = await readRemainingItems(page, module);

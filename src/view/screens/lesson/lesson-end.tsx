@@ -1,10 +1,9 @@
-import type { ComponentChildren, VNode } from 'preact';
+import type { VNode } from 'preact';
 import { useEffect } from 'preact/hooks';
 import { href } from '#device/services/browser/navigation-service.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { StudyFooter } from '#view/ui/layout/study-footer.tsx';
 import { announce } from '#view/ui/layout/live-region.tsx';
-import { useMediaQuery } from '#view/ui/layout/use-media-query.ts';
 import { useTodayOverview } from '#view/features/day/use-day.ts';
 import {
   StudyAheadButton,
@@ -20,19 +19,11 @@ import { findOfferedPuzzle, PuzzleOffer } from './puzzle-offer.tsx';
 import { UndoRecall } from './recall-prompts.tsx';
 import { LessonSummary } from './summary-screen.tsx';
 
-/**
- * The summary fills a phone's screen and would push the puzzle out of view, so the puzzle is pinned above the footer's
- * buttons. That's only done on phones that are tall enough to leave room for reading.
- */
-const TALL_PHONE_QUERY = '(max-width: 599px) and (min-height: 37.5em)';
-
 /** The wrap-up page that ends every section: its summary, the follow-up options and a button for the next task. */
 export function LessonEnd(props: Omit<LessonEndProps, 'day'>) {
   const { content, section, model } = props;
   const day = useTodayOverview();
-  const isPuzzlePinned = useMediaQuery(TALL_PHONE_QUERY);
   const puzzleLink = findOfferedPuzzle(props, day);
-  const puzzleOffer = puzzleLink && <PuzzleOffer {...{ link: puzzleLink, day, model }} />;
   const isSkipped = model.state.value.skippedSectionIds.includes(section.id);
   const takeawayProps =
     listEndingConcepts(props).length > 0
@@ -42,11 +33,11 @@ export function LessonEnd(props: Omit<LessonEndProps, 'day'>) {
     <>
       {isSkipped && <SkippedNotice onUndo={() => model.markKnown(false)} />}
       <LessonSummary content={content} section={section} {...takeawayProps}>
-        {!isPuzzlePinned && puzzleOffer}
+        {puzzleLink && <PuzzleOffer {...{ link: puzzleLink, day, model }} />}
         <LessonEndOffers {...props} day={day} />
         {!isSkipped && <UndoRecall model={model} />}
       </LessonSummary>
-      <LessonEndFooter {...props} day={day} above={isPuzzlePinned && puzzleOffer} />
+      <LessonEndFooter {...props} day={day} />
     </>
   );
 }
@@ -68,8 +59,8 @@ function SkippedNotice({ onUndo }: { readonly onUndo: () => void }): VNode {
  * The footer's buttons depend on the day's plan, so they wait until the log shows the section as read. If storage has
  * failed or the plan can't be loaded, the footer falls back to course order.
  */
-function LessonEndFooter(props: LessonEndProps & { readonly above: ComponentChildren }) {
-  const { section, model, day: loadedDay, above } = props;
+function LessonEndFooter(props: LessonEndProps) {
+  const { section, model, day: loadedDay } = props;
   const { previouslyReadSectionIds, error } = model.state.value;
   const day = loadedDay?.rows.sections.some((row) => row.section === section.id && row.isRead) ? loadedDay : undefined;
   const fallbackAction = error !== null || loadedDay === null ? getFallbackAction(props) : undefined;
@@ -77,7 +68,7 @@ function LessonEndFooter(props: LessonEndProps & { readonly above: ComponentChil
     ? getActionAfterSection(day, section.id, previouslyReadSectionIds.includes(section.id))
     : fallbackAction;
   return (
-    <StudyFooter above={above} secondary={nextAction && <StopStudyingButton day={day} action={nextAction} />}>
+    <StudyFooter secondary={nextAction && <StopStudyingButton day={day} action={nextAction} />}>
       {nextAction && <StudyAheadButton action={nextAction} />}
       <Button variant="go" href={nextAction ? href(nextAction.path) : undefined} isDisabled={!nextAction}>
         {nextAction ? getActionLabel(nextAction) : 'Continue'}

@@ -4,8 +4,6 @@ import { Footer } from './footer.tsx';
 import styles from './study-footer.module.css';
 
 interface StudyFooterProps {
-  /** Stays in view above the row of actions. */
-  readonly above?: ComponentChildren;
   readonly onBack?: (() => void) | undefined;
   /** `FooterAction`s and icon buttons. Put conditional ones last, so that the others don't move. */
   readonly secondary?: ComponentChildren;
@@ -19,18 +17,9 @@ interface StudyFooterProps {
 }
 
 /** A study screen's footer, in one row: Back, the secondary actions, and the buttons that move forward. */
-export function StudyFooter({
-  above,
-  onBack,
-  secondary,
-  children,
-  hint,
-  isCentred,
-  canScroll,
-}: StudyFooterProps): VNode {
+export function StudyFooter({ onBack, secondary, children, hint, isCentred, canScroll }: StudyFooterProps): VNode {
   return (
     <Footer isOneRow={!canScroll} hint={hint}>
-      {above}
       <div class={styles.row} data-whole={isCentred || undefined}>
         {onBack && <FooterAction onClick={onBack}>Back</FooterAction>}
         {secondary}
