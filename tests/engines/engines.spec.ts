@@ -46,6 +46,8 @@ for (const [name, installedVersion, newVersion] of [
     await applyUpdate(screen);
     // Retry, because `evaluate` throws while the page is reloading.
     await expect(async () => expect(await readRunningScriptUrl()).toBe(readStartScriptUrl(newVersion))).toPass();
+    // Today offers the review after the upgrade. Leaving sooner can hit a WebKit race (docs/internals/storage.md).
+    await screen.waitFor('link', /^(Review|Just five)/);
     expect(await readStoredLog(screen)).toEqual(logBefore);
 
     await site.close();

@@ -4,6 +4,7 @@ import { hasWritingContent, getFieldTexts } from '#study/progress/writing/writin
 import { expect, firstMorning, open } from '../support/app-test.ts';
 import { lastRelease } from '../support/builds.ts';
 import { test } from '../support/devices-test.ts';
+import { importFile } from '../support/import-file.ts';
 import { gradeCard } from '../support/learner.ts';
 import { buttonNamed, openOwnCard, saveCard, cardSideField } from '../support/own-cards.ts';
 import { readStoredRows } from '#tests/e2e/support/database.ts';
@@ -11,23 +12,11 @@ import { syncBothDevices, joinSync } from '../support/syncing.ts';
 
 test.use({ viewport: { width: 360, height: 740 }, serviceWorkers: 'block' });
 
-const importSummary = (page: Page) => page.locator('main').getByText(/^Found/);
 const cardRows = (page: Page) => page.getByRole('list', { name: 'Cards' }).getByRole('listitem');
 
 const FILE_NAME = 'units.md';
 const FILE_TEXT =
   'Q: Millimetres in a kilometre?\nA: 1000000.\n\nQ: Seconds in a day?\nA: 86400.\n\nQ: What is a WAL?\nA: A log';
-
-/** If the import asks whether to update existing cards, `updateChoice` is the radio button to pick. */
-async function importFile(page: Page, name: string, text: string, updateChoice?: RegExp): Promise<void> {
-  await open(page, 'cards/import/');
-  const [chooser] = await Promise.all([page.waitForEvent('filechooser'), buttonNamed(page, 'Choose a file').tap()]);
-  await chooser.setFiles({ name, mimeType: 'text/plain', buffer: Buffer.from(text) });
-  await importSummary(page).waitFor();
-  if (updateChoice) await page.getByRole('radio', { name: updateChoice }).check();
-  await buttonNamed(page, /^Import( \d|$)/).tap();
-  await buttonNamed(page, /^Undo (import|update)$/).waitFor();
-}
 
 async function openImportedDecks(page: Page): Promise<Locator> {
   await open(page, 'cards/');
