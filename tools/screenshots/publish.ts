@@ -27,6 +27,7 @@ const publishedScreenshots = [
   { file: 'lesson.png', scene: 'step-table-missed', form: 'phone-light', pixelRatio: 2 },
   { file: 'puzzle.png', scene: electionScene.name, form: 'phone-light', pixelRatio: 2 },
   { file: 'concept.png', scene: 'concept', form: 'phone-light', pixelRatio: 2 },
+  { file: 'progress.png', scene: 'you-mastering', form: 'phone-light', pixelRatio: 2 },
   { file: 'card.png', scene: 'review-figure', form: 'phone-light', pixelRatio: 2 },
   { file: 'laptop.png', scene: 'step-answered', form: 'wide-light', pixelRatio: 1 },
   { file: 'wide.png', scene: 'today', form: 'wide-light', pixelRatio: 1 },

@@ -86,6 +86,17 @@ const masterHalf: StudyFunction = async (learner, course) => {
   }
 };
 
+const masterAll: StudyFunction = async (learner, course) => {
+  await masterHalf(learner, course);
+  learner.goTo(0);
+  for (const { id, puzzles } of (await course.content.deck()).masteryGoals) {
+    await learner.append(...buildFinishedQuiz(`quiz-${id}`, 5));
+    for (const puzzle of puzzles) {
+      await learner.append(...puzzle.rounds.map((round) => buildPuzzleSolved(puzzle.id, round.id)));
+    }
+  }
+};
+
 async function expandAll(page: Page): Promise<void> {
   await page.locator('main summary').first().waitFor();
   for (const summary of await page.locator('main summary').all()) await summary.click();
@@ -161,6 +172,7 @@ export const tabScenes: readonly ScreenshotScene[] = [
   { name: 'you', path: 'you/', study: studyHalfway, readyText: 'Your reviews' },
   { name: 'you-mastering', path: 'you/', study: masterHalf, readyText: 'You’ve mastered' },
   { name: 'you-mastering-record', path: 'you/record/', study: masterHalf, readyText: 'This record is self-assessed' },
+  { name: 'today-all-mastered', path: '', study: masterAll, readyText: 'You’ve mastered all' },
   { name: 'you-after-a-break', path: 'you/', study: masterHalf, act: returnAfterBreak, readyText: 'Welcome back' },
   { name: 'you-finished', path: 'you/', study: passAllChecks, readyText: 'Course record' },
   { name: 'you-unfolded', path: 'you/', study: masterHalf, act: expandAll, readyText: 'Read its sections' },
