@@ -9,7 +9,7 @@ import { createClassNameGenerator } from './build/css-names.ts';
 import { buildChunkGroups, chunkRules, getCompileHint } from './build/chunk-groups.ts';
 import { rendererStylesPlugin } from './build/renderer-styles.ts';
 import { sharedWorkersPlugin } from './build/shared-workers.ts';
-import { stripSqliteWorkersPlugin } from './build/strip-sqlite-workers.ts';
+import { trimSqlitePlugin } from './build/trim-sqlite.ts';
 import { sitePlugin } from './build/site-plugin.ts';
 import manifest from './package.json' with { type: 'json' };
 
@@ -72,7 +72,7 @@ export default defineConfig(({ command }) => {
     // `shared-workers.ts`, which are built along with the pages.
     worker: {
       format: 'es',
-      plugins: () => [stripSqliteWorkersPlugin(), browserCheckPlugin(root), licences.collect],
+      plugins: () => [trimSqlitePlugin(), browserCheckPlugin(root), licences.collect],
       rolldownOptions: { checks: { bundlerTimings: false }, output: { codeSplitting: false } },
     },
   };

@@ -47,8 +47,8 @@ function defineProjects(
 
 export default defineConfig(({ mode }) => ({
   test: {
-    // Newer versions of Node have their own `localStorage`, which shadows the test page's. Node 20 lacks the flag.
-    execArgv: 'localStorage' in globalThis ? ['--no-experimental-webstorage'] : [],
+    // Node has its own `localStorage`, which shadows the test page's.
+    execArgv: ['--no-experimental-webstorage'],
     // Use every core, because nothing else runs at the same time and a small machine only has two.
     maxWorkers: '100%',
     // The timeouts are generous because the machine may be busy, and these tests don't measure speed. One test in a
@@ -60,8 +60,6 @@ export default defineConfig(({ mode }) => ({
     forceRerunTriggers: ['{content,examples,public,tests/golden,tests/released/samples}/**', '*.{json,ts}'].map(
       fromRoot,
     ),
-    // Caches transformed modules for later runs, keyed by a hash of their source.
-    experimental: { fsModuleCache: true, fsModuleCachePath: fromRoot('.cache/vitest') },
     projects: [
       ...defineProjects(
         'core',

@@ -1,4 +1,4 @@
-// `node build/run.mjs build/<command>.ts` runs a command that is written in TypeScript, which Node 20 cannot do itself.
+// `node build/run.mjs build/<command>.ts` bundles a command and runs it. Node can strip types, but not parameter properties or JSX.
 // The file has to export `main(root)`, which returns the exit code or a promise of it.
 import { randomUUID } from 'node:crypto';
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';

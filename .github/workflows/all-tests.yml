@@ -23,16 +23,16 @@ jobs:
       matrix:
         include:
           - name: quick-on-oldest-node
-            node: '20.19'
+            node: '26.0'
             command: npm test
           - name: quick-on-newest-node
             node: current
             command: npm test
           - name: end-to-end
-            node: '24'
+            node: '26'
             command: npm run test:long -- long:journeys
           - name: long-runs
-            node: '24'
+            node: '26'
             command: npm run test:long -- searches webkit-journeys
     runs-on: ubuntu-latest
     # The tests need Debian's packages of the browsers. These leave processes behind that only an init collects, and

@@ -19,7 +19,7 @@ jobs:
   release:
     runs-on: ubuntu-latest
     container:
-      image: node:24-bookworm
+      image: node:26-bookworm
       options: --init --shm-size=2g
     timeout-minutes: 360
     steps:

@@ -34,15 +34,13 @@ export function findMeasuredNumber(text: string): string | undefined {
   const proseFragments = listMarkupNodes(text).map((node) =>
     node.kind === 'text' || node.kind === 'blank' ? node.text : ' ',
   );
-  return (
-    proseFragments
-      .join('')
-      .replaceAll(IDENTIFIER_NUMBER_PATTERN, ' ')
-      // Split into sentences, at punctuation that's followed by a capital letter.
-      .split(/(?<=[.!?:]) (?=\p{Lu})/u)
-      .filter((sentence) => !EXEMPT_SENTENCE_PATTERN.test(sentence))
-      .flatMap((sentence) => MEASUREMENT_PATTERNS.flatMap((pattern) => pattern.exec(sentence)?.[0] ?? []))[0]
-  );
+  return proseFragments
+    .join('')
+    .replaceAll(IDENTIFIER_NUMBER_PATTERN, ' ')
+    // Split into sentences, at punctuation that's followed by a capital letter.
+    .split(/(?<=[.!?:]) (?=\p{Lu})/u)
+    .filter((sentence) => !EXEMPT_SENTENCE_PATTERN.test(sentence))
+    .flatMap((sentence) => MEASUREMENT_PATTERNS.flatMap((pattern) => pattern.exec(sentence)?.[0] ?? []))[0];
 }
 
 /** Returns the message for a measured number that has no source. */

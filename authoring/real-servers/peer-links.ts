@@ -72,7 +72,7 @@ export class PeerLinks {
       target.write(data);
     });
     // The member that receives the messages opens the stream, so they arrive in the HTTP response.
-    target.on('data', (data) => {
+    target.on('data', (data: Buffer) => {
       caller.write(data);
       for (const etcdMessage of streamReader?.take(data) ?? []) {
         const message = toRaftMessage(etcdMessage, {

@@ -1,5 +1,5 @@
-// Makes sure that a command can run: Node has to be a version that the build's tools support, and the packages of the lock
-// file have to be installed. This file uses only old syntax, so that an old Node can still say that it is too old.
+// Makes sure that a command can run: Node has to be a supported version, and the packages of the lock file have to be
+// installed. This file uses only old syntax, so that an old Node can still say that it is too old.
 import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
@@ -36,19 +36,16 @@ export function run(command, args, env) {
 }
 
 /**
- * Whether every package in the lock file accepts this version of Node.
+ * Whether `engines` in `package.json` accepts this version of Node.
  * @param {string} version
  */
-export function isSupportedNode(version) {
-  const [major, minor] = version.split('.').map(Number);
-  return major >= 24 || (major === 22 && minor >= 13) || (major === 20 && minor >= 19);
-}
+export const isSupportedNode = (version) => Number.parseInt(version, 10) >= 26;
 
-/** On another version, npm can leave out a tool's native code without an error, and the build then fails. */
+/** On an older version, npm can leave out a tool's native code without an error, and the build then fails. */
 function requireNode() {
   if (isSupportedNode(process.versions.node)) return;
   console.error(
-    `Quorum needs Node 20.19 or a later 20, 22.13 or a later 22, or 24 and newer, but this is Node ${process.versions.node}. Get the LTS version from nodejs.org, then run the command again.`,
+    `Quorum needs Node 26 or newer, but this is Node ${process.versions.node}. Get it from nodejs.org, then run the command again.`,
   );
   process.exit(1);
 }

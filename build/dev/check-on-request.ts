@@ -2,7 +2,6 @@
  * The child process that checks and compiles the course for `npm run dev`, so that the dev server stays responsive.
  * Every request checks the whole course, but the results for unchanged files are cached.
  */
-import { once } from 'node:events';
 import { compileCourse, collectFindings, parseContent, type CompiledCourse } from '#authoring/build-content.ts';
 import type { ContentFile } from '#authoring/parse/parse-json.ts';
 import { readContent } from '#authoring/parse/read-content.ts';
@@ -24,7 +23,8 @@ const sendToParent = (message: ContentCheckMessage): Promise<unknown> =>
 export async function main(root: string): Promise<number> {
   const readFiles = createCachingReader(root);
   process.on('message', () => void checkCourse(readFiles));
-  await Promise.all([once(process, 'disconnect'), checkCourse(readFiles)]);
+  const disconnected = new Promise((resolve) => process.once('disconnect', resolve));
+  await Promise.all([disconnected, checkCourse(readFiles)]);
   return 0;
 }
 

@@ -53,7 +53,13 @@ export function ignoreDoubleTaps(): void {
 
   document.addEventListener('pointerdown', (event) => (pointerDown = event), true);
   // Stop the accidental tap from moving the focus too, because a screen reader may be reading the focused feedback.
-  document.addEventListener('mousedown', (event) => void (isAccidentalTap(event) && event.preventDefault()), true);
+  document.addEventListener(
+    'mousedown',
+    (event) => {
+      if (isAccidentalTap(event)) event.preventDefault();
+    },
+    true,
+  );
   document.addEventListener('click', handleClick, true);
 }
 

@@ -19,7 +19,9 @@ function describeOfflineError(error: OfflineError): string {
 export function OfflineNotice({ error }: { readonly error: OfflineError }) {
   const [isClosed, setClosed] = useState(() => isDismissed('offlineDismissed'));
   const message = `Quorum needs a connection here, because ${describeOfflineError(error)}.`;
-  useEffect(() => void (isClosed || announce(message)), []);
+  useEffect(() => {
+    if (!isClosed) announce(message);
+  }, []);
   const close = () => {
     dismiss('offlineDismissed');
     setClosed(true);

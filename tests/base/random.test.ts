@@ -2,8 +2,8 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { hashText, createRandom, shuffle } from '#base/random.ts';
 
-test('the same seed produces the same numbers, all at least 0 and below 1', () => {
-  fc.assert(
+test('the same seed produces the same numbers, all at least 0 and below 1', async () => {
+  await fc.assert(
     fc.property(fc.integer(), (seed) => {
       const random = createRandom(seed);
       const sameSeedRandom = createRandom(seed);
@@ -17,8 +17,8 @@ test('the same seed produces the same numbers, all at least 0 and below 1', () =
   );
 });
 
-test('shuffling keeps every value once, and does not change the original list', () => {
-  fc.assert(
+test('shuffling keeps every value once, and does not change the original list', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.integer()), fc.integer(), (values, seed) => {
       const original = [...values];
       const shuffled = shuffle(values, createRandom(seed));

@@ -9,7 +9,7 @@ import { isSupportedNode } from '#build/commands/set-up.mjs';
 
 const require = createRequire(import.meta.url);
 
-const SUPPORTED_VERSIONS_TEXT = 'Node 20.19 or a later 20, 22.13 or a later 22, or 24 and newer';
+const SUPPORTED_VERSIONS_TEXT = 'Node 26 or newer';
 
 function createProject(): string {
   const folder = mkdtempSync(join(tmpdir(), 'quorum-set-up-'));
@@ -29,23 +29,20 @@ function runSetUp(cwd: string, version: string) {
   return { status, stderr, hasInstalled: stdout.includes('npm ci') };
 }
 
-test.each(['20.18.3', '21.7.3', '22.12.0', '23.11.0'])(
-  'Node %s is rejected before anything is installed',
-  (version) => {
-    expect(runSetUp(createProject(), version)).toEqual({
-      status: 1,
-      stderr: expect.stringContaining(`Quorum needs ${SUPPORTED_VERSIONS_TEXT}, but this is Node ${version}.`),
-      hasInstalled: false,
-    });
-  },
-);
+test.each(['20.19.0', '24.11.0', '25.9.0'])('Node %s is rejected before anything is installed', (version) => {
+  expect(runSetUp(createProject(), version)).toEqual({
+    status: 1,
+    stderr: expect.stringContaining(`Quorum needs ${SUPPORTED_VERSIONS_TEXT}, but this is Node ${version}.`),
+    hasInstalled: false,
+  });
+});
 
 test('the packages are only reinstalled if Node or the lock file has changed', () => {
   const folder = createProject();
   const doesInstall = (version: string): boolean => runSetUp(folder, version).hasInstalled;
-  expect(['20.19.0', '20.19.0', '22.13.0', '24.0.0'].map(doesInstall)).toEqual([true, false, true, true]);
+  expect(['26.0.0', '26.0.0', '26.1.0', '27.0.0'].map(doesInstall)).toEqual([true, false, true, true]);
   writeFileSync(join(folder, 'package-lock.json'), '{ }');
-  expect(doesInstall('24.0.0')).toBe(true);
+  expect(doesInstall('27.0.0')).toBe(true);
 });
 
 test.each([
@@ -76,21 +73,18 @@ const { '': lockedRoot, ...lockedPackages } = readJson('package-lock.json').pack
 >;
 const { engines } = readJson('package.json');
 
-test('`engines` and the commands accept exactly the Node versions that every locked package accepts', () => {
+test('`engines` and the commands accept the same Node versions, and so does every locked package', () => {
   const ranges = [...new Set(Object.values(lockedPackages).map((locked) => locked.engines?.node ?? '*'))];
   // Every minor version from 16.0 to 35.39.
   const versions = Array.from({ length: 800 }, (_, i) => `${16 + Math.floor(i / 40)}.${i % 40}.0`);
-  const acceptedVersions = versions.filter((version) => ranges.every((range) => satisfies(version, range)));
-  expect(versions.filter((version) => satisfies(version, engines.node))).toEqual(acceptedVersions);
+  const acceptedVersions = versions.filter((version) => satisfies(version, engines.node));
+  expect(ranges.filter((range) => acceptedVersions.some((version) => !satisfies(version, range)))).toEqual([]);
   expect(versions.filter(isSupportedNode)).toEqual(acceptedVersions);
   expect(lockedRoot?.engines).toEqual(engines);
 });
 
 test('the description of the Node versions says the same as `engines`', () => {
-  const range = SUPPORTED_VERSIONS_TEXT.replace('Node ', '')
-    .replaceAll(/([\d.]+) or a later \d+, (or )?/g, '^$1.0 || ')
-    .replace(/(\d+) and newer/, '>=$1.0.0');
-  expect(range).toBe(engines.node);
+  expect(SUPPORTED_VERSIONS_TEXT.replace(/Node (\d+) or newer/, '>=$1.0.0')).toBe(engines.node);
 });
 
 test.each(['README.md', 'CONTRIBUTING.md', 'docs/hosting.md'])('%s lists the supported Node versions', (name) => {

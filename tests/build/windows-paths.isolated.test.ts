@@ -1,9 +1,9 @@
-import type { PlatformPath } from 'node:path';
+import type * as NodePath from 'node:path';
 import { expect, test, vi } from 'vitest';
 import { browserCheckPlugin } from '#build/browsers/browsers-plugin.ts';
 
 vi.mock('node:path', async (importOriginal) => {
-  const path = await importOriginal<PlatformPath>();
+  const path = await importOriginal<typeof NodePath>();
   return { ...path, relative: (from: string, to: string) => path.win32.relative(from, to) };
 });
 

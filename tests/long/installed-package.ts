@@ -4,6 +4,7 @@
  */
 import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
+import type { Readable } from 'node:stream';
 import { mkdtempSync, readdirSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -43,7 +44,7 @@ export async function install(folder: string, source: string, ...flags: string[]
 export async function startServer(folder: string, quorum: string, args: string[], extraEnv = {}): Promise<ServedSite> {
   const server = spawn(quorum, args, { cwd: folder, env: { ...env, ...extraEnv }, stdio: ['ignore', 'pipe', 2] });
   const exitPromise = once(server, 'exit');
-  const [firstOutput] = await Promise.race([once(server.stdout as NodeJS.ReadableStream, 'data'), exitPromise]);
+  const [firstOutput] = await Promise.race([once(server.stdout as Readable, 'data'), exitPromise]);
   const url = /^Quorum is at (\S+)/.exec(String(firstOutput))?.[1];
   const close = async () => {
     server.kill();

@@ -2,7 +2,7 @@
  * Setup for every test file. Property tests use the same cases on each run, and UI tests get a longer timeout in case
  * the machine is busy.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, vi } from 'vitest';
 import { withCachedDisplay } from './cached-display.ts';
 

@@ -2,7 +2,7 @@
  * Simulated learners whose memory follows different FSRS weights from the ones the scheduler assumes. The scheduler
  * only ever sees their grades.
  */
-import { default_w, FSRSAlgorithm } from 'ts-fsrs';
+import { clipFSRS6Parameters, FSRS6_DEFAULT_WEIGHTS, FSRS6_MODEL_BOUNDS, FSRS6Algorithm } from 'ts-fsrs/models/fsrs-6';
 import { createRandom } from '#base/random.ts';
 import { type Grade, grades, type MemoryState } from '#study/scheduling/memory.ts';
 
@@ -11,11 +11,9 @@ import { type Grade, grades, type MemoryState } from '#study/scheduling/memory.t
  * given decay (w20).
  */
 const scaleDefaultWeights = (initialStabilityFactor: number, growthFactor: number, decay: number): number[] =>
-  default_w
-    .map((weight, index) =>
-      index < 4 ? weight * initialStabilityFactor : index === 8 ? weight + Math.log(growthFactor) : weight,
-    )
-    .with(20, decay);
+  FSRS6_DEFAULT_WEIGHTS.map((weight, index) =>
+    index < 4 ? weight * initialStabilityFactor : index === 8 ? weight + Math.log(growthFactor) : weight,
+  ).with(20, decay);
 
 /**
  * These weights were chosen before the first simulation ran. If a test fails, change the scheduler, not the weights.
@@ -38,7 +36,7 @@ export type SimulatedLearner = ReturnType<typeof createSimulatedLearner>;
 const FIRST_RECALL_PROBABILITY = 0.7;
 
 export function createSimulatedLearner(name: LearnerName, seed: number) {
-  const algorithm = new FSRSAlgorithm({ w: learnerWeights[name] });
+  const algorithm = new FSRS6Algorithm(clipFSRS6Parameters(learnerWeights[name]), true, FSRS6_MODEL_BOUNDS);
   const random = createRandom(seed);
   const memories = new Map<string, { readonly state: MemoryState; readonly day: number }>();
   /** Returns the probability that the learner recalls the card on this day. */

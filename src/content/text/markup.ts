@@ -134,14 +134,12 @@ export function listMarkupNodes(text: string): readonly MarkupNode[] {
 /** Strips markup and citations, but keeps the hidden text of a card's cloze. */
 export function markupToPlainText(text: string): string {
   const fragments = listMarkupNodes(text).map((node) => ('text' in node ? node.text : ''));
-  return (
-    fragments
-      .join('')
-      // Remove spaces before punctuation, such as the one that a removed citation leaves.
-      .replaceAll(/\s+(?=[.,;:?)])/g, '')
-      .replaceAll(/\s+/g, ' ')
-      .trim()
-  );
+  return fragments
+    .join('')
+    // Remove spaces before punctuation, such as the one that a removed citation leaves.
+    .replaceAll(/\s+(?=[.,;:?)])/g, '')
+    .replaceAll(/\s+/g, ' ')
+    .trim();
 }
 
 /** Counts the words of the plain text. A token with no letter or digit, such as a dash, isn't a word. */

@@ -12,10 +12,13 @@ import { runWorkerScript, routeWorkersThroughScript } from './workers.ts';
 /** The interface of the streaming compressors and decompressors below. Input goes to `push`, and output to `onData`. */
 type Codec = new (onData: (chunk: Uint8Array) => void) => { push: (chunk: Uint8Array, isLast?: boolean) => void };
 
+/** The app doesn't use Brotli. */
+type Format = Exclude<CompressionFormat, 'brotli'>;
+
 /** Builds a `CompressionStream` or `DecompressionStream` class from one codec per format. */
-const createStreamClass = (codecs: Readonly<Record<CompressionFormat, Codec>>) =>
+const createStreamClass = (codecs: Readonly<Record<Format, Codec>>) =>
   class extends TransformStream<Uint8Array, Uint8Array> {
-    constructor(format: CompressionFormat) {
+    constructor(format: Format) {
       let codec: InstanceType<Codec>;
       super({
         start: (controller) => void (codec = new codecs[format]((chunk) => controller.enqueue(chunk))),

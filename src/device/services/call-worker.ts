@@ -19,7 +19,7 @@ export async function callWorker<Tasks extends WorkerTasks, Name extends keyof T
 ): Promise<Awaited<ReturnType<Tasks[Name]>> | null> {
   const worker = signal?.aborted ? null : tryToStart(startWorker);
   if (worker === null) return null;
-  const callbacks = page as Reporter<unknown> & Asker<unknown, unknown>;
+  const callbacks = page as unknown as Reporter<unknown> & Asker<unknown, unknown>;
   const send = (message: PageMessage): void => worker.postMessage(message);
   let responseQueue = Promise.resolve();
   try {

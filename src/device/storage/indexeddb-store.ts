@@ -5,8 +5,9 @@
 import { assert } from '#base/assert.ts';
 import { ok } from '#base/result.ts';
 import { projectionVersion } from '#study/progress/projections/projection-version.ts';
+import type { EventBody } from '#study/progress/log/event.ts';
 import type { RowsByKind, SubjectKind } from '#study/progress/projections/rows.ts';
-import type { StudyDay } from '#study/scheduling/study-day.ts';
+import type { Instant, StudyDay } from '#study/scheduling/study-day.ts';
 import { createChangeNotifier, type ChangeChannel } from './change-notifier.ts';
 import { createSharedConnection } from './connection.ts';
 import type { DatabaseDependencies } from './database.ts';
@@ -26,7 +27,10 @@ export interface IndexedDbOptions extends DatabaseDependencies {
   readonly replayInWorker?: ReplayInWorker;
   /** Appends in a worker, which notifies the tabs through `channel`. Resolves with `null` if that isn't possible. */
   readonly appendInWorker?: (
-    ...parameters: Required<Parameters<ProgressStore['append']>>
+    bodies: readonly EventBody[],
+    time: Instant,
+    token: string,
+    onProgress: (fraction: number) => void,
   ) => Promise<Awaited<ReturnType<ProgressStore['append']>> | null>;
   /** Called with a rebuild's progress, from 0 to 1. All other calls wait for the rebuild to finish. */
   readonly onRebuild?: (fraction: number) => void;

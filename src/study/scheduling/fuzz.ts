@@ -20,7 +20,7 @@ const FUZZ_BANDS = [
 
 /**
  * Returns the range of intervals that a card can be given. Fuzz spreads out cards that were learnt together, so that
- * they don't always come back together. The widths are copied from ts-fsrs (`get_fuzz_range`), so that only grading has
+ * they don't always come back together. The widths are copied from ts-fsrs (`getFuzzRange`), so that only grading has
  * to load the library. If the interval is longer than the time since the last grade, so is every interval in the range.
  */
 export function computeFuzzRange(intervalDays: number, elapsedDays: number): DayRange {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import * as z from 'zod';
 import { formatIssue } from '#authoring/issue.ts';
@@ -209,7 +209,7 @@ const corruptions: readonly Corruption[] = [
   ),
 ];
 
-test('however a course file is corrupted, no error uses Zod’s default wording', () => {
+test('however a course file is corrupted, no error uses Zod’s default wording', async () => {
   const files = readContent(repositoryRoot).filter(({ path }) => path.endsWith('.json'));
   // Group the files so that a kind with only one file is as likely to be picked as a kind with many.
   const filesByKind = [...new Set(files.map(({ path }) => getFileKind(path)))].map((kind) =>
@@ -217,7 +217,7 @@ test('however a course file is corrupted, no error uses Zod’s default wording'
   );
   const anyFile = fc.constantFrom(...filesByKind).chain((filesOfKind) => fc.constantFrom(...filesOfKind));
   let rejectedCount = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(
       anyFile,
       fc.noBias(fc.nat()),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { describeJsonSyntaxError } from '#authoring/parse/syntax-error.ts';
 
@@ -49,14 +49,14 @@ test.each([
   expect(describeJsonSyntaxError(text)).toContain(cause),
 );
 
-test('an error with a line number is returned if and only if the text isn’t valid JSON', () => {
+test('an error with a line number is returned if and only if the text isn’t valid JSON', async () => {
   const json = wrapInObject('"a": [1.5, true, { "b": "c\\n" }],\n"d": null');
   const anyTypo = fc.constantFrom('', ...'"\\/*,:{}[]\n\t\f\u00A0\u2028”0-e.'.split(''));
   const property = fc.property(fc.nat(json.length), fc.nat(3), anyTypo, (start, deletedLength, insertedText) => {
     const text = json.slice(0, start) + insertedText + json.slice(start + deletedLength);
     expect(/^line \d+: \S/.test(describeJsonSyntaxError(text) ?? '')).toBe(!isJson(text));
   });
-  fc.assert(property, { seed: 1, numRuns: 2000 });
+  await fc.assert(property, { seed: 1, numRuns: 2000 });
 });
 
 function isJson(text: string): boolean {

@@ -1,5 +1,5 @@
 /** Checks the queueing formulas against published values, and the simulation against the formulas. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { computeExactMetrics } from '#authoring/queue/formulas.ts';
 import { computeRunMetrics } from '#authoring/queue/results.ts';
@@ -100,8 +100,8 @@ const anyQueue = fc.record(
 );
 const sum = (counts: readonly number[]) => counts.reduce((total, count) => total + count, 0);
 
-test('a seed always gives the same run, which accounts for every attempt and never exceeds a limit', () => {
-  fc.assert(
+test('a seed always gives the same run, which accounts for every attempt and never exceeds a limit', async () => {
+  await fc.assert(
     fc.property(anyQueue, fc.nat(), (queue, seed) => {
       const run = simulateQueue(queue, seed, 30);
       expect(simulateQueue(queue, seed, 30).sent).toEqual(run.sent);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { formatIssue } from '#authoring/issue.ts';
 import { computeReleaseDigest } from '#authoring/release/digests.ts';
@@ -128,9 +128,9 @@ test('a digest depends on the content, but not on the revision or the order of t
   ).toBe(3);
 });
 
-test('revisions are compared as numbers, not as strings', () => {
+test('revisions are compared as numbers, not as strings', async () => {
   const anyRevisionPart = fc.nat({ max: 300 });
-  fc.assert(
+  await fc.assert(
     fc.property(
       anyRevisionPart,
       anyRevisionPart,

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { escapeCardHtml, renderSideHtml } from '#optional/card-files/rules/export/side-html.ts';
 import { cardSideToPlainText } from '#content/own-cards/card-plain-text.ts';
@@ -84,7 +84,7 @@ test.each([
   expect(renderPrompt(markdown)).toBe(html);
 });
 
-test('a URL is displayed, listed and searched exactly as typed', () => {
+test('a URL is displayed, listed and searched exactly as typed', async () => {
   const urlSegment = fc.constantFrom(
     'a',
     '/',
@@ -101,7 +101,7 @@ test('a URL is displayed, listed and searched exactly as typed', () => {
   const arbitraryUrl = fc
     .tuple(fc.constantFrom('http://', 'https://', 'https://www.'), fc.array(urlSegment))
     .map(([scheme, segments]) => `${scheme}example.com/${segments.join('')}z`);
-  fc.assert(
+  await fc.assert(
     fc.property(arbitraryUrl, (url) => {
       expect(getVisibleText(`See ${url} or`)).toBe(`See <a>${url} or`);
       expect(cardSideToPlainText(`See ${url} or`, 'markdown')).toBe(`See ${url} or`);
@@ -149,8 +149,8 @@ const arbitraryText = (...extraFragments: string[]) =>
     .map((fragments) => fragments.join(''));
 const propertyOptions = { seed: 1, numRuns: 500 };
 
-test('escaped text is displayed as typed', () => {
-  fc.assert(
+test('escaped text is displayed as typed', async () => {
+  await fc.assert(
     fc.property(
       arbitraryText(),
       (text) => void expect(getVisibleText(escapeMarkdown(text))).toBe(collapseWhitespace(text)),
@@ -159,11 +159,11 @@ test('escaped text is displayed as typed', () => {
   );
 });
 
-test('text that skips the Markdown parser would look the same if it were parsed', () => {
+test('text that skips the Markdown parser would look the same if it were parsed', async () => {
   const shortText = fc
     .array(fc.constantFrom(...syntaxFragments, 'a', 'a ', 'a\n'), { maxLength: 6 })
     .map((fragments) => fragments.join(''));
-  fc.assert(
+  await fc.assert(
     fc.property(
       shortText,
       (text) => void (hasMarkdownSyntax(text) || expect(getVisibleText(text)).toBe(collapseWhitespace(text))),
@@ -172,9 +172,9 @@ test('text that skips the Markdown parser would look the same if it were parsed'
   );
 });
 
-test('a plain-text card keeps its clozes and code when it’s converted to Markdown', () => {
+test('a plain-text card keeps its clozes and code when it’s converted to Markdown', async () => {
   expect(plainTextToMarkdown('a*b `c*d`\n```sh\ne*f\n```\n# g')).toBe('a\\*b `c*d`\n```sh\ne*f\n```\n\\# g');
-  fc.assert(
+  await fc.assert(
     fc.property(arbitraryText('{{c1::', '{{c2::', '}}', '::', '```\n'), (text) => {
       expect(findClozeNumbers(plainTextToMarkdown(text))).toEqual(findClozeNumbers(text));
     }),
@@ -182,7 +182,7 @@ test('a plain-text card keeps its clozes and code when it’s converted to Markd
   );
 });
 
-test('no input reveals a hidden cloze, leaks a cloze marker or produces a link that isn’t HTTP or HTTPS', () => {
+test('no input reveals a hidden cloze, leaks a cloze marker or produces a link that isn’t HTTP or HTTPS', async () => {
   const fuzzedText = arbitraryText(
     '```\n',
     '$$',
@@ -194,7 +194,7 @@ test('no input reveals a hidden cloze, leaks a cloze marker or produces a link t
     '\u2e20',
     '<a:b>',
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fuzzedText, fuzzedText, fuzzedText, fc.boolean(), (before, inside, after, isRevealed) => {
       // The middle run is the cloze. While it's hidden, its text is a single space.
       const runs = [before, isRevealed ? `secret${inside}` : ' ', after].map((text, index) => ({

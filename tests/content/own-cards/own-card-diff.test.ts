@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { renderSideHtml } from '#optional/card-files/rules/export/side-html.ts';
 import { diffCardSides, type DiffRun } from '#content/own-cards/own-card-diff.ts';
@@ -39,11 +39,11 @@ test('a plain side and a Markdown side are compared by their displayed text', ()
   ).toEqual(['7']);
 });
 
-test('a diff has a highlight exactly when the two versions differ, and never loses a character', () => {
+test('a diff has a highlight exactly when the two versions differ, and never loses a character', async () => {
   const arbitrarySide = fc
     .array(fc.constantFrom('a', 'b', ' ', '\n', '**', '- ', '|', '$', '`', '\\', '](x)', '![', '脑', '😀', '_'))
     .map((fragments) => fragments.join(''));
-  fc.assert(
+  await fc.assert(
     fc.property(arbitrarySide, arbitrarySide, (textA, textB) => {
       const diffs = [diffMarkdown(textA, textB), diffMarkdown(textB, textA)];
       expect(diffs.map(({ markdownRuns }) => markdownRuns.map(({ text }) => text).join(''))).toEqual([textA, textB]);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { findClozeNumbers, fillClozes, parseClozes } from '#content/own-cards/clozes.ts';
 import { type CardVariant, ownCardId } from '#content/own-cards/own-card-id.ts';
@@ -48,9 +48,9 @@ test('plain text supports code and clozes, including a cloze inside code, but no
   expect(formatPrompt(plainText, 'front')).toBe(plainText);
 });
 
-test('text without a complete cloze keeps every character', () => {
+test('text without a complete cloze keeps every character', async () => {
   const arbitraryFragments = fc.array(fc.constantFrom('{{c1::', '{{', '::', '}', 'a', ' ', '\n'), { maxLength: 30 });
-  fc.assert(
+  await fc.assert(
     fc.property(arbitraryFragments, (fragments) => {
       const text = fragments.join('').replaceAll(/\}+/g, '}');
       expect(fillClozes(parseClozes(text))).toBe(text);

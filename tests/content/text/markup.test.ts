@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { findMarkupErrors } from '#authoring/lint/wording.ts';
 import {
@@ -74,7 +74,7 @@ describe('anything else stays plain text, and is reported:', () => {
   });
 });
 
-test('the parser accepts any text, and if the text contains “word”, so do its nodes', () => {
+test('the parser accepts any text, and if the text contains “word”, so do its nodes', async () => {
   const arbitraryFragments = fc.array(
     fc.constantFrom(
       '**',
@@ -96,7 +96,7 @@ test('the parser accepts any text, and if the text contains “word”, so do it
     ),
     { maxLength: 40 },
   );
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.oneof(
         fc.string(),

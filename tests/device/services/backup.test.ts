@@ -70,7 +70,7 @@ test('a backup has a header and then one event per line, in order, and is named 
 
 test('an empty device restores the whole log from a backup, but keeps its own device ID', async () => {
   await fc.assert(
-    fc.asyncProperty(historyArbitrary, async ({ all: allEvents }) => {
+    fc.property(historyArbitrary, async ({ all: allEvents }) => {
       const source = createDevice();
       await unwrapValue(source.progress.merge(allEvents));
       const { text } = await unwrapValue(source.backup.exportBackup());
@@ -298,7 +298,7 @@ function applyDamage(
 
 test('a damaged backup never adds a wrong event, and the intact backup can still be restored afterwards', async () => {
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       historyArbitrary,
       fc.array(damageArbitrary, { minLength: 1, maxLength: 3 }),
       async ({ all: allEvents }, damages) => {

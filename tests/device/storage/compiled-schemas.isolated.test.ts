@@ -20,7 +20,7 @@ test('the compiled schemas in a worker accept and reject the same events as a pa
   await import('zod/compile');
   vi.resetModules();
   const compiled = await import('#device/storage/event-schema.ts');
-  const events = fc.sample(historyArbitrary, { numRuns: 100, seed: 1 }).flatMap(({ all }) => all);
+  const events = (await fc.sample(historyArbitrary, { numRuns: 100, seed: 1 })).flatMap(({ all }) => all);
   for (const event of new Map(events.map((sample) => [sample.kind, sample])).values()) {
     const values = [event, ...listDamagedCopies(event)];
     expect(values.map(compiled.validateEvent)).toEqual(values.map(validateEvent));

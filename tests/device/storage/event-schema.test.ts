@@ -35,8 +35,8 @@ const answeredEvent = {
   outcome: null,
 };
 
-test('every event that the app writes is unchanged after a round trip through JSON', () => {
-  fc.assert(
+test('every event that the app writes is unchanged after a round trip through JSON', async () => {
+  await fc.assert(
     fc.property(historyArbitrary, ({ all: allEvents }) => {
       for (const event of allEvents) {
         const parsedEvent: unknown = JSON.parse(JSON.stringify(event));

@@ -29,5 +29,5 @@ test('appending statically imports the reducers, but not the scheduler (FSRS)', 
   const loadedFiles = findLoadedFiles('src/device/storage/append-events.ts');
   expect(loadedFiles.has('src/study/progress/projections/projections.ts')).toBe(true);
   expect(loadedFiles.has('src/study/scheduling/fsrs.ts')).toBe(false);
-  expect(loadedFiles.has('ts-fsrs')).toBe(false);
+  expect([...loadedFiles].some((file) => file.startsWith('ts-fsrs'))).toBe(false);
 });

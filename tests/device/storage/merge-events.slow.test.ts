@@ -75,7 +75,7 @@ test('when each device delivers its events in small chunks, the rows always matc
     minLength: 30,
   });
   await fc.assert(
-    fc.asyncProperty(historyArbitrary, deliveriesArbitrary, async ({ all: allEvents }, deliveries) => {
+    fc.property(historyArbitrary, deliveriesArbitrary, async ({ all: allEvents }, deliveries) => {
       resetIndexedDb();
       const store = openTestStore();
       const undeliveredEvents = [0, 1, 2].map((deviceNumber) =>
@@ -198,29 +198,33 @@ function runMergeInSteps(events: readonly LogEvent[], afterStep: (fraction: numb
 
 test('a merge in steps produces the union of the events and the matching rows, whichever events the log already had', async () => {
   await fc.assert(
-    fc.asyncProperty(historyArbitrary, fc.infiniteStream(fc.boolean()), async ({ all: allEvents }, coinFlips) => {
-      resetIndexedDb();
-      const store = openTestStore();
-      const existingEvents = allEvents.filter(() => coinFlips.next().value);
-      // Reuse the cards of the history's first nine card events, so that both sets of events change the same rows. A
-      // batch holds 100 events, so these 250 make the merge take several steps.
-      const cards = allEvents.flatMap((event) => ('card' in event ? [event.card] : []));
-      const fillerGrades = buildGrades('filler', 1, 250).map((event, index) => ({
-        ...event,
-        card: cards[index % 9] ?? 'other',
-      }));
-      await unwrapValue(store.merge(existingEvents));
-      const { added } = await unwrapValue(runMergeInSteps([...allEvents, ...fillerGrades], () => {}, 1));
-      expect(added).toBe(allEvents.length - existingEvents.length + fillerGrades.length);
-      expect(await unwrapValue(store.events())).toEqual(sortEvents([...allEvents, ...fillerGrades]));
-      await expectRowsMatchReplay(store);
-      expect((await unwrapValue(store.merge(allEvents.slice(-1)))).added).toBe(0);
-      // A new local event of any kind must sort after all the merged ones.
-      const [lastEvent] = await unwrapValue(
-        store.append([{ kind: 'conceptKept', concept: 'a' }], { at: START_MS, offset: 0 }),
-      );
-      expect((await unwrapValue(store.events())).at(-1)).toEqual(lastEvent);
-    }),
+    fc.property(
+      historyArbitrary,
+      fc.iterator(fc.boolean(), { minLength: Infinity }),
+      async ({ all: allEvents }, coinFlips) => {
+        resetIndexedDb();
+        const store = openTestStore();
+        const existingEvents = allEvents.filter(() => coinFlips.next().value);
+        // Reuse the cards of the history's first nine card events, so that both sets of events change the same rows. A
+        // batch holds 100 events, so these 250 make the merge take several steps.
+        const cards = allEvents.flatMap((event) => ('card' in event ? [event.card] : []));
+        const fillerGrades = buildGrades('filler', 1, 250).map((event, index) => ({
+          ...event,
+          card: cards[index % 9] ?? 'other',
+        }));
+        await unwrapValue(store.merge(existingEvents));
+        const { added } = await unwrapValue(runMergeInSteps([...allEvents, ...fillerGrades], () => {}, 1));
+        expect(added).toBe(allEvents.length - existingEvents.length + fillerGrades.length);
+        expect(await unwrapValue(store.events())).toEqual(sortEvents([...allEvents, ...fillerGrades]));
+        await expectRowsMatchReplay(store);
+        expect((await unwrapValue(store.merge(allEvents.slice(-1)))).added).toBe(0);
+        // A new local event of any kind must sort after all the merged ones.
+        const [lastEvent] = await unwrapValue(
+          store.append([{ kind: 'conceptKept', concept: 'a' }], { at: START_MS, offset: 0 }),
+        );
+        expect((await unwrapValue(store.events())).at(-1)).toEqual(lastEvent);
+      },
+    ),
     { numRuns: 30 },
   );
 });

@@ -26,7 +26,7 @@ test.each(shippedSchemas)(
   'a database with schema $schema keeps its device ID and every event, and its rows are rebuilt',
   async (shippedSchema) => {
     await fc.assert(
-      fc.asyncProperty(historyArbitrary, async ({ all: allEvents }) => {
+      fc.property(historyArbitrary, async ({ all: allEvents }) => {
         resetIndexedDb();
         await createShippedDatabase(shippedSchema, 'progress', allEvents);
         const store = openTestStore();
@@ -45,7 +45,7 @@ test.each(shippedSchemas)(
 
 test('an older database is not upgraded until `beforeUpgrade` has read the old log', async () => {
   const [schema] = shippedSchemas;
-  const [{ all: allEvents } = { all: [] }] = fc.sample(historyArbitrary, 1);
+  const [{ all: allEvents } = { all: [] }] = await fc.sample(historyArbitrary, { numRuns: 1 });
   if (schema === undefined || allEvents.length === 0) throw new Error('there is something to upgrade');
   resetIndexedDb();
   await createShippedDatabase(schema, 'progress', allEvents);

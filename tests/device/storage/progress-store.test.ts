@@ -314,7 +314,7 @@ describe.each(implementations)('a store %s', (_name, createStore) => {
 
   test('has rows that match a replay of its log, whatever is appended', async () => {
     await fc.assert(
-      fc.asyncProperty(historyArbitrary, async ({ all: allEvents }) => {
+      fc.property(historyArbitrary, async ({ all: allEvents }) => {
         const store = createStore();
         const newIds = new Map<string, string>();
         const learnerEvents = allEvents.filter(({ kind }) => kind !== 'clockCorrected');
@@ -335,7 +335,7 @@ describe.each(implementations)('a store %s', (_name, createStore) => {
 
   test('has rows that match a replay of all events, whatever order and chunk size they are merged in', async () => {
     await fc.assert(
-      fc.asyncProperty(shuffledEventsArbitrary, fc.integer({ min: 1, max: 9 }), async (events, chunkSize) => {
+      fc.property(shuffledEventsArbitrary, fc.integer({ min: 1, max: 9 }), async (events, chunkSize) => {
         const store = createStore();
         for (let from = 0; from < events.length; from += chunkSize) {
           await unwrapValue(store.merge(events.slice(from, from + chunkSize)));
@@ -350,7 +350,7 @@ describe.each(implementations)('a store %s', (_name, createStore) => {
 
   test('undoes a merge by removing exactly the events that it added, and keeps everything from before and after it', async () => {
     await fc.assert(
-      fc.asyncProperty(historyArbitrary, async ({ logs: [ownLog = [], otherLog = []] }) => {
+      fc.property(historyArbitrary, async ({ logs: [ownLog = [], otherLog = []] }) => {
         const store = createStore();
         await unwrapValue(store.merge(ownLog));
         const { addedIds } = await unwrapValue(store.merge(otherLog));

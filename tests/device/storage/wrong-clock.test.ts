@@ -142,7 +142,7 @@ const stepsArbitrary = fc.array(
 
 test('even if clocks jump by years, a change wins over all changes that its device had seen, and no card is postponed for years', async () => {
   await fc.assert(
-    fc.asyncProperty(stepsArbitrary, async (steps) => {
+    fc.property(stepsArbitrary, async (steps) => {
       const newToken = createTokenCounter();
       const stores = [createMemoryStore(newToken), createMemoryStore(newToken)] as const;
       const mergeBothWays = async () => {

@@ -51,7 +51,7 @@ async function compareNotesWithCards(page: Page, notes: readonly string[], css: 
 const noMismatches = { count: 0, shortest: [] };
 
 test('random notes give cards with the same lines, indents and markers', async ({ page }) => {
-  const { mismatches } = await compareNotesWithCards(page, randomNotes(1, 600), NOTE_STYLES);
+  const { mismatches } = await compareNotesWithCards(page, await randomNotes(1, 600), NOTE_STYLES);
   expect(mismatches).toEqual(noMismatches);
 });
 

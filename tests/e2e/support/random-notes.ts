@@ -2,7 +2,7 @@
  * Generates random HTML notes like those that rich-text editors produce, with nested formatting, every kind of
  * whitespace, lists and hidden content.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 export const NOTE_STYLES = `.gone { display: none } .unseen { visibility: hidden } .kept { white-space: pre-wrap }
   .line { display: block } .typed { font: 14px Courier } ol.lettered { list-style: upper-alpha inside }
@@ -126,7 +126,7 @@ function blockHtml(depth: number): HtmlArbitrary {
  * Every note is wrapped in a `div`, because if the HTML has no tag that breaks a line, Quorum treats its newlines as
  * line breaks.
  */
-export const randomNotes = (seed: number, count: number): readonly string[] =>
+export const randomNotes = (seed: number, count: number): Promise<readonly string[]> =>
   fc.sample(wrapInTag(['div'], fc.oneof(inlineHtml(2), blockHtml(0), blockHtml(1), blockHtml(2))), {
     seed,
     numRuns: count,

@@ -138,9 +138,12 @@ function arbitraryReplicaStates<State, Update>(
 }
 
 /** Checks that `merge` is commutative, associative and idempotent, and that an update never moves a state down. */
-function checkJoin<State, Update>(crdt: StateBasedCrdt<State, Update>, updates: fc.Arbitrary<Update>): void {
+async function checkJoin<State, Update>(
+  crdt: StateBasedCrdt<State, Update>,
+  updates: fc.Arbitrary<Update>,
+): Promise<void> {
   const { merge, update } = crdt;
-  fc.assert(
+  await fc.assert(
     fc.property(arbitraryReplicaStates(crdt, updates), updates, ([stateA, stateB, stateC], operation) => {
       const a = stateA as State;
       const b = stateB as State;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { createGameSync, loadedProtocols } from '#authoring/loaded-protocols.ts';
 import type { PuzzleSystem } from '#content/puzzles/puzzle-system.ts';
@@ -70,12 +70,12 @@ const puzzleConfigs: readonly PuzzleSystem[] = [
 
 test.each(puzzleConfigs.map((config) => [config.protocol, config.broken ?? 'all its rules', config] as const))(
   'in %s (%s), states with the same key give equal observations, and every move has a name',
-  (_, _brokenRule, config) => {
+  async (_, _brokenRule, config) => {
     const result = createGameSync(config);
     if (!result.ok) throw new Error(result.error.reason);
     const { system: gameSystem, observations, listMoveNames } = result.value;
     const observationsByKey = new Map<string, string>();
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fc.nat(50), { maxLength: 25 }), (choices) => {
         const { states, moves } = playChoices(result.value, choices);
         for (const state of states) {

@@ -1,5 +1,5 @@
 /** Checks the guides of the course's puzzle rounds. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { proveGuide } from '#authoring/prove/prove-guide.ts';
 import { buildTapGraph, findNodesLeadingTo, type TapNode } from '#authoring/prove/tap-graph.ts';
@@ -78,8 +78,8 @@ function playTaps(play: RoundInPlay, picks: readonly number[]): RoundAttempt {
 describe.each(guidedPlays)('%s', (_, play) => {
   const { guideProof, truth } = play.round;
 
-  test('reopens a saved attempt in the same position and with the same mistake, and fills in every placeholder', () => {
-    fc.assert(
+  test('reopens a saved attempt in the same position and with the same mistake, and fills in every placeholder', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.nat(20), { minLength: 3, maxLength: 10 }), (picks) => {
         const attempt = playTaps(play, picks);
         const path = attempt.play.replay.indexes;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Condition } from '#content/puzzles/puzzle-system.ts';
 import type { Game } from '#simulation/puzzles/game.ts';
@@ -88,9 +88,9 @@ test.each(smallRounds)(
 
 test.each(smallRounds)(
   '%s / %s: from any position, the result is a shortest path, or the last position that had one',
-  (_, _roundId, { goal }, game, distanceByKey) => {
+  async (_, _roundId, { goal }, game, distanceByKey) => {
     const choices = fc.array(fc.nat(50), { maxLength: 15 });
-    fc.assert(
+    await fc.assert(
       fc.property(choices, (picks) => {
         const { states, indexes } = playChoices(game, picks);
         const movesLeft = states.map((state) => distanceByKey.get(game.system.key(state)));

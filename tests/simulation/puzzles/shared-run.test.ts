@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { replaySharedRun, parseSharedRun, encodeSharedRun, createSharedRun } from '#simulation/puzzles/shared-run.ts';
 import { createShopGame, playSentences, playChoices } from './shop-game.ts';

@@ -1,9 +1,9 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { Heap } from '#simulation/simulator/heap.ts';
 
-test('values come out in order, whatever order they went in', () => {
-  fc.assert(
+test('values come out in order, whatever order they went in', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.integer()), (values) => {
       const heap = new Heap<number>((a, b) => a < b);
       for (const value of values) heap.push(value);
@@ -13,8 +13,8 @@ test('values come out in order, whatever order they went in', () => {
   );
 });
 
-test('pushes and pops can be interleaved', () => {
-  fc.assert(
+test('pushes and pops can be interleaved', async () => {
+  await fc.assert(
     // A number is pushed, and `undefined` means pop.
     fc.property(fc.array(fc.option(fc.integer(), { nil: undefined })), (steps) => {
       const heap = new Heap<number>((a, b) => a < b);

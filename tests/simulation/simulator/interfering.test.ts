@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { canonicalJson } from '#simulation/simulator/digest.ts';
 import type { Move } from '#simulation/simulator/move.ts';
@@ -64,9 +64,9 @@ function replayManualMoves(
   return timedMoves;
 }
 
-test('the same manual moves at the same points give the same run', () => {
+test('the same manual moves at the same points give the same run', async () => {
   const turn = fc.tuple(fc.integer({ min: 0, max: 20 }), fc.nat(30));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.nat(1000), fc.array(turn, { minLength: 1, maxLength: 12 }), (seed, turns) => {
       const { timedMoves, manualMoves } = runWithManualMoves(seed, turns);
       expect(serialiseMoves(replayManualMoves(seed, manualMoves, timedMoves.length))).toEqual(

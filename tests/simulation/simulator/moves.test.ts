@@ -1,5 +1,5 @@
 /** Tests when each move is possible and exactly what it changes. Comparing whole worlds catches any other change. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { applyMove, initialWorld, computeTransition } from '#simulation/simulator/apply.ts';
 import { clearTimer, respond, send, setTimer } from '#simulation/simulator/effects.ts';
@@ -71,7 +71,7 @@ describe('the possible moves', () => {
     }[move.kind];
   }
 
-  test('are exactly those whose preconditions hold, in a fixed order', () => {
+  test('are exactly those whose preconditions hold, in a fixed order', async () => {
     const smallCount = fc.nat(3);
     const budgets = fc.record({
       crashes: smallCount,
@@ -84,7 +84,7 @@ describe('the possible moves', () => {
     });
     const choiceSequences = fc.array(fc.nat(1000), { minLength: 25, maxLength: 25 });
     const coveredCases = new Set<string>();
-    fc.assert(
+    await fc.assert(
       fc.property(budgets, fc.subarray(nodes), choiceSequences, (budget, sheltered, choices) => {
         const runConfig = { ...config, budget, sheltered };
         let world = initialWorld(runConfig);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { applyMove, initialWorld } from '#simulation/simulator/apply.ts';
 import { canonicalJson } from '#simulation/simulator/digest.ts';
@@ -40,8 +40,8 @@ describe('properties of the simulator', () => {
     expect(replayAll(system, [0, 999])).toMatchObject({ ok: false, at: 1, replay: { indexes: [0] } });
   });
 
-  it('a move does not mutate the world that it is applied to', () => {
-    fc.assert(
+  it('a move does not mutate the world that it is applied to', async () => {
+    await fc.assert(
       fc.property(arbitraryPicks, (picks) => {
         const world = lastState(playPicks(picks));
         const before = serialiseWorld(world);
@@ -51,10 +51,10 @@ describe('properties of the simulator', () => {
     );
   });
 
-  it('two worlds have the same key if and only if they are equal', () => {
+  it('two worlds have the same key if and only if they are equal', async () => {
     const contentByKey = new Map<string, string>();
     const keyByContent = new Map<string, string>();
-    fc.assert(
+    await fc.assert(
       fc.property(arbitraryPicks, (picks) => {
         for (const world of playPicks(picks).states) {
           const key = system.key(world);
@@ -99,8 +99,8 @@ describe('the timed driver', () => {
       JSON.stringify([at, move]),
     );
 
-  it('makes the same run from the same seed, and a different run from another seed', () => {
-    fc.assert(
+  it('makes the same run from the same seed, and a different run from another seed', async () => {
+    await fc.assert(
       fc.property(fc.nat(), (seed) => recordTrace(seed).join() === recordTrace(seed).join()),
       { numRuns: 30 },
     );
@@ -131,8 +131,8 @@ describe('the timed driver', () => {
     return timedMoves;
   };
 
-  it('only makes moves that a learner could make, in chronological order', () => {
-    fc.assert(
+  it('only makes moves that a learner could make, in chronological order', async () => {
+    await fc.assert(
       fc.property(fc.nat(), arbitraryFaults, fc.boolean(), (seed, scheduledFaults, isTicking) => {
         let world = initialWorld(unlimitedConfig);
         let previousTime = 0;
@@ -149,8 +149,8 @@ describe('the timed driver', () => {
     );
   });
 
-  it('answers every client if nothing fails permanently', () => {
-    fc.assert(
+  it('answers every client if nothing fails permanently', async () => {
+    await fc.assert(
       fc.property(fc.nat(), (seed) => {
         expect(takeRun(seed, []).at(-1)?.world.waiting).toEqual([null, null, null, null]);
       }),
@@ -158,9 +158,9 @@ describe('the timed driver', () => {
     );
   });
 
-  it('produces a run that a learner can replay, rewind and link to, with the same worlds and keys', () => {
+  it('produces a run that a learner can replay, rewind and link to, with the same worlds and keys', async () => {
     const unlimitedSystem = systemOf(unlimitedConfig);
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.nat(),
         arbitraryFaults,

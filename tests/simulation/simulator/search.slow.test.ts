@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { createTwoPhaseSpec, type TwoPhaseStep } from '#tests/support/two-phase-spec.ts';
 import { canonicalJson } from '#simulation/simulator/digest.ts';
@@ -35,8 +35,8 @@ function computeDistances(graph: Graph): number[] {
 }
 
 describe('the search', () => {
-  it('finds a shortest path, or proves that there is no path', () => {
-    fc.assert(
+  it('finds a shortest path, or proves that there is no path', async () => {
+    await fc.assert(
       fc.property(graphs, fc.nat(11), (graph, goalChoice) => {
         const goal = goalChoice % graph.length;
         const result = search(createGraphSystem(graph), (node) => node === goal, { limit: 100 });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { arrangeItemChoices } from '#study/assessment/arrange-choices.ts';
 import type { ItemChoice } from '#study/assessment/item-rules.ts';
@@ -8,8 +8,8 @@ const idsOf = (choices: readonly ItemChoice[]): string[] => choices.map(({ id })
 
 test.each(allItemKinds)(
   'the choices of a %s item stay in the same order when the learner resumes the check',
-  (kind) => {
-    fc.assert(
+  async (kind) => {
+    await fc.assert(
       fc.property(fc.integer(), (seed) => {
         expect(arrangeItemChoices(sampleItems[kind], seed)).toEqual(arrangeItemChoices(sampleItems[kind], seed));
       }),
@@ -45,8 +45,8 @@ test('two items in the same check are shuffled independently', () => {
   expect(hasDifferentOrder).toBe(true);
 });
 
-test('the steps of an ordering item never start in the correct order', () => {
-  fc.assert(
+test('the steps of an ordering item never start in the correct order', async () => {
+  await fc.assert(
     fc.property(fc.integer(), (seed) => {
       const order = idsOf(arrangeItemChoices(sampleItems.ordering, seed).parts);
       expect(order).not.toEqual(['a', 'b', 'c', 'd']);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { drawCheckItems } from '#study/assessment/check-draw.ts';
 import { testsSameFact, findRelatedItem } from '#study/assessment/follow-up.ts';
@@ -23,8 +23,8 @@ const toBank = (items: readonly Item[], objectives: typeof OBJECTIVES) => ({ ite
 const itemCounts = fc.array(fc.integer({ min: 2, max: 9 }), { minLength: 4, maxLength: 5 });
 const seeds = fc.integer();
 
-test('a check has ten different items (or the whole bank if it’s smaller), and at least two for each objective', () => {
-  fc.assert(
+test('a check has ten different items (or the whole bank if it’s smaller), and at least two for each objective', async () => {
+  await fc.assert(
     fc.property(itemCounts, seeds, (countsPerObjective, seed) => {
       const items = buildItems(...countsPerObjective);
       const objectives = OBJECTIVES.slice(0, countsPerObjective.length);
@@ -47,8 +47,8 @@ test('the same seed draws the same check, and a different seed draws a different
   );
 });
 
-test('a retake doesn’t repeat any item from the last check, as long as the bank has enough others', () => {
-  fc.assert(
+test('a retake doesn’t repeat any item from the last check, as long as the bank has enough others', async () => {
+  await fc.assert(
     fc.property(seeds, seeds, (firstSeed, retakeSeed) => {
       const items = buildItems(6, 6, 6, 6);
       const objectives = OBJECTIVES.slice(0, 4);
@@ -118,9 +118,9 @@ test('an item that only shares the objective doesn’t count as related', () => 
   expect(findRelatedItem(missedItem, [missedItem, sameObjective], 1, new Set())).toBeUndefined();
 });
 
-test('at most two questions are drills, however the families are distributed, and each objective still gets two questions', () => {
+test('at most two questions are drills, however the families are distributed, and each objective still gets two questions', async () => {
   const familyCounts = fc.array(fc.nat(4), { minLength: 5, maxLength: 5 });
-  fc.assert(
+  await fc.assert(
     fc.property(familyCounts, seeds, (countsPerObjective, seed) => {
       const drills = buildItems(...countsPerObjective);
       const check = drawCheckItems(toBank(buildItems(4, 4, 4, 4, 4), OBJECTIVES), seed, new Set(), drills);

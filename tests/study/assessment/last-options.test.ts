@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { arrangeItemChoices } from '#study/assessment/arrange-choices.ts';
 import { refersToOtherOptions } from '#study/assessment/last-options.ts';
@@ -38,7 +38,7 @@ test.each([
   expect(refersToOtherOptions({ text })).toBe(expected),
 );
 
-test('in every question and drill, whatever the seed, an option that refers to the others stays last', () => {
+test('in every question and drill, whatever the seed, an option that refers to the others stays last', async () => {
   const drills = drillFamilies.flatMap((family) => drillLevels.map((level) => sampleDrill(family, level, 1)));
   const items = [...writtenItems, ...drills].filter(
     (item) => 'options' in item && item.options.some(refersToOtherOptions),
@@ -46,7 +46,7 @@ test('in every question and drill, whatever the seed, an option that refers to t
   expect(items.map(({ id }) => id)).toEqual(
     expect.arrayContaining(['new-connection-for-each-call', 'break-the-retry/2/1', 'fix-the-lock/2/1']),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.integer(), (seed) => {
       for (const item of items) expectReferringOptionsLast(arrangeItemChoices(item, seed).parts);
     }),

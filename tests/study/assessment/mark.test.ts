@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { markResponse } from '#study/assessment/mark.ts';
 import type { ItemResponse } from '#study/assessment/item-kinds.ts';
@@ -43,8 +43,8 @@ test('an ordering item scores the share of adjacent steps that are in the correc
   expectScore({ kind: 'ordering', order: [] }, 0);
 });
 
-test('only a completely correct order is marked correct', () => {
-  fc.assert(
+test('only a completely correct order is marked correct', async () => {
+  await fc.assert(
     fc.property(fc.shuffledSubarray(['a', 'b', 'c', 'd'], { minLength: 4 }), (order) => {
       expect(markResponse(sampleItems.ordering, { kind: 'ordering', order }).isRight).toBe(order.join('') === 'abcd');
     }),
@@ -90,7 +90,7 @@ test('a cloze scores the share of blanks that are filled correctly', () => {
   expectScore({ kind: 'cloze', filled: { second: 'right-1' } }, 0);
 });
 
-test('every score is between 0 and 1, and only a score of 1 is correct', () => {
+test('every score is between 0 and 1, and only a score of 1 is correct', async () => {
   const ids = ['right', 'right-1', 'right-2', 'right-3', 'wrong-1', 'wrong-2', 'a', 'b', 'crash', 'cut', 'other'];
   const id = fc.constantFrom(...ids);
   const responses: fc.Arbitrary<ItemResponse> = fc.oneof(
@@ -101,7 +101,7 @@ test('every score is between 0 and 1, and only a score of 1 is correct', () => {
     fc.record({ kind: fc.constant('numeric' as const), value: fc.double() }),
     fc.record({ kind: fc.constant('cloze' as const), filled: fc.dictionary(fc.constantFrom('first', 'second'), id) }),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(responses, (response) => {
       const { isRight, score } = markResponse(sampleItems[response.kind], response);
       expect(score).toBeGreaterThanOrEqual(0);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { getItemSectionId } from '#study/assessment/item-section.ts';
 import { drawMixedItems } from '#study/assessment/mixed-draw.ts';
@@ -17,8 +17,8 @@ const pools = fc
   .array(fc.record({ section: fc.constantFrom('a', 'b', 'c'), concept: fc.constantFrom('x', 'y', 'z') }))
   .map((specs) => specs.map(({ section, concept }, index) => buildQuestion(`${index}`, section, concept)));
 
-test('consecutive questions never share a concept unless the pool has only one, and no question is asked twice', () => {
-  fc.assert(
+test('consecutive questions never share a concept unless the pool has only one, and no question is asked twice', async () => {
+  await fc.assert(
     fc.property(pools, fc.integer(), (pool, seed) => {
       const drawnItems = drawMixedItems(pool, seed, noSeenIds);
       expect(drawnItems.length).toBeLessThanOrEqual(5);

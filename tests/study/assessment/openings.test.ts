@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { drawMixedItems } from '#study/assessment/mixed-draw.ts';
 import { getOpeningWords, separateSameOpenings } from '#study/assessment/openings.ts';
@@ -11,8 +11,8 @@ const promptLists = fc
 const hasRepeatedOpening = (prompts: readonly string[]) =>
   prompts.some((prompt, index) => getOpeningWords(prompt) === getOpeningWords(prompts[index - 1] ?? ''));
 
-test('questions with the same opening words are kept apart whenever possible, and none is lost', () => {
-  fc.assert(
+test('questions with the same opening words are kept apart whenever possible, and none is lost', async () => {
+  await fc.assert(
     fc.property(promptLists, (prompts) => {
       const orderedPrompts = separateSameOpenings(prompts, (prompt) => prompt);
       const largestGroupSize = Math.max(
@@ -26,8 +26,8 @@ test('questions with the same opening words are kept apart whenever possible, an
   );
 });
 
-test('consecutive mixed questions never start with the same words', () => {
-  fc.assert(
+test('consecutive mixed questions never start with the same words', async () => {
+  await fc.assert(
     fc.property(promptLists, fc.integer(), (prompts, seed) => {
       const items = prompts.map((prompt) => buildSingleChoiceItem(prompt, 'explain', prompt));
       expect(hasRepeatedOpening(drawMixedItems(items, seed, new Set(), [], ({ id }) => id).map(({ id }) => id))).toBe(

@@ -44,9 +44,9 @@ function answerItems(storedAttempt: Attempt, currentBank: CheckBank, count: numb
   );
 }
 
-test('an open check still has ten questions and can be passed, whichever questions and objectives an update changes', () => {
+test('an open check still has ten questions and can be passed, whichever questions and objectives an update changes', async () => {
   const itemSubsets = fc.subarray([...bank.items], { maxLength: 20 });
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.nat(),
       fc.nat(9),
@@ -82,7 +82,7 @@ test('a check still has ten questions after another release has substituted some
   expect(scoreCheck(answerItems(openAttempt, bank, 99))).toMatchObject({ right: 10, of: 10 });
 });
 
-test('a substitute has the same objective as the question it replaces, and doesn’t change after a reload', () => {
+test('a substitute has the same objective as the question it replaces, and doesn’t change after a reload', async () => {
   const fiveObjectives = ['a', 'b', 'c', 'd', 'e'].map((id) => ({ id, text: id }));
   const items = Array.from({ length: 40 }, (_, index) =>
     buildSingleChoiceItem(`item-${index}`, fiveObjectives[index % 5]?.id ?? ''),
@@ -90,7 +90,7 @@ test('a substitute has the same objective as the question it replaces, and doesn
   const originalBank: CheckBank = { ...bank, objectives: fiveObjectives, items };
   const listSortedObjectives = (ids: readonly string[]) =>
     ids.map((id) => items.find((item) => item.id === id)?.objective ?? '').toSorted();
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.nat(),
       fc.nat(9),
@@ -109,9 +109,9 @@ test('a substitute has the same objective as the question it replaces, and doesn
   );
 });
 
-test('one miss does not fail an open check if an update moves its other questions to other objectives', () => {
+test('one miss does not fail an open check if an update moves its other questions to other objectives', async () => {
   const objectiveIds = fc.constantFrom('a', 'b', 'c', 'd', 'new');
-  fc.assert(
+  await fc.assert(
     fc.property(fc.nat(), fc.array(objectiveIds, { minLength: 30, maxLength: 30 }), (seed, newObjectiveIds) => {
       const openAttempt = answerItems(startCheckAttempt(bank, seed), bank, 1);
       const attemptWithMiss = {
@@ -149,7 +149,7 @@ const moveToExtraStep = (ids: readonly string[]): CheckBank => ({
   places: { [EXTRA_STEP]: 'Locks' },
 });
 
-test('an attempt with five drills can still be passed and keeps its score, wherever its questions have moved', () => {
+test('an attempt with five drills can still be passed and keeps its score, wherever its questions have moved', async () => {
   const ids = bank.items.map(({ id }) => id);
   const newAttempt: Attempt = {
     ...startCheckAttempt(bank, 0),
@@ -157,7 +157,7 @@ test('an attempt with five drills can still be passed and keeps its score, where
     items: [...ids.slice(0, 5), ...families.map(({ id }) => `${id}/2/7`)],
   };
   const idSubsets = fc.subarray(ids, { maxLength: 9 });
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.nat(9),
       idSubsets,

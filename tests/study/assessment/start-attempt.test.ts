@@ -33,9 +33,9 @@ test.each([
   { assessment: buildMixedQuiz([bank], { known: new Set(['silence']), played: new Set() }), prefixes: [''], count: 5 },
 ])(
   '$assessment.kind: unseen questions come first, and then those seen longest ago',
-  ({ assessment, prefixes, count }) => {
+  async ({ assessment, prefixes, count }) => {
     const histories = fc.oneof(fc.shuffledSubarray(ids), fc.shuffledSubarray(ids, { minLength: ids.length - 8 }));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(), histories, (seed, seenIds) => {
         const drawnIds = draw(assessment, seed, seenIds);
         // An unseen question's position is -1.

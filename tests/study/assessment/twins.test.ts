@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { drawMixedItems } from '#study/assessment/mixed-draw.ts';
 import { pickOnePerTwinPair, dedupeTwins } from '#study/assessment/twins.ts';
@@ -46,8 +46,8 @@ test('either twin can be drawn, but an unseen twin is preferred to a seen one', 
   expect(drawFromFirstPair(['0-y'])).toEqual(new Set(['0-x']));
 });
 
-test('a check, a retake or a mixed quiz never includes both twins of a pair', () => {
-  forAllSeeds((seed) => {
+test('a check, a retake or a mixed quiz never includes both twins of a pair', async () => {
+  await forAllSeeds((seed) => {
     const firstAttempt = startCheckAttempt(bank, seed);
     const retake = startCheckAttempt(bank, seed + 1, { seenIds: new Set(firstAttempt.items) });
     // Each attempt asks about 10 of the 14 pairs, and the retake includes the 4 that the first attempt left out.
@@ -58,8 +58,8 @@ test('a check, a retake or a mixed quiz never includes both twins of a pair', ()
   });
 });
 
-test('substitutes and follow-up questions are never the twin of a question in the attempt', () => {
-  forAllSeeds((seed) => {
+test('substitutes and follow-up questions are never the twin of a question in the attempt', async () => {
+  await forAllSeeds((seed) => {
     const attempt = startCheckAttempt(bank, seed);
     const halfRetiredAttempt = {
       ...attempt,

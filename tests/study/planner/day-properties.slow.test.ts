@@ -133,7 +133,7 @@ function forAnyLearner(
   check: (wasDone: boolean) => Promise<void>,
   endDay?: (daysLater: number) => Promise<void>,
 ) {
-  const property = fc.asyncProperty(
+  const property = fc.property(
     anyLearnerProfile,
     fc.array(anyDay, { minLength: 8, maxLength: 8 }),
     async (profile, days) => {
@@ -247,7 +247,7 @@ const intervalsInDays = Array.from({ length: 14 }, (_, index) => index + 1);
 test.each([...new Set([7, ...sampleCases(intervalsInDays, 3)])])(
   'studying every %d days eventually starts every main card',
   (daysApart) => {
-    const property = fc.asyncProperty(fc.nat(), fc.constantFrom(0, 0.1, 0.35), async (seed, missRate) => {
+    const property = fc.property(fc.nat(), fc.constantFrom(0, 0.1, 0.35), async (seed, missRate) => {
       const random = createRandom(seed);
       learner = await createDailyLearner(content, () => (random() < missRate ? 'again' : 'good'));
       const countUnstartedCards = async () => listUnstartedCourseCards((await learner.day()).collection!).length;
@@ -308,7 +308,7 @@ test('a deadline’s daily share depends on the current settings and the remaini
     return [plan.deadline?.stepsAhead, getDeadlineCards(collection!).perDay];
   };
   const anyVisit = fc.record({ choice: anyDeadline, gapDays: fc.integer({ min: 1, max: 9 }) });
-  const property = fc.asyncProperty(
+  const property = fc.property(
     fc.array(anyVisit, { minLength: 1, maxLength: 8 }),
     anyDeadline,
     async (visits, finalDeadline) => {

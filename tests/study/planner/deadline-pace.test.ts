@@ -35,15 +35,15 @@ test.each([
   expect([-1, 0].map((offset) => isInLastQuarter(pace, MONDAY + learningDays + offset))).toEqual([false, true]);
 });
 
-test('the last day asks for everything, even if none of the days was a chosen one', () => {
+test('the last day asks for everything, even if none of the days was a chosen one', async () => {
   const property = fc.property(fc.nat(10), fc.nat(10), fc.nat(127), (readyBySetDay, days, readyByWeekdays) => {
     const pace = { readyBy: readyBySetDay + days, readyByWeekdays, readyBySetDay };
     expect([getDailyShare(pace, pace.readyBy, 24), getDailySteps(pace, pace.readyBy, 24, 28)]).toEqual([24, 24]);
   });
-  fc.assert(property, { seed: 1, numRuns: 500 });
+  await fc.assert(property, { seed: 1, numRuns: 500 });
 });
 
-test('an earlier date never lowers the daily share', () => {
+test('an earlier date never lowers the daily share', async () => {
   const anyPlan = fc.record({ today: fc.nat(40), days: fc.nat(90), weekdays: fc.nat(127), remaining: fc.nat(200) });
   const property = fc.property(anyPlan, fc.nat(90), ({ today, days, weekdays, remaining }, extraDays) => {
     const pace = { readyBy: today + days, readyByWeekdays: weekdays, readyBySetDay: 0 };
@@ -52,5 +52,5 @@ test('an earlier date never lowers the daily share', () => {
       expect(getShare(pace, today, remaining, 200)).toBeGreaterThanOrEqual(laterShare);
     }
   });
-  fc.assert(property, { seed: 1, numRuns: 2000 });
+  await fc.assert(property, { seed: 1, numRuns: 2000 });
 });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { type CardWithConcept, interleaveConcepts } from '#study/planner/interleave.ts';
 
@@ -17,8 +17,8 @@ const buildCards = (letters: string): CardWithConcept[] =>
   [...letters].map((letter, index) => ({ card: `${letter}${index}`, concept: letter }));
 const toLetters = (order: readonly CardWithConcept[]): string => order.map((card) => card.concept).join('');
 
-test('interleaving neither loses nor adds a card', () => {
-  fc.assert(
+test('interleaving neither loses nor adds a card', async () => {
+  await fc.assert(
     fc.property(anyCards, anyLookAlikes, anyPreviousConcept, (cards, lookAlikes, previousConcept) => {
       const listSortedIds = (list: readonly CardWithConcept[]): string[] => list.map(({ card }) => card).sort();
       expect(listSortedIds(interleaveConcepts(cards, lookAlikes, previousConcept))).toEqual(listSortedIds(cards));
@@ -26,8 +26,8 @@ test('interleaving neither loses nor adds a card', () => {
   );
 });
 
-test('two cards of the same concept are only adjacent if no other concept is left', () => {
-  fc.assert(
+test('two cards of the same concept are only adjacent if no other concept is left', async () => {
+  await fc.assert(
     fc.property(anyCards, anyLookAlikes, anyPreviousConcept, (cards, lookAlikes, previousConcept) => {
       const order = interleaveConcepts(cards, lookAlikes, previousConcept);
       for (const [index, card] of order.entries()) {
@@ -40,8 +40,8 @@ test('two cards of the same concept are only adjacent if no other concept is lef
   );
 });
 
-test('if no concept has more than half of the cards (rounded up), cards of the same concept are never adjacent', () => {
-  fc.assert(
+test('if no concept has more than half of the cards (rounded up), cards of the same concept are never adjacent', async () => {
+  await fc.assert(
     fc.property(anyCards, anyLookAlikes, (cards, lookAlikes) => {
       const largestGroupSize = Math.max(
         0,
@@ -55,8 +55,8 @@ test('if no concept has more than half of the cards (rounded up), cards of the s
   );
 });
 
-test('cards of the same concept keep their order', () => {
-  fc.assert(
+test('cards of the same concept keep their order', async () => {
+  await fc.assert(
     fc.property(anyCards, anyLookAlikes, anyPreviousConcept, (cards, lookAlikes, previousConcept) => {
       const order = interleaveConcepts(cards, lookAlikes, previousConcept);
       for (const name of CONCEPTS) {

@@ -1,5 +1,5 @@
 /** Tests that the cards the screens announce for a future day are the ones that day's plan actually asks for. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { assert } from '#base/assert.ts';
 import { emptyCardText, listCardVariants } from '#content/own-cards/own-card.ts';
@@ -119,7 +119,7 @@ async function replayHistory({ deadlineIn, hasRead, twoWayCards, imported, steps
 }
 
 test('each day has the cards that were announced for it, if the learner does nothing in between', () => {
-  const property = fc.asyncProperty(anyHistory, anyCardId, async (history, missedCard) => {
+  const property = fc.property(anyHistory, anyCardId, async (history, missedCard) => {
     const { services, collection, miss } = await replayHistory(history);
     const messageAtMiss = describeMissedQuestionReturn(await collection(), missedCard);
     await miss(missedCard);

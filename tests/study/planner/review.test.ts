@@ -180,25 +180,21 @@ test('a card with a new major revision is new again, even if it wasn’t due yet
 
 test('the queue never takes longer than the learner’s daily time limit', async () => {
   await fc.assert(
-    fc.asyncProperty(
-      fc.integer({ min: 1, max: 4 }),
-      fc.integer({ min: 0, max: 30 }),
-      async (reviewMinutes, newCards) => {
-        const services = createServicesWithCards(30);
-        await appendTestEvents(
-          services,
-          sectionRead,
-          { kind: 'settingChanged', name: 'reviewMinutesPerDay', value: reviewMinutes },
-          { kind: 'settingChanged', name: 'newCardsPerDay', value: newCards },
-        );
-        const { entries } = await readReview(services);
-        const minutes = estimateReviewMinutes(entries.length);
-        expect(minutes).toBeLessThanOrEqual(reviewMinutes);
-        expect(minutes > 0).toBe(entries.length > 0);
-        // A card takes 20 seconds, so three fit into a minute.
-        expect(entries).toHaveLength(Math.min(newCards, reviewMinutes * 3));
-      },
-    ),
+    fc.property(fc.integer({ min: 1, max: 4 }), fc.integer({ min: 0, max: 30 }), async (reviewMinutes, newCards) => {
+      const services = createServicesWithCards(30);
+      await appendTestEvents(
+        services,
+        sectionRead,
+        { kind: 'settingChanged', name: 'reviewMinutesPerDay', value: reviewMinutes },
+        { kind: 'settingChanged', name: 'newCardsPerDay', value: newCards },
+      );
+      const { entries } = await readReview(services);
+      const minutes = estimateReviewMinutes(entries.length);
+      expect(minutes).toBeLessThanOrEqual(reviewMinutes);
+      expect(minutes > 0).toBe(entries.length > 0);
+      // A card takes 20 seconds, so three fit into a minute.
+      expect(entries).toHaveLength(Math.min(newCards, reviewMinutes * 3));
+    }),
     { numRuns: 20 },
   );
 });

@@ -51,9 +51,9 @@ const anyMasteries = fc.array(
     .map(buildMastery),
 );
 
-test('whatever is weak, the first open task comes first', () => {
+test('whatever is weak, the first open task comes first', async () => {
   const task: OpenTask = { kind: 'course', step, moreSteps: [], minutes: 5 };
-  fc.assert(
+  await fc.assert(
     fc.property(anyMasteries, (masteries) => {
       expect(chooseSuggestion(buildDay({ open: [task], step }), masteries, exam)).toEqual({ kind: 'task', task });
     }),
@@ -61,8 +61,8 @@ test('whatever is weak, the first open task comes first', () => {
   );
 });
 
-test('a suggested part is open, its lesson is done, and it isn’t a quiz that was taken today', () => {
-  fc.assert(
+test('a suggested part is open, its lesson is done, and it isn’t a quiz that was taken today', async () => {
+  await fc.assert(
     fc.property(anyMasteries, (masteries) => {
       const suggestion = chooseSuggestion(buildDay(), masteries, undefined);
       fc.pre(suggestion?.kind === 'part');

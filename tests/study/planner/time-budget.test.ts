@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { buildCollection } from '#study/planner/collection.ts';
 import { listDueCourseCards } from '#study/planner/due-cards.ts';
@@ -187,8 +187,8 @@ test('a card returns today if a wrong clock dated its grade in the future or bur
   );
 });
 
-test('no card is asked twice, and every card is either due or new', () => {
-  fc.assert(
+test('no card is asked twice, and every card is either due or new', async () => {
+  await fc.assert(
     fc.property(anyRequest, (request) => {
       const queue = buildQueue(request);
       expect(new Set(queue.map(({ card }) => card)).size).toBe(queue.length);
@@ -202,8 +202,8 @@ test('no card is asked twice, and every card is either due or new', () => {
   );
 });
 
-test('the queue respects the time limit, and uses it fully', () => {
-  fc.assert(
+test('the queue respects the time limit, and uses it fully', async () => {
+  await fc.assert(
     fc.property(anyRequest, (request) => {
       const queue = buildQueue(request);
       const { slots } = request;
@@ -217,8 +217,8 @@ test('the queue respects the time limit, and uses it fully', () => {
   );
 });
 
-test('confident mistakes come first, then easy cards after a break, then the rest, and each group interleaves its concepts', () => {
-  fc.assert(
+test('confident mistakes come first, then easy cards after a break, then the rest, and each group interleaves its concepts', async () => {
+  await fc.assert(
     fc.property(anyRequest, (request) => {
       const queue = buildQueue(request).map(({ card }) => card);
       const rowsByCard = new Map(request.cards.map((row) => [row.card, row]));
@@ -256,8 +256,8 @@ test('confident mistakes come first, then easy cards after a break, then the res
   );
 });
 
-test('the same request gives the same queue, in whatever order the rows are read', () => {
-  fc.assert(
+test('the same request gives the same queue, in whatever order the rows are read', async () => {
+  await fc.assert(
     fc.property(anyRequest, (request) => {
       fc.pre(request.lastStudyDay === null || TODAY - request.lastStudyDay <= 4);
       expect(buildQueue({ ...request, cards: [...request.cards].reverse() })).toEqual(buildQueue(request));

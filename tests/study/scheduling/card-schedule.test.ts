@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {
   type CardMemory,
@@ -50,8 +50,8 @@ function computeDueDays(card: CardMemory, retention: number, load: ReadonlyMap<n
   return { again: computeFor('again'), hard: computeFor('hard'), good: computeFor('good'), easy: computeFor('easy') };
 }
 
-test('every grade brings the card back tomorrow at the earliest and in a hundred years at the latest', () => {
-  fc.assert(
+test('every grade brings the card back tomorrow at the earliest and in a hundred years at the latest', async () => {
+  await fc.assert(
     fc.property(anyCard, anyRetention, anyLoad, (card, retention, load) => {
       for (const day of Object.values(computeDueDays(card, retention, load))) {
         expect(Number.isInteger(day)).toBe(true);
@@ -63,8 +63,8 @@ test('every grade brings the card back tomorrow at the earliest and in a hundred
   );
 });
 
-test('a better grade never brings a card back sooner, and Easy always brings it back after Good', () => {
-  fc.assert(
+test('a better grade never brings a card back sooner, and Easy always brings it back after Good', async () => {
+  await fc.assert(
     fc.property(anyCard, anyRetention, anyLoad, (card, retention, load) => {
       const dueDays = computeDueDays(card, retention, load);
       expect(dueDays.hard).toBeLessThanOrEqual(dueDays.good);
@@ -75,16 +75,16 @@ test('a better grade never brings a card back sooner, and Easy always brings it 
   );
 });
 
-test('a card that was graded Again returns the next study day', () => {
-  fc.assert(
+test('a card that was graded Again returns the next study day', async () => {
+  await fc.assert(
     fc.property(anyCard, anyRetention, anyLoad, (card, retention, load) => {
       expect(computeDueDay(fsrs, card, TODAY, 'again', retention, load)).toBe(TODAY + 1);
     }),
   );
 });
 
-test('a card that was graded Good returns within the fuzz range around the ideal interval', () => {
-  fc.assert(
+test('a card that was graded Good returns within the fuzz range around the ideal interval', async () => {
+  await fc.assert(
     fc.property(anyIntroducedCard, anyRetention, anyLoad, (card, retention, load) => {
       const elapsedDays = Math.max(0, TODAY - card.lastDay);
       const rawInterval = fsrs.intervalDays(computeNextMemory(fsrs, card, TODAY, 'good'), retention);
@@ -144,8 +144,8 @@ test('Good chooses the day with the fewest cards, and breaks ties by closeness t
   );
 });
 
-test('if the clock was set back, the elapsed time counts as zero', () => {
-  fc.assert(
+test('if the clock was set back, the elapsed time counts as zero', async () => {
+  await fc.assert(
     fc.property(anyIntroducedCard, fc.constantFrom(...grades), fc.nat(3000), (card, grade, daysBack) => {
       const state = computeNextMemory(fsrs, card, card.lastDay - daysBack, grade);
       expect(state).toEqual(fsrs.next(card.memory, 0, grade));
@@ -154,8 +154,8 @@ test('if the clock was set back, the elapsed time counts as zero', () => {
   );
 });
 
-test('every due day that a grade button can promise is plausible, but a day a year later isn’t', () => {
-  fc.assert(
+test('every due day that a grade button can promise is plausible, but a day a year later isn’t', async () => {
+  await fc.assert(
     fc.property(anyCard, anyRetention, anyLoad, fc.constantFrom(...grades), (card, retention, load, grade) => {
       const memoryAfter = computeNextMemory(fsrs, card, TODAY, grade);
       const promisedDay = computeDueDay(fsrs, card, TODAY, grade, retention, load);
@@ -182,8 +182,8 @@ test('if the clock was slow during the last grade, time counts from the latest d
   );
 });
 
-test('Hard doesn’t count as forgetting, so it never lowers the stability', () => {
-  fc.assert(
+test('Hard doesn’t count as forgetting, so it never lowers the stability', async () => {
+  await fc.assert(
     fc.property(anyIntroducedCard, (card) => {
       expect(computeNextMemory(fsrs, card, TODAY, 'hard').stability).toBeGreaterThanOrEqual(
         card.memory.stability - 1e-8,

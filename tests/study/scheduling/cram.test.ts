@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { answerCram, countFinishedCramCards, getCurrentCramIndex, startCram } from '#study/scheduling/cram.ts';
 
@@ -23,8 +23,8 @@ test('a missed card returns after three other cards, and once more after another
   ]);
 });
 
-test('a round ends when every card has been known on the first try, or twice in a row since its last miss', () => {
-  fc.assert(
+test('a round ends when every card has been known on the first try, or twice in a row since its last miss', async () => {
+  await fc.assert(
     fc.property(fc.nat(12), fc.array(fc.boolean(), { maxLength: 60 }), (size, answers) => {
       const { asked, cram } = playRound(size, answers);
       expect(countFinishedCramCards(cram)).toBe(size);

@@ -1,5 +1,6 @@
-import fc from 'fast-check';
-import { createEmptyCard, FSRSAlgorithm, fsrs as fullScheduler, Rating, get_fuzz_range } from 'ts-fsrs';
+import * as fc from 'fast-check';
+import { DefaultScheduler, getFuzzRange, Rating } from 'ts-fsrs';
+import { forgettingCurve, FSRS6_DEFAULT_WEIGHTS } from 'ts-fsrs/models/fsrs-6';
 import { expect, test } from 'vitest';
 import { recallProbability } from '#study/scheduling/forgetting-curve.ts';
 import { fsrs } from '#study/scheduling/fsrs.ts';
@@ -22,19 +23,23 @@ const anyHistory = fc.array(
 
 type GradeStep = { readonly grade: Grade; readonly afterDays: number };
 
-/** Returns the memory state after each step, as computed by the ts-fsrs scheduler without learning steps or fuzz. */
+/** The ts-fsrs scheduler, without learning steps or fuzz. */
+const scheduler = await DefaultScheduler({
+  version: 'FSRS-6',
+  desiredRetention: 0.85,
+  enableFuzz: false,
+  enableShortTerm: true,
+  learningSteps: [],
+  relearningSteps: [],
+});
+
+/** Returns the memory state after each step. */
 function computeLibraryStates(steps: readonly GradeStep[]): MemoryState[] {
-  const scheduler = fullScheduler({
-    enable_fuzz: false,
-    enable_short_term: true,
-    learning_steps: [],
-    relearning_steps: [],
-  });
-  let card = createEmptyCard(new Date(START_MS));
+  let card = scheduler.newCard({ now: new Date(START_MS) });
   let timeMs = START_MS;
   return steps.map((step) => {
     timeMs += step.afterDays * DAY_MS;
-    card = scheduler.next(card, new Date(timeMs), RATINGS[step.grade]).card;
+    card = scheduler.review({ card, grade: RATINGS[step.grade], now: new Date(timeMs) }).card;
     return { stability: card.stability, difficulty: card.difficulty };
   });
 }
@@ -55,29 +60,23 @@ function expectSameStates(ourStates: readonly MemoryState[], libraryStates: read
   }
 }
 
-test('for whole days, the memory state matches the full ts-fsrs scheduler’s', () => {
-  fc.assert(
+test('for whole days, the memory state matches the full ts-fsrs scheduler’s', async () => {
+  await fc.assert(
     fc.property(anyHistory, (steps) => expectSameStates(computeOurStates(steps), computeLibraryStates(steps))),
     { numRuns: 3000 },
   );
 });
 
 test('the interval for a new card, rounded to days, is the same as in ts-fsrs', () => {
-  const scheduler = fullScheduler({
-    enable_fuzz: false,
-    learning_steps: [],
-    relearning_steps: [],
-    request_retention: 0.85,
-  });
-  const newCard = createEmptyCard(new Date(START_MS));
+  const now = new Date(START_MS);
   for (const grade of ['hard', 'good', 'easy'] as const) {
-    const { card } = scheduler.next(newCard, new Date(START_MS), RATINGS[grade]);
-    expect(Math.max(1, Math.round(fsrs.intervalDays(fsrs.next(null, 0, grade), 0.85)))).toBe(card.scheduled_days);
+    const { card } = scheduler.review({ card: scheduler.newCard({ now }), grade: RATINGS[grade], now });
+    expect(Math.max(1, Math.round(fsrs.intervalDays(fsrs.next(null, 0, grade), 0.85)))).toBe(card.scheduledDays);
   }
 });
 
-test('the interval ends when the probability of recall has fallen to the desired retention', () => {
-  fc.assert(
+test('the interval ends when the probability of recall has fallen to the desired retention', async () => {
+  await fc.assert(
     fc.property(
       fc.double({ min: 0.5, max: 5000, noNaN: true }),
       fc.double({ min: 0.8, max: 0.97, noNaN: true }),
@@ -89,23 +88,22 @@ test('the interval ends when the probability of recall has fallen to the desired
   );
 });
 
-test('the forgetting curve is the same as in ts-fsrs', () => {
-  const algorithm = new FSRSAlgorithm({});
-  fc.assert(
+test('the forgetting curve is the same as in ts-fsrs', async () => {
+  await fc.assert(
     fc.property(fc.double({ min: 0.01, max: 36_500, noNaN: true }), fc.nat(40_000), (stability, days) => {
       const state = { stability, difficulty: 5 };
       expect(
-        Math.abs(recallProbability(state, days) - algorithm.forgetting_curve(days, stability)),
+        Math.abs(recallProbability(state, days) - forgettingCurve(FSRS6_DEFAULT_WEIGHTS, days, stability)),
       ).toBeLessThanOrEqual(1e-7);
     }),
   );
 });
 
-test('the fuzz has the same range as in ts-fsrs', () => {
-  fc.assert(
+test('the fuzz has the same range as in ts-fsrs', async () => {
+  await fc.assert(
     fc.property(fc.integer({ min: 3, max: MAX_INTERVAL_DAYS }), fc.nat(40_000), (intervalDays, elapsedDays) => {
-      const { min_ivl, max_ivl } = get_fuzz_range(intervalDays, elapsedDays, MAX_INTERVAL_DAYS);
-      expect(computeFuzzRange(intervalDays, elapsedDays)).toEqual({ minDays: min_ivl, maxDays: max_ivl });
+      const { minInterval, maxInterval } = getFuzzRange(intervalDays, elapsedDays, MAX_INTERVAL_DAYS);
+      expect(computeFuzzRange(intervalDays, elapsedDays)).toEqual({ minDays: minInterval, maxDays: maxInterval });
     }),
   );
 });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { grades } from '#study/scheduling/memory.ts';
 import {
@@ -98,8 +98,8 @@ test('the session records which step an undo would reverse', () => {
   expect(createSession('ab').past).toBeNull();
 });
 
-test('no card is in a session twice, a move removes at most one card, and Again removes none', () => {
-  fc.assert(
+test('no card is in a session twice, a move removes at most one card, and Again removes none', async () => {
+  await fc.assert(
     fc.property(fc.array(anyMove, { maxLength: 30 }), (moves) => {
       let session = createSession('abcdef');
       for (const move of moves) {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { dayStartMs, describeDue, toLocalDate, toStudyDay } from '#study/scheduling/study-day.ts';
 
@@ -16,8 +16,8 @@ function toUtcMs(localTime: string, offset: number): number {
 const getStudyDay = (localTime: string, offset: number): number =>
   toStudyDay({ at: toUtcMs(localTime, offset), offset });
 
-test('the study day ends at exactly 04:00, in any time zone', () => {
-  fc.assert(
+test('the study day ends at exactly 04:00, in any time zone', async () => {
+  await fc.assert(
     fc.property(anyDay, anyOffset, (studyDay, offset) => {
       const start = dayStartMs(studyDay, offset);
       expect(toStudyDay({ at: start, offset })).toBe(studyDay);
@@ -51,10 +51,10 @@ test('a traveller’s study day follows their local calendar', () => {
   expect(getStudyDay('2026-05-03T06:00', 540) - getStudyDay('2026-05-01T20:00', -420)).toBe(2);
 });
 
-test('a study day has the date on which it begins', () => {
+test('a study day has the date on which it begins', async () => {
   expect(toLocalDate(-1)).toEqual({ year: 1969, month: 12, day: 31 });
   expect(toLocalDate(11_016)).toEqual({ year: 2000, month: 2, day: 29 });
-  fc.assert(
+  await fc.assert(
     fc.property(anyDay, (studyDay) => {
       const date = new Date(studyDay * 24 * HOUR_MS);
       expect(toLocalDate(studyDay)).toEqual({

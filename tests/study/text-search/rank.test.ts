@@ -119,8 +119,8 @@ const anyDocuments = fc.array(
   { maxLength: 8 },
 );
 
-test('every document that contains a word is found by it, exactly once', () => {
-  fc.assert(
+test('every document that contains a word is found by it, exactly once', async () => {
+  await fc.assert(
     fc.property(anyDocuments, anyWord, (documents, query) => {
       const results = search(documents, query);
       const documentsWithWord = documents.filter(({ title, words, passages }) =>
@@ -132,9 +132,9 @@ test('every document that contains a word is found by it, exactly once', () => {
   );
 });
 
-test('no query makes the search fail', () => {
+test('no query makes the search fail', async () => {
   const searchIndex = buildIndexAtOnce(sampleDocuments, [['lease', 'time to live']]);
-  fc.assert(
+  await fc.assert(
     fc.property(fc.string({ unit: 'grapheme' }), (query) => Array.isArray(searchCourse(searchIndex, query).matches)),
   );
   expect(searchCourse(searchIndex, 'constructor __proto__').matches).toEqual([]);

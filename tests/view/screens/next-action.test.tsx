@@ -217,7 +217,7 @@ async function expectCourseToAgree(): Promise<void> {
 test('after any history, the wrap-ups, Learn, the module page and Progress lead to the same place as Today', async () => {
   const casesSeen = new Set<string>();
   await fc.assert(
-    fc.asyncProperty(fc.array(anyDay, { minLength: 6, maxLength: 10 }), anySection, async (days, lastSection) => {
+    fc.property(fc.array(anyDay, { minLength: 6, maxLength: 10 }), anySection, async (days, lastSection) => {
       services = fakeServices(content);
       await logAMinuteLater({ kind: 'sectionRead', ...sectionRefs[0]! });
       for (const { daysLater, work, place, actions, mostCards } of days) {

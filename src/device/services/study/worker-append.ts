@@ -1,11 +1,10 @@
 import { ok } from '#base/result.ts';
-import type { ProgressEvent } from '#study/progress/log/event.ts';
+import type { EventBody, ProgressEvent } from '#study/progress/log/event.ts';
+import type { Instant } from '#study/scheduling/study-day.ts';
 import type { ProgressStore } from '#device/storage/progress-store.ts';
 import type { LogNames, LogTasks } from '#device/workers/log-worker.ts';
 import { callWorker, type StartWorker } from '../call-worker.ts';
 import { restartIfFrozen } from '../restart-if-frozen.ts';
-
-type Append = ProgressStore['append'];
 
 /** An import's events are up to 100 KB each. Sending only a few at a time doesn't delay a frame. */
 const EVENTS_PER_MESSAGE = 4;
@@ -19,8 +18,11 @@ const startLogWorker: StartWorker<LogTasks> = () =>
  */
 export async function appendInWorker(
   names: LogNames,
-  ...[bodies, time, token, report]: Required<Parameters<Append>>
-): Promise<Awaited<ReturnType<Append>> | null> {
+  bodies: readonly EventBody[],
+  time: Instant,
+  token: string,
+  report: (fraction: number) => void,
+): Promise<Awaited<ReturnType<ProgressStore['append']>> | null> {
   const ask = async (start: number) => bodies.slice(start, start + EVENTS_PER_MESSAGE);
   const heads = await restartIfFrozen((signal) =>
     callWorker(startLogWorker, 'append', { ...names, time, token }, { report, ask }, signal),

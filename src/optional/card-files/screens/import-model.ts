@@ -97,8 +97,9 @@ export function createImportModel(services: Services) {
     readController.abort();
     readController = new AbortController();
     const abortSignal = readController.signal;
-    const onProgress = (fraction: number) =>
-      void (!abortSignal.aborted && (operation.value = { label: 'Reading', fraction }));
+    const onProgress = (fraction: number) => {
+      if (!abortSignal.aborted) operation.value = { label: 'Reading', fraction };
+    };
     [choices.value, error.value] = [newChoices, null];
     onProgress(0);
     const sourceResult = await openImportSource(input);

@@ -30,7 +30,9 @@ export const paxosConfig = (
  */
 export function findChosenValues({ nodes }: World<Paxos>): readonly string[] {
   const values: string[] = [];
-  const addUnique = (value: string): void => void (values.includes(value) || values.push(value));
+  const addUnique = (value: string): void => {
+    if (!values.includes(value)) values.push(value);
+  };
   for (const { volatile, durable } of nodes) {
     if (volatile && volatile.chosen !== null) addUnique(volatile.chosen);
     for (const { ballot, value } of durable.votes) {

@@ -25,7 +25,9 @@ export function InterruptedNotice() {
   useEffect(() => void detectInterruption(images), []);
   const unfinishedWork = interruption.value;
   const message = unfinishedWork && describeInterruption(unfinishedWork);
-  useEffect(() => void (message && announce(message)), [message]);
+  useEffect(() => {
+    if (message) announce(message);
+  }, [message]);
   if (unfinishedWork === null) return null;
   const { path, label } = recoveryByKind[unfinishedWork.kind];
   return (

@@ -28,7 +28,9 @@ export function InstallBanner({ hasProgress, isDayDone = false }: InstallBannerP
   // A tab can't tell that the app is already installed, except that the browser then stops offering its prompt.
   const [canOfferAgain] = useState(() => !isDismissed('installOfferedAgain'));
   const isOfferedAgain = isDayDone && canOfferAgain && (isAtRisk || device.install.value === 'prompt');
-  useEffect(() => void (isOfferedAgain && dismiss('installOfferedAgain')), [isOfferedAgain]);
+  useEffect(() => {
+    if (isOfferedAgain) dismiss('installOfferedAgain');
+  }, [isOfferedAgain]);
   // A learner who dismissed the banner before they had any progress is warned once more when they have some to lose.
   const dismissalKey = isAtRisk && hasProgress ? 'sevenDaysDismissed' : 'installDismissed';
   if (isClosed || (isDismissed(dismissalKey) && !isOfferedAgain)) return null;

@@ -110,7 +110,9 @@ function ContinuedElsewhereNotice({ model }: { readonly model: AttemptModel }): 
   const message = attempt?.result
     ? `You finished this ${nouns[assessment.kind]} in another tab or on another device.`
     : 'You continued in another tab or on another device, and those answers count.';
-  useEffect(() => void (isShown && announce(message)), [isShown, message]);
+  useEffect(() => {
+    if (isShown) announce(message);
+  }, [isShown, message]);
   return isShown ? <Notice>{message}</Notice> : null;
 }
 

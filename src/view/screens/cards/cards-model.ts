@@ -114,7 +114,11 @@ export function createCardsModel(services: Services) {
     apply: async ({ events, undo, doneMessage }: CardChange) => {
       const version = createVersionId(services);
       selectedIds.value = null;
-      const undoChange = undo && (async () => void (await write(undo(version), { message: 'Undone.' })));
+      const undoChange =
+        undo &&
+        (async () => {
+          await write(undo(version), { message: 'Undone.' });
+        });
       await write(events(version), { message: doneMessage, undo: undoChange });
     },
     retry: async () => {

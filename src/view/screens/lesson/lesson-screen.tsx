@@ -183,7 +183,9 @@ function useLessonTitle({ state }: LessonModel): string {
   const { section, at: position, repeated: retryIndexes, onePageAt } = state.value;
   const retryIndex = onePageAt === null ? retryIndexes.findIndex((index) => index === position) : -1;
   const retryTitle = retryIndex < 0 ? undefined : `Retry: ${retryIndex + 1} of ${retryIndexes.length}`;
-  useEffect(() => void (retryTitle && announce(retryTitle)), [retryTitle]);
+  useEffect(() => {
+    if (retryTitle) announce(retryTitle);
+  }, [retryTitle]);
   return (
     retryTitle ??
     (isExtraStep(section, position) && onePageAt === null ? section.extraTitle : undefined) ??

@@ -209,10 +209,12 @@ export function createReviewModel(services: Services) {
       else if (review.collection.today !== toStudyDay(clock.now())) await load(maxCards);
     },
     revealAnswer: () => set(revealCardAnswer(state.value, answerClock.nowMs())),
-    grade: async (grade: Grade) =>
-      void (await saveAndReadNext(gradeOpenCard(state.value, grade, answerClock.nowMs(), clock.now()))),
-    answer: async (isRight: boolean) =>
-      void (await saveAndReadNext(answerQuestion(state.value, isRight, answerClock.nowMs(), clock.now()))),
+    grade: async (grade: Grade) => {
+      await saveAndReadNext(gradeOpenCard(state.value, grade, answerClock.nowMs(), clock.now()));
+    },
+    answer: async (isRight: boolean) => {
+      await saveAndReadNext(answerQuestion(state.value, isRight, answerClock.nowMs(), clock.now()));
+    },
     skipQuestion: () => set(skipQuestion(state.value, answerClock.nowMs())),
     closeQuestion: () => set(closeQuestion(state.value, answerClock.nowMs())),
     /**
@@ -223,7 +225,9 @@ export function createReviewModel(services: Services) {
       progress.subscribe((kinds) => {
         if (kinds.has('wording') || kinds.has('ownCard')) set({ undos: [], cardShownAtMs: answerClock.nowMs() });
       }),
-    undo: async () => void (await saveAndReadNext(undoLastStep(state.value, answerClock.nowMs()))),
+    undo: async () => {
+      await saveAndReadNext(undoLastStep(state.value, answerClock.nowMs()));
+    },
     /** Takes the open card out of reviews until the learner unsuspends it. */
     suspend: () => saveAndReadNext(suspendOrBuryCard(state.value, answerClock.nowMs())),
     /** Postpones the open card until tomorrow. */

@@ -30,7 +30,9 @@ export function NumberField(props: NumberFieldProps) {
   const id = useId();
   const ambiguityWarning = describeAmbiguousNumber(value, { unit });
   const note = error ?? ambiguityWarning;
-  useEffect(() => void (ambiguityWarning && announce(ambiguityWarning)), [ambiguityWarning]);
+  useEffect(() => {
+    if (ambiguityWarning) announce(ambiguityWarning);
+  }, [ambiguityWarning]);
   // Typing a digit focuses the field. It isn't focused on load, because a screen reader would then skip the question.
   const createDigitHandler = (digit: number) => (): void => {
     onInput(`${value}${digit}`);

@@ -61,17 +61,15 @@ const getDecimalSeparator = ({ locale = globalThis.navigator?.language }: Number
  * Converts digits and punctuation to ASCII, and removes the unit and any characters that can only be group separators.
  */
 function normaliseInput(input: string, { unit = '' }: NumberInputOptions): string {
-  return (
-    stripUnit(input.toLowerCase().trim(), unit.toLowerCase())
-      .replaceAll(/\p{Nd}/gu, toAsciiDigit)
-      .replaceAll(/[\s\p{Cf}_'’‘ʼ´`＇٬]/gu, '')
-      .replaceAll(/[−–－]/g, '-')
-      .replaceAll(/[，،、]/g, ',')
-      .replaceAll(/[．。]/g, '.')
-      .replace('＋', '+')
-      // The Arabic decimal separator is never ambiguous, so pad the decimals until they're too long to be a group.
-      .replace(/٫(\d*)/, (_, decimals: string) => `.${decimals}0000`)
-  );
+  return stripUnit(input.toLowerCase().trim(), unit.toLowerCase())
+    .replaceAll(/\p{Nd}/gu, toAsciiDigit)
+    .replaceAll(/[\s\p{Cf}_'’‘ʼ´`＇٬]/gu, '')
+    .replaceAll(/[−–－]/g, '-')
+    .replaceAll(/[，،、]/g, ',')
+    .replaceAll(/[．。]/g, '.')
+    .replace('＋', '+')
+    // The Arabic decimal separator is never ambiguous, so pad the decimals until they're too long to be a group.
+    .replace(/٫(\d*)/, (_, decimals: string) => `.${decimals}0000`);
 }
 
 /** Removes one spelling of the unit from the end or the start of the text. Both arguments must be in lower case. */

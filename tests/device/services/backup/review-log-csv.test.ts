@@ -134,7 +134,7 @@ test('the review log also includes the grade that a card got from a prediction b
   ]);
 });
 
-test('no card name can make a spreadsheet in any locale treat a cell as a formula', () => {
+test('no card name can make a spreadsheet in any locale treat a cell as a formula', async () => {
   const characterArbitrary = fc.constantFrom(
     '=',
     '+',
@@ -155,7 +155,7 @@ test('no card name can make a spreadsheet in any locale treat a cell as a formul
     'a',
     '1',
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(characterArbitrary, { minLength: 1, maxLength: 8 }), (characters) => {
       const name = characters.join('');
       const csv = buildReviewLogCsv([buildNextEvent([], 'a', buildGradeEvent([], name, 'good', NOON_MS), NOON_MS)]);

@@ -2,7 +2,7 @@
  * Follows the learner's own cards from import to the review queue: identity, undo, merging, and their share of the
  * day's new cards.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { isOwnCardId } from '#content/own-cards/own-card-id.ts';
 import { getReviewQueue } from '#study/planner/review.ts';
@@ -89,7 +89,7 @@ test('the list of card IDs matches the card texts after any imports, undos and d
     after: fc.constantFrom('keep', 'undo', 'delete'),
   });
   await fc.assert(
-    fc.asyncProperty(fc.array(stepArbitrary, { maxLength: 6 }), async (steps) => {
+    fc.property(fc.array(stepArbitrary, { maxLength: 6 }), async (steps) => {
       const services = fakeServices(content);
       for (const { cards, after } of steps) {
         const plan = await importCards(

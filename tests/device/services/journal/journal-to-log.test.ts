@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { toStudyDay } from '#study/scheduling/study-day.ts';
 import { moveEntryToLog, moveJournalToLog } from '#device/services/journal/journal-to-log.ts';
@@ -19,7 +19,7 @@ const readLog = (services: FakeServices) => unwrapValue(services.progress.events
 test('however many times and from whichever tabs the journal is moved to the log, each entry is written once and in order', async () => {
   const conceptsArbitrary = fc.uniqueArray(fc.stringMatching(/^[a-z]{1,8}$/), { minLength: 1, maxLength: 8 });
   await fc.assert(
-    fc.asyncProperty(conceptsArbitrary, fc.array(fc.nat({ max: 7 })), async (concepts, alreadyWritten) => {
+    fc.property(conceptsArbitrary, fc.array(fc.nat({ max: 7 })), async (concepts, alreadyWritten) => {
       const services = fakeServices();
       const entries = concepts.map((concept) => services.journal.add([buildKeptEvent(concept)], services.clock.now()));
       const reloadedTab = services.reloaded();

@@ -15,8 +15,8 @@ const snapshotsArbitrary = fc
     })),
   );
 
-test('at most five snapshots are kept, including the latest of each log and the latest from before a restore', () => {
-  fc.assert(
+test('at most five snapshots are kept, including the latest of each log and the latest from before a restore', async () => {
+  await fc.assert(
     fc.property(snapshotsArbitrary, (snapshots) => {
       const snapshotsToDelete = selectSnapshotsToDelete(snapshots, snapshots.length);
       expect(snapshots.length - snapshotsToDelete.length).toBe(Math.min(5, snapshots.length));

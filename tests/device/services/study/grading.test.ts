@@ -30,7 +30,7 @@ const stepsArbitrary = fc.array(
 
 test('a card is due on the day that the grade button showed, whatever happened before', async () => {
   await fc.assert(
-    fc.asyncProperty(stepsArbitrary, async (steps) => {
+    fc.property(stepsArbitrary, async (steps) => {
       const services = fakeServices();
       for (const { days, hours, card, grade, major, also } of steps) {
         services.advanceTime({ days, ms: hours * 3_600_000 });

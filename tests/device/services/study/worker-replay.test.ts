@@ -10,7 +10,7 @@ import { crash, stubWorker } from '#tests/support/stub-worker.ts';
 test('a replay in a worker gives the same rows as a replay on this thread', async () => {
   stubWorker({ replayPageLog });
   await fc.assert(
-    fc.asyncProperty(historyArbitrary, async ({ all: allEvents }) => {
+    fc.property(historyArbitrary, async ({ all: allEvents }) => {
       expect(await replayInWorker(allEvents, () => {})).toEqual(replayLog(allEvents, fsrs));
     }),
     { numRuns: 30 },

@@ -1,5 +1,5 @@
 /** Tests importing cards from delimited text: CSV, TSV, Markdown tables, and Anki's and Quizlet's text exports. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { readTable } from '#optional/card-files/rules/table/card-table.ts';
 import { listCardVariants } from '#content/own-cards/own-card.ts';
@@ -257,7 +257,7 @@ test('whatever a row’s HTML, each of its words ends up on the card or in a war
     ],
   );
   await fc.assert(
-    fc.asyncProperty(fc.array(htmlFragment, { maxLength: 8 }), async (fragments) => {
+    fc.property(fc.array(htmlFragment, { maxLength: 8 }), async (fragments) => {
       // Put a unique word, such as `w3w`, after each fragment, to search for in the result.
       const html = fragments.map((fragment, index) => `${fragment} w${index}w `).join('');
       const { cards, remarks } = await readGuessedTableCards(`#html:true\n#separator:tab\nWhy?\tSo ${html}<br>`);

@@ -1,5 +1,5 @@
 /** Tests that an imported card shows every symbol and punctuation mark in its file, or else that the preview warns. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { FileCards } from '#optional/card-files/rules/file-card.ts';
 import { escapeCardHtml, renderSideHtml } from '#optional/card-files/rules/export/side-html.ts';
@@ -82,7 +82,7 @@ test('symbols between the words of plain text survive in every file format', asy
     .map((parts) => parts.flat(2).join(''));
   const text = fc.array(term, { minLength: 1, maxLength: 4 }).map((terms) => terms.join(' '));
   await fc.assert(
-    fc.asyncProperty(text, (answer) => expectAnswerUnchanged(answer)),
+    fc.property(text, (answer) => expectAnswerUnchanged(answer)),
     { seed: 1, numRuns: 200 },
   );
 });

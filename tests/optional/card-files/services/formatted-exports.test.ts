@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { unzipSync, zipSync } from 'fflate';
 import { expect, test, vi } from 'vitest';
 import { failed } from '#base/result.ts';
@@ -29,7 +29,7 @@ import { unwrapError, unwrapValue } from '#tests/support/stores.ts';
 const exportFrontHtml = (prompt: string) =>
   escapeForSpreadsheet(ownCardToAnkiNote('key', { ...emptyCardText, markup: 'markdown', prompt }).front);
 
-test('a formatted side is exported to Anki as HTML, and its Markdown round-trips unless the HTML has been edited', () => {
+test('a formatted side is exported to Anki as HTML, and its Markdown round-trips unless the HTML has been edited', async () => {
   const front = exportFrontHtml('A {{c1::**b**}} $c$');
   expect(front).toContain('><p>A {{c1::<strong>b</strong>}} \\(c\\)</p></div>');
   // The embedded source mustn't look like a second cloze to Anki.
@@ -38,7 +38,7 @@ test('a formatted side is exported to Anki as HTML, and its Markdown round-trips
   const fragmentsArbitrary = fc.array(
     fc.constantFrom(...'"&<>=-;,|\n\t\r \u0001😀', '&#10;', '[sound:a]', '</div>', '```\n'),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(
       fragmentsArbitrary,
       (fragments) =>

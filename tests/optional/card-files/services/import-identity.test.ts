@@ -4,7 +4,7 @@
  * In these tests, "Yes" and "No" are the learner's answers when asked whether a file is a newer version of an earlier
  * import. A plan's `doubt` describes that question.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { computeChecksum } from '#base/checksum.ts';
 import type { IncomingCard } from '#optional/card-files/rules/file-card.ts';
@@ -415,7 +415,7 @@ test('whatever two devices import before they sync, each distinct row becomes ex
     maxLength: 5,
   });
   const filesArbitrary = fc.array(fileArbitrary, { maxLength: 3 });
-  const property = fc.asyncProperty(filesArbitrary, filesArbitrary, async (phoneFiles, laptopFiles) => {
+  const property = fc.property(filesArbitrary, filesArbitrary, async (phoneFiles, laptopFiles) => {
     const { phone, laptop, sync } = createTwoDevices();
     const toLines = (rows: readonly string[][]) => rows.map((row) => row.join(' → '));
     for (const rows of phoneFiles) await importFile(phone, 'deck.csv', buildCards(...toLines(rows)), ANSWER_NO);
@@ -509,7 +509,7 @@ test('unless the learner says Yes, no answer is ever lost, every row gets a card
     rows: fc.array(rowArbitrary, { maxLength: 5 }),
     isNo: fc.boolean(),
   });
-  const property = fc.asyncProperty(fc.array(stepArbitrary, { maxLength: 6 }), async (steps) => {
+  const property = fc.property(fc.array(stepArbitrary, { maxLength: 6 }), async (steps) => {
     const services = fakeServices();
     const importedLines = new Set<string>();
     for (const { name, rows, isNo } of steps) {

@@ -1,5 +1,5 @@
 /** Re-importing is a three-way merge of the previously imported row, the file's current row and the learner's card. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { CardText } from '#content/own-cards/own-card.ts';
 import { hasWritingConflict } from '#study/progress/writing/writing.ts';
@@ -129,5 +129,5 @@ test('after any edits, imports and undos, a card has the result of a three-way m
       expect(await readCardLines(services)).toEqual([`Lease? → ${cardAnswer} #ops`]);
     }
   };
-  await fc.assert(fc.asyncProperty(fc.array(stepArbitrary, { maxLength: 8 }), checkSteps), { seed: 1, numRuns: 100 });
+  await fc.assert(fc.property(fc.array(stepArbitrary, { maxLength: 8 }), checkSteps), { seed: 1, numRuns: 100 });
 });

@@ -2,7 +2,7 @@
  * Follows Anki packages from the file to the review queue: imported schedules, backlogs, and cards that were previously
  * imported from a text export.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { isOwnCardId, getOwnCardKey } from '#content/own-cards/own-card-id.ts';
 import { listUnstartedOwnCards } from '#study/planner/new-cards.ts';
@@ -178,7 +178,7 @@ test('the daily review skips rows that only an import has changed, but gives the
     ...(kind % 2 === 0 && buildCardDueIn(days)),
     ...(kind > 1 && { queue: -1 }),
   });
-  const property = fc.asyncProperty(
+  const property = fc.property(
     stepArbitrary,
     fc.array(stepArbitrary, { maxLength: 8 }),
     async ([, initialCards], steps) => {

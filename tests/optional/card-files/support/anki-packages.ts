@@ -1,4 +1,5 @@
 /** Builds all three generations of Anki's package format, so that the tests don't need third-party files. */
+import { zstdCompressSync } from 'node:zlib';
 import initSqlite, { type PreparedStatement } from '@sqlite.org/sqlite-wasm';
 import { zipSync } from 'fflate';
 import { PbfWriter } from 'pbf';
@@ -72,7 +73,7 @@ export function buildAnkiPackage(
   generation = 3,
   media: Readonly<Record<string, Uint8Array>> = {},
 ) {
-  const compress = generation === 3 ? wrapInZstdFrame : (bytes: Uint8Array) => bytes;
+  const compress = generation === 3 ? zstdCompressSync : (bytes: Uint8Array) => bytes;
   const mediaNames = Object.keys(media);
   const mediaList =
     generation === 3
@@ -222,18 +223,4 @@ function encodeProtobuf(write: (writer: PbfWriter) => void): Uint8Array {
   const writer = new PbfWriter();
   write(writer);
   return writer.finish();
-}
-
-/** Node 20 can't compress with zstd, so this builds a valid frame out of raw, uncompressed blocks. */
-function wrapInZstdFrame(bytes: Uint8Array): Uint8Array {
-  const MAX_BLOCK_BYTES = 2 ** 17;
-  // The magic number, followed by a frame header that declares a 128 KiB window.
-  const chunks: Uint8Array[] = [Uint8Array.of(0x28, 0xb5, 0x2f, 0xfd, 0, 0x38)];
-  for (let offset = 0; offset === 0 || offset < bytes.length; offset += MAX_BLOCK_BYTES) {
-    const block = bytes.subarray(offset, offset + MAX_BLOCK_BYTES);
-    // Bit 0 marks the last block, bits 1 and 2 are zero for a raw block, and the rest is the size.
-    const blockHeader = block.length * 8 + Number(offset + MAX_BLOCK_BYTES >= bytes.length);
-    chunks.push(Uint8Array.of(blockHeader, blockHeader >> 8, blockHeader >> 16), block);
-  }
-  return Buffer.concat(chunks);
 }

@@ -5,7 +5,7 @@
  *
  * A package's "generation" is its format version, from 1 (oldest) to 3.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { unzipSync, zipSync } from 'fflate';
 import { expect, test } from 'vitest';
 import { readNoteCards } from '#optional/card-files/rules/anki/note-cards.ts';
@@ -392,7 +392,7 @@ test('with any templates, each field of a note is either on its card or in a war
     },
   ];
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       placementsArbitrary,
       backStartArbitrary,
       placementsArbitrary,
@@ -474,7 +474,7 @@ test('a database with random bytes changed is either read or rejected, and only 
     maxLength: 4,
   });
   await fc.assert(
-    fc.asyncProperty(byteChangesArbitrary, async (byteChanges) => {
+    fc.property(byteChangesArbitrary, async (byteChanges) => {
       const bytes = database.slice();
       for (const [offset, byte] of byteChanges) bytes[offset] = byte;
       const result = await readPackageBytes(zipSync({ 'collection.anki21': bytes }, { level: 0 }));
@@ -541,7 +541,7 @@ test.each([
   async (_, buildDamagedPackage) => {
     let rejectedCount = 0;
     await fc.assert(
-      fc.asyncProperty(damageArbitrary, async (damage) => {
+      fc.property(damageArbitrary, async (damage) => {
         const result = await readPackageBytes(buildDamagedPackage(damage));
         rejectedCount += Number(!result.ok);
         // Expect either a success without the placeholder note, or one of the three package errors.

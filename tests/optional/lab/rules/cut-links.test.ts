@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {
   toNodePair,
@@ -16,8 +16,8 @@ const removeCuts = (cuts: readonly NodePair[], healedLinks: readonly NodePair[])
   cuts: cuts.filter((cut) => !healedLinks.some((link) => link.join() === cut.join())),
 });
 
-test('the splits account for every cut link exactly once, and for no other link', () => {
-  fc.assert(
+test('the splits account for every cut link exactly once, and for no other link', async () => {
+  await fc.assert(
     fc.property(fc.subarray([...listAllLinks(nodes)]), (cuts) => {
       const links = findNetworkSplits({ cuts }, nodes).flatMap((split) => split.links);
       expect(links.map(String).toSorted()).toEqual(cuts.map(String).toSorted());

@@ -1,7 +1,7 @@
 /**
  * Tests the lab's model. The same settings, with the same manual moves at the same positions, must give the same run.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { LabModel } from '#optional/lab/screens/lab-model.ts';
 import { listNodeMoves, buildPartitionMoves } from '#optional/lab/rules/lab-moves.ts';
@@ -49,7 +49,7 @@ test.each(['raft', 'quorum-register', 'lease-lock'])(
     const labConfig = await loadTestLabConfig({ protocol, seed: 3, rounds: 20 });
     // A turn is the time to wait, a number that picks a move, and whether to pick only from pauses and resumes.
     const turn = fc.tuple(fc.integer({ min: 0, max: 120 }), fc.nat(60), fc.boolean());
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(turn, { minLength: 1, maxLength: 8 }), (turns) => {
         const run = createLabRun(labConfig);
         for (const [waitMs, choice, isPause] of turns) {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { parseLabFragment } from '#optional/lab/screens/settings-link.ts';
 import { serialiseLabSettings } from '#optional/lab/rules/settings-params.ts';
@@ -52,8 +52,8 @@ const labSettings = fc.record(
   { requiredKeys: ['protocol', 'seed'] },
 );
 
-test('settings survive a round trip through a link unchanged', () => {
-  fc.assert(
+test('settings survive a round trip through a link unchanged', async () => {
+  await fc.assert(
     fc.property(labSettings, (settings) => {
       expect(parseLabFragment(serialiseLabSettings(settings as LabSettings))).toEqual(settings);
     }),

@@ -55,8 +55,8 @@ test('only the code for a bucket with a folder uses the newer QUORUM2 format', (
   expect(pairings.map((pairing) => encodeSyncCode(pairing).slice(0, 8))).toEqual(['QUORUM1.', 'QUORUM1.', 'QUORUM2.']);
 });
 
-test('a code that is truncated or has a typo is rejected', () => {
-  fc.assert(
+test('a code that is truncated or has a typo is rejected', async () => {
+  await fc.assert(
     // Start at index 8, after the "QUORUM1." prefix.
     fc.property(fc.integer({ min: 8, max: code.length - 1 }), (index) => {
       const codeWithTypo = code.slice(0, index) + (code[index] === 'a' ? 'b' : 'a') + code.slice(index + 1);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { CatalogEntry } from '#simulation/protocols/kit/catalog-entry.ts';
 import { applyMove, initialWorld } from '#simulation/simulator/apply.ts';
@@ -46,14 +46,17 @@ describe.each(uniqueEntries.map((entry) => [entry.id, entry] as const))(
       canonicalJson(systemOf(variant.config).toJson?.(world));
 
     /** Calls `check` on every world of one timed run, and of several runs with random moves. */
-    const checkRuns = (variant: (typeof examples)[number], check: (world: World<AnyProtocol>) => void): void => {
+    const checkRuns = async (
+      variant: (typeof examples)[number],
+      check: (world: World<AnyProtocol>) => void,
+    ): Promise<void> => {
       let moveCount = 0;
       for (const { world } of schedule(variant.config, 7, variant.timed)) {
         check(world);
         if (++moveCount > 120) break;
       }
       const system = systemOf(variant.config, variant.within);
-      fc.assert(
+      await fc.assert(
         fc.property(fc.array(fc.nat(50), { maxLength: 25 }), (choices) => {
           let replay = startReplay(system);
           for (const choice of choices) {
@@ -84,12 +87,12 @@ describe.each(uniqueEntries.map((entry) => [entry.id, entry] as const))(
       }
     });
 
-    it('gives the same key only to equal worlds, uses plain JSON, and never mutates a state', () => {
+    it('gives the same key only to equal worlds, uses plain JSON, and never mutates a state', async () => {
       for (const variant of examples) {
         const system = systemOf(variant.config, variant.within);
         const contentByKey = new Map<string, string>();
         const keyByContent = new Map<string, string>();
-        fc.assert(
+        await fc.assert(
           fc.property(fc.array(fc.nat(50), { maxLength: 25 }), fc.nat(25), (choices, rewindLength) => {
             let replay = startReplay(system);
             for (const choice of choices) {
@@ -124,10 +127,10 @@ describe.each(uniqueEntries.map((entry) => [entry.id, entry] as const))(
       }
     });
 
-    it('summarises each node briefly enough for a phone, and only shows what is on disk if the node is down', () => {
+    it('summarises each node briefly enough for a phone, and only shows what is on disk if the node is down', async () => {
       for (const variant of examples) {
         const { summary } = variant.config.protocol.labels;
-        checkRuns(variant, ({ nodes }) =>
+        await checkRuns(variant, ({ nodes }) =>
           nodes.forEach(({ durable, volatile, clock }, self) => {
             expect(findOversizedParts(summary(durable, volatile, self, clock))).toEqual([]);
             const { facts = [], row } = summary(durable, null, self, clock);
@@ -137,10 +140,10 @@ describe.each(uniqueEntries.map((entry) => [entry.id, entry] as const))(
       }
     });
 
-    it('labels each message in at most 24 characters, and describes each move in a sentence with no missing parts', () => {
+    it('labels each message in at most 24 characters, and describes each move in a sentence with no missing parts', async () => {
       for (const variant of examples) {
         const { config } = variant;
-        checkRuns(variant, (world) => {
+        await checkRuns(variant, (world) => {
           for (const { message } of world.network) {
             const { brief, noun } = config.protocol.labels.describeMessage(message);
             expect(brief).toMatch(/^.{1,24}$/u);

@@ -74,8 +74,8 @@ function compareValues(a: unknown, b: unknown): number {
   return a.length - b.length;
 }
 
-test('a new event sorts after everything in its device’s log, whatever the clock says', () => {
-  fc.assert(
+test('a new event sorts after everything in its device’s log, whatever the clock says', async () => {
+  await fc.assert(
     fc.property(
       fc.oneof(
         historyArbitrary.map(({ logs }) => logs[0] ?? []),
@@ -93,8 +93,8 @@ test('a new event sorts after everything in its device’s log, whatever the clo
   );
 });
 
-test('every event that a device had when it wrote an event sorts before that event, however wrong the clocks were', () => {
-  fc.assert(
+test('every event that a device had when it wrote an event sorts before that event, however wrong the clocks were', async () => {
+  await fc.assert(
     fc.property(historyArbitrary, ({ all, logsBeforeEvent }) => {
       const positions = new Map(sortEvents(all).map((event, index) => [event, index]));
       for (const [event, earlierEvents] of logsBeforeEvent) {
@@ -107,8 +107,8 @@ test('every event that a device had when it wrote an event sorts before that eve
   );
 });
 
-test('a correction keeps the order of everything before it', () => {
-  fc.assert(
+test('a correction keeps the order of everything before it', async () => {
+  await fc.assert(
     fc.property(hostileLogs, fc.nat(12), (log, timeMs) => {
       const newEvents = buildNextEvents(log, 'd', { kind: 'conceptKept', concept: 'lease' }, timeMs);
       expect(sortEvents([...log, ...newEvents]).filter((event) => log.includes(event))).toEqual(sortEvents(log));
@@ -116,8 +116,8 @@ test('a correction keeps the order of everything before it', () => {
   );
 });
 
-test('the order is total and doesn’t depend on the order of arrival, even with malicious corrections', () => {
-  fc.assert(
+test('the order is total and doesn’t depend on the order of arrival, even with malicious corrections', async () => {
+  await fc.assert(
     fc.property(fc.oneof(shuffledEventsArbitrary, hostileLogs), (events) => {
       const eventsById = [...events].sort((a, b) => (a.id < b.id ? -1 : 1));
       expect(sortEvents(events)).toEqual(sortEvents(eventsById));
@@ -126,8 +126,8 @@ test('the order is total and doesn’t depend on the order of arrival, even with
   );
 });
 
-test('a subset of a log sorts in the same order as the whole log, if all corrections are known', () => {
-  fc.assert(
+test('a subset of a log sorts in the same order as the whole log, if all corrections are known', async () => {
+  await fc.assert(
     fc.property(hostileLogs, fc.func(fc.boolean()), (log, isInSubset) => {
       const subset = log.filter((event) => isInSubset(event.id));
       expect(sortEvents(subset, findClockCorrections(log))).toEqual(
@@ -198,9 +198,9 @@ test('events with the same tick are sorted by device, then by seq, then by nonce
   expect(computeNextTick([], [])).toBe(0);
 });
 
-test('parsing an event ID gives back the parts that it was made from', () => {
+test('parsing an event ID gives back the parts that it was made from', async () => {
   const token = fc.stringMatching(/^[0-9a-z]{1,12}$/);
-  fc.assert(
+  await fc.assert(
     fc.property(token, fc.integer({ min: 1, max: 1e14 }), token, (device, seq, nonce) => {
       expect(parseEventId(formatEventId({ device, seq, nonce }))).toEqual({ device, seq, nonce });
     }),

@@ -13,16 +13,18 @@ function union(a: readonly LogEvent[], b: readonly LogEvent[]): readonly LogEven
   return result.value;
 }
 
-test('merging is commutative', () => {
-  fc.assert(fc.property(threeLogs, ([a, b]) => void expect(union(a, b)).toEqual(union(b, a))));
+test('merging is commutative', async () => {
+  await fc.assert(fc.property(threeLogs, ([a, b]) => void expect(union(a, b)).toEqual(union(b, a))));
 });
 
-test('merging is associative', () => {
-  fc.assert(fc.property(threeLogs, ([a, b, c]) => void expect(union(union(a, b), c)).toEqual(union(a, union(b, c)))));
+test('merging is associative', async () => {
+  await fc.assert(
+    fc.property(threeLogs, ([a, b, c]) => void expect(union(union(a, b), c)).toEqual(union(a, union(b, c)))),
+  );
 });
 
-test('merging is idempotent, and merging an empty log changes nothing', () => {
-  fc.assert(
+test('merging is idempotent, and merging an empty log changes nothing', async () => {
+  await fc.assert(
     fc.property(threeLogs, ([a, b]) => {
       const mergedLog = union(a, b);
       expect(union(mergedLog, a)).toEqual(mergedLog);
@@ -32,8 +34,8 @@ test('merging is idempotent, and merging an empty log changes nothing', () => {
   );
 });
 
-test('merging never loses or invents an event', () => {
-  fc.assert(
+test('merging never loses or invents an event', async () => {
+  await fc.assert(
     fc.property(threeLogs, ([a, b]) => {
       const ids = new Set([...a, ...b].map(({ id }) => id));
       expect(new Set(union(a, b).map(({ id }) => id))).toEqual(ids);

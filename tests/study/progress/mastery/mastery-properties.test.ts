@@ -38,7 +38,7 @@ const anyVisit = fc.record({
 
 test('a recall, a pass or a solved puzzle never undoes a part or mastery, and a miss or time never completes one', async () => {
   const changes = new Set<string>();
-  const property = fc.asyncProperty(fc.noBias(fc.array(anyVisit, { minLength: 25, maxLength: 25 })), async (visits) => {
+  const property = fc.property(fc.noBias(fc.array(anyVisit, { minLength: 25, maxLength: 25 })), async (visits) => {
     const learner = await createDailyLearner(content);
     /** Lists everything that's done, as in "latency cards" or "latency mastered". */
     const listDone = async () =>

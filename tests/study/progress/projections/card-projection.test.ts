@@ -104,8 +104,8 @@ test('if a merge changed the memory before a grade, the due day is recomputed wi
   expect(mergedRow.dueDay).not.toBe(promisedDay);
 });
 
-test('a card’s row is consistent, whatever was merged', () => {
-  fc.assert(
+test('a card’s row is consistent, whatever was merged', async () => {
+  await fc.assert(
     fc.property(historyArbitrary, ({ all }) => {
       const row = replayCardRow(all, card);
       if (row?.memory == null) return;
@@ -260,9 +260,9 @@ test('a grade’s study day depends on the time zone it was given in, not the on
   expect(getGradeDay(-480)).toBe(FIRST_DAY);
 });
 
-test('no row depends on the time zone of the device that replays it', () => {
+test('no row depends on the time zone of the device that replays it', async () => {
   const originalTimeZone = process.env['TZ'];
-  fc.assert(
+  await fc.assert(
     fc.property(historyArbitrary, ({ all }) => {
       const rows = ['Pacific/Kiritimati', 'America/Los_Angeles'].map((zone) => {
         process.env['TZ'] = zone;

@@ -93,9 +93,9 @@ const concurrentAttempts = (anyDevices: fc.Arbitrary<string[]>) =>
 
 const runOptions = { seed: 48_151, numRuns: 300 };
 
-test('across several devices, the first pass counts, or else the first finish, with exactly its own answers', () => {
+test('across several devices, the first pass counts, or else the first finish, with exactly its own answers', async () => {
   const devices = fc.shuffledSubarray(['phone', 'laptop', 'tablet'], { minLength: 1 });
-  fc.assert(
+  await fc.assert(
     fc.property(concurrentAttempts(devices), ({ row, counted }) => {
       expect(row.result).toMatchObject(counted.result);
       expect(row.answers).toEqual(counted.answers);
@@ -106,9 +106,9 @@ test('across several devices, the first pass counts, or else the first finish, w
   );
 });
 
-test('if several tabs of one device have finished, the answers still add up to the result that counts', () => {
+test('if several tabs of one device have finished, the answers still add up to the result that counts', async () => {
   const devices = fc.array(fc.constantFrom('phone', 'laptop'), { minLength: 2, maxLength: 3 });
-  fc.assert(
+  await fc.assert(
     fc.property(concurrentAttempts(devices), ({ row, counted }) => {
       expect(row.result).toMatchObject(counted.result);
       expect(row.answers.map(({ item }) => item)).toEqual(items);
@@ -118,7 +118,7 @@ test('if several tabs of one device have finished, the answers still add up to t
   );
 });
 
-test('no log produces a pass with too few correct answers, or a perfect score that isn’t a pass', () => {
+test('no log produces a pass with too few correct answers, or a perfect score that isn’t a pass', async () => {
   const anyEvent = fc.oneof(
     fc
       .tuple(fc.constantFrom(...items), fc.boolean())
@@ -127,7 +127,7 @@ test('no log produces a pass with too few correct answers, or a perfect score th
       .record({ right: fc.nat(10), passed: fc.boolean() })
       .map((result): EventBody => ({ kind: 'checkFinished', ...attemptFields, ...result, of: 10 })),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.tuple(fc.constantFrom('phone', 'laptop'), anyEvent), { minLength: 1 }), (deviceEvents) => {
       const { result } = replayCheckRow(deviceEvents);
       const hasPass = deviceEvents.some(([, body]) => body.kind === 'checkFinished' && body.passed && body.right >= 8);

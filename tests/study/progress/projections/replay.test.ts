@@ -15,8 +15,8 @@ import {
 
 const replayRows = (events: readonly LogEvent[]) => replayLog(events, fsrs);
 
-test('the rows don’t depend on the order in which the events arrived', () => {
-  fc.assert(
+test('the rows don’t depend on the order in which the events arrived', async () => {
+  await fc.assert(
     fc.property(
       shuffledEventsArbitrary,
       (events) => void expect(replayRows(events)).toEqual(replayRows(sortEvents(events))),
@@ -24,8 +24,8 @@ test('the rows don’t depend on the order in which the events arrived', () => {
   );
 });
 
-test('replaying only the events of one subject gives the same row as replaying the whole log', () => {
-  fc.assert(
+test('replaying only the events of one subject gives the same row as replaying the whole log', async () => {
+  await fc.assert(
     fc.property(shuffledEventsArbitrary, (events) => {
       const allRows = replayLog(events, fsrs);
       for (const subject of new Set(events.flatMap(getEventSubjects))) {
@@ -39,8 +39,8 @@ test('replaying only the events of one subject gives the same row as replaying t
   );
 });
 
-test('undoing a grade restores every row exactly, including the due day', () => {
-  fc.assert(
+test('undoing a grade restores every row exactly, including the due day', async () => {
+  await fc.assert(
     fc.property(historyArbitrary, fc.constantFrom(...grades), ({ logs: [log = []] }, grade) => {
       const timeMs = 1 + Math.max(Date.UTC(2026, 6, 1), ...log.map((event) => event.tick));
       const gradeEvent = buildNextEvent(

@@ -41,8 +41,8 @@ const anyHistory = fc.array(
 
 test.each(writingKinds)(
   '%s: a writing keeps all text that wasn’t removed on a device that showed it, and replaced text never returns',
-  (kind) => {
-    fc.assert(
+  async (kind) => {
+    await fc.assert(
       fc.property(anyHistory, (history) => {
         const { rowOn, write, merge, exchange } = createWritingDevices(kind);
         const typedTexts: string[] = [];
@@ -103,8 +103,8 @@ const buildLegacyDeletion = (kind: WritingKind): EventBody =>
 
 test.each(['designReview', 'wording'] as const)(
   'a %s from older app versions keeps all text that wasn’t removed on a device that showed it',
-  (kind) => {
-    fc.assert(
+  async (kind) => {
+    await fc.assert(
       fc.property(anyHistory, (history) => {
         const { logOf, append, merge, exchange } = createWritingDevices(kind);
         const typedTexts: string[] = [];
@@ -135,11 +135,11 @@ test.each(['designReview', 'wording'] as const)(
 
 test.each(['designReview', 'wording'] as const)(
   'a %s that an older app version wrote on a single device shows its last save, without a conflict',
-  (kind) => {
+  async (kind) => {
     const anyText = fc.constantFrom('', 'a', 'a b', 'Something else');
     /** A `null` entry is a deletion. */
     const anySaves = fc.array(fc.option(fc.record({ prompt: anyText, answer: anyText })), { minLength: 1 });
-    fc.assert(
+    await fc.assert(
       fc.property(anySaves, (forms) => {
         const { append, rowOn } = createWritingDevices(kind);
         for (const form of forms) append(0, form ? buildLegacySave(kind, form) : buildLegacyDeletion(kind));

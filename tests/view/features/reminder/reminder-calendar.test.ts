@@ -52,8 +52,8 @@ test('commas and line breaks in text values are escaped', () => {
   );
 });
 
-test('a folded line has at most 75 octets per part, and unfolds to the original', () => {
-  fc.assert(
+test('a folded line has at most 75 octets per part, and unfolds to the original', async () => {
+  await fc.assert(
     fc.property(fc.string({ unit: 'grapheme', maxLength: 300 }), (text) => {
       const line = text.replaceAll(/[\r\n]/g, '');
       const parts = foldCalendarLine(line).split('\r\n');
@@ -146,8 +146,8 @@ const anyReminder: fc.Arbitrary<Reminder> = fc
     settings: { ...defaultSettings, ...settings },
   }));
 
-test('the reminder rings once on each chosen day up to a deadline, and on each review day after it', () => {
-  fc.assert(
+test('the reminder rings once on each chosen day up to a deadline, and on each review day after it', async () => {
+  await fc.assert(
     fc.property(anyReminder, (current) => {
       const { readyBy, readyByWeekdays, reviewOn } = current.settings;
       const expectedDates = upcomingDates.filter((date) => {
@@ -161,13 +161,13 @@ test('the reminder rings once on each chosen day up to a deadline, and on each r
   );
 });
 
-test('a new file leaves no alarm of an earlier one behind', () => {
+test('a new file leaves no alarm of an earlier one behind', async () => {
   // The events' IDs in the files of release 8318d0c6.
   const releasedFile = ['review', 'deadline']
     .map((name) => `BEGIN:VEVENT\nUID:quorum-${name}-k3j9z\nDTSTART:20261122T070000\nRRULE:FREQ=DAILY\nBEGIN:VALARM\n`)
     .join('');
   const anyFile = anyReminder.map(buildReminderCalendar);
-  fc.assert(
+  await fc.assert(
     fc.property(fc.oneof(anyFile, fc.constant(releasedFile)), anyFile, (earlierFile, file) => {
       expect(listAlarmDates(earlierFile, file)).toEqual(listAlarmDates(file));
     }),

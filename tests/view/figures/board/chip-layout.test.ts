@@ -1,5 +1,5 @@
 /** Tests the layout of chips, which are the tappable labels for messages in flight on a board's stage. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { layOutSeats } from '#view/figures/board/board-layout.ts';
 import { layOutChips, type ChipLayoutInput } from '#view/figures/board/chip-layout.ts';
@@ -86,8 +86,8 @@ const layoutInputArbitrary = fc
   });
 const seededRunOptions = { seed: 50, numRuns: 60 };
 
-test('no chip covers a node, another chip or the selected chip’s inboxes, and chips that don’t fit are collapsed', () => {
-  fc.assert(
+test('no chip covers a node, another chip or the selected chip’s inboxes, and chips that don’t fit are collapsed', async () => {
+  await fc.assert(
     fc.property(layoutInputArbitrary, (input) => {
       const layout = layOutChips(input);
       const selectedChip = input.chips.find(({ key }) => key === input.selected)!;
@@ -106,8 +106,8 @@ test('no chip covers a node, another chip or the selected chip’s inboxes, and 
   );
 });
 
-test('when another chip is removed, the selected chip doesn’t move', () => {
-  fc.assert(
+test('when another chip is removed, the selected chip doesn’t move', async () => {
+  await fc.assert(
     fc.property(layoutInputArbitrary, (input) => {
       const previousLayout = layOutChips(input);
       const removedChip = input.chips.find(({ key }) => key !== input.selected);

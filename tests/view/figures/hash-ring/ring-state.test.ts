@@ -17,10 +17,10 @@ const mean = (values: readonly number[]) => values.reduce((sum, value) => sum + 
 const placeKeysAfterAddingD = (prefix: string, rule: PlacementRule) =>
   placeKeys(buildRingBlock(prefix), toggleServer({ ...initialRingState, rule }, 'D'));
 
-test('on a ring, a key belongs to the next point clockwise, and only the changed server’s keys move', () => {
+test('on a ring, a key belongs to the next point clockwise, and only the changed server’s keys move', async () => {
   const rules = fc.constantFrom<PlacementRule>('one-point', 'many-points');
   const toggleSequences = fc.array(fc.constantFrom(...allRingServers), { minLength: 1 });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.constantFrom(...prefixes), rules, toggleSequences, (prefix, rule, toggledServers) => {
       const state = toggledServers.reduce(toggleServer, { ...initialRingState, rule });
       const points = computeServerPoints(prefix, state.servers, rule);

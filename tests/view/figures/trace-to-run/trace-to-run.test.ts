@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { findRunErrors } from '#authoring/lint/runs.ts';
 import type { Run } from '#content/figures/figure.ts';
@@ -27,9 +27,9 @@ function simulateRun<P extends AnyProtocol>({ config, timed }: ProtocolExample<P
 
 const entries: readonly CatalogEntry[] = await Promise.all(Object.values(protocolCatalog).map((load) => load()));
 
-test.each(entries)('the diagram of any run of $name only shows things that can happen', (entry) => {
+test.each(entries)('the diagram of any run of $name only shows things that can happen', async (entry) => {
   const brokenRules = [undefined, ...Object.keys(entry.brokenRules)];
-  fc.assert(
+  await fc.assert(
     fc.property(fc.nat({ max: 1_000 }), fc.constantFrom(...brokenRules), (seed, broken) => {
       const example = entry.example(broken);
       expect(findRunErrors(simulateRun(example, seed))).toEqual([]);

@@ -14,12 +14,7 @@ export async function openInNewHistoryEntry(
   section = 'two-harbours',
 ): Promise<void> {
   cleanup();
-  const previousHash = location.hash;
   history.replaceState(null, '', `/learn/9.1/${section}/${hash}`);
-  // Unlike a browser, happy-dom reports this as a `hashchange` a moment later, which the new screen mustn't receive.
-  if (location.hash !== previousHash) {
-    await new Promise((resolve) => addEventListener('hashchange', resolve, { once: true }));
-  }
   await reloadSection(services, section);
 }
 

@@ -55,7 +55,7 @@ test('learning more never lowers any measure of progress', async () => {
     anySection.map(({ module }) => buildPassEvent(module)),
   );
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.constantFrom(...mixedCardSets),
       fc.array(anyAction, { minLength: 20, maxLength: 30 }),
       async (cards, actions) => {

@@ -45,7 +45,7 @@ const getMainPath = () => document.querySelector('[data-primary]')?.getAttribute
 test('every screen agrees on each concept’s status and on the next task, and none offers a quiz that was taken today', async () => {
   const statuses = new Set<string>();
   const anyBreak = fc.constantFrom(0, 0, 32);
-  const property = fc.asyncProperty(fc.nat(), fc.noBias(anyBreak), fc.nat(3), async (seed, breakDays, taskCount) => {
+  const property = fc.property(fc.nat(), fc.noBias(anyBreak), fc.nat(3), async (seed, breakDays, taskCount) => {
     const learner = await simulateLearner(seed, breakDays, taskCount);
     const services = { ...fakeServices(content), ...learner.services };
     const { collection, plan } = await learner.day();

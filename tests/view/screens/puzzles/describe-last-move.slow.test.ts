@@ -1,5 +1,5 @@
 import { readdirSync, readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { puzzle } from '#content/puzzles/puzzle.ts';
 import type { Game } from '#simulation/puzzles/game.ts';
@@ -84,7 +84,7 @@ test.each(rounds)(
         expectValidCaption(game, path);
       }
     };
-    fc.assert(fc.property(fc.array(fc.nat(99), { minLength: 20, maxLength: 20 }), checkRandomWalk), {
+    await fc.assert(fc.property(fc.array(fc.nat(99), { minLength: 20, maxLength: 20 }), checkRandomWalk), {
       seed: 1,
       numRuns: 5,
     });

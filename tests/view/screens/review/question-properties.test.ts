@@ -206,7 +206,7 @@ async function finishReview(learner: Learner) {
 
 test('a missed question comes back until it’s answered correctly or its card is suspended', async () => {
   let returnedCount = 0;
-  const property = fc.asyncProperty(anyStart, anyActionNames(actions), async (start, actionNames) => {
+  const property = fc.property(anyStart, anyActionNames(actions), async (start, actionNames) => {
     const learner = await createLearner(start);
     for (const name of actionNames) {
       await actions[name]!(learner);
@@ -243,7 +243,7 @@ async function takeSnapshot(learner: Learner) {
 
 test('Undo reverts the learner’s last action, or is disabled', async () => {
   const undoneLabels = new Set();
-  const property = fc.asyncProperty(anyStart, anyActionNames(actionsInReview), async (start, actionNames) => {
+  const property = fc.property(anyStart, anyActionNames(actionsInReview), async (start, actionNames) => {
     const learner = await createLearner(start);
     // The test's own undo stack: the snapshot that each Undo should restore, and a label for the action that it
     // reverts.

@@ -73,7 +73,7 @@ test.each([
   expect(describeAmbiguousNumber(input, { locale })).toBe(message);
 });
 
-test('a number survives a round trip through any of these locales’ formats, and through the field’s own format', () => {
+test('a number survives a round trip through any of these locales’ formats, and through the field’s own format', async () => {
   const anyLocale = fc.constantFrom(
     'en',
     'de',
@@ -95,7 +95,7 @@ test('a number survives a round trip through any of these locales’ formats, an
     fc.integer(),
     fc.nat(99_999).map((integer) => integer * 1000),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(anyLocale, anyThousandths, (locale, thousandths) => {
       const value = thousandths / 1000;
       expect(parseNumberInput(value.toLocaleString(locale), { locale })).toBe(value);

@@ -186,8 +186,9 @@ export const isHttpUrl = (source: string): boolean => /^https?:\/\//i.test(sourc
 /** Returns the text of code or a formula, with its spaces and line breaks but without any formatting. */
 export function extractVerbatimText(nodes: readonly HtmlNode[]): string {
   const chunks: { readonly text: string }[] = [];
-  const ensureTrailingNewline = (): void =>
-    void (chunks.at(-1)?.text.endsWith('\n') === false && chunks.push({ text: '\n' }));
+  const ensureTrailingNewline = (): void => {
+    if (chunks.at(-1)?.text.endsWith('\n') === false) chunks.push({ text: '\n' });
+  };
   const visit = (node: HtmlNode): void => {
     if (typeof node === 'string') return void chunks.push({ text: node.replaceAll(/\r\n?/g, '\n') });
     if (isHiddenElement(node)) return;

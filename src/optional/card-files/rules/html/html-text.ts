@@ -80,7 +80,9 @@ function renderPlainText(html: string, nodes: readonly HtmlNode[], media: string
   const collapsibleSpacePattern = hasLineBreakTags(html) ? /[ \t\r\n]+/g : /[ \t]+/g;
   // We use an array, because reading the end of one growing string would copy all of it each time.
   const chunks: string[] = [];
-  const append = (chunk: string): void => void (chunk !== '' && chunks.push(chunk));
+  const append = (chunk: string): void => {
+    if (chunk !== '') chunks.push(chunk);
+  };
   // The last few characters of the output, or '' if there's no output yet.
   const getTail = (): string => (chunks.at(-2)?.slice(-1) ?? '') + (chunks.at(-1)?.slice(-2) ?? '');
   const ensureTrailingNewline = (): void => append(/^$|\n$/.test(getTail()) ? '' : '\n');

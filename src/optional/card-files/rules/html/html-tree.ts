@@ -50,7 +50,9 @@ function buildHtmlTree(html: string): readonly HtmlNode[] {
       childrenStack.push(children);
     },
     ontext: (text) => void childrenStack.at(-1)?.push(text),
-    onclosetag: () => void (childrenStack.length > 1 && childrenStack.pop()),
+    onclosetag: () => {
+      if (childrenStack.length > 1) childrenStack.pop();
+    },
   });
   const escapedHtml = escapeNonTags(html);
   for (let start = 0, end = 0; start < escapedHtml.length; start = end) {

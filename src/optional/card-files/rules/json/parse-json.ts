@@ -36,8 +36,10 @@ export function parseJson(text: string): Result<JsonContainer, JsonParseError> {
     parseError = error;
     throw new Error('stopped parsing');
   };
-  const addValue = (value: JsonValue): void =>
-    void (++valueCount > MAX_VALUES ? stop('tooManyRows') : containerStack.at(-1)?.values.push(value));
+  const addValue = (value: JsonValue): void => {
+    if (++valueCount > MAX_VALUES) stop('tooManyRows');
+    else containerStack.at(-1)?.values.push(value);
+  };
   const openContainer = (keys: JsonContainer['keys'], line: number): void => {
     // The first container is the array that we wrapped around the text.
     const container = valueCount === 0 ? root : { keys, values: [], line };

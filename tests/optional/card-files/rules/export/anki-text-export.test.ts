@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { ownCardId } from '#content/own-cards/own-card-id.ts';
 import { type CardText, emptyCardText, listPromptVariants } from '#content/own-cards/own-card.ts';
@@ -118,7 +118,7 @@ test('any plain text survives an export and re-import unchanged', async () => {
   const expectRoundTrip = async (cardTexts: CardText[]) => {
     expect(await importCardTexts(exportToText(cardTexts))).toEqual(cardTexts);
   };
-  await fc.assert(fc.asyncProperty(cardTextLists, expectRoundTrip), runOptions);
+  await fc.assert(fc.property(cardTextLists, expectRoundTrip), runOptions);
 });
 
 test('any formatted text has the same Markdown after an export and re-import', async () => {
@@ -134,7 +134,7 @@ test('any formatted text has the same Markdown after an export and re-import', a
     'word',
   ]);
   await fc.assert(
-    fc.asyncProperty(cardTextLists, markdownSnippets, async (cardTexts, snippet) => {
+    fc.property(cardTextLists, markdownSnippets, async (cardTexts, snippet) => {
       const formattedTexts = cardTexts.map((text): CardText => ({
         ...text,
         markup: 'markdown',
@@ -146,10 +146,10 @@ test('any formatted text has the same Markdown after an export and re-import', a
   );
 });
 
-test('no cell starts a spreadsheet formula, whichever separator the file is split on', () => {
+test('no cell starts a spreadsheet formula, whichever separator the file is split on', async () => {
   // Looks for a separator, then any spaces or quotes, then a character that starts a formula.
   const hasNoFormulaCell = (cardTexts: CardText[]) => !/[\t\n;,|][ "]*[=+\-@＝]/.test(exportToText(cardTexts));
-  fc.assert(fc.property(cardTextLists, hasNoFormulaCell), runOptions);
+  await fc.assert(fc.property(cardTextLists, hasNoFormulaCell), runOptions);
 });
 
 const basicCard = { ...emptyCardText, prompt: 'Is `a<b`?', answer: '=1\nyes' };

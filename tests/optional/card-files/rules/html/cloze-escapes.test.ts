@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { ownCardId } from '#content/own-cards/own-card-id.ts';
 import { buildCardSides } from '#content/own-cards/own-card-sides.ts';
@@ -55,7 +55,7 @@ test('any text is hidden in full if its characters are escaped, even in a nested
     (character) => `<span>${character}</span>`,
   );
   await fc.assert(
-    fc.asyncProperty(characterLists, escapeFunctions, async (characters, escapeCharacter) => {
+    fc.property(characterLists, escapeFunctions, async (characters, escapeCharacter) => {
       const html = characters.map(escapeCharacter).join('');
       const text = characters.join('');
       expect(await renderQuestions(`{{c1::x {{c2::${html}}}}}`)).toEqual([

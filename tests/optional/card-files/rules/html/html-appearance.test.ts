@@ -2,7 +2,7 @@
  * Converts random HTML fields to Markdown, then checks that our Markdown parser shows the same characters with the same
  * formatting as Anki would.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { escapeCardHtml } from '#optional/card-files/rules/export/side-html.ts';
 import { parseHtmlSide, unifyMarkup } from '#optional/card-files/rules/sides/sides.ts';
@@ -112,7 +112,7 @@ const formatCharacters = (entries: Sample['characters']) =>
 
 test('a field keeps its text, clozes and formatting', async () => {
   await fc.assert(
-    fc.asyncProperty(field, async ({ html, characters }) => {
+    fc.property(field, async ({ html, characters }) => {
       const { markup, texts } = unifyMarkup([await parseHtmlSide(html, async () => undefined)]);
       const text = { ...emptyCardText, markup, prompt: texts[0]?.text ?? '' };
       const renderedCharacters = buildCardSides({ id: ownCardId('key', 1), text }, true).prompt.flatMap(

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { convertFormulasToTags } from '#optional/card-files/rules/html/formula-tags.ts';
 import { parseHtmlSide } from '#optional/card-files/rules/sides/sides.ts';
@@ -88,7 +88,7 @@ test('whatever the tags, no word is lost and the Markdown has the same clozes as
     '\\(y\\)',
   );
   await fc.assert(
-    fc.asyncProperty(fc.array(htmlFragment, { maxLength: 12 }), async (fragments) => {
+    fc.property(fc.array(htmlFragment, { maxLength: 12 }), async (fragments) => {
       // Put a unique word, such as `w3w`, after each fragment, to search for in the result.
       const { plain, markdown = plain } = await parseSide(
         fragments.map((fragment, index) => `${fragment}w${index}w`).join(''),

@@ -1,5 +1,5 @@
 /** Tests recognising the labels of a card's sides by their structure, in any language. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { readMarkdownText, summariseCardFile } from '#tests/optional/card-files/support/card-files.ts';
 
@@ -21,7 +21,7 @@ const layouts: readonly ((labels: readonly string[], question: string, answer: s
 
 test('any two words that take turns label the questions and the answers', async () => {
   const labels = fc.uniqueArray(fc.stringMatching(/^[ñøşžк-я問答]{1,10}$/), { minLength: 2, maxLength: 2 });
-  const property = fc.asyncProperty(
+  const property = fc.property(
     labels,
     fc.constantFrom(...layouts),
     fc.constantFrom('', 'deck.md'),

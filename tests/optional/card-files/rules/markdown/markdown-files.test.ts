@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { isMarkdown } from '#optional/card-files/rules/markdown/is-markdown.ts';
 import { readMarkdownCards } from '#optional/card-files/rules/markdown/markdown-cards.ts';
@@ -380,7 +380,7 @@ test('in any style, every word of a file ends up on a card, in a tag or in a pas
   );
   const styles = fc.constantFrom(undefined, ...markdownStyles);
   await fc.assert(
-    fc.asyncProperty(fc.array(linePrefixes, { maxLength: 10 }), styles, async (prefixes, style) => {
+    fc.property(fc.array(linePrefixes, { maxLength: 10 }), styles, async (prefixes, style) => {
       // Each line gets a unique word, such as `w3w`, to search for in the result.
       const text = prefixes.map((prefix, index) => `${prefix}w${index}w`).join('\n');
       const result = await readMarkdownText(text, { style });

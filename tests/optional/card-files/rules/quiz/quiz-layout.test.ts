@@ -1,5 +1,5 @@
 /** Tests recognising a quiz by its structure, in languages whose column names we don't know. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { readCardFileText, summariseCardFile } from '#tests/optional/card-files/support/card-files.ts';
 import { unwrapValue } from '#tests/support/stores.ts';
@@ -23,20 +23,14 @@ test('a sheet with labelled options teaches the correct ones, whatever its colum
   const word = fc.stringMatching(/^[ñøşžк-я]{3,8}$/);
   const names = fc.uniqueArray(word, { minLength: 3, maxLength: 3 });
   const labels = fc.constantFrom('ABC', 'abc', '123', 'АБВ', 'ΑΒΓ', 'アイウ');
-  const property = fc.asyncProperty(
-    names,
-    labels,
-    fc.boolean(),
-    fc.nat(2),
-    async (words, letters, isPrefix, keyKind) => {
-      const [question, option, key] = words;
-      const optionNames = Array.from(letters, (letter) => (isPrefix ? `${letter}. ${option}` : `${option} ${letter}`));
-      const text = buildSheet([question, ...optionNames, key].join(';'), [letters, optionNames, undefined][keyKind]);
-      const { cards, guesses } = await unwrapValue(readCardFileText(text));
-      expect(cards.map((card) => `${card.text.prompt} → ${card.text.answer}`)).toEqual(quizCards);
-      expect(guesses).toMatchObject({ unused: [], table: { quizLayout: { isCertain: true } } });
-    },
-  );
+  const property = fc.property(names, labels, fc.boolean(), fc.nat(2), async (words, letters, isPrefix, keyKind) => {
+    const [question, option, key] = words;
+    const optionNames = Array.from(letters, (letter) => (isPrefix ? `${letter}. ${option}` : `${option} ${letter}`));
+    const text = buildSheet([question, ...optionNames, key].join(';'), [letters, optionNames, undefined][keyKind]);
+    const { cards, guesses } = await unwrapValue(readCardFileText(text));
+    expect(cards.map((card) => `${card.text.prompt} → ${card.text.answer}`)).toEqual(quizCards);
+    expect(guesses).toMatchObject({ unused: [], table: { quizLayout: { isCertain: true } } });
+  });
   await fc.assert(property, { seed: 1, numRuns: 150 });
 });
 

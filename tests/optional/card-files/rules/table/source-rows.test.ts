@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { parseDelimitedRows } from '#optional/card-files/rules/table/source-rows.ts';
 
@@ -6,10 +6,10 @@ import { parseDelimitedRows } from '#optional/card-files/rules/table/source-rows
 const parseRows = (text: string, separator = ',') =>
   Array.from(parseDelimitedRows(text.split('\n'), separator), ({ cells }) => cells.join('|'));
 
-test('any cells that a spreadsheet has quoted are parsed back unchanged', () => {
+test('any cells that a spreadsheet has quoted are parsed back unchanged', async () => {
   const cell = fc.string({ unit: fc.constantFrom('a', ' ', '"', ',', ';', '\t', '\n') });
   const sheet = fc.array(fc.array(cell, { minLength: 1 }), { minLength: 1 });
-  fc.assert(
+  await fc.assert(
     fc.property(sheet, fc.constantFrom(',', ';', '\t'), (rows, separator) => {
       const text = rows
         .map((row) => row.map((cellText) => `"${cellText.replaceAll('"', '""')}"`).join(separator))
