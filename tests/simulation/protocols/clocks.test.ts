@@ -3,7 +3,7 @@ import {
   clockCondition,
   clocksEntry,
   isEffectBeforeCause,
-  hasOrderedConcurrentEvents,
+  compareEventPairs,
 } from '#simulation/protocols/clocks/entry.ts';
 import { clocks, type Clocks } from '#simulation/protocols/clocks/protocol.ts';
 import {
@@ -23,6 +23,12 @@ import {
   formatTitledTranscript,
   takeTimedMoves,
 } from '../../support/protocol-runs.ts';
+
+/** Whether the timestamps impose an order on two events that are really concurrent. */
+const hasOrderedConcurrentEvents = (kind: ClockKind, world: World<Clocks>): boolean =>
+  [...compareEventPairs(kind, world)].some(
+    ({ truth, claim }) => truth === 'concurrent' && (claim === 'before' || claim === 'after'),
+  );
 
 const example = clocksEntry.example();
 const proof = searchForViolation(example);

@@ -1,7 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { isLostEverywhere, lastWriterWinsEntry } from '#simulation/protocols/last-writer-wins/entry.ts';
+import { lastWriterWinsEntry } from '#simulation/protocols/last-writer-wins/entry.ts';
+import type { LastWriterWins } from '#simulation/protocols/last-writer-wins/protocol.ts';
 import { search } from '#simulation/simulator/search.ts';
 import { systemOf } from '#simulation/simulator/system.ts';
+import type { World } from '#simulation/simulator/world.ts';
 import { expectSummaries } from '../../support/node-summaries.ts';
 import {
   formatBrokenRuleTranscript,
@@ -10,6 +12,12 @@ import {
   formatTitledTranscript,
   takeTimedMoves,
 } from '../../support/protocol-runs.ts';
+
+/** Whether the value is some node's last write, but is no longer in any register or message. */
+const isLostEverywhere = ({ nodes, network }: World<LastWriterWins>, value: string): boolean =>
+  nodes.some(({ durable }) => durable.wrote === value) &&
+  nodes.every(({ durable }) => durable.register?.value !== value) &&
+  network.every(({ message }) => message.register.value !== value);
 
 const example = lastWriterWinsEntry.example();
 const proof = searchForViolation(example);

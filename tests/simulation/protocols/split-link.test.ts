@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { findLinearizabilityViolation } from '#simulation/protocols/kit/families/register-history.ts';
-import { isAvailable, isPartitionedOrUnstarted, splitLinkEntry } from '#simulation/protocols/split-link/entry.ts';
+import { isPartitioned, splitLinkEntry } from '#simulation/protocols/split-link/entry.ts';
 import { splitLink, type SplitLink } from '#simulation/protocols/split-link/protocol.ts';
 import { search } from '#simulation/simulator/search.ts';
 import { systemOf } from '#simulation/simulator/system.ts';
@@ -16,6 +16,15 @@ import {
   takeTimedMoves,
   findUnsettledSeeds,
 } from '../../support/protocol-runs.ts';
+
+/** Restricts a search to runs in which every request and response happens while the link is cut. */
+const isPartitionedOrUnstarted = (world: World<SplitLink>): boolean =>
+  world.history.length === 0 || isPartitioned(world);
+
+/** Whether every request has had a response, and none was rejected. */
+const isAvailable = ({ history, waiting }: World<SplitLink>): boolean =>
+  waiting.every((operation) => operation === null) &&
+  history.every((event) => event.kind === 'invoked' || event.response.kind !== 'refused');
 
 const example = splitLinkEntry.example();
 const availableExample = splitLinkEntry.example('answersAlone');

@@ -29,12 +29,6 @@ export function* compareEventPairs(kind: ClockKind, { nodes }: World<Clocks>) {
 export const isEffectBeforeCause = (kind: ClockKind, world: World<Clocks>): boolean =>
   [...compareEventPairs(kind, world)].some(({ truth, claim }) => truth === 'before' && claim === 'after');
 
-/** Whether the timestamps impose an order on two events that are really concurrent. */
-export const hasOrderedConcurrentEvents = (kind: ClockKind, world: World<Clocks>): boolean =>
-  [...compareEventPairs(kind, world)].some(
-    ({ truth, claim }) => truth === 'concurrent' && (claim === 'before' || claim === 'after'),
-  );
-
 /**
  * Calls `compareEventPairs`, inferring the kind of clock from the length of its timestamps. A vector timestamp has an
  * entry for each node, and all other kinds compare the same way as Lamport timestamps. This needs at least three nodes,

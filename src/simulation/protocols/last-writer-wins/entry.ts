@@ -12,12 +12,6 @@ import {
 export const listRegisterValues = ({ nodes }: World<LastWriterWins>): readonly (string | null)[] =>
   nodes.map(({ durable }) => durable.register?.value ?? null);
 
-/** Whether the value is some node's last write, but is no longer in any register or message. */
-export const isLostEverywhere = ({ nodes, network }: World<LastWriterWins>, value: string): boolean =>
-  nodes.some(({ durable }) => durable.wrote === value) &&
-  nodes.every(({ durable }) => durable.register?.value !== value) &&
-  network.every(({ message }) => message.register.value !== value);
-
 /**
  * Returns the durable state of each node whose last write has been lost, even though every surviving value was written
  * before it. A search that uses this needs `comparesHistory`.

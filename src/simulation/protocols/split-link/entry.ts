@@ -13,15 +13,6 @@ import { primaryNode, secondaryNode, splitLink, type PartitionBehavior, type Spl
 export const isPartitioned = (world: Pick<World<SplitLink>, 'cuts'>): boolean =>
   isLinkCut(world, primaryNode, secondaryNode);
 
-/** Restricts a search to runs in which every request and response happens while the link is cut. */
-export const isPartitionedOrUnstarted = (world: World<SplitLink>): boolean =>
-  world.history.length === 0 || isPartitioned(world);
-
-/** Whether every request has had a response, and none was rejected. */
-export const isAvailable = ({ history, waiting }: World<SplitLink>): boolean =>
-  waiting.every((operation) => operation === null) &&
-  history.every((event) => event.kind === 'invoked' || event.response.kind !== 'refused');
-
 const linearizability: Invariant<World<SplitLink>> = {
   name: 'Linearizability',
   violation: findLinearizabilityViolation,
