@@ -24,9 +24,6 @@ const releaseOptions: TestOptions = { ...ownProcess, testTimeout: HALF_AN_HOUR_M
 const sharedProcess: TestOptions = {
   isolate: false,
   setupFiles: ['tests/support/clean-slate.ts', 'tests/support/every-test.ts'],
-  // Only inlined packages are reloaded for each file. `fake-indexeddb` holds the databases, and `idb` caches their
-  // classes.
-  server: { deps: { inline: ['fake-indexeddb', 'idb'] } },
 };
 
 /** Defines `name` for the `.ts` files, which run in plain Node, and `name-dom` for the `.tsx` files. */
@@ -60,6 +57,9 @@ export default defineConfig(({ mode }) => ({
     forceRerunTriggers: ['{content,examples,public,tests/golden,tests/released/samples}/**', '*.{json,ts}'].map(
       fromRoot,
     ),
+    // In a shared process, only inlined packages are reloaded for each file. `fake-indexeddb` holds the databases, and
+    // `idb` caches their classes. This can't be set per project, because all projects share one Vite server.
+    server: { deps: { inline: ['fake-indexeddb', 'idb'] } },
     projects: [
       ...defineProjects(
         'core',
