@@ -168,7 +168,13 @@ test('content that npm start has cached still fails the content check, and stops
     status: 1,
     stdout: expect.stringContaining('style: add this key'),
   });
-  const { status, stderr } = runNode('node_modules/vite/bin/vite.js', 'build', '--outDir', join(scratchFolder, 'site'));
+  const { status, stderr } = runNode(
+    'node_modules/vite/bin/vite.js',
+    'build',
+    '--bypass-lock',
+    '--outDir',
+    join(scratchFolder, 'site'),
+  );
   expect(status).toBe(1);
   expect(stderr).toMatch(/cards\[0\]\.rev: it was edited.*\n.*could damage learners’ progress/);
   expect(stderr).not.toMatch(/^\s+at /m);

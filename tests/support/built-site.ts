@@ -31,7 +31,8 @@ export function buildSite({
   const configArgs = hasNewerDatabase
     ? ['--config', join(repositoryRoot, 'tests/support/newer-database.config.ts')]
     : [];
-  const buildArgs = ['--outDir', outDir, '--emptyOutDir', '--logLevel', 'warn', ...configArgs];
+  // Tests build several sites at once, into separate folders.
+  const buildArgs = ['--outDir', outDir, '--emptyOutDir', '--bypass-lock', '--logLevel', 'warn', ...configArgs];
   const { status } = spawnSync(process.execPath, [viteScript, 'build', ...buildArgs], {
     cwd: repositoryRoot,
     stdio: ['ignore', 2, 2],
