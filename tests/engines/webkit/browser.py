@@ -29,6 +29,8 @@ def open_page(_session):
     window.add(page)
     window.show_all()
     page.connect("close", lambda _page: window.destroy())
+    # If the page's process crashes, the driver would otherwise wait for its answer until the test times out.
+    page.connect("web-process-terminated", lambda _page, reason: sys.exit(f"WebKit's page ended: {reason.value_nick}"))
     window.connect("destroy", Gtk.main_quit)
     return page
 
