@@ -1,5 +1,5 @@
-// `node build/run.mjs build/<command>.ts` bundles a command and runs it. Node can strip types, but not parameter properties or JSX.
-// The file has to export `main(root)`, which returns the exit code or a promise of it.
+// `node build/run.mjs build/<command>.ts` bundles a command and runs it. Node can strip types itself, but it can't run
+// parameter properties or JSX. The file has to export `main(root)`, which returns the exit code or a promise of it.
 import { randomUUID } from 'node:crypto';
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
