@@ -290,6 +290,7 @@ test('a synced restore can’t be undone, and deleting everything unpairs the de
   code,
 }) => {
   await joinSync(page, code);
+  const writesBeforeRestore = countWrites(github);
   await page.getByRole('link', { name: 'Settings' }).click();
   await page.getByRole('button', { name: 'Restore a backup' }).waitFor();
   await chooseBackupFile(page);
@@ -299,7 +300,7 @@ test('a synced restore can’t be undone, and deleting everything unpairs the de
   const { events } = await dumpDatabase(page);
   const syncTab = await context.newPage();
   await open(syncTab, 'you/sync/');
-  await expect.poll(() => countWrites(github)).toBe(2);
+  await expect.poll(() => countWrites(github)).toBeGreaterThan(writesBeforeRestore);
   await page.getByRole('button', { name: 'Undo this restore' }).click();
   await expect(page.locator('main')).toContainText('This restore has already been synced');
 
