@@ -1,4 +1,4 @@
-/** Global input handlers. They aren't needed until the learner interacts with the page, so they're loaded lazily. */
+/** Global input handlers. They're part of the first chunk, because the learner's very first tap may be a double tap. */
 import { moveFocus } from '#view/ui/layout/focus.ts';
 import { ignoreDoubleTaps } from './double-taps.ts';
 import { startFocusRecovery } from './focus-recovery.ts';

@@ -7,7 +7,6 @@ import { Icon } from '#view/ui/styles/icon.tsx';
 import { LiveRegion } from '#view/ui/layout/live-region.tsx';
 import { Logo } from '#view/ui/styles/logo.tsx';
 import type { AppUpdates } from './app-navigation.ts';
-import { onWindowEvents } from '#view/ui/layout/window-event.ts';
 import styles from './layout.module.css';
 import type { Tab } from './routes.ts';
 import { Deferred } from '#view/ui/layout/deferred.tsx';
@@ -50,18 +49,6 @@ interface LayoutProps {
 export function Layout({ tab: currentTab, isFocused: isDistractionFree, updates, cameFrom, children }: LayoutProps) {
   useAppKeys();
   const hasUnfinishedWork = useHasUnfinishedWork();
-  useEffect(() => {
-    // Load the input handlers on the first interaction. If they fail to load, the app works without them.
-    const stopListening = onWindowEvents({ focusin: loadInputHandlers, pointerdown: loadInputHandlers });
-    function loadInputHandlers() {
-      stopListening();
-      void import('./input-handlers.ts').then(
-        (file) => file.installInputHandlers(),
-        () => {},
-      );
-    }
-    return stopListening;
-  }, []);
   return (
     <div class={styles.frame} data-focused={isDistractionFree}>
       <a class={styles.skip} href="#main">

@@ -3,6 +3,7 @@ import { hydrate, render } from 'preact';
 import { contentFiles } from 'virtual:content';
 import { App } from './app.tsx';
 import { mountAndReplayInput } from './early-input.ts';
+import { installInputHandlers } from './input-handlers.ts';
 import { openPage } from './page.ts';
 import { currentPath } from './router.ts';
 import { createServices } from './create-services.ts';
@@ -55,6 +56,7 @@ export async function startApp(): Promise<void> {
       render(app, root);
     }
   });
+  installInputHandlers();
   supportPageTranslation(root);
   expandDetailsForPrint();
   if (!isReturning) applySettings(services);

@@ -1,5 +1,6 @@
 /** The second tap of a double tap lands on whatever the first tap moved under the finger, and mustn't activate it. */
 import type { Page } from '@playwright/test';
+import type { Step } from '#content/lessons/step.ts';
 import { keepRealTapTimes } from '#tests/support/tap-timing.ts';
 import { listAskOptions } from '#tests/support/step-options.ts';
 import { expect, open, test } from '../support/app-test.ts';
@@ -7,9 +8,10 @@ import { enterResponse } from '../support/check-taker.ts';
 import { readCheckBank } from '../support/course.ts';
 import { doubleTap } from '../support/double-tap.ts';
 import { expectFocusOn } from '#tests/e2e/support/announcements.ts';
+import { holdRequests } from '../support/hold-requests.ts';
 import { currentReviewCard, waitForReadingTime, showAnswer } from '../support/learner.ts';
 import { startSingleItemCheck } from '../support/one-question.ts';
-import { hasThreeOptions, openStep } from '../support/open-step.ts';
+import { findStep, hasThreeOptions, openStep } from '../support/open-step.ts';
 import { buttonNamed } from '../support/own-cards.ts';
 
 test.use({ serviceWorkers: 'block', viewport: { width: 360, height: 740 } });
@@ -54,10 +56,15 @@ test('outside a check, a double tap on Submit doesn’t skip the verdict', async
   await expect(buttonNamed(page, 'Next')).toBeVisible();
 });
 
-test('a double tap on a step’s correct option doesn’t skip the verdict, even though the other options collapse', async ({
+test('a double tap on a step’s correct option doesn’t skip the verdict, even before the rest of the app has downloaded', async ({
   page,
 }) => {
-  await openStep(page, (step) => hasThreeOptions(step) && listAskOptions(step.ask!)[2]?.isRight === true);
+  // The other options collapse after a correct answer, so the second tap lands on their disclosure.
+  const isMatch = (step: Step, index: number) =>
+    index === 0 && hasThreeOptions(step) && listAskOptions(step.ask!)[2]?.isRight === true;
+  const html = await (await page.request.get(findStep(isMatch).path)).text();
+  await holdRequests(page, ({ pathname }) => pathname.endsWith('.js') && !html.includes(pathname));
+  await openStep(page, isMatch);
   const expectCorrectVerdict = () => expectFocusOn(page, /^Correct\./);
   await doubleTap(page.locator('[data-option] > button').last(), expectCorrectVerdict);
   await expectCorrectVerdict();
