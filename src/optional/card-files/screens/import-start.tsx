@@ -1,5 +1,5 @@
 import { useComputed } from '@preact/signals';
-import { useEffect, useState } from 'preact/hooks';
+import { useLayoutEffect, useState } from 'preact/hooks';
 import type { Drawing } from '#content/figures/drawing.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { Banner } from '#view/ui/drawing/banner.tsx';
@@ -105,5 +105,6 @@ function useDroppedFiles(onDrop: (files: readonly File[]) => void): void {
     event.preventDefault();
     if (event.type === 'drop') onDrop([...dataTransfer.files]);
   };
-  useEffect(() => onWindowEvents({ dragover: handleDragEvent, drop: handleDragEvent }), []);
+  // `useEffect` runs after the paint, so it would miss a file that's dropped as soon as the screen appears.
+  useLayoutEffect(() => onWindowEvents({ dragover: handleDragEvent, drop: handleDragEvent }), []);
 }
