@@ -83,6 +83,8 @@ export async function gradeCard(screen: ScreenDriver): Promise<void> {
   const readCounter = () => screen.evaluate<string>(`document.querySelector('main header p')?.textContent ?? ''`);
   await revealAnswer(screen);
   const counterBefore = await readCounter();
+  // The grades are disabled until their due dates have been read from the log.
+  await expect.poll(() => screen.isDisabled(/^Good/)).toBe(false);
   await screen.tap('button', /^Good/);
   await expect.poll(readCounter).not.toBe(counterBefore);
 }

@@ -31,7 +31,7 @@ export interface ScreenDriver {
   /** Whether there's currently an element with this role and name. */
   readonly has: (role: Role, name: string | RegExp) => Promise<boolean>;
   /** Whether the named button is currently disabled. */
-  readonly isDisabled: (name: string) => Promise<boolean>;
+  readonly isDisabled: (name: string | RegExp) => Promise<boolean>;
   readonly waitFor: (role: Role, name: string | RegExp) => Promise<void>;
   readonly waitForText: (text: string | RegExp) => Promise<void>;
   /** Returns the page's visible text. */

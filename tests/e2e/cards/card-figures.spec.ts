@@ -1,6 +1,7 @@
 /** The figure below a card's answer is fully visible on a phone, and each of its symbols has only one meaning. */
 import type { Locator, Page } from '@playwright/test';
 import { expect, open } from '../support/app-test.ts';
+import { waitForNextFrame } from '../support/article.ts';
 import { readShippedDeck } from '../support/course.ts';
 import { currentReviewCard } from '../support/learner.ts';
 import { test } from '#tests/e2e/support/shared-tab-test.ts';
@@ -17,6 +18,8 @@ async function showFigure(page: Page, id: string): Promise<Locator> {
   await page.getByRole('button', { name: 'Show answer' }).tap();
   const figure = currentReviewCard(page).locator('div:has(> [data-scene])');
   await figure.waitFor();
+  // The app scrolls the figure clear of the footer in the next frame.
+  await waitForNextFrame(page);
   return figure;
 }
 

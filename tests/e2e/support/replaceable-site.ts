@@ -86,7 +86,9 @@ export async function checkForNewVersion(page: Page): Promise<boolean> {
   await releaseServiceWorker(page);
   return page.evaluate(async () => {
     const registration = await navigator.serviceWorker.ready;
-    await registration.update();
+    // The browser merges this call with its own check if that's running, and that check may be of the previous site.
+    await registration.update().catch(() => {});
+    if (registration.installing === null) await registration.update();
     const worker = registration.installing;
     if (worker === null) return registration.waiting !== null;
     // If a file can't be cached, the install fails and the worker becomes redundant.
