@@ -9,6 +9,7 @@ import { thisVersion } from '../support/builds.ts';
 import { routePaths } from '../support/routes.ts';
 import { readStoredRows } from '#tests/e2e/support/database.ts';
 import { firstQuestionOption } from '../support/first-question.ts';
+import { waitForLayout } from '../support/frames.ts';
 import { findStep } from '../support/open-step.ts';
 import { enterAnswer } from '../support/steps.ts';
 import { holdRequests } from '../support/hold-requests.ts';
@@ -51,11 +52,13 @@ test('a search that was typed and submitted early gets its results, and typing c
   await expect(field).toHaveValue('vector clock');
 });
 
-test('the first step of a lesson keeps its answer', async ({ page }) => {
+test('the first step of a lesson keeps its answer, and the verdict keeps the focus', async ({ page }) => {
   const { path, step } = findStep(({ ask }, index) => index === 0 && ask?.kind === 'choose' && !ask.isSeveral);
   await actBeforeAppStarts(page, path, () => enterAnswer(page, step.ask!, buildStepAnswer(step.ask!, true)));
   await expect(page.locator('[data-verdict]')).toContainText('Correct.');
   await expect.poll(async () => (await readStoredRows(page, 'prompt')).length).toBe(1);
+  await waitForLayout(page);
+  await expect(page.locator('[data-verdict]')).toBeFocused();
 });
 
 test('an article keeps an early prediction, and stays where the learner has scrolled to', async ({ page }) => {

@@ -18,6 +18,8 @@ export function useStepFocus(model: LessonModel, pageRef: RefObject<HTMLElement 
   useLayoutEffect(() => {
     // The one-page view and articles manage the focus themselves.
     if (!isLoaded || isOnePage) return undefined;
+    // If the learner answered before the log was read, they're already reading the verdict.
+    if (document.activeElement?.matches('[data-step] [data-verdict]')) return undefined;
     const { fragment } = navigation.currentUrl();
     // The `cards` position shows a recall prompt, which focuses itself so that screen readers read out its question.
     const shouldMoveFocus = position !== 'cards';
