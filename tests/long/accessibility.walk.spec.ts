@@ -25,6 +25,7 @@ import { findAxeViolations } from '../e2e/support/axe.ts';
 import { thisVersion } from '../e2e/support/builds.ts';
 import { findHorizontalOverflow, resizeViewport } from '../e2e/support/overflow.ts';
 import { tagWalkCases } from '../e2e/support/walk.ts';
+import { waitForLayout } from '../e2e/support/frames.ts';
 
 /**
  * Returns the sizes and themes to test a scene in. Scenes share most of their components, so each one normally gets a
@@ -93,6 +94,7 @@ async function expectNoOverflow(page: Page, scene: ScreenshotScene): Promise<voi
   await resizeViewport(page, 320, 568);
   for (const textSetting of textSettings) {
     await page.evaluate((attributes) => Object.assign(document.documentElement.dataset, attributes), textSetting);
+    await waitForLayout(page);
     expect
       .soft(await findHorizontalOverflow(page), `${scene.name} at 320 px, ${Object.values(textSetting).join(' ')}`)
       .toEqual([]);

@@ -16,6 +16,7 @@ import { readCheckBank, readDeeperBank } from '../e2e/support/course.ts';
 import { test } from '#tests/e2e/support/shared-tab-test.ts';
 import { startSingleItemCheck } from '../e2e/support/one-question.ts';
 import { tagWalkCases } from '../e2e/support/walk.ts';
+import { waitForLayout } from '../e2e/support/frames.ts';
 
 const phoneViewport = { width: 360, height: 740 };
 test.use({ viewport: phoneViewport, reducedMotion: 'reduce' });
@@ -82,6 +83,7 @@ const measureLandscape = (page: Page): Promise<{ readonly answerPx: number; read
 
 async function expectToFitLandscape(page: Page): Promise<void> {
   await page.setViewportSize({ width: phoneViewport.height, height: phoneViewport.width });
+  await waitForLayout(page);
   const { answerPx, cutPx } = await measureLandscape(page);
   expect.soft(cutPx, 'the question is cut off in landscape').toBeLessThanOrEqual(0);
   expect.soft(answerPx, 'no answer is in view in landscape').toBeGreaterThanOrEqual(44);
@@ -91,6 +93,7 @@ async function expectToFitLandscape(page: Page): Promise<void> {
 
 async function expectToFit(page: Page, module: string, item: Item): Promise<void> {
   await startSingleItemCheck(page, readCheckBank(module), item);
+  await waitForLayout(page);
   const { coveredPx, neededPx } = await measurePortrait(page);
   expect.soft(coveredPx, 'the buttons cover a part of it').toBeLessThan(1);
   if (!('run' in item)) expect.soft(neededPx, 'it is too long').toBeLessThanOrEqual(phoneViewport.height);

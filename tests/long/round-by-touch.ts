@@ -11,6 +11,7 @@ import { resolveOpeningPath } from '#simulation/puzzles/round-paths.ts';
 import type { MoveHandle } from '#simulation/simulator/board.ts';
 import { lastState, replayAll } from '#simulation/simulator/replay.ts';
 import { findBoardLayoutIssues, measureTapTarget, measureFactsTable } from '../e2e/support/board.ts';
+import { waitForLayout } from '../e2e/support/frames.ts';
 import { expectMoves, openRoundByLink, findCorrectClaimTarget } from '../e2e/support/puzzle-player.ts';
 import { getTapLabel, findSolutionTaps } from './solution-taps.ts';
 import { listHandleFaults } from '#view/figures/timeline/faults.ts';
@@ -69,12 +70,12 @@ const MIN_TIMELINE_HEIGHT_PX = 170;
  * Returns the top edge of each row below a timeline, as one string. These rows must stay in place as messages come and
  * go above them.
  */
-const measureControlPositions = (page: Page): Promise<string> =>
-  page.locator('[data-board] :is([aria-label=Now], [data-caption])').evaluateAll(async (rows) => {
-    // Wait for two frames, because a new timeline measures the available space just before it's painted.
-    for (const _ of [1, 2]) await new Promise(requestAnimationFrame);
-    return rows.map((row) => Math.round(row.getBoundingClientRect().top)).join();
-  });
+async function measureControlPositions(page: Page): Promise<string> {
+  await waitForLayout(page);
+  return page
+    .locator('[data-board] :is([aria-label=Now], [data-caption])')
+    .evaluateAll((rows) => rows.map((row) => Math.round(row.getBoundingClientRect().top)).join());
+}
 
 /** Solves a round from its opening, or plays an impossible round to its obstacle and makes the claim. */
 export async function playByTouch(
@@ -127,11 +128,13 @@ export async function playByTouch(
     if (hasTimeline(game)) await expect(page.locator('[data-lost]')).toBeInViewport({ ratio: 1 });
     await page.getByRole('button', { name: 'Impossible', exact: true }).dispatchEvent('click');
     await page.getByRole('button', { name: 'Keep trying' }).waitFor();
+    await waitForLayout(page);
     positionLabel = `${puzzle}, ${round.id}, in the claim`;
     await touch(await findCorrectClaimTarget(page, round.claim!));
   }
   const verdict = page.getByRole('heading', { name: round.outcome ?? 'Correct: it’s impossible' });
   const lesson = page.locator(`[id="${await verdict.getAttribute('aria-describedby')}"]`);
+  await waitForLayout(page);
   if (!(await measureTapTarget(lesson)).isInView) issues.layout.push(`${positionLabel}: the lesson is out of view`);
   if (!hasTimeline(game) && round.truth.kind === 'possible') await checkLayout();
 }

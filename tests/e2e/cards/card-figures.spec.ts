@@ -1,7 +1,7 @@
 /** The figure below a card's answer is fully visible on a phone, and each of its symbols has only one meaning. */
 import type { Locator, Page } from '@playwright/test';
 import { expect, open } from '../support/app-test.ts';
-import { waitForNextFrame } from '../support/article.ts';
+import { waitForNextFrame } from '../support/frames.ts';
 import { readShippedDeck } from '../support/course.ts';
 import { currentReviewCard } from '../support/learner.ts';
 import { test } from '#tests/e2e/support/shared-tab-test.ts';

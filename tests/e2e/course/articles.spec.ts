@@ -1,7 +1,8 @@
 /** An article (a prose section) is a single page, which keeps the reader's position and never shifts as they read. */
 import type { Locator, Page } from '@playwright/test';
 import { expect, open, waitForAppStart, test } from '../support/app-test.ts';
-import { waitForNextFrame, openArticle, articleOptionButtons, scrollToId } from '../support/article.ts';
+import { openArticle, articleOptionButtons, scrollToId } from '../support/article.ts';
+import { waitForNextFrame } from '../support/frames.ts';
 import { dumpDatabase, readStoredRow, readStoredRows } from '#tests/e2e/support/database.ts';
 
 const SECTION_ID = 'kafka-acknowledgements';

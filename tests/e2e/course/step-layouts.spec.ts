@@ -7,6 +7,7 @@ import { waitForSection } from '../support/learner.ts';
 import { findStep, goToStep, listUsedActions } from '../support/open-step.ts';
 import { waitForStepReady } from '../support/steps.ts';
 import { test } from '#tests/e2e/support/shared-tab-test.ts';
+import { waitForLayout } from '../support/frames.ts';
 
 test.use({ viewport: { width: 360, height: 740 } });
 
@@ -24,9 +25,9 @@ async function findForcedLayouts(page: Page, action: () => Promise<void>): Promi
     categories: ['devtools.timeline', 'disabled-by-default-devtools.timeline.stack'],
   });
   await action();
+  await waitForLayout(page);
   // Force one layout on purpose, as a control that proves the trace detects it.
-  await page.evaluate(async function control() {
-    await new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
+  await page.evaluate(function control() {
     const box = document.body.appendChild(document.createElement('div'));
     box.getBoundingClientRect();
     box.remove();

@@ -9,6 +9,8 @@ import type { Lesson } from '#content/lessons/lesson.ts';
 import type { Step } from '#content/lessons/step.ts';
 import { expect, open } from '../support/app-test.ts';
 import { findWideLayoutIssues, LAPTOP_VIEWPORT, TABLET_VIEWPORT } from '#tests/e2e/support/wide-layout.ts';
+import { waitForLayout } from '../support/frames.ts';
+import { waitForSection } from '../support/learner.ts';
 import { goToStep, readStepSections } from '../support/open-step.ts';
 import {
   answerStep,
@@ -77,6 +79,7 @@ async function walkThroughSteps(page: Page, steps: readonly Step[]): Promise<voi
   for (const step of steps) {
     const { id, ask, why = '' } = step;
     await waitForStepReady(page, step);
+    await waitForLayout(page);
     expect.soft(await findStepLayoutIssues(page), `${id}, before its answer`).toEqual([]);
     const awaitedElement = findAwaitedElement(page, step);
     if (awaitedElement) await expect(awaitedElement).toBeInViewport({ ratio: 1 });
@@ -110,12 +113,14 @@ const longSummaries = new Set(['locks-that-expire', 'six-questions-for-a-checkou
 async function walkThroughSection(page: Page, section: Lesson): Promise<void> {
   const { module, id, steps, mainSteps } = section;
   await open(page, `learn/${module}/${id}/`);
+  await waitForSection(page);
   await walkThroughSteps(page, steps.slice(0, mainSteps));
   await buttonNamed(page, 'Show answer').click();
   await expectToFitNarrowestPhone(page, 'the first card');
   if (steps.length > mainSteps) await goToStep(page, section, mainSteps);
   await walkThroughSteps(page, steps.slice(mainSteps));
   await open(page, `learn/${module}/${id}/summary/`);
+  await waitForLayout(page);
   const findSummaryIssues = longSummaries.has(id) ? findIssuesExceptHeight : findStepLayoutIssues;
   expect.soft(await findSummaryIssues(page), 'the summary').toEqual([]);
   await expectToFitNarrowestPhone(page, 'the summary');

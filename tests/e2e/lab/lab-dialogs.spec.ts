@@ -7,6 +7,7 @@ import { expect, open, test } from '../support/app-test.ts';
 import { expectAnnounced, expectFocusOn } from '#tests/e2e/support/announcements.ts';
 import { labNode } from '../support/lab.ts';
 import { buttonNamed } from '../support/own-cards.ts';
+import { waitForNextFrame } from '../support/frames.ts';
 
 test.use({ viewport: { width: 360, height: 740 } });
 
@@ -228,10 +229,8 @@ async function countRestyledElements(page: Page, control: Locator): Promise<numb
   const browser = page.context().browser()!;
   await control.focus();
   await browser.startTracing(page, { categories: ['devtools.timeline'] });
-  await control.evaluate(async (element: HTMLElement) => {
-    element.click();
-    await new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
-  });
+  await control.evaluate((element: HTMLElement) => element.click());
+  await waitForNextFrame(page);
   const { traceEvents } = JSON.parse(String(await browser.stopTracing())) as { traceEvents: TraceEvent[] };
   return traceEvents.reduce(
     (sum, { name, args }) => sum + ((name === 'UpdateLayoutTree' && args?.elementCount) || 0),

@@ -1,6 +1,7 @@
 /** A dialog on a laptop whose scrollbars take up space. */
 import { expect, test } from '../support/app-test.ts';
-import { waitForNextFrame, openArticle } from '../support/article.ts';
+import { openArticle } from '../support/article.ts';
+import { waitForNextFrame } from '../support/frames.ts';
 import { LAPTOP_VIEWPORT } from '#tests/e2e/support/wide-layout.ts';
 
 test.use({

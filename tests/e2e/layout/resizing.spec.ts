@@ -4,6 +4,7 @@ import { expect, open, test } from '../support/app-test.ts';
 import { LAPTOP_VIEWPORT, TABLET_VIEWPORT } from '#tests/e2e/support/wide-layout.ts';
 import { openStep } from '../support/open-step.ts';
 import { stepVerdict } from '../support/steps.ts';
+import { waitForNextFrame } from '../support/frames.ts';
 
 const PORTRAIT_VIEWPORT = { width: 360, height: 740 };
 const LANDSCAPE_VIEWPORT = { width: 740, height: 360 };
@@ -12,11 +13,9 @@ test.use({ viewport: PORTRAIT_VIEWPORT, serviceWorkers: 'block', reducedMotion: 
 
 /** Runs the app's pending timers, and the frames before and after them. */
 async function settle(page: Page): Promise<void> {
-  const waitForFrame = () =>
-    page.evaluate(() => new Promise((resolve) => new ResizeObserver(resolve).observe(document.body)).then(() => {}));
-  for (let count = 0; count < 4; count++) await waitForFrame();
+  for (let count = 0; count < 4; count++) await waitForNextFrame(page);
   await page.clock.runFor(1000);
-  await waitForFrame();
+  await waitForNextFrame(page);
 }
 
 /** Waits until the app is listening for scrolling, and turns off scroll anchoring, which Safari doesn't have. */

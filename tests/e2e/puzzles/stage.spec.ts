@@ -5,6 +5,7 @@ import type { Step } from '#content/lessons/step.ts';
 import { expect, open } from '../support/app-test.ts';
 import { boardAction, findBoardLayoutIssues, measureTapTarget, measureFactsTable } from '../support/board.ts';
 import { expectAnnounced } from '#tests/e2e/support/announcements.ts';
+import { waitForLayout } from '../support/frames.ts';
 import { pressWithKeyboard, tabTo } from '../support/keyboard.ts';
 import { openStep } from '../support/open-step.ts';
 import { stepVerdict } from '../support/steps.ts';
@@ -30,6 +31,8 @@ test('the table of facts stays in place from move to move, and its text grows wi
   await expect(vote).toContainText('A');
   expect(await measureTable()).toEqual(layoutBefore);
   await expect(vote).toHaveCSS('font-size', '13px');
+  // Saving the first move marks the learner as returning, which would reset the text size.
+  await expect(page.locator('html')).toHaveAttribute('data-returning');
   await setLargestText(page);
   await page.setViewportSize({ width: 320, height: 568 });
   await expect(vote).toHaveCSS('font-size', '17.0625px');
@@ -48,6 +51,7 @@ for (const viewport of [
     // Wait for the log first, because applying its settings would reset the text size.
     await page.locator('[data-board]').waitFor();
     await setLargestText(page);
+    await waitForLayout(page);
     await buttonNamed(page, 'Start').waitFor();
     expect((await measureTapTarget(page.locator('[data-goal] > p'))).isInView).toBe(true);
     for (const element of [page.locator('[data-table]'), page.getByRole('note', { name: 'Situation' })]) {

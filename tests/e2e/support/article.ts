@@ -1,6 +1,7 @@
 /** Helpers that read an article as a learner would. */
 import { expect, type Locator, type Page } from '@playwright/test';
 import { open } from './app-test.ts';
+import { waitForNextFrame } from './frames.ts';
 
 /** Opens an article, and waits until it has read the log and moved to the reading position. */
 export async function openArticle(page: Page, path: string): Promise<void> {
@@ -8,10 +9,6 @@ export async function openArticle(page: Page, path: string): Promise<void> {
   await expect(page.locator('[data-article=loaded]:focus-within')).toBeAttached();
   await waitForNextFrame(page);
 }
-
-/** Waits for the next frame, by which time the page has handled any scroll events. */
-export const waitForNextFrame = (page: Page): Promise<void> =>
-  page.evaluate(() => new Promise((resolve) => new ResizeObserver(resolve).observe(document.body)).then(() => {}));
 
 export async function scrollToId(page: Page, id: string): Promise<void> {
   await page.locator(`[id="${id}"]`).evaluate((element) => element.scrollIntoView());

@@ -1,4 +1,5 @@
 import type { Page } from '@playwright/test';
+import { waitForLayout } from './frames.ts';
 
 /**
  * If the page scrolls horizontally, returns its width and the first five elements that overflow. Otherwise, returns an
@@ -14,11 +15,8 @@ export const findHorizontalOverflow = (page: Page): Promise<readonly string[]> =
     return [`${scrollWidth} px`, ...overflowingElements.slice(0, 5).map((element) => element.outerHTML.slice(0, 120))];
   });
 
-/**
- * Resizes the viewport and waits for two frames: the page reacts to its new size in the first, and the result is
- * painted in the second.
- */
+/** Resizes the viewport, and waits until the page has adapted to its new size. */
 export async function resizeViewport(page: Page, width: number, height: number): Promise<void> {
   await page.setViewportSize({ width, height });
-  await page.evaluate(() => new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve))));
+  await waitForLayout(page);
 }

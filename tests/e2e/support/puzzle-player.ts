@@ -6,6 +6,7 @@ import { expect, type Locator, type Page } from '@playwright/test';
 import type { ProvenRound } from '#content/compiled.ts';
 import { judgeClaimAnswer } from '#simulation/puzzles/judge.ts';
 import { openApp } from '#tests/support/browser.ts';
+import { waitForLayout } from './frames.ts';
 import { pressWithKeyboard } from './keyboard.ts';
 import type { Claim } from '#content/puzzles/puzzle.ts';
 import type { Game } from '#simulation/puzzles/game.ts';
@@ -17,10 +18,8 @@ const buttonNamed = (page: Page, name: string) => page.getByRole('button', { nam
 /** Whether the board is playable without pressing Start. */
 export async function isBoardLive(page: Page): Promise<boolean> {
   await buttonNamed(page, 'Start').or(buttonNamed(page, 'Impossible')).waitFor();
-  // Wait for two frames, because a round measures the available space just before it's painted.
-  await page.evaluate(async () => {
-    for (const _ of [1, 2]) await new Promise(requestAnimationFrame);
-  });
+  // A round only knows whether it needs Start once it has measured the available space.
+  await waitForLayout(page);
   return buttonNamed(page, 'Impossible').isVisible();
 }
 
