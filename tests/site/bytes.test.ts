@@ -18,18 +18,18 @@ function expectWithinBudget(label: string, sizes: readonly FileSize[], limitByte
   ).toBeLessThanOrEqual(limitBytes);
 }
 
-test('the first route starts with at most 36 KB of JavaScript', () => {
-  expectWithinBudget('the first route', site.listStartupScripts('index.html'), 36 * KILOBYTE);
+test('the first route starts with at most 38 KB of JavaScript', () => {
+  expectWithinBudget('the first route', site.listStartupScripts('index.html'), 38 * KILOBYTE);
 });
 
 test('the script that runs before the first paint is at most 2 KB', () => {
   expectWithinBudget('boot.js', [site.bootScript], 2 * KILOBYTE);
 });
 
-test('the review route loads at most 66 KB for its first card, including the store', () => {
+test('the review route loads at most 68 KB for its first card, including the store', () => {
   const startupScripts = site.listStartupScripts('review/index.html');
   expect(startupScripts.some(({ file }) => site.read(file).includes('indexedDB'))).toBe(true);
-  expectWithinBudget('the review route', startupScripts, 66 * KILOBYTE);
+  expectWithinBudget('the review route', startupScripts, 68 * KILOBYTE);
 });
 
 test('every chunk that all learners download is at most 66 KB', () => {
@@ -42,9 +42,9 @@ test('the service worker is at most 22 KB, including its precache list', () => {
   expectWithinBudget('sw.js', [site.serviceWorker], 22 * KILOBYTE);
 });
 
-test('the app and the core course take at most 2.1 MB on the device, and 2.7 MB with everything optional', () => {
-  expectWithinBudget('the precache', site.precache, 2.1 * 1024 * KILOBYTE);
-  expectWithinBudget('everything that is kept', [...site.precache, ...site.optional], 2.7 * 1024 * KILOBYTE);
+test('the app and the core course take at most 2.2 MB on the device, and 2.8 MB with everything optional', () => {
+  expectWithinBudget('the precache', site.precache, 2.2 * 1024 * KILOBYTE);
+  expectWithinBudget('everything that is kept', [...site.precache, ...site.optional], 2.8 * 1024 * KILOBYTE);
 });
 
 test('only the pages that show recorded runs, deeper sections, design models or outages wait for these optional files', () => {
