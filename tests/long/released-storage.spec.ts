@@ -13,19 +13,24 @@ import { readCheckBank, readShippedDeck } from '../e2e/support/course.ts';
 import { dumpDatabase, readStoredRows } from '../e2e/support/database.ts';
 import { reviewCounter, stepIndicator } from '../e2e/support/learner.ts';
 import { buttonNamed, cardSideField, openOwnCard } from '../e2e/support/own-cards.ts';
+import { planOpenQuiz, submitAnswer } from '../e2e/support/quiz-taker.ts';
 import { studiedMorning } from '../e2e/support/studied-weeks.ts';
 
-/** The samples were recorded on this morning. */
-const recordedAt = new Date('2027-01-07T09:00:00+01:00');
+/** Returns the morning on which a release's sample was recorded. */
+const getRecordingTime = (release: string): Date =>
+  new Date(release === '09e7db29' ? '2027-02-22T09:00:00+01:00' : '2027-01-07T09:00:00+01:00');
+
+async function restoreReleaseStorage(page: Page, release: string): Promise<void> {
+  await page.context().clock.setFixedTime(getRecordingTime(release));
+  await page.goto('version.json');
+  await page.evaluate(buildRestoreScript(release));
+  // The server in the sample's sync code no longer exists.
+  await page.evaluate(() => localStorage.removeItem('quorum.sync-code'));
+}
 
 for (const [index, release] of releasesWithSync.entries()) {
-  test(`the log, a card, a draft and each position that ${release} stored are all there`, async ({ page, context }) => {
-    await context.clock.setFixedTime(recordedAt);
-    await page.goto('version.json');
-    await page.evaluate(buildRestoreScript(release));
-    // The server in the sample's sync code no longer exists.
-    await page.evaluate(() => localStorage.removeItem('quorum.sync-code'));
-
+  test(`the log, a card, a draft and each position that ${release} stored are all there`, async ({ page }) => {
+    await restoreReleaseStorage(page, release);
     await open(page, '');
     await expect(page.locator('[data-visitor=returning]')).toBeVisible();
     expect(new Set((await dumpDatabase(page)).events)).toEqual(new Set(listDumpEvents(readStorageDump(release))));
@@ -50,6 +55,14 @@ for (const [index, release] of releasesWithSync.entries()) {
     await expect(stepIndicator(page)).toHaveAccessibleName(release === 'ac334263' ? /^Step 4 of/ : /^Step 3 of/);
   });
 }
+
+test('an exam that 09e7db29 left after three answers can be finished', async ({ page }) => {
+  await restoreReleaseStorage(page, '09e7db29');
+  await open(page, 'exam/#continue');
+  // One of those answers was wrong.
+  for (const answer of (await planOpenQuiz(page, 0)).slice(3)) await submitAnswer(page, answer);
+  await expect(page.getByRole('heading', { name: 'You got 19 of 20' })).toBeVisible();
+});
 
 async function finishCheck(page: Page, module: string): Promise<void> {
   const bank = readCheckBank(module);

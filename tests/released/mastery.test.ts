@@ -10,22 +10,27 @@ import { linesOf, releases, sample } from './samples.ts';
 
 const { content } = await readSceneCourse(repositoryRoot);
 
-test.each(releases)(
+/** Returns the day after the last event in a release's backup, for a learner without a deadline. */
+async function openNextDay(release: string) {
+  const log = linesOf(sample(`backup-${release}.jsonl`))
+    .slice(1)
+    .map((line) => JSON.parse(line) as LogEvent);
+  const learner = await createDailyLearner(content);
+  await unwrapValue(learner.services.progress.merge(log));
+  learner.wait(toStudyDay(log.at(-1)!) + 1 - learner.today());
+  await learner.log(
+    { kind: 'settingChanged', name: 'readyBy', value: 0 },
+    { kind: 'settingChanged', name: 'reviewOn', value: 'everyDay' },
+  );
+  return learner.day();
+}
+
+test.each(releases.slice(0, releases.indexOf('09e7db29')))(
   'the study in the backup from %s counts towards mastery, and leaves one concept to practise',
   async (release) => {
-    const log = linesOf(sample(`backup-${release}.jsonl`))
-      .slice(1)
-      .map((line) => JSON.parse(line) as LogEvent);
-    const learner = await createDailyLearner(content);
-    await unwrapValue(learner.services.progress.merge(log));
-    learner.wait(toStudyDay(log.at(-1)!) + 1 - learner.today());
-    await learner.log(
-      { kind: 'settingChanged', name: 'readyBy', value: 0 },
-      { kind: 'settingChanged', name: 'reviewOn', value: 'everyDay' },
-    );
-    const { collection, plan, rows } = await learner.day();
+    const { collection, plan, rows } = await openNextDay(release);
     const concepts = computeMastery(collection!);
-    // No release had quizzes, so nothing can be mastered yet.
+    // These releases didn't have quizzes, so nothing can be mastered yet.
     const statuses = concepts.map(({ status }) => status).filter((status) => status !== 'notStarted');
     expect(new Set(statuses)).toEqual(new Set(['started']));
     const hasFinishedLesson = concepts.some(({ concept }) => concept.lesson.every((id) => rows.known.has(id)));
@@ -34,3 +39,11 @@ test.each(releases)(
     );
   },
 );
+
+test('the concepts that were mastered in the backup from 09e7db29 still are', async () => {
+  const concepts = computeMastery((await openNextDay('09e7db29')).collection!);
+  const masteredIds = concepts.filter(({ status }) => status === 'mastered').map(({ concept }) => concept.id);
+  expect(masteredIds).toEqual(
+    expect.arrayContaining(['partial-failure', 'consensus', 'eventual-consistency', 'version-vectors', 'crdts']),
+  );
+});

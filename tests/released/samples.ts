@@ -15,6 +15,7 @@ export const releases = [
   'c0e35a39',
   '9f7f3759',
   '8318d0c6',
+  '09e7db29',
 ] as const;
 
 export const releasesWithSync = releases.slice(releases.indexOf('3c1a735d'));
