@@ -31,25 +31,18 @@ export function ensureCommitSources(commit: string): string {
 /**
  * Returns a folder with the commit's built site, for serving at the root of a host. The first call takes about a
  * minute, because it installs the packages in that commit's lock file. The site never changes, so all clones on a
- * machine share it. `example` names one of that commit's example courses, to build instead of the real one.
+ * machine share it.
  */
-export function ensureCommitSite(commit: string, example?: string): string {
+export function ensureCommitSite(commit: string): string {
   const hash = resolveCommitOrThrow(commit);
-  return ensureCachedFolder(
-    join(homedir(), '.cache/quorum/sites', example ? `${hash}-${example}` : hash),
-    (tempFolder) => {
-      console.log(`  Building ${commit}. This takes a minute, and later runs use the same build.`);
-      extractCommit(hash, tempFolder);
-      const installFlags = ['--ignore-scripts', '--include=dev', '--prefer-offline', '--no-audit', '--no-fund'];
-      runCommand(tempFolder, 'npm', 'ci', '--loglevel=error', ...installFlags);
-      if (example) {
-        rmSync(join(tempFolder, 'content/distributed-systems'), { recursive: true });
-        renameSync(join(tempFolder, 'examples', example), join(tempFolder, 'content', example));
-      }
-      runCommand(tempFolder, 'npm', 'run', '--loglevel=error', 'build');
-      return join(tempFolder, 'dist');
-    },
-  );
+  return ensureCachedFolder(join(homedir(), '.cache/quorum/sites', hash), (tempFolder) => {
+    console.log(`  Building ${commit}. This takes a minute, and later runs use the same build.`);
+    extractCommit(hash, tempFolder);
+    const installFlags = ['--ignore-scripts', '--include=dev', '--prefer-offline', '--no-audit', '--no-fund'];
+    runCommand(tempFolder, 'npm', 'ci', '--loglevel=error', ...installFlags);
+    runCommand(tempFolder, 'npm', 'run', '--loglevel=error', 'build');
+    return join(tempFolder, 'dist');
+  });
 }
 
 function resolveCommitOrThrow(commit: string): string {

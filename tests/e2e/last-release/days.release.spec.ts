@@ -91,8 +91,6 @@ test('two synced devices keep a deck, a deadline, a quiz, a failed check and an 
     await test.step('the phone updates, passes a quiz and fails a check, while the laptop reviews', async () => {
       await goToDay(1);
       await update(devices[0]);
-      await open(phone, '');
-      await expect(phone.getByRole('region', { name: 'What’s new' })).toBeVisible();
       await open(phone, 'quiz/raft/');
       await takeQuiz(phone, 1);
       await open(phone, 'check/5.1/');

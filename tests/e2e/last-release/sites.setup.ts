@@ -1,8 +1,8 @@
 import { test as setUp } from '@playwright/test';
 import { isLastReleaseMissing } from '#tests/support/other-commits.ts';
-import { lastRelease, lastReleaseOfMoon } from '../support/builds.ts';
+import { lastRelease } from '../support/builds.ts';
 
 setUp('build the last release', () => {
   // Reading a build's `outDir` is what builds it.
-  if (!isLastReleaseMissing()) [lastRelease, lastReleaseOfMoon].forEach(({ outDir }) => outDir);
+  if (!isLastReleaseMissing()) void lastRelease.outDir;
 });

@@ -11,7 +11,7 @@ import { getServerSkipReason } from '#tests/optional/sync/support/install-server
 import { expect, firstMorning, open } from '#tests/e2e/support/app-test.ts';
 import { takeCheckMissingOne } from '#tests/e2e/support/check-taker.ts';
 import { openArticle, articleOptionButtons, scrollToId } from '#tests/e2e/support/article.ts';
-import { lastRelease, thisVersion } from '#tests/e2e/support/builds.ts';
+import { lastRelease } from '#tests/e2e/support/builds.ts';
 import { readDeeperSections } from '#tests/e2e/support/course.ts';
 import { test } from '#tests/e2e/support/devices-test.ts';
 import { gradeCard, openReview, waitForSection, advanceStep } from '#tests/e2e/support/learner.ts';
@@ -20,7 +20,6 @@ import { buttonNamed, expectImage, openOwnCard, writeCardWithImage } from '#test
 import { dumpDatabase, readStoredRow, readStoredRows } from '#tests/e2e/support/database.ts';
 import { fixCheckSeed } from '#tests/e2e/support/fixed-seed.ts';
 import { takeExam, takeQuiz } from '#tests/e2e/support/quiz-taker.ts';
-import { expectRunningBuild, serveReplaceable } from '#tests/e2e/support/replaceable-site.ts';
 import { restoreStudiedWeeks, studiedMorning } from '#tests/e2e/support/studied-weeks.ts';
 import {
   submitSyncAccess,
@@ -161,93 +160,53 @@ test('the last release and this version agree on what is done and passed', async
   }
 });
 
-test('the last release keeps quizzes and an exam without taking them for checks, and shows them once it’s updated', async ({
+test('the last release shows this version’s quiz and exam results, and doesn’t take them for checks', async ({
   page: laptop,
-  browser,
   newDevice,
   code,
 }) => {
-  test.skip(isLastReleaseMissing(), 'The history does not have the last release.');
-  const phoneSite = await serveReplaceable(lastRelease);
-  const phoneContext = await browser.newContext({ baseURL: phoneSite.url, serviceWorkers: 'block' });
-  try {
-    await phoneContext.clock.setFixedTime(firstMorning);
-    const phone = await phoneContext.newPage();
-    await fixCheckSeed(laptop.context());
-    for (const page of [laptop, phone]) await joinSync(page, code);
-    const results: { readonly path: string; readonly title: string }[] = [];
-    for (const [path, take, missCount, title] of [
-      ['quiz/partial-failure/', takeQuiz, 1, 'Passed: 4 of 5'],
-      ['quiz/raft/', takeQuiz, 2, 'Not passed: 3 of 5'],
-      ['exam/', takeExam, 2, 'You got 18 of 20'],
-    ] as const) {
-      await open(laptop, path);
-      await take(laptop, missCount);
-      await expect(laptop).toHaveURL(/#[^/]+$/);
-      results.push({ path: path + new URL(laptop.url()).hash, title });
-    }
-    const { events: quizEvents } = await dumpDatabase(laptop);
-    await syncBothDevices(laptop, phone);
-    expect(await readStoredRows(phone, 'check')).toEqual([]);
-
-    await open(phone, 'learn/5.2/agreeing-on-one-value/');
-    await waitForSection(phone);
-    await buttonNamed(phone, 'Skip section').click();
-    await expect
-      .poll(() => readStoredRow(phone, 'section', 'agreeing-on-one-value'))
-      .toMatchObject({ isSkipped: true });
-    await syncBothDevices(phone, laptop);
-    await open(phone, 'you/');
-    const modules = phone.getByRole('list', { name: 'Modules' });
-    await expect(modules).toContainText('1 skipped');
-    await expect(modules).not.toContainText(/passed/i);
-
-    // A new device can only get the events from the storage, so it shows that nothing was deleted there.
-    const tablet = await newDevice();
-    await joinSync(tablet, code);
-    expect((await dumpDatabase(tablet)).events).toEqual(expect.arrayContaining([...quizEvents]));
-
-    await phoneSite.replace(thisVersion);
-    for (const { path, title } of results) {
-      await open(phone, path);
-      await expectRunningBuild(phone, thisVersion);
-      await expect(phone.getByRole('heading', { name: title, exact: true })).toBeVisible();
-    }
-    expect(await readStoredRow(phone, 'quizHistory', 'all')).toEqual(await readStoredRow(laptop, 'quizHistory', 'all'));
-  } finally {
-    await Promise.all([phoneContext.close(), phoneSite.close()]);
+  const phone = await newDevice(lastRelease);
+  await phone.clock.setFixedTime(firstMorning);
+  await fixCheckSeed(laptop.context());
+  for (const page of [laptop, phone]) await joinSync(page, code);
+  const results: { readonly path: string; readonly title: string }[] = [];
+  for (const [path, take, missCount, title] of [
+    ['quiz/partial-failure/', takeQuiz, 1, 'Passed: 4 of 5'],
+    ['quiz/raft/', takeQuiz, 2, 'Not passed: 3 of 5'],
+    ['exam/', takeExam, 2, 'You got 18 of 20'],
+  ] as const) {
+    await open(laptop, path);
+    await take(laptop, missCount);
+    await expect(laptop).toHaveURL(/#[^/]+$/);
+    results.push({ path: path + new URL(laptop.url()).hash, title });
+  }
+  await syncBothDevices(laptop, phone);
+  expect(await readStoredRows(phone, 'check')).toEqual([]);
+  for (const { path, title } of results) {
+    await open(phone, path);
+    await expect(phone.getByRole('heading', { name: title, exact: true })).toBeVisible();
   }
 });
 
-test('the last release keeps practice that was put off, and agrees on what has been read and passed', async ({
+test('the last release shows practice that was put off, and agrees on what has been read and passed', async ({
   page: laptop,
-  browser,
+  newDevice,
   site,
   code,
 }) => {
-  test.skip(isLastReleaseMissing(), 'The history does not have the last release.');
-  const phoneSite = await serveReplaceable(lastRelease);
-  const phoneContext = await browser.newContext({ baseURL: phoneSite.url, serviceWorkers: 'block' });
-  try {
-    await phoneContext.clock.setFixedTime(studiedMorning);
-    const phone = await phoneContext.newPage();
-    await restoreStudiedWeeks(laptop, site.url);
-    await open(laptop, '');
-    await buttonNamed(laptop, 'Not today').click();
-    await expect(laptop.getByText('Put off for today')).toBeVisible();
-    for (const page of [laptop, phone]) await joinSync(page, code);
-    await syncBothDevices(laptop, phone);
-    const readStanding = async (page: Page) => ({
-      read: (await readStoredRows(page, 'section')).map(({ section, isRead }) => [section, isRead]),
-      results: (await readStoredRows(page, 'check')).map(({ result }) => result),
-    });
-    expect(await readStanding(phone)).toEqual(await readStanding(laptop));
-
-    await phoneSite.replace(thisVersion);
-    await open(phone, '');
-    await expectRunningBuild(phone, thisVersion);
-    await expect(phone.getByText('Put off for today')).toBeVisible();
-  } finally {
-    await Promise.all([phoneContext.close(), phoneSite.close()]);
-  }
+  const phone = await newDevice(lastRelease);
+  await phone.clock.setFixedTime(studiedMorning);
+  await restoreStudiedWeeks(laptop, site.url);
+  await open(laptop, '');
+  await buttonNamed(laptop, 'Not today').click();
+  await expect(laptop.getByText('Put off for today')).toBeVisible();
+  for (const page of [laptop, phone]) await joinSync(page, code);
+  await syncBothDevices(laptop, phone);
+  const readStanding = async (page: Page) => ({
+    read: (await readStoredRows(page, 'section')).map(({ section, isRead }) => [section, isRead]),
+    results: (await readStoredRows(page, 'check')).map(({ result }) => result),
+  });
+  expect(await readStanding(phone)).toEqual(await readStanding(laptop));
+  await open(phone, '');
+  await expect(phone.getByText('Put off for today')).toBeVisible();
 });

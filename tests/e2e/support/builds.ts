@@ -53,16 +53,13 @@ export const thisVersionInSubfolder: SiteBuild = defineLazyBuild('below', { base
 export const nextVersionInSubfolder: SiteBuild = defineNextBuild('below-next', thisVersionInSubfolder);
 
 /** The last release, built from its actual commit. Only the release suite may read its `outDir`. */
-const defineLastReleaseBuild = (example?: string): SiteBuild => ({
+export const lastRelease: SiteBuild = {
   base: '/',
   id: LAST_RELEASE,
   get outDir() {
-    return ensureCommitSite(LAST_RELEASE, example);
+    return ensureCommitSite(LAST_RELEASE);
   },
-});
-
-export const lastRelease: SiteBuild = defineLastReleaseBuild();
-export const lastReleaseOfMoon: SiteBuild = defineLastReleaseBuild('moon');
+};
 
 function writePackage(folder: string): void {
   mkdirSync(folder, { recursive: true });
