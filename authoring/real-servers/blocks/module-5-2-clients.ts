@@ -29,7 +29,7 @@ export const clientBlocks: readonly CodeBlockRun[] = [
     block: 'etcd-and-zookeeper#put-get-watch',
     programs: ['etcd'],
     script: 'bash "$BLOCK"',
-    expectedOutput: /PUT\ncheckout\/new\n0/,
+    expectedOutput: /PUT\n(OK\n)?checkout\/new\n(OK\n)?0/,
   },
   {
     block: 'etcd-and-zookeeper#watch-with-a-leader',

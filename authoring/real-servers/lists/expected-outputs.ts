@@ -25,7 +25,8 @@ export const expectedListOutputs: Readonly<Record<string, RegExp>> = {
   'no-quorum': /Error: .*x\nold/s,
   'paused-owner': /client-1\n.*expired.*Node does not exist/is,
   'pg-own-write': /\(0 rows\).*no answer.*\(2 rows\)/s,
-  'put-get-watch': /PUT\ncheckout\/new\n0/,
+  // The write's `OK` can be printed in the middle of the watch's event.
+  'put-get-watch': /PUT\n(OK\n)?checkout\/new\n(OK\n)?0/,
   'redlock-clock': /OK\nOK\n1\n\nOK\nOK\n/,
   silence: /deadline exceeded.*\nx\n[12]\n/s,
   'stale-read': /Sync is OK/,

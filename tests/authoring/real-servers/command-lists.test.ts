@@ -6,6 +6,7 @@ import {
   usesIsolatedShell,
   readRecordCommandLists,
 } from '#authoring/real-servers/lists/command-lists.ts';
+import { findUnnamedTargets } from './unnamed-targets.ts';
 
 const recordLists = readRecordCommandLists('.');
 const shellBlocks = readCodeBlocks('.').filter(({ language }) => language === 'shell');
@@ -27,12 +28,11 @@ test.each(isolatedLists)('$id only uses its own folder, ports and servers', ({ l
   const text = lines.join('\n');
   const [setup = '', experiment] = text.split('\n# The experiment begins here.\n');
   // The braces stop a truncated paste from running at all. Redirecting stdin stops a command from consuming the lines
-  // after it.
-  expect(lines[1]).toMatch(/^\{ #/);
+  // after it. The trap shares a line with the opening brace, so that it can't be set in the learner's own shell.
+  expect(lines[2]).toMatch(/^\{ mkdir -m 700 \/tmp\/quorum\.scratch && cd \/tmp\/quorum\.scratch \|\| /);
+  expect(lines[2]).toMatch(/; trap '.*kill -9 \$\(jobs -p\); wait; rm -rf \/tmp\/quorum\.scratch' EXIT$/);
   expect(experiment).toMatch(/\n\} < \/dev\/null\nEND$/);
   expect(lines.filter((line) => line === 'END')).toHaveLength(1);
-  expect(lines[2]).toBe('dir=$(mktemp -d /tmp/quorum.XXXXXX) && cd "$dir" || exit 1');
-  expect(lines[3]).toMatch(/^trap '.*kill -9 \$\(jobs -p\); wait; rm -rf "\$dir"' EXIT$/);
   // `free` lists the ports to check before starting, and every port that the commands mention must be among them.
   expect(setup).toMatch(/^free 274\d\d.*(\bready \$|; start$|^start primary)/ms);
 
@@ -40,10 +40,30 @@ test.each(isolatedLists)('$id only uses its own folder, ports and servers', ({ l
   for (const [, port] of text.matchAll(/(?:127\.0\.0\.1[: ]|-p |port[ =])(\d+)(?![\d$])/gi)) {
     expect(checkedPorts).toContain(port);
   }
-  if (text.includes('etcdctl')) expect(setup).toMatch(/^export ETCDCTL_ENDPOINTS=127\.0\.0\.1:27411/m);
-  if (text.includes('psql')) expect(setup).toMatch(/^export PGHOST=\$dir /m);
-  expect(text).not.toMatch(/redis-cli (?!-p )|zkCli|localhost|\b(pkill|killall|sudo)\b/);
+  expect(text).not.toMatch(/zkCli|localhost|\b(pkill|killall|sudo)\b/);
   expect(experiment).not.toMatch(/\b(etcd|redis-server|postgres) -|pg_ctl [^;\n]* start\b/);
+});
+
+test.each(isolatedLists)('every line of $id names its throwaway server, in case it’s copied alone', ({ lines }) => {
+  // A line that opens a brace doesn't run until the brace is closed.
+  expect(lines.filter((line) => !line.startsWith('{ ')).flatMap(findUnnamedTargets)).toEqual([]);
+});
+
+test.each([
+  'etcdctl compact 3',
+  'ETCDCTL_ENDPOINTS=$mine etcdctl defrag',
+  'etcdctl --endpoints=127.0.0.1:2379 defrag',
+  'etcdctl --endpoints=127.0.0.1:27411 lock job -- etcdctl put x 1',
+  'psql -h $dir -p 27441 -c "table paid"',
+  'pg_ctl -D standby promote',
+  'redis-cli -p $port DEL lock',
+  'echo quit | $zk',
+  'sleep 3; kill -9 ${pid[1]}',
+  'kill $!',
+  'echo tickTime=2000 > zoo.cfg',
+  'rm -rf "$dir"',
+])('“%s” doesn’t name a throwaway server', (line) => {
+  expect(findUnnamedTargets(line)).not.toEqual([]);
 });
 
 test.each(isolatedLists)('$id can be pasted on macOS and works with newer versions of etcd', ({ lines }) => {

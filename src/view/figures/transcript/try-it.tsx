@@ -16,7 +16,7 @@ export const TryIt = ({ commands }: TryItProps) => (
     <p>
       {commands[0]?.startsWith('npm ')
         ? 'Run this on Linux, in a copy of Quorum’s repository.'
-        : 'Paste the whole list into bash or zsh. It starts its own servers and removes them afterwards. Don’t run individual lines, because they could reach a server of your own.'}
+        : 'Paste the whole list into bash or zsh. It starts its own servers and removes them afterwards.'}
     </p>
     <CopyButton getText={() => commands.join('\n')}>Copy commands</CopyButton>
     <ol class={`terminal ${styles.commands}`}>
