@@ -28,12 +28,12 @@ jobs:
           persist-credentials: false
           # The release suite builds the last release from its commit.
           fetch-depth: 0
-      - uses: mamba-org/setup-micromamba@d7c9bd84e824b79d2af72a2d4196c7f4300d3476 # v3.0.0
+      - uses: mamba-org/setup-micromamba@f457c30a868e4760d3a6fcea5f25dc655b8edf39 # v3.2.1
         with:
           micromamba-version: 2.9.0-0
           init-shell: none
           generate-run-shell: false
-      - uses: actions/cache@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
+      - uses: actions/cache@55cc8345863c7cc4c66a329aec7e433d2d1c52a9 # v6.1.0
         with:
           path: /root/.cache/quorum/sites
           key: releases-all-${{ hashFiles('tests/support/other-commits.ts') }}
