@@ -57,7 +57,7 @@ function withOwnCards(backup: string, count: number): string {
   const generateWords = (length: number) =>
     Array.from({ length }, () => Math.floor(36 ** 5 * random()).toString(36)).join(' ');
   const edits = Array.from({ length: count }, (_, index) => ({
-    key: index.toString(36).padStart(11, 'k'),
+    key: `k${index.toString(36).padStart(10, '0')}`,
     texts: {
       prompt: `Question ${index}: ${generateWords(12)}?`,
       answer: generateWords(20),
