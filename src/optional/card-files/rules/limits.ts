@@ -18,5 +18,8 @@ export const MAX_HEADER_CHARACTERS = 1000;
 /** Any further columns are ignored. */
 export const MAX_IMPORT_COLUMNS = 100;
 
+/** Any further cells are joined into one, because every guess about a table goes through its rows' cells. */
+export const MAX_ROW_CELLS = 10 * MAX_IMPORT_COLUMNS;
+
 /** Long-running work calls this with the fraction that it has completed. */
 export type ReportProgress = (fraction: number) => void;

@@ -121,13 +121,19 @@ const quote = (name: string): string => `“${truncateWithEllipsis(name, 30)}”
 export const describeColumn = ({ names }: TableGuesses['table'], column: number): string =>
   names[column] ? quote(names[column]) : `${column + 1}`;
 
+const MAX_LISTED_COLUMNS = 8;
+
 /** Describes how the table was split, where its column names came from, and which columns aren't imported. */
 export function describeTableGuesses({
   table,
   columns: columnsByNoteType,
   unused: unusedColumns,
 }: TableGuesses): string {
-  const unusedNames = unusedColumns.map((column) => describeColumn(table, column));
+  const allUnusedNames = unusedColumns.map((column) => describeColumn(table, column));
+  const unusedNames =
+    allUnusedNames.length > MAX_LISTED_COLUMNS
+      ? [...allUnusedNames.slice(0, MAX_LISTED_COLUMNS - 1), `${allUnusedNames.length - MAX_LISTED_COLUMNS + 1} more`]
+      : allUnusedNames;
   // The key '' is for rows without a note type. `table.hasKeys` means that the column names are JSON keys.
   const { question = -1, answer = -1, remark = -1, tags = -1 } = columnsByNoteType.get('') ?? {};
   const [questionKey, answerKey, remarkKey] = [question, answer, remark].map((column) => table.names[column]);

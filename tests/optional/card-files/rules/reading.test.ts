@@ -2,6 +2,7 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { readTable } from '#optional/card-files/rules/table/card-table.ts';
+import { MAX_ROW_CELLS } from '#optional/card-files/rules/limits.ts';
 import { listCardVariants } from '#content/own-cards/own-card.ts';
 import { readGuessedTableCards, summariseCardFile } from '#tests/optional/card-files/support/card-files.ts';
 
@@ -278,6 +279,19 @@ test('too many rows, too many columns and an overlong header are each reported',
   // The `x` is in column 100 here, and in column 101 on the next line.
   expect(parseTable(`Why?\tSo${'\t'.repeat(98)}x\t`)).toMatchObject({ value: { hasMoreColumns: false } });
   expect(parseTable(`Why?\tSo${'\t'.repeat(99)}x`)).toMatchObject({ value: { hasMoreColumns: true } });
+});
+
+test('a row of endless separators is cut down as it’s read, but keeps its text', () => {
+  const table = readTable(`Why?,So${','.repeat(100_000)}end`, {}, () => {});
+  const cells = table.ok ? table.value.rows[0]!.cells : [];
+  expect([cells.length, cells.join('')]).toEqual([MAX_ROW_CELLS + 1, 'Why?Soend']);
+});
+
+test.each([
+  ['no rows below its header', `Question,Answer${','.repeat(5)}`],
+  ['a row of endless cells', 'a,'.repeat(2000)],
+])('a table with %s isn’t taken for a quiz', (_, text) => {
+  expect(readTable(text, {}, () => {})).toMatchObject({ value: { quizLayout: undefined } });
 });
 
 test('the import limit counts cards, and one row can produce several', async () => {

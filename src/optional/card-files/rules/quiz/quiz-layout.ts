@@ -31,6 +31,7 @@ const MAX_LIST_COLUMNS = 3;
 
 /** `allNames` has an entry for each column, which is '' if the table has no header row. */
 export function findQuizLayout(allNames: readonly string[], allRows: Sample['rows']): QuizLayout | undefined {
+  if (allRows.length === 0) return undefined;
   const names = allNames.slice(0, MAX_COLUMNS);
   const rows = allRows.slice(0, MAX_SAMPLE_ROWS);
   const columns = [...names.keys()];

@@ -1,5 +1,6 @@
 /** Finds the multiple-choice questions among a table's rows, by the columns' names or else by their structure. */
 import { fractionWhere, type SourceRow } from '#optional/card-files/rules/table/source-rows.ts';
+import { MAX_ROW_CELLS } from '../limits.ts';
 import { createQuizSolver } from './correct-options.ts';
 import { findQuizLayout, type QuizLayout } from './quiz-layout.ts';
 import { createQuizItemParser } from './quiz-parser.ts';
@@ -20,7 +21,8 @@ export function attachNamedQuizItems(rows: readonly SourceRow[], names: readonly
 
 /** Looks for a quiz's structure, unless the names have already led to most of the correct options. */
 export function readQuizTable(rows: readonly SourceRow[], names: readonly string[], isQuizChoice?: boolean): QuizTable {
-  const sample = rows.slice(0, 200);
+  // Among a thousand cells, some are bound to look like options and their key.
+  const sample = rows.slice(0, 200).filter(({ cells }) => !cells[MAX_ROW_CELLS]);
   const namedItems = sample.flatMap(({ quiz }) => quiz ?? []);
   const solve = createQuizSolver(namedItems);
   const isSolved = fractionWhere(namedItems, (item) => solve(item).length > 0) > 0.5;

@@ -6,6 +6,7 @@ import {
   countTableColumns,
 } from '#optional/card-files/rules/markdown/row-cells.ts';
 import type { QuizItem } from '#optional/card-files/rules/quiz/quiz-item.ts';
+import { MAX_ROW_CELLS } from '../limits.ts';
 import { type QuotedRow, parseQuotedRow } from './quoted-row.ts';
 
 export interface SourceRow {
@@ -42,7 +43,7 @@ export function* parseDelimitedRows(
     const { cells, lastLineIndex }: QuotedRow = canSplitDirectly
       ? { cells: text.split(separator), lastLineIndex: lineIndex }
       : parseQuotedRow(lines, lineIndex, separator);
-    yield { number, cells, line: lineIndex };
+    yield { number, cells: limitCells(cells, separator), line: lineIndex };
     lineIndex = lastLineIndex + 1;
   }
 }
@@ -60,8 +61,18 @@ export function* parseMarkdownRows(lines: readonly string[], firstLineIndex: num
     const cells = (
       overflowingRow ? addOuterEmptyCells(text, overflowingRow.cells) : text.replaceAll('\\|', '\0').split('|')
     ).map(restorePipes);
-    yield { number: lineIndex + 1, line: lineIndex, cells, isJoined: overflowingRow?.isJoined === true };
+    yield {
+      number: lineIndex + 1,
+      line: lineIndex,
+      cells: limitCells(cells, '|'),
+      isJoined: overflowingRow?.isJoined === true,
+    };
   }
+}
+
+function limitCells(cells: readonly string[], separator: string): readonly string[] {
+  if (cells.length <= MAX_ROW_CELLS) return cells;
+  return [...cells.slice(0, MAX_ROW_CELLS), dropBlankCells(cells.slice(MAX_ROW_CELLS)).join(separator)];
 }
 
 const restorePipes = (cell: string): string => cell.replaceAll('\0', '|');
