@@ -12,7 +12,7 @@ import { cardTextToFields, parseTags } from '#study/progress/decks/own-card-fiel
 import { buildWritingEdit, buildTextsWrittenEvents } from '#study/progress/writing/writing-edits.ts';
 import type { WritingRow } from '#study/progress/writing/writing.ts';
 import type { ImportedDeck } from '#device/services/cards/card-list.ts';
-import { countRemovedReviewedCards } from '#device/services/cards/removed-cards.ts';
+import { type CardEdit, planCardEdit } from '#device/services/cards/card-edit.ts';
 import { useServices } from '#device/services/services.ts';
 import { createVersionId } from '#device/services/study/version-id.ts';
 import { Button } from '#view/ui/controls/button.tsx';
@@ -63,8 +63,8 @@ export function OwnCardEditor({ initialText, storedRow, deck, concepts, onClose 
   // Saving won't replace a later version than the one that the draft started from, because the learner hasn't seen it.
   const { fields, shown: rowAtDraftStart } = form.value;
   const [statusMessage, setStatusMessage] = useState('');
-  // While this is above 0, a dialog asks whether to remove this many reviewed cards.
-  const [removedCount, setRemovedCount] = useState(0);
+  // An edit that removes reviewed cards waits here while a dialog asks about it.
+  const [pendingEdit, setPendingEdit] = useState<CardEdit | null>(null);
   const fieldRefs = { prompt: useRef<HTMLTextAreaElement>(null), answer: useRef<HTMLTextAreaElement>(null) };
   const questionRef = fieldRefs.prompt;
   const lastFocusedSide = useRef<keyof typeof fieldRefs>('prompt');
@@ -126,22 +126,21 @@ export function OwnCardEditor({ initialText, storedRow, deck, concepts, onClose 
       checkCardLength(cardToSave, storedRow && initialText) ??
       checkTagsLength(cardToSave.tags);
     if (error !== null) return setStatusMessage(error);
-    const count = storedRow
-      ? await countRemovedReviewedCards(services.progress, storedRow.key, initialText, cardToSave)
-      : 0;
-    if (count > 0) setRemovedCount(count);
-    else saveCard();
+    if (!storedRow) return saveCard(cardToSave);
+    const cardEdit = await planCardEdit(services.progress, storedRow.key, initialText, cardToSave);
+    if (cardEdit.removedCount > 0) setPendingEdit(cardEdit);
+    else saveCard(cardEdit.text);
   };
-  const saveCard = (): void => {
-    setRemovedCount(0);
+  const saveCard = (text: CardText): void => {
+    setPendingEdit(null);
     const version = createVersionId(services);
     // Without Markdown syntax, plain text and Markdown look the same, so leave the card's format (`markup`) unchanged.
-    const markup = hasFormatting({ ...cardToSave, markup: 'markdown' }) ? cardToSave.markup : initialText.markup;
+    const markup = hasFormatting({ ...text, markup: 'markdown' }) ? text.markup : initialText.markup;
     // A new card uses its first version's ID as its key.
     const writingEdit = buildWritingEdit(
       storedRow?.key ?? version,
       rowAtDraftStart,
-      cardTextToFields({ ...cardToSave, markup }),
+      cardTextToFields({ ...text, markup }),
     );
     const deckEvents = deck ? buildImportChangedEvents(deck, version, 'holds', [version]) : [];
     save([...buildTextsWrittenEvents('ownCard', [writingEdit], version), ...deckEvents], () => {
@@ -215,8 +214,12 @@ export function OwnCardEditor({ initialText, storedRow, deck, concepts, onClose 
           {variants.length > 1 ? `Save ${variants.length} cards` : 'Save'}
         </Button>
       </SaveRow>
-      {removedCount > 0 && (
-        <RemovedCardsDialog count={removedCount} onSave={saveCard} onClose={() => setRemovedCount(0)} />
+      {pendingEdit && (
+        <RemovedCardsDialog
+          count={pendingEdit.removedCount}
+          onSave={() => saveCard(pendingEdit.text)}
+          onClose={() => setPendingEdit(null)}
+        />
       )}
     </Dialog>
   );
