@@ -133,7 +133,8 @@ export function buildDeckImports(writings: readonly WritingRow[], importsRow: Im
 
 /**
  * Puts a card text that has been restored since its deck was removed back into that deck. Once all of the deck's texts
- * have been restored, deleting them again doesn't take them out.
+ * have been restored, deleting them again doesn't take them out. A text that the learner wrote outlives its deck, so it
+ * can't bring the deck back, and only rejoins once an imported one has.
  */
 function rejoinRestoredTexts(
   writings: readonly WritingRow[],
@@ -141,10 +142,20 @@ function rejoinRestoredTexts(
   lastReleases: ReadonlyMap<string, Release>,
 ): void {
   const deletionVersions = new Set(writings.flatMap(({ deletions }) => deletions.map(({ version }) => version)));
-  for (const writing of writings) {
+  const releasedTexts = writings.flatMap((writing) => {
     const release = lastReleases.get(writing.key);
-    if (release === undefined || drafts.some(({ keys }) => keys.has(writing.key))) continue;
-    if (hasWritingContent(writing) || !deletionVersions.has(release.version)) release.draft.keys.add(writing.key);
+    if (release === undefined || drafts.some(({ keys }) => keys.has(writing.key))) return [];
+    return hasWritingContent(writing) || !deletionVersions.has(release.version)
+      ? { writing, draft: release.draft }
+      : [];
+  });
+  const restoredDrafts = new Set(
+    releasedTexts.flatMap(({ writing, draft }) =>
+      findImportLabel(writing) && hasWritingContent(writing) ? draft : [],
+    ),
+  );
+  for (const { writing, draft } of releasedTexts) {
+    if (findImportLabel(writing) || restoredDrafts.has(draft)) draft.keys.add(writing.key);
   }
 }
 

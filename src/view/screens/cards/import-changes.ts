@@ -28,18 +28,22 @@ export interface ImportRemoval extends CardChange {
   readonly deletedCards: readonly ListedCard[];
   /** How many of the import's cards are kept because another import has them too. */
   readonly sharedCount: number;
+  /** How many are kept because the learner wrote them, so that no file could bring them back. */
+  readonly writtenCount: number;
 }
 
-/** Removes the import, and deletes those of its cards that no other import has. */
+/** Removes the import, and deletes those of its imported cards that no other import has. */
 export function buildRemovalChange(deckImport: DeckImport, list: CardList): ImportRemoval {
   const cards = listImportCards(deckImport, list);
   const exclusiveKeys = new Set(listExclusiveImportKeys(deckImport, list.imports));
-  const deletedCards = cards.filter(({ card }) => exclusiveKeys.has(getOwnCardKey(card.id)));
+  const exclusiveCards = cards.filter(({ card }) => exclusiveKeys.has(getOwnCardKey(card.id)));
+  const deletedCards = exclusiveCards.filter(({ card }) => 'writing' in card && findImportLabel(card.writing));
   const writings = getOwnCardWritings(deletedCards);
   const cardsSuffix = deletedCards.length > 0 ? ` and ${formatCount(deletedCards.length, 'card')}` : '';
   return {
     deletedCards,
-    sharedCount: cards.length - deletedCards.length,
+    sharedCount: cards.length - exclusiveCards.length,
+    writtenCount: exclusiveCards.length - deletedCards.length,
     label: 'Remove',
     doneMessage: `Removed “${getImportDeckName(deckImport, list)}”${cardsSuffix}.`,
     events: (version) => [

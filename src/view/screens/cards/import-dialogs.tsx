@@ -5,6 +5,7 @@ import type { DeckImport } from '#study/progress/decks/imports.ts';
 import type { CardList } from '#device/services/cards/card-list.ts';
 import { readEditedKeys } from '#device/services/cards/edited-texts.ts';
 import { useServices } from '#device/services/services.ts';
+import { WRITTEN_DECK_NAME } from '#view/features/cards/deck-names.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { Dialog } from '#view/ui/controls/dialog.tsx';
 import type { CardChange } from './card-changes.ts';
@@ -34,7 +35,7 @@ export function RemoveDeckDialog({ deckImport, list, onApply, onClose }: ImportD
     [],
   );
   if (editedKeys === undefined) return null;
-  const { deletedCards, sharedCount } = removal;
+  const { deletedCards, sharedCount, writtenCount } = removal;
   const reviewedCount = deletedCards.filter(({ card }) => list.collection.rows.get(card.id)?.memory).length;
   const editedText =
     editedKeys === 'unknown'
@@ -47,6 +48,8 @@ export function RemoveDeckDialog({ deckImport, list, onApply, onClose }: ImportD
     sharedCount > 0 &&
       `${formatCount(sharedCount, 'card stays', 'cards stay')}, because another import has ${sharedCount === 1 ? 'it' : 'them'} too.`,
     deletedCards.length > 0 && 'If you import the file again, its cards return with their schedules and your edits.',
+    writtenCount > 0 &&
+      `${formatCount(writtenCount, 'card that you wrote moves', 'cards that you wrote move')} to “${WRITTEN_DECK_NAME}”.`,
   ];
   return (
     <Dialog

@@ -131,6 +131,28 @@ test('re-importing a removed file restores its cards with their edits, except ca
   expect([await readCardLines(services), (await readImportRows(services)).rows.length]).toEqual([['a → Mine'], 1]);
 });
 
+test('removing a deck keeps the cards that the learner wrote in it, which rejoin it if it’s restored', async () => {
+  const services = fakeServices();
+  const { import: deck, texts } = await importCards(services, buildCards('a'));
+  await writeCardInDeck(services, deck, { prompt: 'Written', answer: 'So' });
+  const { list, rows } = await readImportRows(services);
+  await appendEvents(services, buildRemovalChange(list.imports[0]!, list).events('gone'));
+  expect([await readCardLines(services), (await readImportRows(services)).rows]).toEqual([['Written → So'], []]);
+  await appendEvents(services, buildTextsWrittenEvents('ownCard', [{ key: texts[0]!.key, revives: ['gone'] }], 'back'));
+  expect((await readImportRows(services)).rows).toEqual(rows);
+});
+
+test('a deck can be removed when only the cards that the learner wrote are left in it', async () => {
+  const services = fakeServices();
+  const { import: deck } = await importCards(services, buildCards('a'));
+  await writeCardInDeck(services, deck, { prompt: 'Written', answer: 'So' });
+  await deleteCard(services, 'a');
+  const { list } = await readImportRows(services);
+  await appendEvents(services, buildRemovalChange(list.imports[0]!, list).events('gone'));
+  expect(await readCardLines(services)).toEqual(['Written → So']);
+  expect(toNamedImportDecks((await readImportRows(services)).list)).toEqual([]);
+});
+
 test('a change made by a newer file doesn’t count as the learner’s edit', async () => {
   const services = fakeServices();
   const { texts } = await importCards(services, buildCards('a', 'b'));
