@@ -3,6 +3,7 @@ import { formatCount } from '#base/plural.ts';
 import { formatList } from '#base/format-list.ts';
 import type { Collection } from '#study/planner/collection.ts';
 import { skipDaysOff } from '#study/planner/deadline-pace.ts';
+import { listAvailableCards, listUnstartedOwnCards } from '#study/planner/new-cards.ts';
 import { getReviewMinutes, isWeekly } from '#study/planner/rhythm.ts';
 import { estimateReviewMinutes } from '#study/scheduling/review-time.ts';
 import { describeDue } from '#study/scheduling/study-day.ts';
@@ -52,11 +53,19 @@ export function describeUpcomingPlan(collection: Collection): string {
     return `Tomorrow: ${formatList(workload)}${isTomorrowKnown ? '' : ' so far'}.`;
   }
   const workSentence = tomorrowsWork.length > 0 ? `Tomorrow: ${formatList(tomorrowsWork)}.` : '';
-  if (!nextReview) return workSentence;
+  if (!nextReview) return `${workSentence} ${describeCardsOnHold(collection)}`.trim();
   if (isWeekly(collection.settings, nextReview.today)) {
     return `${workSentence} Your next review is on ${formatWeekdayAndDate(nextReview.today)}.`.trim();
   }
   return `${workSentence} ${isTomorrowKnown ? 'Your' : 'So far, your'} next review is ${describeDue(nextReview.today, collection.today)}.`.trim();
+}
+
+/** Returns an empty string unless a new-card limit of 0 is keeping cards out of the reviews. */
+function describeCardsOnHold(collection: Collection): string {
+  if (collection.settings.newCardsPerDay > 0) return '';
+  const count = listAvailableCards(collection).length + listUnstartedOwnCards(collection).length;
+  if (count === 0) return '';
+  return `${formatCount(count, 'new card is', 'new cards are')} on hold, because “New cards per day” is 0 in Settings.`;
 }
 
 const WORK_PLURALS = { section: 'sections', check: 'checks', quiz: 'quizzes', puzzle: 'puzzles', exam: 'exams' };

@@ -9,6 +9,7 @@ import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { spendTimeHidden } from '#tests/support/hidden-page.ts';
 import { withManyCards } from '#tests/support/many-cards.ts';
 import { unwrapValue } from '#tests/support/stores.ts';
+import { importCards, numberedCards } from '#tests/support/own-cards.ts';
 import { appendTestEvents, appendGrade } from '#tests/support/studying.ts';
 
 let services: FakeServices;
@@ -275,6 +276,14 @@ test('a learner who has not read any section is told that nothing is due', async
   expect(await screen.findByRole('heading', { name: 'Nothing is due' })).toBeTruthy();
   expect(screen.getByText('Read a section to add cards to your reviews.')).toBeTruthy();
   expect(screen.queryByRole('link', { name: /^Cram/ })).toBeNull();
+});
+
+test('a learner whose new cards are held back by a limit of 0 is told so', async () => {
+  services = fakeServices();
+  await appendTestEvents(services, { kind: 'settingChanged', name: 'newCardsPerDay', value: 0 });
+  await importCards(services, numberedCards(2));
+  await renderReview();
+  await screen.findByText(/2 new cards are on hold, because “New cards per day” is 0 in Settings\./);
 });
 
 test('a learner who comes back after today’s review gets the card that they missed, and is then told that it is done', async () => {
