@@ -63,7 +63,7 @@ export function listCardChanges(
     },
     ownTexts.cardCount > 0 && {
       label: formatLabel('Delete', ownTexts.cardCount),
-      doneMessage: `Deleted ${formatCount(ownTexts.cardCount, 'card')}. You can restore deleted cards later under “More filters”.`,
+      doneMessage: `Deleted ${formatCount(ownTexts.cardCount, 'card')}. To restore ${ownTexts.cardCount === 1 ? 'it' : 'them'} later, open “Deleted cards” below your decks.`,
       events: (version) => buildTextsWrittenEvents('ownCard', ownTexts.writings.map(buildDeleteEdit), version),
       undo: (version) =>
         buildTextsWrittenEvents(

@@ -8,7 +8,7 @@ import { formatMasteryStatus } from '#view/features/mastery/mastery-text.ts';
 import { RowList } from '#view/features/page/collapsible-row.tsx';
 import gridStyles from '#view/features/page/tile-grid.module.css';
 import { type ConceptMastery, computeMastery, findPart } from '#study/progress/mastery/mastery.ts';
-import { emptyCardFilter } from '#device/services/cards/card-filter.ts';
+import { emptyCardFilter, serialiseCardFilter } from '#device/services/cards/card-filter.ts';
 import type { CardList } from '#device/services/cards/card-list.ts';
 import { countCardsByDeck, type DeckCounts, emptyDeckCounts } from '#device/services/cards/decks.ts';
 import { href } from '#device/services/browser/navigation-service.ts';
@@ -46,6 +46,7 @@ export function DeckList({ model, data }: DeckListProps): VNode | null {
   if (!list && !model.firstPage.value) return null;
   const deeperCounts = countsByDeckId.get(optionalCardsDeck.id);
   const totalCardCount = [...countsByDeckId.values()].reduce((sum, { cards: cardCount }) => sum + cardCount, 0);
+  const deletedCount = list?.own.filter(({ isDeleted }) => isDeleted).length ?? 0;
   return (
     <>
       <div class={styles.decks} role="group" aria-label="Decks">
@@ -68,6 +69,12 @@ export function DeckList({ model, data }: DeckListProps): VNode | null {
             <b class={styles.name}>Browse all cards </b>
             <span class="quiet">Search and filter{list && ` ${formatCount(totalCardCount, 'card')}`}</span>
           </LinkRow>
+          {deletedCount > 0 && (
+            <LinkRow href={href(`/cards/${serialiseCardFilter({ show: 'deleted' })}`)}>
+              <b class={styles.name}>Deleted cards </b>
+              <span class="quiet">{formatCount(deletedCount, 'card')} that you can restore</span>
+            </LinkRow>
+          )}
         </RowList>
       </div>
       <CardsFooter model={model}>{list && <TodayActions list={list} />}</CardsFooter>

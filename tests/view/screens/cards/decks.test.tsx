@@ -181,7 +181,8 @@ test('a removed deck comes back under its name when its cards are restored', asy
   await findCounts();
   await press('Deck options', 'Remove deck', 'Remove');
   await screen.findByText(/^Removed “Locks”/);
-  await openPath('/cards/?show=deleted');
+  await openPath('/cards/');
+  await openPath(await findLinkPath(/^Deleted cards/));
   await press('Select', 'All', 'Actions', 'Restore (2 cards)');
   await screen.findByText('Restored 2 cards.');
   await openPath('/cards/');
