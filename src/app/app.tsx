@@ -73,13 +73,10 @@ function CurrentPage({ services, navigation, firstPage }: AppProps) {
     const { fragment } = navigation.currentUrl();
     const isNewScreen = targetPath !== lastSettledPath.current;
     if (isNewScreen) {
-      // If the learner left an activity (such as a review or a quiz) to look up a paragraph (a link with a fragment),
-      // record the activity in the history entry, so that the layout can offer a way back. Each `.` in these patterns
-      // stands in for a slash, as in `/practise/mixed/`.
-      const interruptedActivity = /^.practise.(mixed|drills)/.test(lastSettledPath.current)
-        ? 'questions'
-        : /^.(review|check|quiz|exam)/.exec(lastSettledPath.current)?.[1];
-      if (lastNavigation?.isNewEntry && interruptedActivity && fragment) {
+      // If the learner left an activity to look up a paragraph (a link with a fragment), record the activity in the
+      // history entry, so that the layout can offer a way back. Moving on to another activity isn't looking up.
+      const interruptedActivity = findActivity(lastSettledPath.current);
+      if (lastNavigation?.isNewEntry && interruptedActivity && fragment && !findActivity(targetPath)) {
         navigation.setEntryState(CAME_FROM, interruptedActivity);
       }
       lastSettledPath.current = targetPath;
@@ -105,3 +102,7 @@ function CurrentPage({ services, navigation, firstPage }: AppProps) {
     </Layout>
   );
 }
+
+/** Names the activity at a path, such as a review or a quiz. Each `.` stands in for a slash, as in `/practise/mixed/`. */
+const findActivity = (path: string): string | undefined =>
+  /^.practise.(mixed|drills)/.test(path) ? 'questions' : /^.(review|check|quiz|exam)/.exec(path)?.[1];

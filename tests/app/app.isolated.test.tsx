@@ -5,6 +5,7 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { App } from '#app/app.tsx';
 import { createNavigation, type AppNavigation } from '#app/app-navigation.ts';
 import { openPage, type Page } from '#app/page.ts';
+import { CAME_FROM } from '#device/services/browser/navigation-service.ts';
 import type { ContentService } from '#device/services/content/content-service.ts';
 import { useServices, type Services } from '#device/services/services.ts';
 import { fakeServices, type FakeServices } from '#tests/support/fake-services.tsx';
@@ -239,6 +240,14 @@ test('leaving a review for a page that isn’t a lesson doesn’t show the "Back
   followLink('Practise');
   await findHeading('Practise');
   expect(screen.queryByRole('button', { name: 'Back to the review' })).toBeNull();
+});
+
+test('moving on from a review to another activity doesn’t offer a way back to the review', async () => {
+  await startApp('/review/');
+  await act(() => navigation.go('/check/9.1/#start'));
+  await vi.dynamicImportSettled();
+  await screen.findByRole('img', { name: /^Question 1 of / });
+  expect(navigation.entryState(CAME_FROM)).toBeUndefined();
 });
 
 test('if the learner follows two links in quick succession, the second link’s page is shown', async () => {
