@@ -10,6 +10,7 @@ import { type CardText, emptyCardText } from '#content/own-cards/own-card.ts';
 import { MAX_OWN_WORDS_CHARACTERS } from '#study/progress/log/log-limits.ts';
 import { getParagraphPath } from '#view/features/reading/paragraph-path.ts';
 import { getFullQuestionText } from '#content/questions/question-text.ts';
+import { getItemAnswerText } from './item-answer-text.ts';
 
 type Sides = Pick<CardText, 'prompt' | 'answer'>;
 
@@ -136,29 +137,20 @@ export function createCardFromSelection(before: string, selected: string, after:
 }
 
 /**
- * Creates a card from a question. If the question has a diagram, or its answer can't be written as text, this copies
- * the course's card for the same fact instead. Without such a card, both sides are empty.
+ * Creates a card from a question. If the question has a diagram, or its answer can't be written as text, both sides
+ * are left for the learner to write, because a copy of the course's card for the same fact would be a duplicate.
  */
 export function createCardFromItem(item: Item, deck: Pick<Deck, 'cards' | 'concepts'>): CardText {
   const card = deck.cards.find(({ id }) => id === item.card);
   const module = card?.module ?? deck.concepts.find(({ id }) => id === item.concept)?.module ?? '';
   const baseText = { ...emptyCardText, concept: item.concept, place: getParagraphPath(item.teaches, module) };
-  const answerText = item.picture || 'run' in item ? undefined : getItemAnswerText(item);
-  const sides = answerText === undefined ? card : { prompt: getFullQuestionText(item), answer: answerText };
+  const answerText = getItemAnswerText(item);
+  if (answerText === undefined) return baseText;
   return {
     ...baseText,
-    prompt: markupToOwnCardText(sides?.prompt ?? ''),
-    answer: markupToOwnCardText(sides?.answer ?? ''),
+    prompt: markupToOwnCardText(getFullQuestionText(item)),
+    answer: markupToOwnCardText(answerText),
   };
-}
-
-/** Returns the correct answer and its explanation, or `undefined` unless the item has options or is numeric. */
-function getItemAnswerText(item: Item): string | undefined {
-  if ('options' in item) {
-    return item.options.flatMap(({ isRight, text, why }) => (isRight ? `${text}\n${why}` : [])).join('\n\n');
-  }
-  if (item.kind === 'numeric') return `${item.answer} ${item.unit}\n${item.why}`;
-  return undefined;
 }
 
 /**

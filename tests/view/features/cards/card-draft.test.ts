@@ -29,13 +29,15 @@ test('selecting a few words makes a cloze in their sentence, and selecting a who
   });
 });
 
-test('every check question produces a card that can be saved without editing', async () => {
+test('a question gives a card that’s ready to save, or else an empty one, but never a copy of a course card', async () => {
   const content = fixtureContent();
   const [deck, bank] = await Promise.all([content.deck(), content.check('9.1')]);
   expect(bank?.items.length).toBeGreaterThan(0);
   for (const item of bank?.items ?? []) {
     const draft = createCardFromItem(item, deck);
-    expect(checkRequiredSides(draft, draft.prompt.includes('{{c1::')), item.id).toBeNull();
+    if (item.picture || 'run' in item || !('options' in item || item.kind === 'numeric')) {
+      expect(draft, item.id).toMatchObject({ prompt: '', answer: '' });
+    } else expect(checkRequiredSides(draft, draft.prompt.includes('{{c1::')), item.id).toBeNull();
     expect(draft.concept).toBe(item.concept);
   }
 });
