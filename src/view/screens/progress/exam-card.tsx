@@ -47,7 +47,7 @@ export function ExamCard({ index: { modules, keyConcepts }, state }: ExamCardPro
       </div>
       <Button href={href(EXAM_PATH)}>
         {label}
-        {status.kind !== 'open' && ` · ${estimateExamMinutes(itemCount)} min`}
+        {status.kind === 'notTaken' && ` · ${estimateExamMinutes(itemCount)} min`}
       </Button>
     </section>
   );
@@ -58,7 +58,7 @@ function describeExam(status: QuizStatus, isEarly: boolean, today: StudyDay): re
   if (status.kind === 'open') return [`${formatUnfinishedStatus(status)}.`, 'Continue the exam'];
   if (status.kind === 'finished') {
     const { right, of, day } = status.result;
-    return [`You got ${right} of ${of} on ${formatDate(day, today)}.`, 'Take the exam again'];
+    return [`You got ${right} of ${of} on ${formatDate(day, today)}.`, 'See results or retake'];
   }
   return isEarly ? ['Best after the last section.', 'Take the exam early'] : ['Not taken yet.', 'Take the final exam'];
 }

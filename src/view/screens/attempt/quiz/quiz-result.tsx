@@ -86,7 +86,7 @@ function Miss({ model, attempt, answer }: AnswerProps): VNode {
 
 const CorrectParts = ({ item }: { readonly item: Item }): VNode => (
   <div class={styles.answer}>
-    <span class="hidden-text">The correct answer is: </span>
+    <span class={styles.label}>The correct answer is: </span>
     {getItemRenderer(item)
       .getCorrectAnswer?.(item)
       .map((part) => (
