@@ -40,7 +40,12 @@ export interface Attempt {
 export interface DatedAttempt extends Attempt {
   /** The study day on which it was finished or, until then, started. */
   readonly day: StudyDay;
+  /** Set if this result doesn't count, because another tab or device did at least as well. */
+  readonly isOutscored?: true;
 }
+
+/** A pass beats a fail, and then more correct answers win. */
+export const isBetterScore = (a: Score, b: Score): boolean => (a.passed === b.passed ? a.right > b.right : a.passed);
 
 /**
  * Returns the latest attempt if it's unfinished. Pass the attempts at one assessment, newest first.
@@ -51,12 +56,25 @@ export interface DatedAttempt extends Attempt {
 export const findOpenAttempt = <Row extends Attempt>([latestAttempt]: readonly Row[]): Row | undefined =>
   latestAttempt?.result === null ? latestAttempt : undefined;
 
-/** Returns the last attempt that was finished before this one. `attempts` must be newest first. */
-export const findPreviousAttempt = <Row extends Attempt>(attempt: Attempt, attempts: readonly Row[]): Row | undefined =>
-  attempts.slice(attempts.findIndex((row) => row.attempt === attempt.attempt) + 1).find(({ result }) => result);
+/**
+ * Returns the attempt to compare this one with, which is the last result that counted before it. An outscored result
+ * isn't compared with any. `attempts` must be newest first.
+ */
+export function findPreviousAttempt(
+  attempt: DatedAttempt,
+  attempts: readonly DatedAttempt[],
+): DatedAttempt | undefined {
+  if (attempt.isOutscored) return undefined;
+  const earlierAttempts = attempts.slice(attempts.findIndex((row) => row.attempt === attempt.attempt) + 1);
+  return earlierAttempts.find(({ result, isOutscored }) => result && !isOutscored);
+}
 
 export const hasAnswerTo = ({ answers }: Attempt, itemId: string): boolean =>
   answers.some(({ item }) => item === itemId);
+
+/** On one device, each item is answered once, and nothing is answered after the result. */
+export const acceptsAnswerTo = (attempt: Attempt, itemId: string): boolean =>
+  attempt.result === null && !hasAnswerTo(attempt, itemId);
 
 export function computeScore(answers: readonly { readonly isRight: boolean }[], passMark: number | null): Score {
   const right = answers.filter(({ isRight }) => isRight).length;

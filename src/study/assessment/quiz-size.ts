@@ -3,6 +3,9 @@ export const ITEMS_PER_QUIZ = 5;
 export const MIN_CORRECT_TO_PASS_QUIZ = 4;
 export const QUIZ_MINUTES = 3;
 
+export const canStillPassQuiz = (answers: readonly { readonly isRight: boolean }[]): boolean =>
+  answers.filter(({ isRight }) => !isRight).length <= ITEMS_PER_QUIZ - MIN_CORRECT_TO_PASS_QUIZ;
+
 export const EXAM_ITEMS_PER_CONCEPT = 2;
 /** How many of the exam's missed questions come back in one day's review. */
 export const MAX_EXAM_MISSES_PER_DAY = 3;

@@ -3,7 +3,7 @@
  * for the reviews instead of loading the scheduler.
  */
 import { countExamItems, estimateExamMinutes, QUIZ_MINUTES } from '#study/assessment/quiz-size.ts';
-import { EXAM_TOPIC, findLatestResult } from '#study/progress/course/quiz-history.ts';
+import { findExamResult } from '#study/progress/course/quiz-history.ts';
 import { computeMastery, type MasteryPart } from '#study/progress/mastery/mastery.ts';
 import { PUZZLE_MINUTES } from '#study/progress/mastery/puzzle-part.ts';
 import { SECONDS_PER_CARD } from '#study/scheduling/review-time.ts';
@@ -59,14 +59,15 @@ function sumPracticeMinutes(collection: Collection, deadline: Deadline, includes
   const estimatePart = (part: MasteryPart): number => {
     if (part.kind === 'puzzle') return part.isDone ? 0 : PUZZLE_MINUTES;
     if (part.kind !== 'quiz') return 0;
-    const isNeeded = (part.recheck?.dueDay ?? today) <= deadline.day || (includesToday && part.isTakenToday);
+    const isNeeded =
+      (part.recheck?.dueDay ?? today) <= deadline.day || (includesToday && part.todaysResult !== undefined);
     return isNeeded ? QUIZ_MINUTES : 0;
   };
   const parts = computeMastery(collection)
     .filter(({ concept }) => !deadline.module || concept.module === deadline.module.id)
     .flatMap((mastery) => mastery.parts);
   const puzzlesSolved = includesToday ? (studyRows.days.find(({ day }) => day === today)?.puzzlesSolved ?? 0) : 0;
-  const examDay = findLatestResult(studyRows.quizHistory, EXAM_TOPIC)?.day ?? -Infinity;
+  const examDay = findExamResult(studyRows.quizHistory)?.day ?? -Infinity;
   const hasExam = !deadline.module && (examDay < deadline.setDay || (includesToday && examDay === today));
   const examMinutes = hasExam ? estimateExamMinutes(countExamItems(deck.masteryGoals)) : 0;
   return sum(parts.map(estimatePart)) + puzzlesSolved * PUZZLE_MINUTES + examMinutes;

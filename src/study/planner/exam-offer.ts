@@ -1,6 +1,6 @@
 import type { KeyConceptSummary } from '#content/compiled.ts';
 import { countExamItems } from '#study/assessment/quiz-size.ts';
-import { EXAM_TOPIC, findLatestResult } from '#study/progress/course/quiz-history.ts';
+import { EXAM_TOPIC, findExamResult, findTodaysResult } from '#study/progress/course/quiz-history.ts';
 import type { StudyDay } from '#study/scheduling/study-day.ts';
 import type { StudyRows } from './collection.ts';
 import type { Deadline } from './deadline.ts';
@@ -16,7 +16,7 @@ export function findExamOffer(
   { isCoursePassed, quizHistory }: Pick<StudyRows, 'isCoursePassed' | 'quizHistory'>,
 ): ExamOffer | undefined {
   const itemCount = countExamItems(keyConcepts);
-  return itemCount > 0 && isCoursePassed && !findLatestResult(quizHistory, EXAM_TOPIC) ? { itemCount } : undefined;
+  return itemCount > 0 && isCoursePassed && !findExamResult(quizHistory) ? { itemCount } : undefined;
 }
 
 /** While the learner revises for a deadline on the whole course, suggests the exam on any day that hasn't had one. */
@@ -27,6 +27,6 @@ export function findExamRetakeOffer(
   today: StudyDay,
 ): ExamOffer | undefined {
   const itemCount = countExamItems(keyConcepts);
-  const isTakenToday = findLatestResult(quizHistory, EXAM_TOPIC)?.day === today;
+  const isTakenToday = findTodaysResult(quizHistory, EXAM_TOPIC, today) !== undefined;
   return itemCount > 0 && isRevising(deadline) && !deadline.module && !isTakenToday ? { itemCount } : undefined;
 }

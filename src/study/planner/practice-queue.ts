@@ -4,7 +4,7 @@
  */
 import type { MasteryGoal, MasteryPuzzle } from '#content/compiled.ts';
 import { findSolvedDay } from '#study/progress/course/puzzle-progress.ts';
-import { getConceptTopic, isTakenOn } from '#study/progress/course/quiz-history.ts';
+import { getConceptTopic, isTakenToday } from '#study/progress/course/quiz-history.ts';
 import { findSectionDoneDay } from '#study/progress/course/section-done-day.ts';
 import { computeQuizPart, endOfWait, type QuizPart } from '#study/progress/mastery/quiz-part.ts';
 import type { StudyDay } from '#study/scheduling/study-day.ts';
@@ -55,7 +55,7 @@ function findQuiz(concept: MasteryGoal, firstDay: StudyDay, collection: Collecti
   if (!part) return undefined;
   const retakeDay = part.recheck?.dueDay ?? (part.result ? endOfWait(part.result.day, 1, today) : 0);
   const topic = getConceptTopic(concept.id);
-  const isFinishedToday = isTakenOn(quizHistory, topic, today);
+  const isFinishedToday = isTakenToday(quizHistory, topic, today);
   return { kind: 'quiz', concept, part, topic, dueDay: Math.max(firstDay, retakeDay), isFinishedToday };
 }
 

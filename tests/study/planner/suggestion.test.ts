@@ -34,7 +34,14 @@ function buildMastery({ isRead = true, right, isTakenToday = false, isSolved = t
     status: 'started',
     parts: [
       { kind: 'lesson', isStarted: true, isDone: isRead, sectionCount: 1, sectionsLeft: isRead ? [] : ['a'] },
-      { kind: 'quiz', isStarted: result !== undefined, isDone: passed, result, recheck: undefined, isTakenToday },
+      {
+        kind: 'quiz',
+        isStarted: result !== undefined,
+        isDone: passed,
+        result,
+        recheck: undefined,
+        todaysResult: isTakenToday ? result : undefined,
+      },
       { kind: 'puzzle', isStarted: isSolved, isDone: isSolved, puzzle },
     ],
   };
@@ -68,7 +75,7 @@ test('a suggested part is open, its lesson is done, and it isn’t a quiz that w
       fc.pre(suggestion?.kind === 'part');
       expect(suggestion.part.isDone).toBe(false);
       expect(findPart(suggestion.mastery, 'lesson')?.isDone).toBe(true);
-      expect(suggestion.part).not.toMatchObject({ isTakenToday: true });
+      expect(suggestion.part).not.toMatchObject({ todaysResult: expect.anything() });
     }),
     { seed: 1 },
   );

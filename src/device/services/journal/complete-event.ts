@@ -2,7 +2,7 @@
  * Turns an answer into an event that also grades its card. The due day depends on the card's memory state, so this only
  * happens when the answer is written to the log.
  */
-import { hasAnswerTo } from '#study/assessment/attempt.ts';
+import { acceptsAnswerTo } from '#study/assessment/attempt.ts';
 import { getGradeForCheckAnswer } from '#study/assessment/check-result.ts';
 import type { Confidence } from '#study/assessment/response.ts';
 import { ok, type Result } from '#base/result.ts';
@@ -39,7 +39,7 @@ export async function completePendingEvents(
     if (event.kind === 'itemAnswered' || event.kind === 'quizItemAnswered') {
       const attempt = await services.progress.row(event.kind === 'itemAnswered' ? 'check' : 'quiz', event.attempt);
       if (!attempt.ok) return attempt;
-      if (attempt.value && (attempt.value.result || hasAnswerTo(attempt.value, event.item))) return ok([]);
+      if (attempt.value && !acceptsAnswerTo(attempt.value, event.item)) return ok([]);
     }
     const body = isUnscheduled(event) ? await completeEvent(event, entry, services) : ok(event);
     if (!body.ok) return body;

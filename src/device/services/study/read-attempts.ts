@@ -4,32 +4,37 @@ import type { Assessment } from '#study/assessment/assessment.ts';
 import type { DatedAttempt } from '#study/assessment/attempt.ts';
 import { markAsSeen } from '#study/assessment/seen-rank.ts';
 import type { QuestionHistory } from '#study/assessment/start-attempt.ts';
+import { applyQuizResults, listFinishes, listQuizAttemptIds } from '#study/progress/course/list-attempts.ts';
+import { listResults } from '#study/progress/course/quiz-history.ts';
 import type { Standing } from '#study/progress/course/standing.ts';
 import type { QuizHistoryRow } from '#study/progress/projections/rows.ts';
+import { toStudyDay } from '#study/scheduling/study-day.ts';
 import type { Services } from '../services.ts';
 import type { StorageError } from '#device/storage/progress-store.ts';
 import { readQuizRows, readQuizzes } from './read-quizzes.ts';
 import { readStanding } from './read-standing.ts';
 
-type Dependencies = Pick<Services, 'progress' | 'content'>;
-type AssessmentKey = Pick<Assessment, 'kind' | 'topic'>;
-
 export interface StoredAttempts {
-  /** The attempts at this assessment, newest first. */
+  /** The attempts at this assessment, newest first, with one entry for each result. They include unsaved answers. */
   readonly attempts: readonly DatedAttempt[];
   readonly standing: Standing;
   readonly quizHistory: QuizHistoryRow;
   readonly questionHistory: QuestionHistory;
 }
 
+/** A quiz or exam that was left for a new attempt is only listed if its ID is `includedId`. */
 export async function readAttempts(
-  services: Dependencies,
-  { kind, topic }: AssessmentKey,
+  services: Pick<Services, 'progress' | 'content' | 'clock' | 'journal'>,
+  assessment: Pick<Assessment, 'kind' | 'topic'>,
+  includedId?: string,
 ): Promise<Result<StoredAttempts, StorageError>> {
-  const { progress } = services;
+  const { progress, clock, journal } = services;
+  const { kind, topic } = assessment;
+  // The journal is read first, because an entry leaves it only after it has reached the log.
+  const unsavedEntries = journal.entries();
   const [standing, quizzes, seen, practice] = await Promise.all([
     readStanding(services),
-    readQuizzes(progress),
+    readQuizzes(services),
     progress.row('seenQuestions', 'all'),
     progress.row('practice', 'all'),
   ]);
@@ -37,12 +42,26 @@ export async function readAttempts(
   if (!quizzes.ok) return quizzes;
   if (!seen.ok) return seen;
   if (!practice.ok) return practice;
-  const quizHistory = quizzes.value.history;
-  const attempts =
+  const today = toStudyDay(clock.now());
+  const listQuizIds = (history: QuizHistoryRow): readonly string[] => [
+    ...new Set([...listQuizAttemptIds(history, topic, today), ...(includedId === undefined ? [] : [includedId])]),
+  ];
+  const storedRows =
     kind === 'check'
-      ? ok(standing.value.checks.filter(({ module }) => module === topic).toReversed())
-      : await readQuizRows(progress, listAttemptIds(quizHistory, topic));
-  if (!attempts.ok) return attempts;
+      ? ok(standing.value.checks.filter(({ module }) => module === topic))
+      : await readQuizRows(progress, listQuizIds(quizzes.value.history));
+  if (!storedRows.ok) return storedRows;
+  const stored = {
+    rows: new Map(storedRows.value.map((row) => [row.attempt, row])),
+    quizHistory: quizzes.value.history,
+  };
+  const { rows, quizHistory } = unsavedEntries.some(({ events }) => events.some((event) => 'attempt' in event))
+    ? (await import('./unsaved-attempts.ts')).addUnsavedEvents(stored, unsavedEntries, assessment)
+    : stored;
+  const results = listResults(quizHistory, topic, today);
+  const attempts = (kind === 'check' ? [...rows.keys()].reverse() : listQuizIds(quizHistory))
+    .flatMap((id) => rows.get(id) ?? [])
+    .flatMap((row) => listFinishes(applyQuizResults(row, results)));
   // The questions in an unfinished attempt count as seen, so that another attempt doesn't give their answers away.
   const reservedIds = [...standing.value.openAttempts.values(), ...quizzes.value.openAttempts.values()].flatMap(
     ({ items }) => items,
@@ -51,20 +70,5 @@ export async function readAttempts(
     seenIds: markAsSeen(seen.value?.items ?? [], reservedIds),
     missedIds: (practice.value?.missed ?? []).map(({ item }) => item),
   };
-  return ok({ attempts: attempts.value, standing: standing.value, quizHistory, questionHistory });
-}
-
-export const readAttempt = (
-  { progress }: Dependencies,
-  { kind }: AssessmentKey,
-  attemptId: string,
-): Promise<Result<DatedAttempt | undefined, StorageError>> =>
-  progress.row(kind === 'check' ? 'check' : 'quiz', attemptId);
-
-/** Lists the topic's finished attempts, newest first, after the last one to be started if that's unfinished. */
-function listAttemptIds({ started, results }: QuizHistoryRow, topic: string): readonly string[] {
-  const getIds = (entries: QuizHistoryRow['started']): readonly string[] =>
-    entries.filter((entry) => entry.topic === topic).map(({ attempt }) => attempt);
-  const finishedIds = getIds(results).toReversed();
-  return [...getIds(started).filter((id) => !finishedIds.includes(id)), ...finishedIds];
+  return ok({ attempts, standing: standing.value, quizHistory, questionHistory });
 }

@@ -1,17 +1,22 @@
 import { ok, type Result } from '#base/result.ts';
-import { emptyQuizHistory } from '#study/progress/course/quiz-history.ts';
+import { emptyQuizHistory, listResults } from '#study/progress/course/quiz-history.ts';
 import type { Quizzes } from '#study/progress/course/quiz-status.ts';
-import type { QuizRow } from '#study/progress/projections/rows.ts';
+import type { AttemptRow } from '#study/progress/projections/rows.ts';
+import { toStudyDay } from '#study/scheduling/study-day.ts';
 import type { Services } from '../services.ts';
 import type { StorageError } from '#device/storage/progress-store.ts';
 
 /** Reads the results of the quizzes and exams, and the attempts that are under way. */
-export async function readQuizzes(progress: Services['progress']): Promise<Result<Quizzes, StorageError>> {
+export async function readQuizzes({
+  progress,
+  clock,
+}: Pick<Services, 'progress' | 'clock'>): Promise<Result<Quizzes, StorageError>> {
   const historyRow = await progress.row('quizHistory', 'all');
   if (!historyRow.ok) return historyRow;
   const history = historyRow.value ?? emptyQuizHistory;
-  const unfinished = history.started.filter(({ attempt }) =>
-    history.results.every((result) => result.attempt !== attempt),
+  const today = toStudyDay(clock.now());
+  const unfinished = history.started.filter(({ topic, attempt }) =>
+    listResults(history, topic, today).every((result) => result.attempt !== attempt),
   );
   const rows = await readQuizRows(
     progress,
@@ -27,8 +32,8 @@ export async function readQuizzes(progress: Services['progress']): Promise<Resul
 export async function readQuizRows(
   progress: Services['progress'],
   attemptIds: readonly string[],
-): Promise<Result<readonly QuizRow[], StorageError>> {
-  const rows: QuizRow[] = [];
+): Promise<Result<readonly AttemptRow[], StorageError>> {
+  const rows: AttemptRow[] = [];
   for (const result of await Promise.all(attemptIds.map((id) => progress.row('quiz', id)))) {
     if (!result.ok) return result;
     if (result.value) rows.push(result.value);

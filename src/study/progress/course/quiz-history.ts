@@ -1,7 +1,8 @@
 /**
- * Reads the results of quizzes and exams. Their attempts are logged under a *topic*: one for each key concept, one for
- * the exam and one for the mixed quiz.
+ * Decides which results of quizzes and exams count. Their attempts are logged under a *topic*: one for each key concept,
+ * one for the exam and one for the mixed quiz.
  */
+import { isBetterScore } from '#study/assessment/attempt.ts';
 import type { StudyDay } from '#study/scheduling/study-day.ts';
 import type { QuizHistoryRow, QuizResult } from '#study/progress/projections/rows.ts';
 
@@ -11,18 +12,50 @@ const CONCEPT_TOPIC_PREFIX = 'quiz-';
 
 export const getConceptTopic = (conceptId: string): string => CONCEPT_TOPIC_PREFIX + conceptId;
 
+export const isConceptTopic = (topic: string): boolean => topic.startsWith(CONCEPT_TOPIC_PREFIX);
+
 export const emptyQuizHistory: QuizHistoryRow = { started: [], results: [] };
 
-/** Returns the result that counts, which is the latest scored one. */
-export const findLatestResult = ({ results }: QuizHistoryRow, topic: string): QuizResult | undefined =>
-  results.findLast((result) => result.topic === topic && result.isScored);
+/** Lists a topic's results, oldest first. A quiz that can't be passed any more isn't one until its day is over. */
+export const listResults = ({ results }: QuizHistoryRow, topic: string, today: StudyDay): readonly QuizResult[] =>
+  results.filter((result) => result.topic === topic && !(result.isUnfinished && result.day === today));
+
+/** Returns the topic's result that counts now. */
+export const findLatestResult = (history: QuizHistoryRow, topic: string, today: StudyDay): QuizResult | undefined =>
+  findCountedResult(listResults(history, topic, today));
+
+/** An exam is never given up for lost, so its result doesn't depend on the day. */
+export const findExamResult = ({ results }: QuizHistoryRow): QuizResult | undefined =>
+  findCountedResult(results.filter(({ topic }) => topic === EXAM_TOPIC));
+
+/** This can differ from the latest result, because the clock or the time zone may have gone back since. */
+export const findTodaysResult = (history: QuizHistoryRow, topic: string, today: StudyDay): QuizResult | undefined =>
+  findCountedResult(listResults(history, topic, today).filter(({ day }) => day === today));
 
 /**
- * Whether a concept has had its one scored quiz of the day. A quiz belongs to the day on which it's finished. The other
- * topics have no limit.
+ * Whether a concept has had its one quiz of the day. A quiz belongs to the day on which it's finished. The other topics
+ * have no limit.
  */
-export const isTakenOn = ({ results }: QuizHistoryRow, topic: string, day: StudyDay): boolean =>
-  topic.startsWith(CONCEPT_TOPIC_PREFIX) && results.some((result) => result.topic === topic && result.day === day);
+export const isTakenToday = (history: QuizHistoryRow, topic: string, today: StudyDay): boolean =>
+  isConceptTopic(topic) && findTodaysResult(history, topic, today) !== undefined;
 
-export const isUnscored = ({ results }: QuizHistoryRow, attemptId: string): boolean =>
-  results.some(({ attempt, isScored }) => attempt === attemptId && !isScored);
+/**
+ * Picks from one topic's results, which must be oldest first. The latest counts, except that an attempt has its best
+ * finish's result, and a concept has its day's best result.
+ */
+export function findCountedResult(results: readonly QuizResult[]): QuizResult | undefined {
+  // An outscored pass still replaces an earlier day's fail, so that a sync can't take a pass away.
+  const isCandidate = (result: QuizResult): boolean => result.passed || result === findBestFinish(results, result);
+  const latest = results.findLast(isCandidate);
+  if (!latest) return undefined;
+  const rivals = results.filter((result) => isConceptTopic(result.topic) && result.day === latest.day);
+  return findBestFinish(results, findBest(rivals.filter(isCandidate)) ?? latest);
+}
+
+/** Returns the best result of the attempt that `result` belongs to. */
+export const findBestFinish = (results: readonly QuizResult[], result: QuizResult): QuizResult =>
+  findBest(results.filter(({ attempt }) => attempt === result.attempt)) ?? result;
+
+/** The first of equally good results wins. */
+const findBest = (results: readonly QuizResult[]): QuizResult | undefined =>
+  results.find((result) => !results.some((other) => isBetterScore(other, result)));

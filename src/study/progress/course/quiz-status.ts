@@ -1,11 +1,11 @@
 import type { StudyDay } from '#study/scheduling/study-day.ts';
-import type { QuizHistoryRow, QuizResult, QuizRow } from '#study/progress/projections/rows.ts';
-import { findLatestResult, isTakenOn } from './quiz-history.ts';
+import type { AttemptRow, QuizHistoryRow, QuizResult } from '#study/progress/projections/rows.ts';
+import { findLatestResult, isTakenToday } from './quiz-history.ts';
 
 export interface Quizzes {
   readonly history: QuizHistoryRow;
   /** Each topic's latest attempt, by topic, if it has at least one answer but no result yet. */
-  readonly openAttempts: ReadonlyMap<string, QuizRow>;
+  readonly openAttempts: ReadonlyMap<string, AttemptRow>;
 }
 
 export type QuizStatus =
@@ -15,8 +15,8 @@ export type QuizStatus =
 
 /** An unfinished attempt comes before the latest result, unless it can't be continued until tomorrow. */
 export function computeQuizStatus({ history, openAttempts }: Quizzes, topic: string, today: StudyDay): QuizStatus {
-  const attempt = isTakenOn(history, topic, today) ? undefined : openAttempts.get(topic);
+  const attempt = isTakenToday(history, topic, today) ? undefined : openAttempts.get(topic);
   if (attempt) return { kind: 'open', answered: attempt.answers.length, of: attempt.items.length };
-  const result = findLatestResult(history, topic);
+  const result = findLatestResult(history, topic, today);
   return result ? { kind: 'finished', result } : { kind: 'notTaken' };
 }

@@ -59,7 +59,7 @@ export const isRecheckDue = (part: MasteryPart): boolean => part.kind === 'quiz'
 export function findNextPart({ parts }: ConceptMastery): MasteryPart | undefined {
   const openParts = parts
     .filter((part) => !part.isDone || isRecheckDue(part))
-    .filter((part) => part.kind !== 'quiz' || !part.isTakenToday);
+    .filter((part) => part.kind !== 'quiz' || !part.todaysResult);
   return openParts.find(({ kind }) => kind !== 'cards') ?? openParts[0];
 }
 

@@ -1,5 +1,11 @@
 import type { MasteryGoal } from '#content/compiled.ts';
-import { EXAM_TOPIC, findLatestResult, getConceptTopic, isTakenOn } from '#study/progress/course/quiz-history.ts';
+import {
+  EXAM_TOPIC,
+  findBestFinish,
+  findLatestResult,
+  findTodaysResult,
+  getConceptTopic,
+} from '#study/progress/course/quiz-history.ts';
 import type { QuizHistoryRow, QuizResult } from '#study/progress/projections/rows.ts';
 import { isImpossibleDay } from '#study/scheduling/next-day.ts';
 import type { StudyDay } from '#study/scheduling/study-day.ts';
@@ -12,7 +18,8 @@ export interface QuizPart {
   readonly result: QuizResult | undefined;
   /** Only a passed quiz has one. */
   readonly recheck: Recheck | undefined;
-  readonly isTakenToday: boolean;
+  /** If there is one, the quiz can't be taken again today. */
+  readonly todaysResult: QuizResult | undefined;
 }
 
 export interface Recheck {
@@ -26,14 +33,14 @@ export const DAYS_UNTIL_RECHECK = 30;
 export function computeQuizPart(concept: MasteryGoal, history: QuizHistoryRow, today: StudyDay): QuizPart | undefined {
   if (!concept.hasQuiz) return undefined;
   const topic = getConceptTopic(concept.id);
-  const result = findLatestResult(history, topic);
+  const result = findLatestResult(history, topic, today);
   return {
     kind: 'quiz',
     isStarted: result !== undefined,
     isDone: result?.passed === true,
     result,
     recheck: result?.passed ? computeRecheck(concept.id, result, history, today) : undefined,
-    isTakenToday: isTakenOn(history, topic, today),
+    todaysResult: findTodaysResult(history, topic, today),
   };
 }
 
@@ -48,7 +55,8 @@ export const endOfWait = (loggedDay: StudyDay, days: number, today: StudyDay): S
 function computeRecheck(conceptId: string, pass: QuizResult, { results }: QuizHistoryRow, today: StudyDay): Recheck {
   const exam = results
     .slice(results.indexOf(pass))
-    .find(({ topic, missedConcepts }) => topic === EXAM_TOPIC && missedConcepts.includes(conceptId));
+    .filter(({ topic, missedConcepts }) => topic === EXAM_TOPIC && missedConcepts.includes(conceptId))
+    .find((result) => result === findBestFinish(results, result));
   const dayByAge = endOfWait(pass.day, DAYS_UNTIL_RECHECK, today);
   const dueDay = exam ? Math.min(dayByAge, endOfWait(exam.day, 1, today)) : dayByAge;
   return { cause: dueDay < dayByAge ? 'exam' : 'age', dueDay, isDue: dueDay <= today };

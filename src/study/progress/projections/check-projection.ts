@@ -1,59 +1,34 @@
-import { selectFinishingAnswers, selectFirstAnswers, toAttemptAnswer } from './finishing-answers.ts';
 import { getLogPosition } from '#study/progress/log/log-position.ts';
 import { isPass } from '#study/progress/old-formats/check-passes.ts';
-import { toStudyDay } from '#study/scheduling/study-day.ts';
+import { createAttemptRow, withAnswer, withFinish, withStart } from './attempt-reducers.ts';
 import type { Projection } from './projection.ts';
-import type { CheckRow, LoggedAnswer } from './rows.ts';
+import type { CheckRow } from './rows.ts';
 
-/**
- * Tracks one attempt at a module's check. If the log has several finishes, the first pass counts or, if there's no
- * pass, the first finish.
- */
+/** Tracks one attempt at a module's check. */
 export const checkProjection: Projection<'check'> = {
-  initial: (attempt) => ({ attempt, module: '', items: [], answers: [], startedAt: 0, result: null, day: 0 }),
+  initial: (attempt) => ({ ...createAttemptRow(attempt), module: '' }),
   on: {
-    checkStarted: (row, event) => ({
-      ...row,
-      module: event.module,
-      items: event.items,
-      startedAt: event.at,
-      day: row.result ? row.day : toStudyDay(event),
-    }),
-    checkAnswered: (row, event) => {
-      const { module, device, card, item, objective, response, isRight, score, confidence } = event;
-      if (row.result?.passed) return row;
-      const logged = [...(row.logged ?? []), { device, card, item, objective, response, isRight, score, confidence }];
-      // After a fail, answers are only logged, in case a later finish passes with them.
-      if (row.result !== null) return { ...row, logged };
-      return withAnswers({ ...row, module, logged }, selectFirstAnswers(logged));
-    },
+    checkStarted: (row, event) => withStart({ ...row, module: event.module }, event),
+    checkAnswered: (row, { module, device, card, item, objective, response, isRight, score, confidence }) =>
+      withMissedCards(
+        withAnswer({ ...row, module }, { device, card, item, objective, response, isRight, score, confidence }),
+      ),
     checkFinished: (row, finish) => {
-      const { module, right, of, at } = finish;
       const passed = isPass(finish);
-      // A result can only change from a fail to a pass.
-      if (row.result !== null && (row.result.passed || !passed)) return row;
-      // A pass is final, so it drops `logged`, and records when the module's cards were added to the reviews.
-      const { logged = [], ...rowWithoutLogged } = row;
-      const finishedRow = {
-        ...rowWithoutLogged,
-        ...(passed ? { added: getLogPosition(finish) } : { logged }),
-        module,
-        result: { right, of, passed, at },
-        day: toStudyDay(finish),
-      };
-      return withAnswers(finishedRow, selectFinishingAnswers(logged, finish));
+      // The first pass is when the module's cards were added to the reviews.
+      const isFirstPass = passed && !row.result?.passed;
+      const updatedRow = { ...row, module: finish.module, ...(isFirstPass && { added: getLogPosition(finish) }) };
+      return withMissedCards(withFinish(updatedRow, { ...finish, passed }));
     },
   },
 };
 
-/** Replaces the row's `answers` and `missedCards` with those derived from the answers that count. */
-function withAnswers(
-  { missedCards: _previousMissedCards, ...row }: CheckRow,
-  countedAnswers: readonly LoggedAnswer[],
-): CheckRow {
-  const missedCards = countedAnswers.filter(({ isRight }) => !isRight).map(({ card }) => card);
-  const answers = countedAnswers.map(toAttemptAnswer);
-  return { ...row, answers, ...(missedCards.length > 0 && { missedCards }) };
+/** Replaces the row's `missedCards` with the cards of the wrong answers that count. */
+function withMissedCards({ missedCards: _previousMissedCards, ...row }: CheckRow): CheckRow {
+  const missedCards = row.answers
+    .filter(({ isRight }) => !isRight)
+    .flatMap(({ item }) => row.logged?.find((answer) => answer.item === item)?.card ?? []);
+  return { ...row, ...(missedCards.length > 0 && { missedCards }) };
 }
 
 /** Counts the correct answers at each confidence level, across all checks. */

@@ -1,34 +1,26 @@
-/** The rows for quizzes and exams. If the log has several finishes of one attempt, the first counts. */
-import { emptyQuizHistory, isTakenOn } from '#study/progress/course/quiz-history.ts';
+/** The rows for quizzes and exams. */
+import { ITEMS_PER_QUIZ, canStillPassQuiz } from '#study/assessment/quiz-size.ts';
+import { MIXED_TOPIC, emptyQuizHistory } from '#study/progress/course/quiz-history.ts';
+import type { EventOf } from '#study/progress/log/event.ts';
 import { toStudyDay } from '#study/scheduling/study-day.ts';
-import { selectFinishingAnswers, selectFirstAnswers, toAttemptAnswer } from './finishing-answers.ts';
+import { createAttemptRow, withAnswer, withFinish, withStart } from './attempt-reducers.ts';
 import type { Projection } from './projection.ts';
+import type { QuizHistoryRow, QuizResult } from './rows.ts';
 
-/** Keeps the history small however long the log grows. The oldest results are dropped first. */
-const MAX_RESULTS_PER_TOPIC = 20;
+/** The mixed quiz can be taken many times a day, and no screen lists its results, so the oldest are dropped. */
+const MAX_MIXED_RESULTS = 20;
+/** An attempt that's left for a new one is never finished, so its answers need a cap. */
+const MAX_OPEN_ANSWERS = 200;
 
 export const quizProjection: Projection<'quiz'> = {
-  initial: (attempt) => ({ attempt, items: [], answers: [], startedAt: 0, result: null, day: 0 }),
+  initial: createAttemptRow,
   on: {
-    quizStarted: (row, event) => ({
-      ...row,
-      items: event.items,
-      startedAt: event.at,
-      day: row.result ? row.day : toStudyDay(event),
-    }),
+    quizStarted: withStart,
     quizAnswered: (row, { device, card, item, objective, keyConcept, response, isRight, score }) => {
-      if (row.result !== null) return row;
       const answer = { item, objective, ...(keyConcept !== undefined && { keyConcept }), response, isRight, score };
-      const logged = [...(row.logged ?? []), { ...answer, confidence: null, device, card }];
-      return { ...row, logged, answers: selectFirstAnswers(logged).map(toAttemptAnswer) };
+      return withAnswer(row, { ...answer, confidence: null, device, card });
     },
-    quizFinished: (row, finish) => {
-      if (row.result !== null) return row;
-      const { logged = [], ...rowWithoutLogged } = row;
-      const { right, of, passed, at } = finish;
-      const answers = selectFinishingAnswers(logged, finish).map(toAttemptAnswer);
-      return { ...rowWithoutLogged, answers, result: { right, of, passed, at }, day: toStudyDay(finish) };
-    },
+    quizFinished: withFinish,
   },
 };
 
@@ -40,14 +32,39 @@ export const quizHistoryProjection: Projection<'quizHistory'> = {
       ...row,
       started: [...row.started.filter((entry) => entry.topic !== topic), { topic, attempt }],
     }),
+    quizAnswered: withConceptAnswer,
     quizFinished: (row, finish) => {
       const { topic, attempt, right, of, passed, missedConcepts } = finish;
-      const topicResults = row.results.filter((result) => result.topic === topic);
-      if (topicResults.some((result) => result.attempt === attempt)) return row;
-      const day = toStudyDay(finish);
-      const droppedResult = topicResults.at(-MAX_RESULTS_PER_TOPIC);
-      const result = { topic, attempt, right, of, passed, missedConcepts, day, isScored: !isTakenOn(row, topic, day) };
-      return { ...row, results: [...row.results.filter((kept) => kept !== droppedResult), result] };
+      const openAnswers = (row.openAnswers ?? []).filter((answer) => answer.attempt !== attempt);
+      const result = { topic, attempt, right, of, passed, missedConcepts, day: toStudyDay(finish) };
+      return withResult({ ...row, openAnswers }, result);
     },
   },
 };
+
+/** Once a concept's quiz can't be passed, each answer records the fail that will count if the learner stops there. */
+function withConceptAnswer(row: QuizHistoryRow, event: EventOf<'quizAnswered'>): QuizHistoryRow {
+  const { topic, attempt, item, isRight } = event;
+  const { results, openAnswers = [] } = row;
+  const isFinished = results.some((result) => result.attempt === attempt && !result.isUnfinished);
+  const earlierAnswers = openAnswers.filter((answer) => answer.attempt === attempt);
+  if (isFinished || earlierAnswers.some((answer) => answer.item === item)) return row;
+  const answer = { attempt, item, isRight };
+  const updatedRow = { ...row, openAnswers: [...openAnswers, answer].slice(-MAX_OPEN_ANSWERS) };
+  const answers = [...earlierAnswers, answer];
+  if (canStillPassQuiz(answers)) return updatedRow;
+  const score = { right: answers.filter((given) => given.isRight).length, of: ITEMS_PER_QUIZ, passed: false };
+  const missedConcepts = event.keyConcept === undefined ? [] : [event.keyConcept];
+  const day = toStudyDay(event);
+  return withResult(updatedRow, { topic, attempt, ...score, missedConcepts, day, isUnfinished: true });
+}
+
+/** Adds a result, in place of the attempt's unfinished one. */
+function withResult(row: QuizHistoryRow, result: QuizResult): QuizHistoryRow {
+  const droppedResult =
+    result.topic === MIXED_TOPIC && row.results.filter(({ topic }) => topic === MIXED_TOPIC).at(-MAX_MIXED_RESULTS);
+  const keptResults = row.results.filter(
+    (kept) => kept !== droppedResult && !(kept.isUnfinished && kept.attempt === result.attempt),
+  );
+  return { ...row, results: [...keptResults, result] };
+}

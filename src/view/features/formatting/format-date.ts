@@ -1,4 +1,4 @@
-import { DAY_MS, toLocalDate, type StudyDay } from '#study/scheduling/study-day.ts';
+import { DAY_MS, toLocalDate, type Instant, type StudyDay } from '#study/scheduling/study-day.ts';
 
 // The names are hard-coded, because creating a page's first `Intl.DateTimeFormat` delays Today by about 100 ms.
 const weekdays = 'Sunday Monday Tuesday Wednesday Thursday Friday Saturday'.split(' ');
@@ -28,6 +28,10 @@ export function formatDate(day: StudyDay, today: StudyDay): string {
 
 /** For example, "3 June 2026". A printed page needs the year, because it may be read much later. */
 export const formatFullDate = (day: StudyDay): string => `${formatDayAndMonth(day)} ${toLocalDate(day).year}`;
+
+/** The local time, such as "14:05". */
+export const formatTime = ({ at, offset }: Instant): string =>
+  new Date(at + offset * 60_000).toUTCString().split(' ')[4]?.slice(0, 5) ?? '';
 
 /** Converts "2025-06-03" to "3 June 2025". */
 export const formatIsoAsFullDate = (isoDate: string): string => formatFullDate(Date.parse(isoDate) / DAY_MS);

@@ -20,13 +20,13 @@ export function useQuizStatuses(): (topic: string) => QuizStatus | undefined {
   return (topic) => quizzes && computeQuizStatus(quizzes, topic, toStudyDay(clock.now()));
 }
 
-function createQuizzesModel({ progress }: Services) {
+function createQuizzesModel(services: Services) {
   const { state, set } = createModelState<{ readonly quizzes?: Quizzes }>({});
   const load = createLatestLoader(async (isLatest) => {
-    const quizzes = await readQuizzes(progress);
+    const quizzes = await readQuizzes(services);
     if (quizzes.ok && isLatest()) set({ quizzes: quizzes.value });
   });
-  return { state, watch: () => loadAndWatch(progress, load, ['quiz', 'quizHistory']) };
+  return { state, watch: () => loadAndWatch(services.progress, load, ['quiz', 'quizHistory']) };
 }
 
 /** Describes a concept's quiz, as in "Passed, 4 of 5". While the status is unknown, it's the number of questions. */

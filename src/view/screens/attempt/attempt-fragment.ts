@@ -2,7 +2,7 @@
 import { assessmentRules } from '#study/assessment/assessment.ts';
 import { findOpenAttempt, hasAnswerTo, type Attempt } from '#study/assessment/attempt.ts';
 import { restoreAnsweredItem } from './attempt-item.ts';
-import { findAttemptItem, type AttemptPage, type AttemptState } from './attempt-state.ts';
+import { closeAttempt, findAttemptItem, type AttemptPage, type AttemptState } from './attempt-state.ts';
 
 /**
  * Returns a page of the attempt if no question is open, and otherwise the answered item's ID. A variant uses the ID of
@@ -33,12 +33,12 @@ export function openAttemptFragment(state: AttemptState, fragment: string): Atte
       page:
         pageName === 'retry' && assessment.kind !== 'check' ? 'result' : parseAttemptPage(pageName, finishedAttempt),
       open: null,
-      isContinuedElsewhere: state.isContinuedElsewhere && isSameAttempt,
+      interruption: isSameAttempt ? state.interruption : null,
     };
   }
   const answeredState = open?.item.id === fragment ? undefined : openAnsweredItem(state, fragment);
   if (answeredState) return answeredState;
-  return fragment === '' && state.attempt?.result && open === null ? { ...state, attempt: null } : state;
+  return fragment === '' && state.attempt?.result && open === null ? closeAttempt(state, null) : state;
 }
 
 /** Shows the feedback on an item, from the newest attempt that answered it and wasn't abandoned. */

@@ -1,11 +1,9 @@
 /** The screen that every kind of attempt shares. Each kind supplies its own start page and result. */
 import type { ComponentChildren, VNode } from 'preact';
 import { useEffect } from 'preact/hooks';
-import { assessmentRules, findItemBank, type AssessmentKind } from '#study/assessment/assessment.ts';
+import { assessmentRules, findItemBank } from '#study/assessment/assessment.ts';
 import type { DatedAttempt } from '#study/assessment/attempt.ts';
 import { useServices } from '#device/services/services.ts';
-import { announce } from '#view/ui/layout/live-region.tsx';
-import { Notice } from '#view/ui/layout/notice.tsx';
 import { StudyFrame } from '#view/ui/layout/study-frame.tsx';
 import type { Hue } from '#view/ui/styles/hue.ts';
 import { QuestionProgressDots } from '#view/features/item/question-round.tsx';
@@ -16,6 +14,7 @@ import type { OpenAttemptItem } from './attempt-item.ts';
 import type { AttemptModel } from './attempt-model.ts';
 import { AttemptQuestion } from './attempt-question.tsx';
 import type { AttemptState } from './attempt-state.ts';
+import { InterruptionNotice } from './interruption-notice.tsx';
 import { NewAttemptDialog } from './new-attempt-dialog.tsx';
 import { PastAnswer } from './past-answer.tsx';
 
@@ -47,6 +46,7 @@ export function AttemptFrame(props: AttemptFrameProps): VNode {
   useFragmentSync(model, defaultFragment);
   // Don't prompt the learner to update the app while a question is on screen.
   useEffect(() => (showsQuestion ? navigation.suppressUpdatePrompt() : undefined), [showsQuestion]);
+  const storageNotice = <StorageNotice error={error} onRetry={() => void model.retry()} />;
 
   return (
     <StudyFrame
@@ -56,7 +56,9 @@ export function AttemptFrame(props: AttemptFrameProps): VNode {
       }
       progress={openItem && <AttemptProgress model={model} openItem={openItem} />}
     >
-      <ContinuedElsewhereNotice model={model} />
+      <InterruptionNotice model={model} />
+      {/* A result or a start page can be several screens long, so the warning goes above it. */}
+      {!openItem && storageNotice}
       {openItem && (
         <AttemptQuestion
           key={`${attempt?.attempt} ${openItem.item.id}`}
@@ -80,7 +82,7 @@ export function AttemptFrame(props: AttemptFrameProps): VNode {
         ))}
       {!openItem && !attempt && children}
       <NewAttemptDialog model={model} />
-      <StorageNotice error={error} onRetry={() => void model.retry()} />
+      {openItem && storageNotice}
     </StudyFrame>
   );
 }
@@ -98,22 +100,6 @@ function useFragmentSync(model: AttemptModel, defaultFragment: string): void {
 function findQuestionHue({ assessment, attempt, open, page }: AttemptState): Hue | undefined {
   const reopenedItemId = typeof page === 'number' ? attempt?.answers[page - 1]?.item : undefined;
   return findItemBank(open?.item.id ?? reopenedItemId ?? '', assessment)?.module.hue;
-}
-
-const nouns: Readonly<Record<AssessmentKind, string>> = { check: 'check', quiz: 'quiz', exam: 'exam', mixed: 'quiz' };
-
-/** Explains why the screen has moved on by itself: the attempt was continued in another tab or on another device. */
-function ContinuedElsewhereNotice({ model }: { readonly model: AttemptModel }): VNode | null {
-  const { assessment, isContinuedElsewhere, attempt, page } = model.state.value;
-  // `page` is also 'result' during an attempt, so the notice only hides on a finished attempt's other pages.
-  const isShown = isContinuedElsewhere && attempt !== null && page === 'result';
-  const message = attempt?.result
-    ? `You finished this ${nouns[assessment.kind]} in another tab or on another device.`
-    : 'You continued in another tab or on another device, and those answers count.';
-  useEffect(() => {
-    if (isShown) announce(message);
-  }, [isShown, message]);
-  return isShown ? <Notice>{message}</Notice> : null;
 }
 
 /** Shows the attempt's progress. The dots only count answers that have been saved. */

@@ -4,10 +4,11 @@ import type { Item } from '#content/questions/item.ts';
 import type { Assessment } from '#study/assessment/assessment.ts';
 import { findOpenAttempt, type Attempt, type DatedAttempt } from '#study/assessment/attempt.ts';
 import { canStillPass } from '#study/assessment/check-result.ts';
+import { canStillPassQuiz } from '#study/assessment/quiz-size.ts';
 import type { Confidence } from '#study/assessment/response.ts';
 import { markAsSeen } from '#study/assessment/seen-rank.ts';
 import { startAttempt } from '#study/assessment/start-attempt.ts';
-import { isTakenOn } from '#study/progress/course/quiz-history.ts';
+import { isTakenToday } from '#study/progress/course/quiz-history.ts';
 import { toStudyDay } from '#study/scheduling/study-day.ts';
 import { loadDrills } from '#device/services/content/load-drills.ts';
 import { openVisitRecord } from '#device/services/browser/visits.ts';
@@ -23,6 +24,7 @@ import {
   askNextItem,
   askVariant,
   canResumeAttempt,
+  closeAttempt,
   createInitialAttemptState,
   enterAttempt,
   findAttemptItem,
@@ -70,12 +72,12 @@ export function createAttemptModel(
   const sync = createAttemptSync(services, { state, set, apply });
 
   const findUnfinished = (): DatedAttempt | undefined => findOpenAttempt(state.value.attempts ?? []);
-  const isTakenToday = (): boolean => isTakenOn(state.value.quizHistory, topic, toStudyDay(clock.now()));
+  const isLocked = (): boolean => isTakenToday(state.value.quizHistory, topic, toStudyDay(clock.now()));
 
   /** Starts a new attempt with newly drawn items, and shows the first one. */
   const begin = (): void => {
     const { attempts, attempt: shown, questionHistory, drillFactory } = state.value;
-    if (attempts === null || isTakenToday()) return;
+    if (attempts === null || isLocked()) return;
     // The history may not have caught up with the attempt on screen yet.
     const history = { ...questionHistory, seenIds: markAsSeen(questionHistory.seenIds, shown?.items ?? []) };
     const now = clock.now();
@@ -86,14 +88,14 @@ export function createAttemptModel(
   /** Continues the unfinished attempt, if there is one, and restores what the learner had entered. */
   const resume = (): void => {
     const attempt = findUnfinished();
-    if (!attempt || !canResumeAttempt(state.value, attempt) || isTakenToday()) return;
-    const [nextState, ...events] = askNextItem({ ...state.value, attempt }, clock.now());
+    if (!attempt || !canResumeAttempt(state.value, attempt) || isLocked()) return;
+    const [nextState, ...events] = askNextItem({ ...state.value, attempt, interruption: null }, clock.now());
     apply([restoreAttemptVisit(nextState, visitRecord.read()), ...events]);
   };
 
   const resumeOrBegin = (): void => {
     const attempt = findUnfinished();
-    if (attempt && canResumeAttempt(state.value, attempt)) resume();
+    if (attempt && !sync.isLapsed(attempt) && canResumeAttempt(state.value, attempt)) resume();
     else begin();
   };
 
@@ -104,12 +106,25 @@ export function createAttemptModel(
    */
   const openInitialFragment = (fragment: string): void => {
     const visit = visitRecord.isReturn() ? visitRecord.read() : undefined;
-    if (fragment === START_FRAGMENT) return resumeOrBegin();
+    // The start page explains what happens to a quiz that can't be passed any more.
+    const isLostQuiz = kind === 'quiz' && !canStillPassQuiz(findUnfinished()?.answers ?? []);
+    if (fragment === START_FRAGMENT) return isLostQuiz ? undefined : resumeOrBegin();
     if (fragment === 'continue' || (fragment === '' && isVisitForAttempt(findUnfinished(), visit))) return resume();
     const fragmentState = openAttemptFragment(state.value, fragment);
     // While an extra question is open, the fragment is still the last answered item's ID, so check the visit too.
     const isLastAnswer = fragmentState.attempt?.answers.at(-1)?.item === fragment;
     set(isLastAnswer ? restoreAttemptVisit(fragmentState, visit) : fragmentState);
+  };
+
+  /** The first read is left to `load`, because the questions must be there before it. */
+  const catchUp = async (): Promise<void> => (state.value.attempts === null ? undefined : sync.refresh());
+
+  const answer = (confidence: Confidence | null): void => {
+    const { attempt } = state.value;
+    // A device that was asleep may not have told the page that the day has ended.
+    if (!attempt || !sync.isLapsed(attempt)) return apply(submitAnswer(state.value, confidence, clock.now()));
+    set(closeAttempt(state.value, 'lapsed'));
+    void sync.refresh();
   };
 
   /** The unfinished attempt that the learner is being asked about, before a new one replaces it. */
@@ -126,19 +141,17 @@ export function createAttemptModel(
       const loaded = await loadAssessment();
       const hasDrills = loaded.banks.some(({ drills }) => drills.length > 0) && loaded.concepts.length === 0;
       set({ assessment: loaded, drillFactory: hasDrills ? await loadDrills() : null });
-      await sync.readAll();
+      await sync.refresh();
       openInitialFragment(fragment);
     },
     /** Keeps the state in sync with the log. Returns a function that stops watching. */
-    watch: () => loadAndWatch(progress, sync.catchUp, ['check', 'quiz', 'seenQuestions']),
+    watch: () => loadAndWatch(progress, catchUp, ['check', 'quiz', 'seenQuestions']),
     openFragment: (fragment: string) => set(openAttemptFragment(state.value, fragment)),
     findItem: (id: string) => findAttemptItem(state.value, id),
     listMissedItems: ({ answers }: Attempt): readonly Item[] =>
       answers.flatMap(({ item: itemId, isRight }) => (isRight ? [] : (findAttemptItem(state.value, itemId) ?? []))),
     /** Logs events that aren't part of the attempt. */
     write: (events: readonly PendingEvent[]) => void saver.write(events),
-    /** Whether this is a concept's quiz, and the concept has had its one quiz of the day. */
-    isTakenToday,
     begin,
     resume,
     resumeOrBegin,
@@ -151,7 +164,7 @@ export function createAttemptModel(
       else begin();
     },
     updateDraft: (draftChange: Partial<AnswerDraft>) => set(updateAnswerDraft(state.value, draftChange)),
-    answer: (confidence: Confidence | null) => apply(submitAnswer(state.value, confidence, clock.now())),
+    answer,
     /** Returns the extra question (a "variant") to offer after a wrong answer, or `null` if there isn't one. */
     findOfferedVariant: () => findOfferedVariant(state.value),
     askVariant: (item: Item) => {
@@ -165,7 +178,7 @@ export function createAttemptModel(
     },
     retry: async () => {
       await saver.flush();
-      if (state.value.error === null && state.value.attempt === null) await sync.readAll();
+      if (state.value.error === null && state.value.attempt === null) await sync.refresh();
     },
   };
 }

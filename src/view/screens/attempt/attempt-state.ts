@@ -47,14 +47,20 @@ export interface AttemptState extends AttemptContext, SavingState {
   readonly readSections: ReadonlySet<string> | null;
   readonly quizHistory: QuizHistoryRow;
   readonly questionHistory: QuestionHistory;
-  /** Whether the screen moved to this question or result because the attempt was continued in another tab or device. */
-  readonly isContinuedElsewhere: boolean;
+  /** Why the screen moved to this page by itself, or `null` if it didn't. */
+  readonly interruption: Interruption | null;
   /** The IDs of the variants that have been asked in this attempt. */
   readonly variantsSeen: ReadonlySet<string>;
 }
 
 /** A page of a finished attempt: the result, the retry of the missed questions, or a question's 1-based number. */
 export type AttemptPage = 'result' | 'retry' | number;
+
+/**
+ * The attempt on screen was `continued` or `replaced` in another tab or on another device, or it has `lapsed`: it
+ * couldn't be passed any more, and its day is over.
+ */
+export type Interruption = 'continued' | 'replaced' | 'lapsed';
 
 export type AttemptTransition = Step<AttemptState>;
 
@@ -72,7 +78,7 @@ export const createInitialAttemptState = (assessment: Assessment): AttemptState 
   knownSections: new Set(),
   quizHistory: emptyQuizHistory,
   questionHistory: emptyQuestionHistory,
-  isContinuedElsewhere: false,
+  interruption: null,
   variantsSeen: new Set(),
 });
 
@@ -181,9 +187,17 @@ export function showContinuedAttempt(state: AttemptState, attempt: DatedAttempt,
   const nextState = withAttempt(state, attempt);
   const isOpenItemTaken = open !== null && !open.given && hasAnswerTo(attempt, open.item.id);
   return attempt.result || isOpenItemTaken
-    ? askNextItem({ ...nextState, isContinuedElsewhere: true }, now)
+    ? askNextItem({ ...nextState, interruption: 'continued' }, now)
     : [nextState];
 }
+
+/** Goes back to the start page. */
+export const closeAttempt = (state: AttemptState, interruption: Interruption | null): AttemptState => ({
+  ...state,
+  attempt: null,
+  open: null,
+  interruption,
+});
 
 /** Puts `attempt` on screen, and adds it to `attempts` or replaces its older version there. */
 export function withAttempt(state: AttemptState, attempt: DatedAttempt): AttemptState {
@@ -195,7 +209,7 @@ export function withAttempt(state: AttemptState, attempt: DatedAttempt): Attempt
     attempts: index < 0 ? [attempt, ...attempts] : attempts.toSpliced(index, 1, attempt),
     page: 'result',
     previousPage: 'result',
-    isContinuedElsewhere: false,
+    interruption: null,
   };
 }
 

@@ -1,13 +1,16 @@
 /** Keeps the screen's state in step with the log, which another tab or device can change at any time. */
-import type { DatedAttempt } from '#study/assessment/attempt.ts';
+import { findOpenAttempt, type DatedAttempt } from '#study/assessment/attempt.ts';
 import { mergeAttempt } from '#study/assessment/merge-attempt.ts';
 import { replaceRemovedItems } from '#study/assessment/substitutes.ts';
+import { hasLapsed } from '#study/progress/course/list-attempts.ts';
 import type { Standing } from '#study/progress/course/standing.ts';
+import { toStudyDay, type Instant } from '#study/scheduling/study-day.ts';
 import type { Services } from '#device/services/services.ts';
-import { readAttempt, readAttempts } from '#device/services/study/read-attempts.ts';
+import { readAttempts } from '#device/services/study/read-attempts.ts';
 import { createLatestLoader } from '#view/features/page/screen-model.ts';
 import {
   askNextItem,
+  closeAttempt,
   showContinuedAttempt,
   withAttempt,
   type AttemptState,
@@ -21,65 +24,71 @@ interface AttemptStore {
 }
 
 export interface AttemptSync {
-  /** Reads every attempt, and what the learner has read and seen. The attempt on screen stays as it is. */
-  readonly readAll: () => Promise<void>;
-  /** Call this whenever the log changes. */
-  readonly catchUp: () => Promise<void>;
+  /** Reads every attempt, and what the learner has read and seen. Then it updates the attempt on screen. */
+  readonly refresh: () => Promise<void>;
   /** Replaces the attempt on screen with the log's. Call it when the log has refused an answer. */
   readonly adoptStored: () => Promise<void>;
+  /** Whether the attempt has lapsed by now, going by the last read. */
+  readonly isLapsed: (attempt: DatedAttempt) => boolean;
 }
 
 export function createAttemptSync(services: Services, { state, set, apply }: AttemptStore): AttemptSync {
-  const readAll = createLatestLoader(async (isLatest) => {
-    const stored = await readAttempts(services, state.value.assessment);
+  let hasRefusedAnswer = false;
+  let lastHistory = state.value.quizHistory;
+  const refresh = createLatestLoader(async (isLatest) => {
+    const shownId = state.value.attempt?.attempt;
+    const stored = await readAttempts(services, state.value.assessment, shownId);
     if (!isLatest()) return;
     const { assessment, attempt: shown, attempts: knownAttempts, unsavedCount } = state.value;
     // The learner can make an attempt even if the log can't be read. A notice explains the error.
     if (!stored.ok) return set({ attempts: knownAttempts ?? [], error: stored.error });
     // The log is behind the screen. The pending write will change it, and cause another read.
     if (unsavedCount > 0) return;
+    if (shown && shown.attempt !== shownId) return refresh();
     const { standing, quizHistory, questionHistory } = stored.value;
+    lastHistory = quizHistory;
     const attempts = stored.value.attempts.map((row) => replaceRemovedItems(row, assessment));
-    const nextState = { attempts, quizHistory, questionHistory, error: null };
+    // A read that works says nothing about the answers that are still waiting to be written.
+    const error = services.journal.entries().length > 0 ? state.value.error : null;
+    const nextState = { ...state.value, attempts, quizHistory, questionHistory, error };
     if (!shown) return set({ ...nextState, ...describeReading(standing) });
-    set({ ...nextState, attempts: withAttempt({ ...state.value, attempts }, shown).attempts });
+    const shouldAdopt = hasRefusedAnswer;
+    hasRefusedAnswer = false;
+    const transition = updateShownAttempt(nextState, shown, shouldAdopt, services.clock.now());
+    if (transition) apply(transition);
   });
 
-  /**
-   * Returns the log's version of the attempt on screen, unless the screen is ahead of the log or has moved on. If the
-   * log no longer has the attempt, this closes it.
-   */
-  const readShownAttempt = async (): Promise<{ shown: DatedAttempt; stored: DatedAttempt } | undefined> => {
-    const { assessment, attempt, unsavedCount: unsavedBefore } = state.value;
-    const row = attempt && (await readAttempt(services, assessment, attempt.attempt));
-    const { attempt: shown, unsavedCount } = state.value;
-    if (!row?.ok || !shown || shown.attempt !== attempt?.attempt || unsavedCount > 0) return undefined;
-    if (!row.value) {
-      // The attempt was saved before this read began, so it has been deleted, as by "Delete everything" in another tab.
-      if (unsavedBefore === 0) set({ attempt: null, open: null });
-      return undefined;
-    }
-    return { shown, stored: row.value };
-  };
-
   return {
-    readAll,
-    catchUp: async () => {
-      if (state.value.attempts === null) return;
-      const versions = await readShownAttempt();
-      const merged = versions && mergeAttempt(versions.shown, versions.stored, state.value.assessment);
-      if (merged && merged !== versions.shown) apply(showContinuedAttempt(state.value, merged, services.clock.now()));
-      // The other attempts don't matter while one is under way, so an answer only costs one read.
-      if (state.value.attempt?.result !== null) await readAll();
-    },
-    adoptStored: async () => {
-      const versions = await readShownAttempt();
-      if (!versions) return;
-      const nextState = withAttempt(state.value, replaceRemovedItems(versions.stored, state.value.assessment));
-      apply(askNextItem({ ...nextState, isContinuedElsewhere: true }, services.clock.now()));
-      await readAll();
+    refresh,
+    isLapsed: (attempt) => hasLapsed(lastHistory, attempt, toStudyDay(services.clock.now())),
+    adoptStored: () => {
+      hasRefusedAnswer = true;
+      return refresh();
     },
   };
+}
+
+/**
+ * `state.attempts` has just been read from the log. With `shouldAdopt`, its answers replace those on screen. Returns
+ * `null` if the attempt simply goes on, so that an answer doesn't render the screen again.
+ */
+function updateShownAttempt(
+  state: AttemptState,
+  shown: DatedAttempt,
+  shouldAdopt: boolean,
+  now: Instant,
+): AttemptTransition | null {
+  const attempts = state.attempts ?? [];
+  const stored = attempts.find(({ attempt }) => attempt === shown.attempt);
+  // The attempt has been deleted, as by "Delete everything" in another tab.
+  if (!stored) return [closeAttempt(state, null)];
+  if (!shown.result && hasLapsed(state.quizHistory, shown, toStudyDay(now))) return [closeAttempt(state, 'lapsed')];
+  if (!shown.result && !stored.result && stored !== findOpenAttempt(attempts)) return [closeAttempt(state, 'replaced')];
+  if (shouldAdopt) return askNextItem({ ...withAttempt(state, stored), interruption: 'continued' }, now);
+  const merged = mergeAttempt(shown, stored, state.assessment);
+  if (merged !== shown) return showContinuedAttempt(state, merged, now);
+  // With the same score, the log's version only adds whether that score counts.
+  return stored.result && [{ ...state, attempt: stored }];
 }
 
 function describeReading({ sections, known, passed }: Standing): Partial<AttemptState> {

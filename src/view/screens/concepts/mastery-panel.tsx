@@ -80,14 +80,14 @@ function describeNeed(part: MasteryPart, quizStatus: QuizStatus | undefined): st
   if (quizStatus?.kind === 'open') return formatUnfinishedStatus(quizStatus);
   if (isRecheckDue(part)) return 'Pass it again';
   if (part.isDone) return '';
-  return part.isTakenToday ? 'Retake tomorrow' : `${MIN_CORRECT_TO_PASS_QUIZ} of ${ITEMS_PER_QUIZ} to pass`;
+  return part.todaysResult ? 'Retake tomorrow' : `${MIN_CORRECT_TO_PASS_QUIZ} of ${ITEMS_PER_QUIZ} to pass`;
 }
 
 /** A finished lesson opens at its first section, and a quiz that was taken today opens at its result. */
 function getPartHref(mastery: ConceptMastery, part: MasteryPart, standing: Standing): string {
   if (part.kind === 'cards') return `#${CARDS_FRAGMENT}`;
   if (part.kind === 'quiz') {
-    return href(getQuizPath(mastery.concept.id)) + (part.isTakenToday && part.result ? `#${part.result.attempt}` : '');
+    return href(getQuizPath(mastery.concept.id)) + (part.todaysResult ? `#${part.todaysResult.attempt}` : '');
   }
   const partToOpen = part.kind === 'lesson' && part.isDone ? { ...part, sectionsLeft: mastery.concept.lesson } : part;
   return href(getPartAction(mastery, partToOpen, standing)?.path ?? `/learn/${mastery.concept.module}/`);

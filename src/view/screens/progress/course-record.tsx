@@ -6,7 +6,8 @@ import type { ModuleSummary, TrackIndex } from '#content/compiled.ts';
 import type { Track } from '#content/track.ts';
 import { Prose } from '#view/figures/prose.tsx';
 import { computeModuleState } from '#study/progress/course/module-state.ts';
-import { EXAM_TOPIC, findLatestResult } from '#study/progress/course/quiz-history.ts';
+import { listFinishes } from '#study/progress/course/list-attempts.ts';
+import { EXAM_TOPIC, findExamResult } from '#study/progress/course/quiz-history.ts';
 import { findCourseFinishingPass, isAttemptListed } from '#study/progress/course/standing.ts';
 import { findExamOffer, type ExamOffer } from '#study/planner/exam-offer.ts';
 import { listActiveDays } from '#study/planner/recent-days.ts';
@@ -57,7 +58,7 @@ export function CourseRecord({ index, track, state, name, children }: CourseReco
   const recordDay = finishingPass?.day ?? today;
   const studyDays = listActiveDays(state.days, recordDay).map(({ day }) => day);
   const examOffer = findExamOffer(keyConcepts, state);
-  const examResult = countExamItems(keyConcepts) > 0 ? findLatestResult(state.quizHistory, EXAM_TOPIC) : undefined;
+  const examResult = countExamItems(keyConcepts) > 0 ? findExamResult(state.quizHistory) : undefined;
   return (
     <article class={styles.record}>
       <div class={styles.head}>
@@ -125,7 +126,7 @@ function AttemptHistory({
   readonly modules: readonly ModuleSummary[];
   readonly examResult: QuizResult | undefined;
 }) {
-  const attempts = state.checks.filter(isAttemptListed).reverse();
+  const attempts = state.checks.filter(isAttemptListed).reverse().flatMap(listFinishes);
   const printedAttempts = selectPrintedAttempts(attempts, modules);
   const usedConfidences = state.calibration.filter(({ of }) => of > 0);
   return (
@@ -187,7 +188,7 @@ const MAX_ATTEMPTS_TO_PRINT_ALL = 5;
 function selectPrintedAttempts(attempts: readonly CheckRow[], modules: readonly ModuleSummary[]): readonly CheckRow[] {
   if (attempts.length <= MAX_ATTEMPTS_TO_PRINT_ALL) return attempts;
   return modules.flatMap(({ id }) => {
-    const moduleAttempts = attempts.filter(({ module }) => module === id);
+    const moduleAttempts = attempts.filter(({ module, isOutscored }) => module === id && !isOutscored);
     return moduleAttempts.findLast(({ result }) => result?.passed) ?? moduleAttempts.slice(0, 1);
   });
 }

@@ -42,7 +42,7 @@ export function createProgressModel({ progress, content, clock }: Services) {
       content.deck().catch(nullIfUnavailable),
       readStudyRows({ progress, content, clock }),
       progress.row('calibration', 'all'),
-      readQuizzes(progress),
+      readQuizzes({ progress, clock }),
     ]);
     if (!rowsResult.ok) {
       if (isLatest()) error.value = rowsResult.error;

@@ -7,7 +7,7 @@ import { buildReview } from '#study/planner/review.ts';
 import type { RevisionOffer } from '#study/planner/revision-offers.ts';
 import { estimateStepMinutes } from '#study/planner/course-task.ts';
 import { buildSectionStep } from '#study/progress/course/next-step.ts';
-import { EXAM_TOPIC, findLatestResult } from '#study/progress/course/quiz-history.ts';
+import { findExamResult } from '#study/progress/course/quiz-history.ts';
 import { findOpenGoal } from '#study/progress/course/puzzle-progress.ts';
 import { estimateReviewMinutes } from '#study/scheduling/review-time.ts';
 import { href } from '#device/services/browser/navigation-service.ts';
@@ -64,7 +64,7 @@ function buildOfferTile(offer: DayOffer, day: DayOverview): OfferTile {
     }
     case 'exam': {
       const { itemCount } = offer;
-      const lastResult = findLatestResult(day.rows.quizHistory, EXAM_TOPIC);
+      const lastResult = findExamResult(day.rows.quizHistory);
       const nodes = Array.from({ length: itemCount }, (_, index) => ({ isLit: index < (lastResult?.right ?? 0) }));
       const kicker = `${itemCount} questions · ${estimateExamMinutes(itemCount)} min`;
       const illustration = { nodes, centre: { count: String(lastResult?.right ?? '?') } };

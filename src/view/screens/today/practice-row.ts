@@ -2,13 +2,12 @@
 import type { DayOverview } from '#study/planner/day-overview.ts';
 import type { Practice } from '#study/planner/practice-queue.ts';
 import type { PracticeDone } from '#study/planner/practice-task.ts';
-import { findLatestResult } from '#study/progress/course/quiz-history.ts';
+import { findTodaysResult } from '#study/progress/course/quiz-history.ts';
 import { describePractice } from '#view/features/day/practice-labels.ts';
 import type { TaskRow } from './task-row-content.ts';
 
-export function buildPracticeDoneRow({ handled }: PracticeDone, { rows, plan }: DayOverview): TaskRow {
-  const getResult = ({ topic, isFinishedToday }: Practice) =>
-    isFinishedToday ? findLatestResult(rows.quizHistory, topic) : undefined;
+export function buildPracticeDoneRow({ handled }: PracticeDone, { rows, plan, today }: DayOverview): TaskRow {
+  const getResult = ({ topic }: Practice) => findTodaysResult(rows.quizHistory, topic, today);
   const isFailedQuiz = (practice: Practice): boolean =>
     practice.kind === 'quiz' && getResult(practice)?.passed === false;
   // The row is named after one entry. A failed quiz takes priority, or it would be hidden among the others.

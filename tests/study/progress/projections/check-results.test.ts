@@ -87,13 +87,13 @@ const concurrentAttempts = (anyDevices: fc.Arbitrary<string[]>) =>
       }
       return {
         row: replayCheckRow(deviceEvents),
-        counted: finishedTakers.find(({ result }) => result.passed) ?? finishedTakers[0]!,
+        counted: finishedTakers.toSorted((a, b) => b.result.right - a.result.right)[0]!,
       };
     });
 
 const runOptions = { seed: 48_151, numRuns: 300 };
 
-test('across several devices, the first pass counts, or else the first finish, with exactly its own answers', async () => {
+test('across several devices, the best finish counts, with exactly its own answers', async () => {
   const devices = fc.shuffledSubarray(['phone', 'laptop', 'tablet'], { minLength: 1 });
   await fc.assert(
     fc.property(concurrentAttempts(devices), ({ row, counted }) => {

@@ -4,11 +4,11 @@ import { expect, test } from 'vitest';
 import { assessmentRules, buildCheck, type Assessment } from '#study/assessment/assessment.ts';
 import { buildMixedQuiz } from '#study/progress/course/build-quizzes.ts';
 import type { Attempt } from '#study/assessment/attempt.ts';
-import { findLatestResult } from '#study/progress/course/quiz-history.ts';
 import { isKnownEvent } from '#study/progress/projections/subjects.ts';
 import { toStudyDay } from '#study/scheduling/study-day.ts';
 import { createJournal } from '#device/services/journal/journal.ts';
 import type { Services } from '#device/services/services.ts';
+import { readAttempts as readListedAttempts } from '#device/services/study/read-attempts.ts';
 import { readQuizzes } from '#device/services/study/read-quizzes.ts';
 import { openAttemptFragment } from '#view/screens/attempt/attempt-fragment.ts';
 import { createAttemptModel, type AttemptModel } from '#view/screens/attempt/attempt-model.ts';
@@ -139,34 +139,29 @@ function expectConsistent({ attempt, items, answers, result }: Attempt): void {
   expect(result && { right: result.right, of: result.of, passed: result.passed }).toEqual(score);
 }
 
-/**
- * A device finishes an attempt only once. If both devices did, the first finish counts, or else a check's first pass.
- * So a score can only change when the other device's finish arrives.
- */
-async function expectFinalScores(device: Services): Promise<void> {
-  const log = await readLog(device);
+/** A device finishes an attempt only once. If both devices did, both results are listed, and the better one counts. */
+async function expectEveryResult(device: Services): Promise<void> {
+  const finishes = (await readLog(device)).filter(
+    (event) => event.kind === 'checkFinished' || event.kind === 'quizFinished',
+  );
   for (const { attempt, result } of await readAttempts(device)) {
-    const finishes = log
-      .filter((event) => event.kind === 'checkFinished' || event.kind === 'quizFinished')
-      .filter((event) => event.attempt === attempt);
-    expect(new Set(finishes.map((finish) => finish.device)).size).toBe(finishes.length);
-    const finish = finishes.find(({ kind, passed }) => kind === 'checkFinished' && passed) ?? finishes[0];
-    expect(result?.right).toBe(finish?.right);
+    const ownFinishes = finishes.filter((finish) => finish.attempt === attempt);
+    expect(new Set(ownFinishes.map((finish) => finish.device)).size).toBe(ownFinishes.length);
+    expect(result?.right ?? -Infinity).toBe(Math.max(...ownFinishes.map(({ right }) => right)));
   }
-}
-
-async function expectOneScoredQuizPerDay(device: Services): Promise<void> {
-  const finishes = (await readLog(device))
-    .filter((event) => event.kind === 'quizFinished')
-    .filter(({ topic }) => topic === quiz.topic)
-    .filter((finish, _, all) => finish === all.find(({ attempt }) => attempt === finish.attempt));
-  const firstOfEachDay = finishes
-    .filter((finish) => finish === finishes.find((other) => toStudyDay(other) === toStudyDay(finish)))
-    .map(({ attempt }) => attempt);
-  const { history } = await unwrapValue(readQuizzes(device.progress));
-  const scoredResults = history.results.filter(({ topic, isScored }) => topic === quiz.topic && isScored);
-  expect(scoredResults.map(({ attempt }) => attempt)).toEqual(firstOfEachDay);
-  expect(findLatestResult(history, quiz.topic)?.attempt).toBe(firstOfEachDay.at(-1));
+  for (const assessment of Object.values(assessments)) {
+    const { attempts } = await unwrapValue(readListedAttempts(device, assessment));
+    const listed = attempts
+      .filter(({ answers, items }) => answers.length === items.length)
+      .map(
+        ({ attempt, day, answers }) =>
+          `${attempt.split('~')[0]} ${day} ${answers.filter(({ isRight }) => isRight).length}`,
+      );
+    const finished = finishes
+      .filter(({ attempt }) => attempt.startsWith(assessment.topic))
+      .map((finish) => `${finish.attempt} ${toStudyDay(finish)} ${finish.right}`);
+    expect(listed.toSorted()).toEqual(finished.toSorted());
+  }
 }
 
 function expectNoExamFeedback(model: AttemptModel): void {
@@ -189,6 +184,9 @@ async function expectTabIsCurrent({ model, services, stopWatching }: Tab): Promi
   if (!stopWatching) return;
   const stored = (await readAttempts(services)).find(({ attempt }) => attempt === shown.attempt);
   expect([shown.answers.length, shown.result?.right]).toEqual([stored?.answers.length, stored?.result?.right]);
+  // An attempt only takes answers while a reload would continue it.
+  const { attempts } = await unwrapValue(readListedAttempts(services, model.state.value.assessment));
+  if (!shown.result && attempts[0]?.result === null) expect(shown.attempt).toBe(attempts[0].attempt);
 }
 
 test('an attempt of any kind keeps the right score through reloads, other tabs, syncs and the day’s end', async () => {
@@ -203,8 +201,7 @@ test('an attempt of any kind keeps the right score through reloads, other tabs, 
           await act(step);
           for (const device of 'device' in step ? [devices[step.device]!] : []) {
             (await readAttempts(device)).forEach(expectConsistent);
-            await expectFinalScores(device);
-            await expectOneScoredQuizPerDay(device);
+            await expectEveryResult(device);
           }
           for (const tab of tabs.values()) {
             expectNoExamFeedback(tab.model);
@@ -212,7 +209,7 @@ test('an attempt of any kind keeps the right score through reloads, other tabs, 
           }
         }
         expect(await readAttempts(devices[0]!)).toEqual(await readAttempts(devices[1]!));
-        expect(await readQuizzes(devices[0]!.progress)).toEqual(await readQuizzes(devices[1]!.progress));
+        expect(await readQuizzes(devices[0]!)).toEqual(await readQuizzes(devices[1]!));
       } finally {
         for (const { stopWatching } of tabs.values()) stopWatching?.();
       }

@@ -52,7 +52,7 @@ test('every screen agrees on each concept’s status and on the next task, and n
     const concepts = computeMastery(collection!).filter(({ concept }) => concept.module === '5.1');
     for (const { status } of concepts) statuses.add(status);
     const takenQuizLinks = concepts
-      .filter((mastery) => findPart(mastery, 'quiz')?.isTakenToday)
+      .filter((mastery) => findPart(mastery, 'quiz')?.todaysResult)
       .map(({ concept }) => `a[href="/quiz/${concept.id}/#start"], a[data-primary][href^="/quiz/${concept.id}/"]`);
     const expectScreen = async <Data,>(shown: Screen<Data>, check: () => void, params = {}) => {
       cleanup();

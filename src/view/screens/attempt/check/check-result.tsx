@@ -10,6 +10,7 @@ import { LinkRow } from '#view/ui/controls/link-row.tsx';
 import { Milestone } from '#view/ui/layout/milestone.tsx';
 import { describeRetake } from '#view/features/day/retake-notice.ts';
 import { useTodayOverview } from '#view/features/day/use-day.ts';
+import { OtherResults } from '../attempt-history.tsx';
 import { describeChange } from '../compare-attempts.ts';
 import { useResultFocus } from '../use-result-focus.ts';
 import { AnswerList } from './answer-list.tsx';
@@ -26,8 +27,9 @@ export function CheckResult(props: CheckResultProps): VNode {
   const previous = findPreviousAttempt(attempt, model.state.value.attempts ?? []);
   const change = describeChange(attempt, previous, toStudyDay(useServices().clock.now()));
   const passTitle = correctCount === questionCount ? 'A perfect score' : 'Passed';
-  const isFailedRetakeAfterPass = !passed && hasPassedEarlier(attempt, model.state.value.attempts ?? []);
-  const failTitle = isFailedRetakeAfterPass ? 'Below the pass mark' : 'Not passed yet';
+  const isFailedRetakeAfterPass =
+    !passed && !attempt.isOutscored && hasPassedEarlier(attempt, model.state.value.attempts ?? []);
+  const failTitle = isFailedRetakeAfterPass || attempt.isOutscored ? 'Below the pass mark' : 'Not passed yet';
   const summary =
     describeCheckResult(attempt.answers, passed) + (isFailedRetakeAfterPass ? ' Your earlier pass still counts.' : '');
   return (
@@ -51,6 +53,7 @@ export function CheckResult(props: CheckResultProps): VNode {
           <ReadingList {...props} />
         </AnswerList>
       </div>
+      <OtherResults model={model} />
       <CheckResultActions {...props} />
     </>
   );

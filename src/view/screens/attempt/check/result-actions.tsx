@@ -49,7 +49,8 @@ export function CheckResultActions({
   const isPass = attempt.result?.passed;
   // The result can be shown before it's saved, while Today's plan still includes this check. So render nothing until it
   // has been saved, unless storage has failed.
-  const isResultSaved = day?.rows.checks.some((row) => row.attempt === attempt.attempt && row.result);
+  const isResultSaved =
+    attempt.isOutscored || day?.rows.checks.some((row) => row.attempt === attempt.attempt && row.result);
   if (day === undefined || (day && !isResultSaved && model.state.value.error === null)) return null;
   const failedModule = day && findModuleFailedToday(attempt, props.bank.module.id, day);
   const actionAfterPass = isPass ? getActionAfterPass(day) : undefined;

@@ -5,7 +5,8 @@ import type { KeyConceptSummary, ModuleSummary } from '#content/compiled.ts';
 import { findPreviousAttempt, type DatedAttempt } from '#study/assessment/attempt.ts';
 import { MIN_CORRECT_TO_PASS_QUIZ } from '#study/assessment/quiz-size.ts';
 import type { DayOverview } from '#study/planner/day-overview.ts';
-import { findLatestResult, isUnscored } from '#study/progress/course/quiz-history.ts';
+import { hasLapsed } from '#study/progress/course/list-attempts.ts';
+import { findLatestResult } from '#study/progress/course/quiz-history.ts';
 import { computeMastery, findPart, type ConceptMastery } from '#study/progress/mastery/mastery.ts';
 import { PUZZLE_MINUTES } from '#study/progress/mastery/puzzle-part.ts';
 import { DAYS_UNTIL_RECHECK } from '#study/progress/mastery/quiz-part.ts';
@@ -25,6 +26,7 @@ import { formatDate } from '#view/features/formatting/format-date.ts';
 import { MasteryRow } from '#view/features/mastery/mastery-row.tsx';
 import { useCollection } from '#view/features/memory/use-collection.ts';
 import { QUIZZES_LINK } from '#view/features/modules/quiz-paths.ts';
+import { OtherResults } from '../attempt-history.tsx';
 import type { AttemptModel } from '../attempt-model.ts';
 import type { AttemptState } from '../attempt-state.ts';
 import { describeChange } from '../compare-attempts.ts';
@@ -50,8 +52,7 @@ export function ConceptQuizResult({ model, attempt, concept, modules }: ConceptQ
   );
   const state = model.state.value;
   const { right, of, passed } = attempt.result ?? {};
-  const verdict = passed ? 'Passed' : 'Not passed';
-  const title = `${isUnscored(state.quizHistory, attempt.attempt) ? 'Not scored' : verdict}: ${right} of ${of}`;
+  const title = `${passed ? 'Passed' : 'Not passed'}: ${right} of ${of}`;
   const section = passed ? undefined : findSectionToStudy(attempt, state, modules);
   const action = day === undefined ? undefined : chooseAction(day, mastery, section);
   return (
@@ -59,6 +60,7 @@ export function ConceptQuizResult({ model, attempt, concept, modules }: ConceptQ
       <QuizResult {...{ model, attempt, title }} summary={describeResult(attempt, state, mastery, today)}>
         <div class={`box ${styles.concept}`}>{mastery && <MasteryRow mastery={mastery} today={today} />}</div>
       </QuizResult>
+      <OtherResults model={model} />
       <StudyFooter secondary={<StopStudyingButton day={day} action={action} />}>
         {action && <StudyAheadButton action={action} />}
         {action && <NextActionButton action={action} />}
@@ -96,22 +98,25 @@ function describeResult(
   mastery: ConceptMastery | undefined,
   today: StudyDay,
 ): string {
-  const { attempts, quizHistory } = state;
-  if (isUnscored(quizHistory, attempt.attempt)) {
-    return 'You had already taken this quiz that day, in another tab or on another device, and that result counts.';
+  const change = describeChange(attempt, findPreviousAttempt(attempt, state.attempts ?? []), today);
+  if (attempt.isOutscored) return change;
+  if (hasLapsed(state.quizHistory, attempt, today)) {
+    return `You stopped after ${formatCount(attempt.answers.length, 'question')}, when you could no longer get ${MIN_CORRECT_TO_PASS_QUIZ} right.`;
   }
-  const scoredAttempts = (attempts ?? []).filter((row) => !isUnscored(quizHistory, row.attempt));
-  const change = describeChange(attempt, findPreviousAttempt(attempt, scoredAttempts), today);
-  if (isSuperseded(attempt, state)) return `${change} You’ve retaken this quiz since.`.trim();
+  if (isSuperseded(attempt, state, today)) return `${change} You’ve retaken this quiz since.`.trim();
   if (attempt.result?.passed) return `${change} ${describeRecheck(attempt, mastery, today)}`.trim();
   const retake = attempt.day === today ? ', and you can retake it tomorrow' : '';
   return `${change} You need ${MIN_CORRECT_TO_PASS_QUIZ} right to pass${retake}.`.trim();
 }
 
 /** An attempt that has only just finished isn't in the history yet. */
-const isSuperseded = ({ attempt: id }: DatedAttempt, { assessment, quizHistory }: AttemptState): boolean =>
-  quizHistory.results.some(({ attempt }) => attempt === id) &&
-  findLatestResult(quizHistory, assessment.topic)?.attempt !== id;
+const isSuperseded = (
+  { attempt: id }: DatedAttempt,
+  { assessment, quizHistory }: AttemptState,
+  today: StudyDay,
+): boolean =>
+  quizHistory.results.some(({ attempt, isUnfinished }) => attempt === id && !isUnfinished) &&
+  findLatestResult(quizHistory, assessment.topic, today)?.attempt !== id;
 
 function describeRecheck(attempt: DatedAttempt, mastery: ConceptMastery | undefined, today: StudyDay): string {
   // A screen reader reads this out before `mastery` has loaded. Only a later exam can bring the day forward.

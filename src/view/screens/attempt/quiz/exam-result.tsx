@@ -9,7 +9,7 @@ import {
   type ConceptResult,
 } from '#study/assessment/exam-result.ts';
 import { QUIZ_MINUTES } from '#study/assessment/quiz-size.ts';
-import { findLatestResult, getConceptTopic, isTakenOn } from '#study/progress/course/quiz-history.ts';
+import { findLatestResult, getConceptTopic, isTakenToday } from '#study/progress/course/quiz-history.ts';
 import type { QuizHistoryRow } from '#study/progress/projections/rows.ts';
 import { toStudyDay, type StudyDay } from '#study/scheduling/study-day.ts';
 import { href } from '#device/services/browser/navigation-service.ts';
@@ -21,6 +21,7 @@ import { WORD_SEPARATOR } from '#view/ui/text/word-separator.ts';
 import { NextActionButton, getNextDayAction } from '#view/features/day/next-action.tsx';
 import { useTodayOverview } from '#view/features/day/use-day.ts';
 import { getQuizPath } from '#view/features/modules/quiz-paths.ts';
+import { OtherResults } from '../attempt-history.tsx';
 import type { AttemptModel } from '../attempt-model.ts';
 import { describeChange } from '../compare-attempts.ts';
 import { ExamTable } from './exam-table.tsx';
@@ -61,6 +62,7 @@ export function ExamResult({ model, attempt, modules }: ExamResultProps): VNode 
       <ResultHeader model={model} attempt={attempt} title={`You got ${right} of ${of}`} summary={summary} />
       {suggestions.length > 0 && <Suggestions suggestions={suggestions} />}
       <ExamTable {...{ attempt, previous, results, modules, today }} />
+      <OtherResults model={model} />
       <ExamFooter attempt={attempt} missCount={missCount} hasSeenAnswers={typeof state.previousPage === 'number'} />
     </>
   );
@@ -118,9 +120,9 @@ function suggestQuiz(
 ): Suggestion | undefined {
   const concept = weakest
     .map((result) => result.concept)
-    .find(({ id }) => !isTakenOn(history, getConceptTopic(id), today));
+    .find(({ id }) => !isTakenToday(history, getConceptTopic(id), today));
   if (!concept) return undefined;
-  const lastResult = findLatestResult(history, getConceptTopic(concept.id));
+  const lastResult = findLatestResult(history, getConceptTopic(concept.id), today);
   return {
     title: lastResult ? 'Retake the quiz' : 'Take the quiz',
     reason: lastResult ? `${concept.name} · last time ${lastResult.right} of ${lastResult.of}` : concept.name,

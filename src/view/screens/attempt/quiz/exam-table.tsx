@@ -47,7 +47,7 @@ export function ExamTable({ attempt, previous, results, modules, today }: ExamTa
           ))}
         </tbody>
       </table>
-      {attempt.answers.some(({ isRight }) => !isRight) && (
+      {!attempt.isOutscored && attempt.answers.some(({ isRight }) => !isRight) && (
         <p class="quiet">
           A miss makes that concept’s quiz due again the next day. Your reviews bring back up to{' '}
           {MAX_EXAM_MISSES_PER_DAY} of your mistakes a day, once you’ve read their lessons.

@@ -2,10 +2,12 @@ import type { VNode } from 'preact';
 import type { KeyConceptSummary, ModuleSummary } from '#content/compiled.ts';
 import type { Assessment } from '#study/assessment/assessment.ts';
 import { buildConceptQuiz } from '#study/progress/course/build-quizzes.ts';
-import { findOpenAttempt } from '#study/assessment/attempt.ts';
-import { ITEMS_PER_QUIZ, MIN_CORRECT_TO_PASS_QUIZ } from '#study/assessment/quiz-size.ts';
-import { findLatestResult } from '#study/progress/course/quiz-history.ts';
+import { findOpenAttempt, type Attempt } from '#study/assessment/attempt.ts';
+import { ITEMS_PER_QUIZ, MIN_CORRECT_TO_PASS_QUIZ, canStillPassQuiz } from '#study/assessment/quiz-size.ts';
+import { findLatestResult, findTodaysResult } from '#study/progress/course/quiz-history.ts';
+import { toStudyDay } from '#study/scheduling/study-day.ts';
 import { href } from '#device/services/browser/navigation-service.ts';
+import { useServices } from '#device/services/services.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { FooterAction, StudyFooter } from '#view/ui/layout/study-footer.tsx';
 import { QUIZZES_LINK } from '#view/features/modules/quiz-paths.ts';
@@ -55,21 +57,18 @@ function QuizView({ data: { concept, assessment, modules } }: { readonly data: Q
 
 function QuizStart({ model, concept }: { readonly model: AttemptModel; readonly concept: KeyConceptSummary }): VNode {
   const { assessment, attempts, quizHistory } = model.state.value;
-  const latestResult = findLatestResult(quizHistory, assessment.topic);
-  const todaysResult = model.isTakenToday() ? latestResult : undefined;
+  const today = toStudyDay(useServices().clock.now());
+  const latestResult = findLatestResult(quizHistory, assessment.topic, today);
+  const todaysResult = findTodaysResult(quizHistory, assessment.topic, today);
   const openAttempt = todaysResult ? undefined : findOpenAttempt(attempts ?? []);
   const answeredCount = openAttempt?.answers.length ?? 0;
-  const rules =
-    answeredCount > 0
-      ? `You’ve answered ${answeredCount} of ${openAttempt?.items.length}, and you need ${MIN_CORRECT_TO_PASS_QUIZ} right to pass.`
-      : `Get ${MIN_CORRECT_TO_PASS_QUIZ} of ${ITEMS_PER_QUIZ} right to pass. You can take it once a day, and your latest result counts.`;
   const startLabel = latestResult ? 'Retake the quiz' : 'Start';
   return (
     <>
       <StartHeader count={ITEMS_PER_QUIZ} attempt={openAttempt} title={concept.name}>
         {todaysResult
           ? `You got ${todaysResult.right} of ${todaysResult.of} today. You can take this quiz again tomorrow.`
-          : rules}
+          : describeRules(openAttempt)}
       </StartHeader>
       <AttemptHistory model={model} />
       <StudyFooter secondary={<FooterAction href={href(`/concepts/${concept.id}/`)}>See the concept</FooterAction>}>
@@ -85,4 +84,14 @@ function QuizStart({ model, concept }: { readonly model: AttemptModel; readonly 
       </StudyFooter>
     </>
   );
+}
+
+function describeRules(openAttempt: Attempt | undefined): string {
+  if (!openAttempt?.answers.length) {
+    return `Get ${MIN_CORRECT_TO_PASS_QUIZ} of ${ITEMS_PER_QUIZ} right to pass. You can take it once a day, and your latest result counts.`;
+  }
+  const progress = `You’ve answered ${openAttempt.answers.length} of ${openAttempt.items.length}`;
+  return canStillPassQuiz(openAttempt.answers)
+    ? `${progress}, and you need ${MIN_CORRECT_TO_PASS_QUIZ} right to pass.`
+    : `${progress}, and can no longer get ${MIN_CORRECT_TO_PASS_QUIZ} right. You can finish it today. Either way, it counts as not passed, and you can start a new one tomorrow.`;
 }
