@@ -87,7 +87,7 @@ async function* measureDays(
   yield {
     what: 'requests when nothing is new, with CORS checks',
     measured: formatRoundedNumber(requests.length),
-    budget: '≤ 2',
+    budget: '≤ 4',
   };
 
   const historyEndMs = Date.now();

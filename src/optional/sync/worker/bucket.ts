@@ -75,10 +75,12 @@ export function openBucket(initialAccess: BucketAccess, network: SyncNetwork): R
     const prefix =
       access.folder === undefined ? REMOTE_FOLDER : `${decodeURIComponent(access.folder)}/${REMOTE_FOLDER}`;
     const files: RemoteFile[] = [];
-    let continuationParam = '';
+    let token = '';
     for (let page = 0; page < MAX_LIST_PAGES && files.length <= MAX_REMOTE_FILES; page++) {
+      const tokenParam = token && `&continuation-token=${encodeURIComponent(token)}`;
+      // The delimiter leaves out the contents of subfolders.
       const response = await ask(
-        `${access.address}?list-type=2&prefix=${encodeURIComponent(prefix)}${continuationParam}`,
+        `${access.address}?list-type=2&prefix=${encodeURIComponent(prefix)}&delimiter=%2F${tokenParam}`,
       );
       if (!response.ok) return response;
       const xml = decodeResponseText(response.value);
@@ -86,7 +88,10 @@ export function openBucket(initialAccess: BucketAccess, network: SyncNetwork): R
       if (!xml.includes('</ListBucketResult>')) return failed({ kind: 'unexpected', status: response.value.status });
       files.push(...parseFileList(xml, prefix));
       if (findXmlElementText(xml, 'IsTruncated') !== 'true') return ok(files);
-      continuationParam = `&continuation-token=${encodeURIComponent(findXmlElementText(xml, 'NextContinuationToken') ?? '')}`;
+      const nextToken = findXmlElementText(xml, 'NextContinuationToken');
+      // Without a new token, the next request would only return a page that we already have.
+      if (!nextToken || nextToken === token) return failed({ kind: 'unexpected', status: response.value.status });
+      token = nextToken;
     }
     return failed({ kind: 'too-large' });
   }

@@ -12,16 +12,19 @@ import { classifyErrorResponse } from './error-responses.ts';
 import { type RemoteResult, REMOTE_FOLDER, type Remote, type RemoteError, type RemoteFile } from './remote.ts';
 
 const repositorySchema = z.object({ private: z.boolean(), default_branch: z.string(), empty: z.optional(z.boolean()) });
+const treeEntrySchema = z.object({ path: z.string(), type: z.string(), sha: z.string(), size: z.optional(z.number()) });
+type TreeEntry = z.infer<typeof treeEntrySchema>;
 const treeSchema = z.object({
-  tree: z.nullable(
-    z.array(z.object({ path: z.string(), type: z.string(), sha: z.string(), size: z.optional(z.number()) })),
-  ),
+  tree: z.nullable(z.array(treeEntrySchema)),
   truncated: z.boolean(),
   /** The number of entries across all pages. Only Gitea paginates trees. */
   total_count: z.optional(z.number()),
 });
 const blobSchema = z.object({ content: z.string() });
 const writeResponseSchema = z.object({ content: z.object({ sha: z.string() }) });
+
+/** GitHub truncates a tree at this size. Here it also ends a paginated listing that would go on forever. */
+const MAX_TREE_ENTRIES = 100_000;
 
 /** GitHub asks for a second between writes, which also keeps us under its limit of 80 a minute. */
 const GITHUB_WRITE_DELAY_MS = 1000;
@@ -57,27 +60,46 @@ export function openRepository(
     return parseResult.success ? ok(parseResult.data) : failed({ kind: 'unexpected', status: response.value.status });
   }
 
-  async function listFilesAt(ref: string): Promise<RemoteResult<readonly RemoteFile[]>> {
-    const files: RemoteFile[] = [];
-    for (let page = 1, entryCount = 0; ; page++) {
-      const pageParams = isGitHub ? '' : `&per_page=1000&page=${page}`;
-      const treeResult = await ask(`/git/trees/${encodeURIComponent(ref)}?recursive=true${pageParams}`, treeSchema);
+  /** Lists the entries directly in a tree, which is named by its SHA or by a commit's ref. */
+  async function listTree(ref: string): Promise<RemoteResult<readonly TreeEntry[]>> {
+    const entries: TreeEntry[] = [];
+    for (let page = 1; entries.length <= MAX_TREE_ENTRIES; page++) {
+      const pageParams = isGitHub ? '' : `?per_page=1000&page=${page}`;
+      const treeResult = await ask(`/git/trees/${encodeURIComponent(ref)}${pageParams}`, treeSchema);
       if (!treeResult.ok) return treeResult;
-      const { truncated, total_count: totalCount } = treeResult.value;
-      const entries = treeResult.value.tree ?? [];
-      entryCount += entries.length;
-      for (const { path, type, sha, size = 0 } of entries) {
-        const name = path.slice(REMOTE_FOLDER.length);
-        if (type === 'blob' && path === REMOTE_FOLDER + name && !name.includes('/')) {
-          files.push({ name, version: sha, bytes: size });
-        }
-      }
+      const { tree, truncated, total_count: totalCount } = treeResult.value;
       // GitHub doesn't paginate trees, so its truncated listing can't be completed.
-      if (entryCount > MAX_REMOTE_FILES || (truncated && totalCount === undefined)) {
-        return failed({ kind: 'too-large' });
-      }
-      if (entryCount >= (totalCount ?? 0) || entries.length === 0) return ok(files);
+      if (truncated && totalCount === undefined) break;
+      for (const entry of tree ?? []) entries.push(entry);
+      if (entries.length >= (totalCount ?? 0)) return ok(entries);
+      if (!tree?.length) return failed({ kind: 'unexpected', status: 200 });
     }
+    return failed({ kind: 'too-large' });
+  }
+
+  async function listRoot(): Promise<RemoteResult<readonly TreeEntry[]>> {
+    const headResult = await listTree('HEAD');
+    if (headResult.ok || !mayMeanEmptyRepository(headResult.error)) return headResult;
+    // A repository without commits has no tree, so we have to distinguish it from one that doesn't exist.
+    const repository = await ask('', repositorySchema);
+    if (!repository.ok) return repository;
+    if (repository.value.empty === true) return ok([]);
+    const branchResult = await listTree(repository.value.default_branch);
+    return !branchResult.ok && mayMeanEmptyRepository(branchResult.error) ? ok([]) : branchResult;
+  }
+
+  /** The trees API can't look up a path, so the root is listed first, only to find the folder's SHA. */
+  async function list(): Promise<RemoteResult<readonly RemoteFile[]>> {
+    const root = await listRoot();
+    if (!root.ok) return root;
+    const folder = root.value.find(({ path, type }) => type === 'tree' && `${path}/` === REMOTE_FOLDER);
+    if (folder === undefined) return ok([]);
+    const entries = await listTree(folder.sha);
+    if (!entries.ok) return entries;
+    const files = entries.value
+      .filter(({ type }) => type === 'blob')
+      .map(({ path, sha, size = 0 }) => ({ name: path, version: sha, bytes: size }));
+    return files.length > MAX_REMOTE_FILES ? failed({ kind: 'too-large' }) : ok(files);
   }
 
   return {
@@ -90,16 +112,7 @@ export function openRepository(
       if (!repository.ok) return repository;
       return repository.value.private ? ok(undefined) : failed({ kind: 'public-repository' });
     },
-    list: async () => {
-      const headListResult = await listFilesAt('HEAD');
-      if (headListResult.ok || !mayMeanEmptyRepository(headListResult.error)) return headListResult;
-      // A repository without commits has no tree, so we have to distinguish it from one that doesn't exist.
-      const repository = await ask('', repositorySchema);
-      if (!repository.ok) return repository;
-      if (repository.value.empty === true) return ok([]);
-      const branchListResult = await listFilesAt(repository.value.default_branch);
-      return !branchListResult.ok && mayMeanEmptyRepository(branchListResult.error) ? ok([]) : branchListResult;
-    },
+    list,
     read: async ({ version }) => {
       const blobResult = await ask(`/git/blobs/${encodeURIComponent(version)}`, blobSchema);
       if (!blobResult.ok) return blobResult;

@@ -8,7 +8,7 @@ export const MAX_DECOMPRESSED_FILE_BYTES = 12_000_000;
  * base64.
  */
 export const MAX_RESPONSE_BYTES = 10_000_000;
-/** The maximum number of files in a listing. The longest log that Quorum accepts needs about a quarter of this. */
+/** The maximum number of files in Quorum's folder. The longest accepted log needs about a quarter of this. */
 export const MAX_REMOTE_FILES = 10_000;
 
 /**

@@ -7,6 +7,7 @@ import { once } from 'node:events';
 import { createServer, type IncomingMessage } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { buffer } from 'node:stream/consumers';
+import { groupBy } from '#base/group-by.ts';
 import { LOOPBACK, type StorageServer } from './storage-server.ts';
 
 export interface FakeReply {
@@ -42,6 +43,27 @@ const computeBlobSha = (content: Buffer): string =>
   createHash('sha1').update(`blob ${content.length}\0`).update(content).digest('hex');
 const buildErrorReply = (status: number, message: string): FakeReply => ({ status, body: { message } });
 
+/** The files of every subfolder that has been listed, by its SHA. As in Git, later commits don't change them. */
+const subtrees = new Map<string, ReadonlyMap<string, Buffer>>();
+
+/** Lists a tree's files and subfolders or, if `isRecursive`, the files at every depth. */
+function listTreeEntries(files: ReadonlyMap<string, Buffer>, isRecursive: boolean) {
+  const getFolder = ([path]: [string, Buffer]) => (isRecursive ? '' : path.slice(0, path.indexOf('/') + 1));
+  return [...groupBy([...files], getFolder)].flatMap(([folder, folderFiles]) => {
+    const blobs = folderFiles.map(([path, content]) => ({
+      path,
+      mode: '100644',
+      type: 'blob',
+      sha: computeBlobSha(content),
+      size: content.length,
+    }));
+    if (folder === '') return blobs;
+    const sha = createHash('sha1').update(JSON.stringify(blobs)).digest('hex');
+    subtrees.set(sha, new Map(folderFiles.map(([path, content]) => [path.slice(folder.length), content])));
+    return [{ path: folder.slice(0, -1), mode: '040000', type: 'tree', sha }];
+  });
+}
+
 function handleRequest(
   { tokens, repositories }: FakeGitHub,
   { method, url = '', headers }: IncomingMessage,
@@ -53,19 +75,15 @@ function handleRequest(
   const files = repositories.get(repositoryName);
   if (files === undefined) return buildErrorReply(404, 'Not Found');
   if (method === 'GET' && endpoint === '') return { status: 200, body: { private: true, default_branch: 'main' } };
-  if (method === 'GET' && /^\/git\/trees\/(HEAD|main)$/.test(endpoint)) {
+  if (method === 'GET' && endpoint.startsWith('/git/trees/')) {
     if (files.size === 0) return buildErrorReply(409, 'Git Repository is empty.');
-    const tree = Array.from(files, ([path, content]) => {
-      const sha = computeBlobSha(content);
-      return {
-        path,
-        mode: '100644',
-        type: 'blob',
-        sha,
-        size: content.length,
-        url: `http://${headers.host}/repos/${repositoryName}/git/blobs/${sha}`,
-      };
-    });
+    const ref = endpoint.slice('/git/trees/'.length);
+    const treeFiles = ['HEAD', 'main'].includes(ref) ? files : subtrees.get(ref);
+    if (treeFiles === undefined) return buildErrorReply(404, 'Not Found');
+    const tree = listTreeEntries(treeFiles, url.includes('recursive=')).map((entry) => ({
+      ...entry,
+      url: `http://${headers.host}/repos/${repositoryName}/git/${entry.type}s/${entry.sha}`,
+    }));
     return { status: 200, body: { tree, truncated: false } };
   }
   const blob =

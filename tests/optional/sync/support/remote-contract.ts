@@ -60,7 +60,9 @@ export function testRemoteContract(startServer: () => Promise<StorageServer>): v
   test('more than 1,000 files are all listed, but none from outside the folder or from its subfolders', async () => {
     const storage = await server.newStorage();
     const names = Array.from({ length: 1005 }, (_, index) => `${index}.bin`);
-    const paths = ['README.md', 'quorum-old/a.bin', 'quorum/below/a.bin', ...names.map((name) => `quorum/${name}`)];
+    // In a repository, these notes put the folder on the second page of the root's listing.
+    const notes = storage.access.kind === 's3' ? ['README.md'] : names.map((name) => `note-${name}`);
+    const paths = [...notes, 'quorum-old/a.bin', 'quorum/below/a.bin', ...names.map((name) => `quorum/${name}`)];
     await storage.put(Object.fromEntries(paths.map((path) => [path, 'x'])));
     expect((await unwrapValue(openLoopbackRemote(storage.access).list())).map(({ name }) => name).sort()).toEqual(
       names.sort(),

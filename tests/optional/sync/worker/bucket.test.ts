@@ -101,9 +101,37 @@ test('the next page is requested with its continuation token, and quotes are dec
 });
 
 test('a listing that never ends is abandoned', async () => {
-  expect(await unwrapError(openFakeBucket(() => listResponse('<IsTruncated>true</IsTruncated>')).list())).toEqual({
-    kind: 'too-large',
+  let page = 0;
+  const remote = openFakeBucket(() =>
+    listResponse(`<IsTruncated>true</IsTruncated><NextContinuationToken>${++page}</NextContinuationToken>`),
+  );
+  expect(await unwrapError(remote.list())).toEqual({ kind: 'too-large' });
+});
+
+test.each([
+  ['', 1],
+  ['<NextContinuationToken></NextContinuationToken>', 1],
+  ['<NextContinuationToken>same</NextContinuationToken>', 2],
+])('a truncated page without a new token (%j) is not requested again', async (tokenXml, expectedCount) => {
+  let requestCount = 0;
+  const remote = openFakeBucket(() => {
+    requestCount++;
+    return listResponse(`${buildEntryXml('a', 'one')}<IsTruncated>true</IsTruncated>${tokenXml}`);
   });
+  expect([await unwrapError(remote.list()), requestCount]).toEqual([
+    { kind: 'unexpected', status: 200 },
+    expectedCount,
+  ]);
+});
+
+test('only the folder is listed, without its subfolders', async () => {
+  const queries: unknown[] = [];
+  const remote = openFakeBucket((url) => {
+    queries.push(Object.fromEntries(new URL(url).searchParams));
+    return listResponse();
+  });
+  await unwrapValue(remote.list());
+  expect(queries).toMatchObject([{ prefix: 'quorum/', delimiter: '/' }]);
 });
 
 test('being offline, an unreachable server and a missing CORS rule each give a different error', async () => {

@@ -3,6 +3,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { SyncNetwork } from '#optional/sync/worker/http.ts';
 import { openRemote } from '#optional/sync/worker/open-remote.ts';
 import type { RemoteError } from '#optional/sync/worker/remote.ts';
+import { MAX_REMOTE_FILES } from '#optional/sync/worker/sync-limits.ts';
 import { sync } from '#optional/sync/worker/sync.ts';
 import { testImage } from '#tests/support/images.ts';
 import { unwrapError, unwrapValue } from '#tests/support/stores.ts';
@@ -72,6 +73,11 @@ test.each<[string, FakeReply, RemoteError]>([
     { kind: 'too-large' },
   ],
   [
+    'nor is a paginated tree that ends early',
+    { status: 200, body: { tree: [], truncated: true, total_count: 5 } },
+    { kind: 'unexpected', status: 200 },
+  ],
+  [
     'a page of a proxy is not taken for an empty repository',
     { status: 200, body: 'Sign in' },
     { kind: 'unexpected', status: 200 },
@@ -81,6 +87,22 @@ test.each<[string, FakeReply, RemoteError]>([
   ['an endless answer is cut off', { status: 200, body: 'x'.repeat(10_000_001) }, { kind: 'too-large' }],
 ])('%s', async (_title, reply, error) => {
   expect(await unwrapError((await openInterceptedRemote(() => reply)).list())).toEqual(error);
+});
+
+test.each(['', 'notes/', 'quorum/notes/'])('any number of unrelated files in “%s” are ignored', async (folder) => {
+  github.intercept = () => undefined;
+  const storage = await github.newStorage();
+  const paths = Array.from({ length: MAX_REMOTE_FILES + 1 }, (_, index) => `${folder}${index}.md`);
+  await storage.put(Object.fromEntries([...paths, 'quorum/a.bin'].map((path) => [path, 'x'])));
+  expect(await unwrapValue(openRemote(storage.access, loopbackNetwork).list())).toMatchObject([{ name: 'a.bin' }]);
+});
+
+test('a folder that fails to load is not taken for an empty one', async () => {
+  const remote = await openInterceptedRemote(({ url = '' }) =>
+    /trees\/[\da-f]{40}/.test(url) ? { status: 404 } : undefined,
+  );
+  await unwrapValue(remote.write('a.bin', Uint8Array.of(1), null));
+  expect(await unwrapError(remote.list())).toEqual({ kind: 'not-found' });
 });
 
 test('a public repository is rejected', async () => {
@@ -119,7 +141,8 @@ test('nothing is uploaded once the repository has been made public', async () =>
   github.requests.length = 0;
   await device.keepConcept('lease');
   expect(await unwrapError(device.sync())).toEqual({ kind: 'public-repository' });
-  expect(github.requests.map(({ method }) => method)).toEqual(['GET', 'GET']);
+  // The requests list the root and the folder, and then check the repository.
+  expect(github.requests.map(({ method }) => method)).toEqual(['GET', 'GET', 'GET']);
 });
 
 test('files are downloaded one at a time', async () => {
