@@ -91,7 +91,7 @@ export function StorageInstructions({ kind }: StorageKindProps) {
         </Disclosure>
       </li>
       <li>
-        Give the bucket this CORS rule, so that this site can access it.
+        Add this rule to the bucket’s CORS rules, so that this site can access it.
         <CorsSettings kind={kind} />
         <Disclosure summary="How to do that on your service">
           <ul class={`bullets ${styles.long}`}>
@@ -101,8 +101,11 @@ export function StorageInstructions({ kind }: StorageKindProps) {
               </li>
             ))}
           </ul>
-          <CodeBlock language="text" lines={buildCorsCommand(siteOrigin())} caption="Command" />
-          <p>The command replaces the bucket’s existing CORS rules, so add those if other sites use it.</p>
+          <CodeBlock
+            language="shell"
+            lines={buildCorsCommand(siteOrigin())}
+            caption="This command adds the rule and keeps any others"
+          />
         </Disclosure>
       </li>
     </ol>
@@ -115,7 +118,11 @@ export function CorsSettings({ kind }: StorageKindProps) {
   return kind === 's3' ? (
     <CodeBlock language="json" lines={prettyPrintJsonAsLines([buildCorsRule(siteOrigin())])} caption="CORS rule" />
   ) : (
-    <CodeBlock language="text" lines={buildGiteaCorsConfig(siteOrigin())} caption="In app.ini" />
+    <CodeBlock
+      language="text"
+      lines={buildGiteaCorsConfig(siteOrigin())}
+      caption="In app.ini. If ALLOW_DOMAIN is already set, add this site to it"
+    />
   );
 }
 

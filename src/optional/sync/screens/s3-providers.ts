@@ -7,12 +7,12 @@ export const s3Providers: readonly {
   {
     name: 'Amazon S3',
     urlTemplate: 'https://BUCKET.s3.REGION.amazonaws.com',
-    corsInstructions: 'Paste the CORS rule under Permissions.',
+    corsInstructions: 'Add the CORS rule under Permissions.',
   },
   {
     name: 'Cloudflare R2',
     urlTemplate: 'https://ACCOUNT.r2.cloudflarestorage.com/BUCKET',
-    corsInstructions: 'Paste the CORS rule under Settings.',
+    corsInstructions: 'Add the CORS rule under Settings.',
   },
   {
     name: 'Backblaze B2',
