@@ -14,9 +14,7 @@ export function SyncProblemNotice({ rowClass }: { readonly rowClass: string | un
   // Until the sync service has loaded, use the status that it last stored.
   const status = useSync()?.state.value ?? parseSyncStatus(readWebStorage('localStorage', 'syncStatus'));
   const needsToken = needsNewToken(status.failed);
-  const cause = needsToken
-    ? 'Sync has stopped: your storage provider rejected the token.'
-    : 'Sync needs your attention.';
+  const cause = needsToken ? 'Sync has stopped: your token or access key was rejected.' : 'Sync needs your attention.';
   const message = syncNeedsAttention(status) ? cause : null;
   // Only announce a message that appears or changes after the first render.
   const initialMessageRef = useRef(message);

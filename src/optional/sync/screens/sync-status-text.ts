@@ -13,7 +13,7 @@ const problemLabels: Partial<Record<SyncProblem['kind'], string>> = {
   busy: 'will try again',
   'rate-limit': 'will try again',
   'daily-cap': 'will try again',
-  'bad-token': 'needs a new token',
+  'no-worker': 'will try again',
 };
 
 /**
@@ -25,6 +25,9 @@ export function formatSyncStatus(state: SyncState, now: Instant): string {
   if (lastFailure && isUnconfirmedFailure(lastFailure)) return `${formatLastSync(state, now)} · will try again`;
   const hasProblem =
     lastFailure !== undefined || (lastSuccess?.troubles.length ?? 0) > 0 || !!lastSuccess?.images?.tooLarge;
-  const reason = (lastFailure && problemLabels[lastFailure.problem.kind]) ?? 'needs your attention';
+  const reason =
+    lastFailure?.problem.kind === 'bad-token'
+      ? `needs a new ${state.pairing?.access.kind === 's3' ? 'access key' : 'token'}`
+      : ((lastFailure && problemLabels[lastFailure.problem.kind]) ?? 'needs your attention');
   return formatLastSync(state, now) + (hasProblem ? ` · ${reason}` : '');
 }

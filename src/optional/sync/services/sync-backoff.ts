@@ -1,7 +1,7 @@
 /** Decides how long sync waits after a failure. No failure stops it permanently. */
 import { DAY_MS } from '#study/scheduling/study-day.ts';
 import type { SyncFailure, SyncProblem } from './sync-service.ts';
-import { isTransientProblem, isUnconfirmedFailure, needsNewToken } from './sync-status.ts';
+import { mayBeTransient, needsNewToken } from './sync-status.ts';
 
 const FIRST_RETRY_MS = 30_000;
 const MAX_RETRY_MS = 30 * 60_000;
@@ -26,7 +26,8 @@ export function isRepeatedFailure(
  * otherwise a day. Another trigger may start a sync sooner.
  */
 export function computeRetryDelayMs(failure: SyncFailure, previousFailureCount: number): number {
-  if (!isTransientProblem(failure.problem) && !isUnconfirmedFailure(failure)) return DAY_MS;
+  // The device's own storage can recover at any time, although the learner is told about its failure at once.
+  if (!mayBeTransient(failure) && failure.problem.kind !== 'device') return DAY_MS;
   const backoffMs = Math.min(MAX_RETRY_MS, FIRST_RETRY_MS * 2 ** previousFailureCount);
   return Math.max(backoffMs, getRemainingCooldownMs(failure, failure.at, false));
 }

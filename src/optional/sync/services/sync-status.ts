@@ -3,7 +3,7 @@ import type { SyncFailure, SyncProblem, SyncStatus } from './sync-service.ts';
 
 /** Transient problems resolve themselves, so sync keeps retrying with backoff for as long as they last. */
 export const isTransientProblem = ({ kind }: SyncProblem): boolean =>
-  ['unreachable', 'no-cors', 'busy', 'rate-limit', 'daily-cap'].includes(kind);
+  ['unreachable', 'no-cors', 'busy', 'rate-limit', 'daily-cap', 'no-worker'].includes(kind);
 
 /**
  * These problems aren't rejections by the server. The device detects them itself, from its own state or the remote's
@@ -13,7 +13,6 @@ const LOCALLY_DETECTED_KINDS: readonly SyncProblem['kind'][] = [
   'offline',
   'insecure',
   'device',
-  'no-worker',
   'too-many-images',
   'too-many-events',
   'public-repository',
@@ -29,6 +28,9 @@ const LOCALLY_DETECTED_KINDS: readonly SyncProblem['kind'][] = [
 export const isUnconfirmedFailure = ({ problem, isRepeated }: SyncFailure): boolean =>
   !isRepeated && !isTransientProblem(problem) && !LOCALLY_DETECTED_KINDS.includes(problem.kind);
 
+export const mayBeTransient = (failure: SyncFailure): boolean =>
+  isTransientProblem(failure.problem) || isUnconfirmedFailure(failure);
+
 export const needsNewToken = (failure: SyncFailure | undefined): boolean =>
   failure?.problem.kind === 'bad-token' && !isUnconfirmedFailure(failure);
 
@@ -41,8 +43,7 @@ export function syncNeedsAttention({ failed, worked }: SyncStatus): boolean {
   if (!failed) return worked?.troubles.some(({ trouble }) => ['newer-format', 'other-key'].includes(trouble)) ?? false;
   const { problem, at: lastFailedAt, since: failingSince = lastFailedAt } = failed;
   if (problem.kind === 'offline') return false;
-  const mayBeTransient = isTransientProblem(problem) || isUnconfirmedFailure(failed) || problem.kind === 'no-worker';
-  return mayBeTransient ? lastFailedAt - failingSince >= TRANSIENT_GRACE_PERIOD_MS : true;
+  return mayBeTransient(failed) ? lastFailedAt - failingSince >= TRANSIENT_GRACE_PERIOD_MS : true;
 }
 
 /** Returns an empty status if the text is missing or isn't valid JSON. The fields aren't validated. */
