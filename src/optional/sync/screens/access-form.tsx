@@ -8,6 +8,7 @@ import {
   getRemoteWebUrl,
 } from '#optional/sync/services/access-fields.ts';
 import type { Pairing, RemoteAccess } from '#optional/sync/worker/pairing.ts';
+import { ConfirmDialog } from '#view/features/writing/confirm-dialog.tsx';
 import { OptionList } from '#view/ui/answers/option-list.tsx';
 import { Button } from '#view/ui/controls/button.tsx';
 import { Disclosure } from '#view/ui/controls/disclosure.tsx';
@@ -81,7 +82,7 @@ export function AccessForm({ existingPairing, ...props }: SyncConnectProps & { r
   const [errors, setErrors] = useState<readonly AccessFieldError[]>([]);
   // A connection test whose response was lost may still have written a file, so a retry has to use the same key.
   const [encryptionKey] = useState(() => existingPairing?.key ?? generateSyncKey());
-  const { isBusy, failure, connect, clearFailure } = useSyncConnect(props);
+  const { isBusy, failure, connect, confirmDialog, clearFailure } = useSyncConnect(props);
   const submit = (event: Event) => {
     event.preventDefault();
     const accessResult = parseAccessFields(kind, fields, existingPairing?.access);
@@ -154,6 +155,7 @@ export function AccessForm({ existingPairing, ...props }: SyncConnectProps & { r
         </Disclosure>
       )}
       {existingPairing && failure?.problem.kind === 'no-cors' && <CollapsibleCorsSettings kind={kind} />}
+      <ConfirmDialog {...confirmDialog} />
     </form>
   );
 }

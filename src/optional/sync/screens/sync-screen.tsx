@@ -14,6 +14,7 @@ import { ConnectionSection } from './connection-section.tsx';
 import { JoinForm } from './join-form.tsx';
 import { href } from '#device/services/browser/navigation-service.ts';
 import { AccessForm } from './access-form.tsx';
+import { getSharedOriginWarning } from './shared-origin.ts';
 import { SyncStatusSection } from './sync-status-section.tsx';
 
 export const syncScreen: Screen<null> = {
@@ -35,6 +36,8 @@ function SyncView() {
     return <ProgressTabPage title="Sync" notice={<Notice tone="bad">{message}</Notice>} children={null} />;
   }
   const { pairing } = sync.state.value;
+  const originWarning = getSharedOriginWarning();
+  const originNotice = originWarning && <Notice>{originWarning}</Notice>;
   if (pairing !== null) {
     return (
       <ProgressTabPage title="Sync" notice={null}>
@@ -45,6 +48,7 @@ function SyncView() {
         </div>
         <div class="stack" key="connection">
           <ConnectionSection sync={sync} pairing={pairing} onDisconnected={() => setLastAction('disconnected')} />
+          {originNotice}
         </div>
       </ProgressTabPage>
     );
@@ -67,6 +71,7 @@ function SyncView() {
             <DrawingView drawing={syncDrawing} />
           </Banner>
           {introduction}
+          {originNotice}
         </>
       }
     >

@@ -1,8 +1,10 @@
-import { useState } from 'preact/hooks';
+import { useLayoutEffect, useState } from 'preact/hooks';
 import type { CommandOutcome } from '#view/features/backup/outcome-notice.tsx';
+import type { Confirmation } from '#view/features/writing/confirm-dialog.tsx';
 import type { SyncProblem, SyncService } from '#optional/sync/services/sync-service.ts';
 import type { Pairing } from '#optional/sync/worker/pairing.ts';
 import { announce } from '#view/ui/layout/live-region.tsx';
+import { getSharedOriginWarning } from './shared-origin.ts';
 import { describeSyncProblem } from './sync-error-messages.ts';
 
 export interface SyncConnectProps {
@@ -17,12 +19,14 @@ interface SyncConnectState {
   /**
    * Tests the pairing (the storage's URL and credentials, plus the encryption key), and turns sync on if it works.
    * `isCodeKept` is true if the learner already has the sync code saved. `hasWorked` is true if any device has synced
-   * with this storage before.
+   * with this storage before. If other sites could read the pairing, the learner is asked first.
    */
   readonly connect: (
     pairing: Pairing,
     options: { readonly isCodeKept: boolean; readonly hasWorked: boolean },
   ) => Promise<void>;
+  /** The props of the `ConfirmDialog` in which `connect` asks. */
+  readonly confirmDialog: { readonly confirmation: Confirmation | null; readonly onClose: () => void };
   /** Call this when the failure no longer describes what's in the form. */
   readonly clearFailure: () => void;
 }
@@ -31,12 +35,18 @@ interface SyncConnectState {
 export function useSyncConnect({ sync, onConnected }: SyncConnectProps): SyncConnectState {
   const [isBusy, setBusy] = useState(false);
   const [failure, setFailure] = useState<SyncConnectState['failure']>(null);
-  const connect: SyncConnectState['connect'] = async (pairing, { isCodeKept, hasWorked }) => {
-    if (isBusy) return;
+  const [confirmation, setConfirmation] = useState<Confirmation | null>(null);
+  const [isOriginTrusted, setOriginTrusted] = useState(false);
+  const [formLifetime] = useState(() => new AbortController());
+  useLayoutEffect(() => () => formLifetime.abort(), []);
+  const testAndSave: SyncConnectState['connect'] = async (pairing, { isCodeKept, hasWorked }) => {
     setBusy(true);
     setFailure(null);
     announce('Testing the connection.');
-    const result = await sync.connect(pairing, isCodeKept).finally(() => setBusy(false));
+    // Closing the form cancels a change of storage. Turning sync on continues, because the test may already have written
+    // a file with a new key, and the storage would be unusable without that key.
+    const abortSignal = sync.state.value.pairing === null ? undefined : formLifetime.signal;
+    const result = await sync.connect(pairing, isCodeKept, abortSignal).finally(() => setBusy(false));
     if (result.ok) return onConnected();
     setFailure({
       isSuccess: false,
@@ -45,5 +55,20 @@ export function useSyncConnect({ sync, onConnected }: SyncConnectProps): SyncCon
       pairing,
     });
   };
-  return { isBusy, failure, connect, clearFailure: () => setFailure(null) };
+  const connect: SyncConnectState['connect'] = async (pairing, options) => {
+    if (isBusy) return;
+    const warning = getSharedOriginWarning();
+    if (warning === null || isOriginTrusted) return testAndSave(pairing, options);
+    setConfirmation({
+      title: 'Trust the other sites here?',
+      text: `${warning} If you aren’t sure, cancel and use a backup to move your progress.`,
+      action: 'I trust them',
+      onConfirm: () => {
+        setOriginTrusted(true);
+        void testAndSave(pairing, options);
+      },
+    });
+  };
+  const confirmDialog = { confirmation, onClose: () => setConfirmation(null) };
+  return { isBusy, failure, connect, confirmDialog, clearFailure: () => setFailure(null) };
 }

@@ -238,10 +238,9 @@ export function createSync(dependencies: SyncServiceDependencies): SyncScheduler
     syncAutomatically,
     syncChanges,
     syncNow: () => requestSync(true),
-    connect: async (pairing, isCodeKept) => {
-      const testResult = await withSyncLock(() =>
-        runTask({ pairing, task: 'test' }, () => {}, new AbortController().signal),
-      );
+    connect: async (pairing, isCodeKept, abortSignal = new AbortController().signal) => {
+      const testResult = await withSyncLock(() => runTask({ pairing, task: 'test' }, () => {}, abortSignal));
+      if (abortSignal.aborted) return failed({ kind: 'no-worker' });
       if (!testResult.ok) return testResult;
       // The test may have corrected the access details, using the server's response.
       const { correctedAccess: access = pairing.access } =

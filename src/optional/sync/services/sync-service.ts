@@ -37,8 +37,15 @@ export interface SyncState extends SyncStatus {
 
 export interface SyncService extends SyncControls {
   readonly state: ReadonlySignal<SyncState>;
-  /** Tests the connection. If it works, turns sync on and starts the first sync. Otherwise, changes nothing. */
-  readonly connect: (pairing: Pairing, isCodeKept: boolean) => Promise<Result<void, SyncProblem>>;
+  /**
+   * Tests the connection. If it works, turns sync on and starts the first sync. If it fails or `abortSignal` aborts,
+   * nothing changes on this device.
+   */
+  readonly connect: (
+    pairing: Pairing,
+    isCodeKept: boolean,
+    abortSignal?: AbortSignal,
+  ) => Promise<Result<void, SyncProblem>>;
   /** Runs a manual sync, at the learner's request. */
   readonly syncNow: () => Promise<void>;
   /** Syncs if the log has events that the remote doesn't. */

@@ -1,5 +1,5 @@
-import { fireEvent, screen, waitFor } from '@testing-library/preact';
-import { expect, test, vi } from 'vitest';
+import { fireEvent, screen, waitFor, within } from '@testing-library/preact';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { failed } from '#base/result.ts';
 import { imageMarkdown } from '#content/own-cards/card-images.ts';
 import { DAY_MS } from '#study/scheduling/study-day.ts';
@@ -347,4 +347,49 @@ test('the form for correcting a rejected code disappears when another code is en
   await screen.findByRole('button', { name: 'Test and save' });
   await typeInto('Or paste the code', encodeSyncCode(pairing));
   expect(screen.queryByRole('button', { name: 'Test and save' })).toBeNull();
+});
+
+test.each([
+  [
+    'Enter another code',
+    'Or paste the code',
+    encodeSyncCode({ ...pairing, access: { ...access, repository: 'you/new' } }),
+    'Join',
+  ],
+  ['Change token or URL', 'Repository', 'you/new', 'Test and save'],
+])('closing “%s” during the connection test keeps the old storage', async (dialog, field, text, submit) => {
+  const { connect, remote, renderSync, sync } = createDevice();
+  await connect();
+  await renderSync();
+  let respond = (): void => {};
+  const slowResponse = new Promise<void>((resolve) => (respond = resolve));
+  const { list } = remote;
+  const listSpy = vi.spyOn(remote, 'list').mockImplementation(() => slowResponse.then(list));
+  await press(dialog);
+  await typeInto(field, text);
+  await press(submit);
+  await waitFor(() => expect(listSpy).toHaveBeenCalled());
+  await press('Close');
+  respond();
+  // A sync waits for the lock, so the connection test is over once it has finished.
+  await sync.service.syncNow();
+  expect(sync.service.state.value.pairing).toEqual(pairing);
+});
+
+test.each([
+  ['Test and enable', { Repository: 'you/progress', Token: 'good' }],
+  ['Join', { 'Or paste the code': encodeSyncCode(pairing) }],
+])('under a base path, “%s” asks before anything is sent or stored', async (submit, fields) => {
+  vi.stubEnv('BASE_URL', '/quorum/');
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const { renderSync, storage, sync } = createDevice();
+  await renderSync();
+  for (const [label, text] of Object.entries(fields)) await typeInto(label, text);
+  await press(submit);
+  within(await screen.findByRole('dialog')).getByText(/can read/);
+  await press('Cancel');
+  expect([storage.lists, sync.savedValues.size]).toEqual([0, 0]);
+  await press(submit);
+  await press('I trust them');
+  await waitForAnnouncement(/^Synced/);
 });
