@@ -1,4 +1,4 @@
-import { useEffect, useRef, useState } from 'preact/hooks';
+import { useEffect, useRef } from 'preact/hooks';
 import { hasWritingContent } from '#study/progress/writing/writing.ts';
 import { useWriting, type WritingEditor } from '#view/features/writing/use-writing.ts';
 import { Button } from '#view/ui/controls/button.tsx';
@@ -18,8 +18,12 @@ interface BookmarkNoteProps {
 export function BookmarkNote({ target, note }: BookmarkNoteProps) {
   const editor = useWriting('note', target.key, note?.row);
   const fieldRef = useRef<HTMLTextAreaElement>(null);
-  /** The note's text while its removal can be undone, or `null` if the bookmark hasn't been removed. */
-  const [removedText, setRemovedText] = useState<string | null>(null);
+  /** The note's latest text, which Undo restores. It's `null` until the bookmark exists. */
+  const lastTextRef = useRef<string | null>(null);
+  const exists = hasWritingContent(editor.row) || editor.text('text') !== '';
+  if (exists) lastTextRef.current = editor.text('text');
+  // This is derived from the log, because another tab or device can remove the note too.
+  const removedText = exists ? null : lastTextRef.current;
   const saveNote = (text: string) => {
     updateNoteFields(editor, target, text);
     void editor.save();
@@ -32,7 +36,6 @@ export function BookmarkNote({ target, note }: BookmarkNoteProps) {
     fieldRef.current?.focus();
   }, [editor.isLoaded]);
   const toggleRemoved = () => {
-    setRemovedText(removedText === null ? editor.text('text') : null);
     if (removedText === null) void editor.remove();
     else saveNote(removedText);
     announce(removedText === null ? 'Bookmark removed.' : 'Bookmark restored.');

@@ -1,5 +1,6 @@
 import { cleanup, fireEvent, screen, waitFor } from '@testing-library/preact';
 import { beforeEach, expect, test } from 'vitest';
+import { buildDeleteEdit, buildTextsWrittenEvents } from '#study/progress/writing/writing-edits.ts';
 import { rowsToNotes } from '#view/features/notes/note.ts';
 import { searchScreen } from '#view/screens/search/search-screen.tsx';
 import { notesScreen } from '#view/screens/progress/notes-screen.tsx';
@@ -86,4 +87,19 @@ test('a note is found by search, and its text is escaped when it’s exported as
   const markdown = services.savedFiles[0]?.text ?? '';
   expect(markdown).toMatch(/^# Notes on Ferries\n\n## 9\\?\.1 Two harbours\n\n> .+\n\nZanzibar /);
   expect(markdown).not.toContain(' <img');
+});
+
+test('a note that another device removes is shown as removed, and can be brought back', async () => {
+  await addBookmark('Ask the pilot.');
+  cleanup();
+  await renderScreen(notesScreen, {}, services);
+  await screen.findByText('Saved');
+  const edits = (await readNotes()).map(({ row }) => buildDeleteEdit(row));
+  await unwrapValue(
+    services.progress.append(buildTextsWrittenEvents('note', edits, 'elsewhere'), services.clock.now()),
+  );
+  await screen.findByText('Removed');
+  expect(screen.queryByRole('textbox')).toBeNull();
+  await clickFirstButton('Undo');
+  await waitForNotes('Ask the pilot.');
 });
