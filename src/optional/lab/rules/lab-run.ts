@@ -28,6 +28,8 @@ export interface RunHistoryEntry extends TimedMove<AnyProtocol> {
   readonly event: LabEvent | null;
 }
 
+type RunState = Pick<RunHistoryEntry, 'world' | 'path' | 'at'>;
+
 export interface LabRun {
   /** The current virtual time. */
   readonly now: () => number;
@@ -37,8 +39,11 @@ export interface LabRun {
   readonly moveCount: () => number;
   /** The most recent moves, oldest first. */
   readonly history: () => readonly RunHistoryEntry[];
-  /** The world just before the first entry in `history`. */
-  readonly worldBeforeHistory: () => World<AnyProtocol>;
+  /**
+   * Returns the state after the history entry at `index`. If there's no such entry, as for -1, returns the state just
+   * before the first entry, which is the start of the run until old moves are dropped.
+   */
+  readonly getStateAt: (index: number) => RunState;
   readonly world: () => World<AnyProtocol>;
   readonly currentPath: () => RunPath;
   /** Counts the events of this kind so far, or all events if `kind` is omitted. */
@@ -98,7 +103,7 @@ export function createLabRun(
   /** The key `undefined` holds the total for all kinds. */
   const eventCounts = new Map<LabEvent['kind'] | undefined, number>();
   let history: RunHistoryEntry[] = [];
-  let worldBeforeHistory = start;
+  let stateBeforeHistory: RunState = { world: start, path: emptyRunPath, at: 0 };
   let world = start;
   /** The number of scheduled moves made, including clock ticks. */
   let steps = 0;
@@ -129,7 +134,7 @@ export function createLabRun(
       history.push(historyEntry);
       onMove?.(historyEntry, isManual);
       if (history.length >= 2 * RUN_HISTORY_SIZE) {
-        worldBeforeHistory = history[history.length - RUN_HISTORY_SIZE - 1]?.world ?? worldBeforeHistory;
+        stateBeforeHistory = history[history.length - RUN_HISTORY_SIZE - 1] ?? stateBeforeHistory;
         history = history.slice(-RUN_HISTORY_SIZE);
       }
     }
@@ -179,7 +184,7 @@ export function createLabRun(
     hasWaited: () => now > lastMoveTime,
     moveCount: () => moveCount,
     history: () => history,
-    worldBeforeHistory: () => worldBeforeHistory,
+    getStateAt: (index) => history[index] ?? stateBeforeHistory,
     world: () => world,
     currentPath: () => ({ steps, made: interventions }),
     countEvents: (kind) => eventCounts.get(kind) ?? 0,

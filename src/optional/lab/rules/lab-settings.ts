@@ -61,6 +61,10 @@ export interface LabSettings {
   readonly change?: ChosenChange | undefined;
   /** The location in the changed run, if that's the run shown on the board. */
   readonly changed?: RunLocation | undefined;
+  /** The index of the history entry to view once the run has been replayed, if that isn't its latest moment. */
+  readonly viewed?: number | undefined;
+  /** The option that the learner has already chosen for the question in `ask`. */
+  readonly guess?: string | undefined;
 }
 
 export type RunLocation = Pick<LabSettings, 'position' | 'time'>;

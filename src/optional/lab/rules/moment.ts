@@ -19,14 +19,8 @@ export interface LabMoment extends StartedRun {
  */
 export function getLabMoment({ setUp, run }: StartedRun, historyIndex: number | null, time?: number): LabMoment {
   if (historyIndex === null) return { setUp, run, cursor: run.history().length - 1, world: run.world(), at: run.now() };
-  const historyEntry = run.history()[historyIndex];
-  return {
-    setUp,
-    run,
-    cursor: historyIndex,
-    world: historyEntry?.world ?? run.worldBeforeHistory(),
-    at: time ?? historyEntry?.at ?? 0,
-  };
+  const { world, at } = run.getStateAt(historyIndex);
+  return { setUp, run, cursor: historyIndex, world, at: time ?? at };
 }
 
 export interface InFlightMessage {

@@ -15,6 +15,8 @@ import { applyHandParam } from './old-links.ts';
 
 /** The maximum length of a JSON list or a list of interventions in a link. No script has more moves than this. */
 const MAX_LIST_LENGTH = 300;
+/** The range of a time that comes with a position, which a long run can take past `labLimits.at`. */
+const ANY_TIME: NumericRange = [0, Number.MAX_SAFE_INTEGER];
 
 /**
  * Returns the query string. `script` and `told` are never written, and `time` is only written along with a `position`.
@@ -45,6 +47,8 @@ export function serialiseLabSettings(settings: LabSettings): string {
     ['joins', change?.joins.join('-') || undefined],
     ['changed-time', changed?.time],
     ['changed-at', changed?.position && serialisePosition(changed.position)],
+    ['viewed', settings.viewed],
+    ['guess', settings.guess],
   ];
   return params
     .flatMap(([name, value]) => (value === undefined ? [] : [`${name}=${encodeURIComponent(value)}`]))
@@ -81,7 +85,7 @@ export function parseLabSettings(params: { get(name: string): string | null }): 
     requests: readParam('requests', jsonListParser(Array.isArray)),
     names: readParam('names', jsonListParser(isString)),
     ask: params.get('ask') ?? undefined,
-    time: readParam('time', numberParser(labLimits.at)),
+    time: readParam('time', numberParser(params.get('at') === null ? labLimits.at : ANY_TIME)),
     position: readParam('at', (value) => parsePosition(value) ?? INVALID_POSITION),
     change: readParam('change', (id) => ({
       id,
@@ -89,8 +93,10 @@ export function parseLabSettings(params: { get(name: string): string | null }): 
     })),
     changed: readParam('changed-at', (value) => ({
       position: parsePosition(value) ?? INVALID_POSITION,
-      time: readParam('changed-time', numberParser(labLimits.at)),
+      time: readParam('changed-time', numberParser(ANY_TIME)),
     })),
+    viewed: readParam('viewed', (value) => (/^(-1|\d{1,4})$/.test(value) ? Number(value) : undefined)),
+    guess: params.get('guess') ?? undefined,
     script: readParam('script', jsonListParser(isString)),
     told: readParam('told', jsonListParser(isScriptedFault)),
   };

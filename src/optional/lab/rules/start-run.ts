@@ -3,9 +3,9 @@ import { shortDigest } from '#simulation/simulator/digest.ts';
 import { listPossibleMoves } from '#simulation/simulator/moves.ts';
 import { formatScriptLine } from '#simulation/simulator/script-line.ts';
 import { systemOf } from '#simulation/simulator/system.ts';
-import { createLabRun, type LabRun, emptyRunPath } from './lab-run.ts';
+import { createLabRun, type LabRun } from './lab-run.ts';
 import { buildLabConfig, type LabConfig } from './lab-config.ts';
-import type { LabSettings, RunLocation } from './lab-settings.ts';
+import { labLimits, type LabSettings, type RunLocation } from './lab-settings.ts';
 import { matchesStateDigest } from './old-links.ts';
 
 export interface StartedRun {
@@ -34,6 +34,8 @@ export function startLabRun(entries: readonly CatalogEntry[], requestedSettings:
     told,
     change: _change,
     changed: _changed,
+    viewed: _viewed,
+    guess: _guess,
     ...settings
   } = requestedSettings;
   const entry = entries.find(({ id }) => id === requestedSettings.protocol);
@@ -68,7 +70,10 @@ export function restoreLabRun(
     error = 'The lab has changed since this link was made, so some of its moves couldn’t be replayed.';
   }
   // After a failed replay of a position, its time no longer applies.
-  if (time !== undefined && !(position && error)) advanceRunTo(run, time);
+  if (time !== undefined && !(position && error)) {
+    // A position can be at any time, but playing on from there is limited, so that a link can't freeze the page.
+    advanceRunTo(run, Math.min(time, run.now() + labLimits.at[1]));
+  }
   return { run, error };
 }
 
@@ -76,8 +81,7 @@ export function restoreLabRun(
  * Returns the location to put in a link, for the history entry at `index`, or for the latest moment if that's `null`.
  */
 export function getRunLocation({ setUp, run }: StartedRun, index: number | null): RunLocation {
-  const world = index === null ? run.world() : (run.history()[index]?.world ?? run.worldBeforeHistory());
-  const path = (index === null ? run.currentPath() : run.history()[index]?.path) ?? emptyRunPath;
+  const { world, path } = index === null ? { world: run.world(), path: run.currentPath() } : run.getStateAt(index);
   const position = { ...path, end: shortDigest(systemOf(setUp.config), world) };
   // Playback can stop between two moves, and the link then needs the time too, rounded down to two decimals.
   const hasWaited = run.hasWaited() && (index === null || index === run.history().length - 1);

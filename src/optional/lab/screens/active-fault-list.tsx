@@ -15,7 +15,7 @@ interface ActiveFaultListProps {
 
 /** Lists the faults that currently affect the cluster. Tapping a fault repairs it. */
 export function ActiveFaultList({ model, progress: { setUp, run }, onRepaired }: ActiveFaultListProps) {
-  const world = run.history()[model.cursor.value]?.world ?? run.worldBeforeHistory();
+  const world = run.getStateAt(model.cursor.value).world;
   // During a what-if question, hide message loss and duplication (`networkFaults`). The question needs the space, and
   // an occasional lost message plays no part in its answer.
   const isWhatIfActive = model.activeWhatIf.value !== null;

@@ -39,7 +39,7 @@ export interface DiagramWindow {
 export function buildDiagramWindow({ setUp, run: labRun, cursor }: LabMoment): DiagramWindow {
   const config = withBoardLabels(setUp);
   const history = labRun.history();
-  const getWorldBefore = (index: number) => history[index - 1]?.world ?? labRun.worldBeforeHistory();
+  const getWorldBefore = (index: number) => labRun.getStateAt(index - 1).world;
   const isDrawn = (index: number): boolean => {
     const { move, event } = history[index] as RunHistoryEntry;
     return (

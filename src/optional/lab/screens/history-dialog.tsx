@@ -157,7 +157,7 @@ function SliderMarks({ history }: { readonly history: readonly RunHistoryEntry[]
 
 /** Lists the clients' requests and the responses that they got, newest first. */
 function ClientOperations({ model, progress: { setUp, run } }: HistoryProps) {
-  const world = run.history()[model.cursor.value]?.world ?? run.worldBeforeHistory();
+  const world = run.getStateAt(model.cursor.value).world;
   const lines = listOperationLines(setUp.config, setUp.names, world, MAX_CLIENT_OPERATIONS);
   if (lines.length === 0) return null;
   return (

@@ -21,7 +21,7 @@ function describeLastMove(model: LabModel): string {
   const moment = model.getMoment();
   const lastEntry = moment?.run.history()[moment.cursor];
   if (!moment || !lastEntry) return getLabNarration(model);
-  const worldBefore = moment.run.history()[moment.cursor - 1]?.world ?? moment.run.worldBeforeHistory();
+  const worldBefore = moment.run.getStateAt(moment.cursor - 1).world;
   return lastEntry.event?.text ?? `${moveSentence(moment.setUp.config, worldBefore, lastEntry.move)}.`;
 }
 

@@ -19,7 +19,7 @@ import type { CatalogEntry } from '#simulation/protocols/kit/catalog-entry.ts';
 import { createHarmSearch } from './harm-search.ts';
 import { createLabState, type LabState } from './lab-state.ts';
 import { createLabPlayback } from './playback.ts';
-import { getSettingsForMoment, getSettingsForUrl } from './run-links.ts';
+import { getSettingsForMoment, getSettingsForResuming, getSettingsForSaving, getSettingsForUrl } from './run-links.ts';
 import { createRunUndo } from './run-undo.ts';
 
 export type LabModel = ReturnType<typeof createLabModel>;
@@ -62,6 +62,8 @@ export function createLabModel(entries: readonly CatalogEntry[], initialSettings
     chooseProtocol: makeUndoable((protocol: string) => chooseProtocol(state, protocol)),
     getPathToMoment: () => getPathToMoment(state),
     getSettingsForMoment: () => getSettingsForMoment(state, state.viewedIndex.peek()),
+    getSettingsForResuming: () => getSettingsForResuming(state),
+    getSettingsForSaving: () => getSettingsForSaving(state),
     applyAction: makeUndoable((action: LearnerAction) => applyAction(state, action)),
     ask: (whatIf: WhatIf) => ask(state, whatIf),
     watchComparedRun: (comparison: RunComparison, side: ComparisonSide, mark: TimelineMark) =>
@@ -87,7 +89,7 @@ function chooseProtocol(state: LabState, protocol: string): void {
 function getPathToMoment({ progress, viewedIndex }: LabState): RunPath {
   const run = progress.peek()?.run;
   const index = viewedIndex.peek();
-  return (index === null ? run?.currentPath() : run?.history()[index]?.path) ?? emptyRunPath;
+  return (index === null ? run?.currentPath() : run?.getStateAt(index).path) ?? emptyRunPath;
 }
 
 /**
@@ -114,9 +116,7 @@ function applyAction(state: LabState, { moves, networkFaults = [] }: LearnerActi
 function ask(state: LabState, whatIf: WhatIf): void {
   const { protocol, system, seed, from, faults } = whatIf;
   // Work out how to restore the learner's own run before `startRun` clears it. The introduction isn't their own run.
-  const returnSettings = state.isIntro.peek()
-    ? null
-    : (state.ownRunSettings.peek() ?? getSettingsForMoment(state, state.viewedIndex.peek()));
+  const returnSettings = state.isIntro.peek() ? null : (state.ownRunSettings.peek() ?? getSettingsForResuming(state));
   state.startRun({ protocol, ...system, seed, told: faults, time: from });
   state.activeWhatIf.value = { whatIf, guess: null, isAnswered: false };
   // A learner who followed a link to a question has no run of their own to return to.

@@ -90,11 +90,10 @@ export function createLabState(catalog: readonly CatalogEntry[], initialSettings
    * or any higher one, selects the latest moment.
    */
   const viewHistoryEntry = (index: number): void => {
-    const history = progress.peek()?.run.history() ?? [];
-    viewedIndex.value = index >= history.length - 1 ? null : Math.max(-1, index);
-    // Before the first entry, use the start of the retained history: 0, or the oldest entry's time if earlier ones have
-    // been dropped. For the latest moment, `publishRun` overwrites the time.
-    time.value = history[index]?.at ?? (history.length < (progress.peek()?.moveCount ?? 0) ? (history[0]?.at ?? 0) : 0);
+    const run = progress.peek()?.run;
+    viewedIndex.value = index >= (run?.history().length ?? 0) - 1 ? null : Math.max(-1, index);
+    // For the latest moment, `publishRun` overwrites the time.
+    time.value = run?.getStateAt(index).at ?? 0;
     publishRun();
   };
 
@@ -115,6 +114,7 @@ export function createLabState(catalog: readonly CatalogEntry[], initialSettings
     const { position, time: linkedTime, script } = nextSettings;
     const hasLocation = (position ?? linkedTime ?? script) !== undefined;
     linkedProgress.value = hasLocation && startResult.error === null ? progress.peek() : null;
+    if (nextSettings.viewed !== undefined && startResult.error === null) viewHistoryEntry(nextSettings.viewed);
   };
 
   startRun(initialSettings);

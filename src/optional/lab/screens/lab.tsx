@@ -39,6 +39,8 @@ export function Lab({ onProtocolNameChange, isProtocolDialogOpen, onCloseProtoco
       const model = createLabModel(entries, linkedSettings);
       const linkedWhatIf = whatIfs.find(({ id }) => id === linkedSettings?.ask);
       if (linkedWhatIf) model.ask(linkedWhatIf);
+      const guess = linkedWhatIf?.options.find(({ id }) => id === linkedSettings?.guess);
+      if (guess) model.submitGuess(guess.id, false);
       if (ownRunSettings) model.ownRunSettings.value = ownRunSettings;
       // Only the introduction plays automatically. Someone who follows a link wants to see the moment that it leads to.
       if (linkedSettings === undefined && hasMotion) model.play();

@@ -21,6 +21,28 @@ export function getSettingsForMoment(state: LabState, index: number | null): Lab
 }
 
 /**
+ * Returns the settings that bring back everything on the board. Unlike a link to the moment, they include any moves
+ * after the one being viewed, and the learner's guess.
+ */
+export const getSettingsForResuming = (state: LabState): LabSettings => {
+  const settings = getSettingsForMoment(state, null);
+  const activeWhatIf = state.activeWhatIf.peek();
+  return activeWhatIf
+    ? { ...settings, guess: activeWhatIf.guess ?? undefined }
+    : { ...settings, viewed: state.viewedIndex.peek() ?? undefined };
+};
+
+/**
+ * Returns the settings to save under a name. Manual moves can only be reproduced by replaying the run, so if it has
+ * any, the whole run is saved.
+ */
+export function getSettingsForSaving(state: LabState): LabSettings {
+  const settings = getSettingsForResuming(state);
+  const hasManualMoves = [settings, settings.changed].some((location) => location?.position?.made.length);
+  return hasManualMoves ? settings : state.settings.peek();
+}
+
+/**
  * Returns the settings for the address bar. That links to the question, comparison or moment that was opened, for as
  * long as it's on the board. After that it only has the configuration, because a run changes every frame and browsers
  * limit how often a page can rewrite its URL.

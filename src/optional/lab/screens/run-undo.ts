@@ -2,13 +2,13 @@
 import { batch, computed, signal } from '@preact/signals';
 import type { LabSettings } from '#optional/lab/rules/lab-settings.ts';
 import type { LabState } from './lab-state.ts';
-import { getSettingsForMoment } from './run-links.ts';
+import { getSettingsForResuming } from './run-links.ts';
 
 export function createRunUndo(state: LabState) {
   /** The settings that restore the discarded run, or `null` if there's nothing to undo. */
   const discardedRun = signal<LabSettings | null>(null);
   // While a what-if question is on the board, the learner's work is in the run that it replaced.
-  const getOwnRun = (): LabSettings => state.ownRunSettings.peek() ?? getSettingsForMoment(state, null);
+  const getOwnRun = (): LabSettings => state.ownRunSettings.peek() ?? getSettingsForResuming(state);
 
   /** Wraps an action, so that the run is remembered if the action loses any of the learner's work. */
   const makeUndoable =

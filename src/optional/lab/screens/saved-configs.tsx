@@ -62,7 +62,7 @@ export function SavedLabConfigs({ model }: { readonly model: LabModel }) {
   const canSave = name.trim() !== '' && checkTextLength(name.trim(), MAX_IDENTIFIER_CHARACTERS) === null;
   const save = async () => {
     setName('');
-    if (await savedConfigs.save(name.trim(), serialiseLabSettings(model.settings.peek()))) {
+    if (await savedConfigs.save(name.trim(), serialiseLabSettings(model.getSettingsForSaving()))) {
       announce(`Saved “${name.trim()}”.`);
     }
   };
@@ -114,6 +114,7 @@ export function SavedLabConfigs({ model }: { readonly model: LabModel }) {
           Save
         </Button>
       </form>
+      <p class="quiet">If you’ve made any moves by hand, they’re saved too, and the run reopens at this moment.</p>
       <LengthNotice text={name.trim()} limit={MAX_IDENTIFIER_CHARACTERS} />
       <StorageNotice error={error} onRetry={() => void savedConfigs.retry()} />
       <ul class={styles.faults} aria-label="Saved configurations">

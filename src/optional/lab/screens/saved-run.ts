@@ -1,6 +1,6 @@
 /**
- * The lab's URL doesn't follow a run as it plays. When the learner leaves, a link to the current moment is saved in
- * `sessionStorage`, so that Back, Forward or a reload can restore the run.
+ * The lab's URL doesn't follow a run as it plays. When the learner leaves, a link to the whole run is saved in
+ * `sessionStorage`, so that Back, Forward or a reload can restore it.
  */
 import { useLayoutEffect } from 'preact/hooks';
 import type { LabSettings } from '#optional/lab/rules/lab-settings.ts';
@@ -29,10 +29,10 @@ export function readInitialRun(navigation: NavigationService): InitialRun {
   const { fragment } = navigation.currentUrl();
   // The saved value is a list of URL fragments, separated by spaces.
   const savedText = readWebStorage('sessionStorage', 'labRun') ?? '';
-  const [savedUrl, savedMoment = '', savedOwnRun = ''] = savedText.split(' ');
+  const [savedUrl, savedRun = '', savedOwnRun = ''] = savedText.split(' ');
   const isReturning = navigation.entryState(HAS_RUN_KEY) === true && savedUrl === fragment;
   return {
-    settings: parseLabFragment(isReturning ? savedMoment : fragment),
+    settings: parseLabFragment(isReturning ? savedRun : fragment),
     ownRunSettings: isReturning ? parseLabFragment(savedOwnRun) : undefined,
   };
 }
@@ -47,7 +47,7 @@ export function useSaveRunOnLeave(model: LabModel | undefined): void {
   useLayoutEffect(() => {
     if (!model) return undefined;
     const saveRun = (): void => {
-      const runs = [model.getSettingsForMoment(), model.ownRunSettings.peek()].filter((run) => run !== null);
+      const runs = [model.getSettingsForResuming(), model.ownRunSettings.peek()].filter((run) => run !== null);
       const url = model.urlFragment.peek() ?? serialiseLabSettings(model.settings.peek());
       writeWebStorage('sessionStorage', 'labRun', [url, ...runs.map(serialiseLabSettings)].join(' '));
     };

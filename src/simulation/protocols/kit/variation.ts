@@ -1,3 +1,4 @@
+import { formatList } from '#base/format-list.ts';
 import { failed, ok, type Result } from '#base/result.ts';
 import type { AnyProtocol, NodeId, RequestOf } from '#simulation/simulator/protocol.ts';
 import { nodeName } from '#simulation/simulator/node-name.ts';
@@ -107,7 +108,10 @@ export function describeVariationError(error: VariationError): string {
     case 'unknownRule':
       return `there is no rule ${error.broken}; ${describeChoices(error.known)}`;
     case 'unknownSize':
-      return `there is no cluster of ${error.wanted}; ${describeChoices(error.known.toSorted((a, b) => a - b))}`;
+      return `the cluster size must be ${formatList(
+        error.known.toSorted((a, b) => a - b),
+        'or',
+      )}, not ${error.wanted}`;
     case 'unknownOption':
       return `there is no option ${error.option} of this kind; ${describeChoices(
         Object.entries(error.known).map(([name, value]) => `${name} (${JSON.stringify(value)})`),
@@ -117,7 +121,7 @@ export function describeVariationError(error: VariationError): string {
   }
 }
 
-const describeChoices = (choices: readonly (string | number)[]): string =>
+const describeChoices = (choices: readonly string[]): string =>
   choices.length === 0 ? 'there are none' : `there are ${choices.join(', ')}`;
 
 /** Returns the name of the variation's field that caused the error. */

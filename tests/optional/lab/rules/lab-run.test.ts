@@ -29,7 +29,7 @@ test('a long run keeps only its latest moves, and the world before them', async 
   expect(run.moveCount()).toBeGreaterThan(2 * RUN_HISTORY_SIZE);
   expect(history.length).toBeLessThan(2 * RUN_HISTORY_SIZE);
   expect(history.at(-1)?.world).toBe(run.world());
-  expect(applyMove(labConfig.config, run.worldBeforeHistory(), history[0]!.move)).toEqual(history[0]!.world);
+  expect(applyMove(labConfig.config, run.getStateAt(-1).world, history[0]!.move)).toEqual(history[0]!.world);
 });
 
 test('no protocol violates an invariant in the lab, even with three rounds of requests', async () => {
@@ -101,7 +101,7 @@ test('if the protocol does not support a setting, the lab explains that in a sen
   const entry = await protocolCatalog['raft']!();
   expect(buildLabConfig(entry, { protocol: 'raft', seed: 1, size: 8 })).toEqual({
     ok: false,
-    error: expect.stringMatching(/^Raft: there is no cluster of 8; there are 2, 3, 4, 5, 6, 7\.$/),
+    error: expect.stringMatching(/^Raft: the cluster size must be 2, 3, 4, 5, 6 or 7, not 8\.$/),
   });
 });
 

@@ -5,8 +5,8 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { LabModel } from '#optional/lab/screens/lab-model.ts';
 import { listNodeMoves, buildPartitionMoves } from '#optional/lab/rules/lab-moves.ts';
-import { createLabRun } from '#optional/lab/rules/lab-run.ts';
-import { initialLabSettings, type LabSettings } from '#optional/lab/rules/lab-settings.ts';
+import { createLabRun, RUN_HISTORY_SIZE } from '#optional/lab/rules/lab-run.ts';
+import { initialLabSettings, labLimits, type LabSettings } from '#optional/lab/rules/lab-settings.ts';
 import { listPossibleMoves } from '#simulation/simulator/moves.ts';
 import { isLinkCut } from '#simulation/simulator/world.ts';
 import {
@@ -299,4 +299,23 @@ test('a link includes the question, and making a move after the answer hands the
   for (let frames = 0; frames < 20; frames++) model.frame(16, never);
   actOnNode(model, 'C', 'Crash');
   expect(model.activeWhatIf.value).toBeNull();
+});
+
+test('in a long run, a link or a move at the oldest moment in the history starts from that moment', async () => {
+  const model = await openLabModel(initialLabSettings);
+  stepTimes(model, 2 * RUN_HISTORY_SIZE + 10);
+  model.seek(-1);
+  const { at, world } = model.getMoment()!;
+  expect(at).toBeGreaterThan(0);
+  const linkedMoment = (await openOnOtherDevice(model)).getMoment();
+  expect([linkedMoment?.at, linkedMoment?.world]).toEqual([at, world]);
+  actOnNode(model, 'B', 'Crash');
+  expect(model.getMoment()?.at).toBe(at);
+});
+
+test('a link keeps its time between two moves, even after the latest time that a setting can have', async () => {
+  const model = await openLabModel({ protocol: 'request-response', seed: 1 });
+  getRun(model).advance(labLimits.at[1] + 5, always);
+  model.pause();
+  expect((await openOnOtherDevice(model)).getMoment()?.at).toBe(labLimits.at[1] + 5);
 });

@@ -18,6 +18,7 @@ afterEach(() => {
 });
 
 const getButton = (name: string | RegExp) => screen.getByRole('button', { name });
+const clickButton = (name: string) => fireEvent.click(getButton(name));
 const selectOption = (label: string, value: string) =>
   fireEvent.change(screen.getByLabelText(label), { target: { value } });
 /** Presses S, the shortcut that advances the run by one move. */
@@ -295,7 +296,7 @@ test('an OR-Set’s replicas are shown side by side with their elements', async 
   expect(getReplicaTableText()).not.toContain('milk');
   fireEvent.click(getButton('Next step'));
   expect(getReplicaTableText()).toContain('milk');
-  screen.getByText('They’re in 2 different states.');
+  screen.getByText('The table shows 2 different states.');
 });
 
 test('changing the protocol, the rules or the seed starts a new run and updates the URL', async () => {
@@ -464,4 +465,53 @@ test('a scheduled fault is listed, happens at its time, and can be removed', asy
   fireEvent.click(getButton(/^Remove: At 0 ms: A crashes/));
   expect(screen.getByText('No faults are scheduled.')).toBeTruthy();
   expect(getNodeButton('A').textContent).not.toContain('down');
+});
+
+test.each<[string, () => unknown]>([
+  ['a reload', () => (cleanup(), openLab(null))],
+  ['a what-if question', () => (ask(sampleWhatIf.name), ['What if?', 'Back to my run'].map(clickButton))],
+])('moves after the moment being viewed survive %s', async (_, leaveAndReturn) => {
+  await openLab();
+  clickButton('Next step');
+  tapNode('B', 'Crash');
+  clickButton('Previous step');
+  const viewedMoment = getMomentText();
+  await leaveAndReturn();
+  expect([getMomentText(), getNodeButton('B').textContent]).toEqual([
+    viewedMoment,
+    expect.not.stringContaining('down'),
+  ]);
+  clickButton('Next step');
+  expect(getNodeButton('B').textContent).toContain('down');
+});
+
+test('a reload keeps the answer to a what-if question, but its link still asks it', async () => {
+  preferReducedMotion();
+  await openLab();
+  ask(sampleWhatIf.name);
+  clickButton('It stops');
+  cleanup();
+  await openLab(null);
+  screen.getByText(/^Not quite/);
+  expect(parseLabFragment(location.hash)).toEqual({ protocol: 'raft', seed: 2, ask: sampleWhatIf.id });
+});
+
+test('a saved configuration includes the faults that the learner caused by hand', async () => {
+  await openLab();
+  tapNode('B', 'Crash');
+  clickButton('Configure');
+  fireEvent.input(screen.getByLabelText('Configuration name'), { target: { value: 'Without B' } });
+  clickButton('Save');
+  const link = await screen.findByRole('link', { name: 'Without B' });
+  clickButton('New seed');
+  fireEvent.click(link);
+  expect(getNodeButton('B').textContent).toContain('down');
+});
+
+test('the Paxos table shows what each node has learned', async () => {
+  await openLab('#protocol=paxos&seed=1&loss=0&copies=0&time=2000');
+  const rows = within(screen.getByRole('table', { name: 'The replicas' })).getAllByRole('row');
+  const [heading, learnedValue] = rows.map((row) => row.lastElementChild?.textContent);
+  expect(heading).toBe('learned');
+  expect(listNodeTexts().join()).toContain(`learned ${learnedValue}`);
 });

@@ -58,6 +58,8 @@ export interface LabGuide<P extends AnyProtocol = AnyProtocol> {
    * For the `replicas` picture: the column headings of the facts to compare, in order. They come before the node's row.
    */
   readonly columns?: Readonly<Partial<Record<FactColumn, string>>>;
+  /** For the `replicas` picture: a column after those, for state that isn't one of the node's facts. */
+  readonly extraColumn?: { readonly heading: string; readonly getValue: (node: NodeState<P>) => string | undefined };
   /**
    * For the `leases` picture: how much virtual time it shows, and the label of a node's bar. If `label` returns
    * `undefined`, the node's role is used, and if it returns `null`, there's no bar.

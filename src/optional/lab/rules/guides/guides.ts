@@ -3,6 +3,7 @@ import { describeLogChange } from '#simulation/protocols/kit/families/log-change
 import type { Heartbeats } from '#simulation/protocols/heartbeats/protocol.ts';
 import { lockServiceNode, storeNode, type LeaseLock } from '#simulation/protocols/lease-lock/protocol.ts';
 import { etcdLeaseNode } from '#simulation/protocols/etcd-lease/protocol.ts';
+import type { Paxos } from '#simulation/protocols/paxos/messages.ts';
 import { zooKeeperNode } from '#simulation/protocols/zookeeper/protocol.ts';
 import type { LabGuide } from './guide.ts';
 import { raftGuide } from './raft-guide.ts';
@@ -121,7 +122,8 @@ const guides: Readonly<Record<string, LabGuide>> = {
       size: 'Cluster size only matters if a fault leaves one cluster with a majority and the other without.',
     },
     columns: { detail: 'promised', state: 'accepted' },
-  },
+    extraColumn: { heading: 'learned', getValue: ({ volatile }) => volatile?.chosen ?? undefined },
+  } satisfies LabGuide<Paxos>,
   'two-phase-commit': {
     picture: 'replicas',
     about: 'A coordinator asks the participants for their votes, and then tells them to commit or to abort.',

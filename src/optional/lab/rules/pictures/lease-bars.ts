@@ -45,7 +45,7 @@ export function layOutLeaseBars(moment: LabMoment): LeaseBars {
     const historyEntry = run.history()[index];
     snapshots.push({
       from: toPosition(isMoveAxis ? index + 1 : (historyEntry?.at ?? 0)),
-      world: historyEntry?.world ?? run.worldBeforeHistory(),
+      world: run.getStateAt(index).world,
     });
   }
   snapshots.reverse();

@@ -64,7 +64,7 @@ const isSameCell = (a: SummaryCell | undefined, b: SummaryCell | undefined): boo
  * index, counting from 1.
  */
 function findOverwrittenEntries({ setUp, run, cursor }: LabMoment, node: NodeId): ReadonlyMap<number, SummaryCell> {
-  const worldAt = (index: number): World<AnyProtocol> => run.history()[index]?.world ?? run.worldBeforeHistory();
+  const worldAt = (index: number): World<AnyProtocol> => run.getStateAt(index).world;
   for (let index = cursor; index >= 0 && index > cursor - OVERWRITE_LOOKBACK_MOVES; index--) {
     const before = worldAt(index - 1);
     const after = worldAt(index);

@@ -56,12 +56,15 @@ export function HoldingsPicture({
       </dl>
     );
   }
-  const headings = guide.columns ?? {};
-  const columns = Object.keys(headings) as FactColumn[];
+  const { columns = {}, extraColumn } = guide;
   const cellsHeading = nodes.find(({ summary }) => summary.row)?.summary.row?.name;
-  const states = nodes.map(({ summary }) =>
-    JSON.stringify([columns.map((column) => findFactValue(summary, column)), summary.row?.cells]),
-  );
+  const headings = [...Object.values(columns), extraColumn?.heading, cellsHeading].filter(Boolean);
+  const values = nodes.map(({ node, summary }) => {
+    const facts = (Object.keys(columns) as FactColumn[]).map((column) => findFactValue(summary, column));
+    const nodeState = world.nodes[node];
+    return extraColumn && nodeState ? [...facts, extraColumn.getValue(nodeState)] : facts;
+  });
+  const states = nodes.map(({ summary }, index) => JSON.stringify([values[index], summary.row?.cells]));
   const distinctStates = [...new Set(states)];
   return (
     <>
@@ -76,7 +79,7 @@ export function HoldingsPicture({
             <th scope="col">
               <span class="hidden-text">Replica</span>
             </th>
-            {[...Object.values(headings), ...(cellsHeading ? [cellsHeading] : [])].map((name) => (
+            {headings.map((name) => (
               <th key={name} scope="col">
                 {name}
               </th>
@@ -88,20 +91,17 @@ export function HoldingsPicture({
             // The offset of 3 starts the cycle of colours at indigo.
             <tr key={node} data-hue={getTermHue(3 + distinctStates.indexOf(states[index] ?? ''))}>
               <th scope="row">{names[node]}</th>
-              {columns.map((column) => {
-                const value = findFactValue(summary, column);
-                return (
-                  <td key={column}>
-                    {value === undefined ? (
-                      '–'
-                    ) : (
-                      <b key={value} class={styles.value}>
-                        {value}
-                      </b>
-                    )}
-                  </td>
-                );
-              })}
+              {values[index]?.map((value, column) => (
+                <td key={headings[column]}>
+                  {value === undefined ? (
+                    '–'
+                  ) : (
+                    <b key={value} class={styles.value}>
+                      {value}
+                    </b>
+                  )}
+                </td>
+              ))}
               {cellsHeading && (
                 <td>
                   <Cells summary={summary} />
@@ -114,8 +114,8 @@ export function HoldingsPicture({
       {nodes.length > 1 && (
         <p class={styles.legend}>
           {distinctStates.length === 1
-            ? 'They’re all in the same state.'
-            : `They’re in ${distinctStates.length} different states.`}
+            ? 'The table’s rows all match.'
+            : `The table shows ${distinctStates.length} different states.`}
         </p>
       )}
     </>

@@ -53,7 +53,7 @@ export function layOutStageMessages(
 ): readonly DrawnMessage[] {
   const { setUp, run, cursor } = moment;
   const lastEntry = run.history()[cursor];
-  const previousWorld = run.history()[cursor - 1]?.world ?? run.worldBeforeHistory();
+  const previousWorld = run.getStateAt(cursor - 1).world;
   const occupiedBoxes = appearances.flatMap(getNodeBoundingBoxes);
   const usedLabels = new Set<string>();
   const messages: DrawnMessage[] = [];
