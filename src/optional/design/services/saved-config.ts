@@ -68,7 +68,7 @@ export interface LoadedDesignConfig extends SavedDesignConfig {
   readonly field: string;
   /** When the configuration was added to the review, in UTC ms. */
   readonly at: number;
-  /** Whether its model has been corrected since it was saved. */
+  /** Whether its model or its warnings have been corrected since it was saved. */
   readonly isOutOfDate: boolean;
   /** Whether it was saved with advice that's no longer shown. */
   readonly hasWithdrawnAdvice: boolean;
@@ -104,8 +104,15 @@ export const parseSavedConfigs = (review: WritingRow): readonly LoadedDesignConf
 /** A configuration's path has the form `/design/<model>/#<settings>`. */
 const getModelId = (path: string): string => path.split('/')[2] ?? '';
 
-const isOutOfDate = ({ path, revision = 1 }: SavedDesignConfig): boolean =>
-  !import.meta.env.WITHOUT_LAB && revision < (modelRevisions[getModelId(path)] ?? 1);
+const isOutOfDate = (config: SavedDesignConfig): boolean =>
+  !import.meta.env.WITHOUT_LAB && getRevision(config) < (modelRevisions[getModelId(config.path)] ?? 1);
+
+/**
+ * Versions 1.6.0 to 2.0.0 saved revision 5's warnings, but still numbered them 4. They're also the only ones that saved
+ * revision 4 with this note on the search's scope.
+ */
+const getRevision = ({ revision = 1, limits }: SavedDesignConfig): number =>
+  revision === 4 && limits.some((limit) => limit.includes('not every kind of fault for every question')) ? 5 : revision;
 
 const getUnseenLosses = ({ path }: SavedDesignConfig): readonly string[] =>
   import.meta.env.WITHOUT_LAB

@@ -42,9 +42,11 @@ export function describeFieldVersion(field: string, text: string): string {
   if (field.startsWith('accepted:')) return text || 'Not accepted';
   if (!field.startsWith(CONFIG_FIELD_PREFIX)) return text;
   if (text === '') return 'Removed from the review';
-  // The title is always the first key in the stored JSON.
-  return `${/^\{"title":"([^"]+)"/.exec(text)?.[1] ?? 'The configuration'}, with the findings saved at that time`;
+  return `${findConfigTitle(text) ?? 'The configuration'}, with the findings saved at that time`;
 }
+
+/** The title is always the first key in a configuration's JSON. */
+const findConfigTitle = (json: string): string | undefined => /^\{"title":"([^"]+)"/.exec(json)?.[1];
 
 /** Whether the field holds a typed answer, rather than the system's name, a choice or a configuration. */
 export const isAnswerField = (field: string): boolean => field !== 'system' && !field.includes(':');
@@ -59,6 +61,16 @@ export const findRetiredQuestionIds = (
   );
 
 export const formatSystemName = (system: string): string => system.trim() || 'Unnamed system';
+
+/** Returns a review's name for a list. An unnamed one is identified by its products, as in "Unnamed system (Kafka)". */
+export function formatReviewName(review: WritingRow): string {
+  const system = getFieldText(review, 'system');
+  const titles = listFieldNames(review)
+    .filter((field) => field.startsWith(CONFIG_FIELD_PREFIX))
+    .flatMap((field) => findConfigTitle(getFieldText(review, field)) ?? []);
+  const products = system.trim() === '' ? [...new Set(titles)].join(', ') : '';
+  return formatSystemName(system) + (products && ` (${products})`);
+}
 
 /** The URL identifies the open review, so that going back from a configuration returns to it. */
 export const designReviewQuery = (key: string): string => `?review=${encodeURIComponent(key)}`;

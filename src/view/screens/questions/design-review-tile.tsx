@@ -1,7 +1,7 @@
 import { formatCount } from '#base/plural.ts';
 import type { QuestionPages } from '#content/compiled.ts';
 import { hasWritingContent, getFieldText, type WritingRow } from '#study/progress/writing/writing.ts';
-import { formatSystemName } from '#study/progress/writing/design-review-fields.ts';
+import { formatReviewName } from '#study/progress/writing/design-review-fields.ts';
 import { href } from '#device/services/browser/navigation-service.ts';
 import type { Services } from '#device/services/services.ts';
 import { ProgressRing } from '#view/ui/drawing/progress-ring.tsx';
@@ -38,7 +38,7 @@ export function DesignReviewTile({ pages: { questions, offersReviews } }: { read
       title="Review your own system"
       note={
         latestReview
-          ? `${formatSystemName(getFieldText(latestReview, 'system'))}: ${answeredCount}\u00a0of\u00a0${nodes.length} answered`
+          ? `${formatReviewName(latestReview)}: ${answeredCount}\u00a0of\u00a0${nodes.length} answered`
           : 'Answer the questions, and see which risks are open.'
       }
     />

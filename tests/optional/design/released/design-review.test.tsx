@@ -45,3 +45,12 @@ test.each([
   expect(markdown.includes(WITHDRAWN_ADVICE_WARNING)).toBe(isWithdrawn);
   expect(/What helps|smallest change|Option A/.test(markdown)).toBe(!isWithdrawn);
 });
+
+test.each([
+  ['25a6339a', true],
+  ['c0e35a39', false],
+  ['8318d0c6', false],
+])('the review from %s is flagged only if it lacks today’s warnings: %s', async (release, isFlagged) => {
+  const review = (await loadReleasedReview(release)) ?? expect.fail();
+  expect(designReviewMarkdown(review, [], (path) => path).includes('These findings are out of date')).toBe(isFlagged);
+});

@@ -1,6 +1,6 @@
 import type { VNode } from 'preact';
 import type { Question } from '#content/track.ts';
-import type { WritingRow } from '#study/progress/writing/writing.ts';
+import { hasWritingContent, type WritingRow } from '#study/progress/writing/writing.ts';
 import { StorageNotice } from '#view/features/saving/storage-notice.tsx';
 import { LengthNotice } from '#view/features/writing/length-notice.tsx';
 import { ConflictResolver } from '#view/features/writing/conflict-resolver.tsx';
@@ -116,7 +116,8 @@ function focusFirstAnswer(nameInput: HTMLElement): void {
   focusNextTextarea(nameInput);
 }
 
-function formatSaveStatus({ isTooLong, isSaved }: WritingEditor): string {
+function formatSaveStatus({ isTooLong, isSaved, row }: WritingEditor): string {
   if (isTooLong) return 'Some text is too long to save';
-  return isSaved ? 'Saved on this device' : 'Saves when you leave the field';
+  // A review that's still blank, or that another device has deleted, isn't stored.
+  return isSaved && hasWritingContent(row) ? 'Saved on this device' : 'Saves when you leave the field';
 }

@@ -1,9 +1,11 @@
 import { useState } from 'preact/hooks';
 import type { Question } from '#content/track.ts';
 import { hasWritingConflict, getFieldText, type WritingRow } from '#study/progress/writing/writing.ts';
-import { formatSystemName } from '#study/progress/writing/design-review-fields.ts';
+import { formatReviewName } from '#study/progress/writing/design-review-fields.ts';
 import { summariseDesignReview } from '#optional/design/services/review-summary.ts';
 import { formatRiskCount } from '#optional/design/services/review-text.ts';
+import { useServices } from '#device/services/services.ts';
+import { formatDateTime } from '#view/features/backup/backup-messages.ts';
 import { ConfirmDialog, type Confirmation } from '#view/features/writing/confirm-dialog.tsx';
 import { Button } from '#view/ui/controls/button.tsx';
 import { ProgressRing } from '#view/ui/drawing/progress-ring.tsx';
@@ -22,19 +24,18 @@ interface SavedReviewsProps {
   readonly questions: readonly Question[];
 }
 
-const getReviewName = (review: WritingRow): string => formatSystemName(getFieldText(review, 'system'));
-
 export function SavedReviews({ reviews, model, questions }: SavedReviewsProps) {
+  const { clock } = useServices();
   const [confirmation, setConfirmation] = useState<Confirmation | null>(null);
   const remove = async (review: WritingRow): Promise<void> => {
     if (!(await model.remove(review))) return;
-    announce(`Deleted ${getReviewName(review)}.`);
+    announce(`Deleted ${formatReviewName(review)}.`);
     // The button that opened the dialog was removed along with its row, so focus the heading instead.
     document.querySelector<HTMLElement>('main h2[tabindex]')?.focus();
   };
   const askToRemove = (review: WritingRow): void =>
     setConfirmation({
-      title: `Delete ${getReviewName(review)}?`,
+      title: `Delete ${formatReviewName(review)}?`,
       text: 'This deletes the review and its answers, here and on your other devices.',
       action: 'Delete',
       onConfirm: () => void remove(review),
@@ -54,14 +55,15 @@ export function SavedReviews({ reviews, model, questions }: SavedReviewsProps) {
             <div key={review.key} class={styles.kept}>
               <ProgressRing nodes={questions.map(({ id }) => ({ isLit: getFieldText(review, id).trim() !== '' }))} />
               <button type="button" data-print="yes" onClick={() => model.open(review)}>
-                <span>{getReviewName(review)}</span>
-                <span class="quiet">
-                  {questions.filter(({ id }) => getFieldText(review, id).trim()).length} of {questions.length} answered
-                  · {formatRiskCount(summariseDesignReview(review, questions))}
-                  {hasWritingConflict(review) && ' · has conflicting versions'}
-                </span>
+                <span>{formatReviewName(review)}</span>
+                <span class="quiet">{formatReviewStatus(review, questions)}</span>
+                <span class="quiet">Edited {formatDateTime(review.changedAt, clock.now())}</span>
               </button>
-              <IconButton icon="cross" label={`Delete ${getReviewName(review)}`} onClick={() => askToRemove(review)} />
+              <IconButton
+                icon="cross"
+                label={`Delete ${formatReviewName(review)}`}
+                onClick={() => askToRemove(review)}
+              />
             </div>
           ))}
         </Sheet>
@@ -74,4 +76,15 @@ export function SavedReviews({ reviews, model, questions }: SavedReviewsProps) {
       <ConfirmDialog confirmation={confirmation} onClose={() => setConfirmation(null)} />
     </>
   );
+}
+
+/** For example, "2 of 6 answered · 4 open risks · out of date". */
+function formatReviewStatus(review: WritingRow, questions: readonly Question[]): string {
+  const summary = summariseDesignReview(review, questions);
+  return [
+    `${summary.questions.filter(({ isAnswered }) => isAnswered).length} of ${questions.length} answered`,
+    formatRiskCount(summary),
+    ...(summary.setUps.some(({ isOutOfDate }) => isOutOfDate) ? ['out of date'] : []),
+    ...(hasWritingConflict(review) ? ['has conflicting versions'] : []),
+  ].join(' · ');
 }

@@ -8,6 +8,7 @@ import { buildSavedDesignConfig } from './build-saved-config.ts';
 import type { LoadedDesign } from './load-design.ts';
 import { ReplaceConfigChoice } from './replace-config-choice.tsx';
 import type { DesignReport } from './use-design-report.ts';
+import { formatDateTime } from '#view/features/backup/backup-messages.ts';
 import { StorageNotice } from '#view/features/saving/storage-notice.tsx';
 import { createWriteQueue } from '#device/services/journal/write-queue.ts';
 import {
@@ -17,7 +18,7 @@ import {
   parseSavedConfigs,
   type SavedDesignConfig,
 } from '#optional/design/services/saved-config.ts';
-import { designReviewPath, formatSystemName } from '#study/progress/writing/design-review-fields.ts';
+import { designReviewPath, formatReviewName } from '#study/progress/writing/design-review-fields.ts';
 import { addReviewOptions, type ReviewConfig } from '#optional/design/services/review-options.ts';
 import { href } from '#device/services/browser/navigation-service.ts';
 import { useServices } from '#device/services/services.ts';
@@ -145,11 +146,14 @@ interface ReviewButtonProps {
 }
 
 function ReviewButton({ review, savedConfig, onClick }: ReviewButtonProps): VNode {
+  const { clock } = useServices();
+  const isUnnamed = getFieldText(review, 'system').trim() === '';
   const reopenedCount = countReopenedRisks(savedConfig, review);
   return (
     <Button onClick={onClick}>
       <span>
-        <bdi>{formatSystemName(getFieldText(review, 'system'))}</bdi>
+        <bdi>{formatReviewName(review)}</bdi>
+        {isUnnamed && `, edited ${formatDateTime(review.changedAt, clock.now())}`}
         {reopenedCount > 0 && ` (reopens ${formatCount(reopenedCount, 'accepted risk')})`}
       </span>
     </Button>

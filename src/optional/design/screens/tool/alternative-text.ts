@@ -123,8 +123,12 @@ export function findNewUnseenLosses({ model, settings }: DesignConfig, newSettin
 }
 
 /** Returns a clause such as "it gets easier to stop writing", or '' if the search found nothing that gets worse. */
-export const formatCostClause = ({ setbacks }: VerdictEffect): string =>
-  setbacks.length === 0 ? '' : `it gets easier to ${formatList(setbacks.map(({ after }) => after.question.effect))}`;
+export function formatCostClause({ setbacks }: VerdictEffect): string {
+  const effects = setbacks.map(({ after }) => after.question.effect);
+  // "Stop writes" already covers a special case such as "stop writes while every broker is up".
+  const generalEffects = effects.filter((effect) => !effects.some((other) => effect.startsWith(`${other} `)));
+  return effects.length === 0 ? '' : `it gets easier to ${formatList(generalEffects)}`;
+}
 
 /**
  * Returns one passage per harm in `gains`. If a harm has several gains, it uses the one that involves no lost zone.

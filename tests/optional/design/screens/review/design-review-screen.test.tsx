@@ -2,6 +2,7 @@ import { fireEvent, screen, waitFor, within } from '@testing-library/preact';
 import { expect, test, vi } from 'vitest';
 import { failed } from '#base/result.ts';
 import { buildWritingEdit, buildTextsWrittenEvents } from '#study/progress/writing/writing-edits.ts';
+import { configField } from '#study/progress/writing/design-review-fields.ts';
 import { hasWritingContent, getFieldTexts } from '#study/progress/writing/writing.ts';
 import { designReviewScreen } from '#optional/design/screens/review/design-review-screen.tsx';
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
@@ -227,4 +228,20 @@ test('removing a configuration from a review asks first', async () => {
   fireEvent.click(getButton('Remove from review'));
   fireEvent.click(getButton('Remove'));
   await waitFor(async () => expect(await readSavedReviews(services)).toEqual([{ system: 'Shop', 'set-up:a': '' }]));
+});
+
+test('the list tells unnamed reviews apart by product and date, and says which are out of date', async () => {
+  const services = fakeServices();
+  for (const [title, path, revision] of [
+    ['Kafka', '/design/kafka/#v=1', 4],
+    ['Redis', '/design/redis/#v=1', 99],
+  ] as const) {
+    const config = JSON.stringify({ title, path, revision, settings: [], limits: [], findings: [] });
+    const edit = buildWritingEdit(title, undefined, { [configField(path)]: config });
+    await services.progress.append(buildTextsWrittenEvents('designReview', [edit], title), services.clock.now());
+    services.advanceTime({ ms: 60_000 });
+  }
+  await renderDesignReview(services);
+  await screen.findByRole('button', { name: /^Unnamed system \(Kafka\).* out of date.*Edited today at 12:00/ });
+  getButton(/^Unnamed system \(Redis\).* No risks recorded.?Edited today at 12:01/);
 });

@@ -95,7 +95,7 @@ test.each([
     await screen.findByRole('link', { name: 'Open the review' });
   };
   await addToReview(NO_KEY_FRAGMENT, 'A new review');
-  await addToReview('key=same&saved=after&v=1', 'Unnamed system', choice);
+  await addToReview('key=same&saved=after&v=1', /^Unnamed system \(A retried call\) ?, edited today/, choice);
   const configs = (await unwrapValue(services.progress.rows('designReview'))).flatMap(parseSavedConfigs);
   expect(configs).toHaveLength(configCount);
   expect(configs.at(-1)?.path).toContain('key=same');
