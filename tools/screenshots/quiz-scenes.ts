@@ -70,6 +70,19 @@ const passQuiz: Study = async (learner, course) => takeQuiz(learner, await loadC
 export const failQuiz: Study = async (learner, course) =>
   takeQuiz(learner, await loadConceptQuiz(course), { missed: [0, 2, 3] });
 
+const loseQuiz: Study = async (learner, course) =>
+  void (await takeQuiz(learner, await loadConceptQuiz(course), { answered: 2, missed: [0, 1] }));
+
+/** Yesterday's quiz lapsed, and today's was taken on two devices. Returns the URL hash of today's worse result. */
+const takeQuizTwice: Study = async (learner, course) => {
+  learner.goTo(1);
+  await loseQuiz(learner, course);
+  learner.goTo(0);
+  const hash = await failQuiz(learner, course);
+  await passQuiz(learner, course);
+  return hash;
+};
+
 const passQuizLongAgo: Study = async (learner, course) => {
   learner.goTo(34);
   await passQuiz(learner, course);
@@ -101,6 +114,14 @@ export const quizScenes: readonly ScreenshotScene[] = [
   },
   { name: 'quiz-passed', path: sceneQuizPath, study: passQuiz, readyText: 'Passed: 4 of 5' },
   { name: 'quiz-not-passed', path: sceneQuizPath, study: failQuiz, readyText: 'Not passed: 2 of 5' },
+  { name: 'quiz-lost', path: sceneQuizPath, study: loseQuiz, readyText: 'can no longer' },
+  { name: 'quiz-outscored', path: sceneQuizPath, study: takeQuizTwice, readyText: 'that result counts' },
+  {
+    name: 'quiz-attempts',
+    path: sceneQuizPath,
+    study: async (learner, course) => void (await takeQuizTwice(learner, course)),
+    readyText: 'Your attempts',
+  },
   { name: 'concept-recheck', path: `concepts/${CONCEPT_ID}/`, study: passQuizLongAgo, readyText: 'Recheck due' },
   { name: 'quizzes-recheck', path: 'practise/questions/', study: passQuizLongAgo, readyText: 'Recheck due' },
   { name: 'exam-start', path: 'exam/', readyText: 'no pass mark' },

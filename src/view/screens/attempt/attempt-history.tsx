@@ -1,4 +1,5 @@
 import type { VNode } from 'preact';
+import { formatCount } from '#base/plural.ts';
 import { assessmentRules, type AssessmentKind } from '#study/assessment/assessment.ts';
 import type { DatedAttempt } from '#study/assessment/attempt.ts';
 import { useServices } from '#device/services/services.ts';
@@ -16,50 +17,51 @@ interface HistoryProps {
 
 /** A start page's list of results. */
 export function AttemptHistory({ model }: HistoryProps): VNode | null {
-  if (listEndedAttempts(model).length === 0) return null;
+  const attempts = listEndedAttempts(model);
+  if (attempts.length === 0) return null;
   return (
     <section class="stack">
       <h3>Your attempts</h3>
       <Sheet tone="list">
-        <ResultLinks model={model} />
+        {attempts.map((row) => (
+          <ResultLink key={row.attempt} model={model} row={row} />
+        ))}
       </Sheet>
     </section>
   );
 }
 
-/** The same list for a result page, collapsed. It's left out if that result is the only one. */
+/** A result page's collapsed list of the other results. */
 export function OtherResults({ model }: HistoryProps): VNode | null {
-  const count = listEndedAttempts(model).length;
-  if (count < 2) return null;
+  const attempts = listEndedAttempts(model).filter(({ attempt }) => attempt !== model.state.value.attempt?.attempt);
+  if (attempts.length === 0) return null;
   return (
     <Sheet tone="list">
-      <Disclosure summary={`Your ${count} attempts`}>
+      <Disclosure summary={formatCount(attempts.length, 'other attempt')}>
         <div class="lines">
-          <ResultLinks model={model} />
+          {attempts.map((row) => (
+            <ResultLink key={row.attempt} model={model} row={row} />
+          ))}
         </div>
       </Disclosure>
     </Sheet>
   );
 }
 
-function ResultLinks({ model }: HistoryProps): VNode {
+/** Results from the same day are told apart by their times. */
+function ResultLink({ model, row }: HistoryProps & { readonly row: DatedAttempt }): VNode {
   const { offset } = useServices().clock.now();
-  const attempts = listEndedAttempts(model);
+  const { attempt, result, day, isOutscored } = row;
+  const sharesDay = listEndedAttempts(model).some((other) => other !== row && other.day === day);
+  const notes = [sharesDay && result && formatTime({ at: result.at, offset }), isOutscored && 'doesn’t count'];
+  const note = notes.filter(Boolean).join(' · ');
   return (
-    <>
-      {attempts.map((row) => {
-        const sharesDay = attempts.some((other) => other !== row && other.day === row.day);
-        const time = sharesDay && row.result ? `, ${formatTime({ at: row.result.at, offset })}` : '';
-        return (
-          <LinkRow key={row.attempt} href={`#${row.attempt}`} end={formatFullDate(row.day) + time}>
-            {row.result?.right} of {row.result?.of}
-            {formatVerdict(row, model.state.value.assessment.kind)}
-            {row.isOutscored && WORD_SEPARATOR}
-            {row.isOutscored && <span class={`quiet ${styles.note}`}>Your best result counts instead</span>}
-          </LinkRow>
-        );
-      })}
-    </>
+    <LinkRow href={`#${attempt}`} end={formatFullDate(day)}>
+      {result?.right} of {result?.of}
+      {formatVerdict(row, model.state.value.assessment.kind)}
+      {note && WORD_SEPARATOR}
+      {note && <span class={`quiet ${styles.note}`}>{note}</span>}
+    </LinkRow>
   );
 }
 

@@ -10,7 +10,10 @@ import type { AttemptState } from './attempt-state.ts';
 export function InterruptionNotice({ model }: { readonly model: AttemptModel }): VNode | null {
   const message = describeInterruption(model.state.value);
   useEffect(() => {
-    if (message) announce(message);
+    if (!message) return;
+    announce(message);
+    // The learner may have scrolled down in the question that has just gone.
+    window.scrollTo(0, 0);
   }, [message]);
   return message ? <Notice>{message}</Notice> : null;
 }

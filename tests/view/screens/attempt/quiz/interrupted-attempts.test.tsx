@@ -81,8 +81,8 @@ test('if two devices each take the day’s quiz, both results are listed and the
   expect(await readQuizPart()).toMatchObject({ isDone: true, result: { right: 5 } });
   await openPage('quiz');
   await screen.findByText(/^You got 5 of 5 today/);
-  screen.getByRole('link', { name: /^5 of 5 · passed.*12:01$/ });
-  screen.getByRole('link', { name: /^2 of 5 · not passed.*best result counts.*12:00$/ });
+  screen.getByRole('link', { name: /^5 of 5 · passed.*12:01/ });
+  screen.getByRole('link', { name: /^2 of 5 · not passed.*12:00 · doesn’t count/ });
 });
 
 test.each(['check', 'exam'] as const)(
@@ -109,7 +109,7 @@ test.each(['check', 'exam'] as const)(
 
     await openPage(kind, attempt);
     await screen.findByRole('heading', { name: new RegExp(`${items.length} of ${items.length}$`) });
-    fireEvent.click(screen.getByText('Your 2 attempts'));
+    fireEvent.click(screen.getByText('1 other attempt'));
     const otherFragment = getFragment(screen.getByRole('link', { name: new RegExp(`^${items.length - 1} of `) }));
     await openPage(kind, otherFragment);
     await screen.findByText(/so that result counts/);
