@@ -4,8 +4,9 @@ import { formatDate } from '#view/features/formatting/format-date.ts';
 
 /** Compares a score with the previous attempt's, or says that it doesn't count. It's empty if there's nothing to say. */
 export function describeChange(attempt: DatedAttempt, previous: DatedAttempt | undefined, today: StudyDay): string {
-  if (attempt.isOutscored)
+  if (attempt.isOutscored) {
     return 'You did at least as well in another tab or on another device, so that result counts.';
+  }
   if (!attempt.result || !previous?.result) return '';
   const when = previous.day === today ? 'earlier today' : `on ${formatDate(previous.day, today)}`;
   const { right, of } = previous.result;

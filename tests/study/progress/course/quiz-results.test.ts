@@ -44,7 +44,7 @@ const sitting = fc.record({
   right: fc.option(fc.integer({ min: 0, max: 5 })),
 });
 
-test('in any order of syncs, every result stays, a day’s pass stays a pass, and a later day replaces it', () => {
+test('in any order of syncs, every result stays, a day’s pass stays a pass, and a later day replaces it', async () => {
   const sittings = fc.array(sitting, { minLength: 1, maxLength: 7 }).map((list) =>
     list.map(({ day, attempt, right }, index) => {
       const bodies =
@@ -56,7 +56,7 @@ test('in any order of syncs, every result stays, a day’s pass stays a pass, an
       return { day, attempt: right === null ? `left${index}` : attempt, right: right ?? 0, log };
     }),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(sittings, (all) => {
       for (const count of all.keys()) {
         const synced = all.slice(0, count + 1);
@@ -71,8 +71,9 @@ test('in any order of syncs, every result stays, a day’s pass stays a pass, an
         const counted = findLatestResult(history, topic, lastDay + 1)!;
         const ownScores = synced.filter(({ attempt }) => attempt === counted.attempt).map(({ right }) => right);
         expect(counted.right).toBe(Math.max(...ownScores));
-        if (bestOfDay >= 4)
+        if (bestOfDay >= 4) {
           expect([counted.passed, findTodaysResult(history, topic, lastDay)?.right]).toEqual([true, bestOfDay]);
+        }
         const isShared = ({ attempt }: { attempt: string }) =>
           synced.some((other) => other.attempt === attempt && other.day < lastDay);
         if (!lastSittings.some(isShared)) expect(counted).toMatchObject({ day: lastDay, right: bestOfDay });
