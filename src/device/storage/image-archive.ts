@@ -5,11 +5,8 @@
 import {
   BlobReader,
   BlobWriter,
-  configure,
-  type Entry,
   type FileEntry,
   Uint8ArrayReader,
-  ZipReader,
   ZipWriter,
 } from '@zip.js/zip.js/lib/zip-core-native.js';
 import { failed, ok, type Result } from '#base/result.ts';
@@ -17,8 +14,7 @@ import { MAX_IMAGE_BYTES } from '#content/own-cards/card-images.ts';
 import { MAX_BACKUP_BYTES } from '#study/progress/log/log-limits.ts';
 import { type CardImage, imageFileName, parseImageFile } from './image-file.ts';
 import type { ImageSizes } from './image-store.ts';
-
-configure({ useWebWorkers: false });
+import { listZipFiles } from './zip-entries.ts';
 
 const IMAGE_FOLDER = 'pictures/';
 
@@ -59,7 +55,7 @@ export type ArchiveError =
   | { readonly kind: 'too-large'; readonly bytes: number };
 
 /** Some Windows tools use backslashes as path separators. */
-const getEntryPath = ({ filename }: Entry): string => filename.replaceAll('\\', '/');
+const getEntryPath = ({ filename }: FileEntry): string => filename.replaceAll('\\', '/');
 
 /** Opens an archive in which 1 to `maxTexts` files match `textNamePattern`. Another tool may have repacked it. */
 export async function openImageArchive(
@@ -67,12 +63,10 @@ export async function openImageArchive(
   textNamePattern: RegExp,
   maxTexts: number,
 ): Promise<Result<ImageArchive, ArchiveError>> {
-  const allEntries = await new ZipReader(new BlobReader(file)).getEntries().catch(() => null);
+  const allEntries = await listZipFiles(file).catch(() => null);
   if (allEntries === null) return failed({ kind: 'archive-damaged' });
   // Skip the hidden `._` file that macOS adds for each real file.
-  const entries = allEntries.filter(
-    (entry): entry is FileEntry => !entry.directory && !/(^|\/)\._/.test(getEntryPath(entry)),
-  );
+  const entries = allEntries.filter((entry) => !/(^|\/)\._/.test(getEntryPath(entry)));
   if (entries.some(({ encrypted }) => encrypted)) return failed({ kind: 'archive-encrypted' });
   const textEntries = entries.filter((entry) => textNamePattern.test(getEntryPath(entry)));
   if (textEntries.length === 0) return failed({ kind: 'archive-without-text', names: entries.map(getEntryPath) });

@@ -143,6 +143,13 @@ test('a backup with backslashes in its paths is restored as normal', async () =>
   expect(report.missingImages.count).toBe(0);
 });
 
+test('a backup is restored from a ZIP file with a “/” entry, as in a folder downloaded from Dropbox', async () => {
+  const { entries } = await createZipBackup();
+  const zip = buildZip({ '/': new Uint8Array(), ...entries });
+  const report = await unwrapValue(restoreBackupFile(createDevice(), zip, () => {}));
+  expect(new Set(report.images.added)).toEqual(new Set([firstImage.id, secondImage.id]));
+});
+
 test('a restore counts the images that are neither in the file nor on the device', async () => {
   const { file, entries } = await createZipBackup();
   const phone = createDevice();

@@ -463,6 +463,11 @@ test.each([
   expect(await readPackageBytes(bytes)).toEqual({ ok: false, error });
 });
 
+test('a package that was zipped again with a “/” entry is read', async () => {
+  const repackedPackage = zipSync({ '/': new Uint8Array(), ...unzipSync(intactPackage) });
+  expect(await readPackageBytes(repackedPackage)).toMatchObject({ ok: true });
+});
+
 test('a database with random bytes changed is either read or rejected, and only yields schedules that the log accepts', async () => {
   const database = buildAnkiDatabase(
     [...sampleNotes, { fields: ['a', 'b'], cards: [{ type: 2, due: 1900, ivl: 9, data: '{"s":3,"d":4}' }] }],

@@ -1,10 +1,9 @@
 /** Reads individual entries of an Anki package directly from its file, so the whole package is never in memory. */
-import { BlobReader, configure, type FileEntry, ZipReader } from '@zip.js/zip.js/lib/zip-core-native.js';
+import type { FileEntry } from '@zip.js/zip.js/lib/zip-core-native.js';
 import { Decompress } from 'fzstd';
+import { listZipFiles } from '#device/storage/zip-entries.ts';
 import { MAX_COLLECTION_BYTES } from '#optional/card-files/rules/limits.ts';
 import { getBytesFields, parseProtobufFields, getNumberField, getStringField } from './protobuf.ts';
-
-configure({ useWebWorkers: false });
 
 /**
  * `notPackage` means that the ZIP file has no Anki database, `newerPackage` that its format is too new for us, and
@@ -43,8 +42,7 @@ const DATABASE_NAMES = ['collection.anki2', 'collection.anki21', 'collection.ank
 const MAX_MEDIA_LIST_BYTES = 50_000_000;
 
 export async function openArchive(file: Blob): Promise<PackageArchive> {
-  const zipEntries = await new ZipReader(new BlobReader(file)).getEntries();
-  const entries = new Map(zipEntries.flatMap((entry) => (entry.directory ? [] : [[entry.filename, entry] as const])));
+  const entries = new Map((await listZipFiles(file)).map((entry) => [entry.filename, entry]));
   const metaEntry = entries.get('meta');
   const mediaListEntry = entries.get('media');
   // Generations count from 1. Field 1 of the `meta` entry declares it, and otherwise the newest database name decides.
