@@ -10,6 +10,7 @@ const EVENT_LABELS: readonly (readonly [RegExp, string])[] = [
   [/^(?:section|prompt)/, 'your progress in a section'],
   [/^concept/, 'your choice of a concept'],
   [/^check/, 'part of a check'],
+  [/^quiz/, 'part of a quiz or the exam'],
   [/^(?:question|drill)/, 'an answer to a question'],
   [/^puzzle/, 'your progress in a puzzle'],
   [/^texts/, 'your own cards or notes'],

@@ -7,7 +7,7 @@ import * as z from 'zod/mini';
 import type { ItemResponse } from '#study/assessment/item-kinds.ts';
 import type { AnswerForms } from '#study/assessment/response.ts';
 import { failed, ok, type Result } from '#base/result.ts';
-import type { EventKind, EventOf, LogEvent } from '#study/progress/log/event.ts';
+import type { EventKind, EventOf, LogEvent, ProgressEvent } from '#study/progress/log/event.ts';
 import {
   MAX_UTC_OFFSET_MINUTES,
   MAX_SEQ,
@@ -283,7 +283,19 @@ export function validateEvent(value: unknown): Result<LogEvent, string> {
     return failed(describeInvalidField(event, 'id', 'cannot be read'));
   }
   if (tick < at || tick > getMaxTick(at)) return failed(describeInvalidField(event, 'tick', 'is impossible'));
+  if (isKnownEvent(event) && hasImpossibleScore(event)) {
+    return failed(describeInvalidField(event, 'score', 'is impossible'));
+  }
   return ok(event);
+}
+
+/**
+ * A failed 0 of 0 is possible: the app writes it if an update removes every question of an attempt that has no answers
+ * yet. The pass mark isn't checked, because it has differed between releases.
+ */
+function hasImpossibleScore(event: ProgressEvent): boolean {
+  if (event.kind !== 'checkFinished' && event.kind !== 'quizFinished') return false;
+  return event.right > event.of || (event.passed && event.right === 0);
 }
 
 function isDeeperThan(value: unknown, maxDepth: number): boolean {

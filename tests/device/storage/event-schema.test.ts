@@ -8,6 +8,9 @@ import { buildItemResponse } from '#tests/support/responses.ts';
 
 const commonFields = { id: 'phone-3-x', device: 'phone', seq: 3, at: 1000, offset: -480, tick: 1000 };
 const keptEvent = { ...commonFields, kind: 'conceptKept', concept: 'lease' };
+const finishFields = { ...commonFields, attempt: 'one', right: 5, of: 5, passed: true };
+const checkFinish = { ...finishFields, kind: 'checkFinished', module: '5.1' };
+const quizFinish = { ...finishFields, kind: 'quizFinished', topic: 'quiz-raft', missedConcepts: [] };
 const gradedEvent = {
   ...commonFields,
   kind: 'cardGraded',
@@ -108,9 +111,16 @@ test.each([
     'the answer cannot be read',
   ],
   ['a retention that no interval has', { ...gradedEvent, retention: 1 }, 'the schedule is impossible'],
+  ['a quiz with 9 of 5', { ...quizFinish, right: 9 }, 'part of a quiz or the exam, but the result is impossible'],
+  ['a check with 9 of 5', { ...checkFinish, right: 9 }, 'the result is impossible'],
+  ['a pass with 0 of 0', { ...quizFinish, right: 0, of: 0 }, 'the result is impossible'],
   ['a name without end', { ...keptEvent, concept: 'x'.repeat(201) }, 'a name is too long'],
 ])('%s is rejected, with the reason', (_name, value, reason) => {
   expect(validateEvent(value)).toEqual({ ok: false, error: expect.stringContaining(reason) });
+});
+
+test('a failed 0 of 0 is valid, because an update can remove every question of an open attempt', () => {
+  expect(validateEvent({ ...checkFinish, right: 0, of: 0, passed: false }).ok).toBe(true);
 });
 
 test('an event with several invalid fields is rejected with all the reasons at once', () => {
