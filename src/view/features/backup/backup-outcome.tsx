@@ -1,3 +1,4 @@
+import { formatCount } from '#base/plural.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { ProgressBar } from '#view/ui/charts/progress-bar.tsx';
 import { Deferred } from '#view/ui/layout/deferred.tsx';
@@ -53,7 +54,9 @@ export function BackupOutcome({ model, onDismiss }: BackupOutcomeProps) {
             Line {line} was left out: {reason}.
           </p>
         ))}
-        {leftOut.length > MAX_LISTED_LINES && <p>So were {leftOut.length - MAX_LISTED_LINES} more lines.</p>}
+        {leftOut.length > MAX_LISTED_LINES && (
+          <p>{formatCount(leftOut.length - MAX_LISTED_LINES, 'more line was', 'more lines were')} left out.</p>
+        )}
       </OutcomeNotice>
       {addedIds.length > 0 && <Deferred load={loadConflictList} props={{}} />}
     </>

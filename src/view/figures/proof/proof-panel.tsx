@@ -1,4 +1,5 @@
 import { useLayoutEffect, useRef } from 'preact/hooks';
+import { formatCount } from '#base/plural.ts';
 import type { Simulation } from '#content/simulations/simulation.ts';
 import type { SearchOutcome } from '#device/services/simulation/search-service.ts';
 import type { ProtocolSearchRequest } from '#device/workers/protocol-search.ts';
@@ -111,7 +112,10 @@ function Outcome({ outcome, timerFiringCount }: OutcomeProps) {
           </p>
           {'notes' in outcome && outcome.notes.map((note) => <p key={note}>{note}</p>)}
           {timerFiringCount > (outcome.firings ?? Infinity) && (
-            <p>Timers fire {timerFiringCount} times in the run above, which is more than the solver allowed.</p>
+            <p>
+              Timers fire {formatCount(timerFiringCount, 'time')} in the run above, which is more than the solver
+              allowed.
+            </p>
           )}
           <p>
             These rules hold in all of them: {outcome.invariants.map((name) => `“${name}”`).join(', ')}.

@@ -1,4 +1,5 @@
 import { useId, useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { formatCount } from '#base/plural.ts';
 import type { OwnWords } from '#content/lessons/own-words.ts';
 import { toSectionLogKey } from '#content/lessons/section-log-key.ts';
 import { Prose } from '#view/figures/prose.tsx';
@@ -105,7 +106,7 @@ export function OwnWordsQuestion({ block, model }: OwnWordsQuestionProps) {
         {stage === 'done' && (
           <>
             <p>
-              You covered {coveredCountText} of {points.length} points. A good answer says:
+              You covered {coveredCountText} of {formatCount(points.length, 'point')}. A good answer says:
             </p>
             <ul class="bullets">
               {points.map((point) => (
