@@ -43,12 +43,12 @@ export function createServices(content: ContentService): RunningServices {
       : import('#device/services/simulation/worker-search.ts').then(({ workerSearches }) => workerSearches),
   );
   /**
-   * Flushes the journal (answers that are waiting in localStorage) to the log, because that's where backups and new
+   * Flushes the journal (answers that are waiting in localStorage) to the log, because that's where sync and new
    * versions of the app look for progress.
    */
   const flushPendingWrites = () => moveJournalToLog({ journal, progress, content });
   const loadBackupServices = () =>
-    import('./open-backup.ts').then((file) => file.openBackupServices(progress, content, flushPendingWrites));
+    import('./open-backup.ts').then((file) => file.openBackupServices({ progress, content, journal, clock }));
   const backup = createLazyService(async () => (await loadBackupServices()).backup);
   const snapshots = createLazyService(async () => (await loadBackupServices()).snapshots);
   let syncControls: SyncControls | undefined;

@@ -1,6 +1,7 @@
 /**
  * Reads a database that another version of the app wrote, without changing it. If the database is newer, because the
- * app was rolled back, the learner can still save a backup. If it's older, the log can be copied before the upgrade.
+ * app was rolled back, the learner can still save a backup. If it's older, the log can be copied before the upgrade,
+ * or saved although there's no space for the upgrade.
  */
 import { openDB, type IDBPDatabase } from 'idb';
 import type { LogEvent } from '#study/progress/log/event.ts';

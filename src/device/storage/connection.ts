@@ -2,7 +2,7 @@
 import { failed, type Result } from '#base/result.ts';
 import { openDatabase, type DatabaseDependencies, type OnClosed } from './database.ts';
 import type { Connection } from './schema.ts';
-import { toStorageError } from './errors.ts';
+import { toStorageError, toUpdateError } from './errors.ts';
 import { withFreezeRetry } from './frozen-page.ts';
 import type { StorageError } from './progress-store.ts';
 
@@ -106,6 +106,6 @@ async function openAndPrepare(
     return openResult;
   } catch (error) {
     openResult.value.close();
-    return failed(toStorageError(error));
+    return failed(toUpdateError(toStorageError(error)));
   }
 }

@@ -7,7 +7,7 @@ import { failed, ok, type Result } from '#base/result.ts';
 import { projectionVersion } from '#study/progress/projections/projection-version.ts';
 import { abortTransaction } from './abort.ts';
 import { databaseVersion, PROJECTIONS_PER_SCHEMA } from './database-version.ts';
-import { toStorageError } from './errors.ts';
+import { toStorageError, toUpdateError } from './errors.ts';
 import type { StorageError } from './progress-store.ts';
 import type { Connection, LogHead, ProgressSchema, UpgradeTransaction } from './schema.ts';
 
@@ -88,9 +88,10 @@ export async function openDatabase(
   const { migrate } = await import('./migrations.ts');
   await dependencies.beforeUpgrade?.();
   const workerResult = await dependencies.upgradeInWorker?.({ name, oldSchema });
-  if (workerResult && !workerResult.ok) return workerResult;
+  if (workerResult && !workerResult.ok) return failed(toUpdateError(workerResult.error));
   // If the worker has upgraded the database, this only opens it.
-  return openOrUpgrade(name, dependencies, onClosed, (upgrade) => migrate(upgrade, oldSchema));
+  const upgradeResult = await openOrUpgrade(name, dependencies, onClosed, (upgrade) => migrate(upgrade, oldSchema));
+  return upgradeResult.ok ? upgradeResult : failed(toUpdateError(upgradeResult.error));
 }
 
 /**

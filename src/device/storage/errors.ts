@@ -21,3 +21,7 @@ export function toStorageError(error: unknown): StorageError {
       return { kind: 'unknown', message: `${error.name}: ${error.message}` };
   }
 }
+
+/** For an error in an upgrade or a rebuild, where a full disk blocks every read rather than one write. */
+export const toUpdateError = (error: StorageError): StorageError =>
+  error.kind === 'quota' ? { kind: 'update-needs-space' } : error;

@@ -12,7 +12,6 @@ import { createChangeNotifier, type ChangeChannel } from './change-notifier.ts';
 import { createSharedConnection } from './connection.ts';
 import type { DatabaseDependencies } from './database.ts';
 import type { Connection, StoredRow } from './schema.ts';
-import { unpackBatches } from './log-batches.ts';
 import type { ProgressStore, StoreSummary } from './progress-store.ts';
 import type { ReplayInWorker } from './rebuild.ts';
 import { readRowsOfKind } from './rows-of-kind.ts';
@@ -32,7 +31,7 @@ export interface IndexedDbOptions extends DatabaseDependencies {
     token: string,
     onProgress: (fraction: number) => void,
   ) => Promise<Awaited<ReturnType<ProgressStore['append']>> | null>;
-  /** Called with a rebuild's progress, from 0 to 1. All other calls wait for the rebuild to finish. */
+  /** Called with a rebuild's progress from 0 to 1, and with 1 if it fails. All other calls wait for the rebuild. */
   readonly onRebuild?: (fraction: number) => void;
   /**
    * Called with a summary of the log each time the database is opened. If the browser has cleared the database, it now
@@ -59,13 +58,13 @@ export function createIndexedDbStore(options: IndexedDbOptions): ProgressStore {
     lastDeviceId = head?.device;
     if (head?.projection === projectionVersion) return;
     const { rebuildProjections } = await import('./rebuild.ts');
-    await rebuildProjections(connection, options);
+    await rebuildProjections(connection, options).finally(() => options.onRebuild?.(1));
   });
 
-  /** Reading the log doesn't need the rows, so it works even if a newer version has upgraded the database. */
+  /** Reading the log doesn't need the rows, so a backup works even if the database isn't at this app's version. */
   const readLog = async <Value>(read: (connection: Connection) => Promise<Value>) => {
     const result = await run(async (connection) => ok(await read(connection)));
-    if (result.ok || result.error.kind !== 'newer') return result;
+    if (result.ok || !['newer', 'update-needs-space'].includes(result.error.kind)) return result;
     const { readAnyVersion } = await import('./any-version.ts');
     const value = await readAnyVersion(options.name, read);
     return value === undefined ? result : ok(value);
@@ -115,11 +114,11 @@ export function createIndexedDbStore(options: IndexedDbOptions): ProgressStore {
     },
     events: () =>
       readLog(async (connection) => {
-        const [{ sortEvents }, batches] = await Promise.all([
+        const [{ sortEvents }, { readEventsAtAnyVersion }] = await Promise.all([
           import('#study/progress/log/event-order.ts'),
-          connection.getAll('log'),
+          import('./any-version.ts'),
         ]);
-        return sortEvents(unpackBatches(batches));
+        return sortEvents(await readEventsAtAnyVersion(connection));
       }),
     summary: () =>
       readLog(async (connection) => {

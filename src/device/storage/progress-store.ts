@@ -21,6 +21,8 @@ export type StorageError =
    */
   | { readonly kind: 'newer'; readonly found: number; readonly known: number }
   | { readonly kind: 'quota' }
+  /** After an app update, there isn't enough space to upgrade the database or rebuild its rows. The log is intact. */
+  | { readonly kind: 'update-needs-space' }
   /** The browser doesn't allow storage, for example in private mode or because cookies are blocked. */
   | { readonly kind: 'denied' }
   /** The connection was lost, and reopening it failed. */
@@ -90,7 +92,7 @@ export interface ProgressStore {
   readonly countWritingConflicts: () => Promise<Result<number, StorageError>>;
   /** Returns each card's history. It's computed from the log on every call, so only ask for a few cards. */
   readonly cardHistories: (cards: readonly string[]) => Promise<Result<ReadonlyMap<string, CardHistory>, StorageError>>;
-  /** Returns the whole log, sorted. Like `summary`, this works even if a newer version has upgraded the database. */
+  /** Returns the whole log, sorted. Like `summary`, this works even if the database is newer, or can't be upgraded. */
   readonly events: () => Promise<Result<readonly LogEvent[], StorageError>>;
   /**
    * Adds any events that aren't in the log yet, and updates the rows to match a full replay. The events must be valid.

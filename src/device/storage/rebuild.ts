@@ -49,9 +49,8 @@ export async function rebuildProjections(connection: Connection, options: Rebuil
     const rows =
       (await options.replayInWorker?.(events, onReplayProgress)) ??
       (await replayOnThisThread(events, options, onReplayProgress));
-    if (await replaceRows(connection, await oldRowsPromise, rows, reindexedBatches, events)) break;
+    if (await replaceRows(connection, await oldRowsPromise, rows, reindexedBatches, events)) return;
   }
-  onProgress(1);
 }
 
 /**

@@ -80,7 +80,7 @@ test('a failed upgrade leaves the old log unchanged, and the next upgrade keeps 
     return add.apply(this, args);
   } as typeof add;
   try {
-    expect(await unwrapError(openTestStore().summary())).toEqual({ kind: 'quota' });
+    expect(await unwrapError(openTestStore().rows('concept'))).toEqual({ kind: 'update-needs-space' });
   } finally {
     IDBObjectStore.prototype.add = add;
   }

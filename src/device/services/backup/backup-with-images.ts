@@ -11,6 +11,7 @@ import {
 } from '#device/services/images/image-files.ts';
 import type { ArchiveError, ImageArchive } from '#device/storage/image-archive.ts';
 import type { ImageError } from '#device/storage/image-store.ts';
+import type { StorageError } from '#device/storage/progress-store.ts';
 import type { Services } from '#device/services/services.ts';
 import { readBackupText } from '#device/storage/backup-file.ts';
 import { withInterruptionTracking } from './interruptions.ts';
@@ -31,16 +32,20 @@ export interface MissingBackupImages {
 
 const BACKUP_NAME_PATTERN = /\.jsonl$/i;
 
-/** Builds the backup file. The result's `text` is the backup text on its own, even if the file is a ZIP. */
-export async function createBackupFile({
-  backup,
-  images,
-}: Dependencies): Promise<Result<FileWithImages & { readonly text: string }, BackupError>> {
+export interface BackupFile extends Pick<FileWithImages, 'name' | 'content' | 'images'> {
+  /** The backup text on its own, even if the file is a ZIP. */
+  readonly text: string;
+  /** Set if the images couldn't be read or packed, in which case the file only has the text. */
+  readonly imageError?: StorageError;
+}
+
+/** Builds the backup file. A problem with the images doesn't fail it, because the rest is still worth saving. */
+export async function createBackupFile({ backup, images }: Dependencies): Promise<Result<BackupFile, BackupError>> {
   const exportResult = await backup.exportBackup();
   if (!exportResult.ok) return exportResult;
   const { name, text } = exportResult.value;
   const file = await buildFileWithImages(images, findImageIds(text), name, () => [{ name, text }]);
-  return file.ok ? ok({ ...file.value, text }) : file;
+  return ok(file.ok ? { ...file.value, text } : { name, content: text, images: 0, text, imageError: file.error });
 }
 
 /** Resolves with `ok(undefined)` if the backup isn't a ZIP file. A string is the text of an automatic snapshot. */

@@ -171,6 +171,7 @@ export function describeBackupError(error: BackupError | ImageError): string {
     case 'newer':
       return 'Your progress was written by a newer version of Quorum. Reload to get that version, then try again. Nothing was changed.';
     case 'blocked':
+    case 'update-needs-space':
     case 'interrupted':
       return describeStorageError(error);
   }

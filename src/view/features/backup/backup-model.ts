@@ -4,6 +4,7 @@ import { recordBackupDay, recordBackupDayIfNewDevice } from '#device/services/ba
 import type { BackupSummary } from '#device/services/backup/backup-service.ts';
 import type { RestoreReport } from '#device/storage/restore-backup.ts';
 import {
+  type BackupFile,
   type MissingBackupImages,
   createBackupFile,
   inspectBackupFile,
@@ -25,7 +26,7 @@ import {
 } from './backup-messages.ts';
 import { checkBackupCourse } from './other-course.ts';
 import type { CommandOutcome } from './outcome-notice.tsx';
-import { describeUnrestoredImages, describeRestoredImages } from './image-messages.ts';
+import { describeUnrestoredImages, describeRestoredImages, describeUnsavedImages } from './image-messages.ts';
 import { saveFile, sendFile } from '#view/features/files/save-file.ts';
 import { createModelState } from '#view/features/page/screen-model.ts';
 
@@ -153,15 +154,17 @@ export function createBackupModel(services: Services) {
    * images, because a backup can only include those on this device.
    */
   const reportBackup = async (
-    { name, text }: { readonly name: string; readonly text: string },
+    { name, text, imageError }: BackupFile,
     describeSuccess: (summary: Partial<BackupSummary>) => string,
   ): Promise<Partial<BackupState>> => {
     // Only a file is checked against the size limit.
     const summary = await backup.describe(new Blob([text]));
     const warning = summary.ok ? null : describeOversizedBackup(name, summary.error);
     if (warning !== null) return toFailure(warning);
-    recordBackupDay(services);
     const message = describeSuccess(summary.ok ? summary.value : {});
+    if (imageError)
+      return { outcome: { isSuccess: true, isPartial: true, message: message + describeUnsavedImages(imageError) } };
+    recordBackupDay(services);
     const missingCount = await countMissingImages({ images, progress });
     const missingNote =
       missingCount > 0

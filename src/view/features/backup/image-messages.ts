@@ -5,6 +5,7 @@
 import { formatCount } from '#base/plural.ts';
 import type { MissingBackupImages } from '#device/services/backup/backup-with-images.ts';
 import type { FileWithImages, StoreImagesResult } from '#device/services/images/image-files.ts';
+import type { StorageError } from '#device/storage/progress-store.ts';
 
 /** Returns, for example, " and 3 images". */
 export const formatImageCountSuffix = (count: number): string =>
@@ -29,3 +30,9 @@ const missingImageReasons: Readonly<Record<MissingBackupImages['source'], string
 
 export const describeUnrestoredImages = ({ count, source }: MissingBackupImages): string =>
   count > 0 ? ` ${formatCount(count, 'image is', 'images are')} missing, ${missingImageReasons[source]}` : '';
+
+/** Returns sentences with a leading space, ready to append to the report on a backup that only has its text. */
+export const describeUnsavedImages = ({ kind }: StorageError): string =>
+  kind === 'quota'
+    ? ' It doesn’t include your images, because this device is out of space. Free up some space, then save another backup.'
+    : ' It doesn’t include your images, because they couldn’t be read. Try saving another backup.';

@@ -9,6 +9,8 @@ export function describeStorageError(error: StorageError): string {
       return 'Your progress was written by a newer version of Quorum. Reload to get that version. Any unsaved answers will then be saved. If this site no longer has that version, you can still save a backup.';
     case 'quota':
       return 'This device is out of space, so your last answer hasn’t been saved yet. Free up some space, then try again.';
+    case 'update-needs-space':
+      return 'This device is out of space, so Quorum can’t finish updating. Your progress is still here, and you can save a backup. Free up some space, then try again.';
     case 'denied':
       return 'This browser can’t save progress, because this is a private window or storage is disabled. You can read and answer, but your answers will be lost when the window closes.';
     case 'lost':

@@ -22,15 +22,15 @@ export function StorageErrorNotice({ error, onRetry }: StorageErrorNoticeProps) 
     : '';
   const message = describeStorageError(error) + warning;
   useEffect(() => announce(message), [message]);
-  const action =
-    error.kind === 'newer' && !wouldReloadLoseAnswers ? (
-      <>
-        <Button onClick={navigation.reload}>Reload</Button>
+  const needsReload = error.kind === 'newer' && !wouldReloadLoseAnswers;
+  const action = (
+    <>
+      {needsReload ? <Button onClick={navigation.reload}>Reload</Button> : <Button onClick={onRetry}>Try again</Button>}
+      {(needsReload || error.kind === 'update-needs-space') && (
         <Button href={href('/you/settings/#backup')}>Go to backups</Button>
-      </>
-    ) : (
-      <Button onClick={onRetry}>Try again</Button>
-    );
+      )}
+    </>
+  );
   return (
     <Notice tone="bad" actions={action}>
       {message}
