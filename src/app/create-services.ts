@@ -1,8 +1,10 @@
 import { rejectExcludedImport } from '#base/excluded-import.ts';
+import { failed } from '#base/result.ts';
 import { createBrowserDevice } from '#device/services/browser/browser-device.ts';
 import { systemClock } from '#device/services/browser/clock.ts';
 import type { ContentService } from '#device/services/content/content-service.ts';
-import { readWebStorage } from '#device/services/browser/web-storage.ts';
+import { isPageStale } from '#device/services/browser/deletion-marker.ts';
+import { openWritableStorage, readWebStorage } from '#device/services/browser/web-storage.ts';
 import { createJournal, type Journal } from '#device/services/journal/journal.ts';
 import { moveJournalToLog } from '#device/services/journal/journal-to-log.ts';
 import { newToken } from '#device/storage/new-token.ts';
@@ -28,15 +30,25 @@ export interface RunningServices {
 export function createServices(content: ContentService): RunningServices {
   const clock = systemClock;
   const update = createUpdateService(clock);
-  const journal = createJournal({ name: storageName('journal'), storage: () => localStorage, newToken });
+  const journal = createJournal({
+    name: storageName('journal'),
+    storage: () => openWritableStorage('localStorage'),
+    newToken,
+  });
   const device = createBrowserDevice();
   const lazyStore = createLazyProgressStore(() =>
     import('./open-progress.ts').then(({ openProgressStore }) => openProgressStore(device.compareLog)),
   );
-  const images = createLazyService(() =>
-    import('#device/storage/image-store.ts').then(({ openImageStore }) => openImageStore(storageName('imageDatabase'))),
-  );
-  const progress: ProgressStore = { ...lazyStore, deleteEverything: () => deleteAllProgress(lazyStore, journal) };
+  const images = createLazyService(async () => {
+    const store = (await import('#device/storage/image-store.ts')).openImageStore(storageName('imageDatabase'));
+    return { ...store, add: unlessStale(store.add) };
+  });
+  const progress: ProgressStore = {
+    ...lazyStore,
+    append: unlessStale(lazyStore.append),
+    merge: unlessStale(lazyStore.merge),
+    deleteEverything: () => deleteAllProgress(lazyStore, journal),
+  };
   const searches = createLazyService(() =>
     import.meta.env.WITHOUT_LAB
       ? rejectExcludedImport()
@@ -79,6 +91,12 @@ export function createServices(content: ContentService): RunningServices {
   };
   return { services, navigation, update };
 }
+
+/** Wraps a write so that it fails once another tab has deleted everything. */
+const unlessStale =
+  <Args extends readonly unknown[], Outcome>(write: (...args: Args) => Promise<Outcome>) =>
+  async (...args: Args) =>
+    isPageStale() ? failed({ kind: 'interrupted' } as const) : write(...args);
 
 const newSeed = () => crypto.getRandomValues(new Uint32Array(1))[0] ?? 0;
 

@@ -10,6 +10,8 @@ import { createServices } from './create-services.ts';
 import { moveJournalToLog } from '#device/services/journal/journal-to-log.ts';
 import { createHttpContentService } from '#device/services/content/http-content.ts';
 import { chooseStorageNames } from '#device/services/browser/choose-storage-names.ts';
+import { watchForDeletion } from '#device/services/browser/deletion-marker.ts';
+import { clearTabStorage } from '#device/services/browser/web-storage.ts';
 import { readFirstPaint } from '#device/services/browser/first-paint.ts';
 import { skipUpdateNotes } from '#device/services/browser/skip-update-notes.ts';
 import { whenIdle } from '#device/services/browser/when-idle.ts';
@@ -25,6 +27,7 @@ export async function startApp(): Promise<void> {
   const basePath = import.meta.env.BASE_URL;
   const content = createHttpContentService({ files: contentFiles, base: basePath, fetch: (url) => fetch(url) });
   await chooseStorageNames(basePath, document.documentElement.dataset['course'] ?? '', content);
+  watchForDeletion(restartAtToday);
   const { services, navigation, update } = createServices(content);
   // `applySettings` opens the database, which is slow. On a first visit it's deferred, because downloading the database
   // code would compete with the page's own.
@@ -72,6 +75,12 @@ export async function startApp(): Promise<void> {
 }
 
 const IDLE_TASKS_DELAY_MS = 1_000;
+
+/** Discards everything that this tab remembers. A reload wouldn't, because it keeps the URL and its history entry. */
+function restartAtToday(): void {
+  clearTabStorage();
+  location.replace(import.meta.env.BASE_URL);
+}
 
 /** Opens every closed `<details>` element while the page is printed, because it can't be expanded on paper. */
 function expandDetailsForPrint(): void {

@@ -11,7 +11,7 @@ export interface SharedLog {
   readonly adoptedBy: string;
   /** The content IDs in the log that no course has recognised yet. */
   readonly unclaimedIds: readonly string[];
-  /** Empty once there are no unclaimed IDs. */
+  /** Empty once there are no unclaimed IDs. A course that deletes everything removes its part. */
   readonly events: readonly LogEvent[];
 }
 
@@ -20,6 +20,7 @@ interface SharedLogSchema extends DBSchema {
 }
 
 export async function readSharedLog(databaseName: string): Promise<SharedLog | undefined> {
+  if (globalThis.indexedDB === undefined) return undefined;
   // Opening a database creates it, so check whether it exists first, if the browser supports that.
   const existingDatabases = await indexedDB.databases?.();
   if (existingDatabases?.every(({ name }) => name !== databaseName)) return undefined;

@@ -1,15 +1,10 @@
 /** The same learner has the app open in two tabs. */
-import { expect, waitForInstall, open, test } from '../support/app-test.ts';
-import {
-  reviewCounter,
-  gradeCard,
-  currentReviewCard,
-  openReview,
-  stepIndicator,
-  waitForSection,
-  advanceStep,
-} from '../support/learner.ts';
+import { expect, open, test } from '../support/app-test.ts';
+import { reviewCounter, gradeCard, currentReviewCard, openReview } from '../support/learner.ts';
 import { seedStudiedWeeks } from '../support/studied-weeks.ts';
+import { firstQuestionOption } from '../support/first-question.ts';
+import { fillNewCard } from '../support/own-cards.ts';
+import { deleteEverything } from '../support/switch-course.ts';
 import { dumpDatabase } from '#tests/e2e/support/database.ts';
 
 test('grading a card in one tab immediately updates the count in the other tab', async ({ page, context, site }) => {
@@ -49,26 +44,27 @@ test('a setting changed in one tab also applies in the other', async ({ page, co
   await expect(otherTab.locator('html')).toHaveAttribute('data-theme', 'dark');
 });
 
-test('deleting everything in one tab also clears the other tab, which keeps working', async ({
+test('deleting everything restarts the other tabs, which write nothing back and keep working', async ({
   page,
   context,
   site,
 }) => {
   await seedStudiedWeeks(page, site.url);
-  await open(page, '');
-  await waitForInstall(page);
-  const otherTab = await context.newPage();
-  await open(otherTab, 'learn/5.1/no-clock-to-agree-on/');
-  await waitForSection(otherTab);
-  await expect(stepIndicator(otherTab)).not.toHaveAccessibleName(/^Step 1 of /);
-  await open(page, 'you/settings/');
-  await page.getByRole('button', { name: 'Delete everything…' }).click();
-  await page.getByRole('dialog').getByRole('button', { name: 'Delete everything' }).click();
-  await expect(page.getByText('Everything has been deleted from this device.').first()).toBeVisible();
-  expect((await dumpDatabase(page)).events).toHaveLength(0);
-  await advanceStep(otherTab);
-  await expect.poll(async () => (await dumpDatabase(page)).events.length).toBe(1);
-  await open(otherTab, 'review/');
-  await expect(currentReviewCard(otherTab)).toBeHidden();
-  await expect(otherTab.getByText('Nothing is due')).toBeVisible();
+  const [reviewTab, editorTab, settingsTab] = [await context.newPage(), await context.newPage(), page];
+  await openReview(reviewTab);
+  await fillNewCard(editorTab, 'A private question', 'A private answer');
+  await open(settingsTab, 'you/settings/');
+  // This field is only saved when it loses the focus or its page is left.
+  await settingsTab.getByLabel('New cards per day').fill('77');
+  const deletingTab = await context.newPage();
+  await deleteEverything(deletingTab);
+
+  for (const tab of [reviewTab, editorTab, settingsTab])
+    await expect(tab.locator('[data-visitor=first]')).toBeVisible();
+  expect((await dumpDatabase(deletingTab)).events).toEqual([]);
+  const storedKeys = await deletingTab.evaluate(() => Object.keys(localStorage));
+  expect(storedKeys.filter((key) => /^quorum\.(journal|draft|visit|days)/.test(key))).toEqual([]);
+
+  await firstQuestionOption(reviewTab, true).click();
+  await expect.poll(async () => (await dumpDatabase(deletingTab)).events.length).toBe(1);
 });

@@ -60,6 +60,9 @@ export function detectInterruption(images: ImageStore): Promise<void> {
   });
 }
 
+/** Resolves once no tab is running an import or a restore. */
+export const waitForRunningWork = (): Promise<void> => withLock('exclusive', async () => {});
+
 export async function clearInterruption(): Promise<void> {
   interruption.value = null;
   await clearUnfinishedWork(storageName('workDatabase')).catch(ignoreError);

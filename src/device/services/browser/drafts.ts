@@ -5,6 +5,7 @@
  */
 import { newToken } from '#device/storage/new-token.ts';
 import { storageName } from './storage-names.ts';
+import { openWritableStorage } from './web-storage.ts';
 
 interface StoredDraft {
   /** Identifies what's being written, for example `card <id>`. */
@@ -94,7 +95,7 @@ function readStoredDrafts(): readonly (readonly [key: string, draft: StoredDraft
 /** Returns false if `localStorage` is full or blocked, and keeps the draft in memory instead. */
 function storeDraft(key: string, draft: StoredDraft): boolean {
   try {
-    localStorage.setItem(key, JSON.stringify(draft));
+    openWritableStorage('localStorage').setItem(key, JSON.stringify(draft));
     return true;
   } catch {
     inMemoryDrafts.set(key, draft);

@@ -26,6 +26,8 @@ const plainNames = {
   protectionPrompted: 'quorum.protection-prompted',
   /** The study day on which the learner last had a backup of everything on this device. */
   backupDay: 'quorum.backup-day',
+  /** Changes whenever a tab deletes everything (see `deletion-marker.ts`). */
+  deletionMarker: 'quorum.deletion',
   snapshots: 'quorum-snapshots',
   journal: 'quorum.journal',
   drafts: 'quorum.draft',
@@ -60,6 +62,9 @@ let chosenSuffix = '';
 
 /** Without `suffix`, this only returns the correct name once `chooseStorageNames` has run, so the app calls that first. */
 export const storageName = (key: keyof typeof plainNames, suffix = chosenSuffix): string => plainNames[key] + suffix;
+
+/** Returns the suffix without the course's part, if it has one. A base path can contain `@`, but ends with a slash. */
+export const getDeploymentSuffix = (): string => chosenSuffix.replace(/@[^@/]*$/, '');
 
 export function setStorageSuffix(suffix: string): void {
   chosenSuffix = suffix;

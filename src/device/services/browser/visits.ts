@@ -4,7 +4,7 @@
  * aren't backed up or synced.
  */
 import { computeChecksum } from '#base/checksum.ts';
-import { writeWebStorage } from './web-storage.ts';
+import { openWritableStorage, writeWebStorage } from './web-storage.ts';
 import type { HistoryStateKey, NavigationService } from './navigation-service.ts';
 import { storageName } from './storage-names.ts';
 
@@ -80,7 +80,7 @@ function readRecord(key: string): string | null {
 
 function writeRecord(key: string, text: string): void {
   try {
-    localStorage.setItem(key, text);
+    openWritableStorage('localStorage').setItem(key, text);
     inMemoryRecords.delete(key);
   } catch {
     inMemoryRecords.set(key, text);

@@ -1,9 +1,11 @@
 /** Carries out "Delete everything", and builds the message that reports the result. */
 import { failed, ok, type Result } from '#base/result.ts';
 import { defaultSettings } from '#study/progress/log/settings.ts';
-import { clearInterruption } from '#device/services/backup/interruptions.ts';
+import { clearInterruption, waitForRunningWork } from '#device/services/backup/interruptions.ts';
+import { withOtherPagesStopped } from '#device/services/browser/deletion-marker.ts';
 import { removeAllDrafts } from '#device/services/browser/drafts.ts';
-import { writeWebStorage } from '#device/services/browser/web-storage.ts';
+import { trimSharedLog } from '#device/services/browser/trim-shared-log.ts';
+import { clearTabStorage, writeWebStorage } from '#device/services/browser/web-storage.ts';
 import { removeAllVisits } from '#device/services/browser/visits.ts';
 import type { Services } from '#device/services/services.ts';
 import { runInterruptibleAction, isInterrupted } from '#device/page-freeze/interruptible.ts';
@@ -24,7 +26,7 @@ const INTERRUPTED_MESSAGE =
 /** Deletes all of this course's data from the device, including the snapshots and the images. */
 export async function deleteEverything(services: Services): Promise<CommandOutcome> {
   const wasSyncing = services.sync.isOn();
-  const result = await runInterruptibleAction(() => runDeletionSteps(services));
+  const result = await withOtherPagesStopped(() => runInterruptibleAction(() => runDeletionSteps(services)));
   const syncNote = wasSyncing && !services.sync.isOn() ? SYNC_OFF_NOTE : '';
   if (result.ok) return { isSuccess: true, message: DELETED_MESSAGE + syncNote };
   const { error } = result;
@@ -35,14 +37,16 @@ export async function deleteEverything(services: Services): Promise<CommandOutco
 
 /**
  * Deletes the learner's data. If the page is frozen midway, only the databases reject further writes, so
- * `isInterrupted` is checked before disconnecting sync, before removing the snapshots and before the final clean-up.
+ * `isInterrupted` is checked before disconnecting sync, before removing the copies of the log and before the final clean-up.
  */
 async function runDeletionSteps(services: Services): Promise<Result<null, DeletionError>> {
-  const { progress, images, device, snapshots, sync } = services;
+  const { progress, content, images, device, snapshots, sync } = services;
   const syncService = sync.isOn() ? await sync.open() : undefined;
   if (isInterrupted()) return failed({ kind: 'interrupted' });
   // Disconnect first, or the next sync would bring everything back.
   await syncService?.disconnect();
+  // An import or a restore that another tab has already started could otherwise land after the deletion.
+  await waitForRunningWork();
   // Tell the data-loss detector that the log is about to be deleted on purpose.
   device.forgetLog();
   const result = await progress.deleteEverything();
@@ -51,9 +55,10 @@ async function runDeletionSteps(services: Services): Promise<Result<null, Deleti
   const imageSizes = await images.sizes();
   const imageRemoval = imageSizes.ok ? await images.remove([...imageSizes.value.keys()]) : imageSizes;
   const areSnapshotsGone = !isInterrupted() && (await snapshots.removeAll());
+  const isSharedLogTrimmed = !isInterrupted() && (await trimSharedLog(content));
   if (isInterrupted()) return failed({ kind: 'interrupted' });
   await clearDataOutsideLog(device);
-  return imageRemoval.ok && areSnapshotsGone ? ok(null) : failed({ kind: 'partly-deleted' });
+  return imageRemoval.ok && areSnapshotsGone && isSharedLogTrimmed ? ok(null) : failed({ kind: 'partly-deleted' });
 }
 
 async function clearDataOutsideLog(device: Services['device']): Promise<void> {
@@ -61,7 +66,7 @@ async function clearDataOutsideLog(device: Services['device']): Promise<void> {
   device.saveFirstPaint({ ...defaultSettings, isReturning: false });
   shortcutsEnabled.value = true;
   for (const name of ['cramRounds', 'reminderHour', 'backupDay'] as const) writeWebStorage('localStorage', name, null);
-  for (const name of ['labRun', 'typedWords'] as const) writeWebStorage('sessionStorage', name, null);
+  clearTabStorage();
   removeAllDrafts();
   removeAllVisits();
   await clearInterruption();
