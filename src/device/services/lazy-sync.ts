@@ -4,8 +4,12 @@ import type { StorageError } from '#device/storage/progress-store.ts';
 
 /** The part of sync that the rest of the app uses. The sync screens use the full `SyncService`. */
 export interface SyncControls {
-  /** `worked` is the last successful sync's report. It's replaced with a new object after each successful sync. */
-  readonly state: ReadonlySignal<{ readonly worked?: object }>;
+  readonly state: ReadonlySignal<{
+    /** The last successful sync's report. It's replaced with a new object after each successful sync. */
+    readonly worked?: object;
+    /** Present if the last sync failed. `since` is when the failures began, in UTC ms. Being offline doesn't count. */
+    readonly failed?: { readonly since?: number | undefined };
+  }>;
   /**
    * Forgets the token and the key, and resolves once no tab is syncing. The log and the remote storage are left intact.
    */

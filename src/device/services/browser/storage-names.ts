@@ -26,6 +26,10 @@ const plainNames = {
   protectionPrompted: 'quorum.protection-prompted',
   /** The study day on which the learner last had a backup of everything on this device. */
   backupDay: 'quorum.backup-day',
+  /** The time of that backup in UTC ms, so that whatever is written later on the same day counts as not backed up. */
+  backupTime: 'quorum.backup-time',
+  /** The study day on which the learner last dismissed Today's request for a backup. */
+  backupPostponedDay: 'quorum.backup-postponed',
   /** Changes whenever a tab deletes everything (see `deletion-marker.ts`). */
   deletionMarker: 'quorum.deletion',
   snapshots: 'quorum-snapshots',

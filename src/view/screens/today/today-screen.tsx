@@ -39,7 +39,7 @@ function TodayView({ data: track }: { readonly data: TrackIndex }) {
   const [visitor, setVisitor] = useState<VisitorKind>('unknown');
   const [loggedAnswer, setLoggedAnswer] = useState<string | null>(null);
   const [week, setWeek] = useState<ComponentChildren>(null);
-  const [{ isDone, needsBackup }, setDayStatus] = useState<DayStatus>({ isDone: false, needsBackup: null });
+  const [{ isDone, backupReason }, setDayStatus] = useState<DayStatus>({ isDone: false, backupReason: undefined });
   const onVisitor = (nextVisitor: VisitorKind, nextLoggedAnswer: string | null, studyWeek: ComponentChildren) => {
     // A visitor who's answering the first question keeps seeing it, even if the log turns out to be unreadable.
     setVisitor((previousVisitor) =>
@@ -70,8 +70,8 @@ function TodayView({ data: track }: { readonly data: TrackIndex }) {
         {visitor === 'unknown' && <CachedHtml part="steps" />}
         <Deferred load={loadReturning} props={{ track, onVisitor, onDayStatus: setDayStatus }} />
       </div>
-      {needsBackup && <Deferred load={loadBackupBanner} props={{}} />}
-      {needsBackup === false && isInstallBannerDue.value && visitor !== 'unknown' && (
+      {backupReason && <Deferred load={loadBackupBanner} props={{ reason: backupReason }} />}
+      {backupReason === null && isInstallBannerDue.value && visitor !== 'unknown' && (
         <Deferred load={loadInstallBanner} props={{ hasProgress: visitor === 'returning', isDayDone: isDone }} />
       )}
     </div>
