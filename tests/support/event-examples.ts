@@ -17,6 +17,7 @@ export const eventExamples: { readonly [Kind in EventKind]: Omit<Extract<EventBo
   cardResumed: card,
   cardBuried: { ...card, until: 20_514 },
   cardReset: card,
+  resetUndone: { ...card, target: 'phone-1-x' },
   cardReworded: { ...card, prompt: 'Why?', answer: 'So.' },
   sectionReached: { ...section, screen: 2 },
   sectionRead: section,

@@ -8,14 +8,16 @@ import type { EventBody, LogEvent, ProgressEvent } from '#study/progress/log/eve
 import { checkEventLimits } from '#study/progress/log/log-limits.ts';
 import { buildClockCorrectionEvents, isAheadOfClock, stampEvents } from '#study/progress/log/log-end.ts';
 import { projectionVersion } from '#study/progress/projections/projection-version.ts';
+import { isUndo } from '#study/progress/projections/replay.ts';
 import type { SubjectKind } from '#study/progress/projections/rows.ts';
 import { getEventSubjects } from '#study/progress/projections/subjects.ts';
+import type { MemoryModel } from '#study/scheduling/memory.ts';
 import type { Instant } from '#study/scheduling/study-day.ts';
 import { loadMemoryModel } from './memory-model.ts';
 import type { Connection } from './schema.ts';
 import { unpackBatches } from './log-batches.ts';
 import { packBatches, splitIntoChunks } from './packing.ts';
-import { groupBySubject, updateRow, updateSortedRows, collectSubjectKinds } from './update-rows.ts';
+import { groupBySubject, rebuildAllRows, updateRow, updateSortedRows, collectSubjectKinds } from './update-rows.ts';
 import type { StorageError } from './progress-store.ts';
 import { requestEach, inWriteTransaction, type WriteTransaction } from './transaction.ts';
 
@@ -58,21 +60,28 @@ export async function appendEvents(
     const { events, end: logEnd } = stampEvents(head, corrections, bodies, time, token);
     for (const batch of packBatches(events)) await transaction.objectStore('log').add(batch);
     const eventsBySubject = groupBySubject(events);
-    // The bulk update can't handle an undo, and needs the subjects in key order.
-    const canUpdateInBulk = eventsBySubject.size > ROWS_PER_SLICE && bodies.every(({ kind }) => kind !== 'gradeUndone');
-    const sortedEntries = [...eventsBySubject].sort(([a], [b]) => (a < b ? -1 : 1));
-    for (const [index, slice] of splitIntoChunks(sortedEntries, ROWS_PER_SLICE).entries()) {
-      onProgress?.((index * ROWS_PER_SLICE) / eventsBySubject.size);
-      if (canUpdateInBulk) await updateSortedRows(transaction, slice, memoryModel);
-      else {
-        await requestEach(slice, ([subject, subjectEvents]) =>
-          updateRow(transaction, subject, subjectEvents, memoryModel),
-        );
-      }
-    }
+    if (eventsBySubject.size > ROWS_PER_SLICE && bodies.some(isUndo)) {
+      // One replay of the whole log is much faster than reading each of these subjects' events.
+      await rebuildAllRows(transaction, unpackBatches(await transaction.objectStore('log').getAll()), memoryModel);
+    } else await updateRowsInSlices(transaction, eventsBySubject, memoryModel, onProgress);
     await transaction.objectStore('meta').put({ ...head, ...logEnd, events: head.events + events.length }, 'head');
     return ok({ events: events.slice(corrections.length), kinds: collectSubjectKinds(eventsBySubject.keys()) });
   });
+}
+
+async function updateRowsInSlices(
+  transaction: WriteTransaction,
+  eventsBySubject: ReturnType<typeof groupBySubject>,
+  memoryModel: MemoryModel,
+  onProgress: ((fraction: number) => void) | undefined,
+): Promise<void> {
+  // The bulk update needs the subjects in key order.
+  const sortedEntries = [...eventsBySubject].sort(([a], [b]) => (a < b ? -1 : 1));
+  for (const [index, slice] of splitIntoChunks(sortedEntries, ROWS_PER_SLICE).entries()) {
+    onProgress?.((index * ROWS_PER_SLICE) / eventsBySubject.size);
+    if (eventsBySubject.size > ROWS_PER_SLICE) await updateSortedRows(transaction, slice, memoryModel);
+    else await requestEach(slice, ([subject, events]) => updateRow(transaction, subject, events, memoryModel));
+  }
 }
 
 /** Returns the events whose tick is later than `timeMs`. */

@@ -1,4 +1,5 @@
 /** Computes the rows that a backup would give on its own, without restoring it. */
+import type { LogEvent } from '#study/progress/log/event.ts';
 import { replayLog } from '#study/progress/projections/replay.ts';
 import type { RowsByKind, SubjectKind } from '#study/progress/projections/rows.ts';
 import { hasWritingContent, type WritingKind, type WritingRow } from '#study/progress/writing/writing.ts';
@@ -22,9 +23,14 @@ export async function readBackupWritings(
  * the pattern matches all of its events.
  */
 export async function replayBackup(text: string, linePattern: RegExp): Promise<GetRows> {
-  const pause = (): Promise<void> => new Promise((resolve) => void setTimeout(resolve));
-  const backup = await parseBackup(text, validateEvent, pause, linePattern);
-  const rows = [...replayLog(backup.ok ? backup.value.lines.map(({ event }) => event) : [], fsrs)];
+  const rows = [...replayLog(await readBackupEvents(text, linePattern), fsrs)];
   return <Kind extends SubjectKind>(kind: Kind) =>
     rows.flatMap(([subject, row]) => (subject.startsWith(`${kind}:`) ? [row as RowsByKind[Kind]] : []));
+}
+
+/** Returns the valid events on the lines that match `linePattern`. */
+export async function readBackupEvents(text: string, linePattern: RegExp): Promise<readonly LogEvent[]> {
+  const pause = (): Promise<void> => new Promise((resolve) => void setTimeout(resolve));
+  const backup = await parseBackup(text, validateEvent, pause, linePattern);
+  return backup.ok ? backup.value.lines.map(({ event }) => event) : [];
 }

@@ -139,6 +139,7 @@ const schemas = assertAcceptsEveryEvent({
   cardResumed: eventSchema('cardResumed', cardFields),
   cardBuried: eventSchema('cardBuried', { ...cardFields, until: studyDay }),
   cardReset: eventSchema('cardReset', cardFields),
+  resetUndone: eventSchema('resetUndone', { ...cardFields, target: shortText }),
   cardReworded: eventSchema('cardReworded', { ...cardFields, prompt: text, answer: text }),
   sectionReached: eventSchema('sectionReached', {
     ...sectionFields,

@@ -2,7 +2,7 @@
 import { assert } from '#base/assert.ts';
 import type { LogEvent, ProgressEvent } from '#study/progress/log/event.ts';
 import { applyEventToRow } from '#study/progress/projections/projections.ts';
-import { replayLog, replaySubject } from '#study/progress/projections/replay.ts';
+import { isUndo, replayLog, replaySubject } from '#study/progress/projections/replay.ts';
 import type { CardRow, RowsByKind, Subject, SubjectKind } from '#study/progress/projections/rows.ts';
 import { isKnownEvent, parseSubject, getEventSubjects } from '#study/progress/projections/subjects.ts';
 import { hasWritingConflict, writingKinds, type WritingRow } from '#study/progress/writing/writing.ts';
@@ -42,7 +42,7 @@ export function collectSubjectKinds(subjects: Iterable<Subject>): ReadonlySet<Su
 /**
  * Updates a row with new events, given in log order. They must sort after the subject's other events, as newly appended
  * events always do, so that the reducers can apply them directly to the stored row. Only an undo needs a replay,
- * because the row already includes the undone grade. The events must already be in the log.
+ * because the row already includes the undone event. The events must already be in the log.
  */
 export async function updateRow(
   transaction: WriteTransaction,
@@ -51,7 +51,7 @@ export async function updateRow(
   memoryModel: MemoryModel,
 ): Promise<void> {
   const { kind, key } = parseSubject(subject);
-  if (newEvents.some((event) => event.kind === 'gradeUndone')) {
+  if (newEvents.some(isUndo)) {
     const corrections = await readClockCorrections(transaction);
     const events = await readSubjectEvents(transaction, subject);
     await putRow(transaction, subject, replaySubject(kind, key, events, corrections, memoryModel));

@@ -98,6 +98,27 @@ describe.each(implementations)('a store %s', (_name, createStore) => {
     expect(await readHistory()).toEqual([]);
   });
 
+  test.each([1, 300])('undoing the resets of %i cards brings back their rows', async (cardCount) => {
+    const store = createStore();
+    const cards = Array.from({ length: cardCount }, (_, index) => `card-${index}`);
+    await unwrapValue(
+      store.append(
+        cards.map((card) => buildGradeEvent([], card, 'good', NOON_MS)),
+        noon,
+      ),
+    );
+    const rowsBefore = await readAllRows(store);
+    const resets = await unwrapValue(
+      store.append(
+        cards.map((card) => ({ kind: 'cardReset', card })),
+        noon,
+      ),
+    );
+    const undos = resets.map(({ id }, index) => ({ kind: 'resetUndone', target: id, card: cards[index]! }) as const);
+    await unwrapValue(store.append(undos, noon));
+    expect(await readAllRows(store)).toEqual(rowsBefore);
+  });
+
   test('writes events only once, however often they are appended with the same token', async () => {
     const store = createStore();
     const bodies: readonly EventBody[] = [

@@ -1,6 +1,6 @@
 /**
- * A restore is a merge, so a deletion outlives it. This finds what a backup still has but the learner has deleted
- * since, so that they can choose to have it back.
+ * A restore is a merge, so a deletion or a reset outlives it. This finds what a backup still has but the learner has
+ * deleted since, so that they can choose to have it back.
  */
 import type { Result } from '#base/result.ts';
 import { listCardVariants } from '#content/own-cards/own-card.ts';
@@ -15,10 +15,14 @@ import type { ProgressStore, StorageError } from '#device/storage/progress-store
 import { createVersionId } from '#device/services/study/version-id.ts';
 import { readBackupWritings } from '#device/storage/backup-rows.ts';
 import type { RestoreReport } from '#device/storage/restore-backup.ts';
+import { findResetsSince } from './resets-since.ts';
 
 const DELETABLE_KINDS = ['ownCard', 'note', 'designReview', 'labSetUp'] as const;
 
-export type DeletableKind = (typeof DELETABLE_KINDS)[number];
+type DeletableWriting = (typeof DELETABLE_KINDS)[number];
+
+/** A card's `schedule` is deleted by resetting the card. */
+export type DeletableKind = DeletableWriting | 'schedule';
 
 export interface DeletedSince {
   /** Only lists the kinds that have any. One card text can produce several cards, and they all count. */
@@ -40,31 +44,35 @@ export async function findDeletedSince(
   // If the log has exactly the backup's events, as on a new device, nothing can have been deleted since.
   const summary = await progress.summary();
   if (leftOut.length === 0 && summary.ok && summary.value.events === added + alreadyInLog) return null;
-  const deletedByKind = new Map<DeletableKind, readonly WritingRow[]>();
+  const deletedByKind = new Map<DeletableWriting, readonly WritingRow[]>();
   for (const kind of DELETABLE_KINDS) {
     const writings = await findDeletedWritings(progress, kind, backupText);
     if (writings.length > 0) deletedByKind.set(kind, writings);
   }
-  if (deletedByKind.size === 0) return null;
+  const resets = await findResetsSince(progress, backupText);
+  if (deletedByKind.size === 0 && resets.length === 0) return null;
+  const writingCounts = Array.from(
+    deletedByKind,
+    ([kind, writings]) => [kind, kind === 'ownCard' ? countCards(writings) : writings.length] as const,
+  );
+  const scheduleCount = new Set(resets.map(({ card }) => card)).size;
   return {
-    counts: Array.from(deletedByKind, ([kind, writings]) => [
-      kind,
-      kind === 'ownCard' ? countCards(writings) : writings.length,
-    ]),
+    counts: scheduleCount > 0 ? [...writingCounts, ['schedule', scheduleCount]] : writingCounts,
     deckNames: await listReturningDecks(progress, deletedByKind.get('ownCard') ?? []),
     // This bypasses the journal, which is too small for a whole deck.
     bringBack: () => {
       const events = [...deletedByKind].flatMap(([kind, writings]) =>
         buildTextsWrittenEvents(kind, writings.map(buildUndeleteEdit), createVersionId(services)),
       );
-      return runInterruptibleAction(() => progress.append(events, clock.now()));
+      const undos = resets.map(({ id, card }) => ({ kind: 'resetUndone', target: id, card }) as const);
+      return runInterruptibleAction(() => progress.append([...events, ...undos], clock.now()));
     },
   };
 }
 
 async function findDeletedWritings(
   progress: ProgressStore,
-  kind: DeletableKind,
+  kind: DeletableWriting,
   backupText: string,
 ): Promise<readonly WritingRow[]> {
   const writings = await progress.rows(kind);

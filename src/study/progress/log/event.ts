@@ -146,6 +146,8 @@ export type EventBody =
   | { readonly kind: 'cardBuried'; readonly card: string; readonly until: StudyDay }
   /** Deletes the card's memory, so that the card is new again. */
   | { readonly kind: 'cardReset'; readonly card: string }
+  /** `target` is the ID of the reset's event. */
+  | { readonly kind: 'resetUndone'; readonly target: string; readonly card: string }
   /**
    * The learner's own wording for a card. Empty strings restore the course's wording. It's only read, because the app
    * writes `textsWritten` instead.

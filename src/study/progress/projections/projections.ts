@@ -43,7 +43,7 @@ const projections: { readonly [Kind in SubjectKind]: Projection<Kind> } = {
 
 /**
  * Applies one more event to a row, which is `undefined` before its first event. The event must sort after every event
- * already applied. A `gradeUndone` event can't be applied this way, because the row already includes the grade, so the
+ * already applied. An undo can't be applied this way, because the row already includes the undone event, so the
  * row has to be replayed instead.
  */
 export function applyEventToRow<Kind extends SubjectKind>(

@@ -68,8 +68,8 @@ interface RowAccumulator {
 }
 
 /**
- * Returns the events that this version recognises, in total order. Undos and the grades they undo are both removed,
- * even if an undo sorts before its grade. An undo only counts if it also names the grade's card and day, so that the
+ * Returns the events that this version recognises, in total order. Undos and the events they undo are both removed,
+ * even if an undo sorts first. An undo only counts if it also names the card and, for a grade, the day, so that the
  * card's row and the day's row always agree about it.
  */
 export function listEffectiveEvents(
@@ -78,13 +78,20 @@ export function listEffectiveEvents(
 ): readonly ProgressEvent[] {
   const knownEvents = events.filter(isKnownEvent);
   const undoneGrades = new Set<string>();
+  const undoneResets = new Set<string>();
   for (const event of knownEvents) {
     if (event.kind === 'gradeUndone') undoneGrades.add(`${event.target} ${event.day} ${event.card}`);
+    else if (event.kind === 'resetUndone') undoneResets.add(`${event.target} ${event.card}`);
   }
   const isEffective = (event: ProgressEvent): boolean => {
-    if (event.kind === 'gradeUndone') return false;
+    if (isUndo(event)) return false;
+    if (event.kind === 'cardReset') return !undoneResets.has(`${event.id} ${event.card}`);
     if (event.kind !== 'cardGraded' || undoneGrades.size === 0) return true;
     return !undoneGrades.has(`${event.id} ${toStudyDay(event)} ${event.card}`);
   };
   return sortEvents(knownEvents.filter(isEffective), corrections);
 }
+
+/** Whether the event cancels an earlier one, so that its rows have to be replayed. */
+export const isUndo = ({ kind }: Pick<ProgressEvent, 'kind'>): boolean =>
+  kind === 'gradeUndone' || kind === 'resetUndone';

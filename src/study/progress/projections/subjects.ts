@@ -24,6 +24,7 @@ const subjectGetters: SubjectGetters = {
   cardResumed: ({ card }) => [`card:${card}`],
   cardBuried: ({ card }) => [`card:${card}`],
   cardReset: ({ card }) => [`card:${card}`],
+  resetUndone: ({ card }) => [`card:${card}`],
   cardReworded: ({ card }) => [`card:${card}`, `wording:${card}`],
   sectionReached: ({ section }) => [`section:${section}`, 'courseOrder:all'],
   sectionRead: (event) => [`section:${event.section}`, 'courseOrder:all', getDaySubject(event)],

@@ -58,6 +58,7 @@ const deletableNouns: Readonly<Record<DeletableKind, string>> = {
   note: 'bookmark',
   designReview: 'design review',
   labSetUp: 'lab configuration',
+  schedule: 'card schedule',
 };
 
 /** For example, "12 cards and 1 bookmark". */
@@ -69,7 +70,8 @@ export function describeDeletedSince(deleted: DeletedSince): string {
   const { deckNames } = deleted;
   const listedDecks = `the ${pluralise(deckNames.length, 'deck')} ${formatList(deckNames.map((name) => `“${name}”`))}`;
   const decks = deckNames.length > MAX_LISTED_DECKS ? formatCount(deckNames.length, 'deck') : listedDecks;
-  return `The backup has ${formatDeletedCounts(deleted)} that you’ve deleted since${deckNames.length > 0 ? `, including ${decks}` : ''}.`;
+  const verbs = new Set(deleted.counts.map(([kind]) => (kind === 'schedule' ? 'reset' : 'deleted')));
+  return `The backup has ${formatDeletedCounts(deleted)} that you’ve ${[...verbs].join(' or ')} since${deckNames.length > 0 ? `, including ${decks}` : ''}.`;
 }
 
 /**

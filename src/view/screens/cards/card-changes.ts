@@ -57,7 +57,7 @@ export function listCardChanges(
     },
     startedIds.length > 0 && {
       label: formatLabel('Reset', startedIds.length),
-      warning: `This resets ${formatCount(startedIds.length, 'card')} to new. You can’t undo this.`,
+      warning: `This resets ${formatCount(startedIds.length, 'card')} to new. You can’t undo this without a backup.`,
       doneMessage: `Reset ${formatCount(startedIds.length, 'card')}.`,
       events: () => buildCardEvents('cardReset', startedIds),
     },

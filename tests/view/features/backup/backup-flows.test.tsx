@@ -14,7 +14,7 @@ import { testImage } from '#tests/support/images.ts';
 import { deleteCard, importCards, numberedCards, readCardLines } from '#tests/support/own-cards.ts';
 import { press } from '#tests/support/press.ts';
 import { unwrapValue } from '#tests/support/stores.ts';
-import { appendTestEvents } from '#tests/support/studying.ts';
+import { appendGrade, appendTestEvents } from '#tests/support/studying.ts';
 
 let services: FakeServices;
 beforeEach(() => {
@@ -50,6 +50,22 @@ test.each(['file', 'snapshot'])('restoring a %s offers to bring back what was de
   await findInPage(/^Brought back 2 cards/);
   expect(await readCardLines(services)).toHaveLength(2);
   expect((await unwrapValue(readCardList(services))).importedDecks).toMatchObject([{ name: 'Team' }]);
+});
+
+test('restoring a backup offers to undo the resets that came after it', async () => {
+  const readCards = () => unwrapValue(services.progress.rows('card'));
+  for (const card of ['kept-reset', 'later-reset']) await appendGrade(services, card, 'easy');
+  await appendTestEvents(services, { kind: 'cardReset', card: 'kept-reset' });
+  await appendGrade(services, 'kept-reset', 'good');
+  const [text, savedCards] = [await exportText(), await readCards()];
+  await appendTestEvents(services, { kind: 'cardReset', card: 'later-reset' });
+  await openSettings();
+  await chooseBackup(text);
+  await press('Restore progress');
+  await findInPage(/1 card schedule that you’ve reset since/);
+  await press('Bring back 1 card schedule');
+  await findInPage(/^Brought back/);
+  expect(await readCards()).toEqual(savedCards);
 });
 
 test('a deleted design review is offered back too', async () => {
