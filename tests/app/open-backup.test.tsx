@@ -74,6 +74,13 @@ test.each([
   },
 );
 
+test('a backup includes a reminder’s hour that was stored outside the log', async () => {
+  localStorage.setItem('quorum.reminder-hour', '7');
+  const { text } = await unwrapValue(openBackupServices(fakeServices()).backup.exportBackup());
+  expect(parseEvents(text)).toMatchObject([{ kind: 'settingChanged', name: 'reminderHour', value: 7 }]);
+  expect(localStorage.getItem('quorum.reminder-hour')).toBeNull();
+});
+
 test('if there’s no space to pack the images, the rest of the backup is still saved', async () => {
   const services = fakeServices();
   const texts = { prompt: `![](image:${'a'.repeat(32)})`, answer: 'A ferry', markup: 'markdown' };

@@ -48,6 +48,7 @@ const plainNames = {
   installDismissed: 'quorum.install-dismissed',
   installOfferedAgain: 'quorum.install-offered-again',
   reminderDismissed: 'quorum.reminder-dismissed',
+  /** The reminder's hour outside the log, which `legacy-texts.ts` moves into it. */
   reminderHour: 'quorum.reminder-hour',
   sevenDaysDismissed: 'quorum.seven-days-dismissed',
   offlineDismissed: 'quorum.offline-dismissed',

@@ -1,4 +1,7 @@
-/** A device can have written answers and lab configurations outside the log, where a backup wouldn't include them. */
+/**
+ * A device can have written answers, lab configurations and the reminder's hour outside the log, where a backup wouldn't
+ * include them.
+ */
 import { computeChecksum } from '#base/checksum.ts';
 import { buildWritingEdit, buildTextsWrittenEvents } from '#study/progress/writing/writing-edits.ts';
 import type { WritingKind } from '#study/progress/writing/writing.ts';
@@ -9,6 +12,7 @@ import type { Services } from '../services.ts';
 
 /** Moves the legacy texts into the log. The originals are only deleted after that succeeds, so it's safe to retry. */
 export async function migrateLegacyTexts({ progress, clock }: Pick<Services, 'progress' | 'clock'>): Promise<void> {
+  await migrateReminderHour({ progress, clock });
   // If the browser blocks storage, there's nothing to migrate.
   const labConfigs = await readLegacyLabConfigs(storageName('labDatabase')).catch(() => []);
   const events = [
@@ -23,6 +27,18 @@ export async function migrateLegacyTexts({ progress, clock }: Pick<Services, 'pr
 export async function deleteLegacyTexts(): Promise<void> {
   writeWebStorage('localStorage', 'ownWords', null);
   await deleteLegacyLabDatabase(storageName('labDatabase'));
+}
+
+async function migrateReminderHour({ progress, clock }: Pick<Services, 'progress' | 'clock'>): Promise<void> {
+  const savedHour = readWebStorage('localStorage', 'reminderHour') ?? '';
+  if (!/^(1?\d|2[0-3])$/.test(savedHour)) return;
+  const settings = await progress.row('settings', 'all');
+  if (!settings.ok) return;
+  // An hour that's already in the log is the newer choice.
+  const isInLog = (settings.value?.reminderHour ?? -1) >= 0;
+  const event = { kind: 'settingChanged', name: 'reminderHour', value: Number(savedHour) } as const;
+  if (isInLog || (await progress.append([event], clock.now())).ok)
+    writeWebStorage('localStorage', 'reminderHour', null);
 }
 
 /** The version is a checksum of the text, so two tabs that migrate it at the same time write the same version. */

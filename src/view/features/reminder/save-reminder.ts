@@ -4,20 +4,22 @@ import { dismiss } from '#device/services/browser/dismissals.ts';
 import { fullHref } from '#device/services/browser/navigation-service.ts';
 import { hasSeparateStorage } from '#device/services/browser/separate-storage.ts';
 import { isInstalledOnIos } from '#device/services/browser/share-sheet.ts';
+import { createWriteQueue } from '#device/services/journal/write-queue.ts';
 import { readSettings } from '#device/services/study/read-settings.ts';
 import type { Services } from '#device/services/services.ts';
 
 const FILE_NAME = 'quorum-reminder.ics';
 
 /**
- * Downloads a calendar file with a reminder for each review day, and returns a message that tells the learner what to
- * do next. It never uses the share sheet, because that doesn't list Calendar on iOS.
+ * Downloads a calendar file with a reminder for each review day, keeps its hour as a setting, and returns a message that
+ * tells the learner what to do next. It never uses the share sheet, because that doesn't list Calendar on iOS.
  */
-export async function saveReminder(
-  { progress, clock, device }: Services,
-  hour: number,
-  settings: Settings,
-): Promise<string> {
+export async function saveReminder(services: Services, hour: number, settings: Settings): Promise<string> {
+  const { progress, clock, device } = services;
+  if (hour !== settings.reminderHour) {
+    // If this write fails, it stays in the journal, and the next page to open retries it.
+    void createWriteQueue(services, () => {}).write([{ kind: 'settingChanged', name: 'reminderHour', value: hour }]);
+  }
   const [{ buildReminderCalendar }, summary, { readyBySetDay }] = await Promise.all([
     import('./reminder-calendar.ts'),
     progress.summary(),

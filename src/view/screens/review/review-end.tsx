@@ -2,7 +2,7 @@ import { useEffect, useLayoutEffect, useMemo, useState } from 'preact/hooks';
 import { formatCount } from '#base/plural.ts';
 import type { ModuleSummary } from '#content/compiled.ts';
 import { isOwnCardId } from '#content/own-cards/own-card-id.ts';
-import { formatHour, saveReminderHour } from '#view/features/reminder/reminder-hour.ts';
+import { formatHour, hasReminderHour } from '#view/features/reminder/reminder-hour.ts';
 import { saveReminder } from '#view/features/reminder/save-reminder.ts';
 import type { Collection } from '#study/planner/collection.ts';
 import { type DayOverview, buildDayOverview } from '#study/planner/day-overview.ts';
@@ -55,7 +55,7 @@ export function ReviewEnd({ model, modules, review }: ReviewEndProps) {
     () => buildDayOverview({ modules, rows: collection.studyRows, deck, puzzleIndex: null, now: clock.now() }),
     [review],
   );
-  const [isReminderOffered] = useState(() => !isDismissed('reminderDismissed'));
+  const [isReminderOffered] = useState(() => !isDismissed('reminderDismissed') && !hasReminderHour(settings));
   // The focused card is gone, so move focus here. If the page has only just opened, focus stays on its `h1`.
   const headingRef = useFocus<HTMLHeadingElement>(session.past !== null);
   // The last card may have left the page scrolled down. After a reload or Back, the page keeps its place instead.
@@ -263,10 +263,7 @@ function ReminderOffer({ settings }: { readonly settings: Settings }) {
   const adviceRef = useFocus<HTMLParagraphElement>(advice !== '');
   const { at, offset } = services.clock.now();
   const hour = new Date(at + offset * 60_000).getUTCHours();
-  useEffect(() => {
-    dismiss('reminderDismissed');
-    saveReminderHour(hour);
-  }, []);
+  useEffect(() => void dismiss('reminderDismissed'), []);
   const save = async () => {
     setAdvice(await saveReminder(services, hour, settings));
   };

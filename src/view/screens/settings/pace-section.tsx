@@ -37,7 +37,7 @@ export function PaceSection({ model, settings }: { readonly model: SettingsModel
         <RetentionSetting plan={plan.value} {...field('retention')} />
         {plan.value && <DeadlineDisclosure plan={plan.value} model={model} />}
         {plan.value && <WeeklyReviewDisclosure plan={plan.value} model={model} />}
-        <ReminderSetting settings={settings} />
+        <ReminderSetting settings={settings} onHourChange={model.field('reminderHour').onChange} />
       </Sheet>
     </PageSection>
   );

@@ -1,13 +1,12 @@
-import { useId, useLayoutEffect, useState } from 'preact/hooks';
+import { useId, useState } from 'preact/hooks';
 import { capitalise } from '#base/capitalise.ts';
 import { formatList } from '#base/format-list.ts';
-import { formatHour, saveReminderHour, readReminderHour } from '#view/features/reminder/reminder-hour.ts';
+import { formatHour, hasReminderHour } from '#view/features/reminder/reminder-hour.ts';
 import { saveReminder } from '#view/features/reminder/save-reminder.ts';
 import { hasDeadlineRhythm } from '#view/features/reminder/reminder-days.ts';
 import { weekdays, type Settings } from '#study/progress/log/settings.ts';
 import { hasWeekday } from '#study/planner/deadline-pace.ts';
 import { toStudyDay } from '#study/scheduling/study-day.ts';
-import { dismiss } from '#device/services/browser/dismissals.ts';
 import { useServices } from '#device/services/services.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { announce } from '#view/ui/layout/live-region.tsx';
@@ -20,24 +19,17 @@ const DEFAULT_REMINDER_HOUR = 19;
 
 interface ReminderSettingProps {
   readonly settings: Settings;
+  readonly onHourChange: (hour: number) => void;
 }
 
 /** Creates a reminder for the learner's own calendar, which doesn't need a server or a notification permission. */
-export function ReminderSetting({ settings }: ReminderSettingProps) {
+export function ReminderSetting({ settings, onHourChange }: ReminderSettingProps) {
   const services = useServices();
   const id = useId();
-  const [hour, setHour] = useState(DEFAULT_REMINDER_HOUR);
+  const hour = hasReminderHour(settings) ? settings.reminderHour : DEFAULT_REMINDER_HOUR;
   const [advice, setAdvice] = useState('');
-  useLayoutEffect(() => setHour(readReminderHour() ?? DEFAULT_REMINDER_HOUR), []);
   const followsDeadline = hasDeadlineRhythm(settings, toStudyDay(services.clock.now()));
-  const chooseHour = (chosenHour: number): void => {
-    setHour(chosenHour);
-    saveReminderHour(chosenHour);
-    // The offer at the end of a review would replace this hour with the time of that review.
-    dismiss('reminderDismissed');
-  };
   const save = async () => {
-    saveReminderHour(hour);
     const message = await saveReminder(services, hour, settings);
     setAdvice(message);
     announce(message);
@@ -56,7 +48,7 @@ export function ReminderSetting({ settings }: ReminderSettingProps) {
           id={id}
           class={styles.select}
           value={hour}
-          onChange={(event) => chooseHour(Number(event.currentTarget.value))}
+          onChange={(event) => onHourChange(Number(event.currentTarget.value))}
         >
           {hourOptions.map(({ hour: optionHour, label }) => (
             <option key={optionHour} value={optionHour}>

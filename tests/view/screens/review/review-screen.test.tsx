@@ -1,7 +1,9 @@
 import { cleanup, fireEvent, screen, waitFor, within } from '@testing-library/preact';
 import { expect, test } from 'vitest';
 import { MIN_READING_MS } from '#view/features/cards/double-tap.ts';
-import { formatHour, readReminderHour } from '#view/features/reminder/reminder-hour.ts';
+import { isDismissed } from '#device/services/browser/dismissals.ts';
+import { readSettings } from '#device/services/study/read-settings.ts';
+import { formatHour } from '#view/features/reminder/reminder-hour.ts';
 import { reviewScreen } from '#view/screens/review/review-screen.tsx';
 import type { CourseFixture } from '#tests/authoring/fixture.ts';
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
@@ -440,10 +442,13 @@ test.each(['to my calendar', 'no answer'])('after "%s", a review doesn’t offer
   localStorage.clear();
   await finishReview();
   const offer = screen.getByText(/review reminder/).textContent;
-  await waitFor(() => expect(offer).toContain(formatHour(readReminderHour() ?? -1)));
+  await waitFor(() => expect(isDismissed('reminderDismissed')).toBe(true));
   if (name !== 'no answer') {
     clickButton(new RegExp(name));
     await waitFor(() => expect(screen.queryByText(/review reminder/)).toBeNull());
+    await waitFor(async () =>
+      expect(offer).toContain(formatHour((await readSettings(services.progress)).reminderHour)),
+    );
   }
   await finishReview();
   expect(screen.queryByText(/review reminder/)).toBeNull();

@@ -1,6 +1,5 @@
 import { cleanup, fireEvent, screen, waitFor, within } from '@testing-library/preact';
 import { expect, test } from 'vitest';
-import { readReminderHour } from '#view/features/reminder/reminder-hour.ts';
 import { settingsScreen } from '#view/screens/settings/settings-screen.tsx';
 import { todayScreen } from '#view/screens/today/today-screen.tsx';
 import { readSettings } from '#device/services/study/read-settings.ts';
@@ -159,8 +158,8 @@ test('the reminder names a deadline’s days, and its next file cancels them onc
   expect(await createFile()).toContain('STATUS:CANCELLED');
 });
 
-test('the reminder’s hour is kept without creating the file', async () => {
-  await renderSettings();
+test('the reminder’s hour is kept in the log without creating the file', async () => {
+  const services = await renderSettings();
   fireEvent.change(screen.getByLabelText(/ at$/), { target: { value: '7' } });
-  expect(readReminderHour()).toBe(7);
+  await waitFor(async () => expect((await readSettings(services.progress)).reminderHour).toBe(7));
 });
