@@ -8,6 +8,12 @@ import { recogniseVeteran } from './returning-learner.ts';
 
 /** Creates the store for this device's log. `onOpened` gets a summary of the log whenever the database opens. */
 export function openProgressStore(onOpened: (summary: StoreSummary) => void): ProgressStore {
+  // Every read retries a failed update, so only the first attempt is shown. Otherwise the notice would keep flashing.
+  let hasAttemptEnded = false;
+  const showProgress = (fraction: number): void => {
+    if (!hasAttemptEnded) rebuildFraction.value = fraction;
+    hasAttemptEnded ||= fraction === 1;
+  };
   const store: ProgressStore = createIndexedDbStore({
     ...browserDependencies,
     name: storageName('database'),
@@ -17,8 +23,8 @@ export function openProgressStore(onOpened: (summary: StoreSummary) => void): Pr
     },
     beforeUpgrade: () => {
       // Explain the wait from its start. Any call to the store ends when the upgrade and the rebuild do, or fail.
-      rebuildFraction.value = 0;
-      void store.summary().finally(() => (rebuildFraction.value = 1));
+      showProgress(0);
+      void store.summary().finally(() => showProgress(1));
       // If the snapshot fails, for example for lack of space, the app starts without one.
       return prepareUpgrade().catch(console.warn);
     },
@@ -35,9 +41,7 @@ export function openProgressStore(onOpened: (summary: StoreSummary) => void): Pr
       const { appendInWorker } = await import('#device/services/study/worker-append.ts');
       return appendInWorker({ database: storageName('database'), channel: storageName('channel') }, ...args);
     },
-    onRebuild: (fraction) => {
-      rebuildFraction.value = fraction;
-    },
+    onRebuild: showProgress,
   });
   // Today's cached HTML (see `remember-days.ts`) is out of date as soon as the log changes.
   store.subscribe(clearRememberedDays);

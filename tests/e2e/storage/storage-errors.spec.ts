@@ -1,6 +1,9 @@
 /** If the database is blocked or too new, or the device is out of space, the app says so and loses nothing. */
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
+import { unzipSync } from 'fflate';
+import { databaseVersion } from '#device/storage/database-version.ts';
+import { shippedSchemas } from '#tests/device/storage/shipped-schemas.ts';
 import { expect, open, waitForAppStart, test } from '../support/app-test.ts';
 import {
   reviewCounter,
@@ -10,6 +13,7 @@ import {
   openReview,
   showAnswer,
 } from '../support/learner.ts';
+import { buttonNamed, writeCardWithImage } from '../support/own-cards.ts';
 import { createProfile } from '../support/profile.ts';
 import { restoreStudiedWeeks, studiedMorning } from '../support/studied-weeks.ts';
 import { dumpDatabase } from '#tests/e2e/support/database.ts';
@@ -122,6 +126,50 @@ async function gradeWhileFull(page: Page, origin: string): Promise<void> {
   expect((await dumpDatabase(page)).events).toHaveLength(eventCountBefore + 1);
   await gradeCard(page, 'Good');
 }
+
+/** Leaves the database as the previous projection version would have, but without rows, so that an update needs space. */
+async function downgradeDatabase(page: Page): Promise<void> {
+  await page.goto('version.json');
+  const { events } = await dumpDatabase(page);
+  const { create } = shippedSchemas.at(-1)!;
+  await page.evaluate(`new Promise((resolve) => {
+    indexedDB.deleteDatabase('quorum');
+    const request = indexedDB.open('quorum', ${databaseVersion - 1});
+    request.onupgradeneeded = () => (${create.toString()})(request.result, ${JSON.stringify(events)});
+    request.onsuccess = () => resolve(request.result.close());
+  }).then(() => localStorage.setItem('quorum.log', 'veteran'))`);
+}
+
+test('without space to finish an update, the app says so, and still saves a backup with images', async ({
+  contextOptions,
+  launchOptions,
+  site,
+}) => {
+  const profile = await createProfile({ ...launchOptions, ...contextOptions, baseURL: site.url });
+  try {
+    const setupContext = await profile.start(studiedMorning);
+    const setupPage = await setupContext.newPage();
+    await writeCardWithImage(setupPage, 'Which term?', 'This one:', 1);
+    await downgradeDatabase(setupPage);
+    await setupContext.close();
+
+    const context = await profile.start(studiedMorning);
+    const page = await context.newPage();
+    const devTools = await context.newCDPSession(page);
+    await devTools.send('Storage.overrideQuotaForOrigin', { origin: new URL(site.url).origin, quotaSize: 1 });
+    await open(page, '');
+    await expect(page.locator('main').getByText('Quorum can’t finish updating')).toBeVisible();
+    await expect(page.getByText('Reloading your progress')).toBeHidden();
+    await page.getByRole('link', { name: 'Go to backups' }).click();
+    const [download] = await Promise.all([page.waitForEvent('download'), buttonNamed(page, 'Save a backup').click()]);
+    const [image, log] = Object.entries(unzipSync(await readFile(await download.path())));
+    expect(image?.[0]).toMatch(/^pictures\//);
+    expect(new TextDecoder().decode(log?.[1])).toContain('Which term?');
+    await context.close();
+  } finally {
+    await profile.remove();
+  }
+});
 
 /** Chooses a backup file, as a learner would in the system's file dialog. */
 const chooseBackupFile = (page: Page, text: string) =>
