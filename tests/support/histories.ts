@@ -202,8 +202,9 @@ function buildEventBody(
     }
     case 'undo': {
       const reset = log.findLast((event) => event.kind === 'cardReset');
-      if (reset && 'card' in reset && pick % 2 === 0)
+      if (reset && 'card' in reset && pick % 2 === 0) {
         return { kind: 'resetUndone', target: reset.id, card: reset.card };
+      }
       const targets = log.filter(
         (event): event is ProgressEvent => event.kind === 'cardGraded' || event.kind === 'checkAnswered',
       );

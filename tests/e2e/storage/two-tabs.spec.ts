@@ -1,6 +1,6 @@
 /** The same learner has the app open in two tabs. */
 import { expect, open, test } from '../support/app-test.ts';
-import { reviewCounter, gradeCard, currentReviewCard, openReview } from '../support/learner.ts';
+import { reviewCounter, gradeCard, openReview } from '../support/learner.ts';
 import { seedStudiedWeeks } from '../support/studied-weeks.ts';
 import { firstQuestionOption } from '../support/first-question.ts';
 import { fillNewCard } from '../support/own-cards.ts';
@@ -59,8 +59,9 @@ test('deleting everything restarts the other tabs, which write nothing back and 
   const deletingTab = await context.newPage();
   await deleteEverything(deletingTab);
 
-  for (const tab of [reviewTab, editorTab, settingsTab])
+  for (const tab of [reviewTab, editorTab, settingsTab]) {
     await expect(tab.locator('[data-visitor=first]')).toBeVisible();
+  }
   expect((await dumpDatabase(deletingTab)).events).toEqual([]);
   const storedKeys = await deletingTab.evaluate(() => Object.keys(localStorage));
   expect(storedKeys.filter((key) => /^quorum\.(journal|draft|visit|days)/.test(key))).toEqual([]);

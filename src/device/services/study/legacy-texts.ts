@@ -37,8 +37,9 @@ async function migrateReminderHour({ progress, clock }: Pick<Services, 'progress
   // An hour that's already in the log is the newer choice.
   const isInLog = (settings.value?.reminderHour ?? -1) >= 0;
   const event = { kind: 'settingChanged', name: 'reminderHour', value: Number(savedHour) } as const;
-  if (isInLog || (await progress.append([event], clock.now())).ok)
+  if (isInLog || (await progress.append([event], clock.now())).ok) {
     writeWebStorage('localStorage', 'reminderHour', null);
+  }
 }
 
 /** The version is a checksum of the text, so two tabs that migrate it at the same time write the same version. */

@@ -162,8 +162,9 @@ export function createBackupModel(services: Services) {
     const warning = summary.ok ? null : describeOversizedBackup(name, summary.error);
     if (warning !== null) return toFailure(warning);
     const message = describeSuccess(summary.ok ? summary.value : {});
-    if (imageError)
+    if (imageError) {
       return { outcome: { isSuccess: true, isPartial: true, message: message + describeUnsavedImages(imageError) } };
+    }
     recordBackupDay(services);
     const missingCount = await countMissingImages({ images, progress });
     const missingNote =

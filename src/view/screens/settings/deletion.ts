@@ -65,8 +65,9 @@ async function clearDataOutsideLog(device: Services['device']): Promise<void> {
   // The settings are deleted too, so the next first paint must use the defaults and show the first-visit page.
   device.saveFirstPaint({ ...defaultSettings, isReturning: false });
   shortcutsEnabled.value = true;
-  for (const name of ['cramRounds', 'reminderHour', 'backupDay', 'backupTime', 'backupPostponedDay'] as const)
+  for (const name of ['cramRounds', 'reminderHour', 'backupDay', 'backupTime', 'backupPostponedDay'] as const) {
     writeWebStorage('localStorage', name, null);
+  }
   clearTabStorage();
   removeAllDrafts();
   removeAllVisits();
