@@ -2,7 +2,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join, sep } from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { isOptionalFile, getOnDemandFileName } from '../src/device/service-worker/file-groups.ts';
+import { isOptionalFile, isOnDemandFile } from '../src/device/service-worker/file-groups.ts';
 
 export interface FileSize {
   /** The path of the file in the site. */
@@ -91,9 +91,9 @@ export function measureSiteBytes(dist: string): SiteBytes {
     chunks: files.filter((file) => /^assets\/.*\.js$/.test(file)).map(measure),
     bootScript: measure('boot.js'),
     serviceWorker: measure('sw.js'),
-    precache: cachedFiles.filter(({ file }) => !isOptionalFile(file) && !getOnDemandFileName(file)),
+    precache: cachedFiles.filter(({ file }) => !isOptionalFile(file) && !isOnDemandFile(file)),
     optional: cachedFiles.filter(({ file }) => isOptionalFile(file)),
-    onDemand: cachedFiles.filter(({ file }) => getOnDemandFileName(file)),
+    onDemand: cachedFiles.filter(({ file }) => isOnDemandFile(file)),
     listStartupScripts,
     listChunkImports,
     read,

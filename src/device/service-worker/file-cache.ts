@@ -3,15 +3,18 @@
  * file whose hash differs (`page-version.ts` checks HTML pages instead). So a mix of old and new files is never
  * installed, even in the middle of a deployment.
  *
- * Optional content has its own cache. It's downloaded once a page is idle, so it doesn't delay a first visit or an
- * update. A third cache holds the files that are downloaded on demand (see `file-groups.ts`).
+ * Optional content has its own cache. It's downloaded once a page is idle, so it doesn't delay a first visit. A third
+ * cache holds the files that are downloaded on demand (see `file-groups.ts`). An update's install includes whichever of
+ * these the device already has, because the new version may never be online.
  */
 import { PrecacheController } from 'workbox-precaching/PrecacheController.js';
 import type { PrecacheEntry } from 'workbox-precaching/_types.js';
 import { makeAbortable, areDownloadsStopped } from './downloads.ts';
-import { isFallbackScript, isOptionalFile, getOnDemandFileName } from './file-groups.ts';
+import { isFallbackScript, isInCachedGroup, isOnDemandFile, isOptionalFile } from './file-groups.ts';
 import { requireThisVersion, makeBootScriptBlocking } from './page-version.ts';
 import { clearRefusedFile, recordRefusedFile } from './refused-file.ts';
+
+type WorkboxPlugin = PrecacheController['strategy']['plugins'][number];
 
 declare const self: ServiceWorkerGlobalScope & {
   /** Every file of this version, which the build fills in. */
@@ -22,36 +25,40 @@ declare const self: ServiceWorkerGlobalScope & {
 
 const needsFallbacks = self.__NEEDS_FALLBACKS;
 
-/** The latest download in `precache` to fail. If the install fails, this is the file that we investigate. */
+/** The latest download to fail. If the install fails, this is the file that we investigate. */
 let lastFailedRequest: Request | undefined;
 
-/** The files that are downloaded during the install. */
-const precache = new PrecacheController({
-  plugins: [
-    {
-      // Bypass the HTTP cache, because a stale file in it would fail the integrity check on every attempt. The server
-      // mustn't respond with 304 Not Modified either, because Safari would then compare the hash with an empty body.
-      requestWillFetch: ({ request }) => Promise.resolve(makeAbortable(new Request(request, { cache: 'reload' }))),
-      fetchDidSucceed: async ({ request, response }) =>
-        makeBootScriptBlocking(request, await requireThisVersion(request, response)),
-      fetchDidFail: ({ request }) => {
-        lastFailedRequest = request;
-        return Promise.resolve();
-      },
-    },
-  ],
+/**
+ * Generous, because a page may be waiting for a large file on a slow network. Chromium ends any event after this long.
+ */
+const PAGE_REQUEST_TIMEOUT_MS = 5 * 60_000;
+
+const createDownloadPlugin = (timeoutMs?: number): WorkboxPlugin => ({
+  // Bypass the HTTP cache, because a stale file in it would fail the integrity check on every attempt. The server
+  // mustn't respond with 304 Not Modified either, because Safari would then compare the hash with an empty body.
+  requestWillFetch: ({ request }) =>
+    Promise.resolve(makeAbortable(new Request(request, { cache: 'reload' }), timeoutMs)),
+  fetchDidSucceed: async ({ request, response }) =>
+    makeBootScriptBlocking(request, await requireThisVersion(request, response)),
+  fetchDidFail: ({ request }) => {
+    lastFailedRequest = request;
+    return Promise.resolve();
+  },
 });
+
+/** The files that every install downloads. */
+const precache = new PrecacheController({ plugins: [createDownloadPlugin()] });
 const optionalCache = new PrecacheController({
   cacheName: `quorum-optional ${self.registration.scope}`,
-  plugins: [{ requestWillFetch: ({ request }) => Promise.resolve(makeAbortable(request)) }],
+  plugins: [createDownloadPlugin()],
 });
 const onDemandCache = new PrecacheController({
   cacheName: `quorum-on-demand ${self.registration.scope}`,
-  plugins: [{ requestWillFetch: ({ request }) => Promise.resolve(makeAbortable(request, PAGE_REQUEST_TIMEOUT_MS)) }],
+  plugins: [createDownloadPlugin(PAGE_REQUEST_TIMEOUT_MS)],
 });
 
 function getCacheForUrl(url: string): PrecacheController {
-  if (getOnDemandFileName(url)) return onDemandCache;
+  if (isOnDemandFile(url)) return onDemandCache;
   return isOptionalFile(url) ? optionalCache : precache;
 }
 
@@ -69,6 +76,9 @@ export async function installFiles(event: ExtendableEvent): Promise<void> {
     await precache.install(event);
     // An old browser can't start the app without the polyfills, so download them now instead of when a page is idle.
     if (needsFallbacks) await downloadMissingFiles(optionalCache, event, isFallbackScript);
+    for (const cache of [optionalCache, onDemandCache]) {
+      await downloadMissingFiles(cache, event, await createInUseFilter(cache));
+    }
   } catch (error) {
     if (lastFailedRequest !== undefined) await recordRefusedFile(lastFailedRequest);
     throw error;
@@ -84,29 +94,35 @@ export function deleteOutdatedFiles(event: ExtendableEvent, isOnlyOpenPage: () =
   return withCleanupLock(async () => {
     const { registration } = self;
     if ((await isOnlyOpenPage()) && registration.installing === null && registration.waiting === null) {
-      await Promise.all([precache.activate(event), optionalCache.activate(event), deleteOutdatedOnDemandFiles()]);
+      await Promise.all([precache.activate(event), optionalCache.activate(event), deleteOutdatedOnDemandFiles(event)]);
     }
   });
 }
 
-const listCachedOnDemandUrls = async (): Promise<readonly string[]> =>
-  (await (await caches.open(onDemandCache.strategy.cacheName)).keys()).map(({ url }) => url);
+/**
+ * Deletes other versions' on-demand files. They stay until their replacements are cached, because they're our only
+ * record that this learner uses them.
+ */
+async function deleteOutdatedOnDemandFiles(event: ExtendableEvent): Promise<void> {
+  const missingFiles = await findMissingFiles(onDemandCache, await createInUseFilter(onDemandCache));
+  if (missingFiles.length === 0) await onDemandCache.activate(event);
+}
+
+/** Returns a filter for the files that this version needs in order to do what the controller's cached files do. */
+async function createInUseFilter(controller: PrecacheController): Promise<(url: string) => boolean> {
+  const cachedUrls = await listCachedUrls(controller);
+  return (url) => isNeededByBrowser(url) && isInCachedGroup(url, cachedUrls);
+}
+
+const listCachedUrls = async (controller: PrecacheController): Promise<readonly string[]> =>
+  (await (await caches.open(controller.strategy.cacheName)).keys()).map(({ url }) => url);
 
 /**
- * Deletes other versions' on-demand files. An old file stays until its replacement is cached, because it's our only
- * record that this learner uses that file.
+ * Call this after caching files that the device didn't have. A waiting version chose its files before that, and would
+ * otherwise take over without them.
  */
-async function deleteOutdatedOnDemandFiles(): Promise<void> {
-  const [cache, cachedUrls] = await Promise.all([
-    caches.open(onDemandCache.strategy.cacheName),
-    listCachedOnDemandUrls(),
-  ]);
-  const manifestUrls = onDemandCache.getCachedURLs();
-  const missingFileNames = new Set(manifestUrls.filter((url) => !cachedUrls.includes(url)).map(getOnDemandFileName));
-  const outdatedUrls = cachedUrls.filter(
-    (url) => !manifestUrls.includes(url) && !missingFileNames.has(getOnDemandFileName(url)),
-  );
-  await Promise.all(outdatedUrls.map((url) => cache.delete(url)));
+export function completeWaitingVersion(): void {
+  self.registration.waiting?.postMessage({ type: 'COMPLETE_FILES' });
 }
 
 /** Set while `downloadRemainingFiles` is running, so that concurrent calls share the same downloads. */
@@ -120,11 +136,7 @@ export async function downloadRemainingFiles(event: ExtendableEvent): Promise<vo
   pendingDownloads ??= Promise.allSettled([
     downloadMissingFiles(precache, event),
     downloadMissingFiles(optionalCache, event, isNeededByBrowser),
-    listCachedOnDemandUrls().then((cachedUrls) =>
-      downloadMissingFiles(onDemandCache, event, (url) =>
-        cachedUrls.some((cachedUrl) => getOnDemandFileName(cachedUrl) === getOnDemandFileName(url)),
-      ),
-    ),
+    createInUseFilter(onDemandCache).then((isInUse) => downloadMissingFiles(onDemandCache, event, isInUse)),
   ]);
   await pendingDownloads;
   pendingDownloads = undefined;
@@ -146,8 +158,7 @@ async function findMissingFiles(
   controller: PrecacheController,
   shouldInclude = (_url: string) => true,
 ): Promise<readonly (readonly [url: string, cacheKey: string])[]> {
-  const cache = await caches.open(controller.strategy.cacheName);
-  const storedKeys = new Set((await cache.keys()).map(({ url }) => url));
+  const storedKeys = new Set(await listCachedUrls(controller));
   return [...controller.getURLsToCacheKeys()].filter(
     ([url, cacheKey]) => !storedKeys.has(cacheKey) && shouldInclude(url),
   );
@@ -161,19 +172,16 @@ async function downloadMissingFiles(
   for (const [url, cacheKey] of await findMissingFiles(controller, shouldInclude)) {
     if (areDownloadsStopped()) return;
     const integrity = controller.getIntegrityForCacheKey(cacheKey);
+    // Workbox takes the hash from the request during the install, and from `params` afterwards.
+    const request = new Request(url, { integrity: integrity ?? '' });
     const [response] = await Promise.all(
-      controller.strategy.handleAll({ event, request: new Request(url), params: { cacheKey, integrity } }),
+      controller.strategy.handleAll({ event, request, params: { cacheKey, integrity } }),
     );
     // After the install, Workbox only caches files that have an integrity hash. HTML pages don't have one, but
     // `requireThisVersion` has checked them.
     if (!integrity && response.ok) await (await caches.open(controller.strategy.cacheName)).put(cacheKey, response);
   }
 }
-
-/**
- * Generous, because a page may be waiting for a large file on a slow network. Chromium ends any event after this long.
- */
-const PAGE_REQUEST_TIMEOUT_MS = 5 * 60_000;
 
 /** Responds from the cache, and falls back to the network if the file isn't cached or the cache can't be read. */
 export async function serveCachedFile(url: string, event: FetchEvent): Promise<Response> {
@@ -196,7 +204,9 @@ async function getFromCacheOrNetwork(url: string, event: FetchEvent): Promise<Re
   if (onDemandCache.getCacheKeyForURL(url) === undefined) return fetchFromNetwork();
   // An on-demand file is cached the first time it's requested.
   const params = { cacheKey: key, integrity: onDemandCache.getIntegrityForCacheKey(key) };
-  return onDemandCache.strategy.handle({ event, request: new Request(url), params }).catch(fetchFromNetwork);
+  const [response, whenCached] = onDemandCache.strategy.handleAll({ event, request: new Request(url), params });
+  event.waitUntil(whenCached.then(completeWaitingVersion));
+  return response.catch(fetchFromNetwork);
 }
 
 export const isPrecached = (url: string): boolean => precache.getCacheKeyForURL(url) !== undefined;

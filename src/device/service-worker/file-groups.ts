@@ -1,22 +1,37 @@
 /**
- * Defines which files in the manifest aren't downloaded during the install. The build uses the same rules to measure
- * the site's size.
+ * Defines which files in the manifest aren't downloaded during the first install. The build uses the same rules to
+ * measure the site's size.
  */
 
 export const isFallbackScript = (url: string): boolean => url.endsWith('fallbacks.js');
 
-/** These wait until a page is idle: recorded runs, deeper sections, design models, sync and the polyfills. */
-export const isOptionalFile = (url: string): boolean =>
-  /content\/optional\/|assets\/(design-(engine|patterns|databases)|hash-ring|qr-scanner|sync-worker)-/.test(url) ||
-  isFallbackScript(url);
+/** Files in these groups wait until a page is idle. */
+const optionalGroups = [
+  // Recorded runs, deeper sections, outages and the design tool's text.
+  /content\/optional\//,
+  // Design models, sync and the polyfills.
+  /assets\/(design-(engine|patterns|databases)|hash-ring|qr-scanner|sync-worker)-|fallbacks\.js/,
+];
+
+/** Files in these groups are downloaded when a learner first needs them, and stay cached from then on. */
+const onDemandGroups = [
+  // The formula typesetter and its font.
+  /assets\/(formulas|stix-two-math)-/,
+  // The Anki package parser.
+  /assets\/(package-worker|sqlite3)-/,
+];
+
+export const isOptionalFile = (url: string): boolean => optionalGroups.some((group) => group.test(url));
+
+export const isOnDemandFile = (url: string): boolean => onDemandGroups.some((group) => group.test(url));
 
 /**
- * The formula typesetter, its font and the Anki package parser are downloaded when a learner first needs them, and stay
- * cached from then on. For one of these files, returns its name without the hash, which is the same in every version:
- * `assets/formulas-AbCd1234.js` becomes `formulas.js`. Returns `undefined` for any other file.
+ * Whether this version's file at `url` may be needed for something that worked with the files at `cachedUrls`. Versions
+ * rename, split and merge their files, so any file in a group stands for the whole group. A file that isn't in any of
+ * this version's groups could belong to any of them.
  */
-export const getOnDemandFileName = (url: string): string | undefined =>
-  /assets\/((?:formulas|stix-two-math|package-worker|sqlite3)[\w-]*?)-[\w-]{8}\.(js|wasm|woff2)$/
-    .exec(url)
-    ?.slice(1)
-    .join('.');
+export const isInCachedGroup = (url: string, cachedUrls: readonly string[]): boolean =>
+  cachedUrls.map(findGroup).some((group) => group === undefined || group === findGroup(url));
+
+const findGroup = (url: string): RegExp | undefined =>
+  [...optionalGroups, ...onDemandGroups].find((group) => group.test(url));

@@ -4,6 +4,7 @@
  */
 import { countRequest, prepareHandover } from './handover.ts';
 import {
+  completeWaitingVersion,
   downloadRemainingFiles,
   hasAllFiles,
   installFiles,
@@ -50,7 +51,7 @@ self.addEventListener('message', (event: ExtendableMessageEvent) => {
     if (isThisVersion) {
       event.waitUntil(recordDatabaseName(String(database)));
       event.waitUntil(deleteOutdatedFiles(event, () => isOnlyPage(event.source)));
-      event.waitUntil(downloadRemainingFiles(event));
+      event.waitUntil(downloadRemainingFiles(event).then(completeWaitingVersion));
     }
   }
 });

@@ -123,26 +123,6 @@ test('a formula that has never been shown works offline, and until it would, Set
   await expect(page.getByText('This device isn’t ready for offline use')).toBeVisible();
 });
 
-test('after an update, only the files that the previous version fetched on demand are fetched again', async ({
-  page,
-}) => {
-  await open(page, '');
-  // As after a real update, the old file is cached before the service worker starts looking for missing files.
-  await page.evaluate(async () => {
-    const scope = location.href;
-    const cache = await caches.open(`quorum-on-demand ${scope}`);
-    await cache.put(`${scope}assets/formulas-AAAAAAAA.js`, new Response(''));
-  });
-  await waitForInstall(page);
-  await open(page, '');
-  const listNewlyCachedUrls = () =>
-    page.evaluate(async () => {
-      const cache = await caches.open(`quorum-on-demand ${(await navigator.serviceWorker.ready).scope}`);
-      return (await cache.keys()).map(({ url }) => url).filter((url) => !url.includes('AAAAAAAA'));
-    });
-  await expect.poll(listNewlyCachedUrls).toEqual([expect.stringContaining('formulas-')]);
-});
-
 test('a long answer leaves its question in view, and a card that keeps being missed can be edited', async ({
   page,
   context,

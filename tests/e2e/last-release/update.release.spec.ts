@@ -1,4 +1,5 @@
 /** A learner has installed the last release, then updates to this version and goes offline. */
+import type { Page } from '@playwright/test';
 import { openPuzzle } from '#tests/e2e/support/puzzle-player.ts';
 import type { UpdateNotes } from '#content/compiled.ts';
 import type { EventOf } from '#study/progress/log/event.ts';
@@ -15,8 +16,10 @@ import {
   readSection,
   advanceStep,
 } from '#tests/e2e/support/learner.ts';
+import { expectOptionalPagesToOpen, waitForOptionalFiles } from '#tests/e2e/support/optional-files.ts';
 import {
   checkForNewVersion,
+  closeAppUntilUpdated,
   expectRunningBuild,
   serveReplaceable,
   updatePrompt,
@@ -94,3 +97,22 @@ test('the installed last release updates to this version, which works offline', 
   await expect(page.getByRole('button', { name: 'Think so' })).toBeVisible();
   await openPuzzle(page, 'puzzles/charged-or-not/');
 });
+
+for (const [description, applyUpdate] of [
+  ['accepts the update', (page: Page) => updatePrompt(page).tap()],
+  ['closes the app', (page: Page) => closeAppUntilUpdated(page).then(() => open(page, ''))],
+] as const) {
+  test(`a learner who goes offline at once and ${description} can still open a deeper section`, async ({ page }) => {
+    await page.context().clock.setFixedTime(studiedMorning);
+    await restoreBackup(page, site.url, await getStudiedBackup());
+    await waitForInstall(page);
+    await waitForOptionalFiles(page);
+    await site.replace(thisVersion);
+    expect(await checkForNewVersion(page)).toBe(true);
+    await site.close();
+
+    await applyUpdate(page);
+    await expectRunningBuild(page, thisVersion);
+    await expectOptionalPagesToOpen(page);
+  });
+}

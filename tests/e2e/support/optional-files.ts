@@ -1,4 +1,9 @@
-import type { Page } from '@playwright/test';
+/** Helpers for the files that aren't part of the first install, and the pages that need them. */
+import { expect, type Page } from '@playwright/test';
+import { buildAnkiPackage } from '#tests/optional/card-files/support/anki-packages.ts';
+import { open } from './app-test.ts';
+import { openArticle } from './article.ts';
+import { buttonNamed } from './own-cards.ts';
 
 /** Returns the paths of the files in the cache for optional content. */
 export const listCachedOptionalFiles = (page: Page): Promise<readonly string[]> =>
@@ -6,3 +11,23 @@ export const listCachedOptionalFiles = (page: Page): Promise<readonly string[]> 
     const cache = await caches.open(`quorum-optional ${new URL('/', location.href).href}`);
     return (await cache.keys()).map(({ url }) => new URL(url).pathname.slice(1));
   });
+
+/** Waits until the installed app has downloaded its optional files too. */
+export async function waitForOptionalFiles(page: Page): Promise<void> {
+  await open(page, 'you/settings/');
+  await expect(page.getByText('This device is ready for offline use')).toBeVisible();
+}
+
+/** Opens a deeper section and the design tool. Each needs both optional content and optional code. */
+export async function expectOptionalPagesToOpen(page: Page): Promise<void> {
+  await openArticle(page, 'learn/5.3/splitting-the-data/');
+  await open(page, 'design/etcd/#v=1');
+  await expect(buttonNamed(page, 'Add to a review')).toBeVisible();
+}
+
+/** Chooses a package with one card on the open import screen, which then needs the on-demand parser. */
+export async function chooseAnkiPackage(page: Page): Promise<void> {
+  const buffer = buildAnkiPackage([{ fields: ['Lease?', 'A lock'], cards: [{ deck: 'Ops' }] }], 3, {});
+  const [chooser] = await Promise.all([page.waitForEvent('filechooser'), buttonNamed(page, 'Choose a file').tap()]);
+  await chooser.setFiles({ name: 'ops.apkg', mimeType: 'application/octet-stream', buffer });
+}

@@ -102,6 +102,13 @@ export async function checkForNewVersion(page: Page): Promise<boolean> {
 export const hasWaitingWorker = (page: Page): Promise<boolean> =>
   page.evaluate(async () => (await navigator.serviceWorker.ready).waiting !== null);
 
+/** Leaves the app, which lets a waiting version take over. */
+export async function closeAppUntilUpdated(page: Page): Promise<void> {
+  const [newWorker] = page.context().serviceWorkers().slice(-1);
+  await page.goto('about:blank');
+  await expect.poll(() => newWorker?.evaluate('registration.waiting === null')).toBe(true);
+}
+
 /** Returns the paths of all the files that the service worker has cached. */
 export function listCachedFiles(page: Page): Promise<readonly string[]> {
   return page.evaluate(async () => {

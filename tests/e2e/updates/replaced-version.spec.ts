@@ -3,11 +3,10 @@
  */
 import { appendFileSync, cpSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Page } from '@playwright/test';
 import { serve } from '#build/serve.mjs';
-import { buildAnkiPackage } from '#tests/optional/card-files/support/anki-packages.ts';
 import { expect, waitForInstall, open, test as base } from '../support/app-test.ts';
 import { thisVersion } from '../support/builds.ts';
+import { chooseAnkiPackage } from '../support/optional-files.ts';
 import { buttonNamed } from '../support/own-cards.ts';
 
 const test = base.extend<{ host: { readonly url: string; readonly publish: () => void } }>({
@@ -29,12 +28,6 @@ const test = base.extend<{ host: { readonly url: string; readonly publish: () =>
 });
 
 const PUBLISHED_MESSAGE = 'A new version of Quorum has been published';
-
-async function chooseAnkiPackage(page: Page): Promise<void> {
-  const buffer = buildAnkiPackage([{ fields: ['Lease?', 'A lock'], cards: [{ deck: 'Ops' }] }], 3, {});
-  const [chooser] = await Promise.all([page.waitForEvent('filechooser'), buttonNamed(page, 'Choose a file').tap()]);
-  await chooser.setFiles({ name: 'ops.apkg', mimeType: 'application/octet-stream', buffer });
-}
 
 test('importing an Anki package asks the learner to update, and only blames the connection when offline', async ({
   page,
