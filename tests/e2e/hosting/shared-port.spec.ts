@@ -1,6 +1,10 @@
 /** Another project's server takes over Quorum's port on localhost, and later gives it back. */
+import { once } from 'node:events';
 import { mkdirSync, writeFileSync } from 'node:fs';
+import { createServer } from 'node:http';
 import { join } from 'node:path';
+import type { Page } from '@playwright/test';
+import { waitForRememberedDays } from '#tests/support/browser.ts';
 import { expect, open, test, waitForInstall } from '../support/app-test.ts';
 import { thisVersion } from '../support/builds.ts';
 import { dumpDatabase } from '../support/database.ts';
@@ -8,6 +12,13 @@ import { serveReplaceable } from '../support/replaceable-site.ts';
 import { restoreStudiedWeeks } from '../support/studied-weeks.ts';
 
 const OTHER_PAGE = '<!doctype html><title>Other</title><h1>Another project</h1>';
+
+/** Waits as long as a person would. The app caches the coming days last, after it has looked for its service worker. */
+async function openAndWaitForIdleTasks(page: Page, url: string): Promise<void> {
+  await page.addInitScript(() => localStorage.removeItem('quorum.days'));
+  await open(page, url);
+  await waitForRememberedDays(page);
+}
 
 for (const [description, otherFiles] of [
   ['no version file', {}],
@@ -29,7 +40,7 @@ for (const [description, otherFiles] of [
       const { events } = await dumpDatabase(page);
 
       await site.replace({ outDir, base: '/', id: 'other' });
-      await open(page, site.url);
+      await openAndWaitForIdleTasks(page, site.url);
       await expect
         .poll(() => page.evaluate(async () => (await navigator.serviceWorker.getRegistrations()).length))
         .toBe(0);
@@ -46,3 +57,27 @@ for (const [description, otherFiles] of [
     }
   });
 }
+
+test('a port forward that answers 502 while Quorum’s server is down doesn’t count as another server', async ({
+  page,
+}) => {
+  const site = await serveReplaceable(thisVersion);
+  try {
+    await restoreStudiedWeeks(page, site.url);
+    await waitForInstall(page);
+  } finally {
+    await site.close();
+  }
+  const portForward = createServer((_request, response) => response.writeHead(502).end('Bad Gateway'));
+  await once(portForward.listen(Number(new URL(site.url).port), 'localhost'), 'listening');
+  try {
+    // Don't let the page register the worker again, which would hide that it had been unregistered.
+    await page.context().addInitScript(() => Reflect.deleteProperty(window, 'isWorkerWanted'));
+    await openAndWaitForIdleTasks(page, site.url);
+    expect(await page.evaluate(async () => (await navigator.serviceWorker.getRegistrations()).length)).toBe(1);
+    await page.reload();
+    await expect(page.locator('[data-visitor=returning]')).toBeVisible();
+  } finally {
+    portForward.close().closeAllConnections();
+  }
+});

@@ -19,6 +19,7 @@ export async function registerServiceWorker(
   onReady: (activate: () => Promise<void>) => void,
 ): Promise<void> {
   const registration = await getOrCreateRegistration();
+  if (registration === null) return;
   const offerUpdate = (): void => {
     // A page without a controlling worker was loaded from the network, so it's already the newest version.
     if (navigator.serviceWorker.controller !== null) onReady(() => activateWaitingWorker(registration));
@@ -47,12 +48,17 @@ export async function registerServiceWorker(
   if ((await askServiceWorker(registration.active, message)) === false) offerUpdate();
 }
 
-/** Only calls `register` if necessary, because it waits for any install in progress, whose downloads may stall. */
-async function getOrCreateRegistration(): Promise<ServiceWorkerRegistration> {
+/**
+ * Only calls `register` if necessary, because it waits for any install in progress, whose downloads may stall. Returns
+ * `null` if this page's worker has unregistered itself to make way for another server (see
+ * `src/device/service-worker/shared-port.ts`), because registering it again would undo that.
+ */
+async function getOrCreateRegistration(): Promise<ServiceWorkerRegistration | null> {
   const existingRegistration = await navigator.serviceWorker
     .getRegistration(href('/'))
     .catch(recordRegistrationFailure);
   if (existingRegistration && isOursAndActive(existingRegistration)) return existingRegistration;
+  if (navigator.serviceWorker.controller?.scriptURL === location.origin + href('/sw.js')) return null;
   return navigator.serviceWorker.register(href('/sw.js')).catch(recordRegistrationFailure);
 }
 
