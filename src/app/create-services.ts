@@ -7,6 +7,7 @@ import { isPageStale } from '#device/services/browser/deletion-marker.ts';
 import { openWritableStorage, readWebStorage } from '#device/services/browser/web-storage.ts';
 import { createJournal, type Journal } from '#device/services/journal/journal.ts';
 import { moveJournalToLog } from '#device/services/journal/journal-to-log.ts';
+import { IMPORT_ERROR } from '#device/services/null-if-import-failed.ts';
 import { newToken } from '#device/storage/new-token.ts';
 import type { Services } from '#device/services/services.ts';
 import { storageName } from '#device/services/browser/storage-names.ts';
@@ -39,10 +40,13 @@ export function createServices(content: ContentService): RunningServices {
   const lazyStore = createLazyProgressStore(() =>
     import('./open-progress.ts').then(({ openProgressStore }) => openProgressStore(device.compareLog)),
   );
-  const images = createLazyService(async () => {
-    const store = (await import('#device/storage/image-store.ts')).openImageStore(storageName('imageDatabase'));
-    return { ...store, add: unlessStale(store.add) };
-  });
+  const images = createLazyService(
+    async () => {
+      const store = (await import('#device/storage/image-store.ts')).openImageStore(storageName('imageDatabase'));
+      return { ...store, add: unlessStale(store.add) };
+    },
+    () => failed(IMPORT_ERROR),
+  );
   const progress: ProgressStore = {
     ...lazyStore,
     append: unlessStale(lazyStore.append),

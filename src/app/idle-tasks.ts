@@ -1,5 +1,6 @@
 /** Background tasks that run after startup, each in its own idle callback. */
 import { isInstallBannerDue } from '#view/features/saving/install-banner-due.ts';
+import { nullIfImportFailed } from '#device/services/null-if-import-failed.ts';
 import { dismiss } from '#device/services/browser/dismissals.ts';
 import { whenIdle } from '#device/services/browser/when-idle.ts';
 import type { Services } from '#device/services/services.ts';
@@ -21,7 +22,7 @@ export function startIdleTasks(services: Services, isHeld: () => boolean): void 
   whenIdle(async () => (await import('./routine-snapshots.ts')).scheduleRoutineSnapshots(services, isHeld));
   whenIdle(async () => (await import('./persist-storage.ts')).schedulePersistenceRequests(services, isHeld));
   whenIdle(async () => (await import('#view/features/cards/offline-maths.ts')).keepFormulasOffline(services.progress));
-  const startSyncIfOn = (): void => void (services.sync.isOn() && services.sync.open());
+  const startSyncIfOn = (): void => void (services.sync.isOn() && services.sync.open().catch(nullIfImportFailed));
   whenIdle(startSyncIfOn);
   // Another tab may turn sync on.
   addEventListener('storage', startSyncIfOn);

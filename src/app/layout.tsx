@@ -8,6 +8,7 @@ import { LiveRegion } from '#view/ui/layout/live-region.tsx';
 import { Logo } from '#view/ui/styles/logo.tsx';
 import type { AppUpdates } from './app-navigation.ts';
 import styles from './layout.module.css';
+import { OfflineNotice } from './offline-notice.tsx';
 import type { Tab } from './routes.ts';
 import { Deferred } from '#view/ui/layout/deferred.tsx';
 import { useServices } from '#device/services/services.ts';
@@ -29,7 +30,6 @@ const loadStorageClearedNotice = () =>
   import('#view/features/backup/storage-cleared-notice.tsx').then((file) => file.StorageClearedNotice);
 const loadInterruptedNotice = () =>
   import('#view/features/backup/interrupted-notice.tsx').then((file) => file.InterruptedNotice);
-const loadOfflineNotice = () => import('./offline-notice.tsx').then((file) => file.OfflineNotice);
 const loadRebuildNotice = () => import('./rebuild-notice.tsx').then((file) => file.RebuildNotice);
 const loadReturnButton = () => import('./return-button.tsx').then((file) => file.ReturnButton);
 const loadUpdatePrompt = () => import('./update-prompt.tsx').then((file) => file.UpdatePrompt);
@@ -76,9 +76,7 @@ export function Layout({ tab: currentTab, isFocused: isDistractionFree, updates,
         {rebuildFraction.value < 1 && <Deferred load={loadRebuildNotice} props={{}} />}
         <LazyStorageClearedNotice />
         {hasUnfinishedWork && !isDistractionFree && <Deferred load={loadInterruptedNotice} props={{}} />}
-        {offlineError.value && !isDistractionFree && (
-          <Deferred load={loadOfflineNotice} props={{ error: offlineError.value }} />
-        )}
+        {offlineError.value && !isDistractionFree && <OfflineNotice error={offlineError.value} />}
         {cameFrom && <Deferred load={loadReturnButton} props={{ cameFrom }} />}
         {children}
       </main>

@@ -3,6 +3,7 @@ import { dismiss, isDismissed } from '#device/services/browser/dismissals.ts';
 import type { OfflineError } from '#device/services/updates/offline-error.ts';
 import { announce } from '#view/ui/layout/live-region.tsx';
 import { Notice } from '#view/ui/layout/notice.tsx';
+import { loadAllStyles } from '#view/ui/styles/stylesheets.ts';
 
 function describeOfflineError(error: OfflineError): string {
   switch (error.kind) {
@@ -15,12 +16,17 @@ function describeOfflineError(error: OfflineError): string {
   }
 }
 
-/** The front page promises that the app works offline, so this notice explains why it doesn't in this browser. */
+/**
+ * The front page promises that the app works offline, so this notice explains why it doesn't in this browser. Its code
+ * isn't loaded lazily, because the reason may be that the server has gone.
+ */
 export function OfflineNotice({ error }: { readonly error: OfflineError }) {
   const [isClosed, setClosed] = useState(() => isDismissed('offlineDismissed'));
   const message = `Quorum needs a connection here, because ${describeOfflineError(error)}.`;
   useEffect(() => {
-    if (!isClosed) announce(message);
+    if (isClosed) return;
+    announce(message);
+    void loadAllStyles();
   }, []);
   const close = () => {
     dismiss('offlineDismissed');

@@ -3,6 +3,7 @@ import { h, type ComponentType, type VNode } from 'preact';
 import type { ContentService } from '#device/services/content/content-service.ts';
 import type { Screen } from '#view/features/page/screen.ts';
 import { toCanonicalPath } from './canonical-path.ts';
+import { PageUnavailable } from './page-unavailable.tsx';
 import { matchRoute, type Tab } from './routes.ts';
 
 export interface Page {
@@ -47,7 +48,7 @@ async function openRoute(path: string, content: ContentService): Promise<Page | 
 
 /**
  * Loads a page's code and content. Returns "Page not found" for an unknown URL, and "Not on this device" if loading
- * fails. The code for that error page is cached on the first visit.
+ * fails. That page's own code is imported statically, so this never rejects.
  */
 export async function openPage(rawPath: string, content: ContentService): Promise<Page> {
   const path = toCanonicalPath(rawPath);
@@ -57,7 +58,6 @@ export async function openPage(rawPath: string, content: ContentService): Promis
     const { NotFound } = await import('./not-found.tsx');
     return createFallbackPage(path, 'Page not found', createView(NotFound, path, {}));
   } catch (error) {
-    const { PageUnavailable } = await import('./page-unavailable.tsx');
     return createFallbackPage(path, 'Not on this device', createView(PageUnavailable, path, { error }));
   }
 }

@@ -1,3 +1,4 @@
+import { nullIfImportFailed } from '#device/services/null-if-import-failed.ts';
 import type { Services } from '#device/services/services.ts';
 import { createSettledTask } from './settled-task.ts';
 
@@ -9,8 +10,10 @@ export function scheduleRoutineSnapshots(
   { snapshots, progress }: Pick<Services, 'snapshots' | 'progress'>,
   isHeld: () => boolean,
 ): void {
-  const { schedule } = createSettledTask(snapshots.takeIfDue, isHeld);
-  void snapshots.takeIfDue();
+  // If the code can't be downloaded, the snapshot is still due at the next check.
+  const takeIfDue = () => snapshots.takeIfDue().catch(nullIfImportFailed);
+  const { schedule } = createSettledTask(takeIfDue, isHeld);
+  void takeIfDue();
   progress.subscribe(schedule);
   document.addEventListener('visibilitychange', schedule);
 }

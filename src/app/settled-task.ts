@@ -13,7 +13,7 @@ export interface SettledTask {
  * Wraps background work that mustn't slow down studying. While `isHeld` reports that the learner is in the middle of an
  * activity, the task waits until they finish or leave the app.
  */
-export function createSettledTask(task: () => Promise<void>, isHeld: () => boolean): SettledTask {
+export function createSettledTask(task: () => Promise<unknown>, isHeld: () => boolean): SettledTask {
   let timer: ReturnType<typeof setTimeout> | undefined;
   const runUnlessBusy = (): void => (isHeld() && !document.hidden ? schedule() : void task());
   const schedule = (): void => {

@@ -1,4 +1,4 @@
-/** The rarely used parts of the device service, which `browser-device.ts` loads lazily. */
+/** The device service's calls to the browser's storage and file APIs. */
 import type { StorageState } from './device-service.ts';
 import { fetchReceivedFile } from '#device/services/backup/received-file.ts';
 

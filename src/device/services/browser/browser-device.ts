@@ -1,12 +1,10 @@
 import { signal, type Signal } from '@preact/signals';
+import { downloadFile, readStorageState, requestPersistentStorage, takeReceivedFile } from './browser-actions.ts';
 import type { DeviceService, LogLossDetector } from './device-service.ts';
 import { readFirstPaint, saveFirstPaint } from './first-paint.ts';
 import { hasSeparateStorage } from './separate-storage.ts';
 
 export type BrowserDevice = DeviceService & LogLossDetector;
-
-/** These actions are rarely needed, so their code is loaded on first use. */
-const loadActions = () => import('./browser-actions.ts');
 
 type InstallState = DeviceService['install']['value'];
 
@@ -30,11 +28,10 @@ export function createBrowserDevice(): BrowserDevice {
   return {
     install,
     promptInstall,
-    storage: async () => (await loadActions()).readStorageState(),
-    persist: async () => (await loadActions()).requestPersistentStorage(),
-    downloadFile: (name, type, content) =>
-      void loadActions().then(({ downloadFile }) => downloadFile(name, type, content)),
-    takeReceivedFile: async () => (await loadActions()).takeReceivedFile(),
+    storage: readStorageState,
+    persist: requestPersistentStorage,
+    downloadFile,
+    takeReceivedFile,
     isVersionReplaced,
     saveFirstPaint,
     wasStorageWiped,

@@ -2,6 +2,7 @@ import { failed, type Result } from '#base/result.ts';
 import type { ProgressEvent } from '#study/progress/log/event.ts';
 import type { PendingEvent } from './pending-event.ts';
 import { moveEntryToLog, moveJournalToLog } from './journal-to-log.ts';
+import { IMPORT_ERROR, nullIfImportFailed } from '#device/services/null-if-import-failed.ts';
 import type { StorageError } from '#device/storage/progress-store.ts';
 import type { Services } from '#device/services/services.ts';
 
@@ -37,10 +38,10 @@ export function createWriteQueue(
    * immediately and on `pageshow`.
    */
   const attemptOperation = async (operation: LogOperation): ReturnType<LogOperation> => {
-    const result = (await operation().catch(nullIfImportFailed)) ?? (await operation().catch(nullIfImportFailed));
+    const result = (await runIfDownloaded(operation)) ?? (await runIfDownloaded(operation));
     if (result) return result;
     addEventListener('pageshow', () => void flush(), { once: true });
-    return failed({ kind: 'unknown', message: 'a part of Quorum couldn’t be downloaded' });
+    return failed(IMPORT_ERROR);
   };
 
   const drainQueue = async (): Promise<void> => {
@@ -105,8 +106,8 @@ export function createWriteQueue(
   };
 }
 
-/** Each browser has a different message for a failed `import()`, but they all contain "module". */
-function nullIfImportFailed(error: unknown): null {
-  if (error instanceof TypeError && /module/i.test(error.message)) return null;
-  throw error;
+/** Resolves with `null` if the operation's code or the store's couldn't be downloaded. */
+async function runIfDownloaded(operation: LogOperation): Promise<Awaited<ReturnType<LogOperation>> | null> {
+  const result = await operation().catch(nullIfImportFailed);
+  return result?.ok === false && result.error === IMPORT_ERROR ? null : result;
 }

@@ -1,4 +1,5 @@
 import { failed, type Result } from '#base/result.ts';
+import { IMPORT_ERROR, nullIfImportFailed } from '#device/services/null-if-import-failed.ts';
 import type { ProgressStore, StorageError } from '#device/storage/progress-store.ts';
 
 /**
@@ -30,7 +31,8 @@ export function createLazyProgressStore(load: () => Promise<ProgressStore>): Pro
     } catch (error) {
       return failed({ kind: 'unknown', message: String(error) });
     }
-    return run(store);
+    // Some of the store's methods load more code.
+    return (await run(store).catch(nullIfImportFailed)) ?? failed(IMPORT_ERROR);
   };
   return {
     append: (...parameters) => withStore((store) => store.append(...parameters)),

@@ -26,7 +26,7 @@ export function createUpdateService(clock: Clock): UpdateService {
   const loadAndRegister = async () => {
     // The page has started successfully, so it may reload itself again if a chunk goes missing later.
     clearReloadFlags();
-    const { registerServiceWorker } = await import('./service-worker-bridge.ts');
+    const { registerServiceWorker } = await import('./service-worker-bridge.ts').catch(recordMissingCode);
     await registerServiceWorker(clock, (activateNewVersion) => {
       activateWaitingVersion = activateNewVersion;
       updateReady.value = true;
@@ -46,4 +46,10 @@ export function createUpdateService(clock: Clock): UpdateService {
     activate: () => activateWaitingVersion(),
     reload: () => location.reload(),
   };
+}
+
+/** If the server has disappeared before the worker could be registered, the app has no offline copy. Always rethrows. */
+function recordMissingCode(error: unknown): never {
+  if (navigator.serviceWorker.controller === null) offlineError.value = { kind: 'failed' };
+  throw error;
 }

@@ -1,4 +1,5 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
+import { nullIfImportFailed } from '#device/services/null-if-import-failed.ts';
 import { useServices } from '#device/services/services.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { Disclosure } from '#view/ui/controls/disclosure.tsx';
@@ -121,9 +122,10 @@ function useShortestRun(model: LabModel, { setUp, run }: StartedRun): boolean {
     const controller = new AbortController();
     const request = { protocol, broken: brokenRuleId, limit: MAX_SEARCH_WORLDS };
     setSearching(true);
-    void searches.run(request, { signal: controller.signal, onProgress: () => undefined }).then((outcome) => {
+    const search = searches.run(request, { signal: controller.signal, onProgress: () => undefined });
+    void search.catch(nullIfImportFailed).then((outcome) => {
       if (!controller.signal.aborted) setSearching(false);
-      if (outcome.kind === 'found' && model.progress.peek()?.run === run && run.moveCount() === 0) {
+      if (outcome?.kind === 'found' && model.progress.peek()?.run === run && run.moveCount() === 0) {
         model.showHarmfulRun([], outcome.path);
       }
     });

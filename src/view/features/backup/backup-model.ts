@@ -1,5 +1,6 @@
 import { signal } from '@preact/signals';
 import { formatCount } from '#base/plural.ts';
+import { nullIfImportFailed } from '#device/services/null-if-import-failed.ts';
 import { recordBackupDay, recordBackupDayIfNewDevice } from '#device/services/backup/backup-day.ts';
 import type { BackupSummary } from '#device/services/backup/backup-service.ts';
 import type { RestoreReport } from '#device/storage/restore-backup.ts';
@@ -28,6 +29,7 @@ import { checkBackupCourse } from './other-course.ts';
 import type { CommandOutcome } from './outcome-notice.tsx';
 import { describeUnrestoredImages, describeRestoredImages, describeUnsavedImages } from './image-messages.ts';
 import { saveFile, sendFile } from '#view/features/files/save-file.ts';
+import { describeDownloadFailure } from '#view/features/page/download-failure.tsx';
 import { createModelState } from '#view/features/page/screen-model.ts';
 
 /** A backup file that the learner has chosen, but not yet confirmed. None of its events have been added. */
@@ -83,7 +85,7 @@ export function createBackupModel(services: Services) {
    * a progress report doesn't render the whole screen again.
    */
   const restoreFraction = signal<number | null>(null);
-  const loadSnapshots = async () => set({ snapshots: await snapshots.list() });
+  const loadSnapshots = async () => set({ snapshots: (await snapshots.list().catch(nullIfImportFailed)) ?? [] });
 
   /**
    * The last command in the queue. Commands run one at a time, because the learner may choose a file while another is
@@ -98,7 +100,7 @@ export function createBackupModel(services: Services) {
     const command = lastCommand.then(async () => {
       set({ isBusy: true, ...noOutcome });
       try {
-        set(await run());
+        set((await run().catch(nullIfImportFailed)) ?? toFailure(await describeDownloadFailure(device)));
       } finally {
         restoreFraction.value = null;
         set({ isBusy: false });

@@ -1,4 +1,5 @@
 /** Saves or shares a backup or an export. A screen may only report success once one of these functions succeeds. */
+import { nullIfImportFailed } from '#device/services/null-if-import-failed.ts';
 import type { DeviceService } from '#device/services/browser/device-service.ts';
 import { isInstalledOnIos, shareFile } from '#device/services/browser/share-sheet.ts';
 
@@ -20,8 +21,10 @@ export async function saveFile(
   const file = toFile(name, type, content);
   const result = await shareFile(file);
   if (result === 'shared' || result === 'cancelled') return result === 'shared';
-  const { showSharePrompt } = await import('./share-prompt.tsx');
-  return showSharePrompt({ file, needsTap: result === 'notAllowed', download });
+  const prompt = await import('./share-prompt.tsx').catch(nullIfImportFailed);
+  if (prompt) return prompt.showSharePrompt({ file, needsTap: result === 'notAllowed', download });
+  download();
+  return false;
 }
 
 /**

@@ -1,5 +1,6 @@
 import type { Settings } from '#study/progress/log/settings.ts';
 import { DAY_MS } from '#study/scheduling/study-day.ts';
+import { nullIfImportFailed } from '#device/services/null-if-import-failed.ts';
 import { dismiss } from '#device/services/browser/dismissals.ts';
 import { fullHref } from '#device/services/browser/navigation-service.ts';
 import { hasSeparateStorage } from '#device/services/browser/separate-storage.ts';
@@ -7,6 +8,7 @@ import { isInstalledOnIos } from '#device/services/browser/share-sheet.ts';
 import { createWriteQueue } from '#device/services/journal/write-queue.ts';
 import { readSettings } from '#device/services/study/read-settings.ts';
 import type { Services } from '#device/services/services.ts';
+import { describeDownloadFailure } from '#view/features/page/download-failure.tsx';
 
 const FILE_NAME = 'quorum-reminder.ics';
 
@@ -20,16 +22,17 @@ export async function saveReminder(services: Services, hour: number, settings: S
     // If this write fails, it stays in the journal, and the next page to open retries it.
     void createWriteQueue(services, () => {}).write([{ kind: 'settingChanged', name: 'reminderHour', value: hour }]);
   }
-  const [{ buildReminderCalendar }, summary, { readyBySetDay }] = await Promise.all([
-    import('./reminder-calendar.ts'),
+  const [calendar, summary, { readyBySetDay }] = await Promise.all([
+    import('./reminder-calendar.ts').catch(nullIfImportFailed),
     progress.summary(),
     readSettings(progress),
   ]);
+  if (calendar === null) return describeDownloadFailure(device);
   const { at, offset } = clock.now();
   // Today's local calendar date, as days since 1970. `offset` is the UTC offset in minutes.
   const day = Math.floor((at + offset * 60_000) / DAY_MS);
   const url = hasSeparateStorage() ? null : fullHref('/review/');
-  const text = buildReminderCalendar({
+  const text = calendar.buildReminderCalendar({
     day,
     hour,
     settings,

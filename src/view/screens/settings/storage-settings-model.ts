@@ -1,4 +1,5 @@
 import { describeDownloadFailure } from '#view/features/page/download-failure.tsx';
+import { nullIfImportFailed } from '#device/services/null-if-import-failed.ts';
 import type { StorageState } from '#device/services/browser/device-service.ts';
 import type { StoreSummary } from '#device/storage/progress-store.ts';
 import type { Services } from '#device/services/services.ts';
@@ -30,8 +31,6 @@ interface StorageSettingsState {
 }
 
 export type StorageSettingsModel = ReturnType<typeof createStorageSettingsModel>;
-
-const NOT_DOWNLOADED_MESSAGE = 'This part of the course hasn’t been downloaded yet. Go online and try again.';
 
 /**
  * The model for the storage settings: storage usage and persistence, exports to other apps, and deleting everything.
@@ -86,11 +85,11 @@ export function createStorageSettingsModel(services: Services) {
     /** Builds an export file and saves it. */
     saveExport: (kind: DataExportKind) =>
       runExclusively(async () => {
-        const { buildDataExport } = await import('./export-file.ts');
-        const file = await buildDataExport(kind, services).catch(nullIfUnavailable);
+        const exporter = await import('./export-file.ts').catch(nullIfImportFailed);
+        const file = exporter && (await exporter.buildDataExport(kind, services).catch(nullIfUnavailable));
         if (file === null) {
           return {
-            exportOutcome: { isSuccess: false, message: await describeDownloadFailure(device, NOT_DOWNLOADED_MESSAGE) },
+            exportOutcome: { isSuccess: false, message: await describeDownloadFailure(device) },
           };
         }
         if (!file.ok) return { exportOutcome: { isSuccess: false, message: describeBackupError(file.error) } };
@@ -101,19 +100,20 @@ export function createStorageSettingsModel(services: Services) {
       }),
     openCardExport: () =>
       runExclusively(async () => {
-        const { readCardList } = await import('#device/services/cards/card-list.ts');
-        const cardList = await readCardList(services).catch(nullIfUnavailable);
+        const reader = await import('#device/services/cards/card-list.ts').catch(nullIfImportFailed);
+        const cardList = reader && (await reader.readCardList(services).catch(nullIfUnavailable));
         if (cardList?.ok) return { cardsToExport: cardList.value, exportOutcome: null };
-        const message = cardList
-          ? describeBackupError(cardList.error)
-          : await describeDownloadFailure(device, NOT_DOWNLOADED_MESSAGE);
+        const message = cardList ? describeBackupError(cardList.error) : await describeDownloadFailure(device);
         return { exportOutcome: { isSuccess: false, message } };
       }),
     closeCardExport: (exportOutcome: CommandOutcome | null) => set({ cardsToExport: null, exportOutcome }),
     clearDeletionOutcome: () => set({ deletionOutcome: null }),
     deleteEverything: () =>
       runExclusively(async () => ({
-        deletionOutcome: await deleteEverything(services),
+        deletionOutcome: (await deleteEverything(services).catch(nullIfImportFailed)) ?? {
+          isSuccess: false,
+          message: await describeDownloadFailure(device),
+        },
         exportOutcome: null,
       })),
   };
