@@ -5,6 +5,7 @@ import { buildOutageFinishEvents } from '#study/progress/course/outages.ts';
 import { toStudyDay } from '#study/scheduling/study-day.ts';
 import { todayScreen } from '#view/screens/today/today-screen.tsx';
 import { createCardGradedEvent, previewGrades } from '#device/services/study/grading.ts';
+import { failed } from '#base/result.ts';
 import { moveJournalToLog } from '#device/services/journal/journal-to-log.ts';
 import type { Services } from '#device/services/services.ts';
 import { convertToSteps } from '#tests/authoring/steps-fixture.ts';
@@ -196,6 +197,21 @@ test('if the log can’t be read, Today says so, and the learner can try again',
   fireEvent.click(await screen.findByRole('button', { name: 'Try again' }));
   expect(await screen.findByRole('link', { name: /^Two harbours/ })).toBeTruthy();
   expect(screen.queryByRole('button', { name: 'Try again' })).toBeNull();
+});
+
+test('if earlier answers can’t be saved, Today says so, and counts them once they are', async () => {
+  await appendEvents(reachedEvent);
+  services.journal.add([sectionReadEvent], services.clock.now());
+  const { progress } = services;
+  let isFull = true;
+  const append: typeof progress.append = async (...args) =>
+    isFull ? failed({ kind: 'quota' }) : progress.append(...args);
+  await renderToday({ ...services, progress: { ...progress, append } });
+  const retryButton = await screen.findByRole('button', { name: 'Try again' });
+  isFull = false;
+  fireEvent.click(retryButton);
+  await waitFor(() => expect(screen.queryByRole('button', { name: 'Try again' })).toBeNull());
+  expect(await unwrapValue(progress.rows('section'))).toMatchObject([{ isRead: true }]);
 });
 
 test('the next step is shown even if the cards can’t be loaded', async () => {
