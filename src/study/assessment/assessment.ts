@@ -39,13 +39,30 @@ interface AssessmentRules {
   readonly hasInstantFeedback: boolean;
   /** Whether a miss offers a similar question. A concept's quiz doesn't, because that would use up its few questions. */
   readonly offersFollowUp: boolean;
+  /**
+   * Whether the learner can give up an attempt for a new one. Otherwise, a later attempt comes from a device that hadn't
+   * synced, and both can be finished.
+   */
+  readonly canRestart: boolean;
 }
 
 export const assessmentRules: Readonly<Record<AssessmentKind, AssessmentRules>> = {
-  check: { passMark: MIN_CORRECT_TO_PASS, asksConfidence: true, hasInstantFeedback: true, offersFollowUp: true },
-  quiz: { passMark: MIN_CORRECT_TO_PASS_QUIZ, asksConfidence: false, hasInstantFeedback: true, offersFollowUp: false },
-  exam: { passMark: null, asksConfidence: false, hasInstantFeedback: false, offersFollowUp: false },
-  mixed: { passMark: null, asksConfidence: false, hasInstantFeedback: true, offersFollowUp: true },
+  check: {
+    passMark: MIN_CORRECT_TO_PASS,
+    asksConfidence: true,
+    hasInstantFeedback: true,
+    offersFollowUp: true,
+    canRestart: true,
+  },
+  quiz: {
+    passMark: MIN_CORRECT_TO_PASS_QUIZ,
+    asksConfidence: false,
+    hasInstantFeedback: true,
+    offersFollowUp: false,
+    canRestart: false,
+  },
+  exam: { passMark: null, asksConfidence: false, hasInstantFeedback: false, offersFollowUp: false, canRestart: true },
+  mixed: { passMark: null, asksConfidence: false, hasInstantFeedback: true, offersFollowUp: true, canRestart: false },
 };
 
 export const buildCheck = (bank: CheckBank): Assessment => ({

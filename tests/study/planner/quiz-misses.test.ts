@@ -177,11 +177,10 @@ test('a quiz and the exam survive a backup and a restore', async () => {
   let tokenCount = 0;
   const restored = { ...learner.services, progress: createMemoryStore(() => `restored${++tokenCount}`) };
   await unwrapValue(createBackupService(restored).restore(text));
-  const { journal } = fakeServices(content);
   for (const assessment of [quiz, exam]) {
-    const original = await unwrapValue(readAttempts({ ...learner.services, journal }, assessment));
+    const original = await unwrapValue(readAttempts(learner.services, assessment));
     expect(original.attempts).toHaveLength(1);
-    expect(await unwrapValue(readAttempts({ ...restored, journal }, assessment))).toEqual(original);
+    expect(await unwrapValue(readAttempts(restored, assessment))).toEqual(original);
   }
 });
 

@@ -9,29 +9,34 @@ import { listResults } from '#study/progress/course/quiz-history.ts';
 import type { Standing } from '#study/progress/course/standing.ts';
 import type { QuizHistoryRow } from '#study/progress/projections/rows.ts';
 import { toStudyDay } from '#study/scheduling/study-day.ts';
+import type { JournalEntry } from '#device/services/journal/journal.ts';
 import type { Services } from '../services.ts';
 import type { StorageError } from '#device/storage/progress-store.ts';
 import { readQuizRows, readQuizzes } from './read-quizzes.ts';
 import { readStanding } from './read-standing.ts';
 
 export interface StoredAttempts {
-  /** The attempts at this assessment, newest first, with one entry for each result. They include unsaved answers. */
+  /** The attempts at this assessment, newest first, with one entry for each result. */
   readonly attempts: readonly DatedAttempt[];
   readonly standing: Standing;
   readonly quizHistory: QuizHistoryRow;
   readonly questionHistory: QuestionHistory;
 }
 
-/** A quiz or exam that was left for a new attempt is only listed if its ID is `includedId`. */
+interface ReadOptions {
+  /** A quiz or exam that was left for a new attempt is only listed if it has this ID. */
+  readonly includedId?: string | undefined;
+  /** The journal's entries that couldn't be written. They're treated as if they were in the log. */
+  readonly unsavedEntries?: readonly JournalEntry[];
+}
+
 export async function readAttempts(
-  services: Pick<Services, 'progress' | 'content' | 'clock' | 'journal'>,
+  services: Pick<Services, 'progress' | 'content' | 'clock'>,
   assessment: Pick<Assessment, 'kind' | 'topic'>,
-  includedId?: string,
+  { includedId, unsavedEntries = [] }: ReadOptions = {},
 ): Promise<Result<StoredAttempts, StorageError>> {
-  const { progress, clock, journal } = services;
+  const { progress, clock } = services;
   const { kind, topic } = assessment;
-  // The journal is read first, because an entry leaves it only after it has reached the log.
-  const unsavedEntries = journal.entries();
   const [standing, quizzes, seen, practice] = await Promise.all([
     readStanding(services),
     readQuizzes(services),
@@ -55,9 +60,9 @@ export async function readAttempts(
     rows: new Map(storedRows.value.map((row) => [row.attempt, row])),
     quizHistory: quizzes.value.history,
   };
-  const { rows, quizHistory } = unsavedEntries.some(({ events }) => events.some((event) => 'attempt' in event))
-    ? (await import('./unsaved-attempts.ts')).addUnsavedEvents(stored, unsavedEntries, assessment)
-    : stored;
+  // If this code can't be downloaded, the screen still says that some answers aren't saved.
+  const unsaved = unsavedEntries.length > 0 ? await import('./unsaved-attempts.ts').catch(() => null) : null;
+  const { rows, quizHistory } = unsaved?.addUnsavedEvents(stored, unsavedEntries, assessment) ?? stored;
   const results = listResults(quizHistory, topic, today);
   const attempts = (kind === 'check' ? [...rows.keys()].reverse() : listQuizIds(quizHistory))
     .flatMap((id) => rows.get(id) ?? [])

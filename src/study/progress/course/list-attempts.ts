@@ -2,7 +2,7 @@
 import type { DatedAttempt } from '#study/assessment/attempt.ts';
 import type { AttemptRow, QuizHistoryRow, QuizResult } from '#study/progress/projections/rows.ts';
 import type { StudyDay } from '#study/scheduling/study-day.ts';
-import { findCountedResult, isConceptTopic, listResults } from './quiz-history.ts';
+import { findBestFinish, findCountedResult, isConceptTopic, listResults } from './quiz-history.ts';
 
 /**
  * Returns the attempt, followed by a copy for each finish that doesn't count. A copy has its own ID, so that its result
@@ -20,9 +20,10 @@ export function listFinishes<Row extends AttemptRow>(row: Row): readonly Row[] {
 
 /** Lists the topic's attempts that have a result, newest first, after the last one to be started if that has none. */
 export function listQuizAttemptIds(history: QuizHistoryRow, topic: string, today: StudyDay): readonly string[] {
-  const endedIds = new Set(listResults(history, topic, today).map(({ attempt }) => attempt));
-  const openEntries = history.started.filter((entry) => entry.topic === topic && !endedIds.has(entry.attempt));
-  return [...openEntries.map(({ attempt }) => attempt), ...[...endedIds].reverse()];
+  const results = listResults(history, topic, today);
+  const endedIds = results.filter((result) => result === findBestFinish(results, result)).map(({ attempt }) => attempt);
+  const openEntries = history.started.filter((entry) => entry.topic === topic && !endedIds.includes(entry.attempt));
+  return [...openEntries.map(({ attempt }) => attempt), ...endedIds.toReversed()];
 }
 
 /** Gives a lapsed quiz its fail, and marks a quiz that lost to another from the same day. */

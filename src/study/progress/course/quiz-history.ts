@@ -48,7 +48,10 @@ export function findCountedResult(results: readonly QuizResult[]): QuizResult | 
   const isCandidate = (result: QuizResult): boolean => result.passed || result === findBestFinish(results, result);
   const latest = results.findLast(isCandidate);
   if (!latest) return undefined;
-  const rivals = results.filter((result) => isConceptTopic(result.topic) && result.day === latest.day);
+  // A pass from a time zone that's already on the next day isn't replaced either.
+  const rivals = results.filter(
+    ({ topic, day, passed }) => isConceptTopic(topic) && (day === latest.day || (passed && day === latest.day + 1)),
+  );
   return findBestFinish(results, findBest(rivals.filter(isCandidate)) ?? latest);
 }
 

@@ -9,7 +9,7 @@ import type { QuizHistoryRow, QuizResult } from './rows.ts';
 
 /** The mixed quiz can be taken many times a day, and no screen lists its results, so the oldest are dropped. */
 const MAX_MIXED_RESULTS = 20;
-/** An attempt that's left for a new one is never finished, so its answers need a cap. */
+/** An attempt that lapses or is left for a new one is never finished, so its answers need a cap. */
 const MAX_OPEN_ANSWERS = 200;
 
 export const quizProjection: Projection<'quiz'> = {

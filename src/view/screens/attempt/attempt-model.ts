@@ -99,6 +99,13 @@ export function createAttemptModel(
     else begin();
   };
 
+  /** Skips the start page, unless it has to explain that the quiz has been taken today or can't be passed any more. */
+  const followStartLink = (): void => {
+    const isLostQuiz = kind === 'quiz' && !canStillPassQuiz(findUnfinished()?.answers ?? []);
+    if (isLocked() || isLostQuiz) set(closeAttempt(state.value, null));
+    else resumeOrBegin();
+  };
+
   /**
    * Shows what the URL's fragment refers to when the screen opens. "continue" resumes the unfinished attempt. After
    * Back or a reload, the fragment is what `getAttemptFragment` last returned, which is empty if a question was waiting
@@ -106,9 +113,7 @@ export function createAttemptModel(
    */
   const openInitialFragment = (fragment: string): void => {
     const visit = visitRecord.isReturn() ? visitRecord.read() : undefined;
-    // The start page explains what happens to a quiz that can't be passed any more.
-    const isLostQuiz = kind === 'quiz' && !canStillPassQuiz(findUnfinished()?.answers ?? []);
-    if (fragment === START_FRAGMENT) return isLostQuiz ? undefined : resumeOrBegin();
+    if (fragment === START_FRAGMENT) return followStartLink();
     if (fragment === 'continue' || (fragment === '' && isVisitForAttempt(findUnfinished(), visit))) return resume();
     const fragmentState = openAttemptFragment(state.value, fragment);
     // While an extra question is open, the fragment is still the last answered item's ID, so check the visit too.
@@ -146,7 +151,11 @@ export function createAttemptModel(
     },
     /** Keeps the state in sync with the log. Returns a function that stops watching. */
     watch: () => loadAndWatch(progress, catchUp, ['check', 'quiz', 'seenQuestions']),
-    openFragment: (fragment: string) => set(openAttemptFragment(state.value, fragment)),
+    openFragment: (fragment: string) => {
+      // A result's main button can lead to a retake of the same quiz.
+      if (fragment === START_FRAGMENT && !state.value.open) followStartLink();
+      else set(openAttemptFragment(state.value, fragment));
+    },
     findItem: (id: string) => findAttemptItem(state.value, id),
     listMissedItems: ({ answers }: Attempt): readonly Item[] =>
       answers.flatMap(({ item: itemId, isRight }) => (isRight ? [] : (findAttemptItem(state.value, itemId) ?? []))),

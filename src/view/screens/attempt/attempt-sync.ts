@@ -1,4 +1,5 @@
 /** Keeps the screen's state in step with the log, which another tab or device can change at any time. */
+import { assessmentRules } from '#study/assessment/assessment.ts';
 import { findOpenAttempt, type DatedAttempt } from '#study/assessment/attempt.ts';
 import { mergeAttempt } from '#study/assessment/merge-attempt.ts';
 import { replaceRemovedItems } from '#study/assessment/substitutes.ts';
@@ -33,11 +34,13 @@ export interface AttemptSync {
 }
 
 export function createAttemptSync(services: Services, { state, set, apply }: AttemptStore): AttemptSync {
-  let hasRefusedAnswer = false;
+  let isAdoptionPending = false;
   let lastHistory = state.value.quizHistory;
   const refresh = createLatestLoader(async (isLatest) => {
     const shownId = state.value.attempt?.attempt;
-    const stored = await readAttempts(services, state.value.assessment, shownId);
+    // The journal is read first, because an entry leaves it only after it has reached the log.
+    const unsavedEntries = state.value.error ? services.journal.entries() : [];
+    const stored = await readAttempts(services, state.value.assessment, { includedId: shownId, unsavedEntries });
     if (!isLatest()) return;
     const { assessment, attempt: shown, attempts: knownAttempts, unsavedCount } = state.value;
     // The learner can make an attempt even if the log can't be read. A notice explains the error.
@@ -52,8 +55,8 @@ export function createAttemptSync(services: Services, { state, set, apply }: Att
     const error = services.journal.entries().length > 0 ? state.value.error : null;
     const nextState = { ...state.value, attempts, quizHistory, questionHistory, error };
     if (!shown) return set({ ...nextState, ...describeReading(standing) });
-    const shouldAdopt = hasRefusedAnswer;
-    hasRefusedAnswer = false;
+    const shouldAdopt = isAdoptionPending;
+    isAdoptionPending = false;
     const transition = updateShownAttempt(nextState, shown, shouldAdopt, services.clock.now());
     if (transition) apply(transition);
   });
@@ -62,7 +65,7 @@ export function createAttemptSync(services: Services, { state, set, apply }: Att
     refresh,
     isLapsed: (attempt) => hasLapsed(lastHistory, attempt, toStudyDay(services.clock.now())),
     adoptStored: () => {
-      hasRefusedAnswer = true;
+      isAdoptionPending = true;
       return refresh();
     },
   };
@@ -83,11 +86,12 @@ function updateShownAttempt(
   // The attempt has been deleted, as by "Delete everything" in another tab.
   if (!stored) return [closeAttempt(state, null)];
   if (!shown.result && hasLapsed(state.quizHistory, shown, toStudyDay(now))) return [closeAttempt(state, 'lapsed')];
-  if (!shown.result && !stored.result && stored !== findOpenAttempt(attempts)) return [closeAttempt(state, 'replaced')];
+  const isReplaced = !shown.result && !stored.result && stored !== findOpenAttempt(attempts);
+  if (isReplaced && assessmentRules[state.assessment.kind].canRestart) return [closeAttempt(state, 'replaced')];
   if (shouldAdopt) return askNextItem({ ...withAttempt(state, stored), interruption: 'continued' }, now);
   const merged = mergeAttempt(shown, stored, state.assessment);
   if (merged !== shown) return showContinuedAttempt(state, merged, now);
-  // With the same score, the log's version only adds whether that score counts.
+  // The score is the same, but only the log's version says whether it counts.
   return stored.result && [{ ...state, attempt: stored }];
 }
 

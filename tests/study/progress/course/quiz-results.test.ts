@@ -83,6 +83,13 @@ test('in any order of syncs, every result stays, a day’s pass stays a pass, an
   );
 });
 
+test('a fail from a time zone that’s still on the day before doesn’t replace a pass', () => {
+  const time = dayStartMs(FIRST_DAY, 0) + 20 * 3_600_000;
+  const pass = buildNextEvent([], 'auckland', buildFinish('a', 5), time, 13 * 60);
+  const fail = buildNextEvent([], 'london', buildFinish('b', 2), time + 60_000, 0);
+  expect(findLatestResult(replayHistory([pass, fail]), topic, FIRST_DAY + 1)).toMatchObject({ attempt: 'a' });
+});
+
 test('an exam’s miss doesn’t make a quiz due if a better finish of that exam got it right', () => {
   const exam = { kind: 'quizFinished', topic: EXAM_TOPIC, attempt: 'exam', of: 20, passed: false } as const;
   const log: LogEvent[] = [];

@@ -180,11 +180,19 @@ async function expectTabIsCurrent({ model, services, stopWatching }: Tab): Promi
   const { attempt: shown, error, unsavedCount } = model.state.value;
   expect({ error, unsavedCount }).toEqual({ error: null, unsavedCount: 0 });
   if (!shown) return;
+  if (shown.result && shown.answers.length < shown.items.length) {
+    // Only a quiz that has lapsed ends before its last question.
+    const right = shown.answers.filter(({ isRight }) => isRight).length;
+    expect(shown).toMatchObject({ attempt: expect.stringContaining(quiz.topic), result: { right, passed: false } });
+    expect(shown.answers.length - right).toBeGreaterThan(1);
+    return;
+  }
   expectConsistent(shown);
   if (!stopWatching) return;
   const stored = (await readAttempts(services)).find(({ attempt }) => attempt === shown.attempt);
   expect([shown.answers.length, shown.result?.right]).toEqual([stored?.answers.length, stored?.result?.right]);
-  // An attempt only takes answers while a reload would continue it.
+  if (!assessmentRules[model.state.value.assessment.kind].canRestart) return;
+  // A check or an exam only takes answers while a reload would continue it.
   const { attempts } = await unwrapValue(readListedAttempts(services, model.state.value.assessment));
   if (!shown.result && attempts[0]?.result === null) expect(shown.attempt).toBe(attempts[0].attempt);
 }

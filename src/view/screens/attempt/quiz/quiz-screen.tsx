@@ -60,6 +60,8 @@ function QuizStart({ model, concept }: { readonly model: AttemptModel; readonly 
   const today = toStudyDay(useServices().clock.now());
   const latestResult = findLatestResult(quizHistory, assessment.topic, today);
   const todaysResult = findTodaysResult(quizHistory, assessment.topic, today);
+  // If another device finished the same attempt on an earlier day, today's result may have a URL of its own.
+  const todaysAttempt = attempts?.findLast(({ day, result }) => day === today && result?.right === todaysResult?.right);
   const openAttempt = todaysResult ? undefined : findOpenAttempt(attempts ?? []);
   const answeredCount = openAttempt?.answers.length ?? 0;
   const startLabel = latestResult ? 'Retake the quiz' : 'Start';
@@ -73,7 +75,7 @@ function QuizStart({ model, concept }: { readonly model: AttemptModel; readonly 
       <AttemptHistory model={model} />
       <StudyFooter secondary={<FooterAction href={href(`/concepts/${concept.id}/`)}>See the concept</FooterAction>}>
         {todaysResult ? (
-          <Button variant="go" href={`#${todaysResult.attempt}`}>
+          <Button variant="go" href={`#${(todaysAttempt ?? todaysResult).attempt}`}>
             See your result
           </Button>
         ) : (

@@ -174,6 +174,26 @@ test.each(['check', 'exam'] as const)('a tab leaves its %s when another tab star
   expect(screen.queryByRole('img', { name: /^Question 3 of / })).toBeNull();
 });
 
+test('a quiz that’s going well can be finished after another device’s fail has arrived', async () => {
+  const laptop = createLaptop();
+  const model = await answer(services, quiz, [true, true, true, true]);
+  const stopWatching = model.watch();
+  services.advanceTime({ ms: 60_000 });
+  await takeAttempt(laptop, quiz, () => false);
+  await copyLog(laptop, services);
+  await settle(model);
+  await answerOpenItem(model, true);
+  stopWatching();
+  expect(await readQuizPart()).toMatchObject({ isDone: true, result: { right: 5 } });
+});
+
+test('a link to retake a quiz works from that quiz’s own result', async () => {
+  const model = await answer(services, quiz, [false, false, false, false, false]);
+  services.advanceTime({ days: 1 });
+  model.openFragment(START_FRAGMENT);
+  expect(model.state.value).toMatchObject({ attempt: { answers: [] }, open: { given: null } });
+});
+
 test('today’s result is the one from today, even if the clock has been ahead', async () => {
   const { attempt } = await takeAttempt(services, quiz, (_, index) => index < 2);
   services.advanceTime({ days: 365 });
