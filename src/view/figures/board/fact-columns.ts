@@ -1,4 +1,5 @@
 /** Divides the board's width between the fact table's headings and its server columns. All lengths are in pixels. */
+import { getWideLettersExtraPx } from '../wide-letters.ts';
 import { getTagCellTexts, type FactRow } from './fact-rows.ts';
 import { measureTextWidth, type PageFont } from './measure-text.ts';
 
@@ -22,11 +23,14 @@ export function computeHeadingWidth(
   pageFont: PageFont,
 ): number {
   // The font weight is 400 for headings and 600 for cells.
+  const measure = (text: string, weight: number): number =>
+    measureTextWidth(text, weight, FONT_SIZE, pageFont) +
+    (pageFont.hasWideLetters ? getWideLettersExtraPx(text, FONT_SIZE * pageFont.scale) : 0);
   const measureWidestWord = (text: string, weight: number): number =>
-    Math.max(...text.split(' ').map((word) => measureTextWidth(word, weight, FONT_SIZE, pageFont)));
+    Math.max(...text.split(' ').map((word) => measure(word, weight)));
   const headingWidths = rows.map((row) => {
     const extraWidth = CELL_PADDING / 2 + (showsDisk && isFactRowOnDisk(row) ? DISK_ICON_WIDTH * pageFont.scale : 0);
-    const unwrappedWidth = measureTextWidth(row.heading, 400, FONT_SIZE, pageFont);
+    const unwrappedWidth = measure(row.heading, 400);
     return { max: unwrappedWidth + extraWidth, min: measureWidestWord(row.heading, 400) + extraWidth };
   });
   const cellWordWidths = rows

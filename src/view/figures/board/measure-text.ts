@@ -1,8 +1,12 @@
 /** Measures text in the device's font, without triggering a page layout. */
+import { isWideLettersOn } from '../wide-letters.ts';
+
 export interface PageFont {
   /** The learner's text size, where 1 is the default. */
   readonly scale: number;
   readonly fontFamily: string;
+  /** Whether text in a table has wide letter spacing, which `measureTextWidth` doesn't include. */
+  readonly hasWideLetters: boolean;
 }
 
 const DEFAULT_FONT_SIZE_PX = 16;
@@ -14,7 +18,8 @@ const AVERAGE_CHARACTER_WIDTH = 0.6;
 export function readPageFont(): PageFont {
   const { fontSize } = getComputedStyle(document.documentElement);
   const { fontFamily } = getComputedStyle(document.body);
-  return { scale: (Number.parseFloat(fontSize) || DEFAULT_FONT_SIZE_PX) / DEFAULT_FONT_SIZE_PX, fontFamily };
+  const scale = (Number.parseFloat(fontSize) || DEFAULT_FONT_SIZE_PX) / DEFAULT_FONT_SIZE_PX;
+  return { scale, fontFamily, hasWideLetters: isWideLettersOn() };
 }
 
 let canvasContext: CanvasRenderingContext2D | null | undefined;

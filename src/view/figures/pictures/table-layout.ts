@@ -1,6 +1,7 @@
 /** Lays out a table's rows and columns, so that they keep their positions in every state. */
 import type { PictureCell } from '#content/figures/picture.ts';
 import type { PointTarget } from '#content/lessons/step.ts';
+import { getWideLettersExtraPx } from '../wide-letters.ts';
 import { estimateTextWidth } from './text-width.ts';
 import { getTargetPartId, type TableOrLogsPicture } from './lay-out-picture.ts';
 import { assignPartSlots, MIN_TAP_TARGET_PX, maxOrZero, sum } from './sketch.ts';
@@ -40,14 +41,12 @@ export const getCellLabel = (cell: PictureCell | undefined): string =>
 export const getServerAxis = ({ kind, servers }: TableOrLogsPicture): 'columns' | 'rows' | 'none' =>
   servers ?? (kind === 'table' ? 'columns' : 'rows');
 
-const measureText = (text = ''): number => estimateTextWidth(text, { size: TABLE_FONT_PX, isBold: true });
-const measureLongestWord = (text = ''): number => maxOrZero(text.split(' ').map((word) => measureText(word)));
-
 export function layOutTable(
   picture: TableOrLogsPicture,
   states: readonly TableOrLogsPicture[],
   availableWidthPx: number,
   targets: readonly PointTarget[],
+  hasWideLetters = false,
 ): TableLayout {
   const rows = states.flatMap((state): readonly PictureTableRow[] => state.rows);
   const columnHeadings = states.flatMap((state): readonly PictureTableColumn[] => state.columns ?? []);
@@ -65,6 +64,7 @@ export function layOutTable(
     columnHeadings,
     columnCount,
     hasCellTargets ? MIN_TAP_TARGET_PX : 0,
+    hasWideLetters,
   );
   const minWidths = widthRanges.map(([min]) => min);
   // Each column gets the width of its longest word, plus the same fraction of the extra width it needs to avoid
@@ -105,7 +105,12 @@ function measureColumns(
   columnHeadings: readonly PictureTableColumn[],
   columnCount: number,
   minCellWidthPx: number,
+  hasWideLetters: boolean,
 ): readonly (readonly [min: number, max: number])[] {
+  const measureText = (text = ''): number =>
+    estimateTextWidth(text, { size: TABLE_FONT_PX, isBold: true }) +
+    (hasWideLetters ? getWideLettersExtraPx(text, TABLE_FONT_PX) : 0);
+  const measureLongestWord = (text = ''): number => maxOrZero(text.split(' ').map((word) => measureText(word)));
   const measureColumn = (texts: readonly (string | undefined)[], minWidth: number, padding: number) => {
     // Most texts are repeated in every state, so only measure each once.
     const distinctTexts = [...new Set(texts)];

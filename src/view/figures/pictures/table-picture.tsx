@@ -40,11 +40,12 @@ const WIDE_SCREEN_FONT_PX = 16;
 export function TablePicture({ picture, states, targets, space }: TablePictureProps) {
   const tappableTargets = targets.filter(needsTapSpace);
   // Lay out the table once to find its minimum width, and shrink the font if that width wouldn't fit.
-  const { minWidthPx } = layOutTable(picture, states, 0, tappableTargets);
+  const { minWidthPx } = layOutTable(picture, states, 0, tappableTargets, space.hasWideLetters);
   const isWide = useIsWide() && space.isMeasured;
   const preferredFontPx = (isWide ? WIDE_SCREEN_FONT_PX : DEFAULT_FONT_PX) * space.scale;
   const fontPx = Math.min(preferredFontPx, (TABLE_FONT_PX * space.widthPx) / minWidthPx);
-  const layout = layOutTable(picture, states, (space.widthPx * TABLE_FONT_PX) / fontPx, tappableTargets);
+  const availableWidthPx = (space.widthPx * TABLE_FONT_PX) / fontPx;
+  const layout = layOutTable(picture, states, availableWidthPx, tappableTargets, space.hasWideLetters);
   const columnIds = layout.columns.map((column) => column?.id);
   const findTarget = (id: string | undefined, index?: number) =>
     targets.find((target) => {

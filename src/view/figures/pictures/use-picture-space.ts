@@ -1,12 +1,15 @@
 import type { RefObject } from 'preact';
 import { useLayoutEffect, useState } from 'preact/hooks';
 import { observeSize } from '#view/ui/layout/observe-size.ts';
+import { isWideLettersOn } from '../wide-letters.ts';
 import { DEFAULT_PICTURE_WIDTH_PX } from './sketch.ts';
 
 export interface PictureSpace {
   readonly widthPx: number;
   /** The learner's text size, where 1 is the default. */
   readonly scale: number;
+  /** Whether wide letter spacing is on. Absent until the space has been measured. */
+  readonly hasWideLetters?: boolean;
   /** False for the default space, which is used until the first measurement and on prerendered pages. */
   readonly isMeasured: boolean;
 }
@@ -35,10 +38,11 @@ export function usePictureSpace(
       observeSize(elementRef.current, ({ clientWidth: widthPx }) => {
         if (widthPx === 0) return;
         const scale = Number.parseFloat(getComputedStyle(document.documentElement).fontSize) / 16 || 1;
+        const hasWideLetters = isWideLettersOn();
         const lastSpace = lastSpaces[kind];
         // Keep the same object if nothing has changed, because memos and caches compare spaces by identity.
-        if (widthPx !== lastSpace.widthPx || scale !== lastSpace.scale || !lastSpace.isMeasured) {
-          lastSpaces[kind] = { widthPx, scale, isMeasured: true };
+        if (widthPx !== lastSpace.widthPx || scale !== lastSpace.scale || hasWideLetters !== lastSpace.hasWideLetters) {
+          lastSpaces[kind] = { widthPx, scale, hasWideLetters, isMeasured: true };
         }
         setSpace(lastSpaces[kind]);
       }),
