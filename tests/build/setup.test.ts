@@ -69,9 +69,16 @@ const { satisfies } = require('semver') as { satisfies: (version: string, range:
 const readJson = (file: string) => JSON.parse(readFileSync(file, 'utf8'));
 const { '': lockedRoot, ...lockedPackages } = readJson('package-lock.json').packages as Record<
   string,
-  { readonly engines?: { readonly node?: string } }
+  { readonly engines?: { readonly node?: string }; readonly hasInstallScript?: true }
 >;
-const { engines } = readJson('package.json');
+const { engines, allowScripts = {} } = readJson('package.json');
+
+test('`allowScripts` covers every install script, so that npm has nothing to warn about', () => {
+  const names = Object.entries(lockedPackages).flatMap(([path, { hasInstallScript }]) =>
+    hasInstallScript ? path.replace(/.*node_modules\//, '') : [],
+  );
+  expect(names.filter((name) => !(name in allowScripts))).toEqual([]);
+});
 
 test('`engines` and the commands accept the same Node versions, and so does every locked package', () => {
   const ranges = [...new Set(Object.values(lockedPackages).map((locked) => locked.engines?.node ?? '*'))];
