@@ -308,6 +308,8 @@ test('a synced restore can’t be undone, and deleting everything unpairs the de
   await expect(page.getByRole('dialog')).toContainText('Everything on this device has reached your storage');
   await page.getByRole('button', { name: 'Delete everything', exact: true }).click();
   await expect(page.locator('main')).toContainText('Sync is off here');
+  await expect(syncTab.locator('[data-visitor=first]')).toBeVisible();
+  await open(syncTab, 'you/sync/');
   await expect(syncTab.getByRole('heading', { name: 'Join with a code' })).toBeVisible();
   expect(await page.evaluate(() => Object.keys(localStorage).filter((name) => name.includes('sync')))).toEqual([]);
   expect((await dumpDatabase(page)).events).toEqual([]);
