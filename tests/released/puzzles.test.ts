@@ -64,8 +64,12 @@ test('a stored attempt resumes where it was left, and can be undone back to the 
   }
 });
 
-/** The one solve in the samples that took a detour, with the par that its release had. */
-const detour = { round: 'three-ticks', moves: 10, par: 7 };
+/** The solves in the samples that took a detour, each with the par that its release had. */
+const detours = [
+  { round: 'three-ticks', moves: 10, par: 7 },
+  { round: 'two-believers', moves: 11, par: 10 },
+  { round: 'not-seen-yet', moves: 12, par: 9 },
+];
 
 test('every solved round still exists, and its par equals the recorded number of moves', () => {
   const solves = events.flatMap((event) => (event.kind === 'puzzleSolved' ? [event] : []));
@@ -81,8 +85,8 @@ test('every solved round still exists, and its par equals the recorded number of
         : provenOutcome?.kind === 'possible'
           ? provenOutcome.par
           : provenOutcome && 0;
-    const isDetour = solve.round === detour.round && solve.moves === detour.moves;
-    expect(currentPar, solve.round).toBe(isDetour ? detour.par : solve.moves);
+    const detour = detours.find(({ round, moves }) => round === solve.round && moves === solve.moves);
+    expect(currentPar, solve.round).toBe(detour?.par ?? solve.moves);
   }
 });
 
