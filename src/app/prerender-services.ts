@@ -26,6 +26,7 @@ export function createPrerenderServices(content: ContentService): { services: Se
     dueCounts: denyAccess,
     countWritingConflicts: denyAccess,
     cardHistories: denyAccess,
+    subjectEvents: denyAccess,
     events: denyAccess,
     merge: denyAccess,
     takeBack: denyAccess,

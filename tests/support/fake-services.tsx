@@ -134,6 +134,7 @@ function withInjectedErrors(store: ProgressStore, getError: () => StorageError |
     touchedCards: failIfBroken(store.touchedCards),
     dueCounts: failIfBroken(store.dueCounts),
     countWritingConflicts: failIfBroken(store.countWritingConflicts),
+    subjectEvents: failIfBroken(store.subjectEvents),
     cardHistories: failIfBroken(store.cardHistories),
     events: failIfBroken(store.events),
     merge: failIfBroken(store.merge),

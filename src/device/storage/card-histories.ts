@@ -1,4 +1,8 @@
+/** Reads what happened to a card or another subject, from that subject's own events. */
+import type { LogEvent } from '#study/progress/log/event.ts';
+import { sortEvents } from '#study/progress/log/event-order.ts';
 import { replayCardHistory } from '#study/progress/memory/replay-history.ts';
+import type { Subject } from '#study/progress/projections/rows.ts';
 import type { CardHistory } from '#study/scheduling/card-history.ts';
 import { loadMemoryModel } from './memory-model.ts';
 import { readClockCorrections, readSubjectEvents } from './packing.ts';
@@ -23,4 +27,14 @@ export async function readCardHistories(
   };
   await Promise.all([readHistories(), transaction.done]);
   return histories;
+}
+
+export async function readSortedSubjectEvents(connection: Connection, subject: Subject): Promise<readonly LogEvent[]> {
+  const transaction = connection.transaction(['log', 'rows', 'meta']);
+  const [events, corrections] = await Promise.all([
+    readSubjectEvents(transaction, subject),
+    readClockCorrections(transaction),
+    transaction.done,
+  ]);
+  return sortEvents(events, corrections);
 }

@@ -106,6 +106,10 @@ export function createIndexedDbStore(options: IndexedDbOptions): ProgressStore {
       const { readCardHistories } = await import('./card-histories.ts');
       return run(async (connection) => ok(await readCardHistories(connection, cards)));
     },
+    subjectEvents: async (subject) => {
+      const { readSortedSubjectEvents } = await import('./card-histories.ts');
+      return run(async (connection) => ok(await readSortedSubjectEvents(connection, subject)));
+    },
     takeBack: async (addedIds) => {
       const { undoMerge } = await import('./undo-merge.ts');
       const result = await run(async (connection) => ok(await undoMerge(connection, addedIds)));

@@ -8,7 +8,7 @@ import type { Result } from '#base/result.ts';
 import type { EventBody, LogEvent, ProgressEvent } from '#study/progress/log/event.ts';
 import type { TooManyEventsError } from '#study/progress/log/log-limits.ts';
 import type { LogConflict } from '#study/progress/log/merge.ts';
-import type { RowsByKind, SubjectKind } from '#study/progress/projections/rows.ts';
+import type { RowsByKind, Subject, SubjectKind } from '#study/progress/projections/rows.ts';
 import type { CardHistory } from '#study/scheduling/card-history.ts';
 import type { Instant, StudyDay } from '#study/scheduling/study-day.ts';
 
@@ -92,6 +92,8 @@ export interface ProgressStore {
   readonly countWritingConflicts: () => Promise<Result<number, StorageError>>;
   /** Returns each card's history. It's computed from the log on every call, so only ask for a few cards. */
   readonly cardHistories: (cards: readonly string[]) => Promise<Result<ReadonlyMap<string, CardHistory>, StorageError>>;
+  /** Returns one subject's events, sorted. It uses an index, so it's quick however long the log is. */
+  readonly subjectEvents: (subject: Subject) => Promise<Result<readonly LogEvent[], StorageError>>;
   /** Returns the whole log, sorted. Like `summary`, this works even if the database is newer, or can't be upgraded. */
   readonly events: () => Promise<Result<readonly LogEvent[], StorageError>>;
   /**

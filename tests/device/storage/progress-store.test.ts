@@ -71,6 +71,14 @@ function toEventBody(event: LogEvent, newIds: ReadonlyMap<string, string>): Even
 }
 
 describe.each(implementations)('a store %s', (_name, createStore) => {
+  test('returns only one subject’s events, in log order', async () => {
+    const store = createStore();
+    const [first] = await gradeCard(store, 'lease', 'again', NOON_MS);
+    await gradeCard(store, 'other', 'good', NOON_MS);
+    const [second] = await gradeCard(store, 'lease', 'good', NOON_MS + DAY_MS);
+    expect(await unwrapValue(store.subjectEvents('card:lease'))).toEqual([first, second]);
+  });
+
   test('returns a card’s history without undone grades, and restarts it after a major revision or a reset', async () => {
     const store = createStore();
     const card = 'lease';

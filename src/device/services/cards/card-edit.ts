@@ -32,7 +32,7 @@ export async function planCardEdit(
 
 /** Only the log has a text's earlier questions. If it can't be read, the edit is compared with the current one. */
 async function readLoggedPrompts(progress: ProgressStore, key: string): Promise<readonly string[]> {
-  const events = await progress.events();
+  const events = await progress.subjectEvents(`ownCard:${key}`);
   return (events.ok ? events.value : [])
     .filter(isKnownEvent)
     .flatMap((event) => (event.kind === 'textsWritten' && event.of === 'ownCard' ? event.edits : []))

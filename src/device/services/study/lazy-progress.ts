@@ -41,6 +41,7 @@ export function createLazyProgressStore(load: () => Promise<ProgressStore>): Pro
     touchedCards: () => withStore((store) => store.touchedCards()),
     dueCounts: (from, to) => withStore((store) => store.dueCounts(from, to)),
     countWritingConflicts: () => withStore((store) => store.countWritingConflicts()),
+    subjectEvents: (subject) => withStore((store) => store.subjectEvents(subject)),
     cardHistories: (cards) => withStore((store) => store.cardHistories(cards)),
     events: () => withStore((store) => store.events()),
     merge: (...parameters) => withStore((store) => store.merge(...parameters)),
