@@ -21,6 +21,8 @@ export async function waitForOptionalFiles(page: Page): Promise<void> {
 /** Opens a deeper section and the design tool. Each needs both optional content and optional code. */
 export async function expectOptionalPagesToOpen(page: Page): Promise<void> {
   await openArticle(page, 'learn/5.3/splitting-the-data/');
+  // The section's figure is optional code. Its text alone can open from a file that the update didn't change.
+  await expect(page.getByRole('button', { name: 'Add D' })).toBeVisible();
   await open(page, 'design/etcd/#v=1');
   await expect(buttonNamed(page, 'Add to a review')).toBeVisible();
 }
