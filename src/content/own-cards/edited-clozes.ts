@@ -3,7 +3,7 @@ import { parseClozes } from './clozes.ts';
 
 /**
  * Renumbers the clozes of a question that the learner has edited. A cloze keeps its number if it hides the same words,
- * give or take a few, or if only hidden words were edited, as when fixing a typo. `earlierPrompts` is every version of
+ * give or take a few, or if its words were corrected rather than the cloze moved. `earlierPrompts` is every version of
  * the question, ending with the one that they edited, so a cloze that comes back gets its old number.
  */
 export function renumberEditedClozes(prompt: string, earlierPrompts: readonly string[]): string {
@@ -15,11 +15,15 @@ export function renumberEditedClozes(prompt: string, earlierPrompts: readonly st
       if (!answers.has(number)) answers.set(number, answer);
     }
   }
-  const isEditedInPlace = maskClozes(prompt) === maskClozes(lastPrompt);
+  const lastAnswers = [...getClozeAnswers(lastPrompt, splitIntoWords).values()];
+  // Moving a cloze uncovers its old words, or covers words that were already there.
+  const isCorrection = (oldAnswer: string, answer: string): boolean =>
+    lastAnswers.includes(oldAnswer) && !isVisibleIn(prompt, oldAnswer) && !isVisibleIn(lastPrompt, answer);
   const newNumbers = assignClozeNumbers(getClozeAnswers(prompt, splitIntoWords), {
     answers,
     usedNumbers: [...answers.keys()],
-    isSameCloze: (oldAnswer, answer) => isEditedInPlace || isOneWithinOther(oldAnswer.split(' '), answer.split(' ')),
+    isSameCloze: (oldAnswer, answer) =>
+      isCorrection(oldAnswer, answer) || isOneWithinOther(oldAnswer.split(' '), answer.split(' ')),
   });
   return replaceClozeNumbers(prompt, newNumbers);
 }
@@ -28,7 +32,8 @@ export function renumberEditedClozes(prompt: string, earlierPrompts: readonly st
 const splitIntoWords = (answer: string): readonly string[] =>
   answer.toLowerCase().match(/[\p{L}\p{M}\p{N}]+|\S/gu) ?? [];
 
-const maskClozes = (prompt: string): string =>
-  parseClozes(prompt)
-    .map((node) => (typeof node === 'string' ? node : `{{c${node.numbers.join(',')}}}`))
-    .join('');
+/** Whether the words are in the question, outside its clozes. */
+function isVisibleIn(prompt: string, words: string): boolean {
+  const visibleTexts = parseClozes(prompt).filter((node) => typeof node === 'string');
+  return visibleTexts.some((text) => ` ${splitIntoWords(text).join(' ')} `.includes(` ${words} `));
+}
