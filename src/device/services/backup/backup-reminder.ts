@@ -53,14 +53,15 @@ async function hasWorkSinceBackup(
   const now = clock.now();
   const backup = readLastBackup(now);
   const dayCount = listActiveDays(rows.days, toStudyDay(now)).filter(({ day }) => day > backup.day).length;
-  return dayCount >= minCount || dayCount + (await countWritingsSince(progress, rows, backup.at)) >= minCount;
+  return dayCount >= minCount || dayCount + (await countWritingsBetween(progress, rows, backup.at, now.at)) >= minCount;
 }
 
 /** Leaves out imported cards, which the learner still has as a file, and bookmarks without a note. */
-async function countWritingsSince(
+async function countWritingsBetween(
   progress: Services['progress'],
   { ownDeck }: WorkRows,
-  timeMs: number,
+  startMs: number,
+  endMs: number,
 ): Promise<number> {
   const handWrittenKeys = new Set(ownDeck?.groups[0]?.cards.map(getOwnCardKey));
   const [cards, notes, wordings, designReviews] = await Promise.all([
@@ -74,5 +75,8 @@ async function countWritingsSince(
     ...(notes.ok ? notes.value.filter((note) => getFieldText(note, 'text') !== '') : []),
     ...[wordings, designReviews].flatMap((result) => (result.ok ? result.value : [])),
   ];
-  return writings.filter((writing) => hasWritingContent(writing) && writing.changedAt > timeMs).length;
+  // A time in the future comes from a wrong clock, and no backup could ever be later than it.
+  return writings.filter(
+    (writing) => hasWritingContent(writing) && writing.changedAt > startMs && writing.changedAt <= endMs,
+  ).length;
 }

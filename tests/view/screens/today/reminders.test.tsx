@@ -113,6 +113,15 @@ test('cards and notes written since the last backup count like days of study, bu
   expect(await asksForBackup()).toBe(true);
 });
 
+test('a backup also covers what was written while the clock was ahead', async () => {
+  await studyForDays(1);
+  services.advanceTime({ days: 365 });
+  for (const key of 'abcdefg') await write('note', `two-harbours#${key}`, { text: key });
+  services.advanceTime({ days: -365 });
+  await saveBackup();
+  expect(await asksForBackup()).toBe(false);
+});
+
 test('once sync has been failing for a week, Today asks for a weekly backup', async () => {
   const failed = { problem: { kind: 'unreachable' }, at: services.clock.now().at, since: services.clock.now().at };
   const syncControls = { state: signal({ failed }) } as unknown as SyncControls;
