@@ -1,16 +1,15 @@
 import { expect, test } from 'vitest';
+import { readContent } from '#authoring/parse/read-content.ts';
 import { measureSiteBytes } from '#build/site-bytes.ts';
-import { linesOf, sample } from '#tests/released/samples.ts';
 import { distFolder } from '#tests/support/built-site.ts';
-import { LAST_RELEASE } from '#tests/support/other-commits.ts';
 import { recordedRuns } from '#tests/support/records.ts';
 
 const site = measureSiteBytes(distFolder);
 
 test('the page of every released run that has been removed says so, and links to a design model', () => {
-  const removedIds = linesOf(sample(`routes-${LAST_RELEASE}.txt`))
-    .flatMap((route) => /^\/learn\/records\/([^/]+)/.exec(route)?.[1] ?? [])
-    .filter((id) => !recordedRuns.some((run) => run.id === id));
+  const removedIds = readContent(process.cwd())
+    .filter(({ path }) => path.includes('/designs/'))
+    .flatMap(({ text }): string[] => JSON.parse(text).removedRecords ?? []);
   expect(removedIds.length).toBeGreaterThan(20);
   for (const id of removedIds) {
     const page = site.read(`learn/records/${id}/index.html`);

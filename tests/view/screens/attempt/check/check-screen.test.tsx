@@ -136,7 +136,7 @@ test('after a wrong answer, the learner can try a similar item, which is not sco
   expect(screen.getByText('Correct.')).toBeTruthy();
   clickButton('Next');
   await screen.findByRole('img', { name: 'Question 2 of 10, 1 answered' });
-  expect(await readEventKinds()).toEqual(['checkStarted', 'checkAnswered', 'questionSeen']);
+  await expect.poll(readEventKinds).toEqual(['checkStarted', 'checkAnswered', 'questionSeen']);
 });
 
 /** Builds content with single-choice items that each have their own card and paragraph, plus any overrides. */
