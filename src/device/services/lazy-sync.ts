@@ -7,7 +7,7 @@ export interface SyncControls {
   readonly state: ReadonlySignal<{
     /** The last successful sync's report. It's replaced with a new object after each successful sync. */
     readonly worked?: object;
-    /** Present if the last sync failed. `since` is when the failures began, in UTC ms. Being offline doesn't count. */
+    /** Present if the last sync failed. `since` is when the failures began, in UTC ms. Being offline doesn't begin them. */
     readonly failed?: { readonly since?: number | undefined };
   }>;
   /**

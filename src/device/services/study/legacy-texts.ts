@@ -34,7 +34,7 @@ async function migrateReminderHour({ progress, clock }: Pick<Services, 'progress
   if (!/^(1?\d|2[0-3])$/.test(savedHour)) return;
   const settings = await progress.row('settings', 'all');
   if (!settings.ok) return;
-  // An hour that's already in the log is the newer choice.
+  // Each device had its own hour, and there's no telling which was chosen last, so the first to reach the log stays.
   const isInLog = (settings.value?.reminderHour ?? -1) >= 0;
   const event = { kind: 'settingChanged', name: 'reminderHour', value: Number(savedHour) } as const;
   if (isInLog || (await progress.append([event], clock.now())).ok) {

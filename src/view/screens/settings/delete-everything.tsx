@@ -69,7 +69,7 @@ export function DeleteEverything({ model, backup }: DeleteEverythingProps) {
         </ul>
         <p class="quiet">
           You can’t undo this without a backup. It doesn’t affect the lessons, your backup files, your other devices or
-          another course.
+          what you’ve studied in another course.
         </p>
         {sync.isOn() && (
           <Deferred load={optional.loadLeaveSyncWarning} props={{}}>
