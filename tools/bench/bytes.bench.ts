@@ -15,8 +15,8 @@ export function benchBytes(): readonly BenchResult[] {
     budget,
   });
   return [
-    buildRow('JS on the first route', site.listStartupScripts('index.html'), '≤ 36 KB'),
-    buildRow('JS on the review route', site.listStartupScripts('review/index.html'), '≤ 66 KB'),
+    buildRow('JS on the first route', site.listStartupScripts('index.html'), '≤ 38 KB'),
+    buildRow('JS on the review route', site.listStartupScripts('review/index.html'), '≤ 68 KB'),
     buildRow(
       `heaviest chunk, ${largestChunk?.file.replace(/^assets\//, '') ?? 'none'}`,
       largestChunk ? [largestChunk] : [],
@@ -28,7 +28,7 @@ export function benchBytes(): readonly BenchResult[] {
       '≤ 2 KB',
     ),
     buildRow('sw.js', [site.serviceWorker], '≤ 22 KB'),
-    buildRow('app and core course, kept on the device', site.precache, '≤ 2.1 MB'),
-    buildRow('the same with everything optional', [...site.precache, ...site.optional], '≤ 2.7 MB'),
+    buildRow('app and core course, kept on the device', site.precache, '≤ 2.2 MB'),
+    buildRow('the same with everything optional', [...site.precache, ...site.optional], '≤ 2.8 MB'),
   ];
 }

@@ -53,10 +53,11 @@ async function* measureLog(bench: BenchContext, backup: string): AsyncIterable<B
     yield { what: `  the largest heap of ${name}`, measured: `${Math.round(megabytes)} MB`, budget: '' };
   }
 
-  // A quiz can only be taken once a day, so each turn takes another. Only this version is timed.
+  // A quiz can only be taken once a day, so each turn takes another.
   const quizIds = readShippedContent<TrackIndex>('track').keyConcepts.map(({ id }) => id);
-  const quizSeries = await measureInTurns(devices.slice(0, 1), turns, ({ profile, url }) =>
-    withProfilePage(profile, (page) => timeQuizAndExam(page, url, quizIds.shift() ?? '')),
+  const takers = devices.map((device) => ({ ...device, quizIdsLeft: [...quizIds] }));
+  const quizSeries = await measureInTurns(takers, turns, ({ profile, url, quizIdsLeft }) =>
+    withProfilePage(profile, (page) => timeQuizAndExam(page, url, quizIdsLeft.shift() ?? '')),
   );
   for (const [kind, name] of [
     ['quiz', 'a quiz'],
