@@ -1,4 +1,4 @@
-import { formatDateTime } from '#view/features/backup/backup-messages.ts';
+import { formatDateTime } from '#view/features/formatting/format-date.ts';
 import type { Instant } from '#study/scheduling/study-day.ts';
 import type { SyncProblem, SyncState } from '#optional/sync/services/sync-service.ts';
 import { isUnconfirmedFailure } from '#optional/sync/services/sync-status.ts';

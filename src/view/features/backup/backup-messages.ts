@@ -7,9 +7,7 @@ import type { ArchiveError } from '#device/storage/image-archive.ts';
 import type { ImageError } from '#device/storage/image-store.ts';
 import { MAX_TOTAL_IMAGE_BYTES, MAX_IMAGE_COUNT } from '#content/own-cards/card-images.ts';
 import { MAX_BACKUP_BYTES, MAX_LOG_EVENTS } from '#study/progress/log/log-limits.ts';
-import type { Instant } from '#study/scheduling/study-day.ts';
 import type { SnapshotReason } from '#device/services/snapshots/snapshot.ts';
-import { formatRelativeDate } from '#view/features/formatting/format-date.ts';
 import { describeStorageError } from '#view/features/saving/describe-storage-error.ts';
 
 /** Formats a number of log events in terms that a learner understands, such as "12 answers and changes". */
@@ -103,15 +101,6 @@ export const snapshotReasonLabels: Readonly<Record<SnapshotReason, string>> = {
   deletion: 'Before deleting everything',
   week: 'Routine copy',
 };
-
-/** Formats a timestamp in the current time zone, as in "yesterday at 21:04". */
-export function formatDateTime(timeMs: number, now: Instant): string {
-  // `offset` is in minutes. After this shift, the UTC date and time are the local ones.
-  const toLocalMs = (ms: number) => ms + now.offset * 60_000;
-  const toLocalDay = (ms: number) => Math.floor(toLocalMs(ms) / 86_400_000);
-  // Characters 11 to 15 of an ISO date are "HH:MM".
-  return `${formatRelativeDate(toLocalDay(timeMs), toLocalDay(now.at))} at ${new Date(toLocalMs(timeMs)).toISOString().slice(11, 16)}`;
-}
 
 export const formatMegabytes = (bytes: number): string => `${Math.ceil(bytes / 1e6).toLocaleString('en')} MB`;
 

@@ -3,7 +3,8 @@ import { Button } from '#view/ui/controls/button.tsx';
 import { Dialog } from '#view/ui/controls/dialog.tsx';
 import { Notice } from '#view/ui/layout/notice.tsx';
 import type { BackupModel } from './backup-model.ts';
-import { describeBackupContents, describeTruncation, formatDateTime } from './backup-messages.ts';
+import { describeBackupContents, describeTruncation } from './backup-messages.ts';
+import { formatDateTime } from '#view/features/formatting/format-date.ts';
 import { describeUnrestoredImages } from './image-messages.ts';
 import { SyncWarning } from './sync-warning.tsx';
 

@@ -1,7 +1,8 @@
 import { useServices } from '#device/services/services.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import type { BackupModel } from './backup-model.ts';
-import { formatEventCount, formatDateTime, snapshotReasonLabels } from './backup-messages.ts';
+import { formatEventCount, snapshotReasonLabels } from './backup-messages.ts';
+import { formatDateTime } from '#view/features/formatting/format-date.ts';
 import { SyncWarning } from './sync-warning.tsx';
 import styles from './backup.module.css';
 

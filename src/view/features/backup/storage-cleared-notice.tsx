@@ -6,7 +6,8 @@ import { Notice } from '#view/ui/layout/notice.tsx';
 import { ConfirmRestoreDialog } from './confirm-restore-dialog.tsx';
 import { createBackupModel } from './backup-model.ts';
 import { BackupOutcome } from './backup-outcome.tsx';
-import { formatEventCount, formatDateTime } from './backup-messages.ts';
+import { formatEventCount } from './backup-messages.ts';
+import { formatDateTime } from '#view/features/formatting/format-date.ts';
 import { FileButton } from './file-button.tsx';
 
 const MESSAGE = 'This browser’s storage was cleared, and your progress went with it. New answers are being saved.';

@@ -33,6 +33,13 @@ export const formatFullDate = (day: StudyDay): string => `${formatDayAndMonth(da
 export const formatTime = ({ at, offset }: Instant): string =>
   new Date(at + offset * 60_000).toUTCString().split(' ')[4]?.slice(0, 5) ?? '';
 
+/** Formats a timestamp in the current time zone, as in "yesterday at 21:04". */
+export function formatDateTime(at: number, now: Instant): string {
+  const { offset } = now;
+  const toCalendarDay = (timeMs: number): number => Math.floor((timeMs + offset * 60_000) / DAY_MS);
+  return `${formatRelativeDate(toCalendarDay(at), toCalendarDay(now.at))} at ${formatTime({ at, offset })}`;
+}
+
 /** Converts "2025-06-03" to "3 June 2025". */
 export const formatIsoAsFullDate = (isoDate: string): string => formatFullDate(Date.parse(isoDate) / DAY_MS);
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { describeBackupError, describeRestoreReport, formatDateTime } from '#view/features/backup/backup-messages.ts';
+import { describeBackupError, describeRestoreReport } from '#view/features/backup/backup-messages.ts';
 import type { BackupError } from '#device/services/backup/backup-service.ts';
 
 test('a restore report distinguishes between new, existing and missing entries', () => {
@@ -20,14 +20,6 @@ test('a restore report distinguishes between new, existing and missing entries',
     /truncated, so its last 4 answers and changes are missing/,
   );
   expect(describeRestoreReport(emptyReport)).toMatch(/no usable progress/);
-});
-
-test('a timestamp is formatted as a day and time in the learner’s time zone', () => {
-  // `offset` is the UTC offset in minutes, so local time is an hour ahead of the times below.
-  const now = { at: Date.UTC(2026, 2, 18, 8, 30), offset: 60 };
-  expect(formatDateTime(Date.UTC(2026, 2, 17, 23, 5), now)).toBe('today at 00:05');
-  expect(formatDateTime(Date.UTC(2026, 2, 17, 20, 5), now)).toBe('yesterday at 21:05');
-  expect(formatDateTime(Date.UTC(2025, 11, 3, 20), now)).toBe('3 December 2025 at 21:00');
 });
 
 test('the messages for unusable files and most storage errors say that nothing was changed, and a blocked database mentions another tab', () => {

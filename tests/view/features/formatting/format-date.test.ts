@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import {
+  formatDateTime,
   formatRelativeDate,
   formatWeekdayAndDate,
   formatIsoAsFullDate,
@@ -21,4 +22,12 @@ test('a date is formatted as today or yesterday where possible, and leaves out t
 
 test('ISO dates in the content are formatted in the same style', () => {
   expect(formatIsoAsFullDate('2026-02-03')).toBe('3 February 2026');
+});
+
+test('a timestamp is formatted as a day and time in the learner’s time zone', () => {
+  // `offset` is the UTC offset in minutes, so local time is an hour ahead of the times below.
+  const now = { at: Date.UTC(2026, 2, 18, 8, 30), offset: 60 };
+  expect(formatDateTime(Date.UTC(2026, 2, 17, 23, 5), now)).toBe('today at 00:05');
+  expect(formatDateTime(Date.UTC(2026, 2, 17, 20, 5), now)).toBe('yesterday at 21:05');
+  expect(formatDateTime(Date.UTC(2025, 11, 3, 20), now)).toBe('3 December 2025 at 21:00');
 });

@@ -5,7 +5,7 @@ import { formatReviewName } from '#study/progress/writing/design-review-fields.t
 import { summariseDesignReview } from '#optional/design/services/review-summary.ts';
 import { formatRiskCount } from '#optional/design/services/review-text.ts';
 import { useServices } from '#device/services/services.ts';
-import { formatDateTime } from '#view/features/backup/backup-messages.ts';
+import { formatDateTime } from '#view/features/formatting/format-date.ts';
 import { ConfirmDialog, type Confirmation } from '#view/features/writing/confirm-dialog.tsx';
 import { Button } from '#view/ui/controls/button.tsx';
 import { ProgressRing } from '#view/ui/drawing/progress-ring.tsx';

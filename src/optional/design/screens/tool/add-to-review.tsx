@@ -8,7 +8,7 @@ import { buildSavedDesignConfig } from './build-saved-config.ts';
 import type { LoadedDesign } from './load-design.ts';
 import { ReplaceConfigChoice } from './replace-config-choice.tsx';
 import type { DesignReport } from './use-design-report.ts';
-import { formatDateTime } from '#view/features/backup/backup-messages.ts';
+import { formatDateTime } from '#view/features/formatting/format-date.ts';
 import { StorageNotice } from '#view/features/saving/storage-notice.tsx';
 import { createWriteQueue } from '#device/services/journal/write-queue.ts';
 import {
