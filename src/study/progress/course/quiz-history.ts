@@ -24,7 +24,7 @@ export const listResults = ({ results }: QuizHistoryRow, topic: string, today: S
 export const findLatestResult = (history: QuizHistoryRow, topic: string, today: StudyDay): QuizResult | undefined =>
   findCountedResult(listResults(history, topic, today));
 
-/** An exam is never given up for lost, so its result doesn't depend on the day. */
+/** An exam never lapses, so its result doesn't depend on the day. */
 export const findExamResult = ({ results }: QuizHistoryRow): QuizResult | undefined =>
   findCountedResult(results.filter(({ topic }) => topic === EXAM_TOPIC));
 
