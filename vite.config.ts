@@ -1,16 +1,16 @@
 import { defineConfig } from 'vite';
 import { browserCheckPlugin, browserFallbacksPlugin } from './build/browsers/browsers-plugin.ts';
 import { buildTargets } from './build/browsers/oldest-browsers.ts';
-import { computeBuildId } from './build/build-id.ts';
-import { contentPlugin } from './build/content-plugin.ts';
+import { computeBuildId } from './build/content/build-id.ts';
+import { contentPlugin } from './build/content/content-plugin.ts';
 import { licencePlugins } from './build/licences/licences-plugin.ts';
-import { previewPlugin } from './build/preview-plugin.ts';
-import { createClassNameGenerator } from './build/css-names.ts';
-import { buildChunkGroups, chunkRules, getCompileHint } from './build/chunk-groups.ts';
-import { rendererStylesPlugin } from './build/renderer-styles.ts';
-import { sharedWorkersPlugin } from './build/shared-workers.ts';
-import { trimSqlitePlugin } from './build/trim-sqlite.ts';
-import { sitePlugin } from './build/site-plugin.ts';
+import { previewPlugin } from './build/preview/preview-plugin.ts';
+import { createClassNameGenerator } from './build/bundle/css-names.ts';
+import { buildChunkGroups, chunkRules, getCompileHint } from './build/bundle/chunk-groups.ts';
+import { rendererStylesPlugin } from './build/bundle/renderer-styles.ts';
+import { sharedWorkersPlugin } from './build/bundle/shared-workers.ts';
+import { trimSqlitePlugin } from './build/bundle/trim-sqlite.ts';
+import { sitePlugin } from './build/site/site-plugin.ts';
 import manifest from './package.json' with { type: 'json' };
 
 const root = import.meta.dirname;

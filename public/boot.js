@@ -42,7 +42,7 @@
     notice.append(words);
     document.body.prepend(notice);
   };
-  // Until the app has started, the button that was tapped last waits for it (`src/app/early-input.ts`).
+  // Until the app has started, the button that was tapped last waits for it (`src/app/input/early-input.ts`).
   page.keepsTaps = '';
   const beforeStart = (type, listener) => addEventListener(type, (event) => 'started' in page || listener(event));
   beforeStart('click', (event) => {

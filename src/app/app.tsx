@@ -4,12 +4,17 @@ import { CAME_FROM } from '#device/services/browser/navigation-service.ts';
 import { ServicesContext, type Services } from '#device/services/services.ts';
 import { Deferred } from '#view/ui/layout/deferred.tsx';
 import { loadPageStyles } from '#view/ui/styles/stylesheets.ts';
-import type { AppNavigation } from './app-navigation.ts';
-import { Layout } from './layout.tsx';
+import type { AppNavigation } from './navigation/app-navigation.ts';
+import { Layout } from './shell/layout.tsx';
 import { openPage, type Page } from './page.ts';
-import { scrollToFragment, isInClosedDetails, isFocusTaken, restorePagePosition } from './scroll-and-focus.ts';
+import {
+  scrollToFragment,
+  isInClosedDetails,
+  isFocusTaken,
+  restorePagePosition,
+} from './navigation/scroll-and-focus.ts';
 
-const loadErrorScreen = () => import('./error-screen.tsx').then((file) => file.ErrorScreen);
+const loadErrorScreen = () => import('./shell/error-screen.tsx').then((file) => file.ErrorScreen);
 
 interface AppProps {
   readonly services: Services;

@@ -2,8 +2,8 @@
 import { h, type ComponentType, type VNode } from 'preact';
 import type { ContentService } from '#device/services/content/content-service.ts';
 import type { Screen } from '#view/features/page/screen.ts';
-import { toCanonicalPath } from './canonical-path.ts';
-import { PageUnavailable } from './page-unavailable.tsx';
+import { toCanonicalPath } from './navigation/canonical-path.ts';
+import { PageUnavailable } from './shell/page-unavailable.tsx';
 import { matchRoute, type Tab } from './routes.ts';
 
 export interface Page {
@@ -55,7 +55,7 @@ export async function openPage(rawPath: string, content: ContentService): Promis
   try {
     const page = await openRoute(path, content);
     if (page) return page;
-    const { NotFound } = await import('./not-found.tsx');
+    const { NotFound } = await import('./shell/not-found.tsx');
     return createFallbackPage(path, 'Page not found', createView(NotFound, path, {}));
   } catch (error) {
     return createFallbackPage(path, 'Not on this device', createView(PageUnavailable, path, { error }));

@@ -9,7 +9,7 @@ import { App } from './app.tsx';
 import { openPage } from './page.ts';
 import { countExamItems } from '#study/assessment/quiz-size.ts';
 import { EXAM_PATH, getQuizPath } from '#view/features/modules/quiz-paths.ts';
-import { createPrerenderServices } from './prerender-services.ts';
+import { createPrerenderServices } from './services/prerender-services.ts';
 import { routes } from './routes.ts';
 
 export interface RenderedPage {
@@ -89,7 +89,7 @@ export async function render(path: string, content: ContentService): Promise<Ren
   };
 }
 
-const STORE_SOURCE_FILE = 'src/app/open-progress.ts';
+const STORE_SOURCE_FILE = 'src/app/services/open-progress.ts';
 
 /** Everything that's needed to get from Today to the first card of a review. */
 const dailyReviewResources: RenderedPage['returning'] = {

@@ -17,7 +17,7 @@ const getLabRoutes = (): readonly Route[] => [
     import('#view/screens/recorded-runs/records-screen.tsx').then((file) => file.recordsScreen),
   ),
   route('/puzzles/', 'practise', () =>
-    import('#view/screens/puzzles/puzzles-screen.tsx').then((file) => file.puzzlesScreen),
+    import('#view/screens/puzzles/list/puzzles-screen.tsx').then((file) => file.puzzlesScreen),
   ),
   route('/puzzles/:puzzle/', 'practise', () =>
     import('#view/screens/puzzles/puzzle-screen.tsx').then((file) => file.puzzleScreen),

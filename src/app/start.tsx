@@ -2,11 +2,11 @@ import './styles.ts';
 import { hydrate, render } from 'preact';
 import { contentFiles } from 'virtual:content';
 import { App } from './app.tsx';
-import { mountAndReplayInput } from './early-input.ts';
-import { installInputHandlers } from './input-handlers.ts';
+import { mountAndReplayInput } from './input/early-input.ts';
+import { installInputHandlers } from './input/input-handlers.ts';
 import { openPage } from './page.ts';
-import { currentPath } from './router.ts';
-import { createServices } from './create-services.ts';
+import { currentPath } from './navigation/router.ts';
+import { createServices } from './services/create-services.ts';
 import { moveJournalToLog } from '#device/services/journal/journal-to-log.ts';
 import { createHttpContentService } from '#device/services/content/http-content.ts';
 import { chooseStorageNames } from '#device/services/browser/choose-storage-names.ts';
@@ -16,9 +16,9 @@ import { readFirstPaint } from '#device/services/browser/first-paint.ts';
 import { skipUpdateNotes } from '#device/services/browser/skip-update-notes.ts';
 import { whenIdle } from '#device/services/browser/when-idle.ts';
 import { loadPageStyles } from '#view/ui/styles/stylesheets.ts';
-import { applySettings } from './apply-settings.ts';
-import { trackReturningLearner } from './returning-learner.ts';
-import { supportPageTranslation } from './translated-text.ts';
+import { applySettings } from './shell/apply-settings.ts';
+import { trackReturningLearner } from './services/returning-learner.ts';
+import { supportPageTranslation } from './shell/translated-text.ts';
 
 /** Starts the app at the current URL, either by hydrating a prerendered page or by rendering into the empty shell. */
 export async function startApp(): Promise<void> {
@@ -68,7 +68,9 @@ export async function startApp(): Promise<void> {
   // The browser counts as idle while it waits for the database, so without a delay, the idle tasks would hold up the
   // first card.
   const startBackgroundWork = (): void => {
-    whenIdle(async () => (await import('./idle-tasks.ts')).startIdleTasks(services, navigation.updates.isLearnerBusy));
+    whenIdle(async () =>
+      (await import('./background/idle-tasks.ts')).startIdleTasks(services, navigation.updates.isLearnerBusy),
+    );
     update.register();
   };
   setTimeout(startBackgroundWork, isReturning ? IDLE_TASKS_DELAY_MS : 0);

@@ -3,7 +3,7 @@ import { signal } from '@preact/signals';
 import { h } from 'preact';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { App } from '#app/app.tsx';
-import { createNavigation, type AppNavigation } from '#app/app-navigation.ts';
+import { createNavigation, type AppNavigation } from '#app/navigation/app-navigation.ts';
 import { openPage, type Page } from '#app/page.ts';
 import { CAME_FROM } from '#device/services/browser/navigation-service.ts';
 import type { ContentService } from '#device/services/content/content-service.ts';
@@ -312,7 +312,7 @@ test('if a reload would lose answers, the new version waits and says why', async
 });
 
 test('a progress bar is shown while the learner’s progress is being rebuilt', async () => {
-  const { rebuildFraction } = await import('#app/rebuild-fraction.ts');
+  const { rebuildFraction } = await import('#app/shell/rebuild-fraction.ts');
   await startApp('/practise/');
   await act(async () => {
     rebuildFraction.value = 0.4;

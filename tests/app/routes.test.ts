@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { toCanonicalPath } from '#app/canonical-path.ts';
+import { toCanonicalPath } from '#app/navigation/canonical-path.ts';
 import { matchRoute, routes } from '#app/routes.ts';
 
 test.each([

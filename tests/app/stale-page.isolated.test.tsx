@@ -1,7 +1,7 @@
 /** Tests a page whose data another tab has deleted, in the time before it's unloaded. */
 import 'fake-indexeddb/auto';
 import { expect, test, vi } from 'vitest';
-import { createServices } from '#app/create-services.ts';
+import { createServices } from '#app/services/create-services.ts';
 import { watchForDeletion } from '#device/services/browser/deletion-marker.ts';
 import { createDraft } from '#device/services/browser/drafts.ts';
 import { saveFirstPaint } from '#device/services/browser/first-paint.ts';

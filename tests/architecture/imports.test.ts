@@ -1,6 +1,6 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { readFolderImports, parseImports, type ImportEdge } from '#build/import-graph.ts';
+import { readFolderImports, parseImports, type ImportEdge } from '#build/bundle/import-graph.ts';
 import { ARCHITECTURE_DOC_PATH, updateFolderTable } from '#tools/import-rules/folder-table.ts';
 import { folderRules, getFolderPath, layers, packageRules, pureLayers } from '#tools/import-rules/import-rules.ts';
 

@@ -4,8 +4,8 @@
  */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { chunkRules } from '#build/chunk-groups.ts';
-import { readFolderImports } from '#build/import-graph.ts';
+import { chunkRules } from '#build/bundle/chunk-groups.ts';
+import { readFolderImports } from '#build/bundle/import-graph.ts';
 
 const imports = ['src', 'authoring', 'build', 'tests/e2e/support'].flatMap((folder) => readFolderImports('.', folder));
 

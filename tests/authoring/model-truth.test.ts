@@ -1,7 +1,7 @@
 /** Compares what the course says about consistency models with checkers that try every order. */
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { loadParsedCourse } from '#build/compiled-content.ts';
+import { loadParsedCourse } from '#build/content/compiled-content.ts';
 import { allSections } from '#authoring/course.ts';
 import { getSectionBlocks } from '#content/lessons/blocks.ts';
 import { findCausalViolation } from '#tests/support/causal.ts';

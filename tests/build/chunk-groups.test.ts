@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { buildChunkGroups, chunkRules } from '#build/chunk-groups.ts';
+import { buildChunkGroups, chunkRules } from '#build/bundle/chunk-groups.ts';
 import { repositoryRoot } from '#tests/support/built-site.ts';
 
 const groups = buildChunkGroups(repositoryRoot, chunkRules);
@@ -16,7 +16,7 @@ test.each([
   ['src/optional/sync/screens/sync-problem-notice.tsx', 'today'],
   ['src/optional/sync/services/sync-backoff.ts', undefined],
   ['src/view/ui/controls/dialog.tsx', 'widgets'],
-  ['src/app/not-found.tsx', 'notices'],
+  ['src/app/shell/not-found.tsx', 'notices'],
   ['src/device/storage/event-schema.ts', undefined],
   ['src/simulator-like/apply.ts', undefined],
   ['src/view/screens/review/review-screen.tsx', 'review'],
@@ -27,6 +27,6 @@ test.each([
 
 test('a path that doesn’t exist fails the build, with a message that says where to fix it', () => {
   expect(() => buildChunkGroups(repositoryRoot, { shell: { folders: ['src/base', 'src/view/ui/control'] } })).toThrow(
-    'The chunk "shell" lists src/view/ui/control, which does not exist: correct it in build/chunk-groups.ts.',
+    'The chunk "shell" lists src/view/ui/control, which does not exist: correct it in build/bundle/chunk-groups.ts.',
   );
 });

@@ -6,9 +6,9 @@ import { inspect } from 'node:util';
 import { build, createLogger, createServer, type InlineConfig, type Rolldown } from 'vite';
 import { afterAll, beforeEach, expect, test, vi } from 'vitest';
 import { buildNextLedger } from '#authoring/release/releases.ts';
-import { main as checkContent } from '#build/check-content.ts';
-import { loadContentFromDisk } from '#build/content-from-disk.ts';
-import { contentPlugin } from '#build/content-plugin.ts';
+import { main as checkContent } from '#build/content/check-content.ts';
+import { loadContentFromDisk } from '#build/content/content-from-disk.ts';
+import { contentPlugin } from '#build/content/content-plugin.ts';
 import { writeCourse } from '#tests/authoring/course-on-disk.ts';
 import { parseFixture, fixturePaths, validFixture, type CourseFixture } from '#tests/authoring/fixture.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { parseSiteStylesheet } from '#build/critical-css.ts';
+import { parseSiteStylesheet } from '#build/site/critical-css.ts';
 
 function expectCriticalCss(css: string, html: string, expected: string) {
   expect(parseSiteStylesheet(css).extractCritical(html)).toBe(expected);

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { createClassNameGenerator } from '#build/css-names.ts';
+import { createClassNameGenerator } from '#build/bundle/css-names.ts';
 
 test('a class name doesn’t depend on the repository’s location', () => {
   const localName = createClassNameGenerator('/home/ada/quorum', false)(

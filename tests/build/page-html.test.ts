@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { expect, test } from 'vitest';
-import { parseSiteStylesheet } from '#build/critical-css.ts';
-import { createPageTemplate, buildPageHtml, type PageHtmlOptions } from '#build/page-html.ts';
+import { parseSiteStylesheet } from '#build/site/critical-css.ts';
+import { createPageTemplate, buildPageHtml, type PageHtmlOptions } from '#build/site/page-html.ts';
 
 const template = `<!doctype html>
 <html lang="en">

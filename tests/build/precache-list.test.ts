@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { buildPrecacheList } from '#build/precache-list.ts';
+import { buildPrecacheList } from '#build/site/precache-list.ts';
 
 function writeSite(scriptBytes = 1): string {
   const folder = mkdtempSync(join(tmpdir(), 'quorum-precache-'));

@@ -1,6 +1,6 @@
 import { cleanup, render, screen, waitFor } from '@testing-library/preact';
 import { afterEach, expect, test, vi } from 'vitest';
-import { createPrerenderServices } from '#app/prerender-services.ts';
+import { createPrerenderServices } from '#app/services/prerender-services.ts';
 import { getActionAuthoring } from '#authoring/actions.ts';
 import { listPreviews } from '#build/preview/list-previews.tsx';
 import { ServicesContext } from '#device/services/services.ts';

@@ -7,7 +7,7 @@ import { ensureServedSite } from '#build/commands/served-site.mjs';
 const inputFiles = [
   'src/main.tsx',
   'public/boot.js',
-  'build/prerender.ts',
+  'build/site/prerender.ts',
   'authoring/course.ts',
   'content/ours/track.json',
   'index.html',

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { buildWebManifest } from '#build/web-manifest.ts';
+import { buildWebManifest } from '#build/site/web-manifest.ts';
 
 test('every URL in the manifest starts with the base path', () => {
   const manifest = buildWebManifest('/quorum/', '/nowhere', { subject: 'ferries' });

@@ -11,7 +11,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { expect } from 'vitest';
 import type { Course } from '#authoring/course.ts';
 import { writeContentFile } from '#authoring/write-content.ts';
-import { loadParsedCourse } from '#build/compiled-content.ts';
+import { loadParsedCourse } from '#build/content/compiled-content.ts';
 import { isPinned, filterPinnedJson } from '#tests/support/pinned-course.ts';
 import { applySample } from './apply-sample.ts';
 import { type CodeBlock, findCodeBlocks } from './code-blocks.ts';

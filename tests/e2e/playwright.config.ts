@@ -13,15 +13,15 @@ export default defineConfig({
     { name: 'quick', testMatch: 'tests/e2e/**/*.quick.spec.ts' },
     {
       name: 'journeys',
-      testMatch: 'tests/{e2e,long}/**/*.spec.ts',
+      testMatch: 'tests/e2e/**/*.spec.ts',
       testIgnore: '*.{quick,walk,release}.spec.ts',
       dependencies: ['sites'],
     },
-    { name: 'walks', testMatch: 'tests/{e2e,long}/**/*.walk.spec.ts' },
+    { name: 'walks', testMatch: 'tests/e2e/**/*.walk.spec.ts' },
     {
       name: 'release',
-      testMatch: 'tests/{e2e,long}/**/*.release.spec.ts',
-      testIgnore: ['tests/e2e/last-release/**', 'tests/long/orca/**'],
+      testMatch: 'tests/e2e/**/*.release.spec.ts',
+      testIgnore: ['tests/e2e/last-release/**', 'tests/e2e/orca/**'],
       dependencies: ['sites'],
     },
     {
@@ -30,7 +30,7 @@ export default defineConfig({
       dependencies: ['sites', 'last-release-sites'],
     },
     // Only one Orca can run at a time.
-    { name: 'screen-reader', testMatch: 'tests/long/orca/*.release.spec.ts', workers: 1 },
+    { name: 'screen-reader', testMatch: 'tests/e2e/orca/*.release.spec.ts', workers: 1 },
   ].map(withOwnOutput),
   // Each worker starts its own server on its own port. Browsers often wait, so two cores keep three workers busy.
   workers: 3,

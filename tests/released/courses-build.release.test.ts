@@ -2,7 +2,7 @@
 import { join } from 'node:path';
 import { expect, test, vi } from 'vitest';
 import { formatIssue } from '#authoring/issue.ts';
-import { loadCompiledContent } from '#build/compiled-content.ts';
+import { loadCompiledContent } from '#build/content/compiled-content.ts';
 import type { Deck, TrackIndex } from '#content/compiled.ts';
 import { emptyQuizHistory } from '#study/progress/course/quiz-history.ts';
 import { emptyStanding } from '#study/progress/course/standing.ts';

@@ -2,8 +2,8 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { formatSizeTable } from '#build/report-bytes.ts';
-import { measureSiteBytes, sumGzipBytes, type FileSize } from '#build/site-bytes.ts';
+import { formatSizeTable } from '#build/bundle/report-bytes.ts';
+import { measureSiteBytes, sumGzipBytes, type FileSize } from '#build/bundle/site-bytes.ts';
 import type { DeeperContent } from '#content/compiled.ts';
 import { distFolder } from '#tests/support/built-site.ts';
 

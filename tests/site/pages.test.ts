@@ -2,8 +2,8 @@
 import { createHash } from 'node:crypto';
 import { expect, test } from 'vitest';
 import { pagePaths } from '#app/render.tsx';
-import { loadContentFromDisk } from '#build/content-from-disk.ts';
-import { measureSiteBytes } from '#build/site-bytes.ts';
+import { loadContentFromDisk } from '#build/content/content-from-disk.ts';
+import { measureSiteBytes } from '#build/bundle/site-bytes.ts';
 import { distFolder, repositoryRoot } from '#tests/support/built-site.ts';
 
 const site = measureSiteBytes(distFolder);

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { readContent } from '#authoring/parse/read-content.ts';
-import { measureSiteBytes } from '#build/site-bytes.ts';
+import { measureSiteBytes } from '#build/bundle/site-bytes.ts';
 import { distFolder } from '#tests/support/built-site.ts';
 import { recordedRuns } from '#tests/support/records.ts';
 

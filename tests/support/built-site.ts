@@ -2,7 +2,7 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { computeBuildId } from '#build/build-id.ts';
+import { computeBuildId } from '#build/content/build-id.ts';
 
 export const repositoryRoot = resolve(import.meta.dirname, '../..');
 /** The default build, which is served from the root of a host. */

@@ -1,8 +1,8 @@
 import { signal } from '@preact/signals';
 import { render, type RenderResult } from '@testing-library/preact';
 import type { ComponentChildren } from 'preact';
-import { optionalFeatures } from '#app/optional-features.ts';
-import { createRouter } from '#app/router.ts';
+import { optionalFeatures } from '#app/services/optional-features.ts';
+import { createRouter } from '#app/navigation/router.ts';
 import { failed } from '#base/result.ts';
 import type { RouteParams, Screen } from '#view/features/page/screen.ts';
 import type { Instant } from '#study/scheduling/study-day.ts';

@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 import type { ProvenPuzzle, ProvenRound } from '#content/compiled.ts';
-import { loadContentFromDisk } from '#build/content-from-disk.ts';
+import { loadContentFromDisk } from '#build/content/content-from-disk.ts';
 import { openRound, winImpossibleRound } from '#tests/e2e/support/puzzle-player.ts';
 import { distFolder } from '#tests/support/built-site.ts';
 import { type BenchContext, measureInChromium } from './bench-run.ts';

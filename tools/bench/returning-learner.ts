@@ -1,5 +1,5 @@
 import type { Browser, Page } from '@playwright/test';
-import { loadContentFromDisk } from '#build/content-from-disk.ts';
+import { loadContentFromDisk } from '#build/content/content-from-disk.ts';
 import { systemClock } from '#device/services/browser/clock.ts';
 import { createScriptedLearner } from '#tests/support/scripted-learner.ts';
 import { restoreBackup } from '#tests/support/browser.ts';

@@ -3,7 +3,7 @@
  * study.
  */
 import { createRandom } from '#base/random.ts';
-import { loadContentFromDisk } from '#build/content-from-disk.ts';
+import { loadContentFromDisk } from '#build/content/content-from-disk.ts';
 import type { DeckCard } from '#content/compiled.ts';
 import { ownCardId } from '#content/own-cards/own-card-id.ts';
 import { getMajorRevision } from '#content/revision.ts';

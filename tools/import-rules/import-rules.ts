@@ -22,7 +22,7 @@ export const layers = {
   base: ['base'],
   content: ['content'],
   simulation: ['simulator', 'protocols', 'narration', 'puzzles'],
-  study: ['scheduling', 'assessment', 'progress', 'planner', 'drills', 'text-search'],
+  study: ['scheduling', 'assessment', 'progress', 'planner', 'cards', 'drills', 'text-search'],
   device: ['page-freeze', 'storage', 'workers', 'services', 'service-worker', 'fallbacks'],
   view: ['ui', 'figures', 'features', 'screens'],
 } as const;
@@ -82,6 +82,10 @@ const coreRules: Readonly<Record<string, FolderRule>> = {
   planner: {
     owns: 'the day’s review, tasks, deadline and offers',
     imports: ['progress', 'scheduling', 'assessment', 'content', 'base'],
+  },
+  cards: {
+    owns: 'a card’s wording, status and deck, and card filters',
+    imports: ['planner', 'progress', 'scheduling', 'content', 'base'],
   },
   drills: {
     owns: 'drill generators',

@@ -1,5 +1,5 @@
 import { drawWrittenCheck } from '#tests/support/attempts.ts';
-import { loadContentFromDisk } from '#build/content-from-disk.ts';
+import { loadContentFromDisk } from '#build/content/content-from-disk.ts';
 import { createScriptedLearner, type ScriptedLearner } from '#tests/support/scripted-learner.ts';
 import type { SceneCourse, ScreenshotScene } from './scene.ts';
 

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { loadParsedCourse } from '#build/compiled-content.ts';
+import { loadParsedCourse } from '#build/content/compiled-content.ts';
 import { compileFiles } from '#authoring/compile/compile.ts';
 import type { CardFigures, Deck } from '#content/compiled.ts';
 import { compileFixture } from '../compiled-fixture.ts';

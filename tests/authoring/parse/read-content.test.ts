@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { beforeEach, describe, expect, test, vi } from 'vitest';
 import { buildContent } from '#authoring/build-content.ts';
 import { formatIssue } from '#authoring/issue.ts';
-import { hashWithCourse } from '#build/build-id.ts';
+import { hashWithCourse } from '#build/content/build-id.ts';
 import { writeCourse } from '../course-on-disk.ts';
 import { fixtureFolder, fixturePaths, validFixture } from '../fixture.ts';
 

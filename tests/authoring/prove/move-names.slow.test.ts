@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { loadParsedCourse } from '#build/compiled-content.ts';
+import { loadParsedCourse } from '#build/content/compiled-content.ts';
 import { checkMoveNames } from '#authoring/prove/move-names.ts';
 
 const { puzzles } = loadParsedCourse(join(import.meta.dirname, '../../..'));

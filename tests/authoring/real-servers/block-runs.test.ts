@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { allSections } from '#authoring/course.ts';
 import { allCodeBlockRuns } from '#authoring/real-servers/blocks/all-block-runs.ts';
 import { loadCodeBlock } from '#authoring/real-servers/blocks/run-blocks.ts';
-import { loadParsedCourse } from '#build/compiled-content.ts';
+import { loadParsedCourse } from '#build/content/compiled-content.ts';
 import { getSectionBlocks } from '#content/lessons/blocks.ts';
 
 const root = join(import.meta.dirname, '../../..');

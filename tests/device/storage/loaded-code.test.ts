@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { readFileImports } from '#build/import-graph.ts';
+import { readFileImports } from '#build/bundle/import-graph.ts';
 
 /**
  * Returns a file and everything that it imports statically, directly or indirectly. Type imports are skipped, because

@@ -1,5 +1,5 @@
 /**
- * The text size and theme settings. `tests/long/accessibility.walk.spec.ts` checks every screen with a screen reader
+ * The text size and theme settings. `tests/e2e/accessibility/accessibility.walk.spec.ts` checks every screen with a screen reader
  * and with large text.
  */
 import { expect, open, test } from '../support/app-test.ts';

@@ -5,7 +5,7 @@
 import { execFileSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { computeBuildId, hashWithCourse } from '#build/build-id.ts';
+import { computeBuildId, hashWithCourse } from '#build/content/build-id.ts';
 import { exportSite } from '#build/hosting/export-site.mjs';
 import { packagedSite, PLACEHOLDER_BASE } from '#build/hosting/packaged-site.mjs';
 import { buildSite, distFolder, repositoryRoot, type BuildOptions } from '#tests/support/built-site.ts';

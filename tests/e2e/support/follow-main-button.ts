@@ -4,7 +4,7 @@
  */
 import { join } from 'node:path';
 import type { Locator, Page } from '@playwright/test';
-import { createClassNameGenerator } from '#build/css-names.ts';
+import { createClassNameGenerator } from '#build/bundle/css-names.ts';
 import { MIN_READING_MS } from '#view/features/cards/double-tap.ts';
 import { repositoryRoot } from '#tests/support/built-site.ts';
 import { expect, open } from './app-test.ts';

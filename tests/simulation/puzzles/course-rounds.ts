@@ -1,6 +1,6 @@
 /** The course's puzzle rounds, including their stored search results (`truth`). */
 import { join } from 'node:path';
-import { loadParsedCourse } from '#build/compiled-content.ts';
+import { loadParsedCourse } from '#build/content/compiled-content.ts';
 import { createGameSync } from '#authoring/loaded-protocols.ts';
 import type { Round } from '#content/puzzles/puzzle.ts';
 import type { Game } from '#simulation/puzzles/game.ts';

@@ -2,7 +2,7 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { arrangeItemChoices } from '#study/assessment/arrange-choices.ts';
 import { refersToOtherOptions } from '#study/assessment/last-options.ts';
-import { loadCompiledContent } from '#build/compiled-content.ts';
+import { loadCompiledContent } from '#build/content/compiled-content.ts';
 import type { CheckBank } from '#content/compiled.ts';
 import { drillFamilies } from '#study/drills/catalog.ts';
 import { drillLevels } from '#study/assessment/drill-metadata.ts';

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { loadContentFromDisk } from '#build/content-from-disk.ts';
+import { loadContentFromDisk } from '#build/content/content-from-disk.ts';
 import { getReviewQueue } from '#study/planner/review.ts';
 import type { EventBody } from '#study/progress/log/event.ts';
 import { selectMeasuredCards } from '#study/scheduling/concept-memory.ts';

@@ -11,7 +11,7 @@ export type FirstPaint = Partial<Settings> & { readonly isReturning?: boolean };
 
 /**
  * The page's background colour in each theme, for the `theme-color` meta tags. Keep these in sync with `--paper` in
- * `tokens.css`, and with `public/boot.js`, `index.html` and `build/web-manifest.ts`.
+ * `tokens.css`, and with `public/boot.js`, `index.html` and `build/site/web-manifest.ts`.
  */
 const themeColours = { light: '#faf8f3', dark: '#15161a' } as const;
 

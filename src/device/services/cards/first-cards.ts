@@ -8,7 +8,8 @@ import type { Services } from '#device/services/services.ts';
 import { readSettings } from '#device/services/study/read-settings.ts';
 import { emptyQuizHistory } from '#study/progress/course/quiz-history.ts';
 import { emptyStanding } from '#study/progress/course/standing.ts';
-import { type CardList, listOwnCards } from './card-list.ts';
+import type { CardList } from '#study/cards/card-list.ts';
+import { listOwnCards } from './read-card-list.ts';
 
 /** `collection` only contains the rows for the newest cards. */
 export interface FirstCardPage extends Pick<CardList, 'own' | 'collection'> {

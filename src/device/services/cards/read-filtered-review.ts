@@ -7,16 +7,12 @@ import { type Review, buildReview } from '#study/planner/review.ts';
 import type { Services } from '#device/services/services.ts';
 import type { StorageError } from '#device/storage/progress-store.ts';
 import { readCollection } from '#device/services/study/read-collection.ts';
-import {
-  type CardFilter,
-  filterCards,
-  parseCardFilter,
-  getFilterReturnPage,
-  serialiseCardFilter,
-} from './card-filter.ts';
-import { type CardList, type ListedCard, readCardList } from './card-list.ts';
-import { getCardDeckId } from './decks.ts';
-import { formatDeckTag } from './study-card.ts';
+import { type CardFilter, filterCards } from '#study/cards/card-filter.ts';
+import { parseCardFilter, getFilterReturnPage, serialiseCardFilter } from './card-filter-url.ts';
+import type { CardList, ListedCard } from '#study/cards/card-list.ts';
+import { readCardList } from './read-card-list.ts';
+import { getCardDeckId } from '#study/cards/decks.ts';
+import { formatDeckTag } from '#study/cards/study-card.ts';
 
 interface ReviewFilter extends Pick<FilteredReview, 'reachesNewCardLimit' | 'isPartOfTodaysReview'> {
   /** The filter as a URL query string. */

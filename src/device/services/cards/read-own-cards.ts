@@ -3,7 +3,7 @@ import type { Deck } from '#content/compiled.ts';
 import { isOwnCardId, getOwnCardKey } from '#content/own-cards/own-card-id.ts';
 import { hasWritingContent } from '#study/progress/writing/writing.ts';
 import type { ProgressStore, StorageError } from '#device/storage/progress-store.ts';
-import { writingToOwnCards, type StudyCard } from './study-card.ts';
+import { writingToOwnCards, type StudyCard } from '#study/cards/study-card.ts';
 
 /** Reads only the texts that are needed for the own cards in `ids`. Deleted cards are omitted. */
 export async function readOwnCards(

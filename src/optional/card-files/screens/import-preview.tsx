@@ -20,7 +20,7 @@ import {
   unpairTexts,
   suspendUnmatchedCards,
 } from '#optional/card-files/services/import-plan.ts';
-import { DeckNameField } from '#view/features/cards/deck-name-field.tsx';
+import { DeckNameField } from '#view/features/card-editor/deck-name-field.tsx';
 import { CollapsibleRow, RowList } from '#view/features/page/collapsible-row.tsx';
 import { ColumnChoices, describeTableGuesses, LabelledCheckbox } from './column-choices.tsx';
 import { DeckChoices } from './deck-choices.tsx';

@@ -1,8 +1,8 @@
 import { useComputed } from '@preact/signals';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { pluralise } from '#base/plural.ts';
-import { serialiseCardFilter } from '#device/services/cards/card-filter.ts';
-import { importDeckId } from '#device/services/cards/decks.ts';
+import { serialiseCardFilter } from '#device/services/cards/card-filter-url.ts';
+import { importDeckId } from '#study/cards/decks.ts';
 import { countCardsByOutcome, renamesDeck, listPlannedSchedules } from '#optional/card-files/services/import-plan.ts';
 import { href } from '#device/services/browser/navigation-service.ts';
 import { useServices } from '#device/services/services.ts';

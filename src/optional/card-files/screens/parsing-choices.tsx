@@ -9,7 +9,7 @@ import { type MarkdownStyle, markdownStyles } from '#optional/card-files/rules/m
 import { dropBlankCells } from '#optional/card-files/rules/table/source-rows.ts';
 import type { TableGuesses } from '#optional/card-files/worker/import/text-cards.ts';
 import { OptionList } from '#view/ui/answers/option-list.tsx';
-import { SelectField } from '#view/features/cards/select-field.tsx';
+import { SelectField } from '#view/ui/fields/select-field.tsx';
 import { describeColumn, HtmlChoice, LabelledCheckbox } from './column-choices.tsx';
 import type { ImportModel } from './import-model.ts';
 import { truncateWithEllipsis } from './import-messages.ts';

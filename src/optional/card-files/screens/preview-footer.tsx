@@ -1,6 +1,6 @@
 import { type ReadonlySignal, useComputed } from '@preact/signals';
 import { formatCount } from '#base/plural.ts';
-import { isDeckNameTooLong } from '#view/features/cards/deck-name-field.tsx';
+import { isDeckNameTooLong } from '#view/features/card-editor/deck-name-field.tsx';
 import { normaliseDeckName } from '#study/progress/decks/deck-naming.ts';
 import {
   changesImportMembership,

@@ -2,7 +2,7 @@
 import { standardSeparators } from '#optional/card-files/rules/table/separator.ts';
 import type { TableGuesses } from '#optional/card-files/worker/import/text-cards.ts';
 import { OptionList } from '#view/ui/answers/option-list.tsx';
-import { SelectField } from '#view/features/cards/select-field.tsx';
+import { SelectField } from '#view/ui/fields/select-field.tsx';
 import type { ImportModel } from './import-model.ts';
 
 interface SeparatorProps {

@@ -1,7 +1,7 @@
 import { useId, useLayoutEffect, useRef } from 'preact/hooks';
 import { buildCardSides } from '#content/own-cards/own-card-sides.ts';
 import { Prose } from '#view/figures/prose.tsx';
-import type { CardWording } from '#device/services/cards/study-card.ts';
+import type { CardWording } from '#study/cards/study-card.ts';
 import { renderHiddenBlank } from '#view/ui/text/markup.tsx';
 import { moveFocus } from '#view/ui/layout/focus.ts';
 import styles from './card-face.module.css';

@@ -1,6 +1,6 @@
 import type { VNode } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import type { CardWording } from '#device/services/cards/study-card.ts';
+import type { CardWording } from '#study/cards/study-card.ts';
 import { useServices } from '#device/services/services.ts';
 import { loadAllStyles } from '#view/ui/styles/stylesheets.ts';
 

@@ -2,7 +2,7 @@ import { cardSideToPlainText } from '#content/own-cards/card-plain-text.ts';
 import { listMarkupNodes } from '#content/text/markup.ts';
 import { buildCardSides } from '#content/own-cards/own-card-sides.ts';
 import type { CardRow } from '#study/progress/projections/rows.ts';
-import { type StudyCard, getCardWording } from '#device/services/cards/study-card.ts';
+import { type StudyCard, getCardWording } from '#study/cards/study-card.ts';
 import { detectTextDirection } from '#view/ui/text/direction.ts';
 
 const MAX_LINE_CHARACTERS = 200;

@@ -4,7 +4,7 @@ import { getMajorRevision } from '#content/revision.ts';
 import { isWordingOutdated } from '#study/progress/writing/card-wording.ts';
 import type { CardRow } from '#study/progress/projections/rows.ts';
 import { getParagraphPath } from '#view/features/reading/paragraph-path.ts';
-import type { StudyCard } from '#device/services/cards/study-card.ts';
+import type { StudyCard } from '#study/cards/study-card.ts';
 import { href } from '#device/services/browser/navigation-service.ts';
 import { SourceLine } from '#view/ui/text/source-line.tsx';
 import styles from './card-face.module.css';

@@ -12,7 +12,7 @@ import { detectTextDirection } from '#view/ui/text/direction.ts';
 import faceStyles from './card-face.module.css';
 import { CardImageView } from './card-image.tsx';
 import styles from './formatted-text.module.css';
-import { Formula, loadFormulas } from './formula.tsx';
+import { Formula, loadFormulas } from '#view/features/formulas/formula.tsx';
 
 interface FormattedTextProps {
   readonly runs: readonly TextRun[];

@@ -1,7 +1,7 @@
 import { getMajorRevision } from '#content/revision.ts';
 import { isWordingOutdated } from '#study/progress/writing/card-wording.ts';
 import type { CardRow } from '#study/progress/projections/rows.ts';
-import type { StudyCard } from '#device/services/cards/study-card.ts';
+import type { StudyCard } from '#study/cards/study-card.ts';
 
 /**
  * Shows the learner's rewording of a course card if the course has since changed that card. The card itself then shows

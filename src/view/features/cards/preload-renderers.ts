@@ -1,5 +1,5 @@
 import { hasFormatting } from '#content/own-cards/markdown-syntax.ts';
-import type { StudyCard } from '#device/services/cards/study-card.ts';
+import type { StudyCard } from '#study/cards/study-card.ts';
 import { loadMarkdownRenderer } from './own-card-side.tsx';
 
 /** Preloads the Markdown and formula renderers if any of these cards need them. */

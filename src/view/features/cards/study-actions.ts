@@ -4,8 +4,9 @@ import type { ModuleSummary } from '#content/compiled.ts';
 import type { Concept } from '#content/reference/concept.ts';
 import { formatReviewSize, STUDY_MORE_LINK, describeTask } from '#view/features/day/task-labels.ts';
 import { buildStudyMoreReview } from '#study/planner/review.ts';
-import { type CardFilter, filterCards, serialiseCardFilter } from '#device/services/cards/card-filter.ts';
-import type { CardList, ListedCard } from '#device/services/cards/card-list.ts';
+import { type CardFilter, filterCards } from '#study/cards/card-filter.ts';
+import { serialiseCardFilter } from '#device/services/cards/card-filter-url.ts';
+import type { CardList, ListedCard } from '#study/cards/card-list.ts';
 import { findOpenReviewTask } from '#study/planner/day-plan.ts';
 import { planReviewForFilter } from '#device/services/cards/read-filtered-review.ts';
 

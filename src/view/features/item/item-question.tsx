@@ -8,7 +8,7 @@ import { formatSelectionHint } from '#view/ui/answers/checkbox-list.tsx';
 import { scrollToFeedback } from '#view/ui/answers/scroll-to-feedback.ts';
 import { moveFocus } from '#view/ui/layout/focus.ts';
 import { Icon } from '#view/ui/styles/icon.tsx';
-import { QuestionMenu } from '#view/features/cards/question-menu.tsx';
+import { QuestionMenu } from '#view/features/card-editor/question-menu.tsx';
 import type { SubmittedAnswer, OpenItem } from './open-item.ts';
 import {
   describeAnswerAdvice,

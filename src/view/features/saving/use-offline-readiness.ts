@@ -7,7 +7,7 @@ export function useOfflineReadiness(): OfflineReadiness | null {
   const { progress } = useServices();
   const [readiness, setReadiness] = useState<OfflineReadiness | null>(null);
   const cacheCardFiles = async (): Promise<boolean> =>
-    (await import('#view/features/cards/offline-maths.ts')).prepareFormulasForOffline(progress);
+    (await import('#view/features/formulas/offline-maths.ts')).prepareFormulasForOffline(progress);
   useEffect(() => watchOfflineReadiness(setReadiness, cacheCardFiles), []);
   return readiness;
 }

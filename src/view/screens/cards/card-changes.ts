@@ -8,7 +8,7 @@ import type { EventBody } from '#study/progress/log/event.ts';
 import type { CardRow } from '#study/progress/projections/rows.ts';
 import { buildDeleteEdit, buildUndeleteEdit, buildTextsWrittenEvents } from '#study/progress/writing/writing-edits.ts';
 import { listCardVariants } from '#content/own-cards/own-card.ts';
-import type { ListedCard } from '#device/services/cards/card-list.ts';
+import type { ListedCard } from '#study/cards/card-list.ts';
 
 export interface CardChange {
   /** The label on the change's button. */

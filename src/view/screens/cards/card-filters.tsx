@@ -1,12 +1,12 @@
 import { useMemo, useRef } from 'preact/hooks';
 import type { ModuleSummary } from '#content/compiled.ts';
-import { type CardFilter, type CardState, emptyCardFilter } from '#device/services/cards/card-filter.ts';
-import type { CardList } from '#device/services/cards/card-list.ts';
-import { importDeckId } from '#device/services/cards/decks.ts';
+import { type CardFilter, type CardState, emptyCardFilter } from '#study/cards/card-filter.ts';
+import type { CardList } from '#study/cards/card-list.ts';
+import { importDeckId } from '#study/cards/decks.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { useMediaQuery } from '#view/ui/layout/use-media-query.ts';
 import { Icon } from '#view/ui/styles/icon.tsx';
-import { SelectField, toConceptOptions } from '#view/features/cards/select-field.tsx';
+import { SelectField, toConceptOptions } from '#view/ui/fields/select-field.tsx';
 import styles from './cards-screen.module.css';
 import { getImportDeckName, learnerWrittenDeck } from './named-decks.ts';
 

@@ -1,6 +1,6 @@
 import type { ModuleSummary } from '#content/compiled.ts';
-import { getCardStatus } from '#device/services/cards/card-status.ts';
-import type { CardList, ListedCard } from '#device/services/cards/card-list.ts';
+import { getCardStatus } from '#study/cards/card-status.ts';
+import type { CardList, ListedCard } from '#study/cards/card-list.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { CardLine } from '#view/features/cards/card-line.tsx';
 import { useVisibleRows } from '#view/features/page/list-state.ts';

@@ -1,7 +1,7 @@
 import type { ComponentChildren, VNode } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { formatCount } from '#base/plural.ts';
-import { ExportDialog } from '#view/features/cards/export-dialog.tsx';
+import { ExportDialog } from '#view/features/card-export/export-dialog.tsx';
 import { href } from '#device/services/browser/navigation-service.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { Dialog } from '#view/ui/controls/dialog.tsx';

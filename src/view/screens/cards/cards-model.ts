@@ -2,8 +2,9 @@
 import { computed, signal } from '@preact/signals';
 import { ok } from '#base/result.ts';
 import type { EventBody } from '#study/progress/log/event.ts';
-import { type CardFilter, filterCards, emptyCardFilter } from '#device/services/cards/card-filter.ts';
-import { type CardList, readCardList } from '#device/services/cards/card-list.ts';
+import { type CardFilter, filterCards, emptyCardFilter } from '#study/cards/card-filter.ts';
+import type { CardList } from '#study/cards/card-list.ts';
+import { readCardList } from '#device/services/cards/read-card-list.ts';
 import { type FirstCardPage, readFirstCardPage } from '#device/services/cards/first-cards.ts';
 import type { Services } from '#device/services/services.ts';
 import { runInterruptibleAction } from '#device/page-freeze/interruptible.ts';

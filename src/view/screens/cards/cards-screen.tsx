@@ -3,12 +3,12 @@
  */
 import type { VNode } from 'preact';
 import { useEffect, useMemo } from 'preact/hooks';
-import { useCardDialog } from '#view/features/cards/use-card-dialog.tsx';
+import { useCardDialog } from '#view/features/card-editor/use-card-dialog.tsx';
 import { PageHeader } from '#view/features/page/page-header.tsx';
 import { useScreenModel } from '#view/features/page/screen-model.ts';
 import { formatDocumentTitle, type Screen } from '#view/features/page/screen.ts';
-import { emptyCardFilter } from '#device/services/cards/card-filter.ts';
-import { listCardDeckNames } from '#device/services/cards/decks.ts';
+import { emptyCardFilter } from '#study/cards/card-filter.ts';
+import { listCardDeckNames } from '#study/cards/decks.ts';
 import { href } from '#device/services/browser/navigation-service.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { CardBrowser } from './card-browser.tsx';

@@ -1,5 +1,5 @@
 import { formatCount } from '#base/plural.ts';
-import { serialiseCardFilter } from '#device/services/cards/card-filter.ts';
+import { serialiseCardFilter } from '#device/services/cards/card-filter-url.ts';
 import { href } from '#device/services/browser/navigation-service.ts';
 import { useServices } from '#device/services/services.ts';
 import { Button } from '#view/ui/controls/button.tsx';

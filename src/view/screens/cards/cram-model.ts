@@ -8,9 +8,10 @@
 import { computed } from '@preact/signals';
 import { answerCram, endsCramBatch, getCurrentCramIndex, startCram } from '#study/scheduling/cram.ts';
 import { type StudyDay, toStudyDay } from '#study/scheduling/study-day.ts';
-import { parseCardFilter } from '#device/services/cards/card-filter.ts';
-import { type CardList, readCardList } from '#device/services/cards/card-list.ts';
-import type { StudyCard } from '#device/services/cards/study-card.ts';
+import { parseCardFilter } from '#device/services/cards/card-filter-url.ts';
+import type { CardList } from '#study/cards/card-list.ts';
+import { readCardList } from '#device/services/cards/read-card-list.ts';
+import type { StudyCard } from '#study/cards/study-card.ts';
 import type { HistoryStateKey } from '#device/services/browser/navigation-service.ts';
 import type { Services } from '#device/services/services.ts';
 import type { StorageError } from '#device/storage/progress-store.ts';

@@ -1,14 +1,10 @@
 /** Decides which cards a cram round includes, and in what order. */
 import { isOwnCardId, getOwnCardVariant } from '#content/own-cards/own-card-id.ts';
 import { isWeakCard } from '#study/progress/memory/weak-card.ts';
-import {
-  type CardFilter,
-  filterCards,
-  parseCardFilter,
-  serialiseCardFilter,
-} from '#device/services/cards/card-filter.ts';
-import type { CardList, ListedCard } from '#device/services/cards/card-list.ts';
-import { getCardStatus } from '#device/services/cards/card-status.ts';
+import { type CardFilter, filterCards } from '#study/cards/card-filter.ts';
+import { parseCardFilter, serialiseCardFilter } from '#device/services/cards/card-filter-url.ts';
+import type { CardList, ListedCard } from '#study/cards/card-list.ts';
+import { getCardStatus } from '#study/cards/card-status.ts';
 import type { HistoryStateKey, NavigationService } from '#device/services/browser/navigation-service.ts';
 import { saveCramRound, loadCramRound } from './saved-rounds.ts';
 

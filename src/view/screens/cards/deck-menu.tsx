@@ -1,7 +1,8 @@
 import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
-import { type CardFilter, serialiseCardFilter } from '#device/services/cards/card-filter.ts';
-import type { CardList } from '#device/services/cards/card-list.ts';
+import type { CardFilter } from '#study/cards/card-filter.ts';
+import { serialiseCardFilter } from '#device/services/cards/card-filter-url.ts';
+import type { CardList } from '#study/cards/card-list.ts';
 import { href } from '#device/services/browser/navigation-service.ts';
 import { useServices } from '#device/services/services.ts';
 import { Button } from '#view/ui/controls/button.tsx';

@@ -1,6 +1,6 @@
 import type { VNode } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { DeckNameField, isDeckNameTooLong } from '#view/features/cards/deck-name-field.tsx';
+import { DeckNameField, isDeckNameTooLong } from '#view/features/card-editor/deck-name-field.tsx';
 import { getStoredDeckName, normaliseDeckName } from '#study/progress/decks/deck-naming.ts';
 import type { DeckImport } from '#study/progress/decks/imports.ts';
 import { Button } from '#view/ui/controls/button.tsx';

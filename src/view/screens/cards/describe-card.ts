@@ -1,8 +1,8 @@
 import { isWeakCard } from '#study/progress/memory/weak-card.ts';
 import { hasWritingConflict } from '#study/progress/writing/writing.ts';
-import type { CardList, ListedCard } from '#device/services/cards/card-list.ts';
-import { getCardStatus } from '#device/services/cards/card-status.ts';
-import { findCardHeading, formatDeckTag } from '#device/services/cards/study-card.ts';
+import type { CardList, ListedCard } from '#study/cards/card-list.ts';
+import { getCardStatus } from '#study/cards/card-status.ts';
+import { findCardHeading, formatDeckTag } from '#study/cards/study-card.ts';
 import { isInPlannedReview } from '#study/planner/day-plan.ts';
 import { describeDueStatus } from '#study/planner/return-days.ts';
 import type { NamedDeck } from './named-decks.ts';

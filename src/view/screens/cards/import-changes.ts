@@ -16,7 +16,7 @@ import {
 } from '#study/progress/decks/imports.ts';
 import { buildDeleteEdit, buildTextsWrittenEvents } from '#study/progress/writing/writing-edits.ts';
 import type { WritingRow } from '#study/progress/writing/writing.ts';
-import { type CardList, type ListedCard, getOwnCardWritings } from '#device/services/cards/card-list.ts';
+import { type CardList, type ListedCard, getOwnCardWritings } from '#study/cards/card-list.ts';
 import type { CardChange } from './card-changes.ts';
 import { getImportDeckName } from './named-decks.ts';
 

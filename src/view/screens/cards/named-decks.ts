@@ -1,12 +1,12 @@
 /** The decks as the Flashcards screen shows them, with their names and drawings. */
 import type { ModuleSummary } from '#content/compiled.ts';
 import type { Concept } from '#content/reference/concept.ts';
-import { DEEPER_DECK_NAME, WRITTEN_DECK_NAME } from '#view/features/cards/deck-names.ts';
+import { DEEPER_DECK_NAME, WRITTEN_DECK_NAME } from '#view/features/card-editor/deck-names.ts';
 import { resolveDeckName } from '#study/progress/decks/deck-naming.ts';
 import type { DeckImport } from '#study/progress/decks/imports.ts';
-import { serialiseCardFilter } from '#device/services/cards/card-filter.ts';
-import type { CardList } from '#device/services/cards/card-list.ts';
-import { conceptDeckId, DEEPER_DECK_ID, importDeckId, WRITTEN_DECK_ID } from '#device/services/cards/decks.ts';
+import { serialiseCardFilter } from '#device/services/cards/card-filter-url.ts';
+import type { CardList } from '#study/cards/card-list.ts';
+import { conceptDeckId, DEEPER_DECK_ID, importDeckId, WRITTEN_DECK_ID } from '#study/cards/decks.ts';
 import type { Hue } from '#view/ui/styles/hue.ts';
 
 export interface CardsData {

@@ -5,9 +5,9 @@
 import type { VNode } from 'preact';
 import { formatCount } from '#base/plural.ts';
 import { RowList } from '#view/features/page/collapsible-row.tsx';
-import type { CardList } from '#device/services/cards/card-list.ts';
-import { hasAllTerms } from '#device/services/cards/card-query.ts';
-import { findRetiredWordings, type RetiredWording } from '#device/services/cards/retired-cards.ts';
+import type { CardList } from '#study/cards/card-list.ts';
+import { hasAllTerms } from '#study/cards/card-query.ts';
+import { findRetiredWordings, type RetiredWording } from '#study/cards/retired-cards.ts';
 import { href } from '#device/services/browser/navigation-service.ts';
 import { LinkRow } from '#view/ui/controls/link-row.tsx';
 import styles from './cards-screen.module.css';

@@ -1,7 +1,7 @@
 import { useLayoutEffect, useState } from 'preact/hooks';
 import { useUrlSync } from '#view/features/page/use-url-sync.ts';
-import { parseCardFilter, serialiseCardFilter } from '#device/services/cards/card-filter.ts';
-import { findRetiredCards, getRetiredCardPath } from '#device/services/cards/retired-cards.ts';
+import { parseCardFilter, serialiseCardFilter } from '#device/services/cards/card-filter-url.ts';
+import { findRetiredCards, getRetiredCardPath } from '#study/cards/retired-cards.ts';
 import type { UrlParts } from '#device/services/browser/navigation-service.ts';
 import { useServices } from '#device/services/services.ts';
 import type { CardsModel } from './cards-model.ts';

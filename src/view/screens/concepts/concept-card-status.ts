@@ -6,7 +6,7 @@ import { type CardRecall, getCardRecall } from '#study/progress/mastery/cards-pa
 import type { CardRow } from '#study/progress/projections/rows.ts';
 import type { CardHistory } from '#study/scheduling/card-history.ts';
 import type { StudyDay } from '#study/scheduling/study-day.ts';
-import { type CardStatus, getCardStatus } from '#device/services/cards/card-status.ts';
+import { type CardStatus, getCardStatus } from '#study/cards/card-status.ts';
 import { describeDueStatus } from '#study/planner/return-days.ts';
 
 export interface CardWithStatus {

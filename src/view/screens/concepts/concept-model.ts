@@ -3,14 +3,14 @@ import type { Concept } from '#content/reference/concept.ts';
 import type { Collection } from '#study/planner/collection.ts';
 import { isTaught } from '#study/progress/course/played-steps.ts';
 import { computeMastery, type ConceptMastery } from '#study/progress/mastery/mastery.ts';
-import { readCardList } from '#device/services/cards/card-list.ts';
+import { readCardList } from '#device/services/cards/read-card-list.ts';
 import { getConceptCards } from '#study/planner/concept-cards.ts';
 import type { StorageError } from '#device/storage/progress-store.ts';
 import type { Services } from '#device/services/services.ts';
 import { createWriteQueue } from '#device/services/journal/write-queue.ts';
 import { toCardWithStatus, type CardWithStatus } from './concept-card-status.ts';
 import { getConceptAction, type StudyAction } from '#view/features/cards/study-actions.ts';
-import { emptyCardFilter } from '#device/services/cards/card-filter.ts';
+import { emptyCardFilter } from '#study/cards/card-filter.ts';
 import { loadAndWatch, createLatestLoader } from '#view/features/page/screen-model.ts';
 
 export interface ConceptState {

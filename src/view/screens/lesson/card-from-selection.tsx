@@ -2,9 +2,9 @@ import { useLayoutEffect, useState } from 'preact/hooks';
 import { Button } from '#view/ui/controls/button.tsx';
 import { announce } from '#view/ui/layout/live-region.tsx';
 import { Notice } from '#view/ui/layout/notice.tsx';
-import type { CardDialogRequest } from '#view/features/cards/card-dialog.tsx';
+import type { CardDialogRequest } from '#view/features/card-editor/card-dialog.tsx';
 import styles from './lesson-screen.module.css';
-import { useCardDialog } from '#view/features/cards/use-card-dialog.tsx';
+import { useCardDialog } from '#view/features/card-editor/use-card-dialog.tsx';
 
 /** On some phones, a tap clears the selection before the click fires, so the button stays visible this much longer. */
 const HIDE_DELAY_MS = 400;

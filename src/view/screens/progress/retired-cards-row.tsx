@@ -4,7 +4,7 @@ import { formatCount } from '#base/plural.ts';
 import { markupToPlainText } from '#content/text/markup.ts';
 import type { Collection } from '#study/planner/collection.ts';
 import { CollapsibleRow } from '#view/features/page/collapsible-row.tsx';
-import { findRetiredCards, getRetiredCardAnchor, RETIRED_CARDS_ID } from '#device/services/cards/retired-cards.ts';
+import { findRetiredCards, getRetiredCardAnchor, RETIRED_CARDS_ID } from '#study/cards/retired-cards.ts';
 import { useServices } from '#device/services/services.ts';
 import { moveFocus } from '#view/ui/layout/focus.ts';
 

@@ -13,13 +13,13 @@ import { ReferencesProvider } from '#view/features/reading/references-provider.t
 import type { Screen } from '#view/features/page/screen.ts';
 import { useUrlSync } from '#view/features/page/use-url-sync.ts';
 import { StorageNotice } from '#view/features/saving/storage-notice.tsx';
-import { focusGoal, RoundGoal } from './round-goal.tsx';
-import { PlayStage } from './play-stage.tsx';
-import { PuzzleEnd } from './puzzle-end.tsx';
+import { focusGoal, RoundGoal } from './play/round-goal.tsx';
+import { PlayStage } from './play/play-stage.tsx';
+import { PuzzleEnd } from './ending/puzzle-end.tsx';
 import { createPuzzleModel, type PuzzleLinkError, type PuzzleModel } from './puzzle-model.ts';
 import styles from './puzzle-screen.module.css';
-import { RepairRound } from './repair-round.tsx';
-import { RoundSituation } from './round-situation.tsx';
+import { RepairRound } from './repair/repair-round.tsx';
+import { RoundSituation } from './play/round-situation.tsx';
 import { PuzzleStory } from './puzzle-story.tsx';
 import { getActionAfterPuzzle } from './puzzle-next-action.ts';
 import pageStyles from '#view/features/page/board-page.module.css';

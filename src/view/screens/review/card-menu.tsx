@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import { getParagraphPath } from '#view/features/reading/paragraph-path.ts';
-import type { StudyCard } from '#device/services/cards/study-card.ts';
+import type { StudyCard } from '#study/cards/study-card.ts';
 import { href } from '#device/services/browser/navigation-service.ts';
 import { useServices } from '#device/services/services.ts';
 import { describeCardReturn } from '#study/planner/return-days.ts';
@@ -9,7 +9,7 @@ import { Button } from '#view/ui/controls/button.tsx';
 import { MenuDialog } from '#view/ui/controls/menu-dialog.tsx';
 import { announce } from '#view/ui/layout/live-region.tsx';
 import { Notice } from '#view/ui/layout/notice.tsx';
-import { useCardDialog } from '#view/features/cards/use-card-dialog.tsx';
+import { useCardDialog } from '#view/features/card-editor/use-card-dialog.tsx';
 import type { ReviewModel } from './review-model.ts';
 
 export interface CardActionsProps {

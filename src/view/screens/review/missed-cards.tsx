@@ -5,7 +5,7 @@ import { isOwnCardId } from '#content/own-cards/own-card-id.ts';
 import type { Collection } from '#study/planner/collection.ts';
 import type { CardRow } from '#study/progress/projections/rows.ts';
 import { readOwnCards } from '#device/services/cards/read-own-cards.ts';
-import { getCardWording, type StudyCard } from '#device/services/cards/study-card.ts';
+import { getCardWording, type StudyCard } from '#study/cards/study-card.ts';
 import { href } from '#device/services/browser/navigation-service.ts';
 import type { StorageError } from '#device/storage/progress-store.ts';
 import { useServices } from '#device/services/services.ts';

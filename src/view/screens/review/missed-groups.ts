@@ -1,6 +1,6 @@
 import { groupBy } from '#base/group-by.ts';
 import type { Deck } from '#content/compiled.ts';
-import { formatDeckTag, type StudyCard } from '#device/services/cards/study-card.ts';
+import { formatDeckTag, type StudyCard } from '#study/cards/study-card.ts';
 
 type DeckConcept = Deck['concepts'][number];
 

@@ -21,7 +21,7 @@ import {
 } from '#study/scheduling/session.ts';
 import type { Instant } from '#study/scheduling/study-day.ts';
 import type { LoadedReview } from '#device/services/cards/read-filtered-review.ts';
-import type { StudyCard } from '#device/services/cards/study-card.ts';
+import type { StudyCard } from '#study/cards/study-card.ts';
 import { createCardGradedEvent, refreshGradePreview, type GradePreview } from '#device/services/study/grading.ts';
 import { nothingToSave, type SavingState, type Step } from '#device/services/journal/step-saver.ts';
 import { isDoubleTap } from '#view/features/cards/double-tap.ts';

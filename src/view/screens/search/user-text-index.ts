@@ -2,11 +2,12 @@
 import { useEffect, useState } from 'preact/hooks';
 import { cardSideToPlainText } from '#content/own-cards/card-plain-text.ts';
 import { fillClozes, parseClozes } from '#content/own-cards/clozes.ts';
-import { serialiseCardFilter } from '#device/services/cards/card-filter.ts';
-import { type CardList, type ImportedDeck, type ListedCard, readCardList } from '#device/services/cards/card-list.ts';
-import { listCardDeckNames, importDeckId } from '#device/services/cards/decks.ts';
-import { findRetiredWordings, type RetiredWording } from '#device/services/cards/retired-cards.ts';
-import { getCardWording } from '#device/services/cards/study-card.ts';
+import { serialiseCardFilter } from '#device/services/cards/card-filter-url.ts';
+import type { CardList, ImportedDeck, ListedCard } from '#study/cards/card-list.ts';
+import { readCardList } from '#device/services/cards/read-card-list.ts';
+import { listCardDeckNames, importDeckId } from '#study/cards/decks.ts';
+import { findRetiredWordings, type RetiredWording } from '#study/cards/retired-cards.ts';
+import { getCardWording } from '#study/cards/study-card.ts';
 import { nullIfUnavailable } from '#device/services/content/null-if-unavailable.ts';
 import { useServices } from '#device/services/services.ts';
 import { normaliseForSearch } from '#study/text-search/find-words.ts';

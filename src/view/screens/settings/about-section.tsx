@@ -1,5 +1,5 @@
 import { useState } from 'preact/hooks';
-import { ReportForm } from '#view/features/cards/report-form.tsx';
+import { ReportForm } from '#view/features/mistake-report/report-form.tsx';
 import { useFormDraft } from '#view/features/writing/use-form-draft.ts';
 import { readFirstPaint } from '#device/services/browser/first-paint.ts';
 import { href } from '#device/services/browser/navigation-service.ts';

@@ -99,7 +99,7 @@ function SaveButton({ model }: { readonly model: BackupModel }) {
   );
 }
 
-const loadExportDialog = async () => (await import('#view/features/cards/export-dialog.tsx')).ExportDialog;
+const loadExportDialog = async () => (await import('#view/features/card-export/export-dialog.tsx')).ExportDialog;
 
 function ExportOptions({ model }: { readonly model: StorageSettingsModel }) {
   const { exportOutcome, cardsToExport, hasDesignReviews, isBusy } = model.state.value;

@@ -7,7 +7,7 @@ import { describeBackupError } from '#view/features/backup/backup-messages.ts';
 import type { CommandOutcome } from '#view/features/backup/outcome-notice.tsx';
 import { saveFile } from '#view/features/files/save-file.ts';
 import { nullIfUnavailable } from '#device/services/content/null-if-unavailable.ts';
-import type { CardList } from '#device/services/cards/card-list.ts';
+import type { CardList } from '#study/cards/card-list.ts';
 import { deleteEverything } from './deletion.ts';
 import type { DataExportKind } from './export-file.ts';
 import { loadAndWatch, createModelState } from '#view/features/page/screen-model.ts';
@@ -100,7 +100,7 @@ export function createStorageSettingsModel(services: Services) {
       }),
     openCardExport: () =>
       runExclusively(async () => {
-        const reader = await import('#device/services/cards/card-list.ts').catch(nullIfImportFailed);
+        const reader = await import('#device/services/cards/read-card-list.ts').catch(nullIfImportFailed);
         const cardList = reader && (await reader.readCardList(services).catch(nullIfUnavailable));
         if (cardList?.ok) return { cardsToExport: cardList.value, exportOutcome: null };
         const message = cardList ? describeBackupError(cardList.error) : await describeDownloadFailure(device);

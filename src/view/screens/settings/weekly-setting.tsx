@@ -5,7 +5,7 @@ import type { OutlookInput } from '#study/planner/outlook.ts';
 import { findUpcomingReview } from '#study/planner/return-days.ts';
 import { useCollection } from '#view/features/memory/use-collection.ts';
 import { describeUpcomingReview } from '#view/features/day/upcoming-review-text.ts';
-import { SelectField } from '#view/features/cards/select-field.tsx';
+import { SelectField } from '#view/ui/fields/select-field.tsx';
 
 interface WeeklySettingProps {
   readonly plan: OutlookInput;

@@ -4,7 +4,7 @@ import { formatCount } from '#base/plural.ts';
 import type { UpdateNote } from '#content/track.ts';
 import { useCollection } from '#view/features/memory/use-collection.ts';
 import { Prose } from '#view/figures/prose.tsx';
-import { findRetiredCards, RETIRED_CARDS_PATH } from '#device/services/cards/retired-cards.ts';
+import { findRetiredCards, RETIRED_CARDS_PATH } from '#study/cards/retired-cards.ts';
 import { href } from '#device/services/browser/navigation-service.ts';
 import { dismissUpdateNotes } from '#device/services/updates/update-notes.ts';
 import { IconButton } from '#view/ui/controls/icon-button.tsx';

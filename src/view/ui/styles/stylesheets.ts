@@ -1,6 +1,6 @@
 /**
  * Loads stylesheets on demand. A prerendered page only inlines the styles that it needs itself, and lists the
- * stylesheets in inactive links (see `build/page-html.ts`). The Today page also lists a small stylesheet that covers
+ * stylesheets in inactive links (see `build/site/page-html.ts`). The Today page also lists a small stylesheet that covers
  * everything up to the first card.
  */
 

@@ -1,6 +1,6 @@
 import { expect, test, vi } from 'vitest';
 import { buildTextsWrittenEvents } from '#study/progress/writing/writing-edits.ts';
-import { readCardList } from '#device/services/cards/card-list.ts';
+import { readCardList } from '#device/services/cards/read-card-list.ts';
 import { readFirstCardPage } from '#device/services/cards/first-cards.ts';
 import { fakeServices } from '#tests/support/fake-services.tsx';
 import { deleteCard, importCards, numberedCards } from '#tests/support/own-cards.ts';

@@ -4,7 +4,7 @@ import { isFusedCard } from '#study/progress/decks/fused-cards.ts';
 import type { LogEvent } from '#study/progress/log/event.ts';
 import { getFieldTexts, hasWritingConflict } from '#study/progress/writing/writing.ts';
 import { applyImport } from '#optional/card-files/services/card-import.ts';
-import { readCardList } from '#device/services/cards/card-list.ts';
+import { readCardList } from '#device/services/cards/read-card-list.ts';
 import { countCardsByOutcome, findUnpairedKeys } from '#optional/card-files/services/import-plan.ts';
 import { separateFusedCards } from '#device/services/cards/separate-fused-cards.ts';
 import { planImport } from '#optional/card-files/worker/import/plan-import.ts';

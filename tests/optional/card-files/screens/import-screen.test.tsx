@@ -3,7 +3,7 @@ import { beforeEach, expect, test, vi } from 'vitest';
 import { failed } from '#base/result.ts';
 import { importScreen } from '#optional/card-files/screens/import-screen.tsx';
 import { toNamedImportDecks } from '#view/screens/cards/named-decks.ts';
-import { readCardList } from '#device/services/cards/card-list.ts';
+import { readCardList } from '#device/services/cards/read-card-list.ts';
 import { exportToTable } from '#tests/optional/card-files/support/card-files.ts';
 import { type FakeServices, fakeServices, renderScreen } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';

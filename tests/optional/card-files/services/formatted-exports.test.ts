@@ -13,7 +13,7 @@ import { buildDeleteEdit, buildTextsWrittenEvents } from '#study/progress/writin
 import { createBackupFile, inspectBackupFile, restoreBackupFile } from '#device/services/backup/backup-with-images.ts';
 import { createBackupService } from '#device/services/backup/log-backup.ts';
 import { exportCards } from '#optional/card-files/services/card-export.ts';
-import { readCardList } from '#device/services/cards/card-list.ts';
+import { readCardList } from '#device/services/cards/read-card-list.ts';
 import { openImportSource } from '#optional/card-files/services/import-source.ts';
 import { buildFileWithImages } from '#device/services/images/image-files.ts';
 import { createImportModel } from '#optional/card-files/screens/import-model.ts';

@@ -14,7 +14,7 @@ import { buildWritingEdit, buildTextsWrittenEvents } from '#study/progress/writi
 import { hasWritingContent, hasWritingConflict, getFieldText } from '#study/progress/writing/writing.ts';
 import { buildRemovalChange } from '#view/screens/cards/import-changes.ts';
 import { applyImport, undoImport } from '#optional/card-files/services/card-import.ts';
-import { readCardList } from '#device/services/cards/card-list.ts';
+import { readCardList } from '#device/services/cards/read-card-list.ts';
 import {
   countCardsByOutcome,
   findUnpairedKeys,

@@ -7,7 +7,7 @@ import { settingsScreen } from '#view/screens/settings/settings-screen.tsx';
 import { buildDeleteEdit, buildTextsWrittenEvents } from '#study/progress/writing/writing-edits.ts';
 import { getFieldText } from '#study/progress/writing/writing.ts';
 import { createBackupService } from '#device/services/backup/log-backup.ts';
-import { readCardList } from '#device/services/cards/card-list.ts';
+import { readCardList } from '#device/services/cards/read-card-list.ts';
 import { type FakeServices, fakeServices, renderScreen } from '#tests/support/fake-services.tsx';
 import { fakeShareSheet } from '#tests/support/fake-share-sheet.ts';
 import { testImage } from '#tests/support/images.ts';

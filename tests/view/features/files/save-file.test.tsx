@@ -1,8 +1,8 @@
 import { fireEvent, screen, waitFor, within } from '@testing-library/preact';
 import type { VNode } from 'preact';
 import { beforeEach, expect, test, vi } from 'vitest';
-import { ErrorScreen } from '#app/error-screen.tsx';
-import { ReportForm } from '#view/features/cards/report-form.tsx';
+import { ErrorScreen } from '#app/shell/error-screen.tsx';
+import { ReportForm } from '#view/features/mistake-report/report-form.tsx';
 import { SaveSyncCodeButtons } from '#optional/sync/screens/save-code-buttons.tsx';
 import { designReviewScreen } from '#optional/design/screens/review/design-review-screen.tsx';
 import { settingsScreen } from '#view/screens/settings/settings-screen.tsx';

@@ -2,7 +2,7 @@
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { createGameSync } from '#authoring/loaded-protocols.ts';
-import { loadCompiledContent } from '#build/compiled-content.ts';
+import { loadCompiledContent } from '#build/content/compiled-content.ts';
 import type { ModuleContent } from '#content/compiled.ts';
 import type { StepActionOf } from '#content/lessons/step.ts';
 import { describeLastMove } from '#view/figures/game-replay/describe-last-move.ts';

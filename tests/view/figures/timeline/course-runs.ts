@@ -2,7 +2,7 @@
 import { join } from 'node:path';
 import { createGameSync } from '#authoring/loaded-protocols.ts';
 import { hashText, createRandom } from '#base/random.ts';
-import { loadCompiledContent } from '#build/compiled-content.ts';
+import { loadCompiledContent } from '#build/content/compiled-content.ts';
 import { getSolutionMoveIndexes } from '#content/actions/move.ts';
 import type { ModuleContent, PuzzlePages } from '#content/compiled.ts';
 import type { PuzzleSystem } from '#content/puzzles/puzzle-system.ts';
@@ -16,7 +16,7 @@ import { hasTimeline, buildStory, addReceiversToLabels, type Story } from '#view
 import type { Game } from '#simulation/puzzles/game.ts';
 import type { MovePath } from '#simulation/puzzles/play.ts';
 import { resolveNearMissPath, resolveOpeningPath } from '#simulation/puzzles/round-paths.ts';
-import { getEndingMarks } from '#view/screens/puzzles/ending-marks.ts';
+import { getEndingMarks } from '#view/screens/puzzles/ending/ending-marks.ts';
 import { getRoundTimelineOptions, getPuzzleTimelineOptions } from '#view/screens/puzzles/timeline-options.ts';
 import { lastState, replayAll, type Replay } from '#simulation/simulator/replay.ts';
 import { chooseSweepSize } from '#tests/support/sweep.ts';

@@ -8,7 +8,7 @@ import {
   buildSplitChange,
 } from '#view/screens/cards/import-changes.ts';
 import { toNamedImportDecks } from '#view/screens/cards/named-decks.ts';
-import { readCardList } from '#device/services/cards/card-list.ts';
+import { readCardList } from '#device/services/cards/read-card-list.ts';
 import { readEditedKeys } from '#device/services/cards/edited-texts.ts';
 import { fakeServices, type FakeServices } from '#tests/support/fake-services.tsx';
 import {

@@ -3,7 +3,7 @@ import { PASTED_IMPORT_NAME } from '#study/progress/decks/imports.ts';
 import { buildRemovalChange, buildRenameChange } from '#view/screens/cards/import-changes.ts';
 import { toNamedImportDecks } from '#view/screens/cards/named-decks.ts';
 import { createBackupService } from '#device/services/backup/log-backup.ts';
-import { readCardList } from '#device/services/cards/card-list.ts';
+import { readCardList } from '#device/services/cards/read-card-list.ts';
 import { fakeServices, type FakeServices } from '#tests/support/fake-services.tsx';
 import { createMemoryStore } from '#tests/support/memory-store.ts';
 import { importCards, numberedCards } from '#tests/support/own-cards.ts';

@@ -2,7 +2,7 @@
 import { join } from 'node:path';
 import { renderToString } from 'preact-render-to-string';
 import { expect, test } from 'vitest';
-import { loadParsedCourse } from '#build/compiled-content.ts';
+import { loadParsedCourse } from '#build/content/compiled-content.ts';
 import { compileFiles } from '#authoring/compile/compile.ts';
 import type { DeeperContent, ModuleContent } from '#content/compiled.ts';
 import { markupToPlainText } from '#content/text/markup.ts';

@@ -4,7 +4,7 @@ import { OutdatedWording } from '#view/features/cards/outdated-wording.tsx';
 import type { EventBody, LogEvent } from '#study/progress/log/event.ts';
 import { buildWritingEdit, buildTextsWrittenEvents } from '#study/progress/writing/writing-edits.ts';
 import { progressScreen } from '#view/screens/progress/progress-screen.tsx';
-import { getCardWording } from '#device/services/cards/study-card.ts';
+import { getCardWording } from '#study/cards/study-card.ts';
 import { fakeServices, renderScreen } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { replayCardRow, buildNextEvent, buildGradeEvent } from '#tests/support/histories.ts';

@@ -16,7 +16,7 @@ import { withForbiddenMoves } from '#simulation/puzzles/forbidden-moves.ts';
 import type { RoundInPlay } from '#simulation/puzzles/round-in-play.ts';
 import { resolveNearMissPath, resolveOpeningPath } from '#simulation/puzzles/round-paths.ts';
 import { getRoundTimelineOptions } from '#view/screens/puzzles/timeline-options.ts';
-import { buildRoundOffer } from '#view/screens/puzzles/use-round-board.ts';
+import { buildRoundOffer } from '#view/screens/puzzles/play/use-round-board.ts';
 import { lastState, replayAll } from '#simulation/simulator/replay.ts';
 import { timelineRounds, stageRounds } from '../../figures/timeline/course-runs.ts';
 

@@ -9,7 +9,7 @@ import { listBoardTargets } from '#view/figures/board/target-labels.ts';
 import { getSolutionPath } from '#simulation/puzzles/attempt.ts';
 import { isRoundImpossible, judgeClaimAnswer } from '#simulation/puzzles/judge.ts';
 import { resolveNearMissPath } from '#simulation/puzzles/round-paths.ts';
-import { getEndingMarks } from '#view/screens/puzzles/ending-marks.ts';
+import { getEndingMarks } from '#view/screens/puzzles/ending/ending-marks.ts';
 import type { BoardState } from '#simulation/simulator/board.ts';
 import { replayAll } from '#simulation/simulator/replay.ts';
 import { buildRoundGame, coursePuzzles } from '#tests/simulation/puzzles/course-rounds.ts';

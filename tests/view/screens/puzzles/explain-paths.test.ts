@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { ProvenRound } from '#content/compiled.ts';
-import { explainSolutionPaths } from '#view/screens/puzzles/explain-paths.ts';
+import { explainSolutionPaths } from '#view/screens/puzzles/ending/explain-paths.ts';
 import { fixturePuzzle } from '#tests/support/fixture-puzzle.ts';
 import { loadGameOrThrow } from '#tests/support/loaded-game.ts';
 

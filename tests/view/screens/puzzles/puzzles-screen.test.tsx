@@ -1,6 +1,6 @@
 import { screen } from '@testing-library/preact';
 import { expect, test } from 'vitest';
-import { puzzlesScreen } from '#view/screens/puzzles/puzzles-screen.tsx';
+import { puzzlesScreen } from '#view/screens/puzzles/list/puzzles-screen.tsx';
 import { fakeServices, renderScreen } from '#tests/support/fake-services.tsx';
 import { contentWithPuzzle, fixturePuzzle } from '#tests/support/fixture-puzzle.ts';
 import { buildPuzzleSolved } from '#tests/support/puzzle-events.ts';

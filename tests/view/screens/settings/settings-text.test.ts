@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { formatBytes } from '#view/screens/settings/format-bytes.ts';
-import { formatMistakeReport } from '#view/features/cards/mistake-report.ts';
+import { formatMistakeReport } from '#view/features/mistake-report/mistake-report.ts';
 
 test('a byte count is formatted with at most three digits and a unit', () => {
   expect([0, 640, 999, 1000, 1_234_567, 9_960_000, 999_600, 48_000_000_000].map(formatBytes)).toEqual([

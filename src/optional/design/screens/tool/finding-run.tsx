@@ -2,7 +2,7 @@ import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { formatCount } from '#base/plural.ts';
 import type { DesignAnswer, Finding, FindingId } from '#optional/design/rules/answers.ts';
 import type { SettingValues, DesignConfig } from '#optional/design/rules/model.ts';
-import { useCardDialog } from '#view/features/cards/use-card-dialog.tsx';
+import { useCardDialog } from '#view/features/card-editor/use-card-dialog.tsx';
 import { useRunPlayer, type RunPlayer } from '#view/figures/run-player/use-run-player.ts';
 import { designConfigPath } from '#optional/design/rules/paths.ts';
 import styles from './design-run.module.css';

@@ -1,6 +1,6 @@
 import { cleanup, fireEvent, screen, waitFor } from '@testing-library/preact';
 import { beforeEach, expect, test } from 'vitest';
-import { loadCompiledContent } from '#build/compiled-content.ts';
+import { loadCompiledContent } from '#build/content/compiled-content.ts';
 import type { DesignPages } from '#content/compiled.ts';
 import { markupToPlainText } from '#content/text/markup.ts';
 import { analyseDesign } from '#optional/design/rules/replies.ts';

@@ -1,0 +1,77 @@
+import type { VNode } from 'preact';
+import { useEffect } from 'preact/hooks';
+import { formatList } from '#base/format-list.ts';
+import type { ProvenPuzzle, ProvenRound } from '#content/compiled.ts';
+import { markupToPlainText } from '#content/text/markup.ts';
+import { Prose } from '#view/figures/prose.tsx';
+import { isAtRoundStart } from '#simulation/puzzles/attempt.ts';
+import { announce } from '#view/ui/layout/live-region.tsx';
+import { classNames } from '#view/ui/styles/class-names.ts';
+import playStyles from './play-stage.module.css';
+import type { PuzzleModel } from '../puzzle-model.ts';
+import styles from '../puzzle-screen.module.css';
+import { listMainRounds } from '../round-to-open.ts';
+import { MAY_BE_IMPOSSIBLE_MESSAGE } from './round-messages.ts';
+import type { PuzzleStageProps } from '../stage-props.ts';
+
+/** The background that a player needs before the goal makes sense. */
+export function RoundSituation({ model }: Pick<PuzzleStageProps, 'model'>): VNode {
+  const { round, arrival: visitStart } = model.state.value;
+  const solvedNote = describeEarlierSolve(model);
+  return (
+    <div class={classNames(styles.told, playStyles.situation)} role="note" aria-label="Situation" data-situation>
+      {solvedNote && <p class={playStyles.skipped}>{solvedNote}</p>}
+      {!solvedNote && visitStart?.round === round && visitStart.hasSkippedLessonRounds && (
+        <p class={playStyles.skipped}>{describeSkippedRounds(model.puzzle, round)}</p>
+      )}
+      {getSituationTexts(model).map((text) => (
+        <Prose key={text} as="p" text={text} />
+      ))}
+    </div>
+  );
+}
+
+/**
+ * When a round opens, reads out the situation, the goal (unless it has the focus) and the reminder that the round may
+ * be impossible.
+ */
+export function useOpeningAnnouncement({ model, roundInPlay, attempt }: PuzzleStageProps): void {
+  useEffect(() => {
+    if (!isAtRoundStart(roundInPlay, attempt)) return;
+    const goal = document.activeElement?.closest('[data-goal]') ? [] : [`Goal: ${roundInPlay.round.ask}`];
+    announce(
+      [describeEarlierSolve(model), ...getSituationTexts(model), ...goal, MAY_BE_IMPOSSIBLE_MESSAGE]
+        .flatMap((text) => (text ? markupToPlainText(text) : []))
+        .join(' '),
+    );
+  }, []);
+}
+
+/**
+ * Returns the situation's paragraphs. The first round, which has no `change`, uses the puzzle's `intro`, or else the
+ * story and the round's `rules`. A later round only says what has changed. But a player who starts at a later round
+ * hasn't read the earlier ones, so they get the story and the `rules`, or `change` if the round has none.
+ */
+function getSituationTexts({ puzzle: { intro, story }, state }: PuzzleModel): readonly string[] {
+  const { round, arrival: visitStart } = state.value;
+  const { change, rules } = round;
+  if (change !== undefined) return visitStart?.round === round ? [...story, rules ?? change] : [change];
+  return intro === undefined ? [...story, ...(rules === undefined ? [] : [rules])] : [intro];
+}
+
+/** Returns `undefined` unless the player is replaying a round that they've solved. */
+function describeEarlierSolve({ puzzle, state, isSolved, isRepaired }: PuzzleModel): string | undefined {
+  if (!isSolved(state.value.round)) return undefined;
+  const isPuzzleSolved =
+    listMainRounds(puzzle.rounds).every((round) => round.isOptional || isSolved(round)) &&
+    (!puzzle.repair || puzzle.repair.isOptional || isRepaired());
+  return `You’ve already solved this ${isPuzzleSolved ? 'puzzle' : 'round'}.`;
+}
+
+function describeSkippedRounds({ rounds }: ProvenPuzzle, round: ProvenRound): string {
+  const mainRounds = listMainRounds(rounds);
+  const coveredRoundNumbers = mainRounds
+    .slice(0, mainRounds.indexOf(round))
+    .flatMap(({ isInLesson }, index) => (isInLesson ? `${index + 1}` : []));
+  return `The lesson already covered ${coveredRoundNumbers.length > 1 ? 'rounds' : 'round'} ${formatList(coveredRoundNumbers)}.`;
+}

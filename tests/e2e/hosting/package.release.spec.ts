@@ -1,0 +1,61 @@
+/** Checks an export against a build, and installs Quorum from a Git URL. */
+import { cpSync, readFileSync } from 'node:fs';
+import { join, relative } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { filesIn } from '#build/hosting/packaged-site.mjs';
+import { buildSite, repositoryRoot } from '#tests/support/built-site.ts';
+import { expect } from '#tests/e2e/support/app-test.ts';
+import { thisVersionInSubfolder } from '#tests/e2e/support/builds.ts';
+import { test, run, install, startServer, studyOffline } from './installed-package.ts';
+
+/**
+ * Returns each file's name and contents, with the hashes stripped from script and stylesheet names, because they depend
+ * on the build's base path.
+ */
+function readNormalisedFiles(site: string): readonly string[] {
+  const stripHashes = (text: string) => text.replaceAll(/-[\w-]{8}\.(js|css)\b/g, '.$1');
+  const files = filesIn(site).filter((file) => !['sw.js', '_headers', '.quorum-export.json'].includes(file));
+  return files.map((file) => stripHashes(`${file}\n${readFileSync(join(site, file), 'latin1')}`)).sort();
+}
+
+test('an export is the same as a build for its base path', ({ folder }) => {
+  buildSite({ outDir: folder, base: thisVersionInSubfolder.base });
+  // A script differs if the minifier has computed something from the placeholder base path, such as its length.
+  const exportedFiles = readNormalisedFiles(thisVersionInSubfolder.outDir);
+  const builtFiles = readNormalisedFiles(folder);
+  const differingFiles = exportedFiles
+    .filter((file, index) => file !== builtFiles[index])
+    .map((file) => file.split('\n', 1)[0]);
+  expect([exportedFiles.length, differingFiles]).toEqual([builtFiles.length, []]);
+});
+
+test('a Git URL installs a course that works offline', async ({ folder, page }) => {
+  // Install from a new repository, so that uncommitted changes are included.
+  const repository = join(folder, 'repository');
+  cpSync(repositoryRoot, repository, {
+    recursive: true,
+    filter: (path) => !/^(node_modules|\.git|\.cache|dist.*)$/.test(relative(repositoryRoot, path)),
+  });
+  await run(repository, 'git', 'init', '--quiet');
+  await run(repository, 'git', 'add', '.');
+  const author = ['-c', 'user.name=Test', '-c', 'user.email=test@example.com', '-c', 'commit.gpgsign=false'];
+  await run(repository, 'git', ...author, 'commit', '--quiet', '--message', 'Add Quorum');
+
+  const url = `git+${pathToFileURL(repository).href}`;
+  const allowGit = '--allow-git=all';
+  const globalInstall = run(
+    folder,
+    'npm',
+    'install',
+    '--global',
+    '--prefix',
+    'global',
+    '--prefer-offline',
+    allowGit,
+    url,
+  );
+  await expect(globalInstall).rejects.toThrow('cannot install Quorum globally from a Git URL');
+
+  const quorum = await install(folder, url, allowGit);
+  await studyOffline(page, await startServer(folder, quorum, [], { PORT: '0' }));
+});

@@ -1,0 +1,94 @@
+/** Opens this version in a browser whose storage is exactly as each release left it, with work still unfinished. */
+import type { Page } from '@playwright/test';
+import { buildCheck, findNextItem } from '#study/assessment/assessment.ts';
+import { findOpenAttempt } from '#study/assessment/attempt.ts';
+import { replaceRemovedItems } from '#study/assessment/substitutes.ts';
+import { buildDrillFromMetadata } from '#study/drills/build-drill.ts';
+import { releasesWithSync, sample } from '#tests/released/samples.ts';
+import { buildRestoreScript, listDumpEvents, readStorageDump } from '#tests/released/storage-dump.ts';
+import { restoreBackup } from '#tests/support/browser.ts';
+import { expect, open, test } from '#tests/e2e/support/app-test.ts';
+import { answerItem } from '#tests/e2e/support/check-taker.ts';
+import { readCheckBank, readShippedDeck } from '#tests/e2e/support/course.ts';
+import { dumpDatabase, readStoredRows } from '#tests/e2e/support/database.ts';
+import { reviewCounter, stepIndicator } from '#tests/e2e/support/learner.ts';
+import { buttonNamed, cardSideField, openOwnCard } from '#tests/e2e/support/own-cards.ts';
+import { planOpenQuiz, submitAnswer } from '#tests/e2e/support/quiz-taker.ts';
+import { studiedMorning } from '#tests/e2e/support/studied-weeks.ts';
+
+/** Returns the morning on which a release's sample was recorded. */
+const getRecordingTime = (release: string): Date =>
+  new Date(release === '09e7db29' ? '2027-02-22T09:00:00+01:00' : '2027-01-07T09:00:00+01:00');
+
+async function restoreReleaseStorage(page: Page, release: string): Promise<void> {
+  await page.context().clock.setFixedTime(getRecordingTime(release));
+  await page.goto('version.json');
+  await page.evaluate(buildRestoreScript(release));
+  // The server in the sample's sync code no longer exists.
+  await page.evaluate(() => localStorage.removeItem('quorum.sync-code'));
+}
+
+for (const [index, release] of releasesWithSync.entries()) {
+  test(`the log, a card, a draft and each position that ${release} stored are all there`, async ({ page }) => {
+    await restoreReleaseStorage(page, release);
+    await open(page, '');
+    await expect(page.locator('[data-visitor=returning]')).toBeVisible();
+    expect(new Set((await dumpDatabase(page)).events)).toEqual(new Set(listDumpEvents(readStorageDump(release))));
+    const card = await openOwnCard(page, 'Which diagram?');
+    await expect(card).toContainText('This one:');
+    if (index >= releasesWithSync.indexOf('37c2a1b7')) {
+      await expect(card.locator('img')).toHaveJSProperty('naturalWidth', 12);
+    }
+
+    await open(page, 'cards/?from=mine');
+    await buttonNamed(page, 'New card').first().tap();
+    await page.getByRole('button', { name: /^Continue the draft/ }).tap();
+    await expect(cardSideField(page, 'Answer')).toHaveValue('Not saved yet');
+    await open(page, 'cards/cram/?module=5.1');
+    // Each release crammed one card, which no longer counts if it has since been retired.
+    const cramRounds = readStorageDump(release).localStorage['quorum.cram-rounds'] ?? '';
+    const isRetired = readShippedDeck().tombstones.some(({ id }) => cramRounds.includes(`"${id}"`));
+    await expect(reviewCounter(page)).toHaveText(isRetired ? /^0 of \d+ known$/ : /^1 of \d+ known$/);
+    if (index < releasesWithSync.indexOf('ac334263')) return;
+    await open(page, 'learn/5.3/copies-that-disagree/');
+    // ac334263's third step is now an extra one, so its learner resumes at the main step that followed it.
+    await expect(stepIndicator(page)).toHaveAccessibleName(release === 'ac334263' ? /^Step 4 of/ : /^Step 3 of/);
+  });
+}
+
+test('an exam that 09e7db29 left after three answers can be finished', async ({ page }) => {
+  await restoreReleaseStorage(page, '09e7db29');
+  await open(page, 'exam/#continue');
+  // One of those answers was wrong.
+  for (const answer of (await planOpenQuiz(page, 0)).slice(3)) await submitAnswer(page, answer);
+  await expect(page.getByRole('heading', { name: 'You got 19 of 20' })).toBeVisible();
+});
+
+async function finishCheck(page: Page, module: string): Promise<void> {
+  const bank = readCheckBank(module);
+  const check = buildCheck(bank);
+  for (;;) {
+    const attempt = findOpenAttempt((await readStoredRows(page, 'check')).filter((row) => row.module === module));
+    const nextItem = attempt && findNextItem(replaceRemovedItems(attempt, check), check);
+    if (!nextItem) return;
+    await answerItem(
+      page,
+      bank.items.find(({ id }) => id === nextItem.id) ?? buildDrillFromMetadata(nextItem),
+      true,
+      'Sure',
+    );
+    await expect(page.getByRole('img', { name: `${attempt.answers.length + 1} answered` })).toBeVisible();
+    await page.getByRole('button', { name: /^(Next|See results)$/ }).tap();
+  }
+}
+
+test('a check that 3c1a735d left open, with drills and since retired questions, can still be passed', async ({
+  page,
+  context,
+}) => {
+  await context.clock.setFixedTime(studiedMorning.getTime() + 600_000);
+  await restoreBackup(page, '', sample('weeks-3c1a735d.jsonl'));
+  await open(page, 'check/5.2/#continue');
+  await finishCheck(page, '5.2');
+  await expect(page.getByRole('heading', { name: 'Passed: 9 of 10' })).toBeVisible();
+});
