@@ -2,8 +2,11 @@
 // The command of the installed package. It serves or exports the site that was built when the package was packed.
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { runCommandLine } from '../hosting/command-line.mjs';
-import { packagedSite } from '../hosting/packaged-site.mjs';
+import './check-node.cjs';
+
+// An old Node would fail to link these modules before the check could run.
+const { runCommandLine } = await import('../hosting/command-line.mjs');
+const { packagedSite } = await import('../hosting/packaged-site.mjs');
 
 if (process.env['COURSE'])
   console.warn(

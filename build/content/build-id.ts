@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { findCourseFolder } from '#authoring/course-folder.ts';
 import { listCourseFiles } from '#authoring/parse/read-content.ts';
-import { hashFiles, sourcePaths } from '#build/commands/file-hash.mjs';
+import { hashFiles, sourcePaths } from '#build/commands/file-hash.ts';
 
 /**
  * Hashes the sources and the course, so the same files always get the same ID. The `BUILD_ID` environment variable

@@ -13,7 +13,7 @@ import { findCourseFolder } from '#authoring/course-folder.ts';
 import { assertDrillRunsAreFresh, drillRunsPath } from '#authoring/prove/drill-runs.ts';
 import { formatIssueReport } from '#authoring/verdict.ts';
 import { hashWithCourse } from './build-id.ts';
-import { hashFiles } from '#build/commands/file-hash.mjs';
+import { hashFiles } from '#build/commands/file-hash.ts';
 import { listTransitiveImports } from '#build/bundle/import-graph.ts';
 
 export type CompiledContent = Omit<BuiltContent, 'course'>;

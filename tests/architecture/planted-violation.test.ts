@@ -3,7 +3,7 @@ import { copyFileSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync,
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { launchOf, localProgram } from '#build/commands/set-up.mjs';
+import { getPackageProgram, toSpawnArguments } from '#build/commands/set-up.ts';
 import { folderRules, getFolderPath, layers, pureLayers } from '#tools/import-rules/import-rules.ts';
 import pureProject from '../../src/tsconfig.pure.json' with { type: 'json' };
 
@@ -63,7 +63,9 @@ beforeAll(() => {
     writeFileSync(join(tempProject, file), code);
   }
   copyFileSync('.oxlintrc.json', join(tempProject, '.oxlintrc.json'));
-  const lintResult = spawnSync(...launchOf(localProgram('oxlint'), ['--format', 'json', 'src'], { cwd: tempProject }));
+  const lintResult = spawnSync(
+    ...toSpawnArguments(getPackageProgram('oxlint'), ['--format', 'json', 'src'], { cwd: tempProject }),
+  );
   diagnostics = (JSON.parse(String(lintResult.stdout)) as { diagnostics: Diagnostic[] }).diagnostics;
 }, 60_000);
 
@@ -99,6 +101,6 @@ test('a pure folder that uses the DOM doesn’t compile', () => {
       exclude: [],
     }),
   );
-  const compileResult = spawnSync(...launchOf(localProgram('tsc'), ['-p', tsconfigPath]));
+  const compileResult = spawnSync(...toSpawnArguments(getPackageProgram('tsc'), ['-p', tsconfigPath]));
   expect(String(compileResult.stdout)).toMatch(/base\/dom\.ts.*Cannot find name 'document'/);
 }, 60_000);

@@ -2,7 +2,7 @@ import { appendFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'n
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { beforeEach, expect, test } from 'vitest';
-import { ensureServedSite } from '#build/commands/served-site.mjs';
+import { ensureServedSite } from '#build/commands/served-site.ts';
 
 const inputFiles = [
   'src/main.tsx',

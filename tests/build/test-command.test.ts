@@ -13,7 +13,7 @@ function runCommand(args: string, failingStep = 'none') {
   writeFileSync(join(cwd, 'npm'), `#!/bin/sh\necho npm "$1" "$2"\n[ "$2" != ${failingStep} ]\n`, { mode: 0o755 });
   writeFileSync(join(cwd, 'npm.cmd'), `@echo npm %1 %2\r\n@if "%2"=="${failingStep}" exit /b 1\r\n`);
   const env = { ...process.env, PATH: cwd + delimiter + process.env['PATH'] };
-  const command = ['build/commands/test.mjs', ...args.split(' ')];
+  const command = ['build/commands/test.ts', ...args.split(' ')];
   const { status, stdout, stderr } = spawnSync(process.execPath, command, { cwd, env, encoding: 'utf8' });
   return { status, stdout, stderr, steps: stdout.match(/(?<=^npm run )\S+/gm) ?? [] };
 }

@@ -1,5 +1,5 @@
 import { defineConfig, devices } from '@playwright/test';
-import { ensureHeadlessChromium } from '#tests/support/chromium.mjs';
+import { ensureHeadlessChromium } from '#tests/support/chromium.ts';
 import { setupProjects, sharedConfig, withOwnOutput } from './shared-config.ts';
 
 const isRoot = process.getuid?.() === 0;

@@ -1,6 +1,6 @@
 /** Installs and builds what many tests share before they start, so that two workers never do the same job. */
 import { test as setUp } from '@playwright/test';
-import { ensureChromium } from '#tests/support/chromium.mjs';
+import { ensureChromium } from '#tests/support/chromium.ts';
 import {
   moonVersion,
   newerDatabaseVersion,

@@ -3,7 +3,7 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { test as base } from '@playwright/test';
 import { createProfileFolder, removeProfiles } from '#tests/support/browser-profile.ts';
-import { ensureEngine } from '#tests/support/engines.mjs';
+import { ensureEngine } from '#tests/support/engines.ts';
 import { thisVersion } from '../e2e/support/builds.ts';
 import { type ReplaceableSite, serveReplaceable } from '../e2e/support/replaceable-site.ts';
 import { createEngineDevice, type EngineDevice } from './device.ts';

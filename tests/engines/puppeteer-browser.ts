@@ -1,7 +1,7 @@
 import { type ElementHandle, launch, type LaunchOptions } from 'puppeteer-core';
 import { browserArguments } from '#tests/support/browser.ts';
-import { ensureChromium } from '#tests/support/chromium.mjs';
-import { findFirefox } from '#tests/support/engines.mjs';
+import { ensureChromium } from '#tests/support/chromium.ts';
+import { findFirefox } from '#tests/support/engines.ts';
 import { type EngineBrowser, type BrowserFolders, phoneViewport } from './engine-browser.ts';
 
 export async function startChromium({ profile, downloads }: BrowserFolders): Promise<EngineBrowser> {

@@ -1,6 +1,6 @@
 /** Starts the app in a real browser and loads a learner's log into it, for tools other than the end-to-end tests. */
 import type { LaunchOptions, Page } from '@playwright/test';
-import { ensureChromium } from './chromium.mjs';
+import { ensureChromium } from './chromium.ts';
 import { spaceOutTaps } from './tap-timing.ts';
 
 /** Chromium can only run as root if its sandbox is disabled. */

@@ -2,7 +2,7 @@ import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { createInterface } from 'node:readline';
 import { browserArguments } from './browser.ts';
-import { ensureChromium } from './chromium.mjs';
+import { ensureChromium } from './chromium.ts';
 
 /** A Chromium instance that we launch ourselves, so that other tools can connect to DevTools and a test can kill it. */
 export interface DebuggableChromium {

@@ -1,7 +1,7 @@
 import { type Browser, chromium, type LaunchOptions } from '@playwright/test';
 import { serve } from '#build/serve.mjs';
 import { browserArguments } from '#tests/support/browser.ts';
-import { ensureHeadlessChromium } from '#tests/support/chromium.mjs';
+import { ensureHeadlessChromium } from '#tests/support/chromium.ts';
 import type { BenchResult, BenchEffort } from './measure.ts';
 
 /** The context that's passed to each benchmark. */

@@ -1,4 +1,4 @@
-import { findProgram, installPackages } from '#tests/support/programs.mjs';
+import { findProgram, installPackages } from '#tests/support/programs.ts';
 
 export const orcaPackages = ['orca', 'at-spi2-core', 'dbus-x11', 'xvfb', 'openbox', 'xdotool', 'procps'];
 

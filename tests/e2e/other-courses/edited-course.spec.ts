@@ -19,7 +19,7 @@ const stopCallbacks: (() => Promise<unknown>)[] = [];
 
 async function startServer(folder: string): Promise<RunningServer> {
   const env = { ...userShellEnvironment, COURSE: folder, BASE_PATH: '/' };
-  const server = spawn(process.execPath, ['build/commands/start.mjs', '--port', '0'], { cwd: repositoryRoot, env });
+  const server = spawn(process.execPath, ['build/commands/start.ts', '--port', '0'], { cwd: repositoryRoot, env });
   const closePromise = once(server, 'close');
   stopCallbacks.push(() => (server.kill(), closePromise));
   let output = '';

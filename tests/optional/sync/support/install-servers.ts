@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { mkdirSync, writeFileSync, existsSync, rmSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
-import { findProgram } from '#tests/support/programs.mjs';
+import { findProgram } from '#tests/support/programs.ts';
 
 const versions = { garage: '2.2.0', gitea: '1.25.5', seaweedfs: '4.18' } as const;
 export type ServerName = keyof typeof versions;

@@ -1,25 +1,32 @@
 // Decides whether `npm start` can serve its previous build. A stamp beside each site records what it was built from.
-import { createHash } from 'node:crypto';
+import { hash } from 'node:crypto';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { hashFiles, sourcePaths } from './file-hash.mjs';
+import { hashFiles, sourcePaths } from './file-hash.ts';
 
-/** @typedef {{ root: string, base: string, env: Record<string, string | undefined> }} BuildOptions */
-/** @typedef {{ inputs: string, site: string, warnings: string }} Stamp */
+interface BuildOptions {
+  readonly root: string;
+  readonly base: string;
+  readonly env: NodeJS.ProcessEnv;
+}
+
+interface Stamp {
+  readonly inputs: string;
+  readonly site: string;
+  readonly warnings: string;
+}
 
 /**
  * Returns the folder of an up-to-date site, and the warnings of the build that made it. The server keeps reading from
  * that folder, so each course and base path gets its own, and no other command writes there.
- * @param {BuildOptions} options
- * @param {(folder: string) => string} build Returns its warnings, and doesn't return if it fails.
- * @returns {{ folder: string, warnings: string }}
+ * `build` returns its warnings, and doesn't return if it fails.
  */
-export function ensureServedSite(options, build) {
+export function ensureServedSite(
+  options: BuildOptions,
+  build: (folder: string) => string,
+): { folder: string; warnings: string } {
   const { root, base, env } = options;
-  const name = createHash('sha256')
-    .update(`${base} ${env.COURSE ?? ''}`)
-    .digest('hex')
-    .slice(0, 12);
+  const name = hash('sha256', `${base} ${env.COURSE ?? ''}`).slice(0, 12);
   const folder = join(root, '.cache', 'served', name);
   const stampFile = `${folder}.json`;
 
@@ -35,12 +42,8 @@ export function ensureServedSite(options, build) {
   return { folder, warnings };
 }
 
-/**
- * Covers every folder that `COURSE` could mean, so that it doesn't have to repeat how the build chooses between them.
- * @param {BuildOptions} options
- * @returns {string}
- */
-function hashInputs({ root, env }) {
+/** Covers every folder that `COURSE` could mean, so that it doesn't have to repeat how the build chooses between them. */
+function hashInputs({ root, env }: BuildOptions): string {
   const courseFolders = [join(root, 'content')];
   if (env.COURSE) courseFolders.push(resolve(root, env.COURSE), resolve(root, 'content', env.COURSE));
   const courses = courseFolders
@@ -50,15 +53,10 @@ function hashInputs({ root, env }) {
   return JSON.stringify([sources, courses, env.BUILD_ID, env.NODE_ENV, process.version]);
 }
 
-/** @type {(name: string) => boolean} */
-const isOutsideCourse = (name) => name.startsWith('.') || name === 'node_modules';
+const isOutsideCourse = (name: string): boolean => name.startsWith('.') || name === 'node_modules';
 
-/**
- * A missing or damaged stamp only costs a build.
- * @param {string} file
- * @returns {Stamp | undefined}
- */
-function readStamp(file) {
+/** A missing or damaged stamp only costs a build. */
+function readStamp(file: string): Stamp | undefined {
   try {
     return JSON.parse(readFileSync(file, 'utf8'));
   } catch {

@@ -1,4 +1,3 @@
-// Hashes what a build is made from. It's plain JavaScript, so that `npm start` can use it without loading Vite.
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
@@ -15,24 +14,17 @@ export const sourcePaths = [
   'src',
 ];
 
-/**
- * Hashes the names and bytes of these files, and of all the files in these folders.
- * @param {string} root
- * @param {readonly string[]} paths
- * @param {(name: string) => boolean} [isIgnored] Leaves out a folder's entry by its name.
- * @returns {string}
- */
-export function hashFiles(root, paths, isIgnored = () => false) {
+/** Hashes the names and bytes of these files and of the files in these folders, apart from any ignored names. */
+export function hashFiles(root: string, paths: readonly string[], isIgnored?: (name: string) => boolean): string {
   const digest = createHash('sha256');
-  /** @param {string} path */
-  const add = (path) => {
+  const add = (path: string): void => {
     const file = join(root, path);
     if (!statSync(file).isDirectory()) {
       digest.update(`${path}\0`).update(readFileSync(file)).update('\0');
       return;
     }
     for (const name of readdirSync(file).sort()) {
-      if (!isIgnored(name)) add(`${path}/${name}`);
+      if (!isIgnored?.(name)) add(`${path}/${name}`);
     }
   };
   for (const path of paths) add(path);

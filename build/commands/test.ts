@@ -1,9 +1,7 @@
-// @ts-check
 // `npm test`, `npm run test:long` and `npm run test:release`. A suite's steps are the npm scripts that start with its
-// name, such as `quick:lint`. This file is JavaScript and imports no package, because it runs before they're installed.
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { root, run, setUp } from './set-up.mjs';
+// name, such as `quick:lint`. This file imports no package, because it runs before they're installed.
+import manifest from '../../package.json' with { type: 'json' };
+import { run, setUp } from './set-up.ts';
 
 const SUITES = ['quick', 'long', 'release'];
 const CHANGED_STEPS = ['quick:format', 'quick:types', 'quick:lint', 'quick:content', 'long:unused', 'changed:source'];
@@ -25,9 +23,8 @@ process.exitCode = failedCount === 0 ? 0 : 1;
 /**
  * Words choose the steps whose names contain them, from this suite and the slower ones. A word that chooses nothing
  * ends the process, because a run without it would seem to have passed it.
- * @returns {readonly string[]}
  */
-function chooseSteps() {
+function chooseSteps(): readonly string[] {
   if (words.length === 0) return listSteps(suite);
   const available = words.includes('changed') ? CHANGED_STEPS : SUITES.slice(SUITES.indexOf(suite)).flatMap(listSteps);
   const filters = words.filter((word) => word !== 'changed');
@@ -39,21 +36,11 @@ function chooseSteps() {
   return available.filter((step) => filters.length === 0 || filters.some((word) => step.includes(word)));
 }
 
-/**
- * @param {string} suiteName
- * @returns {readonly string[]}
- */
-function listSteps(suiteName) {
-  /** @type {{ scripts: Record<string, string> }} */
-  const { scripts } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
-  return Object.keys(scripts).filter((name) => name.startsWith(`${suiteName}:`));
+function listSteps(suiteName: string): readonly string[] {
+  return Object.keys(manifest.scripts).filter((name) => name.startsWith(`${suiteName}:`));
 }
 
-/**
- * @param {string} step
- * @returns {{ step: string, hasPassed: boolean, seconds: number }}
- */
-function runStep(step) {
+function runStep(step: string): { step: string; hasPassed: boolean; seconds: number } {
   const startedMs = performance.now();
   const hasPassed = run('npm', ['run', step]) === 0;
   return { step, hasPassed, seconds: (performance.now() - startedMs) / 1000 };

@@ -3,8 +3,8 @@
 // schemas that editors use for the content.
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { buildPackagedSite } from './build-site.mjs';
-import { markAsInstalled, root, run, setUp } from './set-up.mjs';
+import { buildPackagedSite } from './build-site.ts';
+import { markAsInstalled, root, run, setUp } from './set-up.ts';
 
 // npm would report success here, but leave only a link to its temporary clone, which it then deletes.
 if (process.env['_PACOTE_NO_PREPARE_'] && process.env.npm_config_global === 'true') {
