@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { networkInterfaces } from 'node:os';
 import { resolve } from 'node:path';
-import { serve } from '../serve.mjs';
+import { serve } from './serve.mjs';
 import { addressWords } from './address-words.mjs';
 import { exportSite } from './export-site.mjs';
 import { help, readOptions } from './options.mjs';

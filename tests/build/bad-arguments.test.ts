@@ -3,8 +3,8 @@ import { expect, test } from 'vitest';
 
 test.each([
   ['build/run.mjs authoring/commands/field.ts --wirte', '--wirte'],
-  ['build/serve.mjs --prot 80', '--prot'],
-  ['build/serve.mjs --port eighty', 'eighty'],
+  ['build/hosting/serve.mjs --prot 80', '--prot'],
+  ['build/hosting/serve.mjs --port eighty', 'eighty'],
 ])('`node %s` fails with a single line that names the bad argument', (command, badArgument) => {
   const { status, stderr } = spawnSync(process.execPath, command.split(' '), { encoding: 'utf8' });
   expect(status).toBe(1);

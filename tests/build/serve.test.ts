@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { headersFile } from '#build/hosting/site-headers.mjs';
-import { serve, type ServedSite } from '#build/serve.mjs';
+import { serve, type ServedSite } from '#build/hosting/serve.mjs';
 
 let root: string;
 let site: ServedSite;

@@ -2,7 +2,7 @@
  * Follows one learner through three days of the course's main activities, and checks that it all still works offline.
  */
 import type { BrowserContext, Page } from '@playwright/test';
-import { serve } from '#build/serve.mjs';
+import { serve } from '#build/hosting/serve.mjs';
 import { getQuestionLabel } from '#content/questions/question-text.ts';
 import { expect, firstMorning, waitForInstall, morningAfter, open, waitForAppStart, test } from './support/app-test.ts';
 import { thisVersion } from './support/builds.ts';

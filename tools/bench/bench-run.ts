@@ -1,5 +1,5 @@
 import { type Browser, chromium, type LaunchOptions } from '@playwright/test';
-import { serve } from '#build/serve.mjs';
+import { serve } from '#build/hosting/serve.mjs';
 import { browserArguments } from '#tests/support/browser.ts';
 import { ensureHeadlessChromium } from '#tests/support/chromium.ts';
 import type { BenchResult, BenchEffort } from './measure.ts';

@@ -1,6 +1,6 @@
 /** Measures a first visit with a slow network and a slow CPU. Both are actually throttled, rather than estimated. */
 import { type Browser, chromium } from '@playwright/test';
-import { serve } from '#build/serve.mjs';
+import { serve } from '#build/hosting/serve.mjs';
 import { LAST_RELEASE } from '#tests/support/other-commits.ts';
 import { type BenchContext, getBenchLaunchOptions } from './bench-run.ts';
 import { buildBenchPage } from './build-page.ts';

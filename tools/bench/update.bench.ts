@@ -6,7 +6,7 @@ import { cpSync, existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
 import { assert } from '#base/assert.ts';
-import { serve } from '#build/serve.mjs';
+import { serve } from '#build/hosting/serve.mjs';
 import { removeProfiles } from '#tests/support/browser-profile.ts';
 import { ensureCommitSite, LAST_RELEASE, resolveCommit } from '#tests/support/other-commits.ts';
 import { type BenchContext, withServedFolder } from './bench-run.ts';

@@ -9,7 +9,7 @@
 import { cpSync, mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { chromium, type Page } from '@playwright/test';
-import { serve } from '#build/serve.mjs';
+import { serve } from '#build/hosting/serve.mjs';
 import { getLaunchOptions } from '#tests/support/browser.ts';
 import { distFolder, ensureDist } from '#tests/support/built-site.ts';
 import { writeAlbumPage } from './album.ts';

@@ -2,7 +2,7 @@
 import type { Browser, Page } from '@playwright/test';
 import { matchRoute } from '#app/routes.ts';
 import { hashText } from '#base/random.ts';
-import type { ServedSite } from '#build/serve.mjs';
+import type { ServedSite } from '#build/hosting/serve.mjs';
 import { backupScenes } from '#tools/screenshots/backup-scenes.ts';
 import { designScenes } from '#tools/screenshots/design-scenes.ts';
 import { displayVariants, type DisplayVariant } from '#tools/screenshots/display-variants.ts';

@@ -11,7 +11,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { test as base, type Page } from '@playwright/test';
-import { type ServedSite } from '#build/serve.mjs';
+import { type ServedSite } from '#build/hosting/serve.mjs';
 import { openApp } from '#tests/support/browser.ts';
 import manifest from '../../../package.json' with { type: 'json' };
 import { expect, firstMorning, waitForInstall, morningAfter } from '#tests/e2e/support/app-test.ts';

@@ -1,7 +1,7 @@
 /** A host with three projects: Quorum at the root, a second Quorum in a folder, and an unrelated project. */
 import { cpSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { serve } from '#build/serve.mjs';
+import { serve } from '#build/hosting/serve.mjs';
 import { expect, waitForInstall, open, test } from '../support/app-test.ts';
 import { readStartScriptUrl, thisVersion, thisVersionInSubfolder } from '../support/builds.ts';
 import { releaseServiceWorker } from '#tests/e2e/support/hold-service-worker.ts';

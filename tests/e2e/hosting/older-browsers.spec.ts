@@ -1,7 +1,7 @@
 /** Imitates Safari and older browsers in Chromium, by removing the features that they don't have. */
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { serve } from '#build/serve.mjs';
+import { serve } from '#build/hosting/serve.mjs';
 import { expect, waitForInstall, open, test } from '../support/app-test.ts';
 import { thisVersion } from '../support/builds.ts';
 import { firstQuestionOption } from '../support/first-question.ts';

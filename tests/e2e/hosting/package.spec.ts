@@ -1,7 +1,7 @@
 /** Installs Quorum from the file that `npm pack` writes. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { serve } from '#build/serve.mjs';
+import { serve } from '#build/hosting/serve.mjs';
 import manifest from '../../../package.json' with { type: 'json' };
 import { expect } from '#tests/e2e/support/app-test.ts';
 import { getTarballPath, thisVersionInSubfolder } from '#tests/e2e/support/builds.ts';

@@ -1,7 +1,7 @@
 /** The app deployed in a subfolder of a host that it shares with other projects, as on GitHub Pages. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { serve, type ServedSite } from '#build/serve.mjs';
+import { serve, type ServedSite } from '#build/hosting/serve.mjs';
 import { expect, waitForInstall, open, waitForAppStart, test } from '../support/app-test.ts';
 import { thisVersionInSubfolder } from '../support/builds.ts';
 import { answerOpeningQuestion, gradeCard, currentReviewCard, readSection } from '../support/learner.ts';

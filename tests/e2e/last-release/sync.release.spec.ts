@@ -1,6 +1,6 @@
 /** Syncs a phone that still runs the last release with a laptop that runs this version. */
 import type { Page } from '@playwright/test';
-import { serve } from '#build/serve.mjs';
+import { serve } from '#build/hosting/serve.mjs';
 import { firstHalfPromptKey } from '#study/progress/course/split-sections.ts';
 import { sample } from '#tests/released/samples.ts';
 import { restoreBackup } from '#tests/support/browser.ts';

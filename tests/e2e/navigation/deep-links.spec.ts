@@ -1,6 +1,6 @@
 /** A link into the installed app opens without a network. */
 import { findStepById } from '#content/lessons/step-answers.ts';
-import { serve } from '#build/serve.mjs';
+import { serve } from '#build/hosting/serve.mjs';
 import { expect, waitForInstall, open, test } from '../support/app-test.ts';
 import { thisVersion } from '../support/builds.ts';
 import { readModuleContent } from '../support/course.ts';

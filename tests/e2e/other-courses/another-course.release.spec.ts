@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import { join, sep } from 'node:path';
 import type { Page } from '@playwright/test';
 import { computeBuildId } from '#build/content/build-id.ts';
-import { serve } from '#build/serve.mjs';
+import { serve } from '#build/hosting/serve.mjs';
 import type { CheckBank } from '#content/compiled.ts';
 import { buildSite, repositoryRoot } from '#tests/support/built-site.ts';
 import { expect, waitForInstall, morningAfter, open, test as appTest } from '#tests/e2e/support/app-test.ts';

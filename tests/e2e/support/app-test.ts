@@ -3,7 +3,7 @@
  * until a test asks for it.
  */
 import { test as base, type Page } from '@playwright/test';
-import { serve, type ServedSite } from '#build/serve.mjs';
+import { serve, type ServedSite } from '#build/hosting/serve.mjs';
 import { thisVersion } from './builds.ts';
 import { holdServiceWorker, releaseServiceWorker } from './hold-service-worker.ts';
 

@@ -1,6 +1,6 @@
 /** Extends the app's `test` with fixtures for a sync storage and extra devices, which are closed when the test ends. */
 import type { Page } from '@playwright/test';
-import { serve } from '#build/serve.mjs';
+import { serve } from '#build/hosting/serve.mjs';
 import { encodeSyncCode, generateSyncKey } from '#optional/sync/services/sync-code.ts';
 import { isLastReleaseMissing } from '#tests/support/other-commits.ts';
 import { startFakeGitHub, type FakeGitHub } from '#tests/optional/sync/support/fake-github.ts';

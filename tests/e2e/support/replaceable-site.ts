@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { createServer, get, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { expect, type Locator, type Page } from '@playwright/test';
-import { serve, type ServedSite } from '#build/serve.mjs';
+import { serve, type ServedSite } from '#build/hosting/serve.mjs';
 import { readStartScriptUrl, type SiteBuild } from './builds.ts';
 import { releaseServiceWorker } from './hold-service-worker.ts';
 

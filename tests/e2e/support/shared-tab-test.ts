@@ -6,7 +6,7 @@
  * script to the page.
  */
 import { devices, type Page } from '@playwright/test';
-import { serve } from '#build/serve.mjs';
+import { serve } from '#build/hosting/serve.mjs';
 import { firstMorning, test as base } from './app-test.ts';
 import { thisVersion } from './builds.ts';
 import { holdServiceWorker } from './hold-service-worker.ts';

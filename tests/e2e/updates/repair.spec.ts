@@ -5,7 +5,7 @@ import { createServer, get } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
-import { serve } from '#build/serve.mjs';
+import { serve } from '#build/hosting/serve.mjs';
 import { expect, waitForInstall, open, waitForAppStart, test } from '../support/app-test.ts';
 import { nextVersion, readStartScriptUrl, thisVersion } from '../support/builds.ts';
 import { dumpDatabase } from '#tests/e2e/support/database.ts';

@@ -3,7 +3,7 @@
  */
 import { appendFileSync, cpSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { serve } from '#build/serve.mjs';
+import { serve } from '#build/hosting/serve.mjs';
 import { expect, waitForInstall, open, test as base } from '../support/app-test.ts';
 import { thisVersion } from '../support/builds.ts';
 import { chooseAnkiPackage } from '../support/optional-files.ts';

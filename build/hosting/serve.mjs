@@ -7,8 +7,8 @@ import { extname, join, normalize, resolve, sep } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { parseArgs } from 'node:util';
 import { gzipSync } from 'node:zlib';
-import { portOf } from './hosting/options.mjs';
-import { siteHeaders } from './hosting/site-headers.mjs';
+import { portOf } from './options.mjs';
+import { siteHeaders } from './site-headers.mjs';
 
 const types = {
   '.html': 'text/html; charset=utf-8',
@@ -133,7 +133,7 @@ function read({ bodies, readFile }, file, isZipped) {
   return entry;
 }
 
-/** `node build/serve.mjs [--root dist] [--base /] [--port 4173] [--no-store]` */
+/** `node build/hosting/serve.mjs [--root dist] [--base /] [--port 4173] [--no-store]` */
 async function main(args) {
   const { values } = parseArgs({
     args,
