@@ -14,9 +14,8 @@ import { findMissingPackages } from '../real-servers/systems.ts';
  * `--write` saves the results. This file only prepares the environment, and `real-servers/record-runs.ts` runs the
  * stages.
  */
-export function main(root: string): number {
-  const args = process.argv.slice(3);
-  const missingPackages = findMissingPackages(parseFieldArguments(args).values.zsh);
+function main(root: string): number {
+  const missingPackages = findMissingPackages(parseFieldArguments().values.zsh);
   if (missingPackages.length > 0) {
     console.error(
       `Some servers or tools are missing. To install them, run:\n\n  apt-get install -y ${missingPackages.join(' ')}\n`,
@@ -29,7 +28,7 @@ export function main(root: string): number {
   const userFlags = process.getuid?.() === 0 ? [] : ['--user', '--map-current-user', '--keep-caps'];
   const namespaceFlags = ['--net', '--pid', '--fork', '--kill-child', '--mount-proc'];
   const setupScript = 'mount -t tmpfs tmpfs /dev/shm && ip link set lo up && exec "$@"';
-  const recordCommand = [process.execPath, 'build/run.mjs', 'authoring/real-servers/record-runs.ts', ...args];
+  const recordCommand = [process.execPath, 'authoring/real-servers/record-runs.ts', ...process.argv.slice(2)];
   const { status } = spawnSync(
     'unshare',
     [...userFlags, ...namespaceFlags, 'bash', '-c', setupScript, 'bash', ...recordCommand],
@@ -40,3 +39,5 @@ export function main(root: string): number {
   );
   return status ?? 1;
 }
+
+process.exitCode = main(process.cwd());

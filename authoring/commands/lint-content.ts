@@ -1,4 +1,3 @@
-import { parseArgs } from 'node:util';
 import { collectFindings, parseContent } from '../build-content.ts';
 import { formatModuleCounts } from '../course-counts.ts';
 import { filterApplicableIssues } from '../course.ts';
@@ -8,6 +7,7 @@ import { listCompleteModules } from '#authoring/lint/lint-index.ts';
 import { findAdvisoryWarnings } from '../lint/warnings.ts';
 import { readContent } from '../parse/read-content.ts';
 import { printCheckResult } from './print-check.ts';
+import { parseArguments } from './parse-arguments.ts';
 
 /**
  * Prints all content issues and warnings.
@@ -15,9 +15,8 @@ import { printCheckResult } from './print-check.ts';
  * - `--amounts` also lists where each complete module has too little or too much, even if it sets no `amounts`.
  * - `--counts` prints word counts, minutes, how often “Both” is the correct answer, and how the code was checked.
  */
-export function main(root: string): number {
-  const { values } = parseArgs({
-    args: process.argv.slice(3),
+function main(root: string): number {
+  const { values } = parseArguments({
     options: { amounts: { type: 'boolean' }, counts: { type: 'boolean' } },
   });
   const parsed = parseContent(readContent(root));
@@ -36,3 +35,5 @@ export function main(root: string): number {
   const advisoryWarnings = course ? filterApplicableIssues(course, findAdvisoryWarnings(course)) : [];
   return printCheckResult({ issues, warnings: [...advisoryWarnings, ...warnings] });
 }
+
+process.exitCode = main(process.cwd());

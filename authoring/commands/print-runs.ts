@@ -7,8 +7,8 @@ import { expandRuns, type RunSimulation } from '#authoring/parse/expand-runs.ts'
 import { runSimulation } from '../parse/run-simulation.ts';
 
 /** Prints each simulation in a content file step by step, or explains why it can't be run. */
-export function main(): number {
-  const [file] = process.argv.slice(3);
+function main(): number {
+  const [file] = process.argv.slice(2);
   if (file === undefined) {
     console.error('Specify a content file: npm run content:runs -- content/…/sections/….json');
     return 1;
@@ -60,3 +60,5 @@ const formatStepLine = (
   index: number,
   event: { readonly at: number; readonly kind: string; readonly text: string },
 ): string => `${String(index + 1).padStart(3)}  ${String(event.at).padStart(4)}  ${event.kind.padEnd(8)} ${event.text}`;
+
+process.exitCode = main();

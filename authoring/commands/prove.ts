@@ -4,7 +4,6 @@
  * and the solver tests whether the *harm* can still happen.
  */
 import { resolve } from 'node:path';
-import { parseArgs } from 'node:util';
 import { formatIssue } from '../issue.ts';
 import { checkSchema } from '../parse/check-schema.ts';
 import { parseJson, type ContentFile } from '../parse/parse-json.ts';
@@ -25,6 +24,7 @@ import { checkPuzzleGames, checkRoundNames } from '../prove/puzzle-issues.ts';
 import { proveFigures } from '#authoring/prove/prove-figures.ts';
 import { provePuzzleGuides } from '#authoring/prove/prove-puzzle-guides.ts';
 import { updateQueueResults } from '#authoring/prove/update-queues.ts';
+import { parseArguments } from './parse-arguments.ts';
 
 const DEFAULT_STATE_LIMIT = 2_000_000;
 
@@ -53,9 +53,8 @@ interface ProveOptions {
  *
  * Unless a puzzle is named or `--figures` is set, the stored queue results are updated first, even with `--try`.
  */
-export function main(root: string): number {
-  const { values, positionals } = parseArgs({
-    args: process.argv.slice(3),
+function main(root: string): number {
+  const { values, positionals } = parseArguments({
     options: {
       path: { type: 'boolean', default: false },
       try: { type: 'boolean', default: false },
@@ -271,3 +270,5 @@ function mergeRepairTruths(repair: Repair, newTruths: readonly RepairTruths[]): 
   const truthsByChoiceId = Object.fromEntries(choices.map(({ id, truth, goodTruth }) => [id, { truth, goodTruth }]));
   return { ...repair, kit: { ...repair.kit, proofs: truthsByChoiceId } };
 }
+
+process.exitCode = main(process.cwd());

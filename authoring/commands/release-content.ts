@@ -38,3 +38,5 @@ export function main(root: string): number {
   console.log(`Released ${Object.keys(ledger).length} ids.`);
   return 0;
 }
+
+if (import.meta.main) process.exitCode = main(process.cwd());

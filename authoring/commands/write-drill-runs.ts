@@ -1,11 +1,7 @@
 /** Implements `npm run content:drills`, which stores the design models' answers for the drills' configurations. */
 import { writeFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { drillRunsPath, searchDrillRuns } from '../prove/drill-runs.ts';
 
-export function main(root: string): number {
-  const json = JSON.stringify(searchDrillRuns(), null, 2);
-  // The regex collapses each array of numbers onto one line.
-  writeFileSync(join(root, drillRunsPath), `${json.replaceAll(/\s+(?=-?\d+,?\n)|(?<=\d)\s+(?=\])/g, '')}\n`);
-  return 0;
-}
+const json = JSON.stringify(searchDrillRuns(), null, 2);
+// The regex collapses each array of numbers onto one line.
+writeFileSync(drillRunsPath, `${json.replaceAll(/\s+(?=-?\d+,?\n)|(?<=\d)\s+(?=\])/g, '')}\n`);

@@ -1,9 +1,8 @@
-import { parseArgs } from 'node:util';
+import { parseArguments } from '../commands/parse-arguments.ts';
 
-/** Parses the arguments of `npm run field`, which `commands/field.ts` documents. Throws if an option is unknown. */
-export const parseFieldArguments = (args: string[]) =>
-  parseArgs({
-    args,
+/** Parses the arguments of `npm run field`, which `commands/field.ts` documents. */
+export const parseFieldArguments = () =>
+  parseArguments({
     options: {
       write: { type: 'boolean', default: false },
       lists: { type: 'boolean', default: false },

@@ -14,8 +14,8 @@ import { Recorder, type Recording } from './recorder.ts';
 import { readProgramVersion } from './systems.ts';
 
 /** The part of `npm run field` that runs inside the namespaces. See `commands/field.ts` for its stages and options. */
-export async function main(root: string): Promise<number> {
-  const { values, positionals } = parseFieldArguments(process.argv.slice(3));
+async function main(root: string): Promise<number> {
+  const { values, positionals } = parseFieldArguments();
   if (values.blocks) return (await runCodeBlocks(root, positionals, values.write)) === 0 ? 0 : 1;
   const lists = readRunnableCommandLists(root);
   const unknownIds = positionals.filter((id) => ![...allRealServerRuns, ...lists].some((entry) => entry.id === id));
@@ -107,3 +107,5 @@ function printTranscript({ steps, facts, times }: Recording): void {
   for (const { text } of facts) console.log(`  = ${text}`);
   for (const { text, leastMs } of times) console.log(`  = ${text}: ${leastMs} ms`);
 }
+
+process.exitCode = await main(process.cwd());

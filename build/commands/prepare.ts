@@ -25,5 +25,5 @@ if (process.env.npm_package_resolved !== undefined) {
   const { npm_command: command, npm_config_omit: omit, npm_config_dry_run: dryRun } = process.env;
   if (command === 'ci' && !omit && !dryRun) markAsInstalled();
   // A mistake in the sources must not keep anybody from installing the packages, so a failure is only printed.
-  run(process.execPath, ['build/run.mjs', 'authoring/commands/write-schemas.ts']);
+  run(process.execPath, ['authoring/commands/write-schemas.ts']);
 }

@@ -19,16 +19,12 @@ export interface ContentCheckResult {
 const sendToParent = (message: ContentCheckMessage): Promise<unknown> =>
   new Promise((resolve) => process.send?.(message, resolve));
 
-/** Checks the course at startup, and again on each message from the parent process. */
-export async function main(root: string): Promise<number> {
-  const readFiles = createCachingReader(root);
-  process.on('message', () => void checkCourse(readFiles));
-  const disconnected = new Promise((resolve) => process.once('disconnect', resolve));
-  await Promise.all([disconnected, checkCourse(readFiles)]);
-  return 0;
-}
+const readFiles = createCachingReader(process.cwd());
+// The course is checked at startup, and again on each message from the parent process.
+process.on('message', () => void checkCourse());
+await checkCourse();
 
-async function checkCourse(readFiles: () => readonly ContentFile[]): Promise<void> {
+async function checkCourse(): Promise<void> {
   const reports: string[] = [];
   // Report errors instead of crashing, so the next save is still checked. For example, a file can vanish mid-read.
   const tryOrReport = <Value>(compute: () => Value): Value | undefined => {

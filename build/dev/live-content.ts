@@ -31,11 +31,7 @@ export interface LiveContentListeners {
 /** Starts the checker, a child process that compiles and checks the course now and after each `refresh`. */
 export function startLiveContent(root: string, { onCompiled, onVerdict }: LiveContentListeners): LiveContent {
   const checkerScript = join(import.meta.dirname, 'check-on-request.ts');
-  const checker = fork(join(import.meta.dirname, '../run.mjs'), [checkerScript], {
-    cwd: root,
-    execArgv: [],
-    serialization: 'advanced',
-  });
+  const checker = fork(checkerScript, { cwd: root, execArgv: [], serialization: 'advanced' });
   // 'outdated' means that a file changed during the current check, so another check has to follow.
   let state: 'idle' | 'checking' | 'outdated' = 'checking';
   let latestCourse: CompiledCourse | undefined;

@@ -1,13 +1,10 @@
 // Serves a built site in the way that GitHub Pages does: a folder's address ends with a slash, a missing page gets
-// 404.html, and text is compressed. It is plain JavaScript, because `npm start` runs it directly in Node.
+// 404.html, and text is compressed.
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { extname, join, normalize, resolve, sep } from 'node:path';
-import { pathToFileURL } from 'node:url';
-import { parseArgs } from 'node:util';
 import { gzipSync } from 'node:zlib';
-import { portOf } from './options.mjs';
 import { siteHeaders } from './site-headers.mjs';
 
 const types = {
@@ -131,29 +128,4 @@ function read({ bodies, readFile }, file, isZipped) {
   const entry = { body: isZipped ? gzipSync(bytes, { level: 9 }) : bytes, etag };
   bodies.set(key, entry);
   return entry;
-}
-
-/** `node build/hosting/serve.mjs [--root dist] [--base /] [--port 4173] [--no-store]` */
-async function main(args) {
-  const { values } = parseArgs({
-    args,
-    options: {
-      root: { type: 'string', default: 'dist' },
-      base: { type: 'string', default: process.env.BASE_PATH || '/' },
-      port: { type: 'string', default: process.env.PORT || '4173' },
-      'no-store': { type: 'boolean', default: false },
-    },
-  });
-  const { root, base, 'no-store': noStore } = values;
-  const port = portOf(values.port);
-  if (!existsSync(root)) console.warn(`There is no site in ${root} yet. Build one with "npm run build".`);
-  const { url } = await serve({ root, base, port, noStore });
-  console.log(`Quorum is at ${url}`);
-}
-
-if (process.argv[1] && import.meta.url === pathToFileURL(process.argv[1]).href) {
-  await main(process.argv.slice(2)).catch((error) => {
-    console.error(error.message);
-    process.exitCode = 1;
-  });
 }

@@ -6,7 +6,8 @@ import { inspect } from 'node:util';
 import { build, createLogger, createServer, type InlineConfig, type Rolldown } from 'vite';
 import { afterAll, beforeEach, expect, test, vi } from 'vitest';
 import { buildNextLedger } from '#authoring/release/releases.ts';
-import { main as checkContent } from '#build/content/check-content.ts';
+import { printCheckResult } from '#authoring/commands/print-check.ts';
+import { loadCompiledContent } from '#build/content/compiled-content.ts';
 import { loadContentFromDisk } from '#build/content/content-from-disk.ts';
 import { contentPlugin } from '#build/content/content-plugin.ts';
 import { writeCourse } from '#tests/authoring/course-on-disk.ts';
@@ -98,7 +99,7 @@ test('a house style issue is only a warning in a build, but fails the content ch
     `The content has 1 warning:\n${fixturePaths.module}\n  summary: no exclamation marks. Reword the text without that.`,
   ]);
   vi.spyOn(console, 'log').mockImplementation(() => undefined);
-  expect(checkContent(root)).toBe(1);
+  expect(printCheckResult(loadCompiledContent(root))).toBe(1);
 });
 
 test('a change that could damage progress fails a build, but not npm start', async () => {

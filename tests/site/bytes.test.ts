@@ -2,13 +2,18 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { formatSizeTable } from '#build/bundle/report-bytes.ts';
 import { measureSiteBytes, sumGzipBytes, type FileSize } from '#build/bundle/site-bytes.ts';
 import type { DeeperContent } from '#content/compiled.ts';
 import { distFolder } from '#tests/support/built-site.ts';
 
 const site = measureSiteBytes(distFolder);
 const KILOBYTE = 1024;
+
+const formatSizeTable = (sizes: readonly FileSize[]): string =>
+  sizes
+    .toSorted((a, b) => b.gzipBytes - a.gzipBytes)
+    .map(({ file, gzipBytes }) => `${String(gzipBytes).padStart(7)}  ${file}`)
+    .join('\n');
 
 function expectWithinBudget(label: string, sizes: readonly FileSize[], limitBytes: number): void {
   const totalBytes = sumGzipBytes(sizes);

@@ -11,7 +11,6 @@
 import { mkdirSync } from 'node:fs';
 import { cpus, loadavg } from 'node:os';
 import { basename, join } from 'node:path';
-import { parseArgs } from 'node:util';
 import { removeProfiles } from '#tests/support/browser-profile.ts';
 import { ensureDist } from '#tests/support/built-site.ts';
 import { resolveCommit } from '#tests/support/other-commits.ts';
@@ -19,6 +18,7 @@ import { getBenchLaunchOptions } from './bench-run.ts';
 import { formatBenchResult, type BenchEffort } from './measure.ts';
 import { allBenchmarks } from './benchmarks.ts';
 import { runBenchmarks } from './run-benchmarks.ts';
+import { parseArguments } from '#authoring/commands/parse-arguments.ts';
 
 /**
  * Each load is one turn of a comparison (see `turns.ts`). With 13 turns, a build has differed from itself by 7%, so
@@ -28,9 +28,8 @@ const fullEffort: BenchEffort = { loads: 25, grades: 30, runs: 3, scale: 1 };
 const quickEffort: BenchEffort = { loads: 1, grades: 10, runs: 1, scale: 1 };
 const shortEffort: BenchEffort = { loads: 1, grades: 3, runs: 1, scale: 0.02 };
 
-export async function main(root: string): Promise<number> {
-  const { values, positionals: names } = parseArgs({
-    args: process.argv.slice(3),
+async function main(root: string): Promise<number> {
+  const { values, positionals: names } = parseArguments({
     options: {
       quick: { type: 'boolean' },
       short: { type: 'boolean' },
@@ -86,3 +85,5 @@ export async function main(root: string): Promise<number> {
 
 /** Formats the one-minute load average. If other programs were keeping the CPU busy, the timings mean little. */
 const formatLoadAverage = (): string => (loadavg()[0] ?? 0).toFixed(1);
+
+process.exitCode = await main(process.cwd());

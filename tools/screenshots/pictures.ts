@@ -20,8 +20,8 @@ import type { ScreenshotScene } from './scene.ts';
 import { withOpenScene, type ScreenshotStudio } from './studio.ts';
 import { readSceneCourse } from './studied-weeks.ts';
 
-export async function main(root: string): Promise<number> {
-  const args = process.argv.slice(3);
+async function main(root: string): Promise<number> {
+  const args = process.argv.slice(2);
   const selection = selectScenes(args.filter((arg) => arg !== '--publish'));
   if (!selection.ok) {
     console.error(
@@ -96,3 +96,5 @@ async function measurePageSize(): Promise<{ readonly width: number; readonly hei
   const { scrollWidth, scrollHeight } = document.documentElement;
   return { width: scrollWidth, height: scrollHeight };
 }
+
+process.exitCode = await main(process.cwd());

@@ -164,7 +164,7 @@ test('content that npm start has cached still fails the content check, and stops
       env: { ...userShellEnvironment, COURSE: courseFolder },
       encoding: 'utf8',
     });
-  expect(runNode('build/run.mjs', 'build/content/check-content.ts')).toMatchObject({
+  expect(runNode('build/commands/check-content.ts')).toMatchObject({
     status: 1,
     stdout: expect.stringContaining('style: add this key'),
   });

@@ -23,7 +23,7 @@ import type {
 
 export class ContentUnavailable extends Error {
   override readonly name = 'ContentUnavailable';
-  constructor(readonly file: string) {
+  constructor(file: string) {
     super(`The file ${file} isn’t on this device and couldn’t be downloaded.`);
   }
 }
