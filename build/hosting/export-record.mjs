@@ -5,8 +5,8 @@ import { join } from 'node:path';
 
 /**
  * @typedef {object} ExportRecord
- * @property {string | undefined} course The course's ID.
- * @property {string | undefined} base
+ * @property {string | undefined} [course] The course's ID.
+ * @property {string} [base]
  * @property {readonly string[]} files The site's files, relative to the folder.
  * @property {readonly string[]} leftovers The files of earlier exports that are still in the folder.
  */
@@ -46,7 +46,7 @@ export function readCourseId(folder, files) {
  * @param {string} folder
  * @param {string} file
  */
-export function readJson(folder, file) {
+function readJson(folder, file) {
   try {
     return JSON.parse(readFileSync(join(folder, file), 'utf8'));
   } catch {

@@ -3,7 +3,6 @@ import { dirname, join, sep } from 'node:path';
 import { readCourseId, readRecord, writeRecord } from './export-record.mjs';
 import { filesIn, readerFor } from './packaged-site.mjs';
 import { headersFile } from './site-headers.mjs';
-import { recogniseExport } from './unrecorded-export.mjs';
 
 /** @typedef {import('./export-record.mjs').ExportRecord} ExportRecord */
 
@@ -18,10 +17,9 @@ export function exportSite({ root, folder, base }) {
   }
   mkdirSync(folder, { recursive: true });
   const files = ['_headers', ...filesIn(root).map((file) => file.replaceAll(sep, '/'))];
-  const presentFiles = listFiles(folder);
-  const earlier = readRecord(folder) ?? recogniseExport(folder, presentFiles, files);
+  const earlier = readRecord(folder) ?? startRecord(folder);
   const earlierFiles = [...earlier.files, ...earlier.leftovers];
-  const blockingFile = presentFiles.find((file) => files.includes(file) && !earlierFiles.includes(file));
+  const blockingFile = files.find((file) => !earlierFiles.includes(file) && existsSync(join(folder, file)));
   if (blockingFile) {
     throw new Error(`The export would overwrite your ${blockingFile} in ${folder}. Move it, or specify a new folder.`);
   }
@@ -31,7 +29,6 @@ export function exportSite({ root, folder, base }) {
   const keptFiles = new Set([...files, ...leftovers]);
 
   // The record names every file of ours at each step, so the next export can clean up after an interrupted one.
-  writeRecord(folder, earlier);
   deleteFiles(
     folder,
     earlierFiles.filter((file) => !keptFiles.has(file)),
@@ -43,6 +40,20 @@ export function exportSite({ root, folder, base }) {
     writeFileSync(join(folder, file), file === '_headers' ? headersFile(base) : read(join(root, file)));
   }
   return files.length;
+}
+
+/**
+ * Without a record, we can't tell our files from the owner's, so this throws unless the folder is empty. Hidden files
+ * and `CNAME` don't count, so that the folder can be a new clone for GitHub Pages.
+ * @param {string} folder
+ * @returns {ExportRecord}
+ */
+function startRecord(folder) {
+  const otherName = readdirSync(folder).find((name) => !name.startsWith('.') && name !== 'CNAME');
+  if (otherName === undefined) return { files: [], leftovers: [] };
+  throw new Error(
+    `${folder} contains files, such as ${otherName}, but no record of an earlier export. Specify a new or empty folder.`,
+  );
 }
 
 /**
@@ -77,16 +88,3 @@ function deleteFiles(folder, files) {
     }
   }
 }
-
-/**
- * Returns relative paths, with slashes on every system. Links and hidden files, such as `.git`, belong to the folder's
- * owner, so this skips them.
- * @param {string} folder
- * @returns {string[]}
- */
-const listFiles = (folder) =>
-  readdirSync(folder, { withFileTypes: true })
-    .filter((entry) => !entry.name.startsWith('.') && !entry.isSymbolicLink())
-    .flatMap((entry) =>
-      entry.isDirectory() ? listFiles(join(folder, entry.name)).map((file) => `${entry.name}/${file}`) : entry.name,
-    );

@@ -1,4 +1,4 @@
-import { createHash } from 'node:crypto';
+import { hash } from 'node:crypto';
 import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
@@ -38,33 +38,21 @@ const listAssets = (folder: string): readonly string[] => readdirSync(join(folde
 
 /** The files of a small site, named as a real build names them. */
 function buildSite({ course = 'tea', build = 'AAAAAAAA', sections = [], base = PLACEHOLDER_BASE }: SiteOptions): Files {
-  const toContentFile = (name: string, json: string) => ({
-    [`content/${name}-${createHash('sha256').update(json).digest('hex').slice(0, 8)}.json`]: json,
-  });
-  const page = `<link data-late="modulepreload" href="${base}assets/shell-${build}.js">Übung`;
-  const cachedFiles = {
+  const page = `<link href="${base}assets/shell-${build}.js">Übung`;
+  return {
     [`assets/shell-${build}.js`]: `import("./${course}-${build}.js")`,
     [`assets/${course}-${build}.js`]: '',
-    ...toContentFile('track', JSON.stringify({ id: course })),
-    ...toContentFile('optional/deeper-1.1', JSON.stringify(sections)),
-  };
-  const pageHash = createHash('sha256').update(page).digest('base64');
-  return {
-    ...cachedFiles,
+    [`content/track-${build}.json`]: JSON.stringify({ id: course }),
+    [`content/optional/deeper-1.1-${build}.json`]: JSON.stringify(sections),
     ...Object.fromEntries(sections.map((section) => [`learn/1.1/${section}/index.html`, page + section])),
-    ...(course === 'moon' && { 'screenshots/phone.png': 'moon' }),
     'shell.html': page,
-    'sw.js': JSON.stringify([`sha256-${pageHash}`, ...Object.keys(cachedFiles).map((url) => ({ url }))]),
-    'repair.js': '',
+    'sw.js': `sha256-${hash('sha256', page, 'base64')}`,
     'version.json': JSON.stringify({ id: build, base }),
   };
 }
 
 const exportTo = (folder: string, options: SiteOptions, base = '/') =>
   exportSite({ root: createFolder(buildSite(options)), folder, base });
-/** Exports as earlier releases did: over whatever is there, and without a record. */
-const exportWithoutRecord = (folder: string, options: SiteOptions) =>
-  addFiles(folder, { ...buildSite({ ...options, base: '/' }), _headers: '' });
 
 const ownFiles: Files = {
   '.git/HEAD': 'main',
@@ -73,16 +61,10 @@ const ownFiles: Files = {
   'about/index.html': '<p>Mine</p>',
   'assets/my-analytic.js': 'mine',
   'content/notes-20260101.json': '{}',
-  'screenshots/mine.png': 'mine',
 };
 
-const earlierExports = [
-  ['this release', exportTo],
-  ['an earlier release', exportWithoutRecord],
-] as const;
-
 test('an export replaces the earlier one, and updates the hashes for its base path', () => {
-  const folder = createFolder({ CNAME: 'example.com' });
+  const folder = createFolder({ CNAME: 'example.com', '.git/HEAD': 'main' });
   for (const base of ['/', '/below/']) {
     exportTo(folder, {}, base);
     expect(readFolder(folder)).toMatchObject({ ...buildSite({ base }), CNAME: 'example.com' });
@@ -90,10 +72,10 @@ test('an export replaces the earlier one, and updates the hashes for its base pa
   }
 });
 
-test.each(earlierExports)('nothing is left of another course that %s exported', (_, exportEarlier) => {
+test('nothing is left of another course', () => {
   const folder = createFolder();
-  exportEarlier(folder, { course: 'moon', build: 'BBBBBBBB', sections: ['changing-shape'] });
-  exportEarlier(folder, { course: 'moon', build: 'CCCCCCCC', sections: ['tides'] });
+  exportTo(folder, { course: 'moon', build: 'BBBBBBBB', sections: ['changing-shape'] });
+  exportTo(folder, { course: 'moon', build: 'CCCCCCCC', sections: ['tides'] });
   addFiles(folder, ownFiles);
   exportTo(folder, { sections: ['brewing'] });
 
@@ -102,27 +84,19 @@ test.each(earlierExports)('nothing is left of another course that %s exported', 
   expect(readUpload(folder)).toBe(readUpload(addFiles(freshFolder, ownFiles)));
 });
 
-test.each(earlierExports)(
-  'an update drops a withdrawn section, but keeps the assets that %s wrote last',
-  (_, exportEarlier) => {
-    const folder = createFolder();
-    exportEarlier(folder, { build: 'AAAAAAAA', sections: ['withdrawn'] });
-    exportEarlier(folder, { build: 'BBBBBBBB', sections: ['withdrawn'] });
-    // Exporting the same version twice mustn't count as a second update.
-    for (let i = 0; i < 2; i++) exportTo(folder, { build: 'CCCCCCCC' });
-    expect(readUpload(folder)).not.toContain('withdrawn');
-    expect(listAssets(folder)).toEqual([
-      'shell-BBBBBBBB.js',
-      'shell-CCCCCCCC.js',
-      'tea-BBBBBBBB.js',
-      'tea-CCCCCCCC.js',
-    ]);
-  },
-);
-
-test.each(earlierExports)('the assets that %s wrote for another base path are deleted', (_, exportEarlier) => {
+test('an update drops a withdrawn section, but keeps the previous version’s assets', () => {
   const folder = createFolder();
-  exportEarlier(folder, { build: 'AAAAAAAA' });
+  exportTo(folder, { build: 'AAAAAAAA', sections: ['withdrawn'] });
+  exportTo(folder, { build: 'BBBBBBBB', sections: ['withdrawn'] });
+  // Exporting the same version twice mustn't count as a second update.
+  for (let i = 0; i < 2; i++) exportTo(folder, { build: 'CCCCCCCC' });
+  expect(readUpload(folder)).not.toContain('withdrawn');
+  expect(listAssets(folder)).toEqual(['shell-BBBBBBBB.js', 'shell-CCCCCCCC.js', 'tea-BBBBBBBB.js', 'tea-CCCCCCCC.js']);
+});
+
+test('the assets for another base path are deleted', () => {
+  const folder = createFolder();
+  exportTo(folder, { build: 'AAAAAAAA' });
   exportTo(folder, { build: 'BBBBBBBB' }, '/below/');
   expect(listAssets(folder)).toEqual(['shell-BBBBBBBB.js', 'tea-BBBBBBBB.js']);
 });
@@ -140,14 +114,6 @@ test('the next export cleans up after an interrupted one', () => {
   expect(readUpload(folder)).not.toMatch(/moon|tides/);
 });
 
-test('an export is still recognised if its record is damaged', () => {
-  const folder = createFolder();
-  exportTo(folder, { course: 'moon', sections: ['tides'] });
-  addFiles(folder, { '.quorum-export.json': '{"fil' });
-  exportTo(folder, {});
-  expect(readUpload(folder)).not.toMatch(/moon|tides/);
-});
-
 test('an export doesn’t delete anything through a link to another folder', () => {
   const folder = createFolder();
   exportTo(folder, { sections: ['withdrawn'] });
@@ -159,11 +125,19 @@ test('an export doesn’t delete anything through a link to another folder', () 
   expect(Object.keys(readFolder(otherFolder))).toEqual(['1.1/withdrawn/index.html']);
 });
 
-test('an export doesn’t touch a folder that has other files, and doesn’t overwrite a file', () => {
-  const folder = createFolder({ 'index.html': 'mine' });
-  expect(() => exportTo(folder, {})).toThrow('contains other files, such as index.html');
-  expect(() => exportTo(join(folder, 'index.html'), {})).toThrow('is a file');
-  expect(readFolder(folder)).toEqual({ 'index.html': 'mine' });
+test.each([
+  ['other files', { 'notes/index.html': 'mine' }],
+  ['an export without a record', buildSite({})],
+  ['an export with a damaged record', { ...buildSite({}), '.quorum-export.json': '{"fil' }],
+])('an export doesn’t touch a folder that has %s, and asks for an empty one', (_, files) => {
+  const folder = createFolder(files);
+  const uploadBefore = readUpload(folder);
+  expect(() => exportTo(folder, { course: 'moon' })).toThrow('empty folder');
+  expect(readUpload(folder)).toBe(uploadBefore);
+});
+
+test('an export needs a folder, not a file', () => {
+  expect(() => exportTo(join(createFolder({ site: 'mine' }), 'site'), {})).toThrow('is a file');
 });
 
 test('an export stops before it would overwrite a file that was added to an earlier one', () => {
