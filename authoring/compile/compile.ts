@@ -23,7 +23,7 @@ import { collectCardFigures, toCompiledCard } from './card-figures.ts';
 import { buildCheckBank, buildQuestionLinks, buildDrillSummaries, listKeyConceptIds } from './check-bank.ts';
 import { buildQuizQuestions } from './quiz-questions.ts';
 import { allCards, allItems, allSections, type Course, type CourseModule } from '../course.ts';
-import { buildDesignLinks, buildDesignPages, listRemovedRecords } from './design-pages.ts';
+import { buildDesignLinks, buildDesignPages } from './design-pages.ts';
 import { collectDrawings } from './drawings.ts';
 import { findIntroducingSections } from './introducing-sections.ts';
 import type { Located } from '../issue.ts';
@@ -60,9 +60,7 @@ type ParagraphIndex = ReadonlyMap<string, TeachingParagraph>;
 type SectionIdByCard = ReturnType<typeof mapCardsToSections>;
 
 export function compileFiles(sourceCourse: Course): CompiledFiles {
-  const removedRecords = listRemovedRecords(sourceCourse);
-  const records = sourceCourse.records.filter(({ value }) => !removedRecords.some(({ id }) => id === value.id));
-  const course = shuffleCourseOptions({ ...sourceCourse, records });
+  const course = shuffleCourseOptions(sourceCourse);
   const paragraphs = indexParagraphs(course);
   const sectionIdByCard = mapCardsToSections(course, paragraphs);
   const moduleSummaries = course.modules.map((module) => buildModuleSummary(module, course, sectionIdByCard));
@@ -110,7 +108,7 @@ export function compileFiles(sourceCourse: Course): CompiledFiles {
   files.set('drawings', collectDrawings(course));
   files.set('search', buildSearchFile(course, trackIndex.keyConcepts));
   files.set('stored-ids', { ids: listStoredIds(course) });
-  files.set('optional/records', buildRecordPages(course, removedRecords));
+  files.set('optional/records', buildRecordPages(course));
   if (course.designs.length > 0) files.set('optional/designs', buildDesignPages(course));
   if (buildOutageSummaries(course).length > 0) files.set('optional/outages', buildOutagePages(course));
   return files;
@@ -247,14 +245,13 @@ function buildRecordSummaries(ids: readonly string[], course: Course): readonly 
     .map(({ value }) => pick(value, 'id', 'title', 'system', 'version', 'recorded'));
 }
 
-function buildRecordPages(course: Course, removed: RecordPages['removed']): RecordPages {
+function buildRecordPages(course: Course): RecordPages {
   const records = course.records.map((record) => {
     const { logsBefore: _, ...publicRecord } = stripSchemaKey(record);
     return { ...publicRecord, places: findRecordLinks(publicRecord.id, course) };
   });
   return {
     records,
-    removed,
     meanings: collectConceptMeanings(records, course),
     sources: collectCitedSources(records, course),
   };

@@ -1,4 +1,4 @@
-import type { DesignLink, DesignPage, DesignPages, QuestionPages, RemovedRecord } from '#content/compiled.ts';
+import type { DesignLink, DesignPage, DesignPages, QuestionPages } from '#content/compiled.ts';
 import { designModels } from '#optional/design/rules/catalog.ts';
 import { allSections, type Course } from '../course.ts';
 import { collectCitedSources, collectConceptMeanings, stripSchemaKey } from './extract.ts';
@@ -7,7 +7,7 @@ import { normaliseOutages } from './normalise-outages.ts';
 export function buildDesignPages(course: Course): DesignPages {
   const sectionsById = new Map(allSections(course).map(({ value }) => [value.id, value]));
   const designs = listAvailableDesigns(course).map((design) => {
-    const { words: _searchWords, removedRecords: _removedRecords, lessons, ...publicDesign } = stripSchemaKey(design);
+    const { words: _searchWords, lessons, ...publicDesign } = stripSchemaKey(design);
     const lessonLinks = Object.entries(lessons).flatMap(([questionId, sectionId]) => {
       const section = sectionsById.get(sectionId);
       return section
@@ -50,10 +50,6 @@ const listModelRecords = (modelId: string, { records }: Course): DesignPage['rec
     const { question, scope, settings, moves } = design;
     return { id, system, version, question, scope, settings, moves };
   });
-
-/** Returns the records that the designs list in `removedRecords`. Each keeps a page, which links to its model. */
-export const listRemovedRecords = ({ designs }: Course): readonly RemovedRecord[] =>
-  designs.flatMap(({ value }) => (value.removedRecords ?? []).map((id) => ({ id, model: value.id })));
 
 /** Returns a link for each pair of a model and a section that explains one of the model's answers. */
 export const buildDesignLinks = (course: Course): readonly DesignLink[] =>

@@ -44,9 +44,9 @@ export const checkDesigns: LintRule = ({ designs }, lintIndex) =>
  * Checks that each change in a model's `advice` cites a source, and that the model's text only refers to questions and
  * settings that exist.
  */
-export const checkDesignAdvice: LintRule = ({ designs }, { sources, records }) =>
+export const checkDesignAdvice: LintRule = ({ designs }, { sources }) =>
   designs.flatMap((design) => {
-    const { id, advice = [], assumes = {}, lookUp = {}, removedRecords = [] } = design.value;
+    const { id, advice = [], assumes = {}, lookUp = {} } = design.value;
     const model = loadedDesignModels.find((candidate) => candidate.id === id);
     if (!model) return [];
     const checkModelReferences = (
@@ -66,9 +66,6 @@ export const checkDesignAdvice: LintRule = ({ designs }, { sources, records }) =
       ...checkModelReferences('question', 'assumes', Object.keys(assumes)),
       ...checkModelReferences('setting', 'assumes', conditionSettingIds),
       ...checkModelReferences('setting', 'lookUp', Object.keys(lookUp)),
-      ...removedRecords.flatMap((recordId) =>
-        markAsFlaw(issueIf(records.has(recordId), design, 'removedRecords', `the record ${recordId} still exists`)),
-      ),
       ...advice.flatMap((change, index) => {
         const path = `advice[${index}]`;
         const settingIds = change.cases.flatMap(({ when, set }) => Object.keys({ ...when, ...set }));

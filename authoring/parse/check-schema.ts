@@ -162,7 +162,11 @@ function reportUnknownKey({ keys, value, schema }: JsonNode, key: string): Misma
   );
   const message = `there is no key ${quoteValue(key)} here.`;
   if (nearest === undefined) {
-    return { keys: [...keys, key], reason: `${message} The keys are ${formatList(validKeys.map(quoteValue))}.` };
+    const advice = 'If an earlier release had this key, CHANGELOG.md has the upgrade step.';
+    return {
+      keys: [...keys, key],
+      reason: `${message} The keys are ${formatList(validKeys.map(quoteValue))}. ${advice}`,
+    };
   }
   return {
     keys: [...keys, key],

@@ -33,15 +33,14 @@ export interface RenderedPage {
 /** Returns the path of every page to prerender, with a trailing slash. */
 export async function pagePaths(content: ContentService): Promise<string[]> {
   const { modules, questions, keyConcepts } = await content.track();
-  const [{ concepts }, { puzzles }, { records, removed }, { pages }, { drills, incidents }, { designs }] =
-    await Promise.all([
-      content.concepts(),
-      content.puzzles(),
-      content.records(),
-      content.reference(),
-      content.deck(),
-      content.designs(),
-    ]);
+  const [{ concepts }, { puzzles }, { records }, { pages }, { drills, incidents }, { designs }] = await Promise.all([
+    content.concepts(),
+    content.puzzles(),
+    content.records(),
+    content.reference(),
+    content.deck(),
+    content.designs(),
+  ]);
   return [
     // Routes with no required parameters. An optional parameter, such as `:record?`, is dropped from the path. The
     // `/questions/` pages only exist if the course has questions, and the exam if it has enough quizzes.
@@ -62,7 +61,7 @@ export async function pagePaths(content: ContentService): Promise<string[]> {
     ...drills.map(({ id }) => `/practise/drills/${id}/`),
     ...puzzles.map(({ id }) => `/puzzles/${id}/`),
     ...concepts.map(({ id }) => `/concepts/${id}/`),
-    ...[...records, ...removed].map(({ id }) => `/learn/records/${id}/`),
+    ...records.map(({ id }) => `/learn/records/${id}/`),
     ...designs.flatMap(({ id }) => [`/design/${id}/`, `/design/${id}/run/`]),
     ...incidents.map(outagePath),
     ...pages.map(({ protocol }) => `/reference/${protocol}/`),

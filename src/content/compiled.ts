@@ -77,15 +77,6 @@ export type RecordSummary = Pick<RecordPage, 'id' | 'title' | 'system' | 'versio
 /** `optional/records.json`: every run that was recorded on real servers, sorted by system. */
 export interface RecordPages extends WithReferences {
   readonly records: readonly RecordPage[];
-  readonly removed: readonly RemovedRecord[];
-}
-
-/**
- * A recorded run that was released and later removed. `model` is the ID of the design model that its URL now leads to.
- */
-export interface RemovedRecord {
-  readonly id: string;
-  readonly model: string;
 }
 
 /** `reference.json`: the protocols' reference pages, sorted by name. */
@@ -97,7 +88,7 @@ export interface ReferencePages extends WithReferences {
 }
 
 /** The prose of one design model. */
-export interface DesignPage extends Omit<DesignText, '$schema' | 'words' | 'lessons' | 'removedRecords'> {
+export interface DesignPage extends Omit<DesignText, '$schema' | 'words' | 'lessons'> {
   readonly hue?: Module['hue'] | undefined;
   /** The outages whose endings link to this model. */
   readonly outages?: readonly Pick<Outage, 'id' | 'title' | 'summary'>[];

@@ -117,10 +117,6 @@ export const designText = z.strictObject({
     .describe(
       'The other settings and placements with which a configuration is compared, in the order in which they are shown.',
     ),
-  removedRecords: z
-    .array(slug)
-    .optional()
-    .describe('The ids of released records that have been removed. Their URLs lead to this model.'),
   lessons: z
     .record(z.string().min(1), slug)
     .describe(

@@ -30,15 +30,6 @@ test('the recorded runs are downloaded after the core course, and open offline',
   await page.locator('main li a').first().click();
   await expect(page.getByText(/^Seen on \S+ [\d.]+ · /)).toBeVisible();
   await expect(page.locator('samp', { hasText: 'deadline exceeded' }).first()).toBeVisible();
-
-  await test.step('a removed run says so, and Back returns there from its model', async () => {
-    await open(page, 'learn/records/redis-switch-on-aof/');
-    await page.getByRole('link', { name: 'Test your design' }).click();
-    await expect(page).toHaveURL(/\/design\/redis\//);
-    await page.goBack();
-    await expect(page.getByRole('heading', { name: 'This run was removed' })).toBeVisible();
-    await expect(page).toHaveURL(/\/learn\/records\/redis-switch-on-aof\/$/);
-  });
 });
 
 test.describe('a run that changes its servers', () => {
