@@ -4,9 +4,9 @@
 const scope = new URL('.', import.meta.url).href;
 // Marks that a repair was tried, so that the page cannot reload in a loop. The app removes the mark once it has started
 // (`src/device/services/updates/chunk-reload.ts`).
-const mark = 'quorum.repaired';
+const REPAIRED_KEY = 'quorum.repaired';
 
-const isNetworkThere = () =>
+const isServerReachable = () =>
   fetch(`${scope}version.json`, { cache: 'no-store' }).then(
     ({ ok }) => ok,
     () => false,
@@ -14,8 +14,8 @@ const isNetworkThere = () =>
 
 function isFirstTry() {
   try {
-    if (sessionStorage.getItem(mark)) return false;
-    sessionStorage.setItem(mark, 'once');
+    if (sessionStorage.getItem(REPAIRED_KEY)) return false;
+    sessionStorage.setItem(REPAIRED_KEY, 'once');
     return true;
   } catch {
     return false;
@@ -31,32 +31,38 @@ async function repair() {
   location.reload();
 }
 
-function say(words) {
+/** @param {string} message */
+function showNotice(message) {
   const notice = document.createElement('div');
   notice.setAttribute('role', 'alert');
   notice.style.cssText =
     'position: relative; z-index: 9; padding: 16px; background: var(--wrong-wash); font: 1rem/1.5 var(--sans)';
-  const again = document.createElement('button');
-  again.textContent = 'Try again';
-  again.style.cssText = 'display: block; margin-top: 8px; min-height: 44px; padding: 0 16px; font: inherit';
-  again.addEventListener('click', () => {
+  const retryButton = document.createElement('button');
+  retryButton.textContent = 'Try again';
+  retryButton.style.cssText = 'display: block; margin-top: 8px; min-height: 44px; padding: 0 16px; font: inherit';
+  retryButton.addEventListener('click', () => {
     try {
-      sessionStorage.removeItem(mark);
+      sessionStorage.removeItem(REPAIRED_KEY);
     } catch {}
     location.reload();
   });
-  notice.append(words, again);
+  notice.append(message, retryButton);
   document.body.prepend(notice);
 }
 
-const safe = 'Your progress is safe on this device. Please don’t clear this site’s data, because that would delete it.';
+const reassurance =
+  'Your progress is safe on this device. Please don’t clear this site’s data, because that would delete it.';
 // Firefox and Safari also load this file if somebody leaves the page while it starts. Waiting is enough in that case,
 // because the page is gone in a moment.
 await new Promise((resolve) => setTimeout(resolve, 2000));
-if (!(await isNetworkThere()))
-  say(`Quorum can’t start, because part of it is missing from this device and the network isn’t responding. ${safe}`);
-else if (isFirstTry()) await repair();
-else
-  say(
-    `Quorum still can’t start after downloading its files again. ${safe} A new version may just be on its way, so try again in a few minutes. If that doesn’t help, update your browser.`,
+if (!(await isServerReachable())) {
+  showNotice(
+    `Quorum can’t start, because part of it is missing from this device and the network isn’t responding. ${reassurance}`,
   );
+} else if (isFirstTry()) {
+  await repair();
+} else {
+  showNotice(
+    `Quorum still can’t start after downloading its files again. ${reassurance} A new version may just be on its way, so try again in a few minutes. If that doesn’t help, update your browser.`,
+  );
+}

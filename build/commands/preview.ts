@@ -1,7 +1,7 @@
 // `npm run preview -- [--root dist] [--base /] [--port 4173] [--no-store]` serves a site that's already built.
 import { existsSync } from 'node:fs';
 import { parseArgs } from 'node:util';
-import { portOf } from '../hosting/options.mjs';
+import { parsePort } from '../hosting/options.mjs';
 import { serve } from '../hosting/serve.mjs';
 
 try {
@@ -14,7 +14,7 @@ try {
     },
   });
   const { root, base, 'no-store': noStore } = values;
-  const port = portOf(values.port);
+  const port = parsePort(values.port);
   if (!existsSync(root)) console.warn(`There is no site in ${root} yet. Build one with "npm run build".`);
   const { url } = await serve({ root, base, port, noStore });
   console.log(`Quorum is at ${url}`);

@@ -8,10 +8,11 @@ import './check-node.cjs';
 const { runCommandLine } = await import('../hosting/command-line.mjs');
 const { packagedSite } = await import('../hosting/packaged-site.mjs');
 
-if (process.env['COURSE'])
+if (process.env['COURSE']) {
   console.warn(
     'COURSE is ignored, because this package contains one built course. To pack another, run "npm pack" with COURSE in a clone.',
   );
+}
 
 await runCommandLine(process.argv.slice(2), () => {
   if (existsSync(join(packagedSite, 'sw.js'))) return packagedSite;

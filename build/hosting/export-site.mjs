@@ -1,8 +1,8 @@
 import { existsSync, mkdirSync, readdirSync, rmdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
-import { dirname, join, sep } from 'node:path';
+import { dirname, join } from 'node:path';
 import { readCourseId, readRecord, writeRecord } from './export-record.mjs';
-import { filesIn, readerFor } from './packaged-site.mjs';
-import { headersFile } from './site-headers.mjs';
+import { listFiles, createSiteReader } from './packaged-site.mjs';
+import { formatHeadersFile } from './site-headers.mjs';
 
 /** @typedef {import('./export-record.mjs').ExportRecord} ExportRecord */
 
@@ -16,7 +16,7 @@ export function exportSite({ root, folder, base }) {
     throw new Error(`${folder} is a file. Specify a folder for the export.`);
   }
   mkdirSync(folder, { recursive: true });
-  const files = ['_headers', ...filesIn(root).map((file) => file.replaceAll(sep, '/'))];
+  const files = ['_headers', ...listFiles(root)];
   const earlier = readRecord(folder) ?? startRecord(folder);
   const earlierFiles = [...earlier.files, ...earlier.leftovers];
   const blockingFile = files.find((file) => !earlierFiles.includes(file) && existsSync(join(folder, file)));
@@ -34,10 +34,10 @@ export function exportSite({ root, folder, base }) {
     earlierFiles.filter((file) => !keptFiles.has(file)),
   );
   writeRecord(folder, { course, base, files, leftovers });
-  const read = readerFor(root, base);
+  const read = createSiteReader(root, base);
   for (const file of files) {
     mkdirSync(dirname(join(folder, file)), { recursive: true });
-    writeFileSync(join(folder, file), file === '_headers' ? headersFile(base) : read(join(root, file)));
+    writeFileSync(join(folder, file), file === '_headers' ? formatHeadersFile(base) : read(join(root, file)));
   }
   return files.length;
 }

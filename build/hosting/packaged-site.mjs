@@ -1,20 +1,21 @@
 // The package holds the site once, built for a placeholder base path. Replacing that path gives the site for any folder of
 // a host, without build tools.
-import { createHash } from 'node:crypto';
-import { readdirSync, readFileSync, statSync } from 'node:fs';
-import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { hash } from 'node:crypto';
+import { globSync, readFileSync, statSync } from 'node:fs';
+import { join, sep } from 'node:path';
 
-export const packagedSite = fileURLToPath(new URL('../../dist-package', import.meta.url));
+export const packagedSite = join(import.meta.dirname, '../../dist-package');
 
 export const PLACEHOLDER_BASE = '/quorum-stand-in-base/';
 
 /**
- * The paths of all files in a folder, relative to it.
+ * Lists the files in a folder and its subfolders, including hidden ones. The paths are relative, with slashes.
  * @param {string} root
  */
-export const filesIn = (root) =>
-  readdirSync(root, { recursive: true, encoding: 'utf8' }).filter((file) => statSync(join(root, file)).isFile());
+export const listFiles = (root) =>
+  globSync(['**/*', '**/.*', '**/.*/**'], { cwd: root })
+    .filter((file) => statSync(join(root, file)).isFile())
+    .map((file) => file.replaceAll(sep, '/'));
 
 /**
  * Returns a function that reads a file of the site in `root` as if the site had been built for `base`.
@@ -22,21 +23,21 @@ export const filesIn = (root) =>
  * @param {string} base
  * @returns {(file: string) => Buffer}
  */
-export function readerFor(root, base) {
+export function createSiteReader(root, base) {
   // The slash at the end is left out, because the minifier may already have removed it.
-  const moved = (bytes) => replaced(bytes, PLACEHOLDER_BASE.slice(0, -1), base.slice(0, -1));
-  // The service worker refuses a file that does not have the hash in its list.
-  const withNewHashes = (worker) =>
-    filesIn(root)
-      .map((file) => readFileSync(join(root, file)))
-      .reduce((bytes, file) => replaced(bytes, hashOf(file), hashOf(moved(file))), worker);
+  const rebase = (/** @type {Buffer} */ bytes) => replaceText(bytes, PLACEHOLDER_BASE.slice(0, -1), base.slice(0, -1));
   return (file) => {
-    const bytes = moved(readFileSync(file));
-    return file === join(root, 'sw.js') ? withNewHashes(bytes) : bytes;
+    const bytes = rebase(readFileSync(file));
+    if (file !== join(root, 'sw.js')) return bytes;
+    // The service worker refuses a file that doesn't have the hash in its list.
+    return listFiles(root)
+      .map((path) => readFileSync(join(root, path)))
+      .reduce((worker, original) => replaceText(worker, hashBytes(original), hashBytes(rebase(original))), bytes);
   };
 }
 
-const replaced = (bytes, old, text) =>
-  bytes.includes(old) ? Buffer.from(bytes.toString().replaceAll(old, () => text)) : bytes;
+/** @type {(bytes: Buffer, oldText: string, newText: string) => Buffer} */
+const replaceText = (bytes, oldText, newText) =>
+  bytes.includes(oldText) ? Buffer.from(bytes.toString().replaceAll(oldText, () => newText)) : bytes;
 
-const hashOf = (bytes) => createHash('sha256').update(bytes).digest('base64');
+const hashBytes = (/** @type {Buffer} */ bytes) => hash('sha256', bytes, 'base64');

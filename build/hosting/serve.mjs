@@ -1,13 +1,20 @@
 // Serves a built site in the way that GitHub Pages does: a folder's address ends with a slash, a missing page gets
 // 404.html, and text is compressed.
-import { createHash } from 'node:crypto';
+import { hash } from 'node:crypto';
+import { once } from 'node:events';
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { extname, join, normalize, resolve, sep } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { siteHeaders } from './site-headers.mjs';
 
-const types = {
+/** @import { IncomingMessage, ServerResponse } from 'node:http' */
+/** @typedef {Awaited<ReturnType<typeof serve>>} ServedSite */
+/** @typedef {{ root: string, base: string, noStore: boolean, readFile: (file: string) => Buffer }} SiteOptions */
+/** @typedef {SiteOptions & { bodies: Map<string, { body: Buffer, etag: string }> }} Site */
+
+/** @type {Record<string, string>} */
+const CONTENT_TYPES = {
   '.html': 'text/html; charset=utf-8',
   '.js': 'text/javascript; charset=utf-8',
   '.css': 'text/css; charset=utf-8',
@@ -21,15 +28,13 @@ const types = {
   '.png': 'image/png',
   '.ico': 'image/x-icon',
 };
-const isText = (type) => /^text|json|xml|javascript/.test(type);
 
 /**
  * Starts serving the folder `root` under the path `base`, which begins and ends with a slash. Port 0 takes any free
- * port. `noStore` forbids caching, so that a test always gets its answers from the server. Every file is sent with the
- * headers of an export. Resolves to the site's address and to `close`, which stops the server and closes open
+ * port. `noStore` forbids caching, so that a test always gets its responses from the server. Every file is sent with
+ * the headers of an export. Resolves to the site's URL and to `close`, which stops the server and closes open
  * connections at once.
- * @param {{ root: string, base?: string, port?: number, host?: string, noStore?: boolean,
- *   readFile?: (file: string) => Buffer }} options
+ * @param {Partial<SiteOptions> & { root: string, port?: number, host?: string }} options
  */
 export async function serve({
   root,
@@ -42,57 +47,70 @@ export async function serve({
   const site = { root: resolve(root), base, noStore, readFile, bodies: new Map() };
   const server = createServer((request, response) => {
     try {
-      answer(site, request, response);
+      respond(site, request, response);
     } catch (error) {
       // The reason may name folders of this computer, so other devices do not get it.
       console.error(`Failed to serve ${JSON.stringify(request.url)}: ${String(error)}`);
       response.writeHead(500, { 'content-type': 'text/plain' }).end('Server error');
     }
   });
-  await new Promise((done, fail) => {
-    server.once('error', fail);
-    server.listen(port, host, done);
-  });
+  await once(server.listen(port, host), 'listening');
+  const address = /** @type {import('node:net').AddressInfo} */ (server.address());
+  /** @returns {Promise<void>} */
   const close = () =>
     new Promise((done) => {
-      server.close(done);
+      server.close(() => done());
       server.closeAllConnections();
     });
-  return { url: `http://${host.includes(':') ? `[${host}]` : host}:${server.address().port}${base}`, close };
+  return { url: `http://${host.includes(':') ? `[${host}]` : host}:${address.port}${base}`, close };
 }
 
-function answer(site, request, response) {
+/** @type {(site: Site, request: IncomingMessage, response: ServerResponse) => void} */
+function respond(site, request, response) {
   if (request.method !== 'GET' && request.method !== 'HEAD') return void response.writeHead(405).end();
-  const { pathname, search } = new URL(request.url, 'http://localhost');
-  const found = find(site, pathname);
+  const { pathname, search } = new URL(request.url ?? '/', 'http://localhost');
+  const { file, status } = resolvePath(site, pathname);
   // Two slashes at the beginning would name another host.
   const location = `${pathname.replace(/^\/+/, '/')}/${search}`;
-  if (found.folder) return void response.writeHead(301, { location }).end();
-  if (!found.file) return void response.writeHead(404, { 'content-type': 'text/plain' }).end('Not found');
-  send(site, request, response, found);
-}
+  if (status === 301) return void response.writeHead(301, { location }).end();
+  if (!file) return void response.writeHead(404, { 'content-type': 'text/plain' }).end('Not found');
 
-/** @typedef {Awaited<ReturnType<typeof serve>>} ServedSite */
+  const type = CONTENT_TYPES[extname(file)] ?? 'application/octet-stream';
+  const isZipped = /^text|json|xml/.test(type) && /\bgzip\b/.test(String(request.headers['accept-encoding']));
+  const { body, etag } = readBody(site, file, isZipped);
+  const headers = {
+    'content-type': type,
+    'cache-control': site.noStore ? 'no-store' : 'max-age=600',
+    vary: 'accept-encoding',
+    ...siteHeaders,
+    etag,
+    ...(isZipped && { 'content-encoding': 'gzip' }),
+  };
+  if (status === 200 && request.headers['if-none-match'] === etag) return void response.writeHead(304, headers).end();
+  response.writeHead(status, { ...headers, 'content-length': body.length });
+  response.end(request.method === 'HEAD' ? undefined : body);
+}
 
 /**
- * Finds the file for a path. If the path is a folder, says so, because a folder is redirected to its address with a
- * slash.
+ * Finds the file for a path. A folder is redirected to its URL with a slash.
+ * @type {(site: Site, pathname: string) => { status: 200 | 301 | 404, file?: string }}
  */
-function find({ root, base }, pathname) {
+function resolvePath({ root, base }, pathname) {
   const path = decode(pathname);
-  if (`${path}/` === base) return { folder: true };
-  if (path === undefined || !path.startsWith(base)) return {};
+  if (`${path}/` === base) return { status: 301 };
+  if (path === undefined || !path.startsWith(base)) return { status: 404 };
   const file = normalize(join(root, path.slice(base.length)));
-  if (file !== root && !file.startsWith(root + sep)) return {};
+  if (file !== root && !file.startsWith(root + sep)) return { status: 404 };
   const stat = existsSync(file) ? statSync(file) : undefined;
-  if (stat?.isFile() && !path.endsWith('/')) return { file, status: 200 };
-  if (stat?.isDirectory() && !path.endsWith('/')) return { folder: true };
+  if (stat?.isFile() && !path.endsWith('/')) return { status: 200, file };
+  if (stat?.isDirectory() && !path.endsWith('/')) return { status: 301 };
   const page = path.endsWith('/') ? join(file, 'index.html') : `${file}.html`;
-  if (existsSync(page)) return { file: page, status: 200 };
+  if (existsSync(page)) return { status: 200, file: page };
   const notFound = join(root, '404.html');
-  return existsSync(notFound) ? { file: notFound, status: 404 } : {};
+  return existsSync(notFound) ? { status: 404, file: notFound } : { status: 404 };
 }
 
+/** @param {string} pathname */
 function decode(pathname) {
   try {
     return decodeURIComponent(pathname);
@@ -101,30 +119,16 @@ function decode(pathname) {
   }
 }
 
-function send(site, request, response, { file, status }) {
-  const type = types[extname(file)] ?? 'application/octet-stream';
-  const mayZip = isText(type) && /\bgzip\b/.test(request.headers['accept-encoding'] ?? '');
-  const { body, etag } = read(site, file, mayZip);
-  const headers = {
-    'content-type': type,
-    'cache-control': site.noStore ? 'no-store' : 'max-age=600',
-    vary: 'accept-encoding',
-    ...siteHeaders,
-    etag,
-    ...(mayZip && { 'content-encoding': 'gzip' }),
-  };
-  if (status === 200 && request.headers['if-none-match'] === etag) return void response.writeHead(304, headers).end();
-  response.writeHead(status, { ...headers, 'content-length': body.length });
-  response.end(request.method === 'HEAD' ? undefined : body);
-}
-
-/** The bytes of a file. They are kept, so a file is compressed again only after it has changed. */
-function read({ bodies, readFile }, file, isZipped) {
+/**
+ * Bodies are cached, so a file is only compressed again after it has changed.
+ * @type {(site: Site, file: string, isZipped: boolean) => { body: Buffer, etag: string }}
+ */
+function readBody({ bodies, readFile }, file, isZipped) {
   const key = `${file} ${statSync(file).mtimeMs} ${isZipped}`;
-  const known = bodies.get(key);
-  if (known) return known;
+  const cached = bodies.get(key);
+  if (cached) return cached;
   const bytes = readFile(file);
-  const etag = `"${createHash('sha256').update(bytes).digest('base64url').slice(0, 16)}${isZipped ? '-gzip' : ''}"`;
+  const etag = `"${hash('sha256', bytes, 'base64url').slice(0, 16)}${isZipped ? '-gzip' : ''}"`;
   const entry = { body: isZipped ? gzipSync(bytes, { level: 9 }) : bytes, etag };
   bodies.set(key, entry);
   return entry;

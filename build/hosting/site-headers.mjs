@@ -12,5 +12,5 @@ export const siteHeaders = {
  * The same headers as a `_headers` file, which Netlify and Cloudflare read.
  * @param {string} base
  */
-export const headersFile = (base) =>
+export const formatHeadersFile = (base) =>
   [`${base}*`, ...Object.entries(siteHeaders).map(([name, value]) => `  ${name}: ${value}`), ''].join('\n');

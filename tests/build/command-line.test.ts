@@ -2,11 +2,11 @@ import { spawnSync } from 'node:child_process';
 import type { NetworkInterfaceInfo } from 'node:os';
 import { encodeQR } from 'qr';
 import { describe, expect, test } from 'vitest';
-import { addressWords } from '#build/hosting/address-words.mjs';
-import { readOptions } from '#build/hosting/options.mjs';
+import { formatServerMessage } from '#build/hosting/server-message.mjs';
+import { parseOptions } from '#build/hosting/options.mjs';
 
 describe('command-line arguments', () => {
-  const parseCommandLine = (line: string, env = {}) => readOptions(line.split(' ').filter(Boolean), env);
+  const parseCommandLine = (line: string, env = {}) => parseOptions(line.split(' ').filter(Boolean), env);
 
   test('the server only listens on localhost by default', () => {
     expect(parseCommandLine('')).toEqual({ command: 'serve', host: 'localhost', port: 4173, base: '/' });
@@ -66,13 +66,13 @@ describe('the startup message', () => {
   };
 
   test('includes one line about installing on a phone when only serving localhost', () => {
-    expect(addressWords('http://localhost:4173/', interfaces, true)).toBe(
+    expect(formatServerMessage('http://localhost:4173/', interfaces, true)).toBe(
       'Quorum is at http://localhost:4173/\nTo install it on a phone, export the site to a host with HTTPS, as docs/hosting.md describes.',
     );
   });
 
   test('gives the home network URL and its QR code when serving a phone, and says what needs HTTPS', () => {
-    const message = addressWords('http://0.0.0.0:4173/below/', interfaces, false);
+    const message = formatServerMessage('http://0.0.0.0:4173/below/', interfaces, false);
     expect(message).toMatch(/at http:\/\/localhost:4173\/below\/.*open http:\/\/192\.168\.1\.7:4173\/below\//s);
     expect(message).toContain('try http://172.17.0.1:4173/below/');
     expect(message).toContain('offline need HTTPS');
@@ -85,6 +85,6 @@ describe('the startup message', () => {
   });
 
   test('says so if there is no network', () => {
-    expect(addressWords('http://0.0.0.0:4173/', { lo: interfaces.lo }, false)).toContain("isn't on a network");
+    expect(formatServerMessage('http://0.0.0.0:4173/', { lo: interfaces.lo }, false)).toContain("isn't on a network");
   });
 });

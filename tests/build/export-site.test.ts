@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { exportSite } from '#build/hosting/export-site.mjs';
-import { filesIn, PLACEHOLDER_BASE } from '#build/hosting/packaged-site.mjs';
+import { listFiles, PLACEHOLDER_BASE } from '#build/hosting/packaged-site.mjs';
 
 type Files = Readonly<Record<string, string>>;
 
@@ -29,7 +29,7 @@ function addFiles(folder: string, files: Files): string {
 const createFolder = (files: Files = {}): string => addFiles(mkdtempSync(join(tempFolder, 'folder-')), files);
 const readFolder = (folder: string): Files =>
   Object.fromEntries(
-    filesIn(folder).map((name) => [name.replaceAll('\\', '/'), readFileSync(join(folder, name), 'utf8')]),
+    listFiles(folder).map((name) => [name.replaceAll('\\', '/'), readFileSync(join(folder, name), 'utf8')]),
   );
 /** Everything that an upload would reveal: the names of all files and folders, and the files' text. */
 const readUpload = (folder: string): string =>

@@ -3,7 +3,7 @@ import { request } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { headersFile } from '#build/hosting/site-headers.mjs';
+import { formatHeadersFile } from '#build/hosting/site-headers.mjs';
 import { serve, type ServedSite } from '#build/hosting/serve.mjs';
 
 let root: string;
@@ -66,7 +66,7 @@ test('other sites can’t embed a page in a frame', async () => {
 
 test('every file is sent with the same headers as an export, which let a worker reach other hosts', async () => {
   const { headers } = await ask('/quorum/boot.js');
-  const [rule, ...lines] = headersFile('/quorum/').trimEnd().split('\n');
+  const [rule, ...lines] = formatHeadersFile('/quorum/').trimEnd().split('\n');
   expect(rule).toBe('/quorum/*');
   const exportedHeaders = lines.map((line) => line.trim().split(': '));
   expect(exportedHeaders).toContainEqual(['Content-Security-Policy', "frame-ancestors 'none'"]);

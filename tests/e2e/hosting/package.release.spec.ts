@@ -2,7 +2,7 @@
 import { cpSync, readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { filesIn } from '#build/hosting/packaged-site.mjs';
+import { listFiles } from '#build/hosting/packaged-site.mjs';
 import { buildSite, repositoryRoot } from '#tests/support/built-site.ts';
 import { expect } from '#tests/e2e/support/app-test.ts';
 import { thisVersionInSubfolder } from '#tests/e2e/support/builds.ts';
@@ -14,7 +14,7 @@ import { test, run, install, startServer, studyOffline } from './installed-packa
  */
 function readNormalisedFiles(site: string): readonly string[] {
   const stripHashes = (text: string) => text.replaceAll(/-[\w-]{8}\.(js|css)\b/g, '.$1');
-  const files = filesIn(site).filter((file) => !['sw.js', '_headers', '.quorum-export.json'].includes(file));
+  const files = listFiles(site).filter((file) => !['sw.js', '_headers', '.quorum-export.json'].includes(file));
   return files.map((file) => stripHashes(`${file}\n${readFileSync(join(site, file), 'latin1')}`)).sort();
 }
 

@@ -15,8 +15,8 @@ export async function readCardFileText(text: string, name = '', choices: TextCho
   const source = await openImportSource(name === '' ? text : [new File([text], name)]);
   if (!source.ok) return source;
   assert(source.value.kind !== 'package', 'the text is no package');
-  const readOptions = { ...source.value, choices, knownImages: [], now: { at: 0, offset: 0 } };
-  return readTextCards(readOptions, source.value.readMediaFile, ignoreProgress);
+  const parseOptions = { ...source.value, choices, knownImages: [], now: { at: 0, offset: 0 } };
+  return readTextCards(parseOptions, source.value.readMediaFile, ignoreProgress);
 }
 
 /** Reads the text, and formats each card as "question → answer #tag" and each warning as its kind and row number. */

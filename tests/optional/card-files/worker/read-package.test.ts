@@ -375,7 +375,7 @@ test('with any templates, each field of a note is either on its card or in a war
   const isVisible = ([, wrapper]: readonly [string, string]) => wrapper.length < 9;
   const placementsArbitrary = fc.array(placementArbitrary, { maxLength: 3 });
   const backStartArbitrary = fc.constantFrom('', '{{FrontSide}}', '{{FrontSide}}<hr id=answer>', '<hr id=answer>');
-  const readOptions = { decks: new Set([0]), findImage: async () => undefined, now: packageImportTime };
+  const parseOptions = { decks: new Set([0]), findImage: async () => undefined, now: packageImportTime };
   const cards = [
     {
       id: 1,
@@ -407,7 +407,7 @@ test('with any templates, each field of a note is either on its card or in a war
         const type = { name: '', isCloze: false, css: '.x{display:none}', fields: ['A', 'B', 'C'], templates };
         const collection = { firstDay: 0, rolloverHour: 4, deckNames: new Map(), noteTypes: new Map([[0, type]]) };
         const note = { guid: 'g', type: 0, tags: '', fields: ['wAw', 'wBw', 'wCw'], cards };
-        const noteResult = await readNoteCards(note, 1, { ...readOptions, collection });
+        const noteResult = await readNoteCards(note, 1, { ...parseOptions, collection });
         const { prompt = '', answer = '' } = (noteResult.cards[0] ?? noteResult.remarks[0]?.card)?.text ?? {};
         for (const field of type.fields) {
           const showsField = (placements: typeof frontPlacements) =>
