@@ -2,7 +2,7 @@
  * Finds regular expression syntax that our oldest browsers can't parse. It searches the text of the built site, because
  * a pattern can be assembled from strings in more ways than an AST walk could follow.
  */
-import { readdirSync, readFileSync } from 'node:fs';
+import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { findCompatFeature, findUnsupportedBrowser, type CompatIssue } from './oldest-browsers.ts';
 
@@ -23,9 +23,9 @@ const EXCERPT_LENGTH = 30;
 
 /** Checks every `.js` file in the built site, and reports the first use of each unsupported syntax in each file. */
 export function checkRegexCompat(siteFolder: string): CompatIssue[] {
-  return readdirSync(siteFolder, { recursive: true, encoding: 'utf8' })
-    .filter((file) => file.endsWith('.js'))
-    .flatMap((file) => findRegexIssues(file.replaceAll('\\', '/'), readFileSync(join(siteFolder, file), 'utf8')));
+  return globSync('**/*.js', { cwd: siteFolder }).flatMap((file) =>
+    findRegexIssues(file.replaceAll('\\', '/'), readFileSync(join(siteFolder, file), 'utf8')),
+  );
 }
 
 function findRegexIssues(file: string, code: string): CompatIssue[] {

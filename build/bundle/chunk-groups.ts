@@ -2,7 +2,7 @@
  * Decides which modules share a chunk. By default, the bundler creates a chunk for every set of screens that share a
  * module, but hundreds of small files need more requests and compress worse than a few large ones.
  */
-import { existsSync, readdirSync, statSync } from 'node:fs';
+import { existsSync, globSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { normalizePath, type Rolldown } from 'vite';
 import { readFolderImports } from './import-graph.ts';
@@ -174,9 +174,7 @@ export function buildChunkGroups(root: string, rules: typeof chunkRules): Rolldo
 
 const listModules = (root: string, folders: readonly string[]): readonly string[] =>
   folders.flatMap((folder) =>
-    readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' })
-      .filter((file) => /\.(tsx?|css)$/.test(file))
-      .map((file) => `${folder}/${normalizePath(file)}`),
+    globSync('**/*.{ts,tsx,css}', { cwd: join(root, folder) }).map((file) => `${folder}/${normalizePath(file)}`),
   );
 
 function fitsSmallModuleLimit(root: string, modules: readonly string[]): boolean {

@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseSync } from 'vite';
 import packageJson from '../../package.json' with { type: 'json' };
@@ -16,8 +16,7 @@ export interface ImportEdge {
 
 /** Reads the static, dynamic, type-only and worker imports of every TypeScript file in a folder under `root`. */
 export function readFolderImports(root: string, folder: string): readonly ImportEdge[] {
-  return readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' })
-    .filter((file) => /\.tsx?$/.test(file))
+  return globSync('**/*.{ts,tsx}', { cwd: join(root, folder) })
     .toSorted()
     .flatMap((file) => readFileImports(root, `${folder}/${file.replaceAll('\\', '/')}`));
 }

@@ -1,8 +1,9 @@
 /** Measures a built site by reading its files. Sizes are gzipped, because that's what a learner downloads. */
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { join, sep } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { isOptionalFile, isOnDemandFile } from '#device/service-worker/file-groups.ts';
+import { listFiles } from '#build/hosting/list-files.mjs';
 
 export interface FileSize {
   /** The path of the file in the site. */
@@ -48,14 +49,7 @@ export function measureSiteBytes(dist: string): SiteBytes {
     gzipBytes: gzipSync(readFileSync(join(dist, file)), { level: 9 }).length,
   }));
   const { base } = JSON.parse(read('version.json')) as { base: string };
-  const files = readdirSync(dist, { recursive: true, withFileTypes: true })
-    .filter((entry) => entry.isFile())
-    .map(({ parentPath, name }) =>
-      join(parentPath, name)
-        .slice(dist.length + 1)
-        .replaceAll(sep, '/'),
-    )
-    .toSorted();
+  const files = listFiles(dist).toSorted();
 
   const listChunkImports = memoiseByFile((chunk) => {
     const code = read(chunk);

@@ -1,7 +1,8 @@
 import { existsSync, mkdirSync, readdirSync, rmdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { readCourseId, readRecord, writeRecord } from './export-record.mjs';
-import { listFiles, createSiteReader } from './packaged-site.mjs';
+import { listFiles } from './list-files.mjs';
+import { createSiteReader } from './packaged-site.mjs';
 import { formatHeadersFile } from './site-headers.mjs';
 
 /** @typedef {import('./export-record.mjs').ExportRecord} ExportRecord */

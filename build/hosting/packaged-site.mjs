@@ -1,21 +1,13 @@
 // The package holds the site once, built for a placeholder base path. Replacing that path gives the site for any folder of
 // a host, without build tools.
 import { hash } from 'node:crypto';
-import { globSync, readFileSync, statSync } from 'node:fs';
-import { join, sep } from 'node:path';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { listFiles } from './list-files.mjs';
 
 export const packagedSite = join(import.meta.dirname, '../../dist-package');
 
 export const PLACEHOLDER_BASE = '/quorum-stand-in-base/';
-
-/**
- * Lists the files in a folder and its subfolders, including hidden ones. The paths are relative, with slashes.
- * @param {string} root
- */
-export const listFiles = (root) =>
-  globSync(['**/*', '**/.*', '**/.*/**'], { cwd: root })
-    .filter((file) => statSync(join(root, file)).isFile())
-    .map((file) => file.replaceAll(sep, '/'));
 
 /**
  * Returns a function that reads a file of the site in `root` as if the site had been built for `base`.

@@ -1,8 +1,9 @@
 /** Lists the files that the service worker precaches. */
 import { createHash } from 'node:crypto';
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { PrecacheEntry } from 'workbox-precaching';
+import { listFiles } from '#build/hosting/list-files.mjs';
 
 /** A larger file has probably been included by accident, and every learner would have to download it. */
 const MAX_FILE_BYTES = 2 * 1024 * 1024;
@@ -15,9 +16,7 @@ const HASHED_FOLDER = /^(assets|content)\//;
  * expression for such paths. Throws if a pattern matches nothing or a file is too large.
  */
 export function buildPrecacheList(outDir: string, patterns: readonly (string | RegExp)[]): readonly PrecacheEntry[] {
-  const paths = readdirSync(outDir, { recursive: true, encoding: 'utf8' })
-    .map((path) => path.replaceAll('\\', '/'))
-    .toSorted();
+  const paths = listFiles(outDir).toSorted();
   return patterns.flatMap((pattern) => {
     const matches = paths.filter((path) => (typeof pattern === 'string' ? path === pattern : pattern.test(path)));
     if (matches.length === 0) throw new Error(`The service worker needs ${pattern}, but no file in ${outDir} matches.`);

@@ -1,12 +1,10 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 
 test('no field has a maxLength, which would make the browser silently truncate pasted text', () => {
   const srcFolder = join(import.meta.dirname, '../../src');
-  const viewFiles = readdirSync(srcFolder, { recursive: true, encoding: 'utf8' }).filter((file) =>
-    file.endsWith('.tsx'),
-  );
+  const viewFiles = globSync('**/*.tsx', { cwd: srcFolder });
   expect(viewFiles.length).toBeGreaterThan(0);
   expect(viewFiles.filter((file) => /\bmaxlength=/i.test(readFileSync(join(srcFolder, file), 'utf8')))).toEqual([]);
 });

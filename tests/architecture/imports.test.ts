@@ -1,4 +1,4 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, globSync, readFileSync, readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { readFolderImports, parseImports, type ImportEdge } from '#build/bundle/import-graph.ts';
 import { ARCHITECTURE_DOC_PATH, updateFolderTable } from '#tools/import-rules/folder-table.ts';
@@ -45,9 +45,7 @@ function listAllowedFolders(folder: string): readonly string[] {
 }
 
 test('every file in src has import rules, and every folder that has rules exists', () => {
-  const files = readdirSync('src', { recursive: true, encoding: 'utf8' })
-    .map((file) => `src/${file.replaceAll('\\', '/')}`)
-    .filter((file) => /\.(tsx?|css)$/.test(file));
+  const files = globSync('src/**/*.{ts,tsx,css}').map((file) => file.replaceAll('\\', '/'));
   expect(files.filter((file) => findRuleFolder(file) === undefined)).toEqual([]);
   expect(folders.map(getFolderPath).filter((path) => !existsSync(path))).toEqual([]);
 });

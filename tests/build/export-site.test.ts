@@ -1,10 +1,21 @@
 import { hash } from 'node:crypto';
-import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import {
+  cpSync,
+  globSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  readdirSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { exportSite } from '#build/hosting/export-site.mjs';
-import { listFiles, PLACEHOLDER_BASE } from '#build/hosting/packaged-site.mjs';
+import { PLACEHOLDER_BASE } from '#build/hosting/packaged-site.mjs';
+import { listFiles } from '#build/hosting/list-files.mjs';
 
 type Files = Readonly<Record<string, string>>;
 
@@ -26,14 +37,16 @@ function addFiles(folder: string, files: Files): string {
   }
   return folder;
 }
-const createFolder = (files: Files = {}): string => addFiles(mkdtempSync(join(tempFolder, 'folder-')), files);
+const createFolder = (files: Files = {}): string => addFiles(mkdtempSync(join(tempFolder, 'folder [a]-')), files);
 const readFolder = (folder: string): Files =>
   Object.fromEntries(
-    listFiles(folder).map((name) => [name.replaceAll('\\', '/'), readFileSync(join(folder, name), 'utf8')]),
+    listFiles(folder)
+      .toSorted()
+      .map((name) => [name, readFileSync(join(folder, name), 'utf8')]),
   );
 /** Everything that an upload would reveal: the names of all files and folders, and the files' text. */
 const readUpload = (folder: string): string =>
-  JSON.stringify([readdirSync(folder, { recursive: true }), readFolder(folder)]);
+  JSON.stringify([globSync('**', { cwd: folder }).toSorted(), readFolder(folder)]);
 const listAssets = (folder: string): readonly string[] => readdirSync(join(folder, 'assets')).toSorted();
 
 /** The files of a small site, named as a real build names them. */
@@ -45,6 +58,8 @@ function buildSite({ course = 'tea', build = 'AAAAAAAA', sections = [], base = P
     [`content/track-${build}.json`]: JSON.stringify({ id: course }),
     [`content/optional/deeper-1.1-${build}.json`]: JSON.stringify(sections),
     ...Object.fromEntries(sections.map((section) => [`learn/1.1/${section}/index.html`, page + section])),
+    '.htaccess': '',
+    '.well-known/app/.links/site.json': '',
     'shell.html': page,
     'sw.js': `sha256-${hash('sha256', page, 'base64')}`,
     'version.json': JSON.stringify({ id: build, base }),

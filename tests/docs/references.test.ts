@@ -1,4 +1,4 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, globSync, readFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { expect, test } from 'vitest';
 import { applyDiff } from './apply-sample.ts';
@@ -10,9 +10,8 @@ const root = resolve(import.meta.dirname, '../..');
 
 const readRepoFile = (file: string): string => readFileSync(join(root, file), 'utf8');
 
-const allDocuments = readdirSync(join(root, 'docs'), { recursive: true, encoding: 'utf8' })
-  .filter((file) => file.endsWith('.md'))
-  .map((file) => `docs/${file.replaceAll('\\', '/')}`)
+const allDocuments = globSync('docs/**/*.md', { cwd: root })
+  .map((file) => file.replaceAll('\\', '/'))
   .concat('README.md', 'CONTRIBUTING.md', 'CHANGELOG.md')
   .map((file) => ({ file, markdown: readRepoFile(file) }));
 

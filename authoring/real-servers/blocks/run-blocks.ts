@@ -4,7 +4,7 @@
  */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { globSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { getSectionBlocks } from '#content/lessons/blocks.ts';
 import type { Section } from '#content/lessons/section.ts';
@@ -52,9 +52,7 @@ export async function runCodeBlocks(root: string, names: readonly string[], shou
 export function loadCodeBlock(root: string, ref: string) {
   const [sectionId = '', id = ''] = ref.split('#');
   const modulesFolder = join(root, 'content/distributed-systems/modules');
-  const sectionPath = readdirSync(modulesFolder, { recursive: true, encoding: 'utf8' }).find((path) =>
-    path.endsWith(join('/sections', `${sectionId}.json`)),
-  );
+  const [sectionPath] = globSync(`*/sections/${sectionId}.json`, { cwd: modulesFolder });
   if (sectionPath === undefined) throw new Error(`There is no section ${sectionId}.`);
   const file = join(modulesFolder, sectionPath);
   // A section that's written as steps has no `screens` in its file.

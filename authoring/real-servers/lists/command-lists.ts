@@ -1,7 +1,7 @@
 /**
  * Reads the command lists that the course prints for learners to paste: those in records, and the sections' exercises.
  */
-import { readdirSync, readFileSync } from 'node:fs';
+import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { RecordedRun } from '#content/figures/record.ts';
 
@@ -25,16 +25,14 @@ export const ISOLATED_SHELL_LINE = `env -i PATH="$PATH" LC_ALL=C bash <<'END'`;
 export const usesIsolatedShell = ({ lines }: CommandList): boolean => lines[0] === ISOLATED_SHELL_LINE;
 
 export const readRecordCommandLists = (root: string): readonly CommandList[] =>
-  readContentFiles(root, /^records\/.*\.json$/).map((text) => {
+  readContentFiles(root, 'records/*.json').map((text) => {
     const { id, tryIt } = JSON.parse(text) as RecordedRun;
     return { id, lines: tryIt };
   });
 
 /** Returns every code block in the course's sections and concepts. */
 export const readCodeBlocks = (root: string): readonly CodeBlock[] =>
-  readContentFiles(root, /^(modules\/.*\/sections|concepts)\/.*\.json$/).flatMap((text) =>
-    findCodeBlocks(JSON.parse(text)),
-  );
+  readContentFiles(root, '{modules/*/sections,concepts}/*.json').flatMap((text) => findCodeBlocks(JSON.parse(text)));
 
 function findCodeBlocks(value: unknown): readonly CodeBlock[] {
   if (typeof value !== 'object' || value === null) return [];
@@ -43,10 +41,9 @@ function findCodeBlocks(value: unknown): readonly CodeBlock[] {
     : Object.values(value).flatMap(findCodeBlocks);
 }
 
-function readContentFiles(root: string, pattern: RegExp): readonly string[] {
+function readContentFiles(root: string, pattern: string): readonly string[] {
   const folder = join(root, 'content/distributed-systems');
-  return readdirSync(folder, { recursive: true, encoding: 'utf8' })
-    .filter((file) => pattern.test(file.replaceAll('\\', '/')))
+  return globSync(pattern, { cwd: folder })
     .toSorted()
     .map((file) => readFileSync(join(folder, file), 'utf8'));
 }

@@ -2,7 +2,7 @@
 import { cpSync, readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { listFiles } from '#build/hosting/packaged-site.mjs';
+import { listFiles } from '#build/hosting/list-files.mjs';
 import { buildSite, repositoryRoot } from '#tests/support/built-site.ts';
 import { expect } from '#tests/e2e/support/app-test.ts';
 import { thisVersionInSubfolder } from '#tests/e2e/support/builds.ts';

@@ -2,9 +2,9 @@
  * Builds a copy of the small example course with `COURSE`, and checks that the result is an independent site that
  * works.
  */
-import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join, sep } from 'node:path';
+import { join } from 'node:path';
 import type { Page } from '@playwright/test';
 import { computeBuildId } from '#build/content/build-id.ts';
 import { serve } from '#build/hosting/serve.mjs';
@@ -14,6 +14,7 @@ import { expect, waitForInstall, morningAfter, open, test as appTest } from '#te
 import { answerItem } from '#tests/e2e/support/check-taker.ts';
 import { gradeCard, openReview, readSection, waitForSection } from '#tests/e2e/support/learner.ts';
 import { readStoredRows } from '#tests/e2e/support/database.ts';
+import { listFiles } from '#build/hosting/list-files.mjs';
 
 /**
  * Terms that are specific to the real course. "Server" and "network" aren't listed on their own, because the app also
@@ -24,10 +25,7 @@ const COURSE_TERMS_PATTERN =
 
 let tempFolder = '';
 const getSiteFolder = () => join(tempFolder, 'site');
-const listSiteFiles = () =>
-  readdirSync(getSiteFolder(), { recursive: true, encoding: 'utf8' })
-    .filter((file) => statSync(join(getSiteFolder(), file)).isFile())
-    .map((file) => file.replaceAll(sep, '/'));
+const listSiteFiles = () => listFiles(getSiteFolder());
 const readSiteFile = (file: string) => readFileSync(join(getSiteFolder(), file), 'utf8');
 
 const test = appTest.extend({

@@ -1,6 +1,6 @@
 /** Tests what happens when the app can't start, or can't be cached on the device. */
 import { once } from 'node:events';
-import { appendFileSync, cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { appendFileSync, cpSync, globSync, readFileSync, writeFileSync } from 'node:fs';
 import { createServer, get } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
@@ -66,9 +66,7 @@ test('if a version can’t start, the app reloads once and then explains the pro
 test('the app works offline from a host that rewrites every page', async ({ page }, testInfo) => {
   const root = testInfo.outputPath('rewritten');
   cpSync(thisVersion.outDir, root, { recursive: true });
-  for (const file of readdirSync(root, { recursive: true, encoding: 'utf8' }).filter((name) =>
-    name.endsWith('.html'),
-  )) {
+  for (const file of globSync('**/*.html', { cwd: root })) {
     const html = readFileSync(join(root, file), 'utf8');
     writeFileSync(join(root, file), `${html.replaceAll(/href="([^"']*)"/g, "href='$1'")}<!-- added on the way -->`);
   }
