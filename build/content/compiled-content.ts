@@ -32,7 +32,10 @@ export function loadCompiledContent(root: string): CompiledContent {
   return compiled;
 }
 
-/** Loads the course as its authors wrote it, before compilation. Throws if its files can't be parsed. */
+/**
+ * Loads the course as its authors wrote it, before compilation. Throws if its files can't be parsed.
+ * @internal Only the tests and the tools use this.
+ */
 export function loadParsedCourse(root: string): Course {
   const cacheFiles = getCacheFiles(root);
   if (existsSync(cacheFiles.parsed)) return deserialize(readFileSync(cacheFiles.parsed)) as Course;

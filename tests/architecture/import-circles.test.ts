@@ -2,7 +2,8 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { findImportCycles, readFolderImports } from '#build/bundle/import-graph.ts';
+import { readFolderImports } from '#build/bundle/import-graph.ts';
+import { findImportCycles } from '#tools/import-rules/import-cycles.ts';
 
 test.each(['src', 'authoring'])('%s has no import cycles, not even through type-only imports', (folder) => {
   expect(findImportCycles(readFolderImports('.', folder))).toEqual([]);

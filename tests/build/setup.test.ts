@@ -25,9 +25,10 @@ function createProject(): string {
 }
 
 function runNode(cwd: string, version: string, args: readonly string[]) {
-  writeFileSync(join(cwd, 'version.cjs'), `Object.defineProperty(process.versions, 'node', { value: '${version}' });`);
+  const preload = join(cwd, 'version.cjs');
+  writeFileSync(preload, `Object.defineProperty(process.versions, 'node', { value: '${version}' });`);
   const env = { ...process.env, PATH: cwd + delimiter + process.env['PATH'] };
-  return spawnSync(process.execPath, ['-r', './version.cjs', ...args], { cwd, env, encoding: 'utf8' });
+  return spawnSync(process.execPath, ['-r', preload, ...args], { cwd, env, encoding: 'utf8' });
 }
 
 const doesInstall = (cwd: string, version: string): boolean =>

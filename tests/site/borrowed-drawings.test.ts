@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { measureSiteBytes } from '#build/bundle/site-bytes.ts';
+import { measureSiteBytes } from '#tools/bench/site-bytes.ts';
 import { distFolder } from '#tests/support/built-site.ts';
 
 const site = measureSiteBytes(distFolder);

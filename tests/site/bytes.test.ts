@@ -2,7 +2,7 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { measureSiteBytes, sumGzipBytes, type FileSize } from '#build/bundle/site-bytes.ts';
+import { measureSiteBytes, sumGzipBytes, type FileSize } from '#tools/bench/site-bytes.ts';
 import type { DeeperContent } from '#content/compiled.ts';
 import { distFolder } from '#tests/support/built-site.ts';
 

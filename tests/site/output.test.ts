@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { measureSiteBytes } from '#build/bundle/site-bytes.ts';
+import { measureSiteBytes } from '#tools/bench/site-bytes.ts';
 import { sampleItems } from '#tests/study/assessment/sample-items.ts';
 import { distFolder } from '#tests/support/built-site.ts';
 

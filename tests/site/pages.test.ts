@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import { expect, test } from 'vitest';
 import { pagePaths } from '#app/render.tsx';
 import { loadContentFromDisk } from '#build/content/content-from-disk.ts';
-import { measureSiteBytes } from '#build/bundle/site-bytes.ts';
+import { measureSiteBytes } from '#tools/bench/site-bytes.ts';
 import { distFolder, repositoryRoot } from '#tests/support/built-site.ts';
 
 const site = measureSiteBytes(distFolder);

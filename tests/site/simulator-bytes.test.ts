@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
 import { build, type Rolldown } from 'vite';
-import { measureSiteBytes, type SiteBytes } from '#build/bundle/site-bytes.ts';
+import { measureSiteBytes, type SiteBytes } from '#tools/bench/site-bytes.ts';
 import { distFolder, repositoryRoot } from '#tests/support/built-site.ts';
 
 /**

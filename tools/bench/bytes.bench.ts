@@ -1,4 +1,4 @@
-import { measureSiteBytes, sumGzipBytes, type FileSize } from '#build/bundle/site-bytes.ts';
+import { measureSiteBytes, sumGzipBytes, type FileSize } from './site-bytes.ts';
 import { distFolder } from '#tests/support/built-site.ts';
 import { formatKilobytes, type BenchResult } from './measure.ts';
 

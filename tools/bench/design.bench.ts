@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 import { createRandom } from '#base/random.ts';
-import { measureSiteBytes } from '#build/bundle/site-bytes.ts';
+import { measureSiteBytes } from './site-bytes.ts';
 import { computeDesignAnswers } from '#optional/design/rules/answers.ts';
 import type { DesignModel, SettingValues, DesignConfig } from '#optional/design/rules/model.ts';
 import type { DesignRequest } from '#optional/design/rules/replies.ts';

@@ -1,6 +1,6 @@
 /** Runs that were recorded on real servers are downloaded after the core course, and can then be read offline. */
 import type { Locator } from '@playwright/test';
-import { measureSiteBytes } from '#build/bundle/site-bytes.ts';
+import { measureSiteBytes } from '#tools/bench/site-bytes.ts';
 import { thisVersion } from '../support/builds.ts';
 import { expect, waitForInstall, open, test } from '../support/app-test.ts';
 import { listCachedOptionalFiles } from '../support/optional-files.ts';

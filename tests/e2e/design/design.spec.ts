@@ -1,7 +1,7 @@
 /** An engineer enters a configuration, watches it go wrong, fixes it and shares it. */
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
-import { measureSiteBytes } from '#build/bundle/site-bytes.ts';
+import { measureSiteBytes } from '#tools/bench/site-bytes.ts';
 import { stepThroughFinding } from '#tools/screenshots/design-scenes.ts';
 import { clickButton } from '#tools/screenshots/scene.ts';
 import { expect, waitForInstall, open, waitForAppStart, test } from '../support/app-test.ts';

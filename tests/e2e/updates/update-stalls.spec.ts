@@ -1,6 +1,6 @@
 /** Tests updates when a download stalls, or when the new worker takes over at a bad time. */
 import type { Locator, Page } from '@playwright/test';
-import { measureSiteBytes } from '#build/bundle/site-bytes.ts';
+import { measureSiteBytes } from '#tools/bench/site-bytes.ts';
 import { expect, open, waitForAppStart } from '../support/app-test.ts';
 import { nextVersion, readStartScriptUrl, thisVersion } from '../support/builds.ts';
 import { answerItem, readRemainingItems, readCurrentItem } from '../support/check-taker.ts';
