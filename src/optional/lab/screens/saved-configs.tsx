@@ -6,7 +6,8 @@ import { hasWritingContent, getFieldText, type WritingRow } from '#study/progres
 import { createVersionId } from '#device/services/study/version-id.ts';
 import type { StorageError } from '#device/storage/progress-store.ts';
 import type { Services } from '#device/services/services.ts';
-import { loadAndWatch, createModelState, useScreenModel } from '#view/features/page/screen-model.ts';
+import { createProgressReader } from '#view/features/page/progress-reader.ts';
+import { createModelState, useScreenModel } from '#view/features/page/screen-model.ts';
 import { StorageNotice } from '#view/features/saving/storage-notice.tsx';
 import { createWriteQueue } from '#device/services/journal/write-queue.ts';
 import { LengthNotice } from '#view/features/writing/length-notice.tsx';
@@ -28,16 +29,17 @@ import { labHref, parseLabFragment } from './settings-link.ts';
 function createSavedConfigsModel(services: Services) {
   const { state, set } = createModelState({ rows: [] as readonly WritingRow[], error: null as StorageError | null });
   const queue = createWriteQueue(services, (error) => set({ error }));
-  const load = async () => {
-    const rows = await services.progress.rows('labSetUp');
-    if (rows.ok) set({ rows: rows.value.toSorted((a, b) => a.key.localeCompare(b.key)) });
-  };
+  const { watch } = createProgressReader(services.progress, {
+    kinds: ['labSetUp'],
+    read: () => services.progress.rows('labSetUp'),
+    show: (rows) => rows.ok && set({ rows: rows.value.toSorted((a, b) => a.key.localeCompare(b.key)) }),
+  });
   /** Resolves to whether the edit was saved. A `null` edit means that nothing changed, which counts as saved. */
   const write = async (edit: WritingEdit | null) =>
     edit === null || queue.write(buildTextsWrittenEvents('labSetUp', [edit], createVersionId(services)));
   return {
     state,
-    watch: () => loadAndWatch(services.progress, load, ['labSetUp']),
+    watch,
     /** Replaces any configuration with the same name. */
     save: (name: string, link: string) =>
       write(

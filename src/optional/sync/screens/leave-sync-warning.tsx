@@ -1,6 +1,7 @@
-import { useEffect, useState } from 'preact/hooks';
+import { useState } from 'preact/hooks';
+import { ok } from '#base/result.ts';
 import { formatEventCount } from '#view/features/backup/backup-messages.ts';
-import { useServices } from '#device/services/services.ts';
+import { useProgress } from '#view/features/page/use-progress.ts';
 import type { SyncService } from '#optional/sync/services/sync-service.ts';
 import type { Pairing } from '#optional/sync/worker/pairing.ts';
 import { Button } from '#view/ui/controls/button.tsx';
@@ -30,26 +31,19 @@ export function LeaveSyncWarning() {
 
 /** Says how many of this device's changes haven't been uploaded, and offers to sync them. */
 function UnsentChangesNotice({ sync, pairing }: { readonly sync: SyncService; readonly pairing: Pairing }) {
-  const { progress } = useServices();
   const { isRunning, failed: lastFailure } = sync.state.value;
-  // `null` until the first count has finished, and 'unknown' if counting failed.
-  const [unsentCount, setUnsentCount] = useState<number | 'unknown' | null>(null);
   const [hasRequestedSync, setRequestedSync] = useState(false);
-  const refreshUnsentCount = async () => {
+  // A failed count replaces the last one, because an outdated 0 would tell the learner that it's safe to leave.
+  const countUnsent = async (): Promise<number | 'unknown'> => {
     const result = await sync.countUnsent();
-    const count = result.ok ? result.value : 'unknown';
-    setUnsentCount(count);
-    return count;
+    return result.ok ? result.value : 'unknown';
   };
-  useEffect(() => {
-    void refreshUnsentCount();
-    return progress.subscribe(() => void refreshUnsentCount());
-  }, [isRunning]);
+  const { value: unsentCount = null } = useProgress(async () => ok(await countUnsent()), { rereadOn: [isRunning] });
   const syncFirst = async () => {
     setRequestedSync(true);
     await sync.syncNow();
     const failure = sync.state.value.failed;
-    const message = describeUnsentChanges(await refreshUnsentCount(), failure !== undefined);
+    const message = describeUnsentChanges(await countUnsent(), failure !== undefined);
     announce(failure ? `${describeSyncFailure(failure, pairing.access)} ${message}` : message);
   };
   const isFullySynced = unsentCount === 0 && !lastFailure;

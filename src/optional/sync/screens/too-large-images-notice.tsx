@@ -1,7 +1,6 @@
-import { useEffect, useState } from 'preact/hooks';
 import { collectCardImageIds } from '#study/progress/decks/images-in-use.ts';
 import { hasWritingContent, getFieldText, type WritingRow } from '#study/progress/writing/writing.ts';
-import { useServices } from '#device/services/services.ts';
+import { useProgress } from '#view/features/page/use-progress.ts';
 import type { TooLargeImage } from '#optional/sync/worker/sync-types.ts';
 import { describeOversizedImages } from './sync-error-messages.ts';
 import { Notice } from '#view/ui/layout/notice.tsx';
@@ -12,11 +11,8 @@ const MAX_CARD_LABEL_CHARACTERS = 80;
 
 /** Lists the images that the storage rejected as too large. Images have no names, so each is identified by its card. */
 export function TooLargeImagesNotice({ images }: { readonly images: readonly TooLargeImage[] }) {
-  const { progress } = useServices();
-  const [cards, setCards] = useState<readonly WritingRow[]>([]);
-  useEffect(() => {
-    void progress.rows('ownCard').then((rows) => rows.ok && setCards(rows.value.filter(hasWritingContent)));
-  }, [images.map(({ id }) => id).join()]);
+  const { value: rows = [] } = useProgress(({ progress }) => progress.rows('ownCard'), { kinds: ['ownCard'] });
+  const cards = rows.filter(hasWritingContent);
   return (
     <Notice tone="bad">
       {describeOversizedImages(images.length)}

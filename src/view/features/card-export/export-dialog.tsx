@@ -13,6 +13,7 @@ import { Dialog } from '#view/ui/controls/dialog.tsx';
 import { describeBackupError } from '#view/features/backup/backup-messages.ts';
 import type { CommandOutcome } from '#view/features/backup/outcome-notice.tsx';
 import styles from '#view/features/card-editor/card-forms.module.css';
+import { useProgress } from '#view/features/page/use-progress.ts';
 import { saveCardExport } from './save-card-export.ts';
 
 export interface ExportDialogProps {
@@ -98,23 +99,25 @@ function useUneditedAnkiCards({
   list,
   onClose,
 }: ExportDialogProps): ReadonlyMap<string, readonly StudyCard[]> | undefined {
-  const { progress } = useServices();
-  const [editedKeys, setEditedKeys] = useState<ReadonlySet<string>>();
-  const cardsByFile = useMemo(() => {
-    const ownCards = cards.filter((card) => 'writing' in card);
-    const uneditedCards = ownCards.filter(({ writing }) => !editedKeys?.has(writing.key));
-    const groups = groupBy(uneditedCards, ({ writing }) => findPossibleAnkiFile(writing, list.imports) ?? '');
-    groups.delete('');
-    return groups;
-  }, [editedKeys, cards]);
-  const needsLog = !editedKeys && cardsByFile.size > 0;
+  const ankiCards = useMemo(
+    () =>
+      cards.filter((card) => 'writing' in card).filter(({ writing }) => findPossibleAnkiFile(writing, list.imports)),
+    [cards],
+  );
+  const needsLog = ankiCards.length > 0;
+  const { value: editedKeys, error } = useProgress(
+    async ({ progress }) => (needsLog ? readEditedKeys(progress) : null),
+    {
+      kinds: ['ownCard'],
+      subject: needsLog,
+    },
+  );
   useEffect(() => {
-    if (!needsLog) return;
-    void readEditedKeys(progress).then((result) =>
-      result.ok
-        ? setEditedKeys(result.value)
-        : onClose({ isSuccess: false, message: describeBackupError(result.error) }),
-    );
-  }, [needsLog]);
-  return needsLog ? undefined : cardsByFile;
+    if (error && !editedKeys) onClose({ isSuccess: false, message: describeBackupError(error) });
+  }, [error]);
+  const cardsByFile = useMemo(() => {
+    const uneditedCards = ankiCards.filter(({ writing }) => !editedKeys?.has(writing.key));
+    return groupBy(uneditedCards, ({ writing }) => findPossibleAnkiFile(writing, list.imports) ?? '');
+  }, [editedKeys, ankiCards]);
+  return needsLog && !editedKeys ? undefined : cardsByFile;
 }

@@ -1,8 +1,10 @@
+import { ok } from '#base/result.ts';
 import { SUMMARY_ID } from '#content/lessons/summary.ts';
 import { EXTRA_STEPS_FRAGMENT } from '#study/progress/course/played-steps.ts';
 import type { ContentService } from '#device/services/content/content-service.ts';
 import { nullIfUnavailable } from '#device/services/content/null-if-unavailable.ts';
 import type { Standing } from '#study/progress/course/standing.ts';
+import { useProgress } from '#view/features/page/use-progress.ts';
 
 /**
  * Keyed by section ID. For each section that's done but has optional extra steps left, this gives their count and the
@@ -10,8 +12,20 @@ import type { Standing } from '#study/progress/course/standing.ts';
  */
 export type ExtraStepOffers = ReadonlyMap<string, { readonly count: number; readonly fragment: string }>;
 
+/** The offers arrive after the rest of the page, because they aren't known until the whole deck has loaded. */
+export function useExtraStepOffers(standing: Standing | undefined): ExtraStepOffers {
+  const { value } = useProgress(
+    async ({ content }) => (standing ? ok(await loadExtraStepOffers(content, standing)) : null),
+    {
+      kinds: [],
+      rereadOn: [standing],
+    },
+  );
+  return value ?? new Map();
+}
+
 /** The extra steps are listed in the deck, which is large, so it's only loaded once a section is done. */
-export async function loadExtraStepOffers(
+async function loadExtraStepOffers(
   content: ContentService,
   { sections: sectionRows, known: knownSectionIds, played: playedSteps }: Standing,
 ): Promise<ExtraStepOffers> {

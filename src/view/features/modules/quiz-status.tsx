@@ -1,32 +1,18 @@
 /** Shows how the learner stands with a concept's quiz or the exam, on the pages that lead to them. */
 import type { VNode } from 'preact';
-import { computeQuizStatus, type QuizStatus, type Quizzes } from '#study/progress/course/quiz-status.ts';
+import { computeQuizStatus, type QuizStatus } from '#study/progress/course/quiz-status.ts';
 import { toStudyDay } from '#study/scheduling/study-day.ts';
-import { useServices, type Services } from '#device/services/services.ts';
+import { useServices } from '#device/services/services.ts';
 import { readQuizzes } from '#device/services/study/read-quizzes.ts';
 import { ProgressRing } from '#view/ui/drawing/progress-ring.tsx';
-import {
-  createLatestLoader,
-  createModelState,
-  loadAndWatch,
-  useScreenModel,
-} from '#view/features/page/screen-model.ts';
+import { useProgress } from '#view/features/page/use-progress.ts';
 import { ITEMS_PER_QUIZ } from '#study/assessment/quiz-size.ts';
 
 /** Returns a function that gives a topic's status, which is `undefined` until the log has been read. */
 export function useQuizStatuses(): (topic: string) => QuizStatus | undefined {
-  const { quizzes } = useScreenModel(createQuizzesModel).state.value;
+  const { value: quizzes } = useProgress(readQuizzes, { kinds: ['quiz', 'quizHistory'] });
   const { clock } = useServices();
   return (topic) => quizzes && computeQuizStatus(quizzes, topic, toStudyDay(clock.now()));
-}
-
-function createQuizzesModel(services: Services) {
-  const { state, set } = createModelState<{ readonly quizzes?: Quizzes }>({});
-  const load = createLatestLoader(async (isLatest) => {
-    const quizzes = await readQuizzes(services);
-    if (quizzes.ok && isLatest()) set({ quizzes: quizzes.value });
-  });
-  return { state, watch: () => loadAndWatch(services.progress, load, ['quiz', 'quizHistory']) };
 }
 
 /** Describes a concept's quiz, as in "Passed, 4 of 5". While the status is unknown, it's the number of questions. */

@@ -1,32 +1,20 @@
-import { signal } from '@preact/signals';
+import { useLayoutEffect, useMemo } from 'preact/hooks';
 import { moveJournalToLog } from '#device/services/journal/journal-to-log.ts';
-import type { StorageError } from '#device/storage/progress-store.ts';
-import { loadAndWatch, useScreenModel } from '#view/features/page/screen-model.ts';
-import { rowsToNotes, type LearnerNote } from './note.ts';
+import { useServices } from '#device/services/services.ts';
+import { useProgress } from '#view/features/page/use-progress.ts';
+import { rowsToNotes } from './note.ts';
 
 /**
  * Returns the learner's `notes`, which are `null` until the log has been read, along with any `error` and a `retry`
  * function.
  */
 export function useNotes() {
-  const {
-    notes: notesSignal,
-    error: errorSignal,
-    load: retry,
-  } = useScreenModel((services) => {
-    const notes = signal<readonly LearnerNote[] | null>(null);
-    const error = signal<StorageError | null>(null);
-    const load = async () => {
-      const rows = await services.progress.rows('note');
-      if (rows.ok) notes.value = rowsToNotes(rows.value);
-      error.value = rows.ok ? null : rows.error;
-    };
-    const watch = () => {
-      // A note that was being typed when the last page closed is still in the journal.
-      if (services.journal.entries().length > 0) void moveJournalToLog(services);
-      return loadAndWatch(services.progress, load, ['note']);
-    };
-    return { notes, error, load, watch };
-  });
-  return { notes: notesSignal.value, error: errorSignal.value, retry };
+  const services = useServices();
+  useLayoutEffect(() => {
+    // A note that was being typed when the last page closed is still in the journal.
+    if (services.journal.entries().length > 0) void moveJournalToLog(services);
+  }, []);
+  const { value: rows, error, retry } = useProgress(({ progress }) => progress.rows('note'), { kinds: ['note'] });
+  const notes = useMemo(() => (rows ? rowsToNotes(rows) : null), [rows]);
+  return { notes, error, retry };
 }

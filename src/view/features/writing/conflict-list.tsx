@@ -1,6 +1,6 @@
-import { signal } from '@preact/signals';
 import { useRef } from 'preact/hooks';
 import { formatCount } from '#base/plural.ts';
+import { ok } from '#base/result.ts';
 import { isFusedCard } from '#study/progress/decks/fused-cards.ts';
 import {
   hasWritingConflict,
@@ -12,7 +12,7 @@ import {
 import type { Services } from '#device/services/services.ts';
 import { buildReviewFieldLabels } from '#study/progress/writing/design-review-fields.ts';
 import { nullIfUnavailable } from '#device/services/content/null-if-unavailable.ts';
-import { loadAndWatch, useScreenModel } from '#view/features/page/screen-model.ts';
+import { useProgress } from '#view/features/page/use-progress.ts';
 import { Disclosure } from '#view/ui/controls/disclosure.tsx';
 import { ConflictResolver, focusParent } from './conflict-resolver.tsx';
 import { KeepBothCards } from './keep-both-cards.tsx';
@@ -37,26 +37,23 @@ const fieldLabels = {
 const MAX_VISIBLE_CONFLICTS = 10;
 const MAX_TITLE_CHARACTERS = 60;
 
-function createConflictsModel({ progress, content }: Services) {
-  const conflicts = signal<readonly { readonly kind: WritingKind; readonly row: WritingRow }[]>([]);
-  const labels = signal<Readonly<Record<string, string>>>(fieldLabels);
-  const load = async () => {
-    // There are usually no conflicts, and counting them is much cheaper than reading every writing.
-    const count = await progress.countWritingConflicts();
-    const conflictsByKind = (count.ok && count.value === 0 ? [] : writingKinds).map(async (kind) => {
-      const rows = await progress.rows(kind);
-      return (rows.ok ? rows.value : []).filter(hasWritingConflict).map((row) => ({ kind, row }));
-    });
-    conflicts.value = (await Promise.all(conflictsByKind)).flat();
-    // A design review's fields are labelled with the course's questions, so only load those if they're needed.
-    if (!conflicts.value.some(({ kind }) => kind === 'designReview')) return;
-    const questions = (await content.questions().catch(nullIfUnavailable))?.questions ?? [];
-    labels.value = {
-      ...fieldLabels,
-      ...buildReviewFieldLabels(questions),
-    };
-  };
-  return { conflicts, labels, watch: () => loadAndWatch(progress, load, writingKinds) };
+async function readConflicts({ progress, content }: Services) {
+  // There are usually no conflicts, and counting them is much cheaper than reading every writing.
+  const count = await progress.countWritingConflicts();
+  const kinds = count.ok && count.value === 0 ? [] : writingKinds;
+  const results = await Promise.all(kinds.map(async (kind) => ({ kind, rows: await progress.rows(kind) })));
+  const conflicts: { readonly kind: WritingKind; readonly row: WritingRow }[] = [];
+  for (const { kind, rows } of results) {
+    if (!rows.ok) return rows;
+    for (const row of rows.value.filter(hasWritingConflict)) conflicts.push({ kind, row });
+  }
+  // A design review's fields are labelled with the course's questions, so only load those if they're needed.
+  const hasReview = conflicts.some(({ kind }) => kind === 'designReview');
+  const pages = hasReview ? await content.questions().catch(nullIfUnavailable) : null;
+  return ok({
+    conflicts,
+    labels: { ...fieldLabels, ...(hasReview && buildReviewFieldLabels(pages?.questions ?? [])) },
+  });
 }
 
 /**
@@ -64,18 +61,19 @@ function createConflictsModel({ progress, content }: Services) {
  * resolved in one place.
  */
 export function ConflictList() {
-  const { conflicts, labels } = useScreenModel(createConflictsModel);
+  const { value } = useProgress(readConflicts, { kinds: writingKinds });
   const containerRef = useRef<HTMLDivElement>(null);
-  if (conflicts.value.length === 0) return null;
-  const fusedKeys = conflicts.value.flatMap(({ kind, row }) => (kind === 'ownCard' && isFusedCard(row) ? row.key : []));
+  if (!value?.conflicts.length) return null;
+  const { conflicts, labels } = value;
+  const fusedKeys = conflicts.flatMap(({ kind, row }) => (kind === 'ownCard' && isFusedCard(row) ? row.key : []));
   return (
     <div ref={containerRef}>
-      <Disclosure summary={`${formatCount(conflicts.value.length, 'item')} with conflicting edits`} isOpen>
+      <Disclosure summary={`${formatCount(conflicts.length, 'item')} with conflicting edits`} isOpen>
         {fusedKeys.length > 1 && <KeepBothCards keys={fusedKeys} onStart={() => focusParent(containerRef.current)} />}
-        {conflicts.value.slice(0, MAX_VISIBLE_CONFLICTS).map(({ kind, row }) => (
+        {conflicts.slice(0, MAX_VISIBLE_CONFLICTS).map(({ kind, row }) => (
           <div key={`${kind}:${row.key}`} class="stack">
             <h3>{formatConflictTitle(kind, row)}</h3>
-            <ConflictResolver kind={kind} row={row} labels={labels.value} />
+            <ConflictResolver kind={kind} row={row} labels={labels} />
           </div>
         ))}
       </Disclosure>

@@ -24,7 +24,8 @@ import { moveEntryToLog } from '#device/services/journal/journal-to-log.ts';
 import { createVersionId } from '#device/services/study/version-id.ts';
 import type { StorageError } from '#device/storage/progress-store.ts';
 import type { Services } from '#device/services/services.ts';
-import { loadAndWatch, createModelState } from '#view/features/page/screen-model.ts';
+import { createProgressReader } from '#view/features/page/progress-reader.ts';
+import { createModelState } from '#view/features/page/screen-model.ts';
 import { createWriteQueue } from '#device/services/journal/write-queue.ts';
 import { checkTextLength } from './text-length.ts';
 
@@ -97,17 +98,19 @@ export function createWritingModel(services: Services, kind: WritingKind, key: s
       .filter(({ token }) => token !== state.value.typing?.entry.token)
       .filter((entry) => applyJournalEdits(kind, [], [entry]).has(key));
 
-  const load = async () => {
-    await queue.leftoversWritten;
-    const rowResult = await progress.row(kind, key);
-    const pendingEntries = listPendingEntries();
-    const row = (rowResult.ok ? rowResult.value : state.value.row) ?? createEmptyWriting(key);
-    set({
-      row: applyEntries(row, pendingEntries),
-      hasPendingWrites: pendingEntries.length > 0,
-      ...(!rowResult.ok && { error: rowResult.error }),
-    });
-  };
+  const reader = createProgressReader(progress, {
+    kinds: [kind],
+    read: () => queue.leftoversWritten.then(() => progress.row(kind, key)),
+    show: (rowResult) => {
+      const pendingEntries = listPendingEntries();
+      const row = (rowResult.ok ? rowResult.value : state.value.row) ?? createEmptyWriting(key);
+      set({
+        row: applyEntries(row, pendingEntries),
+        hasPendingWrites: pendingEntries.length > 0,
+        ...(!rowResult.ok && { error: rowResult.error }),
+      });
+    },
+  });
 
   /** Shows an entry's edit at once, and writes it to the log. Resolves to true if no edits are left waiting. */
   const commit = async (entry: JournalEntry): Promise<boolean> => {
@@ -197,7 +200,7 @@ export function createWritingModel(services: Services, kind: WritingKind, key: s
      * Loads the writing, and reloads it after each change. Returns a function that stops watching and saves any edits.
      */
     watch: () => {
-      const stopWatching = loadAndWatch(progress, load, [kind]);
+      const stopWatching = reader.watch();
       return () => {
         stopWatching();
         finish();
@@ -205,7 +208,7 @@ export function createWritingModel(services: Services, kind: WritingKind, key: s
     },
     retry: async () => {
       await queue.flush();
-      await load();
+      await reader.reload();
     },
   };
 }

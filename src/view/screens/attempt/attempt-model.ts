@@ -17,7 +17,7 @@ import { createStepSaver } from '#device/services/journal/step-saver.ts';
 import type { Services } from '#device/services/services.ts';
 import type { AnswerDraft } from '#view/features/item/answer-draft.ts';
 import { START_FRAGMENT } from '#view/features/modules/quiz-paths.ts';
-import { loadAndWatch, createModelState } from '#view/features/page/screen-model.ts';
+import { createModelState } from '#view/features/page/screen-model.ts';
 import { getAttemptFragment, openAttemptFragment } from './attempt-fragment.ts';
 import {
   answerVariant,
@@ -46,7 +46,7 @@ export function createAttemptModel(
   assessment: Assessment,
   loadAssessment: () => Promise<Assessment> = async () => assessment,
 ) {
-  const { progress, clock } = services;
+  const { clock } = services;
   const { kind, topic } = assessment;
   const { state, set } = createModelState(createInitialAttemptState(assessment));
   const saver = createStepSaver(services, { state, set });
@@ -121,9 +121,6 @@ export function createAttemptModel(
     set(isLastAnswer ? restoreAttemptVisit(fragmentState, visit) : fragmentState);
   };
 
-  /** The first read is left to `load`, because the questions must be there before it. */
-  const catchUp = async (): Promise<void> => (state.value.attempts === null ? undefined : sync.refresh());
-
   const answer = (confidence: Confidence | null): void => {
     const { attempt } = state.value;
     // A device that was asleep may not have told the page that the day has ended.
@@ -149,8 +146,7 @@ export function createAttemptModel(
       await sync.refresh();
       openInitialFragment(fragment);
     },
-    /** Keeps the state in sync with the log. Returns a function that stops watching. */
-    watch: () => loadAndWatch(progress, catchUp, ['check', 'quiz', 'seenQuestions']),
+    watch: sync.watch,
     openFragment: (fragment: string) => {
       // A result's main button can lead to a retake of the same quiz.
       if (fragment === START_FRAGMENT && !state.value.open) followStartLink();

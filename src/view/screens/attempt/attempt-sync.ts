@@ -8,7 +8,7 @@ import type { Standing } from '#study/progress/course/standing.ts';
 import { toStudyDay, type Instant } from '#study/scheduling/study-day.ts';
 import type { Services } from '#device/services/services.ts';
 import { readAttempts } from '#device/services/study/read-attempts.ts';
-import { createLatestLoader } from '#view/features/page/screen-model.ts';
+import { createProgressReader } from '#view/features/page/progress-reader.ts';
 import {
   askNextItem,
   closeAttempt,
@@ -27,6 +27,8 @@ interface AttemptStore {
 export interface AttemptSync {
   /** Reads every attempt, and what the learner has read and seen. Then it updates the attempt on screen. */
   readonly refresh: () => Promise<void>;
+  /** Keeps the state in sync with the log after the first `refresh`. Returns a function that stops watching. */
+  readonly watch: () => () => void;
   /** Replaces the attempt on screen with the log's. Call it when the log has refused an answer. */
   readonly adoptStored: () => Promise<void>;
   /** Whether the attempt has lapsed by now, going by the last read. */
@@ -36,18 +38,25 @@ export interface AttemptSync {
 export function createAttemptSync(services: Services, { state, set, apply }: AttemptStore): AttemptSync {
   let isAdoptionPending = false;
   let lastHistory = state.value.quizHistory;
-  const refresh = createLatestLoader(async (isLatest) => {
+  // The first read is left to `refresh`, because the questions must be there before it.
+  let hasStarted = false;
+  const read = async () => {
+    if (!hasStarted) return null;
     const shownId = state.value.attempt?.attempt;
     // The journal is read first, because an entry leaves it only after it has reached the log.
     const unsavedEntries = state.value.error ? services.journal.entries() : [];
     const stored = await readAttempts(services, state.value.assessment, { includedId: shownId, unsavedEntries });
-    if (!isLatest()) return;
+    return { shownId, stored };
+  };
+  const show = (result: Awaited<ReturnType<typeof read>>): void => {
+    if (!result) return;
+    const { shownId, stored } = result;
     const { assessment, attempt: shown, attempts: knownAttempts, unsavedCount } = state.value;
     // The learner can make an attempt even if the log can't be read. A notice explains the error.
     if (!stored.ok) return set({ attempts: knownAttempts ?? [], error: stored.error });
     // The log is behind the screen. The pending write will change it, and cause another read.
     if (unsavedCount > 0) return;
-    if (shown && shown.attempt !== shownId) return refresh();
+    if (shown && shown.attempt !== shownId) return void refresh();
     const { standing, quizHistory, questionHistory } = stored.value;
     lastHistory = quizHistory;
     const attempts = stored.value.attempts.map((row) => replaceRemovedItems(row, assessment));
@@ -59,10 +68,20 @@ export function createAttemptSync(services: Services, { state, set, apply }: Att
     isAdoptionPending = false;
     const transition = updateShownAttempt(nextState, shown, shouldAdopt, services.clock.now());
     if (transition) apply(transition);
+  };
+  const { reload, watch } = createProgressReader(services.progress, {
+    kinds: ['check', 'quiz', 'seenQuestions'],
+    read,
+    show,
   });
+  const refresh = (): Promise<void> => {
+    hasStarted = true;
+    return reload();
+  };
 
   return {
     refresh,
+    watch,
     isLapsed: (attempt) => hasLapsed(lastHistory, attempt, toStudyDay(services.clock.now())),
     adoptStored: () => {
       isAdoptionPending = true;

@@ -1,4 +1,4 @@
-import { useEffect, useState } from 'preact/hooks';
+import { useState } from 'preact/hooks';
 import { getMajorRevision } from '#content/revision.ts';
 import { formatDayInterval } from '#view/features/formatting/format-day-interval.ts';
 import { formatRelativeDate } from '#view/features/formatting/format-date.ts';
@@ -7,7 +7,6 @@ import type { StudyDay } from '#study/scheduling/study-day.ts';
 import type { CardList, ListedCard } from '#study/cards/card-list.ts';
 import { getCardStatus } from '#study/cards/card-status.ts';
 import { getCardWording } from '#study/cards/study-card.ts';
-import { useServices } from '#device/services/services.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { Dialog } from '#view/ui/controls/dialog.tsx';
 import { Disclosure } from '#view/ui/controls/disclosure.tsx';
@@ -15,6 +14,7 @@ import { CardFace } from '#view/features/cards/card-face.tsx';
 import { CardOrigin } from '#view/features/cards/card-origin.tsx';
 import { OutdatedWording } from '#view/features/cards/outdated-wording.tsx';
 import { useCardDialog } from '#view/features/card-editor/use-card-dialog.tsx';
+import { useProgress } from '#view/features/page/use-progress.ts';
 import { LessonExcerpt } from '#view/features/reading/lesson-excerpt.tsx';
 import { ConflictResolver } from '#view/features/writing/conflict-resolver.tsx';
 import { type CardChange, listCardChanges } from './card-changes.ts';
@@ -44,19 +44,16 @@ const fieldLabels = {
 /** A dialog for one card, with its answer, its history, the paragraph that teaches it, and its actions. */
 export function CardDetails({ listedCard, collection, deckNames, onApply, onClose }: CardDetailsProps) {
   const { card, isDeleted, importLabel } = listedCard;
-  const { progress } = useServices();
   const row = collection.rows.get(card.id);
   const status = getCardStatus(card, row, collection.today);
   const [savedMessage, setSavedMessage] = useState('');
   const { open: openCardDialog, dialog: cardDialog } = useCardDialog(setSavedMessage);
-  const [history, setHistory] = useState<CardHistory>([]);
-  useEffect(() => {
-    // Hide the history if the card hasn't been started, or has had a major revision since it was last graded.
-    if (!row?.memory || row.major < getMajorRevision(card)) setHistory([]);
-    else {
-      void progress.cardHistories([card.id]).then((result) => result.ok && setHistory(result.value.get(card.id) ?? []));
-    }
-  }, [row?.reps]);
+  const { value: histories } = useProgress(({ progress }) => progress.cardHistories([card.id]), {
+    kinds: ['card'],
+    subject: card.id,
+  });
+  // Hide the history if the card hasn't been started, or has had a major revision since it was last graded.
+  const history = row?.memory && row.major >= getMajorRevision(card) ? (histories?.get(card.id) ?? []) : [];
   const isOwn = 'text' in card;
   return (
     <>

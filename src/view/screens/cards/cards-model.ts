@@ -10,7 +10,7 @@ import type { Services } from '#device/services/services.ts';
 import { runInterruptibleAction } from '#device/page-freeze/interruptible.ts';
 import { createVersionId } from '#device/services/study/version-id.ts';
 import type { StorageError } from '#device/storage/progress-store.ts';
-import { loadAndWatch, createLatestLoader } from '#view/features/page/screen-model.ts';
+import { createProgressReader } from '#view/features/page/progress-reader.ts';
 import { describeStorageError } from '#view/features/saving/describe-storage-error.ts';
 import { createWriteQueue } from '#device/services/journal/write-queue.ts';
 import type { CardChange } from './card-changes.ts';
@@ -48,14 +48,17 @@ export function createCardsModel(services: Services) {
 
   /** The learner's own cards from the last load. They're reused until one of them changes in the log. */
   let cachedOwnCards: CardList['own'] | undefined;
-  const load = createLatestLoader(async (isLatest) => {
-    // Wait for any events that an earlier page left in the journal, so that the list reflects them.
-    await queue.leftoversWritten;
-    if (firstPage.value === null && list.value === null) firstPage.value = await readFirstCardPage(services);
-    const result = await readCardList(services, cachedOwnCards);
-    if (!isLatest()) return;
-    if (!result.ok) error.value = result.error;
-    else [list.value, cachedOwnCards] = [result.value, result.value.own];
+  const reader = createProgressReader(progress, {
+    read: async () => {
+      // Wait for any events that an earlier page left in the journal, so that the list reflects them.
+      await queue.leftoversWritten;
+      if (firstPage.value === null && list.value === null) firstPage.value = await readFirstCardPage(services);
+      return readCardList(services, cachedOwnCards);
+    },
+    show: (result) => {
+      if (!result.ok) error.value = result.error;
+      else [list.value, cachedOwnCards] = [result.value, result.value.own];
+    },
   });
 
   /**
@@ -100,7 +103,7 @@ export function createCardsModel(services: Services) {
       const stopListening = progress.subscribe((kinds) => {
         if (kinds.has('ownCard')) cachedOwnCards = undefined;
       });
-      const stopLoading = loadAndWatch(progress, load);
+      const stopLoading = reader.watch();
       return () => {
         stopListening();
         stopLoading();
@@ -124,7 +127,7 @@ export function createCardsModel(services: Services) {
     },
     retry: async () => {
       await queue.flush();
-      await load();
+      await reader.reload();
     },
   };
 }

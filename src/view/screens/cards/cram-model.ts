@@ -6,6 +6,7 @@
  * optional ("Go deeper") sections have `isDeeper`, and a round with `isCore` leaves them out.
  */
 import { computed } from '@preact/signals';
+import { ok } from '#base/result.ts';
 import { answerCram, endsCramBatch, getCurrentCramIndex, startCram } from '#study/scheduling/cram.ts';
 import { type StudyDay, toStudyDay } from '#study/scheduling/study-day.ts';
 import { parseCardFilter } from '#device/services/cards/card-filter-url.ts';
@@ -18,7 +19,8 @@ import type { StorageError } from '#device/storage/progress-store.ts';
 import { onWindowEvents } from '#view/ui/layout/window-event.ts';
 import { isDoubleTap } from '#view/features/cards/double-tap.ts';
 import { preloadCardRenderers } from '#view/features/cards/preload-renderers.ts';
-import { loadAndWatch, createModelState } from '#view/features/page/screen-model.ts';
+import { createProgressReader } from '#view/features/page/progress-reader.ts';
+import { createModelState } from '#view/features/page/screen-model.ts';
 import { createWriteQueue } from '#device/services/journal/write-queue.ts';
 import { selectCardsToCram, shouldStartWithCore, SELECTED_CARDS_KEY, SELECTED_CARDS_QUERY } from './cram-round.ts';
 import { dropDeletedCards, saveCramRound, loadCramRound, type CramRound } from './saved-rounds.ts';
@@ -62,7 +64,6 @@ export function createCramModel(services: Services) {
   });
   /** When the learner last revealed or answered a card, on the `pageAgeMs` clock. It's used to ignore double taps. */
   let lastTapAtMs = 0;
-  let isScreenOpen = true;
   /** The URL's query string. It selects the cards, and is also the key that the round is saved under. */
   let urlQuery = '';
   /** The IDs of all the cards that the URL selects, in cramming order. */
@@ -112,28 +113,32 @@ export function createCramModel(services: Services) {
     if (!dayRowResult.ok || !dayRowResult.value?.hasOtherAnswers) await writeQueue.write([{ kind: 'cardsCrammed' }]);
   };
 
-  /**
-   * Reads the cards and picks the round to show. It prefers the round in memory, then the saved one, then the one in
-   * the history entry, and otherwise starts a new one. It runs again when a card's text changes or another tab saves
-   * the round.
-   */
-  const load = async () => {
+  const readCards = async () => {
     const listResult = await readCardList(services);
-    if (!isScreenOpen) return;
-    if (!listResult.ok) return set({ error: listResult.error });
+    if (!listResult.ok) return listResult;
     const cards = new Map(
       listResult.value.cards.flatMap(({ card, isDeleted }) => (isDeleted ? [] : [[card.id, card]])),
     );
-    if (!state.value.round) urlQuery = navigation.currentUrl().query;
-    const selectedIds = selectCardsToCram(listResult.value, urlQuery, navigation.entryState(SELECTED_CARDS_KEY));
+    const query = state.value.round ? urlQuery : navigation.currentUrl().query;
+    const selectedIds = selectCardsToCram(listResult.value, query, navigation.entryState(SELECTED_CARDS_KEY));
     // A formatted card is blank until its parser has loaded.
     await preloadCardRenderers(
-      [...selectedIds, ...(loadCramRound(urlQuery)?.ids ?? [])].flatMap((id) => cards.get(id) ?? []),
+      [...selectedIds, ...(loadCramRound(query)?.ids ?? [])].flatMap((id) => cards.get(id) ?? []),
     );
-    if (!isScreenOpen) return;
+    return ok({ collection: listResult.value.collection, cards, query, selectedIds });
+  };
+
+  /**
+   * Picks the round to show. It prefers the round in memory, then the saved one, then the one in the history entry, and
+   * otherwise starts a new one. It runs again when a card's text changes or another tab saves the round.
+   */
+  const showRound = (result: Awaited<ReturnType<typeof readCards>>): void => {
+    if (!result.ok) return set({ error: result.error });
+    const { collection, cards, query, selectedIds } = result.value;
+    urlQuery = query;
     candidateIds = selectedIds;
     const optionalIds = new Set(candidateIds.filter((id) => 'isDeeper' in (cards.get(id) ?? {})));
-    set({ collection: listResult.value.collection, cards, optionalIds, error: null });
+    set({ collection, cards, optionalIds, error: null });
     const savedRound = loadCramRound(urlQuery);
     // If another tab has moved on, drop this tab's round in favour of the saved one. This must come before
     // `lastSeenRoundJson` is updated, because the check compares against it.
@@ -146,11 +151,16 @@ export function createCramModel(services: Services) {
     else if (urlQuery === SELECTED_CARDS_QUERY) startFixedRound(candidateIds);
     else startFilteredRound(shouldStartWithCore(parseCardFilter(urlQuery)));
   };
+  const reader = createProgressReader(services.progress, {
+    kinds: ['ownCard', 'wording'],
+    read: readCards,
+    show: showRound,
+  });
 
   return {
     state,
     retry: async () => {
-      await load();
+      await reader.reload();
       await writeQueue.flush();
     },
     /** The card to show, or `undefined` if there's no round yet or it's finished. */
@@ -160,10 +170,9 @@ export function createCramModel(services: Services) {
     }),
     /** Loads the round and keeps it up to date. Returns a function that stops watching. */
     watch: () => {
-      const stopWatchingLog = loadAndWatch(services.progress, load, ['ownCard', 'wording']);
-      const stopWatchingStorage = onWindowEvents({ storage: () => void (hasChangedInOtherTab() && load()) });
+      const stopWatchingLog = reader.watch();
+      const stopWatchingStorage = onWindowEvents({ storage: () => void (hasChangedInOtherTab() && reader.reload()) });
       return () => {
-        isScreenOpen = false;
         stopWatchingLog();
         stopWatchingStorage();
       };

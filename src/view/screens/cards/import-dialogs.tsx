@@ -1,10 +1,10 @@
-import { useEffect, useMemo, useState } from 'preact/hooks';
+import { useMemo } from 'preact/hooks';
 import { formatCount } from '#base/plural.ts';
 import { getOwnCardKey } from '#content/own-cards/own-card-id.ts';
 import type { DeckImport } from '#study/progress/decks/imports.ts';
 import type { CardList } from '#study/cards/card-list.ts';
 import { readEditedKeys } from '#device/services/cards/edited-texts.ts';
-import { useServices } from '#device/services/services.ts';
+import { useProgress } from '#view/features/page/use-progress.ts';
 import { WRITTEN_DECK_NAME } from '#view/features/card-editor/deck-names.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { Dialog } from '#view/ui/controls/dialog.tsx';
@@ -25,20 +25,15 @@ interface ImportDialogProps {
  * edited.
  */
 export function RemoveDeckDialog({ deckImport, list, onApply, onClose }: ImportDialogProps) {
-  const { progress } = useServices();
   const removal = useMemo(() => buildRemovalChange(deckImport, list), [deckImport]);
-  // The keys of the card texts that the learner has edited: `undefined` while loading, or 'unknown' if the log couldn't
-  // be read.
-  const [editedKeys, setEditedKeys] = useState<ReadonlySet<string> | 'unknown'>();
-  useEffect(
-    () => void readEditedKeys(progress).then((result) => setEditedKeys(result.ok ? result.value : 'unknown')),
-    [],
-  );
-  if (editedKeys === undefined) return null;
+  const { value: editedKeys, isLoaded } = useProgress(({ progress }) => readEditedKeys(progress), {
+    kinds: ['ownCard'],
+  });
+  if (!isLoaded) return null;
   const { deletedCards, sharedCount, writtenCount } = removal;
   const reviewedCount = deletedCards.filter(({ card }) => list.collection.rows.get(card.id)?.memory).length;
   const editedText =
-    editedKeys === 'unknown'
+    editedKeys === undefined
       ? ''
       : formatEditedCount(deletedCards.filter(({ card }) => editedKeys.has(getOwnCardKey(card.id))));
   const sentences = [

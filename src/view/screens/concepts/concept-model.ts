@@ -1,4 +1,5 @@
 import { signal } from '@preact/signals';
+import { ok, type Result } from '#base/result.ts';
 import type { Concept } from '#content/reference/concept.ts';
 import type { Collection } from '#study/planner/collection.ts';
 import { isTaught } from '#study/progress/course/played-steps.ts';
@@ -11,7 +12,7 @@ import { createWriteQueue } from '#device/services/journal/write-queue.ts';
 import { toCardWithStatus, type CardWithStatus } from './concept-card-status.ts';
 import { getConceptAction, type StudyAction } from '#view/features/cards/study-actions.ts';
 import { emptyCardFilter } from '#study/cards/card-filter.ts';
-import { loadAndWatch, createLatestLoader } from '#view/features/page/screen-model.ts';
+import { createProgressReader } from '#view/features/page/progress-reader.ts';
 
 export interface ConceptState {
   /** Whether the learner has added the concept's cards to their reviews. */
@@ -44,39 +45,40 @@ export function createConceptModel(services: Services, concept: Concept) {
     error.value = writeError;
   });
 
-  const load = createLatestLoader(async (isLatest) => {
+  const read = async (): Promise<Result<ConceptState, StorageError>> => {
     // The learner's own cards aren't listed here, so pass an empty list to skip loading them.
     const cardList = await readCardList(services, []);
-    if (!cardList.ok) {
-      error.value = cardList.error;
-      return;
-    }
+    if (!cardList.ok) return cardList;
     const { collection } = cardList.value;
     const { deck, rows, today, studyRows } = collection;
     const conceptCards = getConceptCards(deck, concept.id);
     const histories = await progress.cardHistories(conceptCards.map(({ id }) => id).filter((id) => rows.has(id)));
-    if (!isLatest()) return;
-    if (!histories.ok) error.value = histories.error;
+    if (!histories.ok) return histories;
     const readSections = new Set(studyRows.sections.filter(({ isRead }) => isRead).map(({ section }) => section));
     const cardsFromPuzzles = new Set(studyRows.puzzles.flatMap((puzzle) => puzzle.cards));
-    state.value = {
+    return ok({
       isKept: studyRows.concepts.some((row) => row.concept === concept.id && row.isKept),
       collection,
       mastery: computeMastery(collection).find((mastery) => mastery.concept.id === concept.id),
       cardsAction: getConceptAction(concept, cardList.value, { ...emptyCardFilter, from: `concept:${concept.id}` }),
-      cards: conceptCards.map((card) =>
-        toCardWithStatus(card, rows.get(card.id), today, histories.ok ? histories.value.get(card.id) : []),
-      ),
+      cards: conceptCards.map((card) => toCardWithStatus(card, rows.get(card.id), today, histories.value.get(card.id))),
       untaughtCardCount: conceptCards
         .filter((card) => toCardWithStatus(card, rows.get(card.id), today).status.kind === 'new')
         .filter((card) => !isTaught(card, readSections, studyRows.played) && !cardsFromPuzzles.has(card.id)).length,
-    };
+    });
+  };
+  const reader = createProgressReader(progress, {
+    read,
+    show: (result) => {
+      if (result.ok) state.value = result.value;
+      else error.value = result.error;
+    },
   });
 
   return {
     state,
     error,
-    watch: () => loadAndWatch(progress, load),
+    watch: reader.watch,
     /**
      * `addToReviews` starts adding the concept's cards to the reviews, and `stopAddingCards` stops. Both resolve to
      * whether the write succeeded.
@@ -86,7 +88,7 @@ export function createConceptModel(services: Services, concept: Concept) {
     /** Retries any failed write, and then reloads. */
     retry: async () => {
       await writeQueue.flush();
-      await load();
+      await reader.reload();
     },
   };
 }

@@ -2,6 +2,8 @@ import { useMemo } from 'preact/hooks';
 import { formatCount } from '#base/plural.ts';
 import type { ModuleSummary } from '#content/compiled.ts';
 import type { Concept } from '#content/reference/concept.ts';
+import { computeMastery, type ConceptMastery } from '#study/progress/mastery/mastery.ts';
+import type { ConceptRow } from '#study/progress/projections/rows.ts';
 import { href } from '#device/services/browser/navigation-service.ts';
 import { EmptyState } from '#view/ui/layout/empty-state.tsx';
 import { Button } from '#view/ui/controls/button.tsx';
@@ -11,6 +13,7 @@ import { useFilterText } from '#view/features/page/list-state.ts';
 import { PageHeader } from '#view/features/page/page-header.tsx';
 import type { Screen } from '#view/features/page/screen.ts';
 import { formatMasteryStatus } from '#view/features/mastery/mastery-text.ts';
+import { useCollection } from '#view/features/memory/use-collection.ts';
 import { ConceptTile } from '#view/features/modules/concept-tile.tsx';
 import { CollapsibleRow, RowList } from '#view/features/page/collapsible-row.tsx';
 import { PrintOnly } from '#view/features/print/print-only.tsx';
@@ -18,10 +21,8 @@ import { Prose } from '#view/figures/prose.tsx';
 import { LinkRow } from '#view/ui/controls/link-row.tsx';
 import { WORD_SEPARATOR } from '#view/ui/text/word-separator.ts';
 import type { ConceptsData } from './printed-cards.tsx';
-import { createConceptsModel, type ConceptsState } from './concepts-model.ts';
 import styles from './concepts-screen.module.css';
 import { groupByFirstLetter, filterConcepts } from './glossary.ts';
-import { useScreenModel } from '#view/features/page/screen-model.ts';
 
 const loadPrintedCards = async () => (await import('./printed-cards.tsx')).PrintedCards;
 
@@ -36,7 +37,8 @@ export const conceptsScreen: Screen<ConceptsData> = {
 
 function ConceptsView({ data }: { readonly data: ConceptsData }) {
   const { concepts, modules } = data;
-  const model = useScreenModel(createConceptsModel);
+  const collection = useCollection();
+  const masteries = useMemo(() => (collection ? computeMastery(collection) : []), [collection]);
   const [query, setQuery] = useFilterText();
   const matches = useMemo(() => filterConcepts(concepts, query), [concepts, query]);
   const search = (newQuery: string) => {
@@ -64,12 +66,17 @@ function ConceptsView({ data }: { readonly data: ConceptsData }) {
           onInput={search}
           count={isFiltered ? `${matches.length} of ${concepts.length}` : undefined}
         />
-        <KeyConcepts matches={matches} modules={modules} state={model.state.value} />
+        <KeyConcepts matches={matches} modules={modules} masteries={masteries} />
         <RowList>
           {!isFiltered && hasQuestions && <LinkRow href={href('/questions/')}>Questions to ask</LinkRow>}
           {glossaryTerms.length > 0 && (
             <CollapsibleRow title="Glossary" end={formatCount(glossaryTerms.length, 'term')} isOpen={isFiltered}>
-              <Glossary matches={glossaryTerms} allConcepts={concepts} modules={modules} state={model.state.value} />
+              <Glossary
+                matches={glossaryTerms}
+                allConcepts={concepts}
+                modules={modules}
+                conceptRows={collection?.studyRows.concepts ?? []}
+              />
             </CollapsibleRow>
           )}
         </RowList>
@@ -83,17 +90,16 @@ function ConceptsView({ data }: { readonly data: ConceptsData }) {
 interface KeyConceptsProps {
   readonly matches: readonly Concept[];
   readonly modules: readonly ModuleSummary[];
-  /** `null` until the log has been read. */
-  readonly state: ConceptsState | null;
+  readonly masteries: readonly ConceptMastery[];
 }
 
-function KeyConcepts({ matches, modules, state }: KeyConceptsProps) {
+function KeyConcepts({ matches, modules, masteries }: KeyConceptsProps) {
   const keyConcepts = matches.filter(({ isKey }) => isKey);
   if (keyConcepts.length === 0) return null;
   return (
     <ul class={styles.keys} aria-label="Key concepts">
       {keyConcepts.map((concept) => {
-        const mastery = state?.masteries.find((candidate) => candidate.concept.id === concept.id);
+        const mastery = masteries.find((candidate) => candidate.concept.id === concept.id);
         const kicker = mastery ? (
           <span class={styles.status} data-status={mastery.status}>
             {formatMasteryStatus(mastery)}
@@ -111,12 +117,14 @@ function KeyConcepts({ matches, modules, state }: KeyConceptsProps) {
   );
 }
 
-interface GlossaryProps extends KeyConceptsProps {
+interface GlossaryProps extends Omit<KeyConceptsProps, 'masteries'> {
+  readonly conceptRows: readonly ConceptRow[];
   /** Every concept, to look up the name of the one that a term is listed under. */
   readonly allConcepts: readonly Concept[];
 }
 
-function Glossary({ matches, allConcepts, modules, state }: GlossaryProps) {
+function Glossary({ matches, allConcepts, modules, conceptRows }: GlossaryProps) {
+  const addedConceptIds = new Set(conceptRows.filter(({ isKept }) => isKept).map(({ concept }) => concept));
   const names = new Map(allConcepts.map(({ id, name }) => [id, name]));
   const hues = new Map(modules.map(({ id, hue }) => [id, hue]));
   return (
@@ -129,7 +137,7 @@ function Glossary({ matches, allConcepts, modules, state }: GlossaryProps) {
               <li key={id} class="entry" data-hue={hues.get(module)}>
                 <div class="row">
                   <a href={href(`/concepts/${id}/`)}>{name}</a>
-                  {state?.addedConceptIds.has(id) && <span class="quiet">kept</span>}
+                  {addedConceptIds.has(id) && <span class="quiet">kept</span>}
                 </div>
                 <p class="quiet">
                   <Prose text={meaning} />

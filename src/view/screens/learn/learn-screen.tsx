@@ -1,16 +1,19 @@
 import { formatCount } from '#base/plural.ts';
 import type { Drawings, TrackFrontPage, TrackIndex } from '#content/compiled.ts';
+import { computeModuleState } from '#study/progress/course/module-state.ts';
 import { href } from '#device/services/browser/navigation-service.ts';
 import { ProgressRing } from '#view/ui/drawing/progress-ring.tsx';
 import { Tile } from '#view/ui/drawing/tile.tsx';
 import { classNames } from '#view/ui/styles/class-names.ts';
+import { useExtraStepOffers } from '#view/features/modules/extra-step-offers.ts';
 import { ModuleCover } from '#view/features/modules/module-cover.tsx';
 import { CoreSections } from '#view/features/modules/section-list.tsx';
+import { getSectionStatuses, type SectionStatuses } from '#view/features/modules/section-status.ts';
 import { PageHeader } from '#view/features/page/page-header.tsx';
-import { useScreenModel } from '#view/features/page/screen-model.ts';
+import { useProgress } from '#view/features/page/use-progress.ts';
 import type { Screen } from '#view/features/page/screen.ts';
 import { AboutCourse } from './about-course.tsx';
-import { createLearnModel } from './learn-model.ts';
+import { readCoursePosition } from './read-course-position.ts';
 import styles from './learn-screen.module.css';
 
 interface LearnData {
@@ -35,8 +38,17 @@ export const learnScreen: Screen<LearnData> = {
 };
 
 function LearnView({ data: { index, front, drawings } }: { readonly data: LearnData }) {
-  const model = useScreenModel((services) => createLearnModel(services, index));
-  const { isLoaded, isCoursePassed, moduleStates, statuses, extras, openModule } = model.state.value;
+  const { value: position, isLoaded } = useProgress(readCoursePosition);
+  const standing = position?.standing;
+  const extras = useExtraStepOffers(standing);
+  const statuses: SectionStatuses = standing ? getSectionStatuses(index.modules, standing) : new Map();
+  const moduleStates = new Map(
+    index.modules.map((module) => [module.id, standing && computeModuleState(module, standing)]),
+  );
+  // Until the log has been read, expand the first module that's written. (`complete` doesn't refer to progress.)
+  const openModule = index.modules.find(({ id, status }) =>
+    position ? id === position.nextStep?.module.id : status === 'complete',
+  );
   const { title, path: learningPath } = front.track;
   const passedCount = index.modules.filter(({ id }) => moduleStates.get(id)?.isPassed).length;
   return (
@@ -80,7 +92,7 @@ function LearnView({ data: { index, front, drawings } }: { readonly data: LearnD
           </div>
         ))}
       </div>
-      {isCoursePassed && (
+      {standing?.isCoursePassed && (
         <Tile
           href={href('/you/finished/')}
           picture={

@@ -12,6 +12,7 @@ import type { Services } from '#device/services/services.ts';
 import { buildGradeUndoEvents } from '#view/features/cards/grade-undo-events.ts';
 import { buildSplitSectionEvents } from '#view/features/modules/split-section-events.ts';
 import { createStepSaver, type Step } from '#device/services/journal/step-saver.ts';
+import { createProgressReader } from '#view/features/page/progress-reader.ts';
 import { createModelState } from '#view/features/page/screen-model.ts';
 import { toStudyDay, type StudyDay } from '#study/scheduling/study-day.ts';
 import { readStanding } from '#device/services/study/read-standing.ts';
@@ -146,19 +147,21 @@ export function createLessonModel(services: Services, content: LessonContent, se
    * Applies a position or first tries that another tab or device has saved for this section, so that this tab doesn't
    * overwrite them. An article keeps its place on screen, but any other view is reopened from the log.
    */
-  const catchUp = async () => {
-    const rows = await readStanding(services);
-    if (!rows.ok || state.value.unsavedCount > 0) return;
-    const { savedAt, records, isRead, isLoaded } = state.value;
-    const loggedState = applyLessonRows(initialState, migrateRows(rows.value));
-    const hasMovedElsewhere = !isRead && loggedState.savedAt !== null && loggedState.savedAt !== savedAt;
-    const hasAnsweredElsewhere = Object.entries(loggedState.records).some(
-      ([id, { firstTry }]) => firstTry && !records[id]?.firstTry,
-    );
-    if (!isLoaded || !(hasMovedElsewhere || hasAnsweredElsewhere)) return;
-    if (isInArticle(state.value)) set(mergeRemoteProgress(state.value, loggedState));
-    else openLesson(initialState, '', rows.value);
-  };
+  const { reload: catchUp } = createProgressReader(progress, {
+    read: () => readStanding(services),
+    show: (rows) => {
+      if (!rows.ok || state.value.unsavedCount > 0) return;
+      const { savedAt, records, isRead, isLoaded } = state.value;
+      const loggedState = applyLessonRows(initialState, migrateRows(rows.value));
+      const hasMovedElsewhere = !isRead && loggedState.savedAt !== null && loggedState.savedAt !== savedAt;
+      const hasAnsweredElsewhere = Object.entries(loggedState.records).some(
+        ([id, { firstTry }]) => firstTry && !records[id]?.firstTry,
+      );
+      if (!isLoaded || !(hasMovedElsewhere || hasAnsweredElsewhere)) return;
+      if (isInArticle(state.value)) set(mergeRemoteProgress(state.value, loggedState));
+      else openLesson(initialState, '', rows.value);
+    },
+  });
 
   return {
     state,

@@ -5,17 +5,19 @@ import type { Module } from '#content/track.ts';
 import { computeModuleState, type ModuleState } from '#study/progress/course/module-state.ts';
 import { Prose } from '#view/figures/prose.tsx';
 import { href } from '#device/services/browser/navigation-service.ts';
+import { readStanding } from '#device/services/study/read-standing.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { LinkRow } from '#view/ui/controls/link-row.tsx';
 import { Footer } from '#view/ui/layout/footer.tsx';
 import { Notice } from '#view/ui/layout/notice.tsx';
 import { classNames } from '#view/ui/styles/class-names.ts';
+import { useExtraStepOffers } from '#view/features/modules/extra-step-offers.ts';
 import { ModuleCover } from '#view/features/modules/module-cover.tsx';
 import { CoreSections, DeeperSections } from '#view/features/modules/section-list.tsx';
-import type { SectionStatuses } from '#view/features/modules/section-status.ts';
+import { getSectionStatuses, type SectionStatuses } from '#view/features/modules/section-status.ts';
 import { CollapsibleRow, RowList } from '#view/features/page/collapsible-row.tsx';
 import { PageHeader } from '#view/features/page/page-header.tsx';
-import { useScreenModel } from '#view/features/page/screen-model.ts';
+import { useProgress } from '#view/features/page/use-progress.ts';
 import type { Screen } from '#view/features/page/screen.ts';
 import { PrintOnly } from '#view/features/print/print-only.tsx';
 import { listCitedSources } from '#view/features/reading/cited-sources.ts';
@@ -24,7 +26,6 @@ import { WORD_SEPARATOR } from '#view/ui/text/word-separator.ts';
 import { getCourseStepPath } from '#study/progress/course/next-step.ts';
 import { emptyStanding } from '#study/progress/course/standing.ts';
 import { AboutModule } from './about-module.tsx';
-import { createModuleModel } from './module-model.ts';
 import styles from './module-screen.module.css';
 
 interface ModuleData {
@@ -75,7 +76,10 @@ function listPageTexts({ status, summary, objectives, ...supportingText }: Modul
 function ModuleView({ data }: { readonly data: ModuleData }) {
   const { content, sources, drawings } = data;
   const { summary: module } = content;
-  const { statuses, extras, state } = useScreenModel((services) => createModuleModel(services, module)).state.value;
+  const { value: standing } = useProgress(readStanding, { kinds: ['section', 'check', 'prompt'] });
+  const extras = useExtraStepOffers(standing);
+  const statuses: SectionStatuses = standing ? getSectionStatuses([module], standing) : new Map();
+  const state = standing && computeModuleState(module, standing);
   const { next: nextStep } = state ?? computeModuleState(module, emptyStanding);
   const isWritten = module.status === 'complete';
   return (

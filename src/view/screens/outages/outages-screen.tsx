@@ -2,13 +2,11 @@ import { capitalise } from '#base/capitalise.ts';
 import type { Drawings, OutageSummary, ModuleSummary } from '#content/compiled.ts';
 import { markupToPlainText } from '#content/text/markup.ts';
 import { listOutages } from '#study/progress/course/outages.ts';
-import type { PromptRow } from '#study/progress/projections/rows.ts';
 import { href } from '#device/services/browser/navigation-service.ts';
-import type { Services } from '#device/services/services.ts';
 import { DrawingView } from '#view/ui/drawing/drawing-view.tsx';
 import { Tile } from '#view/ui/drawing/tile.tsx';
 import { PageHeader } from '#view/features/page/page-header.tsx';
-import { loadAndWatch, createModelState, useScreenModel } from '#view/features/page/screen-model.ts';
+import { useProgress } from '#view/features/page/use-progress.ts';
 import type { Screen } from '#view/features/page/screen.ts';
 import styles from './outages-screen.module.css';
 
@@ -33,7 +31,8 @@ export const outagesScreen: Screen<OutagesData> = {
 };
 
 function OutagesView({ data: { incidents, modules, drawings } }: { readonly data: OutagesData }) {
-  const { prompts } = useScreenModel(createPromptsModel).state.value;
+  // A finished outage has a prompt row.
+  const { value: prompts = [] } = useProgress(({ progress }) => progress.rows('prompt'), { kinds: ['prompt'] });
   return (
     <div class={`page ${styles.page}`} data-columns>
       <PageHeader title="Real outages" back={{ path: '/practise/', name: 'Practise' }} />
@@ -43,7 +42,7 @@ function OutagesView({ data: { incidents, modules, drawings } }: { readonly data
           : 'This course has no outages.'}
       </p>
       <ul class={styles.outages}>
-        {listOutages(incidents, prompts ?? []).map(({ id, path, title, summary, module, isDone }) => {
+        {listOutages(incidents, prompts).map(({ id, path, title, summary, module, isDone }) => {
           const { who, what } = splitTitle(title);
           return (
             <li key={id}>
@@ -70,16 +69,4 @@ function OutagesView({ data: { incidents, modules, drawings } }: { readonly data
 function splitTitle(title: string): { readonly who: string | undefined; readonly what: string } {
   const [, who, what = title] = /^(.+?): (.+)$/.exec(title) ?? [];
   return { who, what: capitalise(what) };
-}
-
-/**
- * Loads the learner's prompt rows, which record the outages they've finished. `prompts` is `null` until they've loaded.
- */
-function createPromptsModel({ progress }: Services) {
-  const { state, set } = createModelState<{ readonly prompts: readonly PromptRow[] | null }>({ prompts: null });
-  const load = async () => {
-    const rows = await progress.rows('prompt');
-    if (rows.ok) set({ prompts: rows.value });
-  };
-  return { state, watch: () => loadAndWatch(progress, load, ['prompt']) };
 }

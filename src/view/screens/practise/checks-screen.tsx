@@ -4,7 +4,6 @@ import { EXAM_TOPIC } from '#study/progress/course/quiz-history.ts';
 import { computeModuleState } from '#study/progress/course/module-state.ts';
 import { nullIfUnavailable } from '#device/services/content/null-if-unavailable.ts';
 import { href } from '#device/services/browser/navigation-service.ts';
-import type { Services } from '#device/services/services.ts';
 import { LinkRow } from '#view/ui/controls/link-row.tsx';
 import { ProgressRing } from '#view/ui/drawing/progress-ring.tsx';
 import { Tile } from '#view/ui/drawing/tile.tsx';
@@ -13,7 +12,7 @@ import { ExamTile } from '#view/features/modules/exam-tile.tsx';
 import { useQuizStatuses } from '#view/features/modules/quiz-status.tsx';
 import { CollapsibleRow, RowList } from '#view/features/page/collapsible-row.tsx';
 import { PageHeader } from '#view/features/page/page-header.tsx';
-import { loadAndWatch, createModelState, useScreenModel } from '#view/features/page/screen-model.ts';
+import { useProgress } from '#view/features/page/use-progress.ts';
 import type { Screen } from '#view/features/page/screen.ts';
 import { readStanding } from '#device/services/study/read-standing.ts';
 import { emptyStanding, type Standing } from '#study/progress/course/standing.ts';
@@ -44,18 +43,8 @@ export const checksScreen: Screen<ChecksData> = {
   View: ChecksView,
 };
 
-/** Loads the learner's standing, which says which checks they've passed or left unfinished. */
-function createChecksModel(services: Services) {
-  const { state, set } = createModelState<{ readonly standing: Standing }>({ standing: emptyStanding });
-  const load = async () => {
-    const standing = await readStanding(services);
-    if (standing.ok) set({ standing: standing.value });
-  };
-  return { state, watch: () => loadAndWatch(services.progress, load, ['check']) };
-}
-
 function ChecksView({ data: { modules, quizConcepts, drills } }: { readonly data: ChecksData }) {
-  const { standing } = useScreenModel(createChecksModel).state.value;
+  const { value: standing = emptyStanding } = useProgress(readStanding, { kinds: ['check'] });
   const getQuizStatus = useQuizStatuses();
   const examItemCount = countExamItems(quizConcepts);
   // The ring on the mixed quiz's tile is decorative: it has one node per question, in the modules' colours.

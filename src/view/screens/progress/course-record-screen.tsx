@@ -12,14 +12,14 @@ import { Tile } from '#view/ui/drawing/tile.tsx';
 import { announce } from '#view/ui/layout/live-region.tsx';
 import { RowList } from '#view/features/page/collapsible-row.tsx';
 import { PageHeader } from '#view/features/page/page-header.tsx';
-import { useScreenModel } from '#view/features/page/screen-model.ts';
+import { useProgress } from '#view/features/page/use-progress.ts';
 import type { Screen } from '#view/features/page/screen.ts';
 import { StorageNotice } from '#view/features/saving/storage-notice.tsx';
 import { useTodayOverview } from '#view/features/day/use-day.ts';
 import { NextActionFooter, getNextCourseAction } from '#view/features/day/next-action.tsx';
 import { CourseRecord } from './course-record.tsx';
 import { listUnreadSections } from './unread-sections.ts';
-import { createProgressModel } from './progress-model.ts';
+import { readProgress } from './read-progress.ts';
 import { COURSE_FINISHED_TITLE, describeSectionsRead } from './progress-text.ts';
 
 interface CourseRecordData {
@@ -48,9 +48,8 @@ export const courseRecordScreen: Screen<CourseRecordData> = {
 export const courseEndScreen: Screen<CourseRecordData> = { ...courseRecordScreen, title: () => 'Course complete' };
 
 function CourseRecordView({ data }: { readonly data: CourseRecordData }) {
-  const model = useScreenModel(createProgressModel);
+  const { value: state, error, retry } = useProgress(readProgress);
   const [name, setName] = useState('');
-  const state = model.state.value;
   const finishingPass = state && findCourseFinishingPass(state);
   const dayOverview = useTodayOverview();
   return (
@@ -58,7 +57,7 @@ function CourseRecordView({ data }: { readonly data: CourseRecordData }) {
       <div data-print="no">
         <PageHeader title={TITLE} back={{ path: '/you/', name: 'Progress' }} />
       </div>
-      <StorageNotice error={model.error.value} onRetry={() => void model.load()} />
+      <StorageNotice error={error} onRetry={retry} />
       {state && (
         <CourseRecord {...data} state={state} name={name}>
           {finishingPass && <SectionOffers {...data} sections={state.sections} finishingPass={finishingPass} />}

@@ -24,7 +24,7 @@ import { formatFullDate } from '#view/features/formatting/format-date.ts';
 import styles from './course-record.module.css';
 import { MasteryLegend, listPartKinds } from './mastery-legend.tsx';
 import { ModuleCards } from './module-cards.tsx';
-import type { ProgressScreenState } from './progress-model.ts';
+import type { ProgressScreenState } from './read-progress.ts';
 import {
   describeCalibration,
   describeCourseProgress,

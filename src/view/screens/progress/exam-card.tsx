@@ -11,7 +11,7 @@ import { formatDate } from '#view/features/formatting/format-date.ts';
 import { EXAM_PATH } from '#view/features/modules/quiz-paths.ts';
 import { QuizRing, formatUnfinishedStatus } from '#view/features/modules/quiz-status.tsx';
 import styles from './exam-card.module.css';
-import type { ProgressScreenState } from './progress-model.ts';
+import type { ProgressScreenState } from './read-progress.ts';
 
 interface ExamCardProps {
   readonly index: TrackIndex;

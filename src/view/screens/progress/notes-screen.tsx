@@ -43,7 +43,7 @@ function NotesView({ data: { title, modules } }: { readonly data: TrackIndex }) 
   return (
     <div class="page">
       <PageHeader title="Your notes" back={{ path: '/you/', name: 'Progress' }} />
-      <StorageNotice error={error} onRetry={() => void retry()} />
+      <StorageNotice error={error} onRetry={retry} />
       {notes && seenNotes.size === 0 && (
         <EmptyState title="No notes yet" action={<Button href={href('/learn/')}>Choose a section</Button>}>
           Tap the bookmark at the top of a lesson to mark a paragraph, or answer the question at the end of a section.

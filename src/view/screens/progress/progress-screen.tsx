@@ -9,7 +9,7 @@ import { LinkRow } from '#view/ui/controls/link-row.tsx';
 import { Deferred } from '#view/ui/layout/deferred.tsx';
 import { useNotes } from '#view/features/notes/use-notes.ts';
 import { CollapsibleRow, RowList } from '#view/features/page/collapsible-row.tsx';
-import { useScreenModel } from '#view/features/page/screen-model.ts';
+import { useProgress } from '#view/features/page/use-progress.ts';
 import type { Screen } from '#view/features/page/screen.ts';
 import { ProgressTabPage } from '#view/features/page/progress-tab-page.tsx';
 import { PrintOnly } from '#view/features/print/print-only.tsx';
@@ -29,7 +29,7 @@ import { ReviewsCard } from './reviews-card.tsx';
 import { StudyCalendar } from './study-calendar.tsx';
 import { SuggestionButton } from './suggestion-button.tsx';
 import { type SuggestionText, describeStep, describeSuggestion } from './suggestion-text.ts';
-import { createProgressModel, type ProgressScreenState } from './progress-model.ts';
+import { readProgress, type ProgressScreenState } from './read-progress.ts';
 import styles from './progress-screen.module.css';
 import {
   CARDS_MISSING_NOTE,
@@ -67,15 +67,11 @@ export const progressScreen: Screen<ProgressData> = {
 
 /** The Progress tab. The prerendered page shows the modules as not started, and contains no personal data. */
 function ProgressView({ data }: { readonly data: ProgressData }) {
-  const model = useScreenModel(createProgressModel);
-  const state = model.state.value;
+  const { value: state, error, retry } = useProgress(readProgress);
   const { notes } = useNotes();
   return (
     <>
-      <ProgressTabPage
-        title="Progress"
-        notice={<StorageNotice error={model.error.value} onRetry={() => void model.load()} />}
-      >
+      <ProgressTabPage title="Progress" notice={<StorageNotice error={error} onRetry={retry} />}>
         {state ? (
           <ProgressOverview {...data} state={state} noteCount={notes?.length ?? 0} />
         ) : (

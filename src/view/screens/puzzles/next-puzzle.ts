@@ -3,6 +3,17 @@ import { listCorePuzzles } from '#study/progress/course/core-puzzles.ts';
 import { computePuzzleProgress } from '#study/progress/course/puzzle-progress.ts';
 import type { PuzzleRow } from '#study/progress/projections/rows.ts';
 
+/** Suggests a core puzzle: the last one played if it's still unsolved, or else the next unsolved one. */
+export function suggestPuzzle(
+  puzzles: readonly PuzzleSummary[],
+  rows: readonly PuzzleRow[],
+): PuzzleSummary | undefined {
+  const [latestRow] = rows.toSorted((a, b) => b.lastAt - a.lastAt);
+  const lastPlayed = puzzles.find(({ id }) => id === latestRow?.puzzle);
+  if (lastPlayed && !lastPlayed.isExtra && !computePuzzleProgress(lastPlayed, rows).isSolved) return lastPlayed;
+  return findNextPuzzle(puzzles, rows, lastPlayed?.id ?? '');
+}
+
 /**
  * Returns the next unsolved core puzzle after `lastId`, wrapping around but never returning `lastId` itself. If
  * `lastId` isn't a core puzzle in the list, the search starts from the beginning.

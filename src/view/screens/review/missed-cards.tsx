@@ -1,5 +1,4 @@
 import type { VNode } from 'preact';
-import { useEffect, useState } from 'preact/hooks';
 import type { ModuleSummary } from '#content/compiled.ts';
 import { isOwnCardId } from '#content/own-cards/own-card-id.ts';
 import type { Collection } from '#study/planner/collection.ts';
@@ -7,8 +6,7 @@ import type { CardRow } from '#study/progress/projections/rows.ts';
 import { readOwnCards } from '#device/services/cards/read-own-cards.ts';
 import { getCardWording, type StudyCard } from '#study/cards/study-card.ts';
 import { href } from '#device/services/browser/navigation-service.ts';
-import type { StorageError } from '#device/storage/progress-store.ts';
-import { useServices } from '#device/services/services.ts';
+import { useProgress } from '#view/features/page/use-progress.ts';
 import { CardPrompt, renderCardAnswer } from '#view/features/cards/card-face.tsx';
 import { StorageNotice } from '#view/features/saving/storage-notice.tsx';
 import { groupMissedCards } from './missed-groups.ts';
@@ -73,16 +71,14 @@ function MissedCard({ card, row }: { readonly card: StudyCard; readonly row: Car
 
 /** After a reload, the review has only read the cards that were left, so the earlier misses are read here. */
 function useMissedOwnCards({ missedIds, collection, ownCards: reviewCards }: MissedCardsProps) {
-  const { progress } = useServices();
-  const [ownCards, setOwnCards] = useState(reviewCards);
-  const [error, setError] = useState<StorageError | null>(null);
-  const read = async (): Promise<void> => {
-    const result = await readOwnCards(progress, collection.deck, missedIds);
-    setError(result.ok ? null : result.error);
-    if (result.ok) setOwnCards(result.value);
-  };
-  useEffect(() => {
-    if (missedIds.some((id) => isOwnCardId(id) && !ownCards.has(id))) void read();
-  }, [collection]);
-  return { ownCards, error, retry: () => void read() };
+  const needsRead = missedIds.some((id) => isOwnCardId(id) && !reviewCards.has(id));
+  const {
+    value: ownCards = reviewCards,
+    error,
+    retry,
+  } = useProgress(async ({ progress }) => (needsRead ? readOwnCards(progress, collection.deck, missedIds) : null), {
+    kinds: [],
+    rereadOn: [collection],
+  });
+  return { ownCards, error, retry };
 }

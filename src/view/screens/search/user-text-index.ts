@@ -1,5 +1,4 @@
 /** Makes the learner's notes, decks and cards searchable. */
-import { useEffect, useState } from 'preact/hooks';
 import { cardSideToPlainText } from '#content/own-cards/card-plain-text.ts';
 import { fillClozes, parseClozes } from '#content/own-cards/clozes.ts';
 import { serialiseCardFilter } from '#device/services/cards/card-filter-url.ts';
@@ -8,14 +7,13 @@ import { readCardList } from '#device/services/cards/read-card-list.ts';
 import { listCardDeckNames, importDeckId } from '#study/cards/decks.ts';
 import { findRetiredWordings, type RetiredWording } from '#study/cards/retired-cards.ts';
 import { getCardWording } from '#study/cards/study-card.ts';
-import { nullIfUnavailable } from '#device/services/content/null-if-unavailable.ts';
-import { useServices } from '#device/services/services.ts';
 import { normaliseForSearch } from '#study/text-search/find-words.ts';
 import type { SearchDocument } from '#study/text-search/search-documents.ts';
 import { hasWord } from '#study/text-search/has-word.ts';
 import type { OwnTextSearch, WeightedTerm } from '#study/text-search/rank.ts';
 import { formatPromptLine } from '#view/features/cards/card-line.tsx';
 import type { LearnerNote } from '#view/features/notes/note.ts';
+import { useProgress } from '#view/features/page/use-progress.ts';
 
 /** The learner can see any further matching cards in the card list. */
 const MAX_CARD_RESULTS = 5;
@@ -24,14 +22,8 @@ const MAX_FORMS_PER_TERM = 3;
 
 /** Returns `undefined` while the cards are loading, and `null` if they can't be read. */
 export function useCardList(): CardList | null | undefined {
-  const services = useServices();
-  const [list, setList] = useState<CardList | null>();
-  useEffect(() => {
-    void readCardList(services)
-      .catch(nullIfUnavailable)
-      .then((result) => setList(result?.ok ? result.value : null));
-  }, []);
-  return list;
+  const { value: list, isLoaded } = useProgress(readCardList);
+  return isLoaded ? (list ?? null) : undefined;
 }
 
 /**

@@ -1,7 +1,8 @@
-import { useLayoutEffect, useState } from 'preact/hooks';
 import { formatCount } from '#base/plural.ts';
+import { ok } from '#base/result.ts';
 import { countMissingImages } from '#device/services/images/missing-images.ts';
 import { useServices } from '#device/services/services.ts';
+import { useProgress } from '#view/features/page/use-progress.ts';
 import { useLastSync } from './use-last-sync.ts';
 import { Notice } from '#view/ui/layout/notice.tsx';
 
@@ -10,14 +11,13 @@ import { Notice } from '#view/ui/layout/notice.tsx';
  * restore or a deletion, and the images are counted again once it has finished.
  */
 export function useMissingImageCount(isBusy: boolean): number | null {
-  const services = useServices();
   const lastSync = useLastSync();
-  const [missingCount, setMissingCount] = useState<number | null>(null);
-  useLayoutEffect(() => {
+  const { value: missingCount } = useProgress(
     // Fall back to 0, because Settings has to open even if the image store's code can't be downloaded.
-    if (!isBusy) void countMissingImages(services).then(setMissingCount, () => setMissingCount(0));
-  }, [isBusy, lastSync]);
-  return missingCount;
+    async (services) => (isBusy ? null : ok(await countMissingImages(services).catch(() => 0))),
+    { kinds: [], rereadOn: [isBusy, lastSync] },
+  );
+  return missingCount ?? null;
 }
 
 export function MissingImagesNotice({ missingCount }: { readonly missingCount: number }) {

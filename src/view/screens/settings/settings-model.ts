@@ -9,7 +9,7 @@ import { getDayPlan } from '#study/planner/day-plan.ts';
 import { estimateOtherTaskMinutes } from '#study/planner/usual-day.ts';
 import { buildOutlookInput } from '#study/planner/outlook-input.ts';
 import { formatDeadlineOutlook } from '#view/features/day/deadline-text.ts';
-import { loadAndWatch, createLatestLoader } from '#view/features/page/screen-model.ts';
+import { createProgressReader } from '#view/features/page/progress-reader.ts';
 import { createWriteQueue } from '#device/services/journal/write-queue.ts';
 import { readCollection } from '#device/services/study/read-collection.ts';
 
@@ -45,21 +45,21 @@ export function createSettingsModel(services: Services) {
     error.value = writeError;
   });
 
-  const load = createLatestLoader(async (isLatest) => {
-    const [settingsRow, collection] = await Promise.all([
-      progress.row('settings', 'all'),
-      readCollection(services, 'all').catch(nullIfUnavailable),
-    ]);
-    if (!isLatest()) return;
-    if (!settingsRow.ok) error.value = settingsRow.error;
-    savedSettings.value = { ...defaultSettings, ...(settingsRow.ok && settingsRow.value) };
-    hasFinished.value = collection?.ok === true && collection.value.studyRows.isCoursePassed;
-    deadline.value = collection?.ok ? getDayPlan(collection.value).deadline : null;
-    deadlineOutlook.value = collection?.ok ? formatDeadlineOutlook(collection.value) : '';
-    otherTaskMinutes.value = collection?.ok ? estimateOtherTaskMinutes(collection.value) : 0;
-    const nextPlan = collection?.ok ? buildOutlookInput(collection.value) : null;
-    // Replacing the plan reruns the slow review simulation, so skip it for unrelated changes such as the theme.
-    if (JSON.stringify(nextPlan) !== JSON.stringify(plan.peek())) plan.value = nextPlan;
+  const reader = createProgressReader(progress, {
+    read: () =>
+      Promise.all([progress.row('settings', 'all'), readCollection(services, 'all').catch(nullIfUnavailable)]),
+    show: ([settingsRow, collection]) => {
+      if (!settingsRow.ok) error.value = settingsRow.error;
+      savedSettings.value = { ...defaultSettings, ...(settingsRow.ok ? settingsRow.value : savedSettings.value) };
+      if (!collection?.ok) return;
+      hasFinished.value = collection.value.studyRows.isCoursePassed;
+      deadline.value = getDayPlan(collection.value).deadline;
+      deadlineOutlook.value = formatDeadlineOutlook(collection.value);
+      otherTaskMinutes.value = estimateOtherTaskMinutes(collection.value);
+      const nextPlan = buildOutlookInput(collection.value);
+      // Replacing the plan reruns the slow review simulation, so skip it for unrelated changes such as the theme.
+      if (JSON.stringify(nextPlan) !== JSON.stringify(plan.peek())) plan.value = nextPlan;
+    },
   });
 
   return {
@@ -70,7 +70,7 @@ export function createSettingsModel(services: Services) {
     otherTaskMinutes,
     hasFinished,
     error,
-    watch: () => loadAndWatch(progress, load),
+    watch: reader.watch,
     /** Returns the `value` and `onChange` props for a setting's control. Every change is saved immediately. */
     field: <Name extends SettingName>(name: Name) => ({
       value: (settings.value ?? defaultSettings)[name],
@@ -80,14 +80,14 @@ export function createSettingsModel(services: Services) {
         pendingChanges.value = [...pendingChanges.peek(), change];
         void writeQueue.write([{ kind: 'settingChanged', name, value }], async () => {
           // Reload from the log before dropping the pending change, so that the old value doesn't flash back.
-          await load();
+          await reader.reload();
           pendingChanges.value = pendingChanges.peek().filter((pendingChange) => pendingChange !== change);
         });
       },
     }),
     retry: async () => {
       await writeQueue.flush();
-      if (error.peek() === null) await load();
+      if (error.peek() === null) await reader.reload();
     },
   };
 }

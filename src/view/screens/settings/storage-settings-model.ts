@@ -10,7 +10,8 @@ import { nullIfUnavailable } from '#device/services/content/null-if-unavailable.
 import type { CardList } from '#study/cards/card-list.ts';
 import { deleteEverything } from './deletion.ts';
 import type { DataExportKind } from './export-file.ts';
-import { loadAndWatch, createModelState } from '#view/features/page/screen-model.ts';
+import { createProgressReader } from '#view/features/page/progress-reader.ts';
+import { createModelState } from '#view/features/page/screen-model.ts';
 
 interface StorageSettingsState {
   readonly summary: StoreSummary | null;
@@ -48,20 +49,23 @@ export function createStorageSettingsModel(services: Services) {
     isBusy: false,
   });
 
-  const load = async () => {
-    const [summary, storage, questionsContent, reviews] = await Promise.all([
-      progress.summary(),
-      device.storage(),
-      content.questions().catch(nullIfUnavailable),
-      progress.rows('designReview'),
-    ]);
-    const hasDesignReviews = questionsContent?.offersReviews !== false || (reviews.ok && reviews.value.length > 0);
-    set({ storage, hasDesignReviews, ...(summary.ok && { summary: summary.value }) });
-    // "Everything has been deleted" stops being true as soon as a restore or a change adds something.
-    if (summary.ok && summary.value.events > 0 && state.value.deletionOutcome?.isSuccess) {
-      set({ deletionOutcome: null });
-    }
-  };
+  const { watch } = createProgressReader(progress, {
+    read: () =>
+      Promise.all([
+        progress.summary(),
+        device.storage(),
+        content.questions().catch(nullIfUnavailable),
+        progress.rows('designReview'),
+      ]),
+    show: ([summary, storage, questionsContent, reviews]) => {
+      const hasDesignReviews = questionsContent?.offersReviews !== false || (reviews.ok && reviews.value.length > 0);
+      set({ storage, hasDesignReviews, ...(summary.ok && { summary: summary.value }) });
+      // "Everything has been deleted" stops being true as soon as a restore or a change adds something.
+      if (summary.ok && summary.value.events > 0 && state.value.deletionOutcome?.isSuccess) {
+        set({ deletionOutcome: null });
+      }
+    },
+  });
 
   /** Runs one command at a time. A second tap is ignored until the first command has finished. */
   const runExclusively = async (command: () => Promise<Partial<StorageSettingsState>>) => {
@@ -76,7 +80,7 @@ export function createStorageSettingsModel(services: Services) {
 
   return {
     state,
-    watch: () => loadAndWatch(progress, load),
+    watch,
     requestPersistence: () =>
       runExclusively(async () => {
         const wasPersistenceGranted = await device.persist();

@@ -1,9 +1,10 @@
-import { useEffect, useState } from 'preact/hooks';
+import { useState } from 'preact/hooks';
 import { formatCount } from '#base/plural.ts';
 import { removeUnusedImages } from '#device/services/images/unused-images.ts';
 import { useServices } from '#device/services/services.ts';
 import { describeBackupError, formatMegabytes } from '#view/features/backup/backup-messages.ts';
 import { type CommandOutcome, OutcomeNotice } from '#view/features/backup/outcome-notice.tsx';
+import { useProgress } from '#view/features/page/use-progress.ts';
 import { useLastSync } from './use-last-sync.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 
@@ -16,13 +17,10 @@ interface StoredImagesPanelProps {
 export function StoredImagesPanel({ isBusy }: StoredImagesPanelProps) {
   const { images, progress } = useServices();
   const lastSync = useLastSync();
-  const [sizes, setSizes] = useState<ReadonlyMap<string, number>>(new Map());
   const [outcome, setOutcome] = useState<CommandOutcome | null>(null);
-  const loadSizes = () => void images.sizes().then((result) => result.ok && setSizes(result.value));
-  useEffect(() => {
-    loadSizes();
-    return progress.subscribe(loadSizes);
-  }, [outcome, isBusy, lastSync]);
+  const { value: sizes = new Map<string, number>() } = useProgress(images.sizes, {
+    rereadOn: [outcome, isBusy, lastSync],
+  });
   const removeUnused = async (): Promise<CommandOutcome> => {
     const result = await removeUnusedImages({ images, progress }, [...sizes.keys()]);
     if (!result.ok) return { isSuccess: false, message: describeBackupError(result.error) };

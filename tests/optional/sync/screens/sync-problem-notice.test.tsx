@@ -1,11 +1,9 @@
-import { screen } from '@testing-library/preact';
 import { beforeEach, expect, test } from 'vitest';
 import { writeWebStorage } from '#device/services/browser/web-storage.ts';
 import type { Services } from '#device/services/services.ts';
 import type { SyncStatus } from '#optional/sync/services/sync-service.ts';
 import { renderUpcomingDays } from '#view/screens/today/render-upcoming-days.tsx';
-import { DayView } from '#view/screens/today/returning.tsx';
-import { createTodayModel } from '#view/screens/today/today-model.ts';
+import { ReturningView } from '#view/screens/today/returning.tsx';
 import { fakeServices, renderWithServices } from '#tests/support/fake-services.tsx';
 import { appendTestEvents } from '#tests/support/studying.ts';
 
@@ -27,10 +25,13 @@ beforeEach(async () => {
 });
 
 test('a sync problem is part of the day’s first render, so that nothing shifts', async () => {
-  const model = createTodayModel(services, await services.content.track());
-  await model.load();
-  renderWithServices(services, <DayView day={model.state.value!.day!} />);
-  expect(screen.queryByText(MESSAGE)).not.toBeNull();
+  const track = await services.content.track();
+  // `onVisitor` is called in a layout effect, so it sees each render's result.
+  const firstText = await new Promise((resolve) => {
+    const onVisitor = (visitor: string) => visitor === 'returning' && resolve(document.body.textContent);
+    renderWithServices(services, <ReturningView track={track} onVisitor={onVisitor} onDayStatus={() => {}} />);
+  });
+  expect(firstText).toContain(MESSAGE);
 });
 
 test('a sync problem is part of the remembered days, even if Today hasn’t been opened', async () => {

@@ -7,7 +7,7 @@ import { computeModuleState } from '#study/progress/course/module-state.ts';
 import { learnScreen } from '#view/screens/learn/learn-screen.tsx';
 import { CoursePath } from '#view/screens/today/course-path.tsx';
 import { readToday } from '#device/services/study/read-day.ts';
-import { createProgressModel } from '#view/screens/progress/progress-model.ts';
+import { readProgress } from '#view/screens/progress/read-progress.ts';
 import { progressScreen } from '#view/screens/progress/progress-screen.tsx';
 import { createCardGradedEvent, previewGrades } from '#device/services/study/grading.ts';
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
@@ -28,15 +28,13 @@ const buildPassEvent = (module: string): EventBody => ({
 
 /** Returns the measures of progress that the page shows, negated where necessary so that higher is always better. */
 async function readMetrics(services: FakeServices): Promise<readonly number[]> {
-  const model = createProgressModel(services);
-  await model.load();
-  const { masteries } = model.state.value!;
+  const state = await unwrapValue(readProgress(services));
   return [
     ...modules.flatMap((module) => {
-      const { done, minutesLeft, isPassed } = computeModuleState(module, model.state.value!);
+      const { done, minutesLeft, isPassed } = computeModuleState(module, state);
       return [done, -minutesLeft, Number(isPassed)];
     }),
-    ...masteries.flatMap(({ parts }) => parts.map(({ isDone }) => Number(isDone))),
+    ...state.masteries.flatMap(({ parts }) => parts.map(({ isDone }) => Number(isDone))),
   ];
 }
 

@@ -1,3 +1,4 @@
+import type { Result } from '#base/result.ts';
 import { buildDeleteEdit, buildTextsWrittenEvents } from '#study/progress/writing/writing-edits.ts';
 import { createEmptyWriting, hasWritingContent, type WritingRow } from '#study/progress/writing/writing.ts';
 import { designReviewQuery } from '#study/progress/writing/design-review-fields.ts';
@@ -5,7 +6,8 @@ import { createVersionId } from '#device/services/study/version-id.ts';
 import type { StorageError } from '#device/storage/progress-store.ts';
 import type { Services } from '#device/services/services.ts';
 import { createWriteQueue } from '#device/services/journal/write-queue.ts';
-import { loadAndWatch, createModelState } from '#view/features/page/screen-model.ts';
+import { createProgressReader } from '#view/features/page/progress-reader.ts';
+import { createModelState } from '#view/features/page/screen-model.ts';
 import { applyJournalEdits } from '#view/features/writing/writing-model.ts';
 
 interface DesignReviewState {
@@ -37,12 +39,10 @@ export function createDesignReviewModel(services: Services, exampleIds: readonly
     isExampleLinked() ? null : new URLSearchParams(navigation.currentUrl().query).get('review');
 
   /**
-   * Reads the reviews from the log. Unless the URL links to an example, the first load also opens the linked review, or
+   * Shows the reviews from the log. Unless the URL links to an example, the first load also opens the linked review, or
    * a new review if the learner has none.
    */
-  const load = async () => {
-    await queue.leftoversWritten;
-    const rows = await progress.rows('designReview');
+  const show = (rows: Result<readonly WritingRow[], StorageError>): void => {
     if (!rows.ok) {
       // Keep what's on screen. If no review is open, start a new one, unless the URL links to an example.
       set({
@@ -61,6 +61,8 @@ export function createDesignReviewModel(services: Services, exampleIds: readonly
       reviews.length === 0 ? createEmptyReview() : reviews.find(({ key }) => key === getLinkedReviewKey());
     if (isFirstLoad && reviewToOpen && !isExampleLinked()) openInPlace(reviewToOpen);
   };
+  const read = () => queue.leftoversWritten.then(() => progress.rows('designReview'));
+  const reader = createProgressReader(progress, { kinds: ['designReview'], read, show });
 
   /** Opens a review without adding a history entry. */
   const openInPlace = (review: WritingRow): void => {
@@ -76,11 +78,11 @@ export function createDesignReviewModel(services: Services, exampleIds: readonly
 
   return {
     state,
-    watch: () => loadAndWatch(progress, load, ['designReview']),
+    watch: reader.watch,
     startNewReview: () => open(createEmptyReview()),
     open,
     /**
-     * If the learner opens an example while the reviews are loading, puts its ID in the URL. That stops `load` from
+     * If the learner opens an example while the reviews are loading, puts its ID in the URL. That stops `show` from
      * opening a review in its place.
      */
     stayOnExample: (id: string): void => {
@@ -98,7 +100,7 @@ export function createDesignReviewModel(services: Services, exampleIds: readonly
       queue.write(buildTextsWrittenEvents('designReview', [buildDeleteEdit(review)], createVersionId(services))),
     retry: async () => {
       await queue.flush();
-      await load();
+      await reader.reload();
     },
   };
 }

@@ -1,15 +1,18 @@
 import type { VNode } from 'preact';
+import { ok } from '#base/result.ts';
 import type { PuzzleSummary } from '#content/compiled.ts';
 import { countSolvedPuzzles, listCorePuzzles, listExtraPuzzles } from '#study/progress/course/core-puzzles.ts';
 import { computePuzzleProgress } from '#study/progress/course/puzzle-progress.ts';
+import type { Services } from '#device/services/services.ts';
+import { readStanding } from '#device/services/study/read-standing.ts';
 import { Disclosure } from '#view/ui/controls/disclosure.tsx';
 import { PageHeader } from '#view/features/page/page-header.tsx';
-import { useScreenModel } from '#view/features/page/screen-model.ts';
+import { useProgress } from '#view/features/page/use-progress.ts';
 import type { Screen } from '#view/features/page/screen.ts';
 import { StorageNotice } from '#view/features/saving/storage-notice.tsx';
 import { formatPuzzleCount } from '#view/features/formatting/puzzle-count.ts';
+import { suggestPuzzle } from '../next-puzzle.ts';
 import { PuzzleTiles, type PuzzleListProps } from './puzzle-tiles.tsx';
-import { createPuzzlesModel } from './puzzles-model.ts';
 import styles from './puzzles-screen.module.css';
 
 type PuzzlesData = Omit<PuzzleListProps, 'rows'>;
@@ -28,12 +31,19 @@ export const puzzlesScreen: Screen<PuzzlesData> = {
   View: PuzzlesView,
 };
 
+async function readPuzzles(services: Services) {
+  const [rows, standing] = await Promise.all([services.progress.rows('puzzle'), readStanding(services)]);
+  if (!rows.ok) return rows;
+  return standing.ok ? ok({ rows: rows.value, knownSections: standing.value.known }) : standing;
+}
+
 function PuzzlesView({ data }: { readonly data: PuzzlesData }) {
   const { puzzles } = data;
-  const model = useScreenModel(createPuzzlesModel);
-  const listProps = { ...data, rows: model.rows.value };
+  const { value, error, retry } = useProgress(readPuzzles, { kinds: ['puzzle', 'section', 'check'] });
+  const listProps = { ...data, rows: value?.rows ?? [] };
   const corePuzzles = listCorePuzzles(puzzles);
-  const nextPuzzle = model.suggestPuzzle(puzzles);
+  const readyPuzzles = puzzles.filter(({ section }) => value?.knownSections.has(section));
+  const nextPuzzle = suggestPuzzle(readyPuzzles, listProps.rows);
   const hasDifficulties = corePuzzles.some(({ difficulty }) => difficulty !== undefined);
   const CorePuzzles = hasDifficulties ? CoreByDifficulty : CoreByModule;
   return (
@@ -51,7 +61,7 @@ function PuzzlesView({ data }: { readonly data: PuzzlesData }) {
         hasSolved={countSolvedPuzzles(puzzles, listProps.rows) > 0}
       />
       <ExtraPuzzles {...listProps} puzzles={listExtraPuzzles(puzzles)} hasNoCorePuzzles={corePuzzles.length === 0} />
-      <StorageNotice error={model.error.value} onRetry={() => void model.load()} />
+      <StorageNotice error={error} onRetry={retry} />
     </div>
   );
 }

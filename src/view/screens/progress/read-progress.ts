@@ -1,4 +1,4 @@
-import { signal } from '@preact/signals';
+import { ok, type Result } from '#base/result.ts';
 import { computeCalibration, type Calibration } from '#study/assessment/calibration.ts';
 import type { Collection, StudyRows } from '#study/planner/collection.ts';
 import { type DayOverview, buildDayOverview } from '#study/planner/day-overview.ts';
@@ -11,7 +11,6 @@ import type { Services } from '#device/services/services.ts';
 import type { StorageError } from '#device/storage/progress-store.ts';
 import { readStudyRows } from '#device/services/study/read-collection.ts';
 import { readQuizzes } from '#device/services/study/read-quizzes.ts';
-import { loadAndWatch, createLatestLoader } from '#view/features/page/screen-model.ts';
 import { loadRevisitLinks, type RevisitLink } from './revisit-links.ts';
 
 /** The learner's progress. It's all set in one update, so that the layout doesn't shift while the page loads. */
@@ -32,50 +31,30 @@ export interface ProgressScreenState extends StudyRows {
 
 const emptyCalibrationCounts = { guess: { right: 0, of: 0 }, think: { right: 0, of: 0 }, sure: { right: 0, of: 0 } };
 
-/** Loads the learner's progress, and updates it whenever the log changes. */
-export function createProgressModel({ progress, content, clock }: Services) {
-  const state = signal<ProgressScreenState | null>(null);
-  const error = signal<StorageError | null>(null);
-
-  const load = createLatestLoader(async (isLatest) => {
-    const [deck, rowsResult, calibrationResult, quizzesResult] = await Promise.all([
-      content.deck().catch(nullIfUnavailable),
-      readStudyRows({ progress, content, clock }),
-      progress.row('calibration', 'all'),
-      readQuizzes({ progress, clock }),
-    ]);
-    if (!rowsResult.ok) {
-      if (isLatest()) error.value = rowsResult.error;
-      return;
-    }
-    const day = buildDayOverview({
-      modules: rowsResult.value.modules,
-      rows: rowsResult.value,
-      deck,
-      puzzleIndex: null,
-      now: clock.now(),
-    });
-    const { today, collection } = day;
-    const difficultCards = collection ? listDifficultCards(collection.deck.cards, collection.rows) : [];
-    const revisitLinks = await loadRevisitLinks(content, difficultCards, rowsResult.value);
-    if (!isLatest()) return;
-    if (!calibrationResult.ok) error.value = calibrationResult.error;
-    else if (!quizzesResult.ok) error.value = quizzesResult.error;
-    else {
-      error.value = null;
-      state.value = {
-        ...rowsResult.value,
-        masteries: collection ? computeMastery(collection) : [],
-        quizzes: quizzesResult.value,
-        day,
-        today,
-        collection,
-        calibration: computeCalibration(calibrationResult.value?.counts ?? emptyCalibrationCounts),
-        difficultCards,
-        revisitLinks,
-      };
-    }
+export async function readProgress(services: Services): Promise<Result<ProgressScreenState, StorageError>> {
+  const { progress, content, clock } = services;
+  const [deck, rowsResult, calibrationResult, quizzesResult] = await Promise.all([
+    content.deck().catch(nullIfUnavailable),
+    readStudyRows(services),
+    progress.row('calibration', 'all'),
+    readQuizzes(services),
+  ]);
+  if (!rowsResult.ok) return rowsResult;
+  if (!calibrationResult.ok) return calibrationResult;
+  if (!quizzesResult.ok) return quizzesResult;
+  const rows = rowsResult.value;
+  const day = buildDayOverview({ modules: rows.modules, rows, deck, puzzleIndex: null, now: clock.now() });
+  const { today, collection } = day;
+  const difficultCards = collection ? listDifficultCards(collection.deck.cards, collection.rows) : [];
+  return ok({
+    ...rows,
+    masteries: collection ? computeMastery(collection) : [],
+    quizzes: quizzesResult.value,
+    day,
+    today,
+    collection,
+    calibration: computeCalibration(calibrationResult.value?.counts ?? emptyCalibrationCounts),
+    difficultCards,
+    revisitLinks: await loadRevisitLinks(content, difficultCards, rows),
   });
-
-  return { state, error, load, watch: () => loadAndWatch(progress, load) };
 }
