@@ -11,7 +11,7 @@ import { moveJournalToLog } from '#device/services/journal/journal-to-log.ts';
 import { createHttpContentService } from '#device/services/content/http-content.ts';
 import { chooseStorageNames } from '#device/services/browser/choose-storage-names.ts';
 import { watchForDeletion } from '#device/services/browser/deletion-marker.ts';
-import { clearTabStorage } from '#device/services/browser/web-storage.ts';
+import { clearWebStorage } from '#device/services/browser/web-storage.ts';
 import { readFirstPaint } from '#device/services/browser/first-paint.ts';
 import { skipUpdateNotes } from '#device/services/browser/skip-update-notes.ts';
 import { whenIdle } from '#device/services/browser/when-idle.ts';
@@ -80,7 +80,7 @@ const IDLE_TASKS_DELAY_MS = 1_000;
 
 /** Discards everything that this tab remembers. A reload wouldn't, because it keeps the URL and its history entry. */
 function restartAtToday(): void {
-  clearTabStorage();
+  clearWebStorage('sessionStorage');
   location.replace(import.meta.env.BASE_URL);
 }
 

@@ -7,7 +7,7 @@ import { failed } from '#base/result.ts';
 import type { RouteParams, Screen } from '#view/features/page/screen.ts';
 import type { Instant } from '#study/scheduling/study-day.ts';
 import type { ContentService } from '#device/services/content/content-service.ts';
-import { removeAllVisits } from '#device/services/browser/visits.ts';
+import { clearWebStorage } from '#device/services/browser/web-storage.ts';
 import { createJournal } from '#device/services/journal/journal.ts';
 import type { ProgressStore, StorageError } from '#device/storage/progress-store.ts';
 import { ServicesContext, type Services } from '#device/services/services.ts';
@@ -16,7 +16,7 @@ import { createMemoryImageStore } from './images.ts';
 import { LiveRegion } from '#view/ui/layout/live-region.tsx';
 import { fakeSearches } from './fake-searches.ts';
 import { fakeSnapshots } from './fake-snapshots.ts';
-import { fakeStorage } from './fake-storage.ts';
+import { fakeRecords } from './fake-records.ts';
 import { fixtureContent } from './fixture-content.ts';
 
 const DAY_MS = 86_400_000;
@@ -44,14 +44,13 @@ export interface FakeServices extends Services {
 const describeContent = (content: string | Blob): string => (typeof content === 'string' ? content : content.type);
 
 export function fakeServices(content: ContentService = fixtureContent()): FakeServices {
-  // These services represent a new device, so clear any saved visits.
-  removeAllVisits();
+  // These services represent a new device, so clear any saved visits and drafts.
+  clearWebStorage('localStorage');
   let now = START_TIME;
   let updateHoldCount = 0;
   let seed = 0;
   let tokenCount = 0;
   let storageError: StorageError | null = null;
-  const storage = fakeStorage();
   const visitedPaths: string[] = [];
   const savedFiles: { name: string; text: string }[] = [];
   const wasStorageWiped = signal(false);
@@ -59,8 +58,8 @@ export function fakeServices(content: ContentService = fixtureContent()): FakeSe
     createMemoryStore(() => `token${++tokenCount}`),
     () => storageError,
   );
-  const openJournal = () =>
-    createJournal({ name: 'journal', storage: () => storage, newToken: () => `journal${++tokenCount}` });
+  const journalRecords = fakeRecords();
+  const openJournal = () => createJournal(journalRecords, () => `journal${++tokenCount}`);
   const services: FakeServices = {
     content,
     progress,

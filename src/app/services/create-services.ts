@@ -4,8 +4,8 @@ import { createBrowserDevice } from '#device/services/browser/browser-device.ts'
 import { systemClock } from '#device/services/browser/clock.ts';
 import type { ContentService } from '#device/services/content/content-service.ts';
 import { isPageStale } from '#device/services/browser/deletion-marker.ts';
-import { openWritableStorage, readWebStorage } from '#device/services/browser/web-storage.ts';
-import { createJournal, type Journal } from '#device/services/journal/journal.ts';
+import { openStoredRecords, readWebStorage } from '#device/services/browser/web-storage.ts';
+import { createJournal } from '#device/services/journal/journal.ts';
 import { moveJournalToLog } from '#device/services/journal/journal-to-log.ts';
 import { IMPORT_ERROR } from '#device/services/null-if-import-failed.ts';
 import { newToken } from '#device/storage/new-token.ts';
@@ -31,11 +31,7 @@ export interface RunningServices {
 export function createServices(content: ContentService): RunningServices {
   const clock = systemClock;
   const update = createUpdateService(clock);
-  const journal = createJournal({
-    name: storageName('journal'),
-    storage: () => openWritableStorage('localStorage'),
-    newToken,
-  });
+  const journal = createJournal(openStoredRecords('journal'), newToken);
   const device = createBrowserDevice();
   const lazyStore = createLazyProgressStore(() =>
     import('./open-progress.ts').then(({ openProgressStore }) => openProgressStore(device.compareLog)),
@@ -51,7 +47,6 @@ export function createServices(content: ContentService): RunningServices {
     ...lazyStore,
     append: unlessStale(lazyStore.append),
     merge: unlessStale(lazyStore.merge),
-    deleteEverything: () => deleteAllProgress(lazyStore, journal),
   };
   const searches = createLazyService(() =>
     import.meta.env.WITHOUT_LAB
@@ -103,20 +98,3 @@ const unlessStale =
     isPageStale() ? failed({ kind: 'interrupted' } as const) : write(...args);
 
 const newSeed = () => crypto.getRandomValues(new Uint32Array(1))[0] ?? 0;
-
-/** Deletes the log, the answers still in the journal, and any typed texts that are stored outside the log. */
-async function deleteAllProgress(
-  store: ProgressStore,
-  journal: Journal,
-): ReturnType<ProgressStore['deleteEverything']> {
-  const [{ deleteLegacyTexts }, { isInterrupted }] = await Promise.all([
-    import('#device/services/study/legacy-texts.ts'),
-    import('#device/page-freeze/interruptible.ts'),
-  ]);
-  const result = await store.deleteEverything();
-  // If the page was frozen during the deletion, the journal may now contain newer answers, so leave it alone.
-  if (!result.ok || isInterrupted()) return result;
-  journal.clear();
-  await deleteLegacyTexts();
-  return result;
-}

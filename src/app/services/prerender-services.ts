@@ -1,6 +1,7 @@
 import { signal } from '@preact/signals';
 import { failed } from '#base/result.ts';
 import type { ContentService } from '#device/services/content/content-service.ts';
+import { openStoredRecords } from '#device/services/browser/web-storage.ts';
 import { createJournal } from '#device/services/journal/journal.ts';
 import type { Services } from '#device/services/services.ts';
 import type { ProgressStore } from '#device/storage/progress-store.ts';
@@ -39,7 +40,7 @@ export function createPrerenderServices(content: ContentService): { services: Se
     content,
     progress,
     images: { get: denyAccess, sizes: denyAccess, checkCapacity: denyAccess, add: denyAccess, remove: denyAccess },
-    journal: createJournal({ name: '', storage: throwNoStorage, newToken: () => '' }),
+    journal: createJournal(openStoredRecords('journal'), throwNoStorage),
     navigation,
     clock: { now: () => ({ at: 0, offset: 0 }) },
     pageAgeMs: () => 0,

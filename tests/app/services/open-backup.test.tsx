@@ -75,8 +75,9 @@ test.each([
 );
 
 test('a backup includes a reminder’s hour that was stored outside the log', async () => {
+  const { backup } = openBackupServices(fakeServices());
   localStorage.setItem('quorum.reminder-hour', '7');
-  const { text } = await unwrapValue(openBackupServices(fakeServices()).backup.exportBackup());
+  const { text } = await unwrapValue(backup.exportBackup());
   expect(parseEvents(text)).toMatchObject([{ kind: 'settingChanged', name: 'reminderHour', value: 7 }]);
   expect(localStorage.getItem('quorum.reminder-hour')).toBeNull();
 });

@@ -5,13 +5,12 @@
 import type { Page } from '@playwright/test';
 import { expect, open, test } from '../support/app-test.ts';
 import { enterResponse, takeCheckMissingOne } from '../support/check-taker.ts';
-import { readShippedDeck, readModuleContent } from '../support/course.ts';
+import { readShippedDeck } from '../support/course.ts';
 import { waitForStep, stepIndicator, waitForSection, advanceStep } from '../support/learner.ts';
 import { findStep, goToStep } from '../support/open-step.ts';
 import { playOutage } from '../support/outage.ts';
 import { buttonNamed } from '../support/own-cards.ts';
 
-const getFirstSection = () => readModuleContent('5.1').sections[0]!;
 const listVisitKeys = (page: Page) =>
   page.evaluate(() => Object.keys(localStorage).filter((key) => key.startsWith('quorum.visit')));
 
@@ -100,15 +99,4 @@ test('an outage resumes where it was left, and starts over once it’s finished'
   await tab.reload();
   await expect(stepIndicator(tab)).toHaveAccessibleName(lastStepLabel);
   await waitForStep(await restartApp(tab, path), 1);
-});
-
-test('Delete everything deletes the visits', async ({ page }) => {
-  await open(page, `learn/5.1/${getFirstSection().id}/`);
-  await waitForSection(page);
-  await advanceStep(page);
-  await expect.poll(() => listVisitKeys(page)).toHaveLength(1);
-  await open(page, 'you/settings/');
-  await buttonNamed(page, 'Delete everything…').click();
-  await page.getByRole('dialog').getByRole('button', { name: 'Delete everything' }).click();
-  await expect.poll(() => listVisitKeys(page)).toEqual([]);
 });

@@ -5,28 +5,21 @@
 import type { ContentService } from '#device/services/content/content-service.ts';
 import { loadCourseIdentity } from '#device/services/content/load-course-identity.ts';
 import { setStorageSuffix, storageName, type StorageSuffixes } from './storage-names.ts';
-
-/**
- * A deployment saves its suffix under this prefix plus its base path, as in `quorum.names/quorum/`. A course adds `@`
- * and its ID to that key.
- */
-const SUFFIX_KEY_PREFIX = 'quorum.names';
+import { listWebStorageKeys, readWebStorage, writeWebStorage } from './web-storage.ts';
 
 type DatabaseNames = readonly (string | undefined)[];
 
 export async function chooseStorageNames(base: string, courseId: string, content: ContentService): Promise<void> {
   setStorageSuffix('');
+  // If storage is blocked, no choice could be saved, so every visit uses the plain names.
+  if (listWebStorageKeys('localStorage') === null) return;
+  const savedSuffix = readSuffix(`${base}@${courseId}`);
+  if (savedSuffix !== null) return setStorageSuffix(savedSuffix);
   try {
-    const deploymentKey = SUFFIX_KEY_PREFIX + base;
-    const courseKey = `${deploymentKey}@${courseId}`;
-    const savedSuffix = localStorage.getItem(courseKey);
-    if (savedSuffix !== null) return setStorageSuffix(savedSuffix);
-
     const databaseNames = ((await globalThis.indexedDB?.databases?.()) ?? []).map(({ name }) => name);
-    const deployment =
-      localStorage.getItem(deploymentKey) ?? ((await arePlainNamesTaken(base, databaseNames)) ? base : '');
+    const deployment = readSuffix(base) ?? ((await arePlainNamesTaken(base, databaseNames)) ? base : '');
     const suffixes: StorageSuffixes = { deployment, course: `${deployment}@${courseId}` };
-    const canAdopt = !isSuffixSaved(`${deploymentKey}@`, deployment) && !hasData(suffixes.course, databaseNames);
+    const canAdopt = !isSuffixSaved(`${base}@`, deployment) && !hasData(suffixes.course, databaseNames);
     // This suffix applies to this visit if anything below fails, so that a failure never hides existing progress.
     let suffix = canAdopt ? suffixes.deployment : suffixes.course;
     setStorageSuffix(suffix);
@@ -38,26 +31,31 @@ export async function chooseStorageNames(base: string, courseId: string, content
       suffix = await claimUnlabelledData(course, suffixes, canAdopt);
       setStorageSuffix(suffix);
     }
-    localStorage.setItem(deploymentKey, deployment);
-    localStorage.setItem(courseKey, suffix);
+    if (saveSuffix(base, deployment)) saveSuffix(`${base}@${courseId}`, suffix);
   } catch {
-    // If storage is blocked, there are no names to clash. After any other failure, the next visit chooses again.
+    // The next visit chooses again.
   }
 }
 
-const isSuffixSaved = (keyPrefix: string, suffix: string): boolean =>
-  Object.keys(localStorage).some((key) => key.startsWith(keyPrefix) && localStorage.getItem(key) === suffix);
+/** An `owner` is a deployment's base path or, for a course, that path followed by `@` and the course's ID. */
+const readSuffix = (owner: string) => readWebStorage('localStorage', 'chosenSuffixes', owner);
+const saveSuffix = (owner: string, suffix: string) => writeWebStorage('localStorage', 'chosenSuffixes', suffix, owner);
+
+const isSuffixSaved = (ownerPrefix: string, suffix: string): boolean =>
+  (listWebStorageKeys('localStorage') ?? [])
+    .filter((key) => key.startsWith(storageName('chosenSuffixes', ownerPrefix)))
+    .some((key) => readSuffix(key.slice(storageName('chosenSuffixes', '').length)) === suffix);
 
 const hasData = (suffix: string, databaseNames: DatabaseNames): boolean =>
   databaseNames.includes(storageName('database', suffix)) ||
-  localStorage.getItem(storageName('firstPaint', suffix)) !== null;
+  readWebStorage('localStorage', 'firstPaint', suffix) !== null;
 
 /**
  * Whether another deployment uses the plain names. That deployment may not have a `quorum.names` item, because the
  * browser lost it or the data predates that item, so we also look for its data and its service worker.
  */
 async function arePlainNamesTaken(base: string, databaseNames: DatabaseNames): Promise<boolean> {
-  if (isSuffixSaved(SUFFIX_KEY_PREFIX, '')) return true;
+  if (isSuffixSaved('', '')) return true;
   // This deployment already has a database with a suffix, so the plain names were already taken.
   if (databaseNames.includes(storageName('database', base))) return true;
   // If nothing is stored under the plain names, they're free.

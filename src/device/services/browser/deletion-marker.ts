@@ -4,7 +4,7 @@
  * can't write anything, and has to start again. Unlike a message, a marker also reaches a page that was frozen.
  */
 import { newToken } from '#device/storage/new-token.ts';
-import { storageName } from './storage-names.ts';
+import { blockWritesWhile, readWebStorage, writeWebStorage } from './web-storage.ts';
 
 /** The marker's prefix while a deletion is running. */
 const RUNNING_PREFIX = 'running ';
@@ -15,6 +15,7 @@ let pageMarker: string | null | undefined;
 /** Call this before reading any data. `restart` is called once this page is stale, and must unload it. */
 export function watchForDeletion(restart: () => void): void {
   pageMarker = readMarker();
+  blockWritesWhile(isPageStale);
   const restartIfStale = (): void => {
     if (isPageStale()) restart();
   };
@@ -33,23 +34,13 @@ export async function withOtherPagesStopped<Value>(deleteData: () => Promise<Val
   try {
     return await deleteData();
   } finally {
-    if (!isPageStale()) writeMarker(newToken());
+    writeMarker(newToken());
   }
 }
 
-function readMarker(): string | null {
-  try {
-    return localStorage.getItem(storageName('deletionMarker'));
-  } catch {
-    return null;
-  }
-}
+const readMarker = (): string | null => readWebStorage('localStorage', 'deletionMarker');
 
+/** Full storage mustn't prevent a deletion, which frees the space for the final marker. */
 function writeMarker(marker: string): void {
-  try {
-    localStorage.setItem(storageName('deletionMarker'), marker);
-    if (pageMarker !== undefined) pageMarker = marker;
-  } catch {
-    // Full storage mustn't prevent a deletion, which frees the space for the final marker.
-  }
+  if (writeWebStorage('localStorage', 'deletionMarker', marker) && pageMarker !== undefined) pageMarker = marker;
 }

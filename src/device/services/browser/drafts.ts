@@ -3,9 +3,9 @@
  * learner saves or discards it. Drafts are in `localStorage`, because its writes finish before the page can be closed.
  * Each save uses a new key and removes the previous one, so two tabs never overwrite each other's text.
  */
+import { parseJsonOrNull } from '#base/parse-json.ts';
 import { newToken } from '#device/storage/new-token.ts';
-import { storageName } from './storage-names.ts';
-import { openWritableStorage } from './web-storage.ts';
+import { openStoredRecords } from './web-storage.ts';
 
 interface StoredDraft {
   /** Identifies what's being written, for example `card <id>`. */
@@ -23,8 +23,7 @@ export interface Draft<Value> {
   readonly remove: () => void;
 }
 
-/** The drafts that couldn't be written to `localStorage`, by key. */
-const inMemoryDrafts = new Map<string, StoredDraft>();
+const records = openStoredRecords('drafts');
 
 /** Resumes the latest draft for this subject, or starts a new one. */
 export function openDraft<Value>(subject: string): Draft<Value> {
@@ -49,15 +48,15 @@ function createDraftHandle<Value>(
 ): Draft<Value> {
   let key = existingEntry?.[0];
   const remove = (): void => {
-    if (key !== undefined) removeDraft(key);
+    if (key !== undefined) records.remove(key);
     key = undefined;
   };
   return {
     restored: existingEntry?.[1].value as Value | undefined,
     save: (value) => {
       const sequenceNumber = 1 + (listAllDrafts().at(-1)?.[1].number ?? 0);
-      const newKey = getKeyPrefix() + newToken();
-      const isStored = storeDraft(newKey, { subject, number: sequenceNumber, value });
+      const newKey = newToken();
+      const isStored = records.write(newKey, JSON.stringify({ subject, number: sequenceNumber, value }));
       remove();
       key = newKey;
       return isStored;
@@ -69,48 +68,11 @@ function createDraftHandle<Value>(
 /** Returns all drafts as one string, so that it can be searched for image IDs. */
 export const serialiseAllDrafts = (): string => JSON.stringify(listAllDrafts());
 
-export function removeAllDrafts(): void {
-  for (const [key] of listAllDrafts()) removeDraft(key);
-}
-
-const getKeyPrefix = (): string => `${storageName('drafts')}.`;
-
 /** Returns each draft with its key, oldest first. */
 function listAllDrafts(): readonly (readonly [key: string, draft: StoredDraft])[] {
-  return [...readStoredDrafts(), ...inMemoryDrafts].sort(([, a], [, b]) => a.number - b.number);
-}
-
-function readStoredDrafts(): readonly (readonly [key: string, draft: StoredDraft])[] {
-  try {
-    const keys = Object.keys(localStorage).filter((key) => key.startsWith(getKeyPrefix()));
-    return keys.flatMap((key) => {
-      const draft = parseJsonOrNull(localStorage.getItem(key)) as Partial<StoredDraft> | null;
-      return typeof draft?.subject === 'string' ? [[key, draft as StoredDraft] as const] : [];
-    });
-  } catch {
-    return [];
-  }
-}
-
-/** Returns false if `localStorage` is full or blocked, and keeps the draft in memory instead. */
-function storeDraft(key: string, draft: StoredDraft): boolean {
-  try {
-    openWritableStorage('localStorage').setItem(key, JSON.stringify(draft));
-    return true;
-  } catch {
-    inMemoryDrafts.set(key, draft);
-    return false;
-  }
-}
-
-function removeDraft(key: string): void {
-  if (!inMemoryDrafts.delete(key)) localStorage.removeItem(key);
-}
-
-export function parseJsonOrNull(json: string | null): unknown {
-  try {
-    return JSON.parse(json ?? 'null');
-  } catch {
-    return null;
-  }
+  const drafts = [...records.readAll()].flatMap(([key, text]) => {
+    const draft = parseJsonOrNull(text) as Partial<StoredDraft> | null;
+    return typeof draft?.subject === 'string' ? [[key, draft as StoredDraft] as const] : [];
+  });
+  return drafts.sort(([, a], [, b]) => a.number - b.number);
 }

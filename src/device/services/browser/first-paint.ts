@@ -1,4 +1,5 @@
 /** Stores what the first paint needs in `localStorage`, where `public/boot.js` reads it before anything else runs. */
+import { parseJsonOrNull } from '#base/parse-json.ts';
 import type { Settings } from '#study/progress/log/settings.ts';
 import { writeWebStorage, readWebStorage } from './web-storage.ts';
 
@@ -16,13 +17,8 @@ export type FirstPaint = Partial<Settings> & { readonly isReturning?: boolean };
 const themeColours = { light: '#faf8f3', dark: '#15161a' } as const;
 
 export function readFirstPaint(): FirstPaint {
-  try {
-    const savedValue: unknown = JSON.parse(readWebStorage('localStorage', 'firstPaint') ?? '{}');
-    return typeof savedValue === 'object' && savedValue !== null ? savedValue : {};
-  } catch {
-    // The stored JSON is invalid, so the first paint follows the system settings.
-    return {};
-  }
+  const savedValue = parseJsonOrNull(readWebStorage('localStorage', 'firstPaint'));
+  return typeof savedValue === 'object' && savedValue !== null ? savedValue : {};
 }
 
 /** Saves a change, and applies it to the page immediately. */

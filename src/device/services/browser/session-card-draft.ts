@@ -2,7 +2,8 @@
  * A tab's `sessionStorage` can hold one card's unsaved text in a format that the app no longer writes: a flat object
  * with the typed fields, and the card's key in `card`.
  */
-import { openDraft, parseJsonOrNull } from './drafts.ts';
+import { parseJsonOrNull } from '#base/parse-json.ts';
+import { openDraft } from './drafts.ts';
 import { readWebStorage, writeWebStorage } from './web-storage.ts';
 
 /**

@@ -2,7 +2,25 @@
  * The names of everything that a course stores on the device. All projects on a host share the same storage, so each
  * deployment and each course but the first adds a suffix to every name (see `choose-storage-names.ts`).
  */
+
+/** The only items in web storage that outlive "Delete everything", because they're about the browser, not the learner. */
+const browserNames = {
+  /** The suffix that each deployment and course has chosen. */
+  chosenSuffixes: 'quorum.names',
+  /** Changes whenever a tab deletes everything (see `deletion-marker.ts`). */
+  deletionMarker: 'quorum.deletion',
+  /** When the browser last prompted the learner to allow persistent storage. */
+  protectionPrompted: 'quorum.protection-prompted',
+  installDismissed: 'quorum.install-dismissed',
+  installOfferedAgain: 'quorum.install-offered-again',
+  reminderDismissed: 'quorum.reminder-dismissed',
+  sevenDaysDismissed: 'quorum.seven-days-dismissed',
+  offlineDismissed: 'quorum.offline-dismissed',
+  seenUpdateNotes: 'quorum.seen-update-notes',
+} as const;
+
 const plainNames = {
+  ...browserNames,
   database: 'quorum',
   labDatabase: 'quorum-lab',
   syncDatabase: 'quorum-sync',
@@ -20,18 +38,16 @@ const plainNames = {
   rememberedDays: 'quorum.days',
   /** Set once a tab has reloaded because a code chunk failed to load, to prevent a reload loop. */
   chunkReload: 'quorum.reloaded',
+  /** Set by `public/repair.js` for the same reason, without a suffix. */
+  repairReload: 'quorum.repaired',
   /** The log's device ID, which is used to detect a wiped database. */
   knownLog: 'quorum.log',
-  /** When the browser last prompted the learner to allow persistent storage. */
-  protectionPrompted: 'quorum.protection-prompted',
   /** The study day on which the learner last had a backup of everything on this device. */
   backupDay: 'quorum.backup-day',
   /** The time of that backup in UTC ms, so that whatever is written later on the same day counts as not backed up. */
   backupTime: 'quorum.backup-time',
   /** The study day on which the learner last dismissed Today's request for a backup. */
   backupPostponedDay: 'quorum.backup-postponed',
-  /** Changes whenever a tab deletes everything (see `deletion-marker.ts`). */
-  deletionMarker: 'quorum.deletion',
   snapshots: 'quorum-snapshots',
   journal: 'quorum.journal',
   drafts: 'quorum.draft',
@@ -45,15 +61,11 @@ const plainNames = {
   cramRounds: 'quorum.cram-rounds',
   /** The run that's open in the lab, saved per tab. */
   labRun: 'quorum.lab-run',
-  installDismissed: 'quorum.install-dismissed',
-  installOfferedAgain: 'quorum.install-offered-again',
-  reminderDismissed: 'quorum.reminder-dismissed',
   /** The reminder's hour outside the log, which `legacy-texts.ts` moves into it. */
   reminderHour: 'quorum.reminder-hour',
-  sevenDaysDismissed: 'quorum.seven-days-dismissed',
-  offlineDismissed: 'quorum.offline-dismissed',
-  seenUpdateNotes: 'quorum.seen-update-notes',
 } as const;
+
+export type StorageName = keyof typeof plainNames;
 
 /** The two suffixes that a course can use. */
 export interface StorageSuffixes {
@@ -66,7 +78,19 @@ export interface StorageSuffixes {
 let chosenSuffix = '';
 
 /** Without `suffix`, this only returns the correct name once `chooseStorageNames` has run, so the app calls that first. */
-export const storageName = (key: keyof typeof plainNames, suffix = chosenSuffix): string => plainNames[key] + suffix;
+export const storageName = (key: StorageName, suffix = chosenSuffix): string => plainNames[key] + suffix;
+
+/**
+ * A key in web storage is a plain name, a suffix and, for a record, a dot and an ID. The suffix has to be parsed,
+ * because it can be the start of another one: `/` of `/course/`, and the empty suffix of them all.
+ */
+const KEY_PATTERN = /^(?<name>quorum[.-][\w-]+)(?<suffix>(?:\/(?:\S*\/)?)?(?:@[^.]*)?)(?:\.|$)/;
+
+/** Whether this key in web storage belongs to the learner in this course, at this deployment. */
+export function isLearnerData(key: string): boolean {
+  const { name = '', suffix } = KEY_PATTERN.exec(key)?.groups ?? {};
+  return suffix === chosenSuffix && !Object.values<string>(browserNames).includes(name);
+}
 
 /** Returns the suffix without the course's part, if it has one. A base path can contain `@`, but ends with a slash. */
 export const getDeploymentSuffix = (): string => chosenSuffix.replace(/@[^@/]*$/, '');

@@ -4,9 +4,8 @@
  * aren't backed up or synced.
  */
 import { computeChecksum } from '#base/checksum.ts';
-import { openWritableStorage, writeWebStorage } from './web-storage.ts';
 import type { HistoryStateKey, NavigationService } from './navigation-service.ts';
-import { storageName } from './storage-names.ts';
+import { openStoredRecords } from './web-storage.ts';
 
 export interface VisitRecord<Visit> {
   /** Returns `undefined` if no visit was saved, if the record is corrupt, or if the content has changed since. */
@@ -21,8 +20,7 @@ const FORMAT_VERSION = 1;
 
 const IS_VISITED: HistoryStateKey<boolean> = { name: 'isVisited' };
 
-/** Records that couldn't be written to `localStorage`. They last until the page is closed. */
-const inMemoryRecords = new Map<string, string>();
+const records = openStoredRecords('visits');
 
 /**
  * `subject` identifies what's being visited, such as `section <id>`. `content` is everything that the visit refers to.
@@ -33,7 +31,6 @@ export function openVisitRecord<Visit>(
   subject: string,
   content: unknown,
 ): VisitRecord<Visit> {
-  const key = getKeyPrefix() + subject;
   let contentDigest: string | undefined;
   /** Covers both the content and the visit, so that a corrupt record is discarded just like an outdated one. */
   const computeRecordChecksum = (json: string): string =>
@@ -43,46 +40,15 @@ export function openVisitRecord<Visit>(
     isReturn,
     read: () => {
       // A record is a checksum, a space and the visit's JSON.
-      const [, checksum, json = ''] = /^(\w+) (.*)$/s.exec(readRecord(key) ?? '') ?? [];
+      const [, checksum, json = ''] = /^(\w+) (.*)$/s.exec(records.read(subject) ?? '') ?? [];
       return checksum && checksum === computeRecordChecksum(json) ? (JSON.parse(json) as Visit) : undefined;
     },
     save: (visit) => {
       const json = JSON.stringify(visit);
-      writeRecord(key, `${computeRecordChecksum(json)} ${json}`);
+      records.write(subject, `${computeRecordChecksum(json)} ${json}`);
       if (!isReturn()) navigation.setEntryState(IS_VISITED, true);
     },
   };
 }
 
 export const computeContentDigest = (content: unknown): string => computeChecksum(JSON.stringify(content));
-
-export function removeAllVisits(): void {
-  inMemoryRecords.clear();
-  // The course's first question stores its attempts as a plain string, so that the first page doesn't have to load this
-  // module.
-  writeWebStorage('localStorage', 'firstTries', null);
-  try {
-    for (const key of Object.keys(localStorage)) if (key.startsWith(getKeyPrefix())) localStorage.removeItem(key);
-  } catch {
-    // If the browser blocks storage, there are no records to remove.
-  }
-}
-
-const getKeyPrefix = (): string => `${storageName('visits')}.`;
-
-function readRecord(key: string): string | null {
-  try {
-    return inMemoryRecords.get(key) ?? localStorage.getItem(key);
-  } catch {
-    return null;
-  }
-}
-
-function writeRecord(key: string, text: string): void {
-  try {
-    openWritableStorage('localStorage').setItem(key, text);
-    inMemoryRecords.delete(key);
-  } catch {
-    inMemoryRecords.set(key, text);
-  }
-}

@@ -4,7 +4,9 @@
  * writes there finish before the page can be closed. Each entry has its own key, so tabs can't overwrite each other's
  * entries.
  */
+import { parseJsonOrNull } from '#base/parse-json.ts';
 import type { Instant } from '#study/scheduling/study-day.ts';
+import type { StoredRecords } from '#device/services/browser/web-storage.ts';
 import type { PendingEvent } from './pending-event.ts';
 
 export interface JournalEntry extends Instant {
@@ -34,15 +36,6 @@ export interface Journal {
    * storage is blocked or full.
    */
   readonly survivesReload: () => boolean;
-  readonly clear: () => void;
-}
-
-interface Dependencies {
-  /** The prefix of every key in this deployment's journal. */
-  readonly name: string;
-  /** Throws if the browser blocks storage. */
-  readonly storage: () => Storage;
-  readonly newToken: () => string;
 }
 
 /**
@@ -50,77 +43,32 @@ interface Dependencies {
  */
 const FORMAT_VERSION = 1;
 
-export function createJournal({ name, storage, newToken }: Dependencies): Journal {
-  const prefix = `${name}.`;
-  /** The entries that couldn't be written to storage, by token. */
-  const inMemoryEntries = new Map<string, JournalEntry>();
-
-  /** Returns the result of `run`, or `fallback` if storage is blocked or full. */
-  const tryStorage = <Value>(run: (area: Storage) => Value, fallback: Value): Value => {
-    try {
-      return run(storage());
-    } catch {
-      return fallback;
-    }
-  };
-
-  const storeEntry = (entry: JournalEntry): boolean =>
-    tryStorage((area) => {
-      area.setItem(prefix + entry.token, JSON.stringify({ format: FORMAT_VERSION, ...entry }));
-      return true;
-    }, false);
-
-  const listEntries = () => {
-    const storedEntries = tryStorage(
-      (area) => listKeysWithPrefix(area, prefix).flatMap((key) => parseEntry(area.getItem(key))),
-      [],
-    );
-    return [...storedEntries, ...inMemoryEntries.values()].sort((a, b) => a.place - b.place || a.at - b.at);
-  };
+export function createJournal(records: StoredRecords, newToken: () => string): Journal {
+  const listEntries = () =>
+    [...records.readAll().values()].flatMap(parseEntry).sort((a, b) => a.place - b.place || a.at - b.at);
 
   return {
     entries: listEntries,
     add: (events, time) => {
       const sequenceNumber = 1 + (listEntries().at(-1)?.place ?? 0);
       const entry = { token: newToken(), place: sequenceNumber, ...time, events };
-      if (!storeEntry(entry)) inMemoryEntries.set(entry.token, entry);
+      records.write(entry.token, JSON.stringify({ format: FORMAT_VERSION, ...entry }));
       return entry;
     },
-    remove: ({ token }) => {
-      inMemoryEntries.delete(token);
-      tryStorage((area) => area.removeItem(prefix + token), undefined);
-    },
-    survivesReload: () => {
-      for (const entry of inMemoryEntries.values()) if (storeEntry(entry)) inMemoryEntries.delete(entry.token);
-      return inMemoryEntries.size === 0;
-    },
-    clear: () => {
-      inMemoryEntries.clear();
-      tryStorage((area) => {
-        for (const key of listKeysWithPrefix(area, prefix)) area.removeItem(key);
-      }, undefined);
-    },
+    remove: ({ token }) => records.remove(token),
+    survivesReload: records.flush,
   };
 }
 
-function listKeysWithPrefix(area: Storage, prefix: string): readonly string[] {
-  const keys = Array.from({ length: area.length }, (_, index) => area.key(index) ?? '');
-  return keys.filter((key) => key.startsWith(prefix));
-}
-
 /** Returns an empty array if the text isn't an entry in a format that this version recognises. */
-function parseEntry(text: string | null): readonly JournalEntry[] {
-  try {
-    const entry = JSON.parse(text ?? '') as Partial<JournalEntry & { format: number }> | null;
-    const isValid =
-      entry?.format === FORMAT_VERSION &&
-      /^[0-9a-z]{1,40}$/.test(String(entry.token)) &&
-      Number.isSafeInteger(entry.place) &&
-      Number.isSafeInteger(entry.at) &&
-      Number.isFinite(entry.offset) &&
-      Array.isArray(entry.events);
-    return isValid ? [entry as JournalEntry] : [];
-  } catch {
-    return [];
-  }
+function parseEntry(text: string): readonly JournalEntry[] {
+  const entry = parseJsonOrNull(text) as Partial<JournalEntry & { format: number }> | null;
+  const isValid =
+    entry?.format === FORMAT_VERSION &&
+    /^[0-9a-z]{1,40}$/.test(String(entry.token)) &&
+    Number.isSafeInteger(entry.place) &&
+    Number.isSafeInteger(entry.at) &&
+    Number.isFinite(entry.offset) &&
+    Array.isArray(entry.events);
+  return isValid ? [entry as JournalEntry] : [];
 }

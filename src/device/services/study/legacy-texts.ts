@@ -3,6 +3,7 @@
  * include them.
  */
 import { computeChecksum } from '#base/checksum.ts';
+import { parseJsonOrNull } from '#base/parse-json.ts';
 import { buildWritingEdit, buildTextsWrittenEvents } from '#study/progress/writing/writing-edits.ts';
 import type { WritingKind } from '#study/progress/writing/writing.ts';
 import { writeWebStorage, readWebStorage } from '#device/services/browser/web-storage.ts';
@@ -21,13 +22,10 @@ export async function migrateLegacyTexts({ progress, clock }: Pick<Services, 'pr
   ];
   if (events.length === 0 || !(await progress.append(events, clock.now())).ok) return;
   writeWebStorage('localStorage', 'ownWords', null);
-  if (labConfigs.length > 0) await deleteLegacyLabDatabase(storageName('labDatabase'));
+  if (labConfigs.length > 0) await deleteLegacyLabConfigs();
 }
 
-export async function deleteLegacyTexts(): Promise<void> {
-  writeWebStorage('localStorage', 'ownWords', null);
-  await deleteLegacyLabDatabase(storageName('labDatabase'));
-}
+export const deleteLegacyLabConfigs = (): Promise<void> => deleteLegacyLabDatabase(storageName('labDatabase'));
 
 async function migrateReminderHour({ progress, clock }: Pick<Services, 'progress' | 'clock'>): Promise<void> {
   const savedHour = readWebStorage('localStorage', 'reminderHour') ?? '';
@@ -48,10 +46,6 @@ const buildMigrationEvents = (kind: WritingKind, key: string, field: string, tex
 
 /** Returns `[questionKey, answer]` pairs, where the key has the form `section#block`. */
 function readLegacyAnswers(): readonly (readonly [string, string])[] {
-  try {
-    const answersByKey = JSON.parse(readWebStorage('localStorage', 'ownWords') ?? '{}') as Record<string, unknown>;
-    return Object.entries(answersByKey).filter((entry): entry is [string, string] => typeof entry[1] === 'string');
-  } catch {
-    return [];
-  }
+  const answersByKey = parseJsonOrNull(readWebStorage('localStorage', 'ownWords')) ?? {};
+  return Object.entries(answersByKey).filter((entry): entry is [string, string] => typeof entry[1] === 'string');
 }

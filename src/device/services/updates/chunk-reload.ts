@@ -1,5 +1,4 @@
 import { writeWebStorage, readWebStorage } from '#device/services/browser/web-storage.ts';
-import { storageName } from '#device/services/browser/storage-names.ts';
 
 /**
  * Reloads the page once if a chunk fails to load because this version of the app is no longer available, so that the
@@ -35,12 +34,8 @@ async function isVersionGone(): Promise<boolean> {
  * reload again, and `public/repair.js` is allowed to repair it again.
  */
 export function clearReloadFlags(): void {
-  try {
-    sessionStorage.removeItem(storageName('chunkReload'));
-    sessionStorage.removeItem('quorum.repaired');
-  } catch {
-    // Storage access is denied, so there's nothing to remove.
-  }
+  writeWebStorage('sessionStorage', 'chunkReload', null);
+  writeWebStorage('sessionStorage', 'repairReload', null, '');
 }
 
 /**

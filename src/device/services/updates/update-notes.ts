@@ -2,6 +2,7 @@
  * Remembers which of the course's update notes this device has seen. A note is identified by its own ID, not the app's
  * version, so an author can publish new content without a new app, and reword a note without showing it again.
  */
+import { parseJsonOrNull } from '#base/parse-json.ts';
 import type { UpdateNote } from '#content/track.ts';
 import type { ContentService } from '#device/services/content/content-service.ts';
 import { nullIfUnavailable } from '#device/services/content/null-if-unavailable.ts';
@@ -30,13 +31,8 @@ export function dismissUpdateNotes(notes: readonly UpdateNote[]): void {
 }
 
 function readSeenIds(): readonly string[] {
-  try {
-    const ids: unknown = JSON.parse(readWebStorage('localStorage', 'seenUpdateNotes') ?? '[]');
-    return Array.isArray(ids) ? ids : [];
-  } catch {
-    // If the stored text isn't valid, the worst outcome is that a note appears once more.
-    return [];
-  }
+  const ids = parseJsonOrNull(readWebStorage('localStorage', 'seenUpdateNotes'));
+  return Array.isArray(ids) ? ids : [];
 }
 
 function saveSeenIds(ids: readonly string[]): void {

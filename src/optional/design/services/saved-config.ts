@@ -3,6 +3,7 @@
  * That way, the review can be read and exported without loading a model, and an update can't change what someone has
  * signed off.
  */
+import { parseJsonOrNull } from '#base/parse-json.ts';
 import { modelRevisions } from '#optional/design/rules/revisions.ts';
 import { listUnseenLosses } from '#optional/design/rules/unseen-losses.ts';
 import {
@@ -151,14 +152,6 @@ export const countReopenedRisks = (config: SavedDesignConfig, review: WritingRow
   Object.entries(buildAddConfigFields(config, review)).filter(
     ([field, text]) => text === '' && getFieldText(review, field) !== '',
   ).length;
-
-function parseJsonOrNull(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return null;
-  }
-}
 
 const isString = (value: unknown): value is string => typeof value === 'string';
 const isArrayOf = (value: unknown, isValidItem: (item: unknown) => boolean): boolean =>

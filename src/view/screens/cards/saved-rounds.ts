@@ -1,4 +1,5 @@
 /** Saves the learner's position in unfinished cram rounds. It's stored in localStorage, not in the progress log. */
+import { parseJsonOrNull } from '#base/parse-json.ts';
 import { type CramState, getCurrentCramIndex } from '#study/scheduling/cram.ts';
 import { writeWebStorage, readWebStorage } from '#device/services/browser/web-storage.ts';
 
@@ -59,16 +60,11 @@ export function saveCramRound(query: string, round: CramRound | null): void {
   );
 }
 
-/**
- * Returns the saved rounds, most recent first. It skips a round whose fields are invalid, but returns no rounds at all
- * if the stored value has the wrong shape, such as a round without `cram`.
- */
+/** Returns the valid saved rounds, most recent first. */
 function readSavedRounds(): readonly SavedRound[] {
-  try {
-    return (JSON.parse(readWebStorage('localStorage', 'cramRounds') ?? '[]') as readonly SavedRound[]).filter(
-      ([, { ids, cram }]) => [ids, cram.retries, cram.missed].every(Array.isArray) && cram.next <= ids.length,
-    );
-  } catch {
-    return [];
-  }
+  const savedRounds = parseJsonOrNull(readWebStorage('localStorage', 'cramRounds'));
+  return Array.isArray(savedRounds) ? savedRounds.filter((saved) => isValidRound(saved?.[1] ?? {})) : [];
 }
+
+const isValidRound = ({ ids, cram }: Partial<CramRound>): boolean =>
+  Array.isArray(ids) && Array.isArray(cram?.retries) && Array.isArray(cram.missed) && cram.next <= ids.length;

@@ -3,11 +3,10 @@ import { failed, ok, type Result } from '#base/result.ts';
 import { defaultSettings } from '#study/progress/log/settings.ts';
 import { clearInterruption, waitForRunningWork } from '#device/services/backup/interruptions.ts';
 import { withOtherPagesStopped } from '#device/services/browser/deletion-marker.ts';
-import { removeAllDrafts } from '#device/services/browser/drafts.ts';
 import { trimSharedLog } from '#device/services/browser/trim-shared-log.ts';
-import { clearTabStorage, writeWebStorage } from '#device/services/browser/web-storage.ts';
-import { removeAllVisits } from '#device/services/browser/visits.ts';
+import { clearWebStorage } from '#device/services/browser/web-storage.ts';
 import type { Services } from '#device/services/services.ts';
+import { deleteLegacyLabConfigs } from '#device/services/study/legacy-texts.ts';
 import { runInterruptibleAction, isInterrupted } from '#device/page-freeze/interruptible.ts';
 import type { StorageError } from '#device/storage/progress-store.ts';
 import { describeBackupError } from '#view/features/backup/backup-messages.ts';
@@ -37,7 +36,7 @@ export async function deleteEverything(services: Services): Promise<CommandOutco
 
 /**
  * Deletes the learner's data. If the page is frozen midway, only the databases reject further writes, so
- * `isInterrupted` is checked before disconnecting sync, before removing the copies of the log and before the final clean-up.
+ * `isInterrupted` is checked before each step that deletes anything else.
  */
 async function runDeletionSteps(services: Services): Promise<Result<null, DeletionError>> {
   const { progress, content, images, device, snapshots, sync } = services;
@@ -51,25 +50,24 @@ async function runDeletionSteps(services: Services): Promise<Result<null, Deleti
   device.forgetLog();
   const result = await progress.deleteEverything();
   if (!result.ok) return result;
+  // If the page was frozen during the deletion, the journal may now contain newer answers, so leave it alone.
+  if (isInterrupted()) return failed({ kind: 'interrupted' });
+  clearDataOutsideLog(device);
+  await deleteLegacyLabConfigs();
   // The images and the snapshots go after the log, so that a failure never leaves cards without their images.
   const imageSizes = await images.sizes();
   const imageRemoval = imageSizes.ok ? await images.remove([...imageSizes.value.keys()]) : imageSizes;
   const areSnapshotsGone = !isInterrupted() && (await snapshots.removeAll());
   const isSharedLogTrimmed = !isInterrupted() && (await trimSharedLog(content));
   if (isInterrupted()) return failed({ kind: 'interrupted' });
-  await clearDataOutsideLog(device);
+  await clearInterruption();
   return imageRemoval.ok && areSnapshotsGone && isSharedLogTrimmed ? ok(null) : failed({ kind: 'partly-deleted' });
 }
 
-async function clearDataOutsideLog(device: Services['device']): Promise<void> {
-  // The settings are deleted too, so the next first paint must use the defaults and show the first-visit page.
+function clearDataOutsideLog(device: Services['device']): void {
+  clearWebStorage('localStorage');
+  clearWebStorage('sessionStorage');
+  // The settings are deleted too, so this page goes back to the defaults, and the next one is the first-visit page.
   device.saveFirstPaint({ ...defaultSettings, isReturning: false });
   shortcutsEnabled.value = true;
-  for (const name of ['cramRounds', 'reminderHour', 'backupDay', 'backupTime', 'backupPostponedDay'] as const) {
-    writeWebStorage('localStorage', name, null);
-  }
-  clearTabStorage();
-  removeAllDrafts();
-  removeAllVisits();
-  await clearInterruption();
 }

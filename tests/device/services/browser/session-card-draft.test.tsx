@@ -1,9 +1,9 @@
 import { beforeEach, expect, test } from 'vitest';
-import { openDraft, removeAllDrafts } from '#device/services/browser/drafts.ts';
+import { openDraft } from '#device/services/browser/drafts.ts';
 import { migrateSessionCardDraft } from '#device/services/browser/session-card-draft.ts';
 
 beforeEach(() => {
-  removeAllDrafts();
+  localStorage.clear();
   sessionStorage.setItem('quorum.typed', JSON.stringify({ card: 'lease', prompt: 'Typed?' }));
 });
 

@@ -15,7 +15,7 @@ import { createAttemptModel, type AttemptModel } from '#view/screens/attempt/att
 import { answerOpenItem, settle } from '#tests/support/attempt-taker.ts';
 import { loadAssessments } from '#tests/support/load-assessments.ts';
 import { fakeServices } from '#tests/support/fake-services.tsx';
-import { fakeStorage } from '#tests/support/fake-storage.ts';
+import { fakeRecords } from '#tests/support/fake-records.ts';
 import { createMemoryStore } from '#tests/support/memory-store.ts';
 import { createPinnedContent } from '#tests/support/pinned-course.ts';
 import { unwrapValue } from '#tests/support/stores.ts';
@@ -66,14 +66,14 @@ function createWorld(seed: number, kinds: readonly Assessment['kind'][]) {
   let counter = 0;
   const newToken = (): string => `token${++counter}`;
   const shared = { ...fakeServices(content), newSeed: () => seed + ++counter };
-  const devices = [0, 1].map(() => ({ ...shared, progress: createMemoryStore(newToken), storage: fakeStorage() }));
+  const devices = [0, 1].map(() => ({ ...shared, progress: createMemoryStore(newToken), records: fakeRecords() }));
   const tabs = new Map<string, Tab>();
 
   /** Opens a tab or, if there's a `previous` one, reloads it with its history entry and fragment. */
   const openTab = async (deviceIndex: number, assessment: Assessment, previous?: Tab): Promise<Tab> => {
     previous?.stopWatching?.();
     const device = devices[deviceIndex]!;
-    const journal = createJournal({ name: 'journal', storage: () => device.storage, newToken });
+    const journal = createJournal(device.records, newToken);
     const services = { ...device, journal, navigation: previous?.services.navigation ?? createNavigation(shared) };
     const model = createAttemptModel(services, assessment);
     const stopWatching = model.watch();

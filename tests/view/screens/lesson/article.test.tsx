@@ -3,7 +3,7 @@ import { beforeEach, expect, test } from 'vitest';
 import { saveReadingPart } from '#view/screens/lesson/lesson-navigation.ts';
 import { createInitialLessonState } from '#view/screens/lesson/lesson-state.ts';
 import { restoreLessonVisit, toLessonVisit } from '#view/screens/lesson/lesson-visit.ts';
-import { removeAllVisits } from '#device/services/browser/visits.ts';
+import { clearWebStorage } from '#device/services/browser/web-storage.ts';
 import { fakeServices, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { press } from '#tests/support/press.ts';
@@ -20,7 +20,6 @@ const loadedState = { ...createInitialLessonState(section), isLoaded: true };
 
 let services: FakeServices;
 beforeEach(() => {
-  removeAllVisits();
   services = fakeServices(content);
 });
 
@@ -47,7 +46,7 @@ test('a miss ends a prediction that has only two options, and the verdict descri
     /^Not quite\. It hears nothing\. The answer is: South\. The diagram now ends with: \w/,
   );
   await waitForLog('letter-and-reply false', 'at guess');
-  removeAllVisits();
+  clearWebStorage('localStorage');
   await openInNewHistoryEntry(services);
   expect(screen.getByRole('img', { name: /all 3 steps shown/ })).toBeTruthy();
   expect(withinPrediction().getByRole('button', { name: /^Wrong: ?North/ })).toBeTruthy();

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Services } from '#device/services/services.ts';
 import { createLessonModel, type LessonModel } from '#view/screens/lesson/lesson-model.ts';
-import { removeAllVisits } from '#device/services/browser/visits.ts';
+import { clearWebStorage } from '#device/services/browser/web-storage.ts';
 import { fakeServices, type FakeServices } from '#tests/support/fake-services.tsx';
 import { holdWrites } from '#tests/support/held-writes.ts';
 import { readReview } from '#tests/support/read-review.ts';
@@ -122,7 +122,7 @@ test('if the saved position couldn’t be read, the learner can try again', asyn
   firstVisit.model.forward();
   await settle();
   // Pretend that the position came from another device, so that only the log has it.
-  removeAllVisits();
+  clearWebStorage('localStorage');
   services.breakStorage({ kind: 'lost' });
   const { model } = await loadModel(services);
   expect(model.state.value).toMatchObject({ at: 0, error: { kind: 'lost' }, isLoaded: true });

@@ -4,7 +4,7 @@ import { beforeEach, expect, onTestFinished, test } from 'vitest';
 import { createLessonModel } from '#view/screens/lesson/lesson-model.ts';
 import { getResumePosition } from '#view/screens/lesson/lesson-positions.ts';
 import { lessonScreen } from '#view/screens/lesson/lesson-screen.tsx';
-import { removeAllVisits } from '#device/services/browser/visits.ts';
+import { clearWebStorage } from '#device/services/browser/web-storage.ts';
 import { convertToStepsWithSummary } from '#tests/authoring/steps-fixture.ts';
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
@@ -74,7 +74,7 @@ async function openTab() {
 // Tabs share their saved visits but devices don't, so removing the visits simulates another device.
 test.each([
   ['tab', () => {}],
-  ['device', removeAllVisits],
+  ['device', () => clearWebStorage('localStorage')],
 ])(
   'an old tab catches up with another %s, so it doesn’t erase that miss or move the position back',
   async (_, clearVisits) => {

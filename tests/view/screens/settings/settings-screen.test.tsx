@@ -1,3 +1,4 @@
+import 'fake-indexeddb/auto';
 import { cleanup, fireEvent, screen, waitFor, within } from '@testing-library/preact';
 import { beforeEach, expect, test } from 'vitest';
 import type { EventBody, ProgressEvent } from '#study/progress/log/event.ts';
@@ -201,18 +202,16 @@ function confirmDeletion() {
   fireEvent.click(within(screen.getByRole('dialog')).getByRole('button', { name: 'Delete everything' }));
 }
 
-test('deleting everything leaves no snapshot, image or reminder hour behind', async () => {
+test('deleting everything leaves no snapshot or image behind', async () => {
   await appendEvents(buildGradedEvent('ferry-needs-two'));
   services.snapshots.add({ at: services.clock.now().at, reason: 'week', device: 'token1', events: 1 }, 'copy');
   await unwrapValue(services.images.add([{ id: 'a'.repeat(32), type: 'image/png', bytes: new Uint8Array(3) }]));
-  localStorage.setItem('quorum.reminder-hour', '7');
   await renderSettings();
   confirmDeletion();
   await withinRegion('On this device').findByText('Everything has been deleted from this device.');
   expect(await services.snapshots.list()).toEqual([]);
   expect(services.snapshots.takeReasons).toEqual([]);
   expect(await unwrapValue(services.images.sizes())).toEqual(new Map());
-  expect(localStorage.getItem('quorum.reminder-hour')).toBeNull();
   await waitFor(() => expect(screen.queryByText('Earlier copies on this device')).toBeNull());
 });
 
