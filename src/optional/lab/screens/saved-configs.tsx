@@ -11,11 +11,11 @@ import { createModelState, useScreenModel } from '#view/features/page/screen-mod
 import { StorageNotice } from '#view/features/saving/storage-notice.tsx';
 import { createWriteQueue } from '#device/services/journal/write-queue.ts';
 import { LengthNotice } from '#view/features/writing/length-notice.tsx';
-import { ConfirmDialog, type Confirmation } from '#view/features/writing/confirm-dialog.tsx';
 import { ConflictResolver } from '#view/features/writing/conflict-resolver.tsx';
 import { checkTextLength } from '#view/features/writing/text-length.ts';
 import { serialiseLabSettings } from '#optional/lab/rules/settings-params.ts';
 import { Button } from '#view/ui/controls/button.tsx';
+import { useConfirmDialog } from '#view/ui/controls/confirm-dialog.tsx';
 import { IconButton } from '#view/ui/controls/icon-button.tsx';
 import { announce } from '#view/ui/layout/live-region.tsx';
 import type { LabModel } from './lab-model.ts';
@@ -59,7 +59,7 @@ export function SavedLabConfigs({ model }: { readonly model: LabModel }) {
   const savedConfigs = useScreenModel(createSavedConfigsModel);
   const { rows, error } = savedConfigs.state.value;
   const [name, setName] = useState('');
-  const [confirmation, setConfirmation] = useState<Confirmation | null>(null);
+  const [confirmDialog, askToConfirm] = useConfirmDialog();
   const nameFieldId = useId();
   const canSave = name.trim() !== '' && checkTextLength(name.trim(), MAX_IDENTIFIER_CHARACTERS) === null;
   const save = async () => {
@@ -70,7 +70,7 @@ export function SavedLabConfigs({ model }: { readonly model: LabModel }) {
   };
   const saveOrAsk = (): void => {
     if (!hasWritingContent(rows.find(({ key }) => key === name.trim()))) return void save();
-    setConfirmation({
+    askToConfirm({
       title: `Replace “${name.trim()}”?`,
       text: 'You already have a configuration with this name. To keep both, cancel and choose another name.',
       action: 'Replace',
@@ -84,7 +84,7 @@ export function SavedLabConfigs({ model }: { readonly model: LabModel }) {
     document.getElementById(nameFieldId)?.focus();
   };
   const askToRemove = (row: WritingRow): void =>
-    setConfirmation({
+    askToConfirm({
       title: `Delete “${row.key}”?`,
       text: 'This deletes the saved configuration, here and on your other devices.',
       action: 'Delete',
@@ -139,7 +139,7 @@ export function SavedLabConfigs({ model }: { readonly model: LabModel }) {
       {rows.map((row) => (
         <ConflictResolver key={row.key} kind="labSetUp" row={row} labels={{ link: `“${row.key}”` }} />
       ))}
-      <ConfirmDialog confirmation={confirmation} onClose={() => setConfirmation(null)} />
+      {confirmDialog}
     </>
   );
 }

@@ -8,7 +8,6 @@ import {
   getRemoteWebUrl,
 } from '#optional/sync/services/access-fields.ts';
 import type { Pairing, RemoteAccess } from '#optional/sync/worker/pairing.ts';
-import { ConfirmDialog } from '#view/features/writing/confirm-dialog.tsx';
 import { OptionList } from '#view/ui/answers/option-list.tsx';
 import { Button } from '#view/ui/controls/button.tsx';
 import { Disclosure } from '#view/ui/controls/disclosure.tsx';
@@ -155,7 +154,7 @@ export function AccessForm({ existingPairing, ...props }: SyncConnectProps & { r
         </Disclosure>
       )}
       {existingPairing && failure?.problem.kind === 'no-cors' && <CollapsibleCorsSettings kind={kind} />}
-      <ConfirmDialog {...confirmDialog} />
+      {confirmDialog}
     </form>
   );
 }

@@ -6,6 +6,7 @@ import { getRemoteWebUrl } from '#optional/sync/services/access-fields.ts';
 import type { SyncService } from '#optional/sync/services/sync-service.ts';
 import type { Pairing } from '#optional/sync/worker/pairing.ts';
 import { Button } from '#view/ui/controls/button.tsx';
+import { ConfirmDialog } from '#view/ui/controls/confirm-dialog.tsx';
 import { Dialog } from '#view/ui/controls/dialog.tsx';
 import { announce } from '#view/ui/layout/live-region.tsx';
 import { Sheet } from '#view/ui/layout/sheet.tsx';
@@ -59,22 +60,12 @@ export function ConnectionSection({ sync, pairing, onDisconnected }: ConnectionS
         <LeaveSyncWarning />
         <JoinForm sync={sync} onConnected={onConnected} />
       </Dialog>
-      <Dialog
-        title="Turn off sync?"
-        isOpen={openDialog === 'off'}
-        onClose={close}
-        actions={
-          <>
-            <Button onClick={close}>Cancel</Button>
-            <Button variant="go" onClick={turnOffSync}>
-              Turn off
-            </Button>
-          </>
-        }
-      >
-        <p>This device forgets the {credentialName} and the encryption key, and keeps your progress.</p>
-        <LeaveSyncWarning />
-      </Dialog>
+      {openDialog === 'off' && (
+        <ConfirmDialog title="Turn off sync?" action="Turn off" onConfirm={turnOffSync} onClose={close}>
+          <p>This device forgets the {credentialName} and the encryption key, and keeps your progress.</p>
+          <LeaveSyncWarning />
+        </ConfirmDialog>
+      )}
     </PageSection>
   );
 }

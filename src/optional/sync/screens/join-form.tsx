@@ -1,7 +1,6 @@
 import { useId, useState } from 'preact/hooks';
 import type { CommandOutcome } from '#view/features/backup/outcome-notice.tsx';
 import { DownloadFailureText } from '#view/features/page/download-failure.tsx';
-import { ConfirmDialog } from '#view/features/writing/confirm-dialog.tsx';
 import { decodeSyncCode } from '#optional/sync/services/sync-code.ts';
 import { getRemoteWebUrl } from '#optional/sync/services/access-fields.ts';
 import { Button } from '#view/ui/controls/button.tsx';
@@ -100,7 +99,7 @@ export function JoinForm(props: SyncConnectProps) {
           <AccessForm {...props} existingPairing={failure.pairing} />
         </>
       )}
-      <ConfirmDialog {...confirmDialog} />
+      {confirmDialog}
       <Dialog title="Scan code" isOpen={isScanning} onClose={() => setScanning(false)}>
         <Deferred load={loadScanner} props={{ onScanned }} ifMissing={scannerUnavailableMessage}>
           <p class="quiet">Loading the scanner…</p>

@@ -1,8 +1,9 @@
+import type { VNode } from 'preact';
 import { useLayoutEffect, useState } from 'preact/hooks';
 import type { CommandOutcome } from '#view/features/backup/outcome-notice.tsx';
-import type { Confirmation } from '#view/features/writing/confirm-dialog.tsx';
 import type { SyncProblem, SyncService } from '#optional/sync/services/sync-service.ts';
 import type { Pairing } from '#optional/sync/worker/pairing.ts';
+import { useConfirmDialog } from '#view/ui/controls/confirm-dialog.tsx';
 import { announce } from '#view/ui/layout/live-region.tsx';
 import { getSharedOriginWarning } from './shared-origin.ts';
 import { describeSyncProblem } from './sync-error-messages.ts';
@@ -25,8 +26,8 @@ interface SyncConnectState {
     pairing: Pairing,
     options: { readonly isCodeKept: boolean; readonly hasWorked: boolean },
   ) => Promise<void>;
-  /** The props of the `ConfirmDialog` in which `connect` asks. */
-  readonly confirmDialog: { readonly confirmation: Confirmation | null; readonly onClose: () => void };
+  /** The dialog in which `connect` asks. */
+  readonly confirmDialog: VNode | null;
   /** Call this when the failure no longer describes what's in the form. */
   readonly clearFailure: () => void;
 }
@@ -35,7 +36,7 @@ interface SyncConnectState {
 export function useSyncConnect({ sync, onConnected }: SyncConnectProps): SyncConnectState {
   const [isBusy, setBusy] = useState(false);
   const [failure, setFailure] = useState<SyncConnectState['failure']>(null);
-  const [confirmation, setConfirmation] = useState<Confirmation | null>(null);
+  const [confirmDialog, askToConfirm] = useConfirmDialog();
   const [isOriginTrusted, setOriginTrusted] = useState(false);
   const [formLifetime] = useState(() => new AbortController());
   useLayoutEffect(() => () => formLifetime.abort(), []);
@@ -59,7 +60,7 @@ export function useSyncConnect({ sync, onConnected }: SyncConnectProps): SyncCon
     if (isBusy) return;
     const warning = getSharedOriginWarning();
     if (warning === null || isOriginTrusted) return testAndSave(pairing, options);
-    setConfirmation({
+    askToConfirm({
       title: 'Trust the other sites here?',
       text: `${warning} If you aren’t sure, cancel and use a backup to move your progress.`,
       action: 'I trust them',
@@ -69,6 +70,5 @@ export function useSyncConnect({ sync, onConnected }: SyncConnectProps): SyncCon
       },
     });
   };
-  const confirmDialog = { confirmation, onClose: () => setConfirmation(null) };
   return { isBusy, failure, connect, confirmDialog, clearFailure: () => setFailure(null) };
 }

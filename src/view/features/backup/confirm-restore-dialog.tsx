@@ -1,6 +1,5 @@
 import { useServices } from '#device/services/services.ts';
-import { Button } from '#view/ui/controls/button.tsx';
-import { Dialog } from '#view/ui/controls/dialog.tsx';
+import { ConfirmDialog } from '#view/ui/controls/confirm-dialog.tsx';
 import { Notice } from '#view/ui/layout/notice.tsx';
 import type { BackupModel } from './backup-model.ts';
 import { describeBackupContents, describeTruncation } from './backup-messages.ts';
@@ -12,35 +11,23 @@ import { SyncWarning } from './sync-warning.tsx';
 export function ConfirmRestoreDialog({ model }: { readonly model: BackupModel }) {
   const { clock } = useServices();
   const { chosenBackup } = model.state.value;
+  if (!chosenBackup) return null;
+  const { savedAt, images, missing, missingImages } = chosenBackup;
   return (
-    <Dialog
+    <ConfirmDialog
       title="Restore this backup?"
-      isOpen={chosenBackup !== null}
+      action="Restore progress"
+      onConfirm={() => void model.restoreChosen()}
       onClose={model.cancel}
-      actions={
-        <>
-          <Button onClick={model.cancel}>Cancel</Button>
-          <Button variant="go" onClick={() => void model.restoreChosen()}>
-            Restore progress
-          </Button>
-        </>
-      }
     >
-      {chosenBackup && (
-        <p>
-          {chosenBackup.savedAt !== null &&
-            `This file was saved ${formatDateTime(chosenBackup.savedAt, clock.now())}. `}
-          It has {describeBackupContents(chosenBackup, chosenBackup.images)}. Everything on this device is kept, and
-          only what’s missing is added.
-        </p>
-      )}
-      {chosenBackup && chosenBackup.missing > 0 && (
-        <Notice tone="bad">{describeTruncation(chosenBackup.missing)}</Notice>
-      )}
-      {chosenBackup && chosenBackup.missingImages.count > 0 && (
-        <Notice tone="bad">{describeUnrestoredImages(chosenBackup.missingImages)}</Notice>
-      )}
+      <p>
+        {savedAt !== null && `This file was saved ${formatDateTime(savedAt, clock.now())}. `}
+        It has {describeBackupContents(chosenBackup, images)}. Everything on this device is kept, and only what’s
+        missing is added.
+      </p>
+      {missing > 0 && <Notice tone="bad">{describeTruncation(missing)}</Notice>}
+      {missingImages.count > 0 && <Notice tone="bad">{describeUnrestoredImages(missingImages)}</Notice>}
       <SyncWarning />
-    </Dialog>
+    </ConfirmDialog>
   );
 }

@@ -1,7 +1,7 @@
 import type { VNode } from 'preact';
 import { formatCount } from '#base/plural.ts';
 import { Button } from '#view/ui/controls/button.tsx';
-import { Dialog } from '#view/ui/controls/dialog.tsx';
+import { ConfirmDialog } from '#view/ui/controls/confirm-dialog.tsx';
 
 interface RemovedCardsDialogProps {
   /** How many reviewed cards the edit removes. */
@@ -13,23 +13,17 @@ interface RemovedCardsDialogProps {
 /** Asks before saving an edit that removes cards which the learner has reviewed. */
 export function RemovedCardsDialog({ count, onSave, onClose }: RemovedCardsDialogProps): VNode {
   return (
-    <Dialog
+    <ConfirmDialog
       title={`Remove ${formatCount(count, 'reviewed card')}?`}
-      isOpen
+      action="Save anyway"
+      alternative={<Button onClick={onClose}>Keep editing</Button>}
+      onConfirm={onSave}
       onClose={onClose}
-      actions={
-        <>
-          <Button onClick={onClose}>Keep editing</Button>
-          <Button variant="go" onClick={onSave}>
-            Save anyway
-          </Button>
-        </>
-      }
     >
       <p>
         Each blank or direction is a card with its own schedule. This edit removes {formatCount(count, 'card')} that
         you’ve reviewed, and any card that it adds starts as new.
       </p>
-    </Dialog>
+    </ConfirmDialog>
   );
 }

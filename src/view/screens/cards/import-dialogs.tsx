@@ -6,8 +6,7 @@ import type { CardList } from '#study/cards/card-list.ts';
 import { readEditedKeys } from '#device/services/cards/edited-texts.ts';
 import { useProgress } from '#view/features/page/use-progress.ts';
 import { WRITTEN_DECK_NAME } from '#view/features/card-editor/deck-names.ts';
-import { Button } from '#view/ui/controls/button.tsx';
-import { Dialog } from '#view/ui/controls/dialog.tsx';
+import { ConfirmDialog } from '#view/ui/controls/confirm-dialog.tsx';
 import type { CardChange } from './card-changes.ts';
 import { listImportCards, splitImportByFile, buildRemovalChange, buildSplitChange } from './import-changes.ts';
 import { getImportDeckName } from './named-decks.ts';
@@ -47,14 +46,14 @@ export function RemoveDeckDialog({ deckImport, list, onApply, onClose }: ImportD
       `${formatCount(writtenCount, 'card that you wrote moves', 'cards that you wrote move')} to “${WRITTEN_DECK_NAME}”.`,
   ];
   return (
-    <Dialog
+    <ConfirmDialog
       title={`Remove “${getImportDeckName(deckImport, list)}”?`}
-      isOpen
+      action={removal.label}
+      onConfirm={() => onApply(removal)}
       onClose={onClose}
-      actions={<DialogActions change={removal} {...{ onApply, onClose }} />}
     >
       <p>{sentences.filter(Boolean).join(' ')}</p>
-    </Dialog>
+    </ConfirmDialog>
   );
 }
 
@@ -64,12 +63,13 @@ const formatEditedCount = ({ length }: readonly unknown[]): string => ` and edit
 
 export function SplitDeckDialog({ deckImport, list, onApply, onClose }: ImportDialogProps) {
   const parts = useMemo(() => splitImportByFile(deckImport, list), [deckImport]);
+  const split = buildSplitChange(deckImport, list);
   return (
-    <Dialog
+    <ConfirmDialog
       title={`Split “${getImportDeckName(deckImport, list)}”?`}
-      isOpen
+      action={split.label}
+      onConfirm={() => onApply(split)}
       onClose={onClose}
-      actions={<DialogActions change={buildSplitChange(deckImport, list)} {...{ onApply, onClose }} />}
     >
       <p>These files share a deck because they have the same name. Splitting gives each file its own deck.</p>
       <ul class="stack tight">
@@ -79,17 +79,6 @@ export function SplitDeckDialog({ deckImport, list, onApply, onClose }: ImportDi
           </li>
         ))}
       </ul>
-    </Dialog>
+    </ConfirmDialog>
   );
 }
-
-type DialogActionsProps = Pick<ImportDialogProps, 'onApply' | 'onClose'> & { readonly change: CardChange };
-
-const DialogActions = ({ change, onApply, onClose }: DialogActionsProps) => (
-  <>
-    <Button onClick={onClose}>Cancel</Button>
-    <Button variant="go" onClick={() => onApply(change)}>
-      {change.label}
-    </Button>
-  </>
-);

@@ -3,7 +3,7 @@ import type { BackupModel } from '#view/features/backup/backup-model.ts';
 import { OutcomeNotice } from '#view/features/backup/outcome-notice.tsx';
 import { useServices } from '#device/services/services.ts';
 import { Button } from '#view/ui/controls/button.tsx';
-import { Dialog } from '#view/ui/controls/dialog.tsx';
+import { ConfirmDialog } from '#view/ui/controls/confirm-dialog.tsx';
 import { Deferred } from '#view/ui/layout/deferred.tsx';
 import type { StorageSettingsModel } from './storage-settings-model.ts';
 import styles from './settings-screen.module.css';
@@ -40,44 +40,42 @@ export function DeleteEverything({ model, backup }: DeleteEverythingProps) {
           Delete everything…
         </Button>
       </div>
-      <Dialog
-        title="Delete everything?"
-        isOpen={isOpen}
-        onClose={() => setOpen(false)}
-        actions={
-          <>
+      {isOpen && (
+        <ConfirmDialog
+          title="Delete everything?"
+          action="Delete everything"
+          variant="danger"
+          isDisabled={isBusy}
+          alternative={
             <Button isDisabled={isBusy} onClick={() => void backup.save()}>
               Save a backup first
             </Button>
-            <div class={styles.danger}>
-              <Button isDisabled={isBusy} onClick={() => void confirmDeletion()}>
-                Delete everything
-              </Button>
-            </div>
-          </>
-        }
-      >
-        <p>This deletes from this device:</p>
-        <ul class={styles.goes}>
-          <li>what you’ve read, and where you left off</li>
-          <li>your review history, and which cards you reworded or suspended</li>
-          <li>your check results and confidence ratings</li>
-          <li>your own cards and their images, notes{hasDesignReviews && ', design reviews'} and written answers</li>
-          {!import.meta.env.WITHOUT_LAB && <li>your puzzles and saved lab configurations</li>}
-          <li>settings{sync.isOn() && ', and the sync code, which turns off sync here'}</li>
-          <li>the automatic copies of your progress</li>
-        </ul>
-        <p class="quiet">
-          You can’t undo this without a backup. It doesn’t affect the lessons, your backup files, your other devices or
-          what you’ve studied in another course.
-        </p>
-        {sync.isOn() && (
-          <Deferred load={optional.loadLeaveSyncWarning} props={{}}>
-            <p>Some of your progress may not have reached your storage yet.</p>
-          </Deferred>
-        )}
-        <OutcomeNotice outcome={backup.state.value.outcome} />
-      </Dialog>
+          }
+          onConfirm={() => void confirmDeletion()}
+          onClose={() => setOpen(false)}
+        >
+          <p>This deletes from this device:</p>
+          <ul class={styles.goes}>
+            <li>what you’ve read, and where you left off</li>
+            <li>your review history, and which cards you reworded or suspended</li>
+            <li>your check results and confidence ratings</li>
+            <li>your own cards and their images, notes{hasDesignReviews && ', design reviews'} and written answers</li>
+            {!import.meta.env.WITHOUT_LAB && <li>your puzzles and saved lab configurations</li>}
+            <li>settings{sync.isOn() && ', and the sync code, which turns off sync here'}</li>
+            <li>the automatic copies of your progress</li>
+          </ul>
+          <p class="quiet">
+            You can’t undo this without a backup. It doesn’t affect the lessons, your backup files, your other devices
+            or what you’ve studied in another course.
+          </p>
+          {sync.isOn() && (
+            <Deferred load={optional.loadLeaveSyncWarning} props={{}}>
+              <p>Some of your progress may not have reached your storage yet.</p>
+            </Deferred>
+          )}
+          <OutcomeNotice outcome={backup.state.value.outcome} />
+        </ConfirmDialog>
+      )}
     </>
   );
 }

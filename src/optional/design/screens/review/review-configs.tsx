@@ -1,11 +1,10 @@
 import type { VNode } from 'preact';
-import { useState } from 'preact/hooks';
-import { ConfirmDialog, type Confirmation } from '#view/features/writing/confirm-dialog.tsx';
 import type { WritingEditor } from '#view/features/writing/use-writing.ts';
 import type { ReviewConfig } from '#optional/design/services/review-options.ts';
 import { listConfigWarnings } from '#optional/design/services/review-text.ts';
 import { href } from '#device/services/browser/navigation-service.ts';
 import { Button } from '#view/ui/controls/button.tsx';
+import { useConfirmDialog } from '#view/ui/controls/confirm-dialog.tsx';
 import { Disclosure } from '#view/ui/controls/disclosure.tsx';
 import { announce } from '#view/ui/layout/live-region.tsx';
 import { Notice } from '#view/ui/layout/notice.tsx';
@@ -21,7 +20,7 @@ export function ReviewConfigs({
   readonly setUps: readonly ReviewConfig[];
   readonly editor: WritingEditor;
 }): VNode {
-  const [confirmation, setConfirmation] = useState<Confirmation | null>(null);
+  const [confirmDialog, askToConfirm] = useConfirmDialog();
   const remove = (config: ReviewConfig): void => {
     // Emptying a configuration's field removes it from the review.
     editor.type(config.field, '');
@@ -29,7 +28,7 @@ export function ReviewConfigs({
     announce(`Removed ${config.name} and its findings.`);
   };
   const askToRemove = (config: ReviewConfig): void =>
-    setConfirmation({
+    askToConfirm({
       title: `Remove “${config.name}”?`,
       text: 'This removes the configuration, its risks and its options from the review, here and on your other devices.',
       action: 'Remove',
@@ -61,7 +60,7 @@ export function ReviewConfigs({
         </Sheet>
       )}
       <Button href={href('/design/')}>Add a configuration</Button>
-      <ConfirmDialog confirmation={confirmation} onClose={() => setConfirmation(null)} />
+      {confirmDialog}
     </section>
   );
 }

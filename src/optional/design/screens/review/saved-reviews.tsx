@@ -1,4 +1,3 @@
-import { useState } from 'preact/hooks';
 import type { Question } from '#content/track.ts';
 import { hasWritingConflict, getFieldText, type WritingRow } from '#study/progress/writing/writing.ts';
 import { formatReviewName } from '#study/progress/writing/design-review-fields.ts';
@@ -6,8 +5,8 @@ import { summariseDesignReview } from '#optional/design/services/review-summary.
 import { formatRiskCount } from '#optional/design/services/review-text.ts';
 import { useServices } from '#device/services/services.ts';
 import { formatDateTime } from '#view/features/formatting/format-date.ts';
-import { ConfirmDialog, type Confirmation } from '#view/features/writing/confirm-dialog.tsx';
 import { Button } from '#view/ui/controls/button.tsx';
+import { useConfirmDialog } from '#view/ui/controls/confirm-dialog.tsx';
 import { ProgressRing } from '#view/ui/drawing/progress-ring.tsx';
 import { EmptyState } from '#view/ui/layout/empty-state.tsx';
 import { Footer } from '#view/ui/layout/footer.tsx';
@@ -26,7 +25,7 @@ interface SavedReviewsProps {
 
 export function SavedReviews({ reviews, model, questions }: SavedReviewsProps) {
   const { clock } = useServices();
-  const [confirmation, setConfirmation] = useState<Confirmation | null>(null);
+  const [confirmDialog, askToConfirm] = useConfirmDialog();
   const remove = async (review: WritingRow): Promise<void> => {
     if (!(await model.remove(review))) return;
     announce(`Deleted ${formatReviewName(review)}.`);
@@ -34,7 +33,7 @@ export function SavedReviews({ reviews, model, questions }: SavedReviewsProps) {
     document.querySelector<HTMLElement>('main h2[tabindex]')?.focus();
   };
   const askToRemove = (review: WritingRow): void =>
-    setConfirmation({
+    askToConfirm({
       title: `Delete ${formatReviewName(review)}?`,
       text: 'This deletes the review and its answers, here and on your other devices.',
       action: 'Delete',
@@ -73,7 +72,7 @@ export function SavedReviews({ reviews, model, questions }: SavedReviewsProps) {
           New review
         </Button>
       </Footer>
-      <ConfirmDialog confirmation={confirmation} onClose={() => setConfirmation(null)} />
+      {confirmDialog}
     </>
   );
 }
