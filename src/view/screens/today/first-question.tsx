@@ -1,17 +1,15 @@
-import type { ComponentChildren } from 'preact';
-import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { TrackIndex } from '#content/compiled.ts';
+import { RetryQuestion } from '#view/features/questions/retry-question.tsx';
+import { AnswerVerdict, type QuestionFeedback } from '#view/features/questions/verdicts.tsx';
 import { Prose } from '#view/figures/prose.tsx';
 import { writeWebStorage, readWebStorage } from '#device/services/browser/web-storage.ts';
 import { moveEntryToLog } from '#device/services/journal/journal-to-log.ts';
 import { useServices } from '#device/services/services.ts';
-import { AnswerButtons } from '#view/ui/answers/answer-buttons.tsx';
 import { Button } from '#view/ui/controls/button.tsx';
 import { Banner } from '#view/ui/drawing/banner.tsx';
 import { DrawingView } from '#view/ui/drawing/drawing-view.tsx';
-import { bringIntoView } from '#view/ui/layout/bring-into-view.ts';
 import { Deferred, preloadComponent } from '#view/ui/layout/deferred.tsx';
-import { useFocus } from '#view/ui/layout/focus.ts';
 import styles from './today-screen.module.css';
 
 const loadReplay = async () => (await import('#view/figures/run-player/run-replay.tsx')).RunReplay;
@@ -58,30 +56,19 @@ export function FirstQuestion({ hook, firstLessonUrl, loggedAnswer, onAnswer }: 
     if (triedOptionIds.length > 0) return;
     preloadComponent(loadReplay).catch(() => {});
     onAnswer();
-    const answer = { prompt: 'hook', choice, isRight: choice === correctOption?.id };
-    const entry = services.journal.add([{ kind: 'promptAnswered', ...answer }], services.clock.now());
+    const firstTry = { prompt: 'hook', choice, isRight: choice === correctOption?.id };
+    const entry = services.journal.add([{ kind: 'promptAnswered', ...firstTry }], services.clock.now());
     // If the answer cannot be written now, it stays in the journal, and the next page tries again.
     void moveEntryToLog(services, entry);
   };
 
-  const options = hook.options.map((option) => ({
-    id: option.id,
-    text: <Prose text={option.text} />,
-    // Mark the correct option once the question is closed, and a wrong option once it's been tried. `undefined` leaves
-    // an option unmarked.
-    isRight: (option === correctOption ? isClosed : triedOptionIds.includes(option.id))
-      ? option === correctOption
-      : undefined,
-    why: option === wrongOption && (
-      <Verdict key={triedOptionIds.length} kind="false">
-        <span class="hidden-text">Not quite. </span>
-        <Prose text={option.why} />
-        <span class="hidden-text">
-          {option.drawing && ` The diagram now shows: ${option.drawing.meaning}`} Try again, or show the answer.
-        </span>
-      </Verdict>
-    ),
-  }));
+  const answer = { isRight: isRevealed ? null : true, solution: correctOption?.text ?? '', why: correctOption?.why };
+  const feedback: QuestionFeedback = {
+    id: 'hook',
+    miss: wrongOption && { why: wrongOption.why, diagram: wrongOption.drawing?.meaning },
+    answer: isClosed ? answer : undefined,
+    submissionCount: triedOptionIds.length + Number(isRevealed),
+  };
   const outcome = <Prose as="p" class="read" text={hook.outcome} />;
   const startButton = (
     <Button variant="go" href={firstLessonUrl}>
@@ -105,14 +92,19 @@ export function FirstQuestion({ hook, firstLessonUrl, loggedAnswer, onAnswer }: 
       </h2>
       {wasAnsweredEarlier ? (
         <>
-          <p class="quiet">Your first answer: {options.find(({ id }) => id === loggedAnswer)?.text}</p>
+          <p class="quiet">
+            Your first answer: <Prose text={hook.options.find(({ id }) => id === loggedAnswer)?.text ?? ''} />
+          </p>
           {outcome}
           {startButton}
         </>
       ) : (
-        <AnswerButtons
-          options={isClosed ? options.filter(({ isRight }) => isRight) : options}
-          onTap={isClosed ? undefined : tryAnswer}
+        <RetryQuestion
+          options={hook.options}
+          missedIds={triedOptionIds}
+          feedback={feedback}
+          onTap={tryAnswer}
+          hasInlineVerdicts={!isClosed}
         />
       )}
       {(wasAnsweredEarlier || wrongOption) && revealButton}
@@ -120,10 +112,7 @@ export function FirstQuestion({ hook, firstLessonUrl, loggedAnswer, onAnswer }: 
         <>
           {/* The options scroll out of view when the run plays, so the explanation goes just above the run. */}
           <div class={`stack ${styles.solved}`} ref={solutionRef}>
-            <Verdict kind={isRevealed ? 'shown' : 'true'}>
-              <strong>{isRevealed ? <Prose text={`The answer is “${correctOption?.text}”.`} /> : 'Correct.'}</strong>{' '}
-              <Prose text={correctOption?.why ?? ''} />
-            </Verdict>
+            <AnswerVerdict {...feedback} isHeadline />
             <Deferred
               load={loadReplay}
               props={{ run: hook.run, title: 'What happened', scrollTargetRef: solutionRef, outcome }}
@@ -133,16 +122,5 @@ export function FirstQuestion({ hook, firstLessonUrl, loggedAnswer, onAnswer }: 
         </>
       )}
     </>
-  );
-}
-
-/** Feedback on an answer, which takes focus and scrolls into view when it appears. */
-function Verdict({ kind, children }: { readonly kind: string; readonly children: ComponentChildren }) {
-  const verdictRef = useFocus<HTMLDivElement>();
-  useEffect(() => bringIntoView(verdictRef.current, 'nearest'), []);
-  return (
-    <div data-verdict={kind} ref={verdictRef}>
-      <p>{children}</p>
-    </div>
   );
 }

@@ -8,7 +8,7 @@ interface AnswerButtonsProps {
   /** Called on a tap or a digit key. `undefined` once the question no longer accepts answers. */
   readonly onTap: ((id: string) => void) | undefined;
   /** The ID of the question's text. It replaces the label "Your answer", so that several groups can be told apart. */
-  readonly labelledBy?: string;
+  readonly labelledBy?: string | undefined;
 }
 
 /** Options that are submitted with a single tap or digit key. The caller decides whether to allow another try. */

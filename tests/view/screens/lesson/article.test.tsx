@@ -42,9 +42,9 @@ test('a miss ends a prediction that has only two options, and the verdict descri
   await openInNewHistoryEntry(services);
   expect(screen.getByRole('img', { name: /1 of 3 steps shown/ })).toBeTruthy();
   await press('North');
-  expect(getFocusedText()).toMatch(
-    /^Not quite\. It hears nothing\. The answer is: South\. The diagram now ends with: \w/,
-  );
+  expect(getFocusedText()).toBe('Not quite. It hears nothing.');
+  const description = /^The answer is: South\..* The diagram now ends with: \w/;
+  expect(screen.getByRole('generic', { description })).toBe(document.activeElement);
   await waitForLog('letter-and-reply false', 'at guess');
   clearWebStorage('localStorage');
   await openInNewHistoryEntry(services);

@@ -5,6 +5,7 @@
 import type { ComponentChildren, VNode } from 'preact';
 import { useId, useRef } from 'preact/hooks';
 import { hasStepVerdict } from '#content/lessons/step-answers.ts';
+import { AnswerVerdict, MissVerdict } from '#view/features/questions/verdicts.tsx';
 import { Prose } from '#view/figures/prose.tsx';
 import { Button } from '#view/ui/controls/button.tsx';
 import { IconButton } from '#view/ui/controls/icon-button.tsx';
@@ -12,7 +13,7 @@ import { useFocus } from '#view/ui/layout/focus.ts';
 import { FooterAction, StudyFooter } from '#view/ui/layout/study-footer.tsx';
 import { useStickyPicture } from './keep-in-view.ts';
 import styles from './step.module.css';
-import { AnswerVerdict, type StepVerdictState, MissVerdict } from './verdicts.tsx';
+import { buildStepFeedback, type StepVerdictState } from './step-feedback.ts';
 
 /** The handlers for the navigation buttons below a step. */
 export interface StepNavigation {
@@ -86,8 +87,8 @@ export function StepFrame(props: StepFrameProps) {
         {controls && <div class={styles.controls}>{controls}</div>}
         {hasVerdict && !hasInlineVerdicts && (
           <div class={styles.verdicts}>
-            {mistake && <MissVerdict {...props} />}
-            {answer && <AnswerVerdict {...props} />}
+            {mistake && <MissVerdict {...buildStepFeedback(props)} lead={props.feedbackLead} />}
+            {answer && <AnswerVerdict {...buildStepFeedback(props)} />}
           </div>
         )}
       </article>

@@ -11,7 +11,7 @@ import { whenIdle } from '#device/services/browser/when-idle.ts';
 import type { LessonModel } from '../lesson-model.ts';
 import { getStepRecord, type StepRecord } from '../lesson-state.ts';
 import { StepFrame, type StepProps } from './step-frame.tsx';
-import type { StepVerdictState } from './verdicts.tsx';
+import type { StepVerdictState } from './step-feedback.ts';
 import type { AnsweringProps, StepPictures } from './widget.ts';
 import { getActionWidget } from './widgets.ts';
 

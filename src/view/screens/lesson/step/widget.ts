@@ -4,7 +4,7 @@ import type { StepPicture } from '#content/figures/picture.ts';
 import type { StepAction } from '#content/lessons/step.ts';
 import type { LessonModel } from '../lesson-model.ts';
 import type { StepProps } from './step-frame.tsx';
-import type { FinalStepAnswer } from './verdicts.tsx';
+import type { FinalStepAnswer } from './step-feedback.ts';
 
 export interface ActionWidget<Action extends StepAction, Answer> {
   /** Renders the whole step, by passing its props and its own elements to a `StepFrame`. */
