@@ -13,7 +13,7 @@ import { toStudyDay } from '#study/scheduling/study-day.ts';
 import { loadDrills } from '#device/services/content/load-drills.ts';
 import { openVisitRecord } from '#device/services/browser/visits.ts';
 import type { PendingEvent } from '#device/services/journal/pending-event.ts';
-import { createStepSaver } from '#device/services/journal/step-saver.ts';
+import { createTransitionSaver } from '#device/services/journal/transition-saver.ts';
 import type { Services } from '#device/services/services.ts';
 import type { AnswerDraft } from '#view/features/item/answer-draft.ts';
 import { START_FRAGMENT } from '#view/features/modules/quiz-paths.ts';
@@ -49,7 +49,7 @@ export function createAttemptModel(
   const { clock } = services;
   const { kind, topic } = assessment;
   const { state, set } = createModelState(createInitialAttemptState(assessment));
-  const saver = createStepSaver(services, { state, set });
+  const saver = createTransitionSaver(services, { state, set });
 
   // The visit record lets the open question and its draft survive Back or a reload. It gets no content to checksum
   // (`null`), because the visit has its own digest of the only question that matters.
@@ -62,9 +62,9 @@ export function createAttemptModel(
   /** Whether the log has refused an answer, because another tab or device answered the item or finished first. */
   let hasRefusedAnswer = false;
   const apply = (transition: AttemptTransition): void =>
-    void saver.saveStep(transition, (writtenEvents) => {
+    void saver.saveTransition(transition, (writtenEvents) => {
       hasRefusedAnswer ||= writtenEvents.length === 0;
-      // This step still counts as unsaved, so 1 means that it's the last.
+      // This transition still counts as unsaved, so 1 means that it's the last.
       if (!hasRefusedAnswer || state.value.unsavedCount > 1) return;
       hasRefusedAnswer = false;
       void sync.adoptStored();

@@ -23,7 +23,7 @@ import { emptyQuestionHistory, type QuestionHistory } from '#study/assessment/st
 import { emptyQuizHistory } from '#study/progress/course/quiz-history.ts';
 import type { QuizHistoryRow } from '#study/progress/projections/rows.ts';
 import type { Instant } from '#study/scheduling/study-day.ts';
-import { nothingToSave, type SavingState, type Step } from '#device/services/journal/step-saver.ts';
+import { nothingToSave, type SavingState, type ScreenTransition } from '#device/services/journal/transition-saver.ts';
 import type { AnswerDraft } from '#view/features/item/answer-draft.ts';
 import { draftToResponse } from '#view/features/item/renderers.ts';
 import { createOpenAttemptItem, type OpenAttemptItem } from './attempt-item.ts';
@@ -62,7 +62,7 @@ export type AttemptPage = 'result' | 'retry' | number;
  */
 export type Interruption = 'continued' | 'replaced' | 'lapsed';
 
-export type AttemptTransition = Step<AttemptState>;
+export type AttemptTransition = ScreenTransition<AttemptState>;
 
 export const createInitialAttemptState = (assessment: Assessment): AttemptState => ({
   ...nothingToSave,

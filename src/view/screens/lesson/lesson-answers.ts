@@ -5,7 +5,7 @@ import { isArticle, type Lesson, type LessonStep } from '#content/lessons/lesson
 import { toSectionLogKey } from '#content/lessons/section-log-key.ts';
 import { gradeCoveredPoints } from '#study/assessment/own-words-grade.ts';
 import type { PendingEvent } from '#device/services/journal/pending-event.ts';
-import type { Step } from '#device/services/journal/step-saver.ts';
+import type { ScreenTransition } from '#device/services/journal/transition-saver.ts';
 import { moveToPosition, markExtraStepSeen, saveLessonPosition, listStepsToRepeat } from './lesson-navigation.ts';
 import {
   getStepRecord,
@@ -25,7 +25,7 @@ export const getStepPromptKey = (section: Lesson, { id }: Pick<LessonStep, 'id'>
   toSectionLogKey(section, isArticle(section) ? id : `step:${id}`);
 
 /** Records and logs the answer to a block, as opposed to a step. */
-function answerBlock(state: LessonState, id: string, choice: string, isRight: boolean): Step<LessonState> {
+function answerBlock(state: LessonState, id: string, choice: string, isRight: boolean): ScreenTransition<LessonState> {
   const nextState = updateStepRecord(state, id, { answer: { choice, isRight }, isPlayed: true });
   return saveLessonPosition(nextState, {
     kind: 'promptAnswered',
@@ -44,7 +44,7 @@ export function submitStepAnswer(
   step: Pick<LessonStep, 'id'>,
   answer: StepAnswer,
   hasAnotherTry = false,
-): Step<LessonState> {
+): ScreenTransition<LessonState> {
   const { answer: finalAnswer, misses = [], firstTry } = getStepRecord(state, step.id);
   if (finalAnswer) return [state];
   const isRight = answer.isRight === true;
@@ -71,7 +71,7 @@ export const buildFirstTryEvents = (
   isRight === null ? [] : [{ kind: 'promptAnswered', prompt: getStepPromptKey(section, step), choice, isRight }];
 
 /** Reveals a step's answer. For a prediction, that's the end of the run. */
-export function revealStepAnswer(state: LessonState, { id }: Pick<LessonStep, 'id'>): Step<LessonState> {
+export function revealStepAnswer(state: LessonState, { id }: Pick<LessonStep, 'id'>): ScreenTransition<LessonState> {
   const nextState = updateStepRecord(state, id, {
     answer: REVEALED_ANSWER,
     firstTry: getStepRecord(state, id).firstTry ?? REVEALED_ANSWER,
@@ -103,7 +103,7 @@ export function answerInOwnWords(
   card: LessonContent['recallCards'][number] | undefined,
   coveredCount: number,
   elapsedMs: number,
-): Step<LessonState> {
+): ScreenTransition<LessonState> {
   const transition = answerBlock(state, id, String(coveredCount), coveredCount === points.length);
   const grade = gradeCoveredPoints(coveredCount, points.length);
   return card

@@ -5,7 +5,7 @@
 import type { EventBody } from '#study/progress/log/event.ts';
 import type { PendingEvent } from '#device/services/journal/pending-event.ts';
 import type { StudyDay } from '#study/scheduling/study-day.ts';
-import type { Step } from '#device/services/journal/step-saver.ts';
+import type { ScreenTransition } from '#device/services/journal/transition-saver.ts';
 import { moveToPosition, getPositionAfterCards } from './lesson-navigation.ts';
 import { getLessonIds, withoutId, type LessonState } from './lesson-state.ts';
 
@@ -17,7 +17,7 @@ export function answerRecall(
   state: LessonState,
   answer: Extract<PendingEvent, { readonly kind: 'recallAnswered' }>,
   promptCount: number,
-): Step<LessonState> {
+): ScreenTransition<LessonState> {
   const { card, grade } = answer;
   if (state.recalled.some((recall) => recall.card === card)) return [state];
   const nextState = { ...state, cardShownOn: null, recalled: [...state.recalled, { card, grade, reversal: null }] };
@@ -42,7 +42,7 @@ export function markRecallSaved(state: LessonState, card: string, reversal: read
  * Undoes the last grade of this visit and shows its card again, unless the grade has no undo events yet. The section
  * still counts as read.
  */
-export function undoRecall(state: LessonState): Step<LessonState> {
+export function undoRecall(state: LessonState): ScreenTransition<LessonState> {
   const reversal = state.recalled.at(-1)?.reversal;
   return reversal
     ? [{ ...state, at: 'cards', cardShownOn: null, recalled: state.recalled.slice(0, -1) }, ...reversal]
@@ -54,7 +54,7 @@ export function undoRecall(state: LessonState): Step<LessonState> {
  * transaction as `answerEvents`. If there's anything to write, `isRead` is cleared, and the model sets it once the
  * write succeeds.
  */
-export function finishSection(state: LessonState, ...answerEvents: PendingEvent[]): Step<LessonState> {
+export function finishSection(state: LessonState, ...answerEvents: PendingEvent[]): ScreenTransition<LessonState> {
   const events = state.isFinished
     ? answerEvents
     : [...answerEvents, { kind: 'sectionRead', ...getLessonIds(state) } as const];
@@ -67,7 +67,7 @@ export function finishSection(state: LessonState, ...answerEvents: PendingEvent[
 }
 
 /** Marks the section as already known and skips to its wrap-up, or removes that mark and returns to the first step. */
-export function setSectionKnown(state: LessonState, isKnown: boolean): Step<LessonState> {
+export function setSectionKnown(state: LessonState, isKnown: boolean): ScreenTransition<LessonState> {
   const { id } = state.section;
   const skippedSectionIds = [...withoutId(state.skippedSectionIds, id), ...(isKnown ? [id] : [])];
   const movedState = moveToPosition(state, isKnown ? 'end' : 0);

@@ -11,7 +11,7 @@ import type { PendingEvent } from '#device/services/journal/pending-event.ts';
 import type { Services } from '#device/services/services.ts';
 import { buildGradeUndoEvents } from '#view/features/cards/grade-undo-events.ts';
 import { buildSplitSectionEvents } from '#view/features/modules/split-section-events.ts';
-import { createStepSaver, type Step } from '#device/services/journal/step-saver.ts';
+import { createTransitionSaver, type ScreenTransition } from '#device/services/journal/transition-saver.ts';
 import { createProgressReader } from '#view/features/page/progress-reader.ts';
 import { createModelState } from '#view/features/page/screen-model.ts';
 import { toStudyDay, type StudyDay } from '#study/scheduling/study-day.ts';
@@ -99,14 +99,14 @@ export function createLessonModel(services: Services, content: LessonContent, se
   });
 
   /** If a write fails, the screen shows the error but the learner can keep reading. */
-  const { saveStep, ...queue } = createStepSaver(services, { state, set });
+  const { saveTransition, ...queue } = createTransitionSaver(services, { state, set });
 
-  /** If the step ends an unread section that has been split, this adds the events that keep its second half unread. */
-  const withSplitSectionEvents = (step: Step<LessonState>): Step<LessonState> => {
-    const [, ...events] = step;
-    if (state.value.previouslyReadSectionIds.includes(section.id) || !events.some(isSectionEndEvent)) return step;
+  /** If the transition ends an unread section that has been split, adds the events that keep its second half unread. */
+  const withSplitSectionEvents = (transition: ScreenTransition<LessonState>): ScreenTransition<LessonState> => {
+    const [, ...events] = transition;
+    if (state.value.previouslyReadSectionIds.includes(section.id) || !events.some(isSectionEndEvent)) return transition;
     const { sections, deeper } = content.summary;
-    return [...step, ...buildSplitSectionEvents([...sections, ...deeper], [section.id])];
+    return [...transition, ...buildSplitSectionEvents([...sections, ...deeper], [section.id])];
   };
 
   const buildQuizAnswerEvent = ({ id, card }: Item, isRight: boolean): PendingEvent => ({
@@ -140,7 +140,7 @@ export function createLessonModel(services: Services, content: LessonContent, se
     });
     // Just opening the section mustn't overwrite the saved visit, so treat this state as already saved.
     if (events.length === 0 && !baseState.hasNavigated) savedVisitJson = JSON.stringify(toLessonVisit(restoredState));
-    void saveStep([hideStaleAnswer(restoredState, getToday()), ...events]);
+    void saveTransition([hideStaleAnswer(restoredState, getToday()), ...events]);
   };
 
   /**
@@ -190,24 +190,24 @@ export function createLessonModel(services: Services, content: LessonContent, se
     followFragment: (fragment: string) => set(followLessonFragment(state.value, fragment)),
     /** Expands or collapses a step's "At work" blocks, or "Go deeper" if `id` is the section's ID. */
     setExpanded: (id: string, isOpen: boolean) => set(setDisclosureExpanded(state.value, id, isOpen)),
-    forward: () => void saveStep(goToNextStep(state.value)),
+    forward: () => void saveTransition(goToNextStep(state.value)),
     back: () => set(goToPreviousStep(state.value)),
     goTo: (stepIndex: number) => set(moveToPosition(state.value, stepIndex)),
     /** Tracks which part of an article is in view, without saving it. */
-    setVisiblePart: (partIndex: number) => void saveStep([setVisiblePart(state.value, partIndex)]),
+    setVisiblePart: (partIndex: number) => void saveTransition([setVisiblePart(state.value, partIndex)]),
     /** Saves this part of an article as the reading position. */
-    saveReadingPart: (partIndex: number) => void saveStep(saveReadingPart(state.value, partIndex)),
+    saveReadingPart: (partIndex: number) => void saveTransition(saveReadingPart(state.value, partIndex)),
     /** Moves to the recall prompts, or past them if they've been answered in this visit. */
-    goToCards: () => void saveStep(goToCards(state.value)),
+    goToCards: () => void saveTransition(goToCards(state.value)),
     goToEnd: () => set(jumpToEnd(state.value)),
     /** Moves to the first unplayed extra step, or to the first extra step if they've all been played. */
     goToExtraSteps: () => set(moveToPosition(state.value, getNextExtraStepIndex(state.value))),
     /** Starts a retry round with the steps that were missed or revealed. */
     startRetryRound: () => set(startRetryRound(state.value)),
-    markKnown: (isKnown: boolean) => void saveStep(withSplitSectionEvents(setSectionKnown(state.value, isKnown))),
+    markKnown: (isKnown: boolean) => void saveTransition(withSplitSectionEvents(setSectionKnown(state.value, isKnown))),
     answerStep: (step: Pick<LessonStep, 'id'>, answer: StepAnswer, hasAnotherTry = false) =>
-      void saveStep(submitStepAnswer(state.value, step, answer, hasAnotherTry)),
-    showAnswer: (step: Pick<LessonStep, 'id'>) => void saveStep(revealStepAnswer(state.value, step)),
+      void saveTransition(submitStepAnswer(state.value, step, answer, hasAnotherTry)),
+    showAnswer: (step: Pick<LessonStep, 'id'>) => void saveTransition(revealStepAnswer(state.value, step)),
     saveDraft: (step: Pick<LessonStep, 'id'>, draft: string | undefined) => set(setStepDraft(state.value, step, draft)),
     askAgain: (step: Pick<LessonStep, 'id'>) => set(reopenStep(state.value, step)),
     setOwnWordsProgress: ({ id }: OwnWords, ownWordsProgress: OwnWordsProgress) =>
@@ -227,25 +227,27 @@ export function createLessonModel(services: Services, content: LessonContent, se
       const answer = { kind: 'recallAnswered', card: cardId, major, grade, elapsedMs } as const;
       const step = answerRecall(state.value, answer, recallCards.length);
       const isLast = step[0].recalled.length >= recallCards.length;
-      await saveStep(withSplitSectionEvents(step), (writtenEvents) => ({
+      await saveTransition(withSplitSectionEvents(step), (writtenEvents) => ({
         ...markRecallSaved(state.value, cardId, buildGradeUndoEvents(writtenEvents)),
         ...(isLast && { isRead: true }),
       }));
     },
-    undoRecall: () => void saveStep(undoRecall(state.value)),
+    undoRecall: () => void saveTransition(undoRecall(state.value)),
     answerInOwnWords: (question: OwnWords, coveredCount: number, elapsedMs: number) =>
-      void saveStep(answerInOwnWords(state.value, question, findRecallCard(question.card), coveredCount, elapsedMs)),
+      void saveTransition(
+        answerInOwnWords(state.value, question, findRecallCard(question.card), coveredCount, elapsedMs),
+      ),
     /** Logs a correct answer in the quiz, so that later draws know that the question has been seen. It grades no card. */
-    recordCorrectAnswer: (item: Item) => void saveStep([state.value, buildQuizAnswerEvent(item, true)]),
+    recordCorrectAnswer: (item: Item) => void saveTransition([state.value, buildQuizAnswerEvent(item, true)]),
     /** Logs a missed quiz question and grades its card `again`, so that the question comes back tomorrow. */
     recordMiss: (item: Item, major: number, elapsedMs: number) =>
-      void saveStep([
+      void saveTransition([
         state.value,
         { kind: 'recallAnswered', card: item.card, major, grade: 'again', elapsedMs },
         buildQuizAnswerEvent(item, false),
       ]),
     /** Finishes a section that has no recall prompts left. */
-    finish: () => void saveStep(withSplitSectionEvents(finishSection(state.value)), () => ({ isRead: true })),
+    finish: () => void saveTransition(withSplitSectionEvents(finishSection(state.value)), () => ({ isRead: true })),
     /** Retries the failed write, followed by any that are queued behind it. */
     retry: queue.flush,
   };

@@ -8,7 +8,7 @@ import { hasStepVerdict } from '#content/lessons/step-answers.ts';
 import { toSectionLogKey } from '#content/lessons/section-log-key.ts';
 import { seenStepKey } from '#study/progress/course/played-steps.ts';
 import type { PendingEvent } from '#device/services/journal/pending-event.ts';
-import type { Step } from '#device/services/journal/step-saver.ts';
+import type { ScreenTransition } from '#device/services/journal/transition-saver.ts';
 import {
   hasLessonEnded,
   getLessonIds,
@@ -36,7 +36,7 @@ export const moveToPosition = (state: LessonState, position: LessonPosition): Le
  * prompts and the main steps (outside a retry round) are saved as positions. The position in the extra steps is derived
  * from which have been played.
  */
-export function saveLessonPosition(state: LessonState, ...events: PendingEvent[]): Step<LessonState> {
+export function saveLessonPosition(state: LessonState, ...events: PendingEvent[]): ScreenTransition<LessonState> {
   const { section, at: position, savedAt, repeated: retryIndexes } = state;
   const step = getCurrentLessonStep(state);
   const isOnMainPath =
@@ -64,11 +64,11 @@ export const setVisiblePart = (state: LessonState, partIndex: number): LessonSta
  * Saves the part of an article that's being read, whether the learner scrolled down or up. Staying at the top doesn't
  * count as starting the article.
  */
-export const saveReadingPart = (state: LessonState, partIndex: number): Step<LessonState> =>
+export const saveReadingPart = (state: LessonState, partIndex: number): ScreenTransition<LessonState> =>
   isInArticle(state) && partIndex !== (state.savedAt ?? 0) ? saveLessonPosition({ ...state, at: partIndex }) : [state];
 
 /** If the current step is an extra step, marks it as played, even though the learner hasn't answered it. */
-export function markExtraStepSeen(state: LessonState): Step<LessonState> {
+export function markExtraStepSeen(state: LessonState): ScreenTransition<LessonState> {
   const step = getCurrentLessonStep(state);
   if (!step || !isExtraStep(state.section, state.at) || getStepRecord(state, step.id).isPlayed) return [state];
   const prompt = toSectionLogKey(state.section, seenStepKey(step.id));
@@ -82,7 +82,7 @@ export function markExtraStepSeen(state: LessonState): Step<LessonState> {
  * Moves on from the current position. After the last main step come the recall prompts. After the last extra step or
  * the quiz comes the wrap-up.
  */
-export function goToNextStep(state: LessonState): Step<LessonState> {
+export function goToNextStep(state: LessonState): ScreenTransition<LessonState> {
   const { section, at: position, repeated: retryIndexes } = state;
   if (retryIndexes.length > 0) return [moveInRetryRound(state, 1)];
   if (typeof position !== 'number') return [moveToPosition({ ...state, hasQuestions: false }, 'end')];
@@ -95,7 +95,7 @@ export function goToNextStep(state: LessonState): Step<LessonState> {
 }
 
 /** Moves to the recall prompts, or past them if they've already been answered in this visit. */
-export const goToCards = (state: LessonState): Step<LessonState> =>
+export const goToCards = (state: LessonState): ScreenTransition<LessonState> =>
   saveLessonPosition(moveToPosition(state, state.isFinished ? getPositionAfterCards(state) : 'cards'));
 
 export const getPositionAfterCards = ({ hasQuestions }: LessonState): LessonPosition =>

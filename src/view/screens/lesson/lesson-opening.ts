@@ -7,7 +7,7 @@ import { SUMMARY_ID } from '#content/lessons/summary.ts';
 import { getPlayedSteps } from '#study/progress/course/played-steps.ts';
 import type { PromptRow, SectionRow } from '#study/progress/projections/rows.ts';
 import { sourceAnchor } from '#view/ui/text/source-anchor.ts';
-import type { Step } from '#device/services/journal/step-saver.ts';
+import type { ScreenTransition } from '#device/services/journal/transition-saver.ts';
 import { buildFirstTryEvents, getStepPromptKey } from './lesson-answers.ts';
 import { moveToPosition, saveLessonPosition, setDisclosureExpanded } from './lesson-navigation.ts';
 import { needsOnePageView, findFragmentPosition, getResumePosition } from './lesson-positions.ts';
@@ -29,7 +29,7 @@ export interface LessonRows {
  * Opens the section at the URL fragment's target, or else at the saved position. A section that has already been read
  * starts from the beginning. If the learner has already moved while the log was loading, they stay where they are.
  */
-export function openSection(state: LessonState, fragment: string, rows: LessonRows): Step<LessonState> {
+export function openSection(state: LessonState, fragment: string, rows: LessonRows): ScreenTransition<LessonState> {
   const loggedState = applyLessonRows(state, rows);
   if (state.hasNavigated) return logEarlyAnswers(state, { ...loggedState, savedAt: state.savedAt });
   const openedState = {
@@ -106,7 +106,7 @@ function mergeVisitRecords(loggedRecords: StepRecords, visitRecords: StepRecords
  * Logs the first tries that were given before the log had loaded, unless the log already has one for that step. They
  * had to wait, because only the log can show whether they really were first tries.
  */
-function logEarlyAnswers(previousState: LessonState, openedState: LessonState): Step<LessonState> {
+function logEarlyAnswers(previousState: LessonState, openedState: LessonState): ScreenTransition<LessonState> {
   if (previousState.isLoaded) return [openedState];
   const firstTryEvents = Object.entries(previousState.records).flatMap(([id, { firstTry }]) =>
     firstTry && !getStepRecord(openedState, id).firstTry

@@ -3,7 +3,7 @@ import type { Item } from '#content/questions/item.ts';
 import { isArticle, type Lesson, type LessonStep } from '#content/lessons/lesson.ts';
 import type { EventBody } from '#study/progress/log/event.ts';
 import type { Grade } from '#study/scheduling/memory.ts';
-import { nothingToSave, type SavingState } from '#device/services/journal/step-saver.ts';
+import { nothingToSave, type SavingState } from '#device/services/journal/transition-saver.ts';
 import type { QuestionProgress } from '#view/features/item/open-item.ts';
 import type { StudyDay } from '#study/scheduling/study-day.ts';
 

@@ -2,7 +2,7 @@
 import type { EventBody } from '#study/progress/log/event.ts';
 import { getSessionCounts } from '#study/scheduling/session.ts';
 import type { Instant } from '#study/scheduling/study-day.ts';
-import type { Step } from '#device/services/journal/step-saver.ts';
+import type { ScreenTransition } from '#device/services/journal/transition-saver.ts';
 import type { QuestionAnswer } from './review-question.ts';
 import { askCard, buildUndo, isBusy, recordGrade, type ReviewState } from './review-state.ts';
 
@@ -21,7 +21,7 @@ export function answerQuestion(
   isRight: boolean,
   nowMs: number,
   now: Instant,
-): Step<ReviewState> | null {
+): ScreenTransition<ReviewState> | null {
   const { question, questions, answers, preview } = state;
   if (!question || answers.has(question) || !preview || !canAnswer(state)) return null;
   const withAnswer = (answer: QuestionAnswer): ReviewState => ({

@@ -15,7 +15,7 @@ import type { StorageError } from '#device/storage/progress-store.ts';
 import { readStudyRows, readCollection } from '#device/services/study/read-collection.ts';
 import type { Services } from '#device/services/services.ts';
 import { preloadCardRenderers } from '#view/features/cards/preload-renderers.ts';
-import { createStepSaver, type Step } from '#device/services/journal/step-saver.ts';
+import { createTransitionSaver, type ScreenTransition } from '#device/services/journal/transition-saver.ts';
 import { createAnswerClock } from '#view/features/page/answer-clock.ts';
 import { createModelState } from '#view/features/page/screen-model.ts';
 import { loadMissedQuestions, loadNewQuestion } from './load-questions.ts';
@@ -64,7 +64,7 @@ export function createReviewModel(services: Services) {
   computed(() => state.value.session).subscribe((session) => visitRecord?.save(session));
 
   /** All reads and writes of the log go through the saver's queue, so that nothing overtakes a failed write. */
-  const saver = createStepSaver(services, { state, set });
+  const saver = createTransitionSaver(services, { state, set });
 
   /**
    * Reads the due days for the open card's grade buttons. After the last card, it reads all the rows instead, because
@@ -98,10 +98,10 @@ export function createReviewModel(services: Services) {
   };
 
   /** Saves a step, then reads what the next one needs. Resolves to false if there's no step or the write failed. */
-  const saveAndReadNext = async (step: Step<ReviewState> | null): Promise<boolean> => {
+  const saveAndReadNext = async (step: ScreenTransition<ReviewState> | null): Promise<boolean> => {
     if (!step) return false;
     const [isSaved] = await Promise.all([
-      saver.saveStep(step, (writtenEvents) => markStepSaved(state.value, step[0], writtenEvents)),
+      saver.saveTransition(step, (writtenEvents) => markStepSaved(state.value, step[0], writtenEvents)),
       saver.add(readNextStepData),
     ]);
     return isSaved;

@@ -23,7 +23,7 @@ import type { Instant } from '#study/scheduling/study-day.ts';
 import type { LoadedReview } from '#device/services/cards/read-filtered-review.ts';
 import type { StudyCard } from '#study/cards/study-card.ts';
 import { createCardGradedEvent, refreshGradePreview, type GradePreview } from '#device/services/study/grading.ts';
-import { nothingToSave, type SavingState, type Step } from '#device/services/journal/step-saver.ts';
+import { nothingToSave, type SavingState, type ScreenTransition } from '#device/services/journal/transition-saver.ts';
 import { isDoubleTap } from '#view/features/cards/double-tap.ts';
 import { buildGradeUndoEvents } from '#view/features/cards/grade-undo-events.ts';
 import type { QuestionAnswer, ReviewQuestion } from './review-question.ts';
@@ -154,7 +154,12 @@ export const revealCardAnswer = (state: ReviewState, nowMs: number): ReviewState
  * Grades the open card and asks the next one. Returns `null` if the card can't be graded yet, or if this is the second
  * half of a double tap on "Show answer".
  */
-export function gradeOpenCard(state: ReviewState, grade: Grade, nowMs: number, now: Instant): Step<ReviewState> | null {
+export function gradeOpenCard(
+  state: ReviewState,
+  grade: Grade,
+  nowMs: number,
+  now: Instant,
+): ScreenTransition<ReviewState> | null {
   const { preview, isAnswerRevealed, answerShownAtMs } = state;
   if (!preview || !isAnswerRevealed || isDoubleTap(answerShownAtMs, nowMs) || isBusy(state) || !getOpenCard(state)) {
     return null;
@@ -173,7 +178,7 @@ export function recordGrade(
   grade: Grade,
   nowMs: number,
   now: Instant,
-): Step<ReviewState> {
+): ScreenTransition<ReviewState> {
   const gradedEvent = createCardGradedEvent(
     refreshGradePreview(preview, now),
     grade,
@@ -189,7 +194,11 @@ export function recordGrade(
  * Removes the card on screen, or the open question's card, from the review. It's buried (postponed) until the study day
  * `until`, or suspended if that's omitted. Returns `null` if there's no card, or while the review is busy.
  */
-export function suspendOrBuryCard(state: ReviewState, nowMs: number, until?: number): Step<ReviewState> | null {
+export function suspendOrBuryCard(
+  state: ReviewState,
+  nowMs: number,
+  until?: number,
+): ScreenTransition<ReviewState> | null {
   const cardId = state.question?.card ?? getOpenCard(state)?.id;
   if (cardId === undefined || isBusy(state)) return null;
   const buriedUntil = getReviewCardRow(state, cardId)?.buriedUntil ?? null;
@@ -211,7 +220,7 @@ export function buildUndo(
 }
 
 /** Undoes the last step of this review. It never undoes an answer from before the review, such as one in a lesson. */
-export function undoLastStep(state: ReviewState, nowMs: number): Step<ReviewState> | null {
+export function undoLastStep(state: ReviewState, nowMs: number): ScreenTransition<ReviewState> | null {
   const undo = state.undos.at(-1);
   if (!undo || isBusy(state)) return null;
   const { events, ...previousState } = undo;

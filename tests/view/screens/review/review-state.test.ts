@@ -12,7 +12,7 @@ import {
   isBusy,
   type ReviewState,
 } from '#view/screens/review/review-state.ts';
-import type { Step } from '#device/services/journal/step-saver.ts';
+import type { ScreenTransition } from '#device/services/journal/transition-saver.ts';
 import { previewGrades } from '#device/services/study/grading.ts';
 import { fakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
@@ -32,7 +32,7 @@ const startTestReview = (overrides = {}) => ({
   ...startReview(initialReviewState, { review, ownCards: new Map(), questions: [], ...overrides }, 0),
   preview,
 });
-const markSaved = (step: Step<ReviewState> | null) => markStepSaved(step![0], step![0], []);
+const markSaved = (step: ScreenTransition<ReviewState> | null) => markStepSaved(step![0], step![0], []);
 
 test('a card is graded only after its answer has been shown long enough to be read', () => {
   const revealedState = revealCardAnswer(startTestReview(), 1000);

@@ -1,16 +1,16 @@
 import { expect, test, vi } from 'vitest';
-import { createStepSaver, nothingToSave } from '#device/services/journal/step-saver.ts';
+import { createTransitionSaver, nothingToSave } from '#device/services/journal/transition-saver.ts';
 import { createModelState } from '#view/features/page/screen-model.ts';
 import { fakeServices } from '#tests/support/fake-services.tsx';
 
-test('a step without events is only shown, and doesn’t render the screen again if nothing has changed', async () => {
+test('a transition without events is only shown, and doesn’t render the screen again if nothing has changed', async () => {
   const { state, set } = createModelState({ ...nothingToSave, position: 0 });
-  const { saveStep } = createStepSaver(fakeServices(), { state, set });
+  const { saveTransition } = createTransitionSaver(fakeServices(), { state, set });
   const onSaved = vi.fn<() => void>();
-  await saveStep([{ ...state.value, position: 1 }], onSaved);
+  await saveTransition([{ ...state.value, position: 1 }], onSaved);
   const shownState = state.value;
   expect(shownState).toEqual({ ...nothingToSave, position: 1 });
-  await saveStep([shownState], onSaved);
+  await saveTransition([shownState], onSaved);
   expect(state.value).toBe(shownState);
   expect(onSaved).not.toHaveBeenCalled();
 });

@@ -1,6 +1,6 @@
 /**
- * How a screen saves a step, which is one action by the learner. The step's state is shown at once, and its events are
- * written to the log behind it.
+ * How a screen saves one action by the learner. The next state is shown at once, and the events are written to the log
+ * behind it.
  */
 import type { ProgressEvent } from '#study/progress/log/event.ts';
 import type { StorageError } from '#device/storage/progress-store.ts';
@@ -9,7 +9,7 @@ import { createWriteQueue } from './write-queue.ts';
 
 /** The part of a screen's state that the saver owns. */
 export interface SavingState {
-  /** How many steps are on screen, but not in the log yet. */
+  /** How many transitions are on screen, but not in the log yet. */
   readonly unsavedCount: number;
   readonly error: StorageError | null;
 }
@@ -17,35 +17,35 @@ export interface SavingState {
 export const nothingToSave: SavingState = { unsavedCount: 0, error: null };
 
 /** The next state, followed by the events to write in one transaction. */
-export type Step<State> = readonly [state: State, ...events: PendingEvent[]];
+export type ScreenTransition<State> = readonly [state: State, ...events: PendingEvent[]];
 
 interface StateStore<State> {
   readonly state: { readonly value: State };
   readonly set: (change: Partial<State>) => void;
 }
 
-export interface StepSaver<State> extends ReturnType<typeof createWriteQueue> {
+export interface TransitionSaver<State> extends ReturnType<typeof createWriteQueue> {
   /**
-   * Shows the step and queues its events. Once they're in the log, whatever `onSaved` returns is shown together with
+   * Shows the next state and queues the events. Once they're in the log, whatever `onSaved` returns is shown along with
    * the lower `unsavedCount`. Resolves to false if the write failed, in which case the events stay in the queue.
-   * A step without events is only shown, so `onSaved` isn't called.
+   * A transition without events is only shown, so `onSaved` isn't called.
    */
-  readonly saveStep: (
-    step: Step<State>,
+  readonly saveTransition: (
+    transition: ScreenTransition<State>,
     onSaved?: (writtenEvents: readonly ProgressEvent[]) => Partial<State> | void,
   ) => Promise<boolean>;
 }
 
-export function createStepSaver<State extends SavingState>(
+export function createTransitionSaver<State extends SavingState>(
   services: Parameters<typeof createWriteQueue>[0],
   { state, set }: StateStore<State>,
-): StepSaver<State> {
+): TransitionSaver<State> {
   const queue = createWriteQueue(services, (error) => {
     if (error !== state.value.error) set({ ...state.value, error });
   });
   return {
     ...queue,
-    saveStep: async ([nextState, ...events], onSaved) => {
+    saveTransition: async ([nextState, ...events], onSaved) => {
       // Setting an unchanged state would still render the screen again, which is too costly for a scroll handler.
       if (events.length === 0 && nextState === state.value) return true;
       set({ ...nextState, unsavedCount: state.value.unsavedCount + Number(events.length > 0) });
