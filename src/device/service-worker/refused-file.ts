@@ -3,10 +3,10 @@
  * `src/device/services/updates/refused-file.ts`). Some hosts modify files in transit, which makes every install fail.
  */
 import { makeAbortable } from './downloads.ts';
-import { getNoteUrl, openNotesCache } from './notes.ts';
+import { getStateUrl, openStateCache } from './state-cache.ts';
 import { requireThisVersion } from './page-version.ts';
 
-const noteUrl = getNoteUrl('refused-file');
+const refusedFileUrl = getStateUrl('refused-file');
 
 interface RefusedFile {
   readonly url: string;
@@ -23,10 +23,10 @@ export async function recordRefusedFile(request: Request): Promise<void> {
   // Fetch the file without any checks first, and then with them. `request` carries the integrity hash.
   if (!(await isOk(fetch(makeAbortable(new Request(url, { cache: 'reload' })))))) return;
   if (await isOk(fetch(makeAbortable(request)).then((response) => requireThisVersion(request, response)))) return;
-  const notesCache = await openNotesCache();
-  const previousNote = (await (await notesCache.match(noteUrl))?.json()) as RefusedFile | undefined;
-  const note: RefusedFile = { url, failures: (previousNote?.failures ?? 0) + 1 };
-  await notesCache.put(noteUrl, new Response(JSON.stringify(note)));
+  const stateCache = await openStateCache();
+  const previous = (await (await stateCache.match(refusedFileUrl))?.json()) as RefusedFile | undefined;
+  const refusedFile: RefusedFile = { url, failures: (previous?.failures ?? 0) + 1 };
+  await stateCache.put(refusedFileUrl, new Response(JSON.stringify(refusedFile)));
 }
 
 const isOk = (response: Promise<Response>): Promise<boolean> =>
@@ -36,5 +36,5 @@ const isOk = (response: Promise<Response>): Promise<boolean> =>
   );
 
 export async function clearRefusedFile(): Promise<void> {
-  await (await openNotesCache()).delete(noteUrl);
+  await (await openStateCache()).delete(refusedFileUrl);
 }

@@ -3,7 +3,7 @@
  * version couldn't open it.
  */
 import { databaseVersion } from '#device/storage/database-version.ts';
-import { getNoteUrl, openNotesCache } from './notes.ts';
+import { getStateUrl, openStateCache } from './state-cache.ts';
 
 declare const self: ServiceWorkerGlobalScope & {
   /** The course's ID, which the build fills in. */
@@ -11,17 +11,17 @@ declare const self: ServiceWorkerGlobalScope & {
 };
 
 /** Each course has its own database, so one course's version never blocks another's. */
-const noteUrl = getNoteUrl(`database-name/${self.__COURSE_ID}`);
+const databaseNameUrl = getStateUrl(`database-name/${self.__COURSE_ID}`);
 
 /** Only a page knows the name, because it depends on what's in `localStorage`. */
 export async function recordDatabaseName(name: string): Promise<void> {
-  await (await openNotesCache()).put(noteUrl, new Response(name));
+  await (await openStateCache()).put(databaseNameUrl, new Response(name));
 }
 
 /** Rejects if this worker would replace another one, and the course's database is too new for this version. */
 export async function refuseRollback(): Promise<void> {
   if (self.registration.active === null) return;
-  const name = await (await (await openNotesCache()).match(noteUrl))?.text();
+  const name = await (await (await openStateCache()).match(databaseNameUrl))?.text();
   const databases = (await indexedDB.databases?.()) ?? [];
   const { version = 0 } = databases.find((database) => database.name === name) ?? {};
   if (version > databaseVersion) throw new Error(`The database has version ${version}, which needs a newer app.`);
