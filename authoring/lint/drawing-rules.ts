@@ -1,4 +1,4 @@
-import { drawing, type Drawing, type Point } from '#content/figures/drawing.ts';
+import { drawing, type CoverDrawing, type Point } from '#content/figures/drawing.ts';
 import { markAsFlaw, issueIf, type ContentIssue, type Located } from '../issue.ts';
 import type { LintRule } from './lint-index.ts';
 import { findValuesBySchema } from './texts.ts';
@@ -9,7 +9,7 @@ import { findValuesBySchema } from './texts.ts';
 export const checkDrawings: LintRule = (course) =>
   findValuesBySchema(course, drawing).flatMap((located) => checkDrawing(located));
 
-function checkDrawing(located: Located<Drawing>): readonly ContentIssue[] {
+function checkDrawing(located: Located<CoverDrawing>): readonly ContentIssue[] {
   const { nodes, wires = [], notes = [], isWide } = located.value;
   const nodeIds = nodes.map(({ id }) => id);
   const checkFitsCanvasWidth = (path: string, [x]: Point) =>

@@ -7,7 +7,7 @@ import type { SourceItem, SourceNumericItem, SourceSingleItem } from '#content/q
 import type { Item, ItemOf, Twin } from '#content/questions/item.ts';
 import { markupToPlainText } from '#content/text/markup.ts';
 import { applyPictureChange } from '#content/figures/picture-changes.ts';
-import type { Picture, PictureChange } from '#content/figures/picture.ts';
+import type { StructuredPicture, PictureChange } from '#content/figures/picture.ts';
 import { appendUnit } from '#content/questions/append-unit.ts';
 import { issueAt, locateChild, type ContentIssue, type Located } from '../issue.ts';
 import { findPictureChangeErrors } from '../pictures/change-errors.ts';
@@ -158,9 +158,9 @@ function buildTwinText(
 
 /** Returns the twin's picture: the original, a complete replacement, or the original with a change applied. */
 function buildTwinPicture(
-  original: Picture | undefined,
+  original: StructuredPicture | undefined,
   change: TwinChanges['picture'],
-): Result<Picture | undefined, string> {
+): Result<StructuredPicture | undefined, string> {
   if (!change) return ok(original);
   if (!original) return failed('the question has no picture that its twin could change');
   return isCompletePicture(change) ? requireVisibleChange(original, change) : applyCheckedChange(original, change);
@@ -168,7 +168,7 @@ function buildTwinPicture(
 
 /** A solution's picture can be written as a change to the question's picture. This turns it into a complete picture. */
 function resolveSolution(
-  questionPicture: Picture | undefined,
+  questionPicture: StructuredPicture | undefined,
   solution: TwinChanges['solution'],
 ): Result<Item['solution'], string> {
   if (!solution) return ok(undefined);
@@ -184,18 +184,21 @@ function resolveSolution(
   return changedPicture.ok ? ok({ ...solution, picture: changedPicture.value }) : changedPicture;
 }
 
-const isCompletePicture = (picture: SourcePicture): picture is Picture =>
+const isCompletePicture = (picture: SourcePicture): picture is StructuredPicture =>
   picture.kind !== undefined && picture.kind !== 'change';
 
-function applyCheckedChange(original: Picture, change: PictureChange): Result<Picture, string> {
+function applyCheckedChange(original: StructuredPicture, change: PictureChange): Result<StructuredPicture, string> {
   const errors = findPictureChangeErrors(original, change);
   return errors.length > 0
     ? failed(errors.join('; '))
-    : requireVisibleChange(original, applyPictureChange(original, change) as Picture);
+    : requireVisibleChange(original, applyPictureChange(original, change) as StructuredPicture);
 }
 
 /** Returns `changed`, or fails if it only differs in `meaning`, which is the description for screen readers. */
-function requireVisibleChange(original: Picture, changed: Picture): Result<Picture, string> {
+function requireVisibleChange(
+  original: StructuredPicture,
+  changed: StructuredPicture,
+): Result<StructuredPicture, string> {
   const isSame = JSON.stringify(original) === JSON.stringify({ ...changed, meaning: original.meaning });
   return isSame ? failed('it changes nothing that can be seen') : ok(changed);
 }

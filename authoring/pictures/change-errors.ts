@@ -12,11 +12,11 @@ import {
 } from '#content/figures/picture-changes.ts';
 import {
   picture as pictureSchema,
-  type Picture,
+  type StructuredPicture,
   type PictureChange,
   type StepPicture,
 } from '#content/figures/picture.ts';
-import type { Scene } from '#content/figures/scene.ts';
+import type { PixelPicture } from '#content/figures/pixel-picture.ts';
 import { checkSchema } from '../parse/check-schema.ts';
 import { findNearestWord } from '../parse/nearest-word.ts';
 import { quoteValue } from '#authoring/parse/describe-schema.ts';
@@ -36,7 +36,7 @@ export function findPictureChangeErrors(before: StepPicture, change: PictureChan
     ];
   }
   // `set` can refer to a part that this change adds, so check its names against the picture with those parts.
-  const withAddedParts = applyPictureChange(before, { ...change, set: {} }) as Picture;
+  const withAddedParts = applyPictureChange(before, { ...change, set: {} }) as StructuredPicture;
   const referenceErrors = [
     ...(change.without ?? []).flatMap((name) => checkPartReference(before, name)),
     ...Object.keys(change.set ?? {}).flatMap((name) => checkPartReference(withAddedParts, name.split('.')[0] ?? '')),
@@ -53,14 +53,14 @@ function findSchemaErrors(picture: StepPicture): readonly string[] {
   return parsed.ok ? [] : parsed.error.map(({ reason }) => reason);
 }
 
-export const listPicturePartIds = (picture: Picture): readonly string[] =>
+export const listPicturePartIds = (picture: StructuredPicture): readonly string[] =>
   [...getPartLists(picture)].flatMap(([list, parts]) => parts.flatMap((part) => getPicturePartId(list, part) ?? []));
 
 /**
  * Returns an error if the picture has nothing with this name, which is either a part's ID or `<row>.<column>` for a
  * cell.
  */
-export function checkPartReference(picture: Picture, name: string): readonly string[] {
+export function checkPartReference(picture: StructuredPicture, name: string): readonly string[] {
   const [id = '', columnKey] = name.split('.');
   const ids = listPicturePartIds(picture);
   if (!ids.includes(id)) return [describeUnknownName(id, ids, 'part')];
@@ -76,10 +76,10 @@ export function describeUnknownName(name: string, validNames: readonly string[],
   return validNames.length === 0 ? message : `${message}, only ${formatList(validNames.map(quoteValue))}`;
 }
 
-function findPixelChangeErrors(before: Scene, change: PictureChange): readonly string[] {
-  const after = applyPictureChange(before, change) as Scene;
-  const listPartIds = (scene: Scene) =>
-    PIXEL_LISTS.flatMap((list) => (scene[list] ?? []).flatMap(({ id }) => id ?? []));
+function findPixelChangeErrors(before: PixelPicture, change: PictureChange): readonly string[] {
+  const after = applyPictureChange(before, change) as PixelPicture;
+  const listPartIds = (pixels: PixelPicture) =>
+    PIXEL_LISTS.flatMap((list) => (pixels[list] ?? []).flatMap(({ id }) => id ?? []));
   const ids = listPartIds(after);
   const nodeIds = (after.nodes ?? []).map(({ id }) => id);
   const wireEndIds = (after.wires ?? []).flatMap(({ from, to }) => [from, to].filter((end) => typeof end === 'string'));

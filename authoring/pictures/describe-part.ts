@@ -1,6 +1,6 @@
 /** Describes one part of a picture in words, as in “A to B: prepare 4”. */
 import { getPartLists, type PicturePart } from '#content/figures/picture-changes.ts';
-import type { Picture } from '#content/figures/picture.ts';
+import type { StructuredPicture } from '#content/figures/picture.ts';
 import type { PictureTableRow } from '#view/figures/pictures/table-layout.ts';
 import { describeTableCell, describeLogRow } from '#view/figures/pictures/describe-table.ts';
 
@@ -12,7 +12,7 @@ const joinNonEmpty = (separator: string, fragments: readonly unknown[]): string 
  * `wires`. `counterpart` is the same part in the other picture, if it exists there.
  */
 export function describeChangedPart(
-  picture: Picture,
+  picture: StructuredPicture,
   listKey: string,
   part: PicturePart,
   counterpart: PicturePart | undefined,
@@ -62,7 +62,7 @@ const getStateLabel = (part: PicturePart, counterpart: PicturePart | undefined):
   part['state'] ?? OPPOSITE_STATES[String(counterpart?.['state'])];
 
 /** Describes one cell of a table, as in “row label, column label: value”. */
-export function describeChangedCell(picture: Picture, row: PicturePart, index: number): string {
+export function describeChangedCell(picture: StructuredPicture, row: PicturePart, index: number): string {
   const columns = getPartLists(picture).get('columns') ?? [];
   const cellName = joinNonEmpty(', ', [row['label'], columns.length > 1 && columns[index]?.['label']]);
   return `${cellName}: ${describeTableCell(row as PictureTableRow, index) || 'empty'}`;

@@ -3,7 +3,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { hashText } from '#base/random.ts';
 import type { PictureDifference } from '#content/questions/item.ts';
 import { getPicturePartId, getPartLists, type PicturePart } from '#content/figures/picture-changes.ts';
-import type { Picture } from '#content/figures/picture.ts';
+import type { StructuredPicture } from '#content/figures/picture.ts';
 import { isTableOrLogs } from '#view/figures/pictures/lay-out-picture.ts';
 import { canonicalJson } from '#simulation/simulator/digest.ts';
 import { describeChangedCell, describeChangedPart } from './describe-part.ts';
@@ -20,7 +20,10 @@ interface PartChange {
  * Returns the parts to outline, and a description of each side: `fact` for `first`, and `instead` for `second`. It also
  * returns a copy of `second` in which every part has an ID, because a part needs one to be outlined.
  */
-export function comparePictures(first: Picture, second: Picture): { picture: Picture; difference: PictureDifference } {
+export function comparePictures(
+  first: StructuredPicture,
+  second: StructuredPicture,
+): { picture: StructuredPicture; difference: PictureDifference } {
   const before = withPartIds(first);
   const after = withPartIds(second);
   const changes = first.kind === second.kind ? findChanges(before, after) : [];
@@ -44,7 +47,7 @@ export function comparePictures(first: Picture, second: Picture): { picture: Pic
  * Gives each part without an ID one that's based on its content rather than its index, so that an insertion doesn't
  * make all the later parts look new.
  */
-function withPartIds(picture: Picture): Picture {
+function withPartIds(picture: StructuredPicture): StructuredPicture {
   const lists = [...getPartLists(picture)].map(([listKey, parts]) => {
     const partsWithIds = parts.map((part, index) => {
       if (getPicturePartId(listKey, part) !== undefined) return part;
@@ -57,7 +60,7 @@ function withPartIds(picture: Picture): Picture {
 }
 
 /** Matches the parts of the two pictures by ID, and returns a change for each one that was added, removed or edited. */
-function findChanges(before: Picture, after: Picture): readonly PartChange[] {
+function findChanges(before: StructuredPicture, after: StructuredPicture): readonly PartChange[] {
   const lists = new Set([...getPartLists(before).keys(), ...getPartLists(after).keys()]);
   // A log's column headings only number its cells, so changes to them are ignored.
   if (after.kind === 'logs') lists.delete('columns');
@@ -93,7 +96,7 @@ function findChanges(before: Picture, after: Picture): readonly PartChange[] {
   });
 }
 
-const indexPartsById = (picture: Picture, listKey: string): ReadonlyMap<string, PicturePart> =>
+const indexPartsById = (picture: StructuredPicture, listKey: string): ReadonlyMap<string, PicturePart> =>
   new Map((getPartLists(picture).get(listKey) ?? []).map((part) => [getPicturePartId(listKey, part) ?? '', part]));
 
 const differsOnlyIn = (key: string, oldPart: PicturePart, newPart: PicturePart): boolean =>

@@ -2,7 +2,7 @@
 import type { Point } from '#content/figures/drawing.ts';
 import type { StepPicture } from '#content/figures/picture.ts';
 import type { PointTarget } from '#content/lessons/step.ts';
-import { findSceneCollisions, areasOverlap } from '#view/figures/pictures/collisions.ts';
+import { findPictureCollisions, areasOverlap } from '#view/figures/pictures/collisions.ts';
 import {
   type PictureLayout,
   findCrowdedTargets,
@@ -12,7 +12,7 @@ import {
   NARROW_PICTURE_WIDTH_PX,
   type TableOrLogsPicture,
 } from '#view/figures/pictures/lay-out-picture.ts';
-import { MIN_TAP_TARGET_PX, DEFAULT_PICTURE_WIDTH_PX } from '#view/figures/pictures/sketch.ts';
+import { MIN_TAP_TARGET_PX, DEFAULT_PICTURE_WIDTH_PX } from '#view/figures/pictures/canvas.ts';
 import { layOutTable } from '#view/figures/pictures/table-layout.ts';
 import { quoteValue } from '#authoring/parse/describe-schema.ts';
 
@@ -64,7 +64,7 @@ function findCanvasFlaws(
   const advice = ADVICE_BY_KIND[picture.kind ?? ''] ?? 'Move it, or give the picture a “kind”, which places its parts.';
   return [
     // A collision without an `other` shape means that the shape crosses the picture's edge.
-    ...findSceneCollisions(layout).map(({ shape, other }) =>
+    ...findPictureCollisions(layout).map(({ shape, other }) =>
       other ? `${shape.name} and ${other.name} collide. ${advice}` : `${shape.name} leaves the picture. ${advice}`,
     ),
     ...(picture.kind === 'network' ? findNetworkFlaws(layout, picture.zones ?? []) : []),
@@ -80,7 +80,7 @@ function findNetworkFlaws(
   layout: PictureLayout,
   zones: readonly { id: string; nodes: readonly string[] }[],
 ): readonly string[] {
-  const { nodes = [], wires = [] } = layout.scene;
+  const { nodes = [], wires = [] } = layout.pixels;
   const getArea = (id: string) => layout.areaOf({ id, name: id });
   return nodes.flatMap(({ id, at }) => [
     ...wires

@@ -8,7 +8,7 @@ import type { PictureChange, StepPicture } from '#content/figures/picture.ts';
 import { buildOpeningPicture, listPictureStates } from '#content/lessons/step-pictures.ts';
 import type { Step, PointTarget } from '#content/lessons/step.ts';
 import { isTableOrLogs, layOutPicture, getTargetPartId } from '#view/figures/pictures/lay-out-picture.ts';
-import { DEFAULT_PICTURE_WIDTH_PX } from '#view/figures/pictures/sketch.ts';
+import { DEFAULT_PICTURE_WIDTH_PX } from '#view/figures/pictures/canvas.ts';
 import { quoteValue } from '#authoring/parse/describe-schema.ts';
 import { findPictureChangeErrors, checkPartReference } from './change-errors.ts';
 import { findSemanticErrors, checkShortRows } from './semantic-errors.ts';

@@ -1,6 +1,6 @@
 /** Recovers the parts of an invalid picture that can still be checked, so that one error doesn't hide the others. */
 import { isStructuredPicture, getPartLists } from '#content/figures/picture-changes.ts';
-import { picture as pictureSchema, type Picture, type StepPicture } from '#content/figures/picture.ts';
+import { picture as pictureSchema, type StructuredPicture, type StepPicture } from '#content/figures/picture.ts';
 import { isTableOrLogs } from '#view/figures/pictures/lay-out-picture.ts';
 import { preventsPictureLayout } from '../parse-gaps.ts';
 import { salvageValue } from '../parse/salvage.ts';
@@ -24,7 +24,10 @@ const REFERRING_LISTS = ['events', 'spans', 'marks', 'wires', 'zones'];
  * if no single removal helps. Tables, logs and pixel pictures are returned unchanged. `states` lists every version of
  * the picture that the step can show.
  */
-export function removeContradictoryParts(picture: StepPicture, states: readonly Picture[]): StepPicture | undefined {
+export function removeContradictoryParts(
+  picture: StepPicture,
+  states: readonly StructuredPicture[],
+): StepPicture | undefined {
   if (!isStructuredPicture(picture) || isTableOrLogs(picture)) return picture;
   const errorCount = findSemanticErrors(picture, states).length;
   if (errorCount === 0) return picture;
@@ -32,7 +35,7 @@ export function removeContradictoryParts(picture: StepPicture, states: readonly 
     .filter(([list]) => REFERRING_LISTS.includes(list))
     .flatMap(([list, parts]) => parts.map((_, index) => ({ ...picture, [list]: parts.toSpliced(index, 1) })));
   // Also try removing `most`, the top of the scale, in case a value exceeds it.
-  const improvedPicture = [...candidates, { ...picture, most: undefined } as Picture].find(
+  const improvedPicture = [...candidates, { ...picture, most: undefined } as StructuredPicture].find(
     (candidate) => findSemanticErrors(candidate, states).length < errorCount,
   );
   return improvedPicture && removeContradictoryParts(improvedPicture, states);

@@ -1,6 +1,6 @@
 /** Finds the parts of a picture that contradict each other, such as a wire to a node that doesn't exist. */
 import { formatCount } from '#base/plural.ts';
-import type { Picture, PictureOf, StepPicture } from '#content/figures/picture.ts';
+import type { StructuredPicture, PictureOf, StepPicture } from '#content/figures/picture.ts';
 import { parseRowIds } from '#view/figures/pictures/network-positions.ts';
 import { quoteValue } from '#authoring/parse/describe-schema.ts';
 import { listPicturePartIds, describeUnknownName } from './change-errors.ts';
@@ -17,7 +17,10 @@ function checkIdsExist(names: readonly (string | undefined)[], parts: PartsWithI
 }
 
 /** `states` lists every version of the picture that the step can show. */
-export function findSemanticErrors(picture: Picture, states: readonly Picture[]): readonly string[] {
+export function findSemanticErrors(
+  picture: StructuredPicture,
+  states: readonly StructuredPicture[],
+): readonly string[] {
   const ids = listPicturePartIds(picture);
   const duplicateIds = ids.filter((id, index) => ids.indexOf(id) < index);
   return [
@@ -26,7 +29,7 @@ export function findSemanticErrors(picture: Picture, states: readonly Picture[])
   ];
 }
 
-function findKindSpecificErrors(picture: Picture, states: readonly Picture[]): readonly string[] {
+function findKindSpecificErrors(picture: StructuredPicture, states: readonly StructuredPicture[]): readonly string[] {
   switch (picture.kind) {
     case 'table':
     case 'logs':

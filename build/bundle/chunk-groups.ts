@@ -69,8 +69,8 @@ export const chunkRules: Readonly<Record<string, ChunkRule>> = {
   },
 
   // The timeline and the boards share these modules, and shouldn't have to load every diagram layout to get them.
-  'scene-parts': {
-    files: ['scene-shapes.tsx', 'use-picture-space.ts', 'server-badge.tsx', 'table.module.css'].map(
+  'picture-parts': {
+    files: ['pixel-shapes.tsx', 'use-picture-space.ts', 'server-badge.tsx', 'table.module.css'].map(
       (file) => `src/view/figures/pictures/${file}`,
     ),
   },

@@ -7,7 +7,7 @@
  */
 import type { AnswerFigure, Card } from './questions/card.ts';
 import type { DesignText } from './simulations/design.ts';
-import type { Drawing } from './figures/drawing.ts';
+import type { CoverDrawing } from './figures/drawing.ts';
 import type { Item } from './questions/item.ts';
 import type { DiagramOverrides, Evidence, Outage, OutageMoment } from './outages/outage.ts';
 import type { Puzzle, Round, Truth } from './puzzles/puzzle.ts';
@@ -225,7 +225,7 @@ export interface PracticeLink {
   readonly title: string;
   readonly section: string;
   /** Only set for a core puzzle, which is shown as a tile at the end of its section. */
-  readonly tile?: { readonly goal: string | undefined; readonly drawing: Drawing | undefined };
+  readonly tile?: { readonly goal: string | undefined; readonly drawing: CoverDrawing | undefined };
 }
 
 /** `optional/deeper-<id>.json`: a module's deeper sections, plus the data their pages need beyond `ModuleContent`. */
@@ -397,7 +397,7 @@ export interface PuzzlePages extends WithReferences {
 /**
  * `drawings.json`: the thumbnails for lists and offers, keyed by kind and ID, as in `section:<id>` and `incident:<id>`.
  */
-export type Drawings = Readonly<Record<string, Drawing>>;
+export type Drawings = Readonly<Record<string, CoverDrawing>>;
 
 /** `search.json`: one entry for everything that search can find, except cards. */
 export interface SearchFile {

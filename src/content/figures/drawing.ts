@@ -73,7 +73,7 @@ export const drawing = z
   })
   .describe('A small drawing of nodes, wires and messages that shows the main idea.');
 
-export type Drawing = z.infer<typeof drawing>;
+export type CoverDrawing = z.infer<typeof drawing>;
 export type DrawingNode = z.infer<typeof drawingNode>;
 export type DrawingWire = z.infer<typeof drawingWire>;
 export type Point = Readonly<z.infer<typeof point>>;

@@ -1,12 +1,12 @@
 /** Applies changes to a step's picture. The content linter has already verified that each result is a valid picture. */
-import type { Picture, PictureChange, StepPicture } from './picture.ts';
-import type { Scene, SceneChange } from './scene.ts';
+import type { StructuredPicture, PictureChange, StepPicture } from './picture.ts';
+import type { PixelPicture, PixelChange } from './pixel-picture.ts';
 
 /** An element of any list in any kind of picture, such as a node, a wire or a row. */
 export type PicturePart = Readonly<Record<string, unknown>>;
 
 /** Whether the picture is laid out automatically from its `kind`, as opposed to being positioned in pixels. */
-export const isStructuredPicture = (picture: StepPicture): picture is Picture =>
+export const isStructuredPicture = (picture: StepPicture): picture is StructuredPicture =>
   picture.kind !== undefined && picture.kind !== 'pixels';
 
 /**
@@ -15,7 +15,7 @@ export const isStructuredPicture = (picture: StepPicture): picture is Picture =>
  */
 export function applyPictureChange(picture: StepPicture, change: PictureChange | undefined): StepPicture {
   if (!change) return picture;
-  if (!isStructuredPicture(picture)) return applySceneChange(picture, change);
+  if (!isStructuredPicture(picture)) return applyPixelChange(picture, change);
   const { meaning, without = [], add = {}, set = {}, caption = picture.caption } = change;
   const lists = getPartLists(picture);
   for (const [listName, parts] of lists) lists.set(listName, removeParts(listName, parts, without));
@@ -37,7 +37,7 @@ export function applyPictureChange(picture: StepPicture, change: PictureChange |
 }
 
 /** Returns the picture's lists of parts, keyed by property name, such as `nodes` or `wires`. */
-export const getPartLists = (picture: Picture): Map<string, readonly PicturePart[]> =>
+export const getPartLists = (picture: StructuredPicture): Map<string, readonly PicturePart[]> =>
   new Map(Object.entries(picture).filter((entry): entry is [string, PicturePart[]] => isListOfParts(entry[1])));
 
 const isListOfParts = (value: unknown): boolean => Array.isArray(value) && value.every(isPart);
@@ -100,7 +100,7 @@ const mergePart = (part: PicturePart, overrides: PicturePart): PicturePart =>
   Object.fromEntries(Object.entries({ ...part, ...overrides }).filter(([, value]) => value !== null));
 
 /** In a pixel-based picture, each part of the change replaces the existing part with the same ID, or else is added. */
-function applySceneChange(scene: Scene, change: SceneChange): Scene {
+function applyPixelChange(pixels: PixelPicture, change: PixelChange): PixelPicture {
   const mergeParts = <Part extends { readonly id?: string | undefined }>(
     parts: Part[] = [],
     changedParts: Part[] = [],
@@ -110,13 +110,13 @@ function applySceneChange(scene: Scene, change: SceneChange): Scene {
   };
   return {
     meaning: change.meaning,
-    height: scene.height,
-    nodes: mergeParts(scene.nodes, change.nodes),
-    wires: mergeParts(scene.wires, change.wires),
-    notes: mergeParts(scene.notes, change.notes),
-    bars: mergeParts(scene.bars, change.bars),
-    charts: mergeParts(scene.charts, change.charts),
-    logs: mergeParts(scene.logs, change.logs),
-    crosses: mergeParts(scene.crosses, change.crosses),
+    height: pixels.height,
+    nodes: mergeParts(pixels.nodes, change.nodes),
+    wires: mergeParts(pixels.wires, change.wires),
+    notes: mergeParts(pixels.notes, change.notes),
+    bars: mergeParts(pixels.bars, change.bars),
+    charts: mergeParts(pixels.charts, change.charts),
+    logs: mergeParts(pixels.logs, change.logs),
+    crosses: mergeParts(pixels.crosses, change.crosses),
   };
 }

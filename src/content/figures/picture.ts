@@ -1,10 +1,10 @@
 /**
  * The schemas for steps' pictures. Authors describe the content, and `src/view/figures/pictures` lays it out. These are
- * the *structured* pictures, as opposed to the pixel-based ones in `scene.ts`.
+ * the *structured* pictures, as opposed to the pixel-based ones in `pixel-picture.ts`.
  */
 import * as z from 'zod';
 import { slug } from '../ids.ts';
-import { scene, sceneChange } from './scene.ts';
+import { pixelPicture, pixelChange } from './pixel-picture.ts';
 
 const id = slug.describe('Lets a change or a target refer to this part.');
 const label = z.string().describe('A few words, without markup.');
@@ -257,20 +257,20 @@ const changeKeys = {
  * A change to a structured picture uses `set`, `add`, `without` and `caption`. A change to a pixel-based picture uses
  * lists of parts.
  */
-export const pictureChange = sceneChange.extend(changeKeys);
+export const pictureChange = pixelChange.extend(changeKeys);
 
 /** A step's picture can be structured, pixel-based, or a change to an earlier step's picture. */
 export const stepPicture = z.discriminatedUnion('kind', [
   ...pictureKinds,
-  scene.extend({
+  pixelPicture.extend({
     kind: z.literal('pixels').optional().describe('Optional.'),
     ...changeKeys,
     places: network.shape.places.describe('For a picture that is based on a network, new positions for its nodes.'),
   }),
 ]);
 
-export type Picture = z.infer<typeof picture>;
-export type PictureOf<Kind extends Picture['kind']> = Extract<Picture, { readonly kind: Kind }>;
+export type StructuredPicture = z.infer<typeof picture>;
+export type PictureOf<Kind extends StructuredPicture['kind']> = Extract<StructuredPicture, { readonly kind: Kind }>;
 export type PictureChange = z.infer<typeof pictureChange>;
 export type StepPicture = z.infer<typeof stepPicture>;
 export type PictureServer = PictureOf<'network'>['nodes'][number];

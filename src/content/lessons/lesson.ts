@@ -2,7 +2,7 @@
  * A lesson is a compiled section, which is always a sequence of steps. For an article, the build turns each screen into
  * a step.
  */
-import type { Drawing } from '#content/figures/drawing.ts';
+import type { CoverDrawing } from '#content/figures/drawing.ts';
 import { stepToBlock, getScreenBlocks } from './blocks.ts';
 import type { Block, Section, SectionScreen } from './section.ts';
 import { findStepById } from './step-answers.ts';
@@ -13,7 +13,7 @@ export interface LessonStep extends Step {
   readonly screen: number;
   /** Set on the question that opens an article. */
   readonly isGuess?: true;
-  readonly drawing?: Drawing | undefined;
+  readonly drawing?: CoverDrawing | undefined;
   /** If the step was written as a screen of an article, the content to show instead of a picture and a question. */
   readonly page?: Pick<SectionScreen, 'title' | 'recallsCase' | 'blocks' | 'atWork'>;
 }

@@ -1,7 +1,7 @@
 import * as z from 'zod';
 import { run } from '#content/figures/figure.ts';
 import { markup, paragraphRef, recordIds, revisionKeys, slug } from '../ids.ts';
-import { picture, type Picture } from '#content/figures/picture.ts';
+import { picture, type StructuredPicture } from '#content/figures/picture.ts';
 import { sharedKeys } from '../shared-keys.ts';
 
 const option = z.strictObject({
@@ -180,7 +180,7 @@ export interface Twin {
   readonly fact?: string | undefined;
   readonly instead?: string | undefined;
   /** The twin's picture, if it differs. */
-  readonly picture?: Picture | undefined;
+  readonly picture?: StructuredPicture | undefined;
   /** Which parts of the picture differ, and how. */
   readonly difference?: PictureDifference | undefined;
   /** The twin's correct answer. */

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { comparePictures } from '#authoring/pictures/difference.ts';
 import { applyPictureChange } from '#content/figures/picture-changes.ts';
-import type { Picture, PictureOf } from '#content/figures/picture.ts';
+import type { StructuredPicture, PictureOf } from '#content/figures/picture.ts';
 
 const meaning = 'Before.';
 const servers = ['A', 'B'].map((label) => ({ id: label.toLowerCase(), label }));
@@ -12,7 +12,7 @@ const pictures = {
   logs: { kind: 'logs', meaning, rows },
   network: { kind: 'network', meaning, nodes: servers, wires: [{ from: 'a', to: 'b' }], zones },
   bars: { kind: 'bars', meaning, unit: 'ms', bars: [{ id: 'x', label: 'X', value: 0 }] },
-} satisfies Record<string, Picture>;
+} satisfies Record<string, StructuredPicture>;
 
 // Each row is the picture's kind, the change, the part that differs, and its description before and after.
 test.each([
@@ -24,11 +24,11 @@ test.each([
   ['network', { 'b.tone': 'bad' }, 'b', 'Before.', 'After.'],
   ['bars', { 'x.value': 5 }, 'x', 'X: 0 ms', 'X: 5 ms'],
 ] as const)('in a %s picture, the change %j is detected and described', (kind, set, part, fact, instead) => {
-  const changedPicture = applyPictureChange(pictures[kind], { meaning: 'After.', set }) as Picture;
+  const changedPicture = applyPictureChange(pictures[kind], { meaning: 'After.', set }) as StructuredPicture;
   expect(comparePictures(pictures[kind], changedPicture).difference).toEqual({ parts: [part], fact, instead });
 });
 
-const buildSequence = (...labels: string[]): Picture => ({
+const buildSequence = (...labels: string[]): StructuredPicture => ({
   kind: 'sequence',
   meaning: labels.join(', '),
   lanes: servers,

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { dialPositionsToOptions } from '#content/actions/dial.ts';
 import { applyPictureChange } from '#content/figures/picture-changes.ts';
-import type { Picture, PictureChange } from '#content/figures/picture.ts';
+import type { StructuredPicture, PictureChange } from '#content/figures/picture.ts';
 
-const table: Picture = {
+const table: StructuredPicture = {
   kind: 'table',
   meaning: 'Before',
   caption: 'Open',
@@ -14,7 +14,7 @@ const table: Picture = {
   rows: [{ id: 'term', label: 'term', cells: [{ label: '1', tone: 'bad' }] }],
 };
 
-const applyChange = (change: Omit<PictureChange, 'meaning'>, picture: Picture = table) =>
+const applyChange = (change: Omit<PictureChange, 'meaning'>, picture: StructuredPicture = table) =>
   applyPictureChange(picture, { meaning: 'After', ...change });
 
 test('a change only affects the parts it names, and doesn’t mutate the original picture', () => {
@@ -51,7 +51,7 @@ test('a part can be added and set in one change, and the caption stays until it 
 test('a wire is named after the nodes it connects, and is removed with either of them', () => {
   const nodes = ['a', 'b', 'c'].map((id) => ({ id, label: id }));
   const wires = ['b', 'c'].map((to) => ({ from: 'a', to }));
-  const network: Picture = { kind: 'network', meaning: '', places: ['a', 'b c'], nodes, wires };
+  const network: StructuredPicture = { kind: 'network', meaning: '', places: ['a', 'b c'], nodes, wires };
   expect(applyChange({ set: { 'a-b.state': 'cut' }, without: ['c'] }, network)).toMatchObject({
     places: ['a', 'b c'],
     wires: [{ to: 'b', state: 'cut' }],

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { getActionRules } from '#content/actions/actions.ts';
 import { applyPictureChange } from '#content/figures/picture-changes.ts';
 import type { StepPicture } from '#content/figures/picture.ts';
-import type { Scene } from '#content/figures/scene.ts';
+import type { PixelPicture } from '#content/figures/pixel-picture.ts';
 import { buildAnsweredPicture, buildOpeningPicture } from '#content/lessons/step-pictures.ts';
 import type { Step } from '#content/lessons/step.ts';
 import { describeStepAnswer } from '#content/lessons/step-answers.ts';
@@ -10,7 +10,7 @@ import { getFixtureAsk, getFixtureStep, stepsFixture } from '#tests/authoring/st
 
 const fixture = stepsFixture();
 const { steps = [] } = fixture.section;
-const listNodeIds = (scene: StepPicture | undefined) => (scene as Scene).nodes?.map(({ id }) => id);
+const listNodeIds = (pixels: StepPicture | undefined) => (pixels as PixelPicture).nodes?.map(({ id }) => id);
 const getAnsweredPicture = (step: Step) => buildAnsweredPicture(buildOpeningPicture(steps, step)!, step);
 
 describe('a change to a picture with pixel coordinates', () => {
@@ -31,9 +31,9 @@ describe('a change to a picture with pixel coordinates', () => {
   );
 
   test('builds on an earlier step’s opening picture, and ignores the changes made by that step’s answer', () => {
-    const scene = buildOpeningPicture(steps, getFixtureStep(fixture, 'where-it-lands'));
-    expect(scene).toMatchObject({ meaning: 'The ferry heads south.', height: 120, notes: [] });
-    expect(listNodeIds(scene)).toEqual(['north', 'south', 'island']);
+    const pixels = buildOpeningPicture(steps, getFixtureStep(fixture, 'where-it-lands'));
+    expect(pixels).toMatchObject({ meaning: 'The ferry heads south.', height: 120, notes: [] });
+    expect(listNodeIds(pixels)).toEqual(['north', 'south', 'island']);
   });
 
   test('cannot be based on itself', () => {

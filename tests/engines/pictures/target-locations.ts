@@ -9,7 +9,7 @@ import {
   getTargetPartId,
   type TableOrLogsPicture,
 } from '#view/figures/pictures/lay-out-picture.ts';
-import { type PartArea, DEFAULT_PICTURE_WIDTH_PX } from '#view/figures/pictures/sketch.ts';
+import { type PartArea, DEFAULT_PICTURE_WIDTH_PX } from '#view/figures/pictures/canvas.ts';
 
 /** Row and column indexes don't count the headings. An area is measured in canvas units. */
 export type TargetLocation = { readonly name: string } & (

@@ -8,9 +8,9 @@ import { generateSituation } from '#study/drills/build-drill.ts';
 import { sampleDrill } from './sample-drill.ts';
 import { drillLevels } from '#study/assessment/drill-metadata.ts';
 import type { DrillFamily } from '#study/drills/family.ts';
-import { findSceneCollisions } from '#view/figures/pictures/collisions.ts';
+import { findPictureCollisions } from '#view/figures/pictures/collisions.ts';
 import { isTableOrLogs, layOutPicture } from '#view/figures/pictures/lay-out-picture.ts';
-import { DEFAULT_PICTURE_WIDTH_PX } from '#view/figures/pictures/sketch.ts';
+import { DEFAULT_PICTURE_WIDTH_PX } from '#view/figures/pictures/canvas.ts';
 import { chooseSweepSize } from '#tests/support/sweep.ts';
 import { getFullQuestionText } from '#content/questions/question-text.ts';
 import { normaliseDrillAnswer, getCorrectAnswerTexts } from './guessers.ts';
@@ -91,7 +91,7 @@ function findDrillProblems(drill: Item): readonly string[] {
       (picture) =>
         !picture ||
         isTableOrLogs(picture) ||
-        findSceneCollisions(layOutPicture(picture, [picture], [], DEFAULT_PICTURE_WIDTH_PX)).length === 0,
+        findPictureCollisions(layOutPicture(picture, [picture], [], DEFAULT_PICTURE_WIDTH_PX)).length === 0,
     ),
     'its diagram has no axis for the times that it names':
       !('run' in drill) || drill.run.timeAxis !== undefined || !/\b(at|time) \d|\d (ms|seconds?|units)\b/i.test(json),

@@ -1,6 +1,6 @@
 import { useComputed } from '@preact/signals';
 import { useLayoutEffect, useState } from 'preact/hooks';
-import type { Drawing } from '#content/figures/drawing.ts';
+import type { CoverDrawing } from '#content/figures/drawing.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { Banner } from '#view/ui/drawing/banner.tsx';
 import { DrawingView } from '#view/ui/drawing/drawing-view.tsx';
@@ -27,7 +27,7 @@ const supportedFormats = [
   ],
 ] as const;
 
-const drawing: Drawing = {
+const drawing: CoverDrawing = {
   meaning: 'Anki, Markdown and spreadsheets can all be imported as cards.',
   isWide: true,
   nodes: [

@@ -1,6 +1,6 @@
-import type { Drawing } from '#content/figures/drawing.ts';
+import type { CoverDrawing } from '#content/figures/drawing.ts';
 
-export const syncDrawing: Drawing = {
+export const syncDrawing: CoverDrawing = {
   meaning: 'A phone and a laptop exchange progress through your own storage.',
   isWide: true,
   nodes: [

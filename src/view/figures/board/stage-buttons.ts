@@ -2,7 +2,7 @@
  * Builds and positions the buttons below the stage, which is the diagram of a game's nodes. Moves that act on a message
  * or on a site of the site map don't get a button here.
  */
-import { maxOrZero } from '#view/figures/pictures/sketch.ts';
+import { maxOrZero } from '#view/figures/pictures/canvas.ts';
 import type { ActionButton } from '#view/figures/timeline/action-buttons.ts';
 import type { MoveOffer } from '#view/figures/timeline/move-offer.ts';
 import { countSlotRows, type SlottedButton } from '#view/figures/timeline/slots.ts';

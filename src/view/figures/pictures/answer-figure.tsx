@@ -3,7 +3,7 @@ import type { AnswerFigure } from '#content/questions/card.ts';
 import { DrawingView } from '#view/ui/drawing/drawing-view.tsx';
 import { afterLayout } from '#view/ui/layout/after-layout.ts';
 import { PictureView } from './picture-view.tsx';
-import styles from './scene.module.css';
+import styles from './picture.module.css';
 
 interface AnswerFigureViewProps {
   readonly figure: AnswerFigure;

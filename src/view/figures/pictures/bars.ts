@@ -1,14 +1,14 @@
 /**
  * Lays out a few labelled values as horizontal bars. Charts reuse the scale and tone helpers in this file. See
- * `sketch.ts` for states, slots and units.
+ * `canvas.ts` for states, slots and units.
  */
 import type { PictureOf, PictureTone } from '#content/figures/picture.ts';
-import type { SceneBar } from '#content/figures/scene.ts';
+import type { PixelBar } from '#content/figures/pixel-picture.ts';
 import {
   formatValueWithUnit,
-  type SizedSketch,
+  type SizedCanvas,
   CANVAS_MARGIN,
-  createSketch,
+  createCanvas,
   assignPartSlots,
   LINE_HEIGHT,
   wrapLabel,
@@ -20,7 +20,7 @@ import {
   sum,
   estimateLabelWidth,
   drawTextLines,
-} from './sketch.ts';
+} from './canvas.ts';
 
 type Bars = PictureOf<'bars'>;
 type Chart = PictureOf<'chart'>;
@@ -28,7 +28,7 @@ type Bar = Bars['bars'][number];
 
 const BAR_HEIGHT = 16;
 
-export function layOutBars(picture: Bars, { states, width, targets }: PictureLayoutContext<Bars>): SizedSketch {
+export function layOutBars(picture: Bars, { states, width, targets }: PictureLayoutContext<Bars>): SizedCanvas {
   const allBars = states.flatMap(({ bars }) => bars);
   // From left to right, a row has its label (wrapped to about a third of the width), its bar and its value.
   const wrapBarLabel = (bar: Bar | undefined) => wrapLabel(bar?.label, width * 0.34);
@@ -67,46 +67,46 @@ export function layOutBars(picture: Bars, { states, width, targets }: PictureLay
   const top = CANVAS_MARGIN + maxOrZero(states.map(({ limits = [] }) => limits.length)) * LINE_HEIGHT;
   const bottom = top + sum(rowHeights);
 
-  const sketch = createSketch();
+  const canvas = createCanvas();
   for (const [slot, bar] of getBarSlots(picture).entries()) {
     if (!bar) continue;
     const y = top + sum(rowHeights.slice(0, slot)) + (rowHeights[slot] ?? 0) / 2;
     const tone = getBarTone(bar.value, bar.tone, picture);
     drawTextLines(
-      sketch,
+      canvas,
       wrapBarLabel(bar),
       [CANVAS_MARGIN, y - (wrapBarLabel(bar).length * LINE_HEIGHT) / 2],
       undefined,
       'start',
     );
     if (bar.value > 0) {
-      sketch.bars.push({
+      canvas.bars.push({
         at: [barsLeft, y - BAR_HEIGHT / 2],
         size: [Math.max(2, valueToLength(bar.value)), BAR_HEIGHT],
         tone,
       });
     }
     drawTextLines(
-      sketch,
+      canvas,
       [formatBarValue(bar)],
       [barsLeft + getValueLabelOffset(bar), y - LINE_HEIGHT / 2],
       bar.tone ?? 'strong',
       'start',
     );
-    sketch.areas.set(bar.id, { at: [width / 2, y], size: [width + 2, MIN_TAP_TARGET_UNITS - 4] });
+    canvas.areas.set(bar.id, { at: [width / 2, y], size: [width + 2, MIN_TAP_TARGET_UNITS - 4] });
   }
   for (const [index, { id, label, value }] of (picture.limits ?? []).entries()) {
     const limitLabel = `${label}: ${formatValueWithUnit(value, picture.unit)}`;
     const x = barsLeft + valueToLength(value);
     drawTextLines(
-      sketch,
+      canvas,
       [limitLabel],
       [clampToCanvas(x, estimateLabelWidth(limitLabel), width), CANVAS_MARGIN + index * LINE_HEIGHT],
     );
-    sketch.wires.push({ from: [x, top + 2], to: [x, bottom], state: 'dashed', tone: 'strong' });
-    sketch.areas.set(id, { at: [x, (top + bottom) / 2], size: [16, bottom - top] });
+    canvas.wires.push({ from: [x, top + 2], to: [x, bottom], state: 'dashed', tone: 'strong' });
+    canvas.areas.set(id, { at: [x, (top + bottom) / 2], size: [16, bottom - top] });
   }
-  return { ...sketch, height: bottom + CANVAS_MARGIN };
+  return { ...canvas, height: bottom + CANVAS_MARGIN };
 }
 
 /**
@@ -122,7 +122,7 @@ export function computeScaleMax(states: readonly (Bars | Chart)[], values: reado
  * Returns a bar's tone, or `undefined` for the default colour. A bar without an explicit tone is marked as bad if it
  * exceeds the first limit.
  */
-export function getBarTone(value: number, tone: PictureTone, { limits }: Bars | Chart): SceneBar['tone'] {
+export function getBarTone(value: number, tone: PictureTone, { limits }: Bars | Chart): PixelBar['tone'] {
   if (tone) return tone === 'strong' ? undefined : tone;
   return value > (limits?.[0]?.value ?? Infinity) ? 'bad' : undefined;
 }

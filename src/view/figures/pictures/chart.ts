@@ -1,19 +1,19 @@
-/** Lays out data series as a chart of vertical bars and lines. See `sketch.ts` for states, parts and units. */
+/** Lays out data series as a chart of vertical bars and lines. See `canvas.ts` for states, parts and units. */
 import type { PictureOf } from '#content/figures/picture.ts';
 import { computeScaleMax, getBarTone } from './bars.ts';
 import {
   formatValueWithUnit,
-  type SizedSketch,
+  type SizedCanvas,
   CANVAS_MARGIN,
-  createSketch,
+  createCanvas,
   LINE_HEIGHT,
   maxOrZero,
   clampToCanvas,
   type PictureLayoutContext,
-  type Sketch,
+  type PictureCanvas,
   estimateLabelWidth,
   drawTextLines,
-} from './sketch.ts';
+} from './canvas.ts';
 
 type Chart = PictureOf<'chart'>;
 
@@ -32,7 +32,7 @@ interface Plot {
   readonly yOf: (value: number) => number;
 }
 
-export function layOutChart(picture: Chart, { states, width }: PictureLayoutContext<Chart>): SizedSketch {
+export function layOutChart(picture: Chart, { states, width }: PictureLayoutContext<Chart>): SizedCanvas {
   const seriesValues = states.flatMap(({ series }) => series.map(({ values }) => values));
   const scaleMax = computeScaleMax(states, seriesValues.flat());
   // The y axis labels go to the left of the plot.
@@ -56,42 +56,42 @@ export function layOutChart(picture: Chart, { states, width }: PictureLayoutCont
     yOf: (value) => baselineY - (Math.min(value, scaleMax) / scaleMax) * PLOT_HEIGHT,
   };
 
-  const sketch = createSketch();
-  drawLegend(sketch, picture, left);
+  const canvas = createCanvas();
+  drawLegend(canvas, picture, left);
   drawTextLines(
-    sketch,
+    canvas,
     [formatValueWithUnit(scaleMax, picture.unit)],
     [left - 5, top - LINE_HEIGHT / 2],
     undefined,
     'end',
   );
-  drawTextLines(sketch, ['0'], [left - 5, baselineY - LINE_HEIGHT + 3], undefined, 'end');
-  drawXAxis(sketch, picture, plot);
-  drawSeries(sketch, picture, plot);
-  drawLineLabels(sketch, picture, plot);
+  drawTextLines(canvas, ['0'], [left - 5, baselineY - LINE_HEIGHT + 3], undefined, 'end');
+  drawXAxis(canvas, picture, plot);
+  drawSeries(canvas, picture, plot);
+  drawLineLabels(canvas, picture, plot);
   for (const { id, value } of picture.limits ?? []) {
     const y = plot.yOf(value);
-    sketch.wires.push({ from: [left, y], to: [right, y], state: 'dashed', tone: 'strong' });
-    sketch.areas.set(id, { at: [(left + right) / 2, y], size: [width - left, 16] });
+    canvas.wires.push({ from: [left, y], to: [right, y], state: 'dashed', tone: 'strong' });
+    canvas.areas.set(id, { at: [(left + right) / 2, y], size: [width - left, 16] });
   }
   const hasAxisLabels = states.some(({ across = [], spans = [] }) => across.length + spans.length > 0);
-  return { ...sketch, height: baselineY + CANVAS_MARGIN + (hasAxisLabels ? LINE_HEIGHT + 3 : 2) };
+  return { ...canvas, height: baselineY + CANVAS_MARGIN + (hasAxisLabels ? LINE_HEIGHT + 3 : 2) };
 }
 
 /** Draws the baseline, the labels along it (`across`) and the shaded ranges (`spans`). */
 function drawXAxis(
-  sketch: Sketch,
+  canvas: PictureCanvas,
   { across = [], spans = [] }: Chart,
   { left, right, top, baselineY, valueSpacing }: Plot,
 ): void {
-  sketch.wires.push({ from: [left, baselineY], to: [right, baselineY], state: 'faint' });
+  canvas.wires.push({ from: [left, baselineY], to: [right, baselineY], state: 'faint' });
   for (const [index, axisLabel] of across.entries()) {
     // Spread the labels evenly, with the first and last flush with the plot's edges. A single label is centred.
     const fraction = across.length === 1 ? 0.5 : index / (across.length - 1);
     const freeWidth = right - left - estimateLabelWidth(axisLabel);
     if (axisLabel) {
       drawTextLines(
-        sketch,
+        canvas,
         [axisLabel],
         [left + estimateLabelWidth(axisLabel) / 2 + fraction * freeWidth, baselineY + 3],
       );
@@ -101,31 +101,31 @@ function drawXAxis(
     // `from` and `to` are inclusive, and count the values from 1.
     const x = left + (from - 1) * valueSpacing;
     const spanWidth = (to - from + 1) * valueSpacing;
-    sketch.bars.push({ at: [x, top], size: [spanWidth, PLOT_HEIGHT], tone: 'frame' });
+    canvas.bars.push({ at: [x, top], size: [spanWidth, PLOT_HEIGHT], tone: 'frame' });
     drawTextLines(
-      sketch,
+      canvas,
       [label],
       [clampToCanvas(x + spanWidth / 2, estimateLabelWidth(label), right + CANVAS_MARGIN), baselineY + 3],
     );
-    sketch.areas.set(id, { at: [x + spanWidth / 2, baselineY - PLOT_HEIGHT / 2], size: [spanWidth, PLOT_HEIGHT + 6] });
+    canvas.areas.set(id, { at: [x + spanWidth / 2, baselineY - PLOT_HEIGHT / 2], size: [spanWidth, PLOT_HEIGHT + 6] });
   }
 }
 
-function drawSeries(sketch: Sketch, picture: Chart, { left, baselineY, valueSpacing, yOf }: Plot): void {
+function drawSeries(canvas: PictureCanvas, picture: Chart, { left, baselineY, valueSpacing, yOf }: Plot): void {
   for (const { id, values, isLine, tone } of picture.series) {
     for (const [index, value] of values.entries()) {
       const x = left + (index + 0.5) * valueSpacing;
       const y = yOf(value);
       const previousValue = values[index - 1];
       if (isLine && previousValue !== undefined) {
-        sketch.wires.push({ from: [x - valueSpacing, yOf(previousValue)], to: [x, y], tone });
+        canvas.wires.push({ from: [x - valueSpacing, yOf(previousValue)], to: [x, y], tone });
       }
       if (!isLine && value > 0) {
         const size: [number, number] = [valueSpacing * 0.7, Math.max(1.5, baselineY - y)];
-        sketch.bars.push({ at: [x - size[0] / 2, baselineY - size[1]], size, tone: getBarTone(value, tone, picture) });
+        canvas.bars.push({ at: [x - size[0] / 2, baselineY - size[1]], size, tone: getBarTone(value, tone, picture) });
       }
       // A target can refer to a single value, as in `latency.2` for the second one.
-      sketch.areas.set(`${id}.${index + 1}`, {
+      canvas.areas.set(`${id}.${index + 1}`, {
         at: [x, baselineY - PLOT_HEIGHT / 2],
         size: [valueSpacing, PLOT_HEIGHT + 6],
       });
@@ -139,7 +139,7 @@ function drawSeries(sketch: Sketch, picture: Chart, { left, baselineY, valueSpac
  * because the legend names it.
  */
 function drawLineLabels(
-  sketch: Sketch,
+  canvas: PictureCanvas,
   { series, limits = [] }: Chart,
   { right, baselineY, valueSpacing, yOf }: Plot,
 ): void {
@@ -157,13 +157,13 @@ function drawLineLabels(
     );
     const topBelow = yOf(Math.min(...valuesNearLabel)) + 2;
     const top = [...topsAbove, topBelow].find(isFree) ?? Math.min(y - 2, ...usedLabelTops) - LINE_HEIGHT;
-    sketch.areas.set(id, {
+    canvas.areas.set(id, {
       at: [right - estimateLabelWidth(label) / 2, top + LINE_HEIGHT - 4],
       size: [estimateLabelWidth(label) + 6, 26],
     });
     if (!isLine) continue;
     usedLabelTops.push(top);
-    drawTextLines(sketch, [label], [right, top], tone ?? 'strong', 'end');
+    drawTextLines(canvas, [label], [right, top], tone ?? 'strong', 'end');
   }
 }
 
@@ -173,12 +173,12 @@ const listLegendEntries = ({ series, limits = [], unit }: Chart): readonly { tex
   ...limits.map(({ label, value }) => ({ text: `${label}: ${formatValueWithUnit(value, unit)}`, isLimit: true })),
 ];
 
-function drawLegend(sketch: Sketch, picture: Chart, left: number): void {
+function drawLegend(canvas: PictureCanvas, picture: Chart, left: number): void {
   for (const [index, { text, isLimit }] of listLegendEntries(picture).entries()) {
     const y = CANVAS_MARGIN + (index + 0.5) * LINE_HEIGHT;
     if (isLimit) {
-      sketch.wires.push({ from: [left, y], to: [left + SWATCH_WIDTH - 4, y], state: 'dashed', tone: 'strong' });
-    } else sketch.bars.push({ at: [left + 4, y - 5], size: [8, 10] });
-    drawTextLines(sketch, [text], [left + SWATCH_WIDTH, y - LINE_HEIGHT / 2], isLimit ? 'strong' : undefined, 'start');
+      canvas.wires.push({ from: [left, y], to: [left + SWATCH_WIDTH - 4, y], state: 'dashed', tone: 'strong' });
+    } else canvas.bars.push({ at: [left + 4, y - 5], size: [8, 10] });
+    drawTextLines(canvas, [text], [left + SWATCH_WIDTH, y - LINE_HEIGHT / 2], isLimit ? 'strong' : undefined, 'start');
   }
 }

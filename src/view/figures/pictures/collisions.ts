@@ -1,10 +1,10 @@
-/** Finds the parts of a scene that overflow the canvas or overlap each other. */
+/** Finds the parts of a pixel-based picture that overflow the canvas or overlap each other. */
 import type { DrawingNode } from '#content/figures/drawing.ts';
-import type { Scene, SceneBar, SceneLog, SceneNote } from '#content/figures/scene.ts';
+import type { PixelPicture, PixelBar, PixelLog, PixelNote } from '#content/figures/pixel-picture.ts';
 import { getNodeHalfSize } from '#view/ui/drawing/geometry.ts';
 import { CELL_GAP, CELL_HEIGHT, CELL_WIDTH } from './cell-size.ts';
 import { pillSize } from './pill-size.ts';
-import { type PartArea, estimateLabelWidth } from './sketch.ts';
+import { type PartArea, estimateLabelWidth } from './canvas.ts';
 
 /** The height of a line of text, without the line spacing. */
 const TEXT_HEIGHT = 10;
@@ -25,15 +25,15 @@ export interface Collision {
   readonly other?: CollisionShape;
 }
 
-interface SizedScene {
-  readonly scene: Scene;
+interface SizedPicture {
+  readonly pixels: PixelPicture;
   readonly width: number;
   readonly height: number;
 }
 
-/** Returns the collisions, or an empty list if the scene fits. Wires, crosses and charts aren't checked. */
-export function findSceneCollisions({ scene, width, height }: SizedScene): readonly Collision[] {
-  const { nodes = [], notes = [], bars = [], logs = [] } = scene;
+/** Returns the collisions, or an empty list if the picture fits. Wires, crosses and charts aren't checked. */
+export function findPictureCollisions({ pixels, width, height }: SizedPicture): readonly Collision[] {
+  const { nodes = [], notes = [], bars = [], logs = [] } = pixels;
   // These mustn't overlap each other. Only a bar's label is included, so other parts can be drawn on top of the bar.
   const solidShapes = [
     ...nodes.flatMap(getNodeShapes),
@@ -74,24 +74,24 @@ function getNodeShapes(node: DrawingNode): readonly CollisionShape[] {
     : [circle];
 }
 
-function getNoteShape({ at: [x, y], text, align, isPill }: SceneNote): CollisionShape {
+function getNoteShape({ at: [x, y], text, align, isPill }: PixelNote): CollisionShape {
   const [width, height] = isPill ? pillSize(text) : [estimateLabelWidth(text), TEXT_HEIGHT];
   const centreX = x + { start: width / 2, end: -width / 2, middle: 0 }[align ?? 'middle'];
   return { name: `“${text}”`, at: [centreX, y], size: [width, height] };
 }
 
-const getBarShape = ({ at: [x, y], size, label }: SceneBar): CollisionShape => ({
+const getBarShape = ({ at: [x, y], size, label }: PixelBar): CollisionShape => ({
   name: label ? `the box “${label}”` : 'a box',
   at: [x + size[0] / 2, y + size[1] / 2],
   size,
 });
 
 /** A frame's label is at its top, and any other bar's label is in its centre, as in `BarShape`. */
-function getBarLabelShapes({ at: [x, y], size: [width, height], label, tone }: SceneBar): readonly CollisionShape[] {
+function getBarLabelShapes({ at: [x, y], size: [width, height], label, tone }: PixelBar): readonly CollisionShape[] {
   return label ? [getNoteShape({ at: [x + width / 2, y + (tone === 'frame' ? 12 : height / 2)], text: label })] : [];
 }
 
-function getLogShape({ at: [left, y], cellWidth = CELL_WIDTH, cells }: SceneLog): CollisionShape {
+function getLogShape({ at: [left, y], cellWidth = CELL_WIDTH, cells }: PixelLog): CollisionShape {
   const width = cells.length * (cellWidth + CELL_GAP) - CELL_GAP;
   const name = `the log “${cells.map(({ text }) => text).join(' ')}”`;
   return { name, at: [left + width / 2, y], size: [width, CELL_HEIGHT] };

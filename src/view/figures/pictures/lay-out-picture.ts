@@ -1,27 +1,27 @@
 /**
- * Converts a picture to a scene, which is a set of positioned shapes. The layout depends only on a width and never
- * measures the DOM, so the content check sees the same result as learners. See `sketch.ts` for states, parts and
+ * Converts a picture to a pixel-based one, whose shapes have positions. The layout depends only on a width and never
+ * measures the DOM, so the content check sees the same result as learners. See `canvas.ts` for states, parts and
  * targets.
  */
 import { isStructuredPicture } from '#content/figures/picture-changes.ts';
 import type { PictureOf, StepPicture } from '#content/figures/picture.ts';
-import type { Scene } from '#content/figures/scene.ts';
+import type { PixelPicture } from '#content/figures/pixel-picture.ts';
 import type { PointTarget } from '#content/lessons/step.ts';
 import { getNodeHalfSize, pillWidth } from '#view/ui/drawing/geometry.ts';
 import { layOutBars } from './bars.ts';
 import { layOutChart } from './chart.ts';
-import { type Collision, findSceneCollisions, findOverlappingShapes } from './collisions.ts';
+import { type Collision, findPictureCollisions, findOverlappingShapes } from './collisions.ts';
 import { layOutNetwork } from './network.ts';
 import { layOutSequence } from './sequence.ts';
 import {
   type PartArea,
-  type SizedSketch,
+  type SizedCanvas,
   MIN_TAP_TARGET_PX,
   MIN_TAP_TARGET_UNITS,
   type PictureLayoutContext,
   UNIT_PX,
   DEFAULT_PICTURE_WIDTH_PX,
-} from './sketch.ts';
+} from './canvas.ts';
 import { layOutTimeline } from './timeline.ts';
 
 /** A picture's width on a phone that's 320 px wide. */
@@ -38,7 +38,7 @@ export const isTableOrLogs = (picture: StepPicture): picture is TableOrLogsPictu
   picture.kind === 'table' || picture.kind === 'logs';
 
 export interface PictureLayout {
-  readonly scene: Scene;
+  readonly pixels: PixelPicture;
   readonly width: number;
   readonly height: number;
   /** The minimum size of a tap target, in this canvas's units. */
@@ -59,7 +59,7 @@ const layoutsByKind = {
 
 /**
  * Lays out one state of a picture, leaving room for all of `states`. `widthPx` is the width that the picture would have
- * at the default text size. A pixel-based picture ignores both, because it's already a scene.
+ * at the default text size. A pixel-based picture ignores both, because it's already laid out.
  */
 export function layOutPicture(
   picture: DrawablePicture,
@@ -72,7 +72,7 @@ export function layOutPicture(
     return {
       ...PIXEL_CANVAS,
       height,
-      scene: picture,
+      pixels: picture,
       minTapSize: MIN_TAP_TARGET_PX,
       areaOf: (target) => findPixelTargetArea(target, picture),
     };
@@ -81,11 +81,11 @@ export function layOutPicture(
   const layOut = layoutsByKind[picture.kind] as (
     picture: StepPicture,
     context: PictureLayoutContext<StepPicture>,
-  ) => SizedSketch;
+  ) => SizedCanvas;
   const { areas, height, ...parts } = layOut(picture, { states, width, targets: targets.map(getTargetPartId) });
-  const scene = { ...parts, meaning: picture.meaning };
+  const pixels = { ...parts, meaning: picture.meaning };
   return {
-    scene,
+    pixels,
     width,
     height: Math.ceil(height),
     minTapSize: MIN_TAP_TARGET_UNITS,
@@ -108,7 +108,7 @@ export function findFittingWidthPx(
   const fitsAtWidth = (widthPx: number): boolean =>
     states.every((state) => {
       const layout = layOutPicture(state, states, targets, widthPx);
-      return findSceneCollisions(layout).length + findCrowdedTargets(layout, targets).length === 0;
+      return findPictureCollisions(layout).length + findCrowdedTargets(layout, targets).length === 0;
     });
   // The content check has already verified that a picture with several states fits the default width, and laying them
   // all out would be slow.
@@ -144,7 +144,7 @@ export function findCrowdedTargets(
  * Finds a target's area in a pixel-based picture, from its explicit position or else from the node that it refers to.
  * Without an explicit size, the area surrounds the target's label or node, or is a default square.
  */
-function findPixelTargetArea(target: PointTarget, { nodes = [] }: Scene): PartArea | undefined {
+function findPixelTargetArea(target: PointTarget, { nodes = [] }: PixelPicture): PartArea | undefined {
   const { at, size, label } = target;
   if (at) return { at, size: size ?? (label ? [pillWidth(label) + 8, 28] : [34, 34]) };
   const node = nodes.find(({ id }) => id === getTargetPartId(target));

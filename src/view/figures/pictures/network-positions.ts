@@ -1,5 +1,5 @@
 import type { PictureOf } from '#content/figures/picture.ts';
-import { listDistinctParts, getAvailableWidth, getColumnFraction } from './sketch.ts';
+import { listDistinctParts, getAvailableWidth, getColumnFraction } from './canvas.ts';
 
 type Network = PictureOf<'network'>;
 

@@ -13,10 +13,10 @@ import {
   maxOrZero,
   NODE_RADIUS,
   TARGET_RING_GAP,
-  type Sketch,
+  type PictureCanvas,
   estimateLabelWidth,
   drawTextLines,
-} from './sketch.ts';
+} from './canvas.ts';
 
 type Network = PictureOf<'network'>;
 type Wire = NonNullable<Network['wires']>[number] & { readonly id: string };
@@ -117,7 +117,7 @@ function getTargetRingEdgePoint(from: Point, to: Point, [halfWidth, halfHeight]:
 
 /** Draws a wire and its label, and records its target area. `targetIds` are the IDs of the tappable parts. */
 export function drawWire(
-  sketch: Sketch,
+  canvas: PictureCanvas,
   link: NetworkLink,
   getCentre: (position: NetworkPosition) => Point,
   targetIds: readonly string[],
@@ -143,9 +143,9 @@ export function drawWire(
   );
   const x = (from[0] + to[0]) / 2;
   const y = (from[1] + to[1]) / 2;
-  sketch.wires.push({ from, to, state, hasArrow, tone });
+  canvas.wires.push({ from, to, state, hasArrow, tone });
   const midpointArea: PartArea = { at: [x, y], size: [26, 26] };
-  sketch.areas.set(id, midpointArea);
+  canvas.areas.set(id, midpointArea);
   if (!label) return;
   if (isHorizontal) {
     const labelLayout = layOutHorizontalLabel(link);
@@ -153,25 +153,25 @@ export function drawWire(
       side > 0
         ? start[1] + labelLayout.distance
         : start[1] - labelLayout.distance - labelLayout.lines.length * LINE_HEIGHT;
-    drawTextLines(sketch, labelLayout.lines, [labelLayout.x, top], tone ?? 'strong');
+    drawTextLines(canvas, labelLayout.lines, [labelLayout.x, top], tone ?? 'strong');
     const areaTop = Math.min(top - 2, y - 8);
     const areaBottom = Math.max(top + labelLayout.lines.length * LINE_HEIGHT + 2, y + 8);
     const areaWithLabel: PartArea = {
       at: [labelLayout.x, (areaTop + areaBottom) / 2],
       size: [estimateLabelWidth(...labelLayout.lines) + 12, areaBottom - areaTop],
     };
-    sketch.areas.set(id, { ...midpointArea, withLabel: areaWithLabel });
+    canvas.areas.set(id, { ...midpointArea, withLabel: areaWithLabel });
   } else if (side === 0 && state !== 'cut') {
     // A single wire between two rows carries its label as a pill, unless the wire is cut and needs the space for its
     // cross.
-    sketch.notes.push({ at: [x, y], text: label, isPill: true, tone: tone === 'faint' ? undefined : tone });
-    sketch.areas.set(id, { at: [x, y], size: [pillWidth(label) + 8, 28] });
+    canvas.notes.push({ at: [x, y], text: label, isPill: true, tone: tone === 'faint' ? undefined : tone });
+    canvas.areas.set(id, { at: [x, y], size: [pillWidth(label) + 8, 28] });
   } else {
     // Parallel wires have their labels on the outside. A single cut wire's label goes on the side that the wire leans
     // towards, which is the outside when wires fan out.
     const labelDirection = side || Math.sign(dx * dy) || 1;
     drawTextLines(
-      sketch,
+      canvas,
       [label],
       [x + labelDirection * 12, y - LINE_HEIGHT / 2],
       tone ?? 'strong',

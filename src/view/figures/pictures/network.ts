@@ -1,6 +1,6 @@
 /**
  * Lays out nodes in rows, with their wires, notes and zones (frames around groups of nodes). A ring is also laid out as
- * rows, of one or two nodes each. See `sketch.ts` for states, parts and units.
+ * rows, of one or two nodes each. See `canvas.ts` for states, parts and units.
  */
 import type { Point } from '#content/figures/drawing.ts';
 import type { PictureOf, PictureServer } from '#content/figures/picture.ts';
@@ -8,20 +8,20 @@ import { type NetworkPosition, computeNetworkPositions } from './network-positio
 import { drawWire, type NetworkLink, buildNetworkLinks, measureLinkLabelSpace } from './network-wires.ts';
 import {
   getCrownHeight,
-  type SizedSketch,
+  type SizedCanvas,
   drawServer,
   CANVAS_MARGIN,
-  createSketch,
+  createCanvas,
   getServerHalfSize,
   LINE_HEIGHT,
   wrapLabel,
   maxOrZero,
   NODE_RADIUS,
   type PictureLayoutContext,
-  type Sketch,
+  type PictureCanvas,
   estimateLabelWidth,
   drawTextLines,
-} from './sketch.ts';
+} from './canvas.ts';
 
 type Network = PictureOf<'network'>;
 type Zone = NonNullable<Network['zones']>[number];
@@ -38,7 +38,7 @@ interface RowExtent {
 export function layOutNetwork(
   picture: Network,
   { states, width, targets }: PictureLayoutContext<Network>,
-): SizedSketch {
+): SizedCanvas {
   const positions = computeNetworkPositions(states, width);
   const allNodes = states.flatMap(({ nodes }) => nodes);
   const zones = states.flatMap((state) => state.zones ?? []);
@@ -84,7 +84,7 @@ export function layOutNetwork(
   }
   const getCentre = ({ x, row }: NetworkPosition): Point => [x, rows[row]?.y ?? 0];
 
-  const sketch = createSketch();
+  const canvas = createCanvas();
   for (const zone of picture.zones ?? []) {
     const members = allNodes.filter(({ id }) => zone.nodes.includes(id));
     const edgeXs = members.flatMap((node) => {
@@ -93,31 +93,31 @@ export function layOutNetwork(
     });
     const firstRow = rows[Math.min(...zone.nodes.map(getRowIndex))];
     const lastRow = rows[maxOrZero(zone.nodes.map(getRowIndex))];
-    if (firstRow && lastRow) drawZone(sketch, zone, edgeXs, [firstRow.y - firstRow.above, lastRow.y + lastRow.below]);
+    if (firstRow && lastRow) drawZone(canvas, zone, edgeXs, [firstRow.y - firstRow.above, lastRow.y + lastRow.below]);
   }
-  for (const link of buildNetworkLinks(picture, states, positions)) drawWire(sketch, link, getCentre, targets);
+  for (const link of buildNetworkLinks(picture, states, positions)) drawWire(canvas, link, getCentre, targets);
   for (const node of picture.nodes) {
     const position = positions.get(node.id);
     if (!position) continue;
     const [x, centreY] = getCentre(position);
     const noteLines = wrapNote(node);
     const topIfAbove = centreY - NODE_RADIUS - getCrownHeight(node) - getNoteGap(node) - noteLines.length * LINE_HEIGHT;
-    drawServer(sketch, node, [x, centreY]);
-    drawNote(sketch, node, noteLines, [
+    drawServer(canvas, node, [x, centreY]);
+    drawNote(canvas, node, noteLines, [
       x,
       hasNoteAbove(node.id, links) ? topIfAbove : centreY + NODE_RADIUS + getNoteGap(node),
     ]);
   }
-  return { ...sketch, height: cursorY + CANVAS_MARGIN + 2 };
+  return { ...canvas, height: cursorY + CANVAS_MARGIN + 2 };
 }
 
 /** Draws a node's note, and adds it to the node's area. Call this after `drawServer`, which creates that area. */
-function drawNote(sketch: Sketch, { id, tone }: PictureServer, lines: readonly string[], [x, top]: Point): void {
-  drawTextLines(sketch, lines, [x, top], tone);
-  const area = sketch.areas.get(id);
+function drawNote(canvas: PictureCanvas, { id, tone }: PictureServer, lines: readonly string[], [x, top]: Point): void {
+  drawTextLines(canvas, lines, [x, top], tone);
+  const area = canvas.areas.get(id);
   const height = lines.length * LINE_HEIGHT;
   if (area && height > 0) {
-    sketch.areas.set(id, {
+    canvas.areas.set(id, {
       ...area,
       note: { at: [x, top + height / 2], size: [estimateLabelWidth(...lines), height] },
     });
@@ -149,7 +149,7 @@ function getGapAboveRow(row: number, links: readonly NetworkLink[]): number {
  * Draws a zone's frame. `edgeXs` are its nodes' left and right edges, including padding. `top` and `bottom` are the
  * extent of its rows, without padding.
  */
-function drawZone({ bars, areas }: Sketch, zone: Zone, edgeXs: readonly number[], [top, bottom]: Point): void {
+function drawZone({ bars, areas }: PictureCanvas, zone: Zone, edgeXs: readonly number[], [top, bottom]: Point): void {
   const centreX = (Math.min(...edgeXs) + Math.max(...edgeXs)) / 2;
   const size: [number, number] = [
     Math.max(Math.max(...edgeXs) - Math.min(...edgeXs), estimateLabelWidth(zone.label) + 2 * ZONE_PADDING),

@@ -9,9 +9,9 @@ import {
   layOutPicture,
   type TableOrLogsPicture,
 } from './lay-out-picture.ts';
-import styles from './scene.module.css';
-import { SceneCanvas } from './scene.tsx';
-import { wrapLabel, maxOrZero, UNIT_PX } from './sketch.ts';
+import styles from './picture.module.css';
+import { PixelPictureView } from './pixel-picture-view.tsx';
+import { wrapLabel, maxOrZero, UNIT_PX } from './canvas.ts';
 import { TablePicture } from './table-picture.tsx';
 import { CanvasTarget, needsTapSpace, type TargetView } from './targets.tsx';
 import { getLastPictureSpace, type PictureSpace, usePictureSpace } from './use-picture-space.ts';
@@ -96,14 +96,14 @@ interface DrawnPictureProps {
   readonly space: PictureSpace;
 }
 
-/** Draws a picture as an SVG scene. If a target's part has been removed, the target keeps its initial area. */
+/** Draws a picture as SVG. If a target's part has been removed, the target keeps its initial area. */
 function DrawnPicture({ picture, states, targets, space }: DrawnPictureProps) {
   const widthPx = useMemo(() => getLayoutWidthPx(states, targets.filter(needsTapSpace), space), [states, space]);
   const initialLayout = useMemo(() => layOutPicture(states[0] ?? picture, states, targets, widthPx), [states, widthPx]);
   const layout = picture === states[0] ? initialLayout : layOutPicture(picture, states, targets, widthPx);
   const { minTapSize } = layout;
   return (
-    <SceneCanvas layout={layout} previousScene={initialLayout.scene}>
+    <PixelPictureView layout={layout} previousPixels={initialLayout.pixels}>
       {targets.length > 0 &&
         targets.map((target) => (
           <CanvasTarget
@@ -112,6 +112,6 @@ function DrawnPicture({ picture, states, targets, space }: DrawnPictureProps) {
             area={layout.areaOf(target) ?? initialLayout.areaOf(target)}
           />
         ))}
-    </SceneCanvas>
+    </PixelPictureView>
   );
 }

@@ -1,16 +1,16 @@
 /**
  * Lays out a sequence diagram: messages between lanes, with time running downwards. An event is a message if it has
  * `from`, happens on one lane if it has `at`, and is otherwise a heading. Each event gets its own row unless it has
- * `isBeside` set. See `sketch.ts` for states, slots and units.
+ * `isBeside` set. See `canvas.ts` for states, slots and units.
  */
 import type { PictureOf } from '#content/figures/picture.ts';
 import { pillWidth } from '#view/ui/drawing/geometry.ts';
 import {
   getCrownHeight,
-  type SizedSketch,
+  type SizedCanvas,
   drawServer,
   CANVAS_MARGIN,
-  createSketch,
+  createCanvas,
   listDistinctParts,
   getServerHalfSize,
   assignPartSlots,
@@ -24,11 +24,11 @@ import {
   getAvailableWidth,
   type PictureLayoutContext,
   getColumnFraction,
-  type Sketch,
+  type PictureCanvas,
   sum,
   estimateLabelWidth,
   drawTextLines,
-} from './sketch.ts';
+} from './canvas.ts';
 
 type Sequence = PictureOf<'sequence'>;
 type SequenceEvent = Sequence['events'][number];
@@ -47,7 +47,7 @@ interface LaneLayout {
 export function layOutSequence(
   picture: Sequence,
   { states, width, targets }: PictureLayoutContext<Sequence>,
-): SizedSketch {
+): SizedCanvas {
   const laneIds = listDistinctParts(states.map(({ lanes }) => lanes)).map(({ id }) => id);
   const laneXs = laneIds.map((_, index) => getColumnFraction(index, laneIds.length) * width);
   const lanes: LaneLayout = { width, xOf: (lane) => laneXs[laneIds.indexOf(lane ?? '')] ?? 0 };
@@ -78,12 +78,12 @@ export function layOutSequence(
     firstRowTop + sum(rowHeights.slice(0, row)) + sum(arrivalHeights.slice(0, row));
   const height = getRowTop(rowHeights.length) + CANVAS_MARGIN + 2;
 
-  const sketch = createSketch();
+  const canvas = createCanvas();
   for (const lane of picture.lanes) {
     const x = lanes.xOf(lane.id);
-    sketch.wires.push({ from: [x, headerY], to: [x, height - CANVAS_MARGIN], state: 'faint' });
-    drawServer(sketch, lane, [clampToCanvas(x, 2 * getServerHalfSize(lane)[0], width), headerY]);
-    drawTextLines(sketch, wrapNote(lane), [x, headerY + NODE_RADIUS + 2], lane.tone);
+    canvas.wires.push({ from: [x, headerY], to: [x, height - CANVAS_MARGIN], state: 'faint' });
+    drawServer(canvas, lane, [clampToCanvas(x, 2 * getServerHalfSize(lane)[0], width), headerY]);
+    drawTextLines(canvas, wrapNote(lane), [x, headerY + NODE_RADIUS + 2], lane.tone);
   }
   const slots = getEventSlots(picture);
   /** Returns the bottom of the row that holds this event, or `undefined` if there's no such event. */
@@ -99,12 +99,12 @@ export function layOutSequence(
     if (event.from) {
       // A cut runs to the bottom of the diagram. A late message arrives just above the bottom of the overtaking event's
       // row.
-      drawMessage(sketch, event, lanes, y, event.state === 'cut' ? height - CANVAS_MARGIN : endY && endY - 5);
+      drawMessage(canvas, event, lanes, y, event.state === 'cut' ? height - CANVAS_MARGIN : endY && endY - 5);
     } else if (event.at) {
-      drawLaneEvent(sketch, event, lanes, y + getEventCrownHeight(event) + PILL_ROW_HEIGHT / 2, endY);
-    } else drawTextLines(sketch, wrapEventLabel(event, lanes), [width / 2, y + 3], event.tone ?? 'strong');
+      drawLaneEvent(canvas, event, lanes, y + getEventCrownHeight(event) + PILL_ROW_HEIGHT / 2, endY);
+    } else drawTextLines(canvas, wrapEventLabel(event, lanes), [width / 2, y + 3], event.tone ?? 'strong');
   }
-  return { ...sketch, height };
+  return { ...canvas, height };
 }
 
 const isOvertaking = (event: SequenceEvent | undefined, { events }: Sequence): boolean =>
@@ -125,7 +125,7 @@ function getEventHeight(event: SequenceEvent, lanes: LaneLayout): number {
  * ends, and is `undefined` for an ordinary message.
  */
 function drawMessage(
-  sketch: Sketch,
+  canvas: PictureCanvas,
   event: SequenceEvent,
   lanes: LaneLayout,
   top: number,
@@ -138,23 +138,23 @@ function drawMessage(
   const y = top + labelLines.length * LINE_HEIGHT + 4;
   const direction = Math.sign(toX - fromX);
   const centreX = (fromX + toX) / 2;
-  drawTextLines(sketch, labelLines, [centreX, top], tone ?? (state === 'cut' ? 'bad' : 'strong'));
-  sketch.areas.set(id, { at: [centreX, (top + y + 5) / 2], size: [Math.abs(toX - fromX) - 4, y - top + 9] });
+  drawTextLines(canvas, labelLines, [centreX, top], tone ?? (state === 'cut' ? 'bad' : 'strong'));
+  canvas.areas.set(id, { at: [centreX, (top + y + 5) / 2], size: [Math.abs(toX - fromX) - 4, y - top + 9] });
   const wireStart = { from: [fromX, y] satisfies [number, number], tone };
   if (state === 'lost') {
-    sketch.wires.push({ ...wireStart, to: [toX - direction * 20, y], state: 'dashed' });
-    sketch.crosses.push({ at: [toX - direction * 14, y] });
+    canvas.wires.push({ ...wireStart, to: [toX - direction * 20, y], state: 'dashed' });
+    canvas.crosses.push({ at: [toX - direction * 14, y] });
   } else if (state === 'waiting') {
-    sketch.wires.push({ ...wireStart, to: [toX - direction * 20, y], state: 'dashed', hasArrow: true });
+    canvas.wires.push({ ...wireStart, to: [toX - direction * 20, y], state: 'dashed', hasArrow: true });
   } else if (endY === undefined) {
-    sketch.wires.push({ ...wireStart, to: [toX - direction * 2, y], hasArrow: true });
+    canvas.wires.push({ ...wireStart, to: [toX - direction * 2, y], hasArrow: true });
   } else if (state === 'cut') {
-    sketch.wires.push({ from: [centreX, y + 3], to: [centreX, endY], state: 'dashed', tone: 'bad' });
-    sketch.crosses.push({ at: [centreX, y + 3] });
+    canvas.wires.push({ from: [centreX, y + 3], to: [centreX, endY], state: 'dashed', tone: 'bad' });
+    canvas.crosses.push({ at: [centreX, y + 3] });
   } else {
     // A late message stops short of the receiver's lane, runs down beside it, and then arrives.
     const x = toX - direction * LATE_MESSAGE_OFFSET;
-    sketch.wires.push(
+    canvas.wires.push(
       { ...wireStart, to: [x, y], state: 'dashed' },
       { from: [x, y], to: [x, endY], state: 'dashed', tone },
       { from: [x, endY], to: [toX - direction, endY], hasArrow: true, tone },
@@ -167,7 +167,7 @@ function drawMessage(
  * does), or a cross if the lane goes down.
  */
 function drawLaneEvent(
-  sketch: Sketch,
+  canvas: PictureCanvas,
   event: SequenceEvent,
   { xOf, width }: LaneLayout,
   y: number,
@@ -180,30 +180,30 @@ function drawLaneEvent(
     const centreX = clampToCanvas(x, labelWidth + 8, width);
     const tone = event.tone === 'faint' ? undefined : event.tone;
     // Only nodes can have a crown, so add a dot node behind the label to carry it.
-    if (hasCrown) sketch.nodes.push({ id: `crown-${x}-${y}`, at: [centreX, y - 3], size: 'dot', hasCrown });
-    if (endY === undefined) sketch.notes.push({ at: [centreX, y], text: label, isPill: true, tone });
+    if (hasCrown) canvas.nodes.push({ id: `crown-${x}-${y}`, at: [centreX, y - 3], size: 'dot', hasCrown });
+    if (endY === undefined) canvas.notes.push({ at: [centreX, y], text: label, isPill: true, tone });
     else {
-      sketch.bars.push({
+      canvas.bars.push({
         at: [centreX - labelWidth / 2, y - 10],
         size: [labelWidth, endY - y + 8],
         label,
         tone: tone === 'good' || tone === 'bad' ? tone : 'faint',
       });
     }
-    sketch.areas.set(id, { at: [centreX, y], size: [labelWidth + 8, PILL_ROW_HEIGHT + 2] });
+    canvas.areas.set(id, { at: [centreX, y], size: [labelWidth + 8, PILL_ROW_HEIGHT + 2] });
     return;
   }
   // The cross's label goes on the side that faces the middle of the diagram.
   const direction = x > width / 2 ? -1 : 1;
-  sketch.crosses.push({ at: [x, y] });
+  canvas.crosses.push({ at: [x, y] });
   drawTextLines(
-    sketch,
+    canvas,
     wrapLabel(label, Infinity),
     [x + direction * 11, y - LINE_HEIGHT / 2],
     event.tone ?? 'bad',
     direction > 0 ? 'start' : 'end',
   );
-  sketch.areas.set(id, {
+  canvas.areas.set(id, {
     at: [x + (direction * estimateLabelWidth(label)) / 2, y],
     size: [estimateLabelWidth(label) + 30, PILL_ROW_HEIGHT],
   });

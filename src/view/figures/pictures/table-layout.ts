@@ -4,7 +4,7 @@ import type { PointTarget } from '#content/lessons/step.ts';
 import { getWideLettersExtraPx } from '../wide-letters.ts';
 import { estimateTextWidth } from './text-width.ts';
 import { getTargetPartId, type TableOrLogsPicture } from './lay-out-picture.ts';
-import { assignPartSlots, MIN_TAP_TARGET_PX, maxOrZero, sum } from './sketch.ts';
+import { assignPartSlots, MIN_TAP_TARGET_PX, maxOrZero, sum } from './canvas.ts';
 
 export type PictureTableRow = TableOrLogsPicture['rows'][number];
 export type PictureTableColumn = NonNullable<TableOrLogsPicture['columns']>[number];

@@ -6,7 +6,7 @@ import type { PictureServer } from '#content/figures/picture.ts';
 import { useIsWide } from '#view/ui/layout/use-media-query.ts';
 import { getTargetPartId, type TableOrLogsPicture } from './lay-out-picture.ts';
 import { ServerBadge } from './server-badge.tsx';
-import { sum } from './sketch.ts';
+import { sum } from './canvas.ts';
 import {
   getCellLabel,
   layOutTable,

@@ -2,7 +2,7 @@
  * Outlines the parts of a picture that can be tapped or have changed. The outline's style shows the target's status.
  */
 import type { PointTarget } from '#content/lessons/step.ts';
-import type { PartArea } from './sketch.ts';
+import type { PartArea } from './canvas.ts';
 import styles from './targets.module.css';
 
 /** The SVG path for the symbol in a target's badge: a dot, a tick or a cross. */

@@ -1,15 +1,15 @@
 /**
  * Lays out a timeline picture: horizontal rows along a time axis, to scale. Each row has a *track* with spans
  * (intervals) and marks (points in time). The picture's `lines` are vertical markers across all rows, such as
- * deadlines. A label that doesn't fit inside its span goes above or below the track. See `sketch.ts` for states, slots
+ * deadlines. A label that doesn't fit inside its span goes above or below the track. See `canvas.ts` for states, slots
  * and units.
  */
 import type { PictureOf, PictureTone } from '#content/figures/picture.ts';
 import {
   formatValueWithUnit,
-  type SizedSketch,
+  type SizedCanvas,
   CANVAS_MARGIN,
-  createSketch,
+  createCanvas,
   assignPartSlots,
   isSamePart,
   LINE_HEIGHT,
@@ -19,11 +19,11 @@ import {
   clampToCanvas,
   MIN_TAP_TARGET_UNITS,
   type PictureLayoutContext,
-  type Sketch,
+  type PictureCanvas,
   sum,
   estimateLabelWidth,
   drawTextLines,
-} from './sketch.ts';
+} from './canvas.ts';
 
 type Timeline = PictureOf<'timeline'>;
 type Row = Timeline['rows'][number];
@@ -53,7 +53,7 @@ interface Label {
 export function layOutTimeline(
   picture: Timeline,
   { states, width, targets }: PictureLayoutContext<Timeline>,
-): SizedSketch {
+): SizedCanvas {
   const initialState = states[0] ?? picture;
   // The rows' names go to the left of the axis, wrapped to about a quarter of the width.
   const wrapRowName = (row: Row | undefined) => wrapLabel(row?.label, width * 0.24);
@@ -89,46 +89,46 @@ export function layOutTimeline(
   const rowsBottom = getRowTop(trackHeights.length);
 
   // Everything has been measured, so draw the rows, then the markers, then the axis.
-  const sketch = createSketch();
+  const canvas = createCanvas();
   for (const [slot, row] of getRowSlots(picture).entries()) {
     if (!row) continue;
     const y = getRowTop(slot) + (heightsAbove[slot] ?? 0) + (trackHeights[slot] ?? 0) / 2;
     const [labelsAbove, labelsBelow] = getRowLabelTiers(picture, row);
     drawTextLines(
-      sketch,
+      canvas,
       wrapRowName(row),
       [CANVAS_MARGIN, y - (wrapRowName(row).length * LINE_HEIGHT) / 2],
       row.tone ?? 'strong',
       'start',
     );
-    sketch.wires.push({ from: [axisLeft, y], to: [axis.xOf(axis.to), y], state: 'faint' });
-    sketch.areas.set(row.id, { at: [width / 2, y], size: [width - 2, TRACK_HEIGHT + 10] });
-    for (const span of picture.spans ?? []) if (span.row === row.id) drawSpan(sketch, span, y, axis);
-    for (const mark of picture.marks ?? []) if (mark.row === row.id) drawMark(sketch, mark, y, axis);
-    drawLabelsAbove(sketch, labelsAbove, y - minTrackHeight / 2);
+    canvas.wires.push({ from: [axisLeft, y], to: [axis.xOf(axis.to), y], state: 'faint' });
+    canvas.areas.set(row.id, { at: [width / 2, y], size: [width - 2, TRACK_HEIGHT + 10] });
+    for (const span of picture.spans ?? []) if (span.row === row.id) drawSpan(canvas, span, y, axis);
+    for (const mark of picture.marks ?? []) if (mark.row === row.id) drawMark(canvas, mark, y, axis);
+    drawLabelsAbove(canvas, labelsAbove, y - minTrackHeight / 2);
     for (const { textLines, x, tone } of labelsBelow) {
-      drawTextLines(sketch, textLines, [x, y + minTrackHeight / 2], tone);
+      drawTextLines(canvas, textLines, [x, y + minTrackHeight / 2], tone);
     }
   }
   const [nearLabels, farLabels] = getMarkerLabelTiers(picture);
-  drawLabelsAbove(sketch, nearLabels, rowsTop);
-  drawLabelsAbove(sketch, farLabels, rowsTop - nearTierHeight);
+  drawLabelsAbove(canvas, nearLabels, rowsTop);
+  drawLabelsAbove(canvas, farLabels, rowsTop - nearTierHeight);
   for (const marker of picture.lines ?? []) {
     const { textLines, x } = layOutLabel(marker, marker.at, axis);
     const markerX = axis.xOf(marker.at);
-    sketch.wires.push({
+    canvas.wires.push({
       from: [markerX, rowsTop + 2],
       to: [markerX, rowsBottom],
       state: 'dashed',
       tone: marker.tone ?? 'strong',
     });
-    sketch.areas.set(marker.id, {
+    canvas.areas.set(marker.id, {
       at: [x, rowsTop - LINE_HEIGHT / 2],
       size: [estimateLabelWidth(...textLines) + 22, LINE_HEIGHT + 8],
     });
   }
-  drawAxis(sketch, picture, rowsBottom, axis);
-  return { ...sketch, height: rowsBottom + LINE_HEIGHT + 2 * CANVAS_MARGIN };
+  drawAxis(canvas, picture, rowsBottom, axis);
+  return { ...canvas, height: rowsBottom + LINE_HEIGHT + 2 * CANVAS_MARGIN };
 }
 
 /** Creates an axis that covers the picture's own range, extended to include every time in any state. */
@@ -190,13 +190,13 @@ function splitIntoTiers(labels: readonly Label[]): readonly [readonly Label[], r
 const getTierHeight = (labels: readonly Label[]): number =>
   maxOrZero(labels.map(({ textLines }) => textLines.length)) * LINE_HEIGHT;
 
-function drawLabelsAbove(sketch: Sketch, labels: readonly Label[], bottom: number): void {
+function drawLabelsAbove(canvas: PictureCanvas, labels: readonly Label[], bottom: number): void {
   for (const { textLines, x, tone } of labels) {
-    drawTextLines(sketch, textLines, [x, bottom - textLines.length * LINE_HEIGHT], tone);
+    drawTextLines(canvas, textLines, [x, bottom - textLines.length * LINE_HEIGHT], tone);
   }
 }
 
-function drawSpan({ bars, areas }: Sketch, span: Span, y: number, axis: Axis): void {
+function drawSpan({ bars, areas }: PictureCanvas, span: Span, y: number, axis: Axis): void {
   const left = axis.xOf(span.from);
   const right = axis.xOf(span.to);
   const size: [number, number] = [Math.max(2, right - left - 1), TRACK_HEIGHT - 2];
@@ -212,7 +212,7 @@ function drawSpan({ bars, areas }: Sketch, span: Span, y: number, axis: Axis): v
 
 /** Draws a dot or cross at each of a mark's times, with one target area that covers them all. */
 function drawMark(
-  { nodes, crosses, areas }: Sketch,
+  { nodes, crosses, areas }: PictureCanvas,
   { id, at: times, isCross, tone }: Mark,
   y: number,
   { xOf }: Axis,
@@ -225,13 +225,13 @@ function drawMark(
   areas.set(id, { at: [getMidpoint(xs), y], size: [Math.max(...xs) - Math.min(...xs) + 24, 24] });
 }
 
-function drawAxis(sketch: Sketch, { ticks, unit }: Timeline, y: number, axis: Axis): void {
+function drawAxis(canvas: PictureCanvas, { ticks, unit }: Timeline, y: number, axis: Axis): void {
   const { xOf, from, to, width } = axis;
-  sketch.wires.push({ from: [xOf(from), y], to: [xOf(to) + 7, y], state: 'faint', hasArrow: true });
-  if (!ticks && !unit) drawTextLines(sketch, ['time'], [width - CANVAS_MARGIN, y + 4], undefined, 'end');
+  canvas.wires.push({ from: [xOf(from), y], to: [xOf(to) + 7, y], state: 'faint', hasArrow: true });
+  if (!ticks && !unit) drawTextLines(canvas, ['time'], [width - CANVAS_MARGIN, y + 4], undefined, 'end');
   for (const { at, label } of ticks ?? computeRoundTicks(axis, unit)) {
-    sketch.wires.push({ from: [xOf(at), y - 2], to: [xOf(at), y + 3], state: 'faint' });
-    drawTextLines(sketch, [label], [clampToCanvas(xOf(at), estimateLabelWidth(label), width), y + 4]);
+    canvas.wires.push({ from: [xOf(at), y - 2], to: [xOf(at), y + 3], state: 'faint' });
+    drawTextLines(canvas, [label], [clampToCanvas(xOf(at), estimateLabelWidth(label), width), y + 4]);
   }
 }
 

@@ -2,7 +2,7 @@ import type { RefObject } from 'preact';
 import { useLayoutEffect, useState } from 'preact/hooks';
 import { observeSize } from '#view/ui/layout/observe-size.ts';
 import { isWideLettersOn } from '../wide-letters.ts';
-import { DEFAULT_PICTURE_WIDTH_PX } from './sketch.ts';
+import { DEFAULT_PICTURE_WIDTH_PX } from './canvas.ts';
 
 export interface PictureSpace {
   readonly widthPx: number;

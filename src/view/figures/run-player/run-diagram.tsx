@@ -6,7 +6,7 @@ import type { RefObject, VNode } from 'preact';
 import { useEffect, useMemo, useRef } from 'preact/hooks';
 import { formatList } from '#base/format-list.ts';
 import type { Run } from '#content/figures/figure.ts';
-import sceneStyles from '#view/figures/pictures/scene.module.css';
+import pictureStyles from '#view/figures/pictures/picture.module.css';
 import { DEFAULT_PICTURE_SPACE, usePictureSpace } from '#view/figures/pictures/use-picture-space.ts';
 import { computeTimelineWidth, areLanesCrowded, LaneNames } from '#view/figures/timeline/lane-names.tsx';
 import { createPlaybackLayout } from '#view/figures/timeline/playback.ts';
@@ -74,7 +74,7 @@ export function RunDiagram(props: RunDiagramProps): VNode {
   useStickyLaneNames(isInText ? null : frameRef);
   return (
     <div
-      class={classNames(sceneStyles.picture, styles.frame, isInText && styles.inText)}
+      class={classNames(pictureStyles.picture, styles.frame, isInText && styles.inText)}
       ref={frameRef}
       data-run
       data-crowded={areLanesCrowded(story, canvasWidth)}
@@ -84,7 +84,7 @@ export function RunDiagram(props: RunDiagramProps): VNode {
     >
       <LaneNames story={story} />
       <StoryCanvas
-        layout={{ ...layout, height, scene: { ...layout.scene, meaning: describeRun(run, until, title) } }}
+        layout={{ ...layout, height, pixels: { ...layout.pixels, meaning: describeRun(run, until, title) } }}
         background={
           <>
             {selectedArea && <EventHighlight area={selectedArea} width={canvasWidth} />}

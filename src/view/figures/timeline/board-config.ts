@@ -1,7 +1,7 @@
 /**
  * The timeline board's settings that are fixed for a whole game, including the space reserved to stop buttons moving.
  */
-import { maxOrZero } from '#view/figures/pictures/sketch.ts';
+import { maxOrZero } from '#view/figures/pictures/canvas.ts';
 import type { FaultBudget } from '#simulation/simulator/world.ts';
 import { buildActionButtons, type ActionButtonConfig } from './action-buttons.ts';
 import type { MoveOffer } from './move-offer.ts';

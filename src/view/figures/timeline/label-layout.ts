@@ -2,15 +2,15 @@
  * Wraps and positions a timeline's labels. Readers associate a label with the nearest lane, so each label has to stay
  * closest to its own. Lengths are in canvas units.
  */
-import type { SceneNote } from '#content/figures/scene.ts';
+import type { PixelNote } from '#content/figures/pixel-picture.ts';
 import { pillSize } from '#view/figures/pictures/pill-size.ts';
-import { wrapLabel, clampToCanvas, estimateLabelWidth, drawTextLines } from '#view/figures/pictures/sketch.ts';
+import { wrapLabel, clampToCanvas, estimateLabelWidth, drawTextLines } from '#view/figures/pictures/canvas.ts';
 import type { EventBox, TimelineSheet } from './timeline-sheet.ts';
 
 /** A label that has been wrapped and positioned horizontally, but doesn't have a y position yet. */
 export interface TimelineLabel extends EventBox {
   /** Draws the label for an event at the vertical position `y`. */
-  readonly drawAt: (y: number, tone?: SceneNote['tone']) => void;
+  readonly drawAt: (y: number, tone?: PixelNote['tone']) => void;
 }
 
 interface LabelPlacement {
@@ -69,7 +69,7 @@ export function layOutLabel(
     down: height - up,
     drawAt: (y, tone) => {
       for (const [index, line] of lines.entries()) {
-        drawTextLines(sheet.sketch, [line], [centre, y - up + index * LINE_HEIGHT], tone);
+        drawTextLines(sheet.canvas, [line], [centre, y - up + index * LINE_HEIGHT], tone);
       }
     },
   };
@@ -93,7 +93,7 @@ export function layOutSideLabel(
   if (left < span[0] || right > span[1] || Math.abs(offset) + width / 2 >= sheet.laneSpacing / 2) return undefined;
   const halfHeight = (LINE_HEIGHT + 1) / 2;
   const drawAt: TimelineLabel['drawAt'] = (y, tone) =>
-    drawTextLines(sheet.sketch, [text], [start, y - halfHeight], tone, side > 0 ? 'start' : 'end');
+    drawTextLines(sheet.canvas, [text], [start, y - halfHeight], tone, side > 0 ? 'start' : 'end');
   return { left, right, up: halfHeight, down: halfHeight, drawAt };
 }
 
@@ -107,7 +107,7 @@ export function layOutPill(sheet: TimelineSheet, label: string, node: number, sp
     right: x + width / 2,
     up: height / 2 + 1.5,
     down: height / 2 + 1.5,
-    drawAt: (y, tone) => sheet.sketch.notes.push({ at: [x, y], text, tone, isPill: true }),
+    drawAt: (y, tone) => sheet.canvas.notes.push({ at: [x, y], text, tone, isPill: true }),
   };
 }
 

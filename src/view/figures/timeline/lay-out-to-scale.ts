@@ -2,7 +2,7 @@
  * Lays out a story that has a time axis. Every event is drawn at its exact time, and only labels move to avoid
  * overlaps. Lengths are in canvas units.
  */
-import { maxOrZero, drawTextLines } from '#view/figures/pictures/sketch.ts';
+import { maxOrZero, drawTextLines } from '#view/figures/pictures/canvas.ts';
 import { getFullSpan, layOutLabel, type TimelineLabel } from './label-layout.ts';
 import { drawEventRow, finishStoryLayout, type StoryLayout } from './lay-out-story.ts';
 import { groupStoryRows, type StoryRow } from './story-rows.ts';
@@ -142,7 +142,7 @@ function drawRowNearTime(
   // Override the sheet's top-to-bottom placement with a search around `y`.
   drawEventRow({ ...sheet, place }, row, story);
   if (!durationShape && (event.kind === 'tick' || event.kind === 'fact') && sheet.areas.get(event)?.y !== y) {
-    sheet.sketch.bars.push({ at: [sheet.xOf(event.node) - 3.5, y - 3.5], size: [7, 7] });
+    sheet.canvas.bars.push({ at: [sheet.xOf(event.node) - 3.5, y - 3.5], size: [7, 7] });
   }
 }
 
@@ -233,7 +233,7 @@ function placeMessageLabel(
  * counted in the displayed `unit`, of which `perStep` make one unit of the story's time.
  */
 function drawTicks(
-  { sketch, shapes, gutter, width, bottom }: TimelineSheet,
+  { canvas, shapes, gutter, width, bottom }: TimelineSheet,
   { timeAxis }: Story,
   timeToY: TimeScale,
 ): void {
@@ -246,7 +246,7 @@ function drawTicks(
     // Skip a tick whose label would be cut off at the top.
     if (y < 7) continue;
     drawTextLines(
-      sketch,
+      canvas,
       [`${Number(tickValue.toPrecision(6))}${unit === 'units' ? '' : ` ${unit}`}`],
       [4, y - 7],
       undefined,

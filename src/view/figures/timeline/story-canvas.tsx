@@ -1,14 +1,14 @@
 /**
- * Draws a story's layout. Every tap changes the story, so this uses far fewer DOM elements than `SceneCanvas` would:
- * all wires of one kind share a single path, and a label keeps its element when it moves.
+ * Draws a story's layout. Every tap changes the story, so this uses far fewer DOM elements than `PixelPictureView`
+ * would: all wires of one kind share a single path, and a label keeps its element when it moves.
  */
 import type { ComponentChildren, VNode } from 'preact';
 import { groupBy } from '#base/group-by.ts';
 import type { Point } from '#content/figures/drawing.ts';
-import type { Scene } from '#content/figures/scene.ts';
+import type { PixelPicture } from '#content/figures/pixel-picture.ts';
 import { PILL_LINE_HEIGHT } from '#view/figures/pictures/pill-size.ts';
-import { BarShape, NoteShape } from '#view/figures/pictures/scene-shapes.tsx';
-import sceneStyles from '#view/figures/pictures/scene.module.css';
+import { BarShape, NoteShape } from '#view/figures/pictures/pixel-shapes.tsx';
+import pictureStyles from '#view/figures/pictures/picture.module.css';
 import { svgCanvasClass as canvasClass } from '#view/ui/drawing/canvas.ts';
 import { Cross, NodeShape } from '#view/ui/drawing/shapes.tsx';
 import { envelopePath } from './envelope.ts';
@@ -25,18 +25,18 @@ interface StoryCanvasProps {
 }
 
 export function StoryCanvas({
-  layout: { scene, width, height, shapes, envelopes },
+  layout: { pixels, width, height, shapes, envelopes },
   background,
   children,
 }: StoryCanvasProps): VNode {
-  const { meaning, wires = [], bars = [], nodes = [], crosses = [], notes = [] } = scene;
+  const { meaning, wires = [], bars = [], nodes = [], crosses = [], notes = [] } = pixels;
   const wiresByKind = groupBy(wires, ({ state, tone }) => `${state} ${tone}`);
   const countByText = new Map<string, number>();
   // A label's key is its text plus an occurrence number, so the key stays the same when the label moves.
   const nextNoteKey = (text: string): string =>
     `${text} ${countByText.set(text, (countByText.get(text) ?? 0) + 1).get(text)}`;
   return (
-    <div class={`${sceneStyles.scene} ${styles.story}`}>
+    <div class={`${pictureStyles.pixels} ${styles.story}`}>
       <svg class={canvasClass} viewBox={`0 0 ${width} ${height}`} role="img" aria-label={meaning}>
         {bars.map((bar, index) => bar.tone === 'frame' && <BarShape key={index} {...bar} />)}
         {background}
@@ -88,7 +88,7 @@ function Rectangle({ kind, at: [x, y], size: [width, height], lines, tone }: Tim
 /**
  * Returns the SVG path of a wire and its arrowhead. The casts are safe because a story's wires never refer to node IDs.
  */
-function toWirePath({ from, to, hasArrow }: NonNullable<Scene['wires']>[number]): string {
+function toWirePath({ from, to, hasArrow }: NonNullable<PixelPicture['wires']>[number]): string {
   const [fromX, fromY] = from as Point;
   const [x, y] = to as Point;
   const angle = Math.atan2(y - fromY, x - fromX);

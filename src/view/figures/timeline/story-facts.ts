@@ -1,6 +1,6 @@
 /** Draws the machines' facts as pills, log cells and operation boxes. Lengths are in canvas units. */
 import type { RunCell } from '#content/figures/figure.ts';
-import { wrapLabel, maxOrZero, clampToCanvas, sum, estimateLabelWidth } from '#view/figures/pictures/sketch.ts';
+import { wrapLabel, maxOrZero, clampToCanvas, sum, estimateLabelWidth } from '#view/figures/pictures/canvas.ts';
 import { PILL_LINE_HEIGHT, pillSize } from '#view/figures/pictures/pill-size.ts';
 import { layOutPill, getLaneSpan, type TimelineLabel, type HorizontalSpan } from './label-layout.ts';
 import { recordEventArea, type EventBox, type TimelineSheet } from './timeline-sheet.ts';
@@ -45,7 +45,7 @@ function drawFactGroup(sheet: TimelineSheet, { facts, label, boxes }: FactGroup,
     const { hasCrown } = fact;
     // Only a node can have a crown, so add a faint dot to carry it. The timeline's CSS hides the dot.
     if (hasCrown) {
-      sheet.sketch.nodes.push({
+      sheet.canvas.nodes.push({
         id: `crown ${x} ${y}`,
         at: [x, y - label.up + 8],
         size: 'dot',

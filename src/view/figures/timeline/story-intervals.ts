@@ -67,19 +67,19 @@ function isEndOfInterval(laterEvent: StoryEvent, startEvent: StoryEvent): boolea
 
 /** Draws a crash or pause as a dashed section of the machine's lane. A crash also starts with a cross. */
 function drawOutage(
-  { sketch, shapes, xOf }: TimelineSheet,
+  { canvas, shapes, xOf }: TimelineSheet,
   { event, top, bottom }: Interval<StoryEventOf<'crash' | 'pause'>>,
 ): void {
   const x = xOf(event.node);
   // A paused machine keeps its role, so the gap is narrow enough to leave the edges of the role's bar visible.
   shapes.push({ kind: 'gap', at: [x - 1.5, top], size: [3, bottom - top] });
-  sketch.wires.push({
+  canvas.wires.push({
     from: [x, top],
     to: [x, bottom],
     state: 'dashed',
     tone: event.kind === 'crash' ? 'bad' : 'strong',
   });
-  if (event.kind === 'crash') sketch.crosses.push({ at: [x, top] });
+  if (event.kind === 'crash') canvas.crosses.push({ at: [x, top] });
 }
 
 /** Draws role bars and operation boxes. Bars that overlap on one lane are placed side by side. */

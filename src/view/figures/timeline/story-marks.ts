@@ -11,11 +11,11 @@ export const SPOT_RADIUS = 9;
 
 /** Draws a note in the centre, with a faint line across the canvas on each side. */
 export function drawNote(sheet: TimelineSheet, note: StoryEventOf<'note'>): void {
-  const { sketch, width } = sheet;
+  const { canvas, width } = sheet;
   const labelLayout = layOutLabel(sheet, note.label, { x: width / 2, span: getFullSpan(sheet), maxWidth: width - 20 });
   const y = placeEvent(sheet, note, [createBoxBetween(0, width, labelLayout.up + 3)]);
   labelLayout.drawAt(y, note.tone ?? 'strong');
-  sketch.wires.push(
+  canvas.wires.push(
     { from: [4, y], to: [labelLayout.left - 2, y], state: 'faint' },
     { from: [labelLayout.right + 2, y], to: [width - 4, y], state: 'faint' },
   );

@@ -3,8 +3,8 @@
  * Lengths are in canvas units.
  */
 import type { Point } from '#content/figures/drawing.ts';
-import type { SceneNote } from '#content/figures/scene.ts';
-import { createSketch, maxOrZero, type Sketch } from '#view/figures/pictures/sketch.ts';
+import type { PixelNote } from '#content/figures/pixel-picture.ts';
+import { createCanvas, maxOrZero, type PictureCanvas } from '#view/figures/pictures/canvas.ts';
 import type { StoryEvent } from './story.ts';
 
 /** The space that a shape needs: its left and right edges, and how far it extends above and below its event. */
@@ -31,12 +31,12 @@ export interface TimelineShape {
   readonly size: Point;
   /** The lines of text inside the rectangle. */
   readonly lines?: readonly string[];
-  readonly tone?: SceneNote['tone'];
+  readonly tone?: PixelNote['tone'];
 }
 
 export interface TimelineSheet {
   /** The wires, labels and other shapes that timelines share with ordinary diagrams. */
-  readonly sketch: Sketch;
+  readonly canvas: PictureCanvas;
   readonly shapes: TimelineShape[];
   readonly envelopes: Point[];
   /** Where each event has been drawn. */
@@ -78,7 +78,7 @@ export function createTimelineSheet(
       occupiedAreas.filter((area) => area.left < right + 3 && left - 3 < area.right).map(({ bottom }) => bottom),
     );
   return {
-    sketch: createSketch(),
+    canvas: createCanvas(),
     shapes: [],
     envelopes: [],
     areas: new Map(),

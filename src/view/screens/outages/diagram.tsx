@@ -1,4 +1,4 @@
-import type { Drawing, Point } from '#content/figures/drawing.ts';
+import type { CoverDrawing, Point } from '#content/figures/drawing.ts';
 import { DIAGRAM_SIZE, getOutageWireKey } from '#content/outages/outage-diagram.ts';
 import type { DiagramOverrides, OutageDiagram } from '#content/outages/outage.ts';
 import { svgCanvasClass } from '#view/ui/drawing/canvas.ts';
@@ -101,7 +101,10 @@ const getNotePosition = ([x, y]: Point, hasCrown = false): Point => [
 const toPercentage = (value: number, total: number): string => `${(100 * value) / total}%`;
 const getHalfWidth = (name: string): number => getNodeHalfSize({ label: name })[0];
 
-function buildDrawing({ parts, wires }: OutageDiagram, overrides: DiagramOverrides): Pick<Drawing, 'nodes' | 'wires'> {
+function buildDrawing(
+  { parts, wires }: OutageDiagram,
+  overrides: DiagramOverrides,
+): Pick<CoverDrawing, 'nodes' | 'wires'> {
   return {
     nodes: parts.map(({ id, name, at }) => {
       const { state, hasCrown } = overrides.parts?.[id] ?? {};

@@ -1,7 +1,7 @@
 import type { VNode } from 'preact';
 import { formatCount } from '#base/plural.ts';
 import type { Drawings, RecordPage } from '#content/compiled.ts';
-import type { Drawing } from '#content/figures/drawing.ts';
+import type { CoverDrawing } from '#content/figures/drawing.ts';
 import { Prose } from '#view/figures/prose.tsx';
 import { href } from '#device/services/browser/navigation-service.ts';
 import { Disclosure } from '#view/ui/controls/disclosure.tsx';
@@ -59,7 +59,7 @@ export function SystemRuns({ system, runs, drawings, isFiltered }: SystemRunsPro
 }
 
 /** Returns the drawing for the system's design model, or else for a section that's named after the system. */
-function findSystemDrawing(system: string, drawings: Drawings): Drawing | undefined {
+function findSystemDrawing(system: string, drawings: Drawings): CoverDrawing | undefined {
   const id = system.toLowerCase();
   return drawings[`design:${id}`] ?? Object.entries(drawings).find(([key]) => key.startsWith(`section:${id}`))?.[1];
 }

@@ -1,5 +1,5 @@
 import type { ReferencePages } from '#content/compiled.ts';
-import type { Drawing } from '#content/figures/drawing.ts';
+import type { CoverDrawing } from '#content/figures/drawing.ts';
 import type { Source } from '#content/reference/source.ts';
 import { buildProtocolLabLink } from '#view/figures/run-player/lab-link.ts';
 import { Prose } from '#view/figures/prose.tsx';
@@ -27,7 +27,7 @@ interface ReferenceData {
   /** The colour of the module that teaches the protocol. */
   readonly hue: Hue | undefined;
   /** The drawing from the first section that teaches the protocol. */
-  readonly drawing: Drawing | undefined;
+  readonly drawing: CoverDrawing | undefined;
 }
 
 export const referenceScreen: Screen<ReferenceData> = {

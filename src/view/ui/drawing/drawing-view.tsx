@@ -1,4 +1,4 @@
-import type { Drawing, DrawingNode, DrawingWire, Point } from '#content/figures/drawing.ts';
+import type { CoverDrawing, DrawingNode, DrawingWire, Point } from '#content/figures/drawing.ts';
 import styles from './drawing.module.css';
 import { getEdgePoint, getNodeHalfSize, pointAlong } from './geometry.ts';
 import { Cross, WireMessage, NodeShape, TextShape } from './shapes.tsx';
@@ -6,7 +6,7 @@ import { Wire } from './wire.tsx';
 
 interface DrawingViewProps {
   /** Drawings are optional in a course, and there's no placeholder for a missing one. */
-  readonly drawing: Drawing | undefined;
+  readonly drawing: CoverDrawing | undefined;
   /** Hides the drawing from screen readers. Set it if the adjacent text says all they need, as in a link. */
   readonly isDecorative?: boolean;
 }
@@ -25,7 +25,7 @@ export function DrawingView({ drawing, isDecorative = false }: DrawingViewProps)
 }
 
 /** Renders a drawing's shapes without the `svg` element, for use on a canvas of a different size. */
-export function DrawingParts({ nodes, wires = [], notes = [] }: Pick<Drawing, 'nodes' | 'wires' | 'notes'>) {
+export function DrawingParts({ nodes, wires = [], notes = [] }: Pick<CoverDrawing, 'nodes' | 'wires' | 'notes'>) {
   const positionedWires = wires.map((wire) => layOutWire(wire, nodes));
   return (
     <>

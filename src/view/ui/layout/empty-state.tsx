@@ -1,5 +1,5 @@
 import type { ComponentChildren } from 'preact';
-import type { Drawing } from '#content/figures/drawing.ts';
+import type { CoverDrawing } from '#content/figures/drawing.ts';
 import { DrawingView } from '#view/ui/drawing/drawing-view.tsx';
 import styles from './empty-state.module.css';
 
@@ -9,7 +9,7 @@ interface EmptyStateProps {
   readonly action?: ComponentChildren;
 }
 
-const EMPTY_STATE_DRAWING: Drawing = {
+const EMPTY_STATE_DRAWING: CoverDrawing = {
   meaning: '',
   nodes: [
     { id: 'asking', at: [30, 50], state: 'filled' },

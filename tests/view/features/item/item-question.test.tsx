@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { arrangeItemChoices } from '#study/assessment/arrange-choices.ts';
 import { markResponse } from '#study/assessment/mark.ts';
 import type { Item } from '#content/questions/item.ts';
-import type { Picture } from '#content/figures/picture.ts';
+import type { StructuredPicture } from '#content/figures/picture.ts';
 import { ItemQuestion } from '#view/features/item/item-question.tsx';
 import { type AnswerDraft, responseToDraft, emptyAnswerDraft } from '#view/features/item/answer-draft.ts';
 import { sampleItems } from '#tests/study/assessment/sample-items.ts';
@@ -161,7 +161,7 @@ test('a missed question with a twin is read out with both reasons, and the twinâ
   expect(details?.textContent).toMatch(/It must be fresh.+It may be old.*The answer would then be: A nearby copy$/);
 });
 
-const logPicture: Picture = {
+const logPicture: StructuredPicture = {
   kind: 'logs',
   meaning: 'Terms.',
   columns: ['1', '2'].map((label) => ({ id: `entry-${label}`, label })),

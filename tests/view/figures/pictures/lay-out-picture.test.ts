@@ -3,9 +3,9 @@ import { expect, test } from 'vitest';
 import { allSections } from '#authoring/course.ts';
 import { getActionRules } from '#content/actions/actions.ts';
 import { isStructuredPicture } from '#content/figures/picture-changes.ts';
-import type { Picture } from '#content/figures/picture.ts';
+import type { StructuredPicture } from '#content/figures/picture.ts';
 import { buildOpeningPicture, listPictureStates } from '#content/lessons/step-pictures.ts';
-import { findSceneCollisions } from '#view/figures/pictures/collisions.ts';
+import { findPictureCollisions } from '#view/figures/pictures/collisions.ts';
 import {
   type DrawablePicture,
   findFittingWidthPx,
@@ -13,7 +13,7 @@ import {
   layOutPicture,
   NARROW_PICTURE_WIDTH_PX,
 } from '#view/figures/pictures/lay-out-picture.ts';
-import { DEFAULT_PICTURE_WIDTH_PX } from '#view/figures/pictures/sketch.ts';
+import { DEFAULT_PICTURE_WIDTH_PX } from '#view/figures/pictures/canvas.ts';
 import { layOutTable } from '#view/figures/pictures/table-layout.ts';
 import { getPinnedCourse } from '#tests/support/pinned-course.ts';
 
@@ -42,10 +42,10 @@ test('a drawn picture keeps its height and its servers’ positions in every sta
     const [firstLayout, ...laterLayouts] = states.map((state) =>
       layOutPicture(state, states, targets, DEFAULT_PICTURE_WIDTH_PX),
     );
-    for (const { height, scene } of laterLayouts) {
+    for (const { height, pixels } of laterLayouts) {
       expect(height, name).toBe(firstLayout!.height);
-      for (const { id, at } of scene.nodes ?? []) {
-        expect(at, name).toEqual(firstLayout!.scene.nodes?.find((node) => node.id === id)?.at ?? at);
+      for (const { id, at } of pixels.nodes ?? []) {
+        expect(at, name).toEqual(firstLayout!.pixels.nodes?.find((node) => node.id === id)?.at ?? at);
       }
     }
   }
@@ -67,7 +67,7 @@ test('when a narrow width is preferred, as with larger text, a picture gets one 
     const widthPx = findFittingWidthPx(states, targets, 213);
     expect(widthPx, name).toBeLessThanOrEqual(NARROW_PICTURE_WIDTH_PX);
     for (const state of states) {
-      expect(findSceneCollisions(layOutPicture(state, states, targets, widthPx)), name).toEqual([]);
+      expect(findPictureCollisions(layOutPicture(state, states, targets, widthPx)), name).toEqual([]);
     }
   }
 });
@@ -76,12 +76,18 @@ test('an arrow ends outside a tappable node’s ring, whichever side it comes fr
   const nodes = ['from', 'right', 'below', 'across'].map((id) => ({ id, label: `node ${id}` }));
   const destinations = nodes.slice(1);
   const wires = destinations.map(({ id }) => ({ from: 'from', to: id, hasArrow: true as const }));
-  const picture: Picture = { kind: 'network', meaning: '', places: ['from right', 'below across'], nodes, wires };
+  const picture: StructuredPicture = {
+    kind: 'network',
+    meaning: '',
+    places: ['from right', 'below across'],
+    nodes,
+    wires,
+  };
   const targets = destinations.map(({ id }) => ({ id, name: id }));
-  const { scene, areaOf } = layOutPicture(picture, [picture], targets, DEFAULT_PICTURE_WIDTH_PX);
+  const { pixels, areaOf } = layOutPicture(picture, [picture], targets, DEFAULT_PICTURE_WIDTH_PX);
   for (const [index, target] of targets.entries()) {
     const { at: centre, size } = areaOf(target)!;
-    const [x, y] = scene.wires![index]!.to as readonly [number, number];
+    const [x, y] = pixels.wires![index]!.to as readonly [number, number];
     // The ring is pill-shaped, so measure from the line between the centres of its two rounded ends.
     const xBeyondStraightPart = Math.max(0, Math.abs(x - centre[0]) - (size[0] - size[1]) / 2);
     // The arrow's tip should be about 3 px outside the ring.
@@ -90,8 +96,8 @@ test('an arrow ends outside a tappable node’s ring, whichever side it comes fr
 });
 
 test('spans and bars are to scale', () => {
-  const measureBars = (picture: Picture) =>
-    layOutPicture(picture as DrawablePicture, [picture], [], DEFAULT_PICTURE_WIDTH_PX).scene.bars!.map(
+  const measureBars = (picture: StructuredPicture) =>
+    layOutPicture(picture as DrawablePicture, [picture], [], DEFAULT_PICTURE_WIDTH_PX).pixels.bars!.map(
       ({ size }) => size[0],
     );
   const bars = [10, 30].map((value) => ({ id: `of-${value}`, label: 'x', value }));
@@ -108,7 +114,7 @@ test('the labels of two lines never collide, wherever the lines end relative to 
   const heights = [0, 10, 100, 140, 280, 300, 310, 560, 600];
   for (const upperLineHeight of heights) {
     for (const lowerLineHeight of heights.filter((height) => height <= upperLineHeight)) {
-      const chart: Picture = {
+      const chart: StructuredPicture = {
         kind: 'chart',
         meaning: '',
         most: 600,
@@ -121,7 +127,7 @@ test('the labels of two lines never collide, wherever the lines end relative to 
         limits: [{ id: 'capacity', label: 'capacity', value: 300 }],
       };
       expect(
-        findSceneCollisions(layOutPicture(chart, [chart], [], NARROW_PICTURE_WIDTH_PX)),
+        findPictureCollisions(layOutPicture(chart, [chart], [], NARROW_PICTURE_WIDTH_PX)),
         `${upperLineHeight} and ${lowerLineHeight}`,
       ).toEqual([]);
     }

@@ -1,6 +1,6 @@
 import { render, screen } from '@testing-library/preact';
 import { expect, test } from 'vitest';
-import type { Picture } from '#content/figures/picture.ts';
+import type { StructuredPicture } from '#content/figures/picture.ts';
 import { PictureView } from '#view/figures/pictures/picture-view.tsx';
 
 /** Returns the non-blank text nodes that a screen reader can reach. Moving to each one costs a key press. */
@@ -10,7 +10,7 @@ function listSpokenTexts(node: Node): readonly string[] {
   return [...node.childNodes].flatMap(listSpokenTexts);
 }
 
-const logs: Picture = {
+const logs: StructuredPicture = {
   kind: 'logs',
   meaning: 'S1 is down.',
   rows: [
@@ -32,7 +32,7 @@ test('a screen reader gets the meaning of a logs picture once, and then each log
 });
 
 test('a log’s sentence includes its cells’ headings, and its targets are still buttons', () => {
-  const picture: Picture = {
+  const picture: StructuredPicture = {
     ...{ kind: 'logs', meaning: 'A vector.', columns: ['A', 'B', 'C'].map((id) => ({ id, label: id })) },
     rows: [{ id: 'x', label: 'x', cells: ['2', '', '1'] }],
   };
@@ -46,7 +46,7 @@ test('a log’s sentence includes its cells’ headings, and its targets are sti
 });
 
 test('a table’s meaning is only used as its accessible name, and each cell is one piece of text', () => {
-  const picture: Picture = {
+  const picture: StructuredPicture = {
     ...{ kind: 'table', meaning: 'A is down.', columns: [{ id: 'a', label: 'A', state: 'down' }] },
     rows: [{ id: 'vote', label: 'vote', cells: [{ label: 'B', tone: 'bad' }] }],
   };

@@ -7,7 +7,7 @@ import { expandRuns } from '#authoring/parse/expand-runs.ts';
 import type { Run } from '#content/figures/figure.ts';
 import type { HistoryOperation } from '#content/reference/models.ts';
 import { historyToRun } from '#view/figures/model-map/model-history.ts';
-import { findSceneCollisions } from '#view/figures/pictures/collisions.ts';
+import { findPictureCollisions } from '#view/figures/pictures/collisions.ts';
 import type { StoryLayout } from '#view/figures/timeline/lay-out-story.ts';
 import { createPlaybackLayout } from '#view/figures/timeline/playback.ts';
 import { runToStory } from '#view/figures/timeline/run-to-story.ts';
@@ -43,7 +43,7 @@ export const layOutFixedRun = (run: Run, width = PHONE_TIMELINE_WIDTH, visibleCo
   createPlaybackLayout(runToStory(run, visibleCount), width)(visibleCount);
 
 /** Lists the labels that overlap each other or extend past the canvas. */
-export function listLabelCollisions({ scene, shapes, width, height }: StoryLayout): readonly string[] {
+export function listLabelCollisions({ pixels, shapes, width, height }: StoryLayout): readonly string[] {
   // Turn the text inside shapes into notes, centred and 13 units apart, so that it's checked too.
   const shapeLabels = shapes.flatMap(({ at: [x, y], size, lines = [] }) =>
     lines.map((text, index) => ({
@@ -51,7 +51,7 @@ export function listLabelCollisions({ scene, shapes, width, height }: StoryLayou
       at: [x + size[0] / 2, y + size[1] / 2 + 13 * (index - (lines.length - 1) / 2)] as [number, number],
     })),
   );
-  return findSceneCollisions({ scene: { ...scene, notes: [...scene.notes!, ...shapeLabels] }, width, height }).map(
+  return findPictureCollisions({ pixels: { ...pixels, notes: [...pixels.notes!, ...shapeLabels] }, width, height }).map(
     ({ shape, other }) => `${shape.name} ${other?.name ?? 'outside'}`,
   );
 }

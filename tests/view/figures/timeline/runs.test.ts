@@ -86,8 +86,8 @@ const runs = [
   ...Array.from({ length: 40 }, (_, seed) => generateTangledRun(seed)),
 ];
 
-const listLabels = ({ scene, shapes }: StoryLayout): readonly string[] => [
-  ...scene.notes!.map(({ text }) => text),
+const listLabels = ({ pixels, shapes }: StoryLayout): readonly string[] => [
+  ...pixels.notes!.map(({ text }) => text),
   ...shapes.flatMap(({ lines = [] }) => lines),
 ];
 const listShapes = (run: Run, ...kinds: readonly string[]) =>
@@ -121,13 +121,13 @@ test('two operations share a vertical range exactly when they overlapped in time
 
 test('there is an arrow for each delivery, an envelope for each message in flight, and a cross for each loss or crash', () => {
   for (const { name, run } of runs) {
-    const { scene, envelopes, laneXs } = layOutFixedRun(run);
+    const { pixels, envelopes, laneXs } = layOutFixedRun(run);
     const messages = run.events.filter((event) => event.kind === 'message');
-    const reachedNodes = scene.wires!.flatMap(({ to, hasArrow }) =>
+    const reachedNodes = pixels.wires!.flatMap(({ to, hasArrow }) =>
       run.nodes.filter((_, lane) => hasArrow && Math.abs(laneXs[lane]! - (to as Point)[0]) < 3),
     );
     expect
-      .soft([reachedNodes.map(({ id }) => id).toSorted(), envelopes.length, scene.crosses!.length], name)
+      .soft([reachedNodes.map(({ id }) => id).toSorted(), envelopes.length, pixels.crosses!.length], name)
       .toEqual([
         messages.flatMap(({ to, isLost, isUnderWay }) => (isLost || isUnderWay ? [] : to)).toSorted(),
         messages.filter(({ isUnderWay }) => isUnderWay).length,
@@ -231,7 +231,7 @@ describe.each([276, PHONE_TIMELINE_WIDTH, 400])('on a time axis that is %i units
     .map(({ name, run }) => {
       const layout = layOutFixedRun(run, width);
       // The axis labels are at the left edge, and the first two are enough to convert a y position to a time.
-      const [firstTick, secondTick] = layout.scene
+      const [firstTick, secondTick] = layout.pixels
         .notes!.filter(({ at }) => at[0] < 5)
         .map(({ at, text }) => ({ y: at[1], at: parseFloat(text) / run.timeAxis!.perStep }));
       const timeAt = (y: number): number =>
@@ -248,7 +248,7 @@ describe.each([276, PHONE_TIMELINE_WIDTH, 400])('on a time axis that is %i units
     for (const { name, run, layout, timeAt } of timedRuns) {
       expect
         .soft(
-          layout.scene
+          layout.pixels
             .wires!.map(({ from, to }) => [from, to].map((end) => timeAt((end as Point)[1])).join())
             .toSorted(),
           name,

@@ -14,7 +14,7 @@ const buildEndingStory = (id: string, usesTimelineOptions = true): Story =>
 /** Joins the timeline's labels with spaces, from top to bottom, on a canvas that's 600 units wide. */
 const joinLabels = (story: Story): string =>
   layOutStory(story, 600)
-    .scene.notes!.toSorted((a, b) => a.at[1] - b.at[1])
+    .pixels.notes!.toSorted((a, b) => a.at[1] - b.at[1])
     .map(({ text }) => text)
     .join(' ');
 
@@ -23,9 +23,9 @@ describe.each([true, false])('with the puzzle’s timeline options: %s', (usesTi
 
   test('each delivered message has one completed arrow, in move order', () => {
     for (const { id, story } of endings) {
-      const { scene, inFlight } = layOutStory(story, 300);
+      const { pixels, inFlight } = layOutStory(story, 300);
       // Messages in flight have arrows too, so leave those out. Points are [x, y] pairs.
-      const arrows = scene.wires!.filter(({ hasArrow, to }) => hasArrow && inFlight.every(({ y }) => y !== to[1]));
+      const arrows = pixels.wires!.filter(({ hasArrow, to }) => hasArrow && inFlight.every(({ y }) => y !== to[1]));
       const arrowheadYs = arrows.map(({ to }) => Number(to[1]));
       expect(arrows, id).toHaveLength(story.events.filter(({ kind }) => kind === 'arrival').length);
       // The y positions must be strictly increasing.
@@ -77,10 +77,10 @@ test('erased facts and an ending’s highlights are turning points, and an erase
   const [paxosPoints, paymentPoints] = ['two-values-chosen/promises-forgotten', 'charged-twice/without-a-key'].map(
     (id) => {
       const story = buildEndingStory(id);
-      const { eventYs, scene } = layOutStory(story, 600);
+      const { eventYs, pixels } = layOutStory(story, 600);
       return findTurningPoints(story, eventYs).map(({ label, y }) => [
         label,
-        scene.notes!.find(({ at }) => at[1] === y)?.text,
+        pixels.notes!.find(({ at }) => at[1] === y)?.text,
       ]);
     },
   );

@@ -1,9 +1,9 @@
 /** Checks that a timeline matches what happened in the simulator. */
 import { describe, expect, test } from 'vitest';
 import type { Point } from '#content/figures/drawing.ts';
-import type { SceneNote } from '#content/figures/scene.ts';
-import { findSceneCollisions } from '#view/figures/pictures/collisions.ts';
-import { estimateLabelWidth } from '#view/figures/pictures/sketch.ts';
+import type { PixelNote } from '#content/figures/pixel-picture.ts';
+import { findPictureCollisions } from '#view/figures/pictures/collisions.ts';
+import { estimateLabelWidth } from '#view/figures/pictures/canvas.ts';
 import { selectDecidingFacts } from '#view/figures/timeline/deciding-facts.ts';
 import { layOutStory } from '#view/figures/timeline/lay-out-story.ts';
 import { describeStory } from '#view/figures/timeline/describe-story.ts';
@@ -42,7 +42,7 @@ describe('facts that stop being true', () => {
 
   test('a deposed leader steps down, both in the diagram and for a screen reader', () => {
     const { story } = deposedLeaderRun;
-    const labels = layOutStory(story, 300).scene.notes!.map(({ text }) => text);
+    const labels = layOutStory(story, 300).pixels.notes!.map(({ text }) => text);
     expect(labels.join()).toMatch(/leads term 1.*steps down.*leads term 2/);
     expect(describeStory(story).at(-2)).toMatch(/reaches A; A: steps down\b/);
   });
@@ -131,7 +131,7 @@ describe('Lamport counts', () => {
 });
 
 /** Returns the x positions of a label's left and right edges. The text in a pill can span several lines. */
-function getLabelExtent({ at: [x], text, align, isPill }: SceneNote): readonly [number, number] {
+function getLabelExtent({ at: [x], text, align, isPill }: PixelNote): readonly [number, number] {
   const labelWidth = isPill ? Math.max(...text.split('\n').map(pillWidth)) : estimateLabelWidth(text);
   const left = x - { start: 0, middle: labelWidth / 2, end: labelWidth }[align ?? 'middle'];
   return [left, left + labelWidth];
@@ -167,7 +167,7 @@ describe.each(['narrowest', 'phone', 'widest'] as const)('on the %s canvas', (si
   test('labels and crowns are closest to their own lane, and only a long word can reach another lane', () => {
     for (const { id, event, story } of isolatedEvents.values()) {
       const width = getCanvasWidth(story);
-      const { notes = [], nodes = [] } = layOutStory(story, width).scene;
+      const { notes = [], nodes = [] } = layOutStory(story, width).pixels;
       const allowedNodes = listAllowedNodes(event, story);
       const otherLaneXs = story.lanes
         .filter((node) => !allowedNodes.includes(node))
@@ -189,7 +189,7 @@ describe.each(['narrowest', 'phone', 'widest'] as const)('on the %s canvas', (si
 
   test('no labels collide or leave the canvas', () => {
     for (const { id, story } of runs) {
-      expect.soft(findSceneCollisions(layOutStory(story, getCanvasWidth(story))), id).toEqual([]);
+      expect.soft(findPictureCollisions(layOutStory(story, getCanvasWidth(story))), id).toEqual([]);
     }
   });
 });
@@ -206,8 +206,8 @@ describe('where lines start and end', () => {
         const [handle] = game.listMoveHandles(state, replay.moves[move - 1]);
         return game.board(state).messages.filter(({ key }) => handle?.on === 'message' && key === handle.key);
       });
-      const { scene, inFlight } = layOutStory(story, CANVAS_WIDTH);
-      const wires = scene.wires as readonly { from: Point; to: Point; hasArrow?: boolean }[];
+      const { pixels, inFlight } = layOutStory(story, CANVAS_WIDTH);
+      const wires = pixels.wires as readonly { from: Point; to: Point; hasArrow?: boolean }[];
       // A delayed message runs down beside its sender's lane, so follow the earlier wires back to where it started.
       const findOrigin = (start: Point): Point => {
         const previousWire = wires.find(({ from, to }) => String(to) === String(start) && from[1] < to[1]);
@@ -224,7 +224,7 @@ describe('where lines start and end', () => {
   test('a message in flight has an envelope on an arrow that points at its receiver and reaches no lane', () => {
     expect.hasAssertions();
     for (const { id, story } of runs) {
-      const { scene, inFlight, envelopes } = layOutStory(story, CANVAS_WIDTH);
+      const { pixels, inFlight, envelopes } = layOutStory(story, CANVAS_WIDTH);
       const laneSpacing = CANVAS_WIDTH / story.lanes.length;
       const getNodeX = (node: number): number => (story.lanes.indexOf(node) + 0.5) * laneSpacing;
       for (const { node, waiting } of story.events.filter((event) => event.kind === 'sending')) {
@@ -236,7 +236,7 @@ describe('where lines start and end', () => {
             pointY === y &&
             (x - getNodeX(node)) * (getNodeX(to) - getNodeX(node)) > 0 &&
             Math.abs(x - getNodeX(node)) < 0.7 * laneSpacing;
-          const arrowTips = scene.wires!.filter(({ hasArrow }) => hasArrow).map((wire) => wire.to as Point);
+          const arrowTips = pixels.wires!.filter(({ hasArrow }) => hasArrow).map((wire) => wire.to as Point);
           expect([arrowTips.some(isOnItsWay), envelopes.some(isOnItsWay)], id).toEqual([true, true]);
         }
       }
@@ -254,10 +254,10 @@ describe('where lines start and end', () => {
     ];
     const story: Story = { names: ['A', 'B', 'C'], lanes: [2, 0, 1], events, moves: [] };
     // Use a canvas that's wide enough for every label to be level with its event.
-    const { scene, height } = layOutStory(story, 900);
-    const getLabelAtY = (y: number) => (y === height ? 'bottom' : scene.notes!.find(({ at }) => at[1] === y)?.text);
+    const { pixels, height } = layOutStory(story, 900);
+    const getLabelAtY = (y: number) => (y === height ? 'bottom' : pixels.notes!.find(({ at }) => at[1] === y)?.text);
     expect(
-      (scene.wires as { from: Point; to: Point }[]).map(({ from: [x, y], to }) => [
+      (pixels.wires as { from: Point; to: Point }[]).map(({ from: [x, y], to }) => [
         x,
         getLabelAtY(y),
         getLabelAtY(to[1]),

@@ -1,6 +1,6 @@
 /**
- * Helpers shared by all the picture layouts. Each layout converts a picture to a sketch (the shapes of a scene), on a
- * canvas with a font size of 11 units. Lengths are in these units, unless a name says that they're in pixels.
+ * Helpers shared by all the picture layouts. Each layout draws a structured picture's shapes on a canvas with a font
+ * size of 11 units. Lengths are in these units, unless a name says that they're in pixels.
  *
  * A *part* is an element of a picture, such as a node, row or bar, and a *target* is a part that can be tapped. A
  * *state* is the picture as it first appears, or after a change. A layout gets every state and leaves room for all of
@@ -9,7 +9,7 @@
  */
 import type { Point } from '#content/figures/drawing.ts';
 import type { PictureServer, PictureTone } from '#content/figures/picture.ts';
-import type { Scene, SceneNote } from '#content/figures/scene.ts';
+import type { PixelPicture, PixelNote } from '#content/figures/pixel-picture.ts';
 import { getNodeHalfSize } from '#view/ui/drawing/geometry.ts';
 import { wrapBalanced, canWrapWithoutBreaking, estimateTextWidth } from './text-width.ts';
 
@@ -47,16 +47,18 @@ export interface PictureLayoutContext<Kind> {
   readonly targets: readonly string[];
 }
 
-type SketchParts = { readonly [List in 'nodes' | 'wires' | 'notes' | 'bars' | 'crosses']: NonNullable<Scene[List]> };
+type CanvasParts = {
+  readonly [List in 'nodes' | 'wires' | 'notes' | 'bars' | 'crosses']: NonNullable<PixelPicture[List]>;
+};
 
-export interface Sketch extends SketchParts {
+export interface PictureCanvas extends CanvasParts {
   /** The area that a target on each part would cover, by part ID. */
   readonly areas: Map<string | undefined, PartArea>;
 }
 
-export type SizedSketch = Sketch & { readonly height: number };
+export type SizedCanvas = PictureCanvas & { readonly height: number };
 
-export const createSketch = (): Sketch => ({
+export const createCanvas = (): PictureCanvas => ({
   nodes: [],
   wires: [],
   notes: [],
@@ -81,11 +83,11 @@ export const clampToCanvas = (x: number, elementWidth: number, canvasWidth: numb
 
 /** Draws lines of text downwards from `top`. They're centred on `x` unless `align` is set. */
 export function drawTextLines(
-  { notes }: Sketch,
+  { notes }: PictureCanvas,
   lines: readonly string[],
   [x, top]: Point,
   tone?: PictureTone,
-  align?: SceneNote['align'],
+  align?: PixelNote['align'],
 ): void {
   for (const [index, text] of lines.entries()) {
     notes.push({ at: [x, top + (index + 0.5) * LINE_HEIGHT], text, tone: tone === 'faint' ? undefined : tone, align });
@@ -95,7 +97,7 @@ export function drawTextLines(
 export const getServerHalfSize = ({ label }: PictureServer): Point => getNodeHalfSize({ label, size: 'medium' });
 export const getCrownHeight = ({ hasCrown }: PictureServer): number => (hasCrown ? CROWN_HEIGHT : 0);
 
-export function drawServer({ nodes, areas }: Sketch, server: PictureServer, at: [number, number]): void {
+export function drawServer({ nodes, areas }: PictureCanvas, server: PictureServer, at: [number, number]): void {
   const { id, label, state, hasCrown, tone } = server;
   const [halfWidth, halfHeight] = getServerHalfSize(server);
   nodes.push({ id, at, label, state, hasCrown, tone, size: 'medium' });

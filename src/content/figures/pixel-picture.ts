@@ -1,6 +1,6 @@
 /**
- * A scene is a pixel-based picture: a taller `Drawing` with a few more kinds of part. Structured pictures, except for
- * tables and logs, are laid out as scenes too.
+ * A picture whose parts have coordinates: a taller `CoverDrawing` with a few more kinds of part. Laying out a
+ * structured picture produces one too, unless it's a table or logs.
  */
 import * as z from 'zod';
 import { drawingNode, drawingWire } from './drawing.ts';
@@ -67,7 +67,7 @@ const log = z.strictObject({
 });
 
 /** Each part replaces the existing part with the same ID, or else is added. */
-export const sceneChange = z.strictObject({
+export const pixelChange = z.strictObject({
   meaning: z.string().describe('What the picture shows now, in a sentence or two for people who can’t see it.'),
   without: z.array(slug).optional().describe('The ids of the parts to remove.'),
   nodes: z
@@ -88,16 +88,16 @@ export const sceneChange = z.strictObject({
     .describe('Red crosses, which mark a crash or a loss.'),
 });
 
-export const scene = sceneChange.extend({
+export const pixelPicture = pixelChange.extend({
   basedOn: slug
     .optional()
     .describe('The id of an earlier step. This picture is a change to that step’s opening picture.'),
   height: z.int().min(60).max(240).optional().describe('The canvas is 320 wide, and 150 high by default.'),
 });
 
-export type SceneChange = z.infer<typeof sceneChange>;
-export type Scene = z.infer<typeof scene>;
-export type SceneNote = z.infer<typeof note>;
-export type SceneBar = z.infer<typeof bar>;
-export type SceneChart = z.infer<typeof chart>;
-export type SceneLog = z.infer<typeof log>;
+export type PixelChange = z.infer<typeof pixelChange>;
+export type PixelPicture = z.infer<typeof pixelPicture>;
+export type PixelNote = z.infer<typeof note>;
+export type PixelBar = z.infer<typeof bar>;
+export type PixelChart = z.infer<typeof chart>;
+export type PixelLog = z.infer<typeof log>;

@@ -1,10 +1,10 @@
 /** The shapes that are only used in steps' pictures. They must be rendered inside an `svg` with the class `canvas`. */
-import type { SceneBar, SceneChart, SceneLog, SceneNote } from '#content/figures/scene.ts';
+import type { PixelBar, PixelChart, PixelLog, PixelNote } from '#content/figures/pixel-picture.ts';
 import { CELL_GAP, CELL_HEIGHT, CELL_WIDTH } from './cell-size.ts';
 import { PILL_LINE_HEIGHT, pillSize } from './pill-size.ts';
-import styles from './scene.module.css';
+import styles from './picture.module.css';
 
-export function NoteShape({ at: [x, y], text, tone, align, isPill }: SceneNote) {
+export function NoteShape({ at: [x, y], text, tone, align, isPill }: PixelNote) {
   if (!isPill) {
     return (
       <text class={styles.words} x={x} y={y} data-tone={tone} data-align={align}>
@@ -26,7 +26,7 @@ export function NoteShape({ at: [x, y], text, tone, align, isPill }: SceneNote) 
   );
 }
 
-export function BarShape({ at: [x, y], size: [width, height], label, tone, rim, hue }: SceneBar) {
+export function BarShape({ at: [x, y], size: [width, height], label, tone, rim, hue }: PixelBar) {
   const isFrame = tone === 'frame';
   return (
     <g class={styles.bar} data-tone={tone} data-rim={rim} data-hue={hue}>
@@ -40,7 +40,7 @@ export function BarShape({ at: [x, y], size: [width, height], label, tone, rim, 
   );
 }
 
-export function ChartShape({ at: [left, baselineY], width, heights, limit }: SceneChart) {
+export function ChartShape({ at: [left, baselineY], width, heights, limit }: PixelChart) {
   const columnSpacing = width / heights.length;
   return (
     <g>
@@ -63,7 +63,7 @@ export function ChartShape({ at: [left, baselineY], width, heights, limit }: Sce
   );
 }
 
-export function LogShape({ at: [left, y], cellWidth = CELL_WIDTH, cells }: SceneLog) {
+export function LogShape({ at: [left, y], cellWidth = CELL_WIDTH, cells }: PixelLog) {
   return (
     <g>
       {cells.map(({ text, state, hue }, index) => {
