@@ -1,6 +1,6 @@
 import type { Claim, Round } from '#content/puzzles/puzzle.ts';
 import { buildFinalBoard, formatMessageEvidence } from '#view/figures/game-replay/final-board.ts';
-import { buildScenery } from '#view/figures/board/scenery.ts';
+import { buildFixedLayout } from '#view/figures/board/fixed-layout.ts';
 import { listBoardTargets } from '#view/figures/board/target-labels.ts';
 import { compileCondition } from '#simulation/puzzles/game-condition.ts';
 import type { Game } from '#simulation/puzzles/game.ts';
@@ -25,9 +25,9 @@ export function checkClaimBoard(
   const { replay } = replayAll(game.system, resolveNearMissPath(game, round.value));
   const { state: finalState } = buildFinalBoard(game, replay, claim.evidence);
   const state = { ...finalState, messages: finalState.messages.filter(({ isIdle }) => !isIdle) };
-  const scenery = buildScenery([{ board: game.board(replay.states[0]) }], claim.hides ?? hiddenFacts);
+  const fixedLayout = buildFixedLayout([{ board: game.board(replay.states[0]) }], claim.hides ?? hiddenFacts);
   // The targets are the facts and messages that the player can tap as an answer. A correct one has no `why`.
-  const targets = claim.facts ? listBoardTargets(state, scenery.hides) : [];
+  const targets = claim.facts ? listBoardTargets(state, fixedLayout.hides) : [];
   const correctTargets = targets.filter((target) => judgeClaimAnswer(claim, target).why === undefined);
   return [
     ...issueIf(

@@ -18,7 +18,7 @@ export function formatNearMissReport(
   hiddenFacts: readonly string[] | undefined,
 ): readonly string[] {
   const { start = [], nearMiss = [], claim, truth } = round;
-  const { replay, state, scenery } = buildClaimBoard(game, round, hiddenFacts);
+  const { replay, state, fixedLayout } = buildClaimBoard(game, round, hiddenFacts);
   const finalState = lastState(replay);
   const scriptedMoves = [...start, ...nearMiss];
   // The replay stops at the first move that can't be played.
@@ -31,7 +31,7 @@ export function formatNearMissReport(
     try: scriptedMoves.slice(start.length, playedCount),
     'CANNOT BE PLAYED': scriptedMoves.slice(playedCount, playedCount + 1),
     'last caption': playedCount === 0 ? [] : [describeLastMove(game, replay)],
-    targets: listBoardTargets(state, scenery.hides).map((target) => target + formatVerdict(target)),
+    targets: listBoardTargets(state, fixedLayout.hides).map((target) => target + formatVerdict(target)),
     'moves from here': game.system.moves(finalState).map((move) => game.describeMove(finalState, move)),
     'evidence to quote': [...new Set(listQuotableEvidence(game, replay))],
   };

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { createRandom } from '#base/random.ts';
 import { getTagHeading } from '#view/figures/board/fact-rows.ts';
-import { buildGameScenery } from '#view/figures/board/scenery.ts';
+import { buildGameLayout } from '#view/figures/board/fixed-layout.ts';
 import { buildNodeTags } from '#view/figures/board-model/node-tags.ts';
 import { resolveNearMissPath, resolveOpeningPath } from '#simulation/puzzles/round-paths.ts';
 import { lastState, replayAll } from '#simulation/simulator/replay.ts';
@@ -17,7 +17,7 @@ const stageRounds = courseRounds.filter(([, , round]) => !hasTimeline(buildRound
 test.each(stageRounds)('%s / %s: no move adds a row to the table of facts', (puzzleId, _roundId, round) => {
   const game = buildRoundGame(round);
   const path = round.truth?.kind === 'possible' ? round.truth.path : resolveNearMissPath(game, round);
-  const { table, hides } = buildGameScenery(game, path, coursePuzzles.find((puzzle) => puzzle.id === puzzleId)?.hides);
+  const { table, hides } = buildGameLayout(game, path, coursePuzzles.find((puzzle) => puzzle.id === puzzleId)?.hides);
   const random = createRandom(2);
   const seenHeadings = new Set<string>();
   for (let gameIndex = 0; gameIndex < GAME_COUNT; gameIndex++) {

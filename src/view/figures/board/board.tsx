@@ -14,7 +14,7 @@ import { MoveList } from '#view/figures/board-model/move-list.tsx';
 import { MoveMenu } from './move-menu.tsx';
 import { computeMaxCells, NodeRow } from './node-row.tsx';
 import { describeLongRow, buildNodeView } from '#view/figures/board-model/node-view.ts';
-import type { Scenery } from './scenery.ts';
+import type { FixedLayout } from './fixed-layout.ts';
 import { SiteMap } from './site-map.tsx';
 import { StageActions } from './stage-actions.tsx';
 import { getNodeTickCounts, TickBars } from './tick-bars.tsx';
@@ -28,7 +28,7 @@ import { useFactTable } from './use-fact-table.ts';
 import { useStageSize } from './use-stage-size.ts';
 
 interface BoardProps extends PlayableBoardProps {
-  readonly scenery: Scenery;
+  readonly fixedLayout: FixedLayout;
   /** The state one move earlier. If it's provided, the tags highlight what has changed. */
   readonly before?: BoardState | undefined;
   /** Where the last move was made. */
@@ -49,7 +49,7 @@ interface BoardProps extends PlayableBoardProps {
  * sentences instead.
  */
 export function Board(props: BoardProps): VNode {
-  const { state, scenery, before, marks, caption, isFrozen = false } = props;
+  const { state, fixedLayout, before, marks, caption, isFrozen = false } = props;
   const controls = useBoardControls(props);
   const { isInteractive, moves, forbidden } = controls;
   const { comparesLogs, distances } = state;
@@ -69,13 +69,13 @@ export function Board(props: BoardProps): VNode {
           ) : (
             <BoardLogs {...{ state, before, marks, actor: activeServer }} onSelect={controls.toggleMenu} />
           )}
-          <BoardNotes state={state} scenery={scenery} />
+          <BoardNotes state={state} fixedLayout={fixedLayout} />
         </div>
       ) : (
         <StagePanel {...props} controls={controls} />
       )}
       {isInteractive && (
-        <StageActions {...{ state, controls, caption, isFrozen, actor: activeServer }} grid={scenery.grid} />
+        <StageActions {...{ state, controls, caption, isFrozen, actor: activeServer }} grid={fixedLayout.grid} />
       )}
       <LongRowDescriptions state={state} before={before} />
       {isInteractive && <MoveList moves={moves} forbidden={forbidden} onMove={controls.makeMove} />}
@@ -100,17 +100,17 @@ function getActiveServer(
  * Shows, from top to bottom: the upper nodes' tags, the stage, the fact table, the lower nodes' tags, and the notes.
  */
 function StagePanel(props: BoardProps & { readonly controls: BoardControls }): VNode {
-  const { state, scenery, before, lastMove, marks, controls, isFrozen } = props;
+  const { state, fixedLayout, before, lastMove, marks, controls, isFrozen } = props;
   const isPointing = useIsPointing();
   const stageRef = useRef<HTMLDivElement>(null);
   const { openMenuKey } = controls;
   const stageSize = useStageSize(stageRef);
   const pageFont = useMemo(readPageFont, [stageSize]);
   const table = useFactTable(props, stageSize.width, pageFont);
-  const [upperRow, lowerRow] = splitMachineRows(state, scenery.table.servers);
+  const [upperRow, lowerRow] = splitMachineRows(state, fixedLayout.table.servers);
   const seats = useMemo(
-    () => layOutSeats(stageSize, state.nodes, [upperRow, lowerRow], scenery.wires, table.headingWidth),
-    [stageSize, scenery, state.nodes.length, table.headingWidth],
+    () => layOutSeats(stageSize, state.nodes, [upperRow, lowerRow], fixedLayout.wires, table.headingWidth),
+    [stageSize, fixedLayout, state.nodes.length, table.headingWidth],
   );
   const chipBoxes = useChipLayout(stageSize, seats, controls, state, pageFont);
   const maxCellsAbove = computeMaxCells(stageSize.width / pageFont.scale, upperRow.length, false);
@@ -119,7 +119,7 @@ function StagePanel(props: BoardProps & { readonly controls: BoardControls }): V
     lowerRow.length,
     table.headingWidth !== undefined,
   );
-  const menuSections = buildMenuSections(state, controls, chipBoxes, scenery.showsDisk);
+  const menuSections = buildMenuSections(state, controls, chipBoxes, fixedLayout.showsDisk);
   // A node's menu opens next to the node. A chip's menu opens on the far side, so that the chip stays visible.
   const isMenuAbove =
     typeof openMenuKey === 'number'
@@ -138,7 +138,7 @@ function StagePanel(props: BoardProps & { readonly controls: BoardControls }): V
   return (
     <div class={styles.panel} style={{ '--above': getRowInset(upperRow), '--below': getRowInset(lowerRow) }}>
       {upperRow.length > 0 && (
-        <NodeRow {...sharedProps} scenery={scenery} maxCells={maxCellsAbove} row={upperRow} side="above" />
+        <NodeRow {...sharedProps} fixedLayout={fixedLayout} maxCells={maxCellsAbove} row={upperRow} side="above" />
       )}
       <div class={styles.middle} ref={stageRef} data-stage data-room={tickCounts ? 'chips' : spaceNeeded}>
         {tickCounts && <TickBars ticks={tickCounts} seats={seats} />}
@@ -147,7 +147,7 @@ function StagePanel(props: BoardProps & { readonly controls: BoardControls }): V
           {...sharedProps}
           lastMove={lastMove}
           chipBoxes={chipBoxes}
-          wires={scenery.wires}
+          wires={fixedLayout.wires}
           controls={controls}
         />
         {menuSections.length > 0 && !isFrozen && (
@@ -155,27 +155,27 @@ function StagePanel(props: BoardProps & { readonly controls: BoardControls }): V
         )}
       </div>
       <FactTable
-        columns={scenery.table.servers.map((nodeIndex, column) => {
+        columns={fixedLayout.table.servers.map((nodeIndex, column) => {
           const { name } = state.nodes[nodeIndex] as BoardNode;
           return { name, nodeShowsFullName: seats[nodeIndex]?.label === name, tags: table.tagsByServer[column] ?? [] };
         })}
         rows={table.rows}
         headingWidth={table.headingWidth ?? 0}
         maxCells={maxCellsBelow}
-        showsDisk={scenery.showsDisk}
+        showsDisk={fixedLayout.showsDisk}
         meaning={marks?.meaning}
       />
       {lowerRow.length > 0 && (
         <NodeRow
           {...sharedProps}
-          scenery={scenery}
+          fixedLayout={fixedLayout}
           maxCells={maxCellsBelow}
           row={lowerRow}
           side="below"
           tableStart={table.headingWidth}
         />
       )}
-      <BoardNotes state={state} scenery={scenery} />
+      <BoardNotes state={state} fixedLayout={fixedLayout} />
     </div>
   );
 }
@@ -185,7 +185,7 @@ function StagePanel(props: BoardProps & { readonly controls: BoardControls }): V
  * or several chips as well.
  */
 function getReservedSpace(
-  { state, before, moves, scenery: { wires, largestTags } }: BoardProps,
+  { state, before, moves, fixedLayout: { wires, largestTags } }: BoardProps,
   isOneRow: boolean,
 ): 'row' | 'rows' | 'chip' | 'chips' {
   // The whole goal has to be visible when a round opens, so a single chip gets less space.
@@ -216,15 +216,15 @@ const stripLogIndex = (note: string): string =>
  * Shows the system-wide facts that no single node knows. If there are fewer than two, it also shows a legend for the
  * disk icon when one is needed.
  */
-function BoardNotes({ state: { nodes, notes = [] }, scenery }: Pick<BoardProps, 'state' | 'scenery'>) {
+function BoardNotes({ state: { nodes, notes = [] }, fixedLayout }: Pick<BoardProps, 'state' | 'fixedLayout'>) {
   const hasDisk =
-    scenery.showsDisk &&
+    fixedLayout.showsDisk &&
     [
-      ...scenery.largestTags.flat(),
-      ...scenery.table.rows.flatMap(({ contents }) => contents.flat()),
-      ...nodes.flatMap((node) => buildNodeTags(node, undefined, scenery.hides, [])),
+      ...fixedLayout.largestTags.flat(),
+      ...fixedLayout.table.rows.flatMap(({ contents }) => contents.flat()),
+      ...nodes.flatMap((node) => buildNodeTags(node, undefined, fixedLayout.hides, [])),
     ].some(({ isOnDisk }) => isOnDisk);
-  if (notes.length === 0 && !hasDisk && !scenery.hasNotes) return null;
+  if (notes.length === 0 && !hasDisk && !fixedLayout.hasNotes) return null;
   return (
     <p class={styles.notes} data-notes>
       {notes.map((text) => (

@@ -6,7 +6,7 @@ import type { BoardNode, BoardState } from '#simulation/simulator/board.ts';
 import { TWO_COLUMN_GAP_FRACTION, type NodeSeat } from './board-layout.ts';
 import type { MachineRow } from './machine-rows.ts';
 import { NodeItem } from './node-item.tsx';
-import type { Scenery } from './scenery.ts';
+import type { FixedLayout } from './fixed-layout.ts';
 import { TagList } from './tag-list.tsx';
 import styles from './tags.module.css';
 import { buildNodeTags, type NodeTag } from '#view/figures/board-model/node-tags.ts';
@@ -18,7 +18,7 @@ export interface NodeRowProps {
   readonly state: BoardState;
   readonly before: BoardState | undefined;
   readonly seats: readonly NodeSeat[];
-  readonly scenery: Scenery;
+  readonly fixedLayout: FixedLayout;
   readonly marks: BoardMarking | undefined;
   /** How many log cells fit in one node's column. */
   readonly maxCells: number;
@@ -60,7 +60,7 @@ function NodeColumn({
   state,
   before,
   seats,
-  scenery,
+  fixedLayout,
   marks,
   maxCells,
 }: NodeRowProps & { readonly nodeIndex: number }) {
@@ -70,10 +70,10 @@ function NodeColumn({
   const nodeMarks = marks ? getNodeMarks(nodeIndex, marks) : [];
   // If the node's label is abbreviated, show its full name as a tag.
   const nameTags: readonly NodeTag[] = label === node.name ? [] : [{ kind: 'name', name: node.name }];
-  const tagListProps = { showsDisk: scenery.showsDisk, maxCells };
-  const tags = buildNodeTags(node, before?.nodes[nodeIndex], scenery.hides, nodeMarks);
+  const tagListProps = { showsDisk: fixedLayout.showsDisk, maxCells };
+  const tags = buildNodeTags(node, before?.nodes[nodeIndex], fixedLayout.hides, nodeMarks);
   const factNamesInTable = isInTable ? tags.map((tag) => tag.name) : [];
-  const largestTags = scenery.largestTags[nodeIndex];
+  const largestTags = fixedLayout.largestTags[nodeIndex];
   return (
     <NodeItem
       {...{ nodeIndex, state, before, marks, factNamesInTable }}

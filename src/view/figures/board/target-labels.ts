@@ -27,7 +27,7 @@ export function formatChipTarget({ nodes }: BoardState, { from, messages, label 
 export const formatWaitsTarget = ({ name, times, median }: CustomerLatencies, unit: string): string =>
   `${name}: median ${times[median]} ${unit}`;
 
-/** Lists the labels of all targets on a board. Pass the `hides` from the board's `Scenery`. */
+/** Lists the labels of all targets on a board. Pass the `hides` from the board's `FixedLayout`. */
 export function listBoardTargets(state: BoardState, hides: HiddenFacts): readonly string[] {
   const { nodes, notes = [], distances, comparesLogs } = state;
   return [

@@ -3,7 +3,7 @@ import { getNodeMarks, type BoardMarking } from '#view/figures/board-model/marks
 import type { BoardNode, BoardState } from '#simulation/simulator/board.ts';
 import { computeHeadingWidth } from './fact-columns.ts';
 import { buildFactRows, type FactRow } from './fact-rows.ts';
-import type { Scenery } from './scenery.ts';
+import type { FixedLayout } from './fixed-layout.ts';
 import { buildNodeTags, type NodeTag } from '#view/figures/board-model/node-tags.ts';
 import type { PageFont } from './measure-text.ts';
 
@@ -11,7 +11,7 @@ interface FactTableInput {
   readonly state: BoardState;
   /** The state one move earlier, which is used to highlight changes. */
   readonly before?: BoardState | undefined;
-  readonly scenery: Scenery;
+  readonly fixedLayout: FixedLayout;
   /** The facts to highlight in a finished run's explanation. */
   readonly marks?: BoardMarking | undefined;
 }
@@ -26,16 +26,16 @@ interface FactTableLayout {
 
 /** Computes the contents and the heading width of the table in which servers' facts are shown side by side. */
 export function useFactTable(
-  { state, before, scenery, marks }: FactTableInput,
+  { state, before, fixedLayout, marks }: FactTableInput,
   width: number,
   font: PageFont,
 ): FactTableLayout {
-  const { servers, rows: reservedRows } = scenery.table;
+  const { servers, rows: reservedRows } = fixedLayout.table;
   const tagsByServer = servers.map((nodeIndex) =>
     buildNodeTags(
       state.nodes[nodeIndex] as BoardNode,
       before?.nodes[nodeIndex],
-      scenery.hides,
+      fixedLayout.hides,
       marks ? getNodeMarks(nodeIndex, marks) : [],
     ),
   );
@@ -43,8 +43,8 @@ export function useFactTable(
   // Depend on the row count rather than the rows, so that only a row that wasn't reserved can shift the columns.
   const headingWidth = useMemo(
     () =>
-      servers.length === 0 ? undefined : computeHeadingWidth(rows, servers.length, width, scenery.showsDisk, font),
-    [scenery, rows.length, width, font],
+      servers.length === 0 ? undefined : computeHeadingWidth(rows, servers.length, width, fixedLayout.showsDisk, font),
+    [fixedLayout, rows.length, width, font],
   );
   return { tagsByServer, rows, headingWidth };
 }

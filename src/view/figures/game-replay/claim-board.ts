@@ -1,5 +1,5 @@
 import type { Round } from '#content/puzzles/puzzle.ts';
-import { buildGameScenery, withoutReservedSpace, type Scenery } from '#view/figures/board/scenery.ts';
+import { buildGameLayout, withoutReservedSpace, type FixedLayout } from '#view/figures/board/fixed-layout.ts';
 import type { Game } from '#simulation/puzzles/game.ts';
 import { resolveNearMissPath } from '#simulation/puzzles/round-paths.ts';
 import type { BoardState } from '#simulation/simulator/board.ts';
@@ -9,7 +9,7 @@ import { buildFinalBoard } from './final-board.ts';
 export interface ClaimBoard {
   readonly replay: Replay<unknown, unknown>;
   readonly state: BoardState;
-  readonly scenery: Scenery;
+  readonly fixedLayout: FixedLayout;
 }
 
 /**
@@ -29,6 +29,6 @@ export function buildClaimBoard(
     replay,
     // Idle messages can't change anything, so they aren't offered as targets.
     state: { ...state, messages: state.messages.filter(({ isIdle }) => !isIdle) },
-    scenery: withoutReservedSpace(buildGameScenery(game, path, round.claim.hides ?? puzzleHiddenFacts)),
+    fixedLayout: withoutReservedSpace(buildGameLayout(game, path, round.claim.hides ?? puzzleHiddenFacts)),
   };
 }

@@ -5,7 +5,7 @@ import { startPlay, playMove } from '#simulation/puzzles/play.ts';
 import { listBoardMoves } from '#simulation/puzzles/board-moves.ts';
 import { buildReplayBoard } from '#view/figures/game-replay/replay-board.ts';
 import { Board } from '#view/figures/board/board.tsx';
-import { buildScenery, buildGameScenery } from '#view/figures/board/scenery.ts';
+import { buildFixedLayout, buildGameLayout } from '#view/figures/board/fixed-layout.ts';
 import type { PuzzleSystem } from '#content/puzzles/puzzle-system.ts';
 import { latencyMapGame } from '#simulation/puzzles/games/latency-map-game.ts';
 import { lastState } from '#simulation/simulator/replay.ts';
@@ -15,7 +15,7 @@ import { createShopGame } from '#tests/simulation/puzzles/shop-game.ts';
 /** Renders a playable board with a customer and a shop. */
 function renderShopBoard(overrides: Partial<PuzzleSystem> = {}) {
   const game = createShopGame(overrides);
-  const scenery = buildGameScenery(game, []);
+  const fixedLayout = buildGameLayout(game, []);
   const PlayableBoard = () => {
     const [play, setPlay] = useState(() => startPlay(game.system));
     const state = lastState(play.replay);
@@ -23,7 +23,7 @@ function renderShopBoard(overrides: Partial<PuzzleSystem> = {}) {
     return (
       <Board
         {...board}
-        scenery={scenery}
+        fixedLayout={fixedLayout}
         moves={listBoardMoves(game, state)}
         onMove={(index) => setPlay(playMove(game.system, play, index))}
       />
@@ -33,7 +33,7 @@ function renderShopBoard(overrides: Partial<PuzzleSystem> = {}) {
 }
 
 /** Returns the props for a board that only displays a state, and has no moves. */
-const buildStaticProps = (state: BoardState) => ({ state, scenery: buildScenery([{ board: state }]) });
+const buildStaticProps = (state: BoardState) => ({ state, fixedLayout: buildFixedLayout([{ board: state }]) });
 /**
  * Lists the inboxes. A chip stands for a message in flight, and tapping an inbox delivers the selected chip's message.
  */

@@ -7,7 +7,7 @@ import { buildReplayBoard } from '#view/figures/game-replay/replay-board.ts';
 import { listBoardMoves } from '#simulation/puzzles/board-moves.ts';
 import { createStepPlay } from '#view/figures/game-replay/step-play.ts';
 import { Board } from '#view/figures/board/board.tsx';
-import { buildGameScenery, type Scenery } from '#view/figures/board/scenery.ts';
+import { buildGameLayout, type FixedLayout } from '#view/figures/board/fixed-layout.ts';
 import { buildStepBoardConfig } from '#view/figures/timeline/step-story.ts';
 import { resolveOpeningPath } from '#simulation/puzzles/round-paths.ts';
 import { lastState, replayAll } from '#simulation/simulator/replay.ts';
@@ -33,23 +33,23 @@ const game = gameResult.value;
 const openingPath = resolveOpeningPath(game, overtakeAction);
 
 /** Replaces any earlier board with the position after `path`, and returns its moves and an `onMove` spy. */
-function renderBoard(scenery: Scenery, path = openingPath) {
+function renderBoard(fixedLayout: FixedLayout, path = openingPath) {
   cleanup();
   const { replay } = replayAll(game.system, path);
   const moves = listBoardMoves(game, lastState(replay));
   const onMove = vi.fn();
-  render(<Board {...buildReplayBoard(game, replay)} scenery={scenery} moves={moves} onMove={onMove} />);
+  render(<Board {...buildReplayBoard(game, replay)} fixedLayout={fixedLayout} moves={moves} onMove={onMove} />);
   return { moves, onMove };
 }
 
-/** Builds the scenery that the lesson step would have with these overrides. */
-function buildStepScenery(overrides: Partial<StepActionOf<'move'>>): Scenery {
+/** Builds the layout that the lesson step would have with these overrides. */
+function buildStepLayout(overrides: Partial<StepActionOf<'move'>>): FixedLayout {
   const solution = solveMoveStep(overtakeAction);
   if (!solution.ok) throw new Error(solution.error);
   const { hides } = buildStepBoardConfig(
     createStepPlay(game, { ...overtakeAction, solution: solution.value, ...overrides }),
   ).timelineOptions;
-  return buildGameScenery(game, openingPath, hides);
+  return buildGameLayout(game, openingPath, hides);
 }
 
 const listTexts = (elements: Iterable<Element>) => [...elements].map(({ textContent }) => textContent?.trim());
@@ -57,7 +57,7 @@ const listRowHeadings = () => listTexts(screen.getAllByRole('rowheader'));
 const listChipLabels = () => listTexts(document.querySelectorAll('[data-chip] b')).toSorted();
 
 test('servers of the same kind share a table with headings and named cells, instead of having their own tags', () => {
-  renderBoard(buildGameScenery(game, openingPath));
+  renderBoard(buildGameLayout(game, openingPath));
   const table = within(screen.getByRole('table', { name: 'Server state' }));
   expect(listTexts(table.getAllByRole('columnheader'))).toEqual(['A', 'B', 'C']);
   expect(table.getByRole('row', { name: 'accepted x at 1 none none' })).toBeTruthy();
@@ -66,13 +66,13 @@ test('servers of the same kind share a table with headings and named cells, inst
 });
 
 test('the table has all its rows before any server holds anything', () => {
-  const scenery = buildGameScenery(game, openingPath);
-  const headingsByPath = [[], openingPath].map((path) => (renderBoard(scenery, path), listRowHeadings()));
+  const fixedLayout = buildGameLayout(game, openingPath);
+  const headingsByPath = [[], openingPath].map((path) => (renderBoard(fixedLayout, path), listRowHeadings()));
   expect(headingsByPath).toEqual(headingsByPath.map(() => ['state', 'promised', 'accepted', 'wants', 'answered by']));
 });
 
 test('a screen reader gets a fact either in the table or with its server, but never in both places', () => {
-  renderBoard(buildGameScenery(game, openingPath, ['promised']));
+  renderBoard(buildGameLayout(game, openingPath, ['promised']));
   expect(listRowHeadings()).not.toContain('promised');
   expect(screen.getByText(/^A is up/).textContent).toMatch(/On disk: promised ballot 1\./);
 });
@@ -82,12 +82,12 @@ test.each<[Partial<StepActionOf<'move'>>, string[]]>([
   [{ shows: ['role', 'accepted'] }, ['state', 'accepted']],
   [{ hides: ['role', 'wants'] }, ['promised', 'accepted', 'answered by']],
 ])('a step with the keys %j shows %j', (overrides, expectedHeadings) => {
-  renderBoard(buildStepScenery(overrides));
+  renderBoard(buildStepLayout(overrides));
   expect(listRowHeadings()).toEqual(expectedHeadings);
 });
 
 test('a message stays visible after its sender has sent a newer one', () => {
-  renderBoard(buildGameScenery(game, openingPath));
+  renderBoard(buildGameLayout(game, openingPath));
   expect(listChipLabels()).toEqual(['accept x at 1', 'prepare 1', 'prepare 3']);
 });
 
@@ -95,7 +95,7 @@ test('the oldest of four messages is collapsed, and can still be delivered from 
   const busyPath = resolveOpeningPath(game, {
     start: [...overtakeAction.start!, 'C’s prepare request for ballot 3 reaches B'],
   });
-  const { moves, onMove } = renderBoard(buildGameScenery(game, busyPath), busyPath);
+  const { moves, onMove } = renderBoard(buildGameLayout(game, busyPath), busyPath);
   fireEvent.click(screen.getByText('1 more message'));
   fireEvent.click(screen.getByText('Deliver'));
   const oldestDelivery = moves.find(({ sentence }) => sentence === 'A’s prepare request for ballot 1 reaches C');

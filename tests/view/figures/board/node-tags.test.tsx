@@ -1,7 +1,7 @@
 import { cleanup, fireEvent, render, screen } from '@testing-library/preact';
 import { expect, test } from 'vitest';
 import { Board } from '#view/figures/board/board.tsx';
-import { buildScenery } from '#view/figures/board/scenery.ts';
+import { buildFixedLayout } from '#view/figures/board/fixed-layout.ts';
 import { initialWorld } from '#simulation/simulator/apply.ts';
 import type { SummaryCell } from '#simulation/simulator/node-summary.ts';
 import type { Protocol } from '#simulation/simulator/protocol.ts';
@@ -77,11 +77,11 @@ function renderBoard(
 ) {
   cleanup();
   const state = { ...buildBoardState(config, world, false), messages };
-  const scenery = { ...buildScenery([{ board: state }], hides), showsDisk: canCrash };
+  const fixedLayout = { ...buildFixedLayout([{ board: state }], hides), showsDisk: canCrash };
   render(
     <Board
       state={state}
-      scenery={scenery}
+      fixedLayout={fixedLayout}
       before={before && buildBoardState(config, before, false)}
       marks={marks && { phrases: marks, meaning: 'broken' }}
     />,

@@ -41,9 +41,9 @@ function listFinalMarks(round: ProvenRound, hides: ProvenPuzzle['hides']): reado
 
 /** Lists the facts about nodes that count as a correct answer to the round's claim. Only wrong answers have a `why`. */
 function listAcceptedFacts(round: ProvenRound, hides: ProvenPuzzle['hides']): readonly string[] {
-  const { state, scenery } = buildClaimBoard(buildRoundGame(round), round, hides);
+  const { state, fixedLayout } = buildClaimBoard(buildRoundGame(round), round, hides);
   const isNodeFact = (label: string): boolean => state.nodes.some(({ name }) => label.startsWith(`${name}: `));
-  return listBoardTargets(state, scenery.hides).filter(
+  return listBoardTargets(state, fixedLayout.hides).filter(
     (label) => isNodeFact(label) && judgeClaimAnswer(round.claim!, label).why === undefined,
   );
 }

@@ -29,8 +29,8 @@ import { sampleUntilRelease } from '#tests/support/sweep.ts';
 function listClaimAnswers({ game, round }: RoundInPlay, { hides }: ProvenPuzzle): readonly ClaimAnswer[] {
   const { claim } = round;
   if (!claim.facts) return claim.rules;
-  const { state, scenery } = buildClaimBoard(game, round, hides);
-  return [...claim.rules, ...listBoardTargets(state, scenery.hides).map((label) => judgeClaimAnswer(claim, label))];
+  const { state, fixedLayout } = buildClaimBoard(game, round, hides);
+  return [...claim.rules, ...listBoardTargets(state, fixedLayout.hides).map((label) => judgeClaimAnswer(claim, label))];
 }
 
 const rounds = (coursePuzzles as readonly ProvenPuzzle[]).flatMap((puzzle) =>

@@ -71,10 +71,10 @@ function useMoveBoard(props: MoveStageProps, preparedStep: PreparedMoveStep | un
     () => preparedStep && buildStepBoard(preparedStep, playedMoves),
     [preparedStep, playedMoves.join()],
   );
-  // The history that a timeline board draws. A game with `scenery` has no timeline.
+  // The history that a timeline board draws. A game with `fixedLayout` has no timeline.
   const story = useMemo(
     () =>
-      preparedStep && board && !preparedStep.scenery
+      preparedStep && board && !preparedStep.fixedLayout
         ? buildStepStory(preparedStep, playedMoves, board.state)
         : undefined,
     [board],
@@ -125,8 +125,8 @@ function useMoveBoard(props: MoveStageProps, preparedStep: PreparedMoveStep | un
   };
   // Hide the previous attempt's verdict during a new attempt, or it would seem to be about the current moves.
   const frameProps = { hint, confirm: undoButton, mistake: canMove ? undefined : props.mistake, ...failureProps };
-  const { scenery, config } = preparedStep;
-  if (scenery) {
+  const { fixedLayout, config } = preparedStep;
+  if (fixedLayout) {
     return {
       ...frameProps,
       picture: (
@@ -134,7 +134,7 @@ function useMoveBoard(props: MoveStageProps, preparedStep: PreparedMoveStep | un
           load={loadStageBoard}
           props={{
             ...board,
-            scenery,
+            fixedLayout,
             moves: canMove ? board.moves : NO_MOVES,
             onMove: playMove,
             caption: playedMoves.length > 0 && narrateLastMove(playedMoves),

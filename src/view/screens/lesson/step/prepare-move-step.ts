@@ -5,14 +5,14 @@
 import { getSolutionMoveIndexes } from '#content/actions/move.ts';
 import type { StepActionOf } from '#content/lessons/step.ts';
 import { createStepPlay } from '#view/figures/game-replay/step-play.ts';
-import { buildGameScenery, type Scenery } from '#view/figures/board/scenery.ts';
+import { buildGameLayout, type FixedLayout } from '#view/figures/board/fixed-layout.ts';
 import { buildStepBoardConfig, type TimelineStepPlay } from '#view/figures/timeline/step-story.ts';
 import { hasTimeline } from '#view/figures/timeline/story.ts';
 import { loadGame } from '#simulation/puzzles/load-game.ts';
 
 export interface PreparedMoveStep extends TimelineStepPlay {
   /** Only set for a hand-written game, which is played on the stage instead of on a timeline. */
-  readonly scenery: Scenery | undefined;
+  readonly fixedLayout: FixedLayout | undefined;
 }
 
 const preparedStepCache = new WeakMap<StepActionOf<'move'>, PreparedMoveStep>();
@@ -26,10 +26,10 @@ export async function prepareMoveStep(ask: StepActionOf<'move'>): Promise<Prepar
     const play = createStepPlay(gameResult.value, ask);
     const { game, start } = play;
     const config = buildStepBoardConfig(play);
-    const scenery = hasTimeline(game)
+    const fixedLayout = hasTimeline(game)
       ? undefined
-      : buildGameScenery(game, [...start, ...getSolutionMoveIndexes(ask)], config.timelineOptions.hides, start.length);
-    preparedStepCache.set(ask, { ...play, config, scenery });
+      : buildGameLayout(game, [...start, ...getSolutionMoveIndexes(ask)], config.timelineOptions.hides, start.length);
+    preparedStepCache.set(ask, { ...play, config, fixedLayout });
   }
   return preparedStepCache.get(ask);
 }

@@ -53,7 +53,10 @@ export function ClaimStage({ model, roundInPlay, attempt, claim, onWatch, onEnd 
   const hasFacts = claim.facts !== undefined;
   // A claim's facts are written for the example's final position, so they can't be shown with the player's own run.
   const ownRun = hasFacts ? undefined : findBlockedRun(roundInPlay, attempt);
-  const { replay, state, scenery } = useMemo(() => buildClaimBoard(game, round, timelineOptions.hides, ownRun), [game]);
+  const { replay, state, fixedLayout } = useMemo(
+    () => buildClaimBoard(game, round, timelineOptions.hides, ownRun),
+    [game],
+  );
   const usesStageBoard = hasFacts || !hasTimeline(game);
   const [wrongAnswer, setWrongAnswer] = useState<WrongAnswer | null>(null);
   const isSplit = useIsSplit();
@@ -78,7 +81,7 @@ export function ClaimStage({ model, roundInPlay, attempt, claim, onWatch, onEnd 
       <div class={pageStyles.board} data-diagram="board" data-table={usesStageBoard ? 'stage' : 'timeline'}>
         {usesStageBoard ? (
           <PointingContext.Provider value={hasFacts ? pointing : null}>
-            <Board state={state} scenery={scenery} />
+            <Board state={state} fixedLayout={fixedLayout} />
           </PointingContext.Provider>
         ) : (
           <ReplayTimeline
@@ -90,7 +93,10 @@ export function ClaimStage({ model, roundInPlay, attempt, claim, onWatch, onEnd 
             <StateStrip
               state={state}
               lanes={orderLanes(state.nodes, timelineOptions)}
-              config={{ timelineOptions: { ...timelineOptions, hides: scenery.hides }, showsDisk: scenery.showsDisk }}
+              config={{
+                timelineOptions: { ...timelineOptions, hides: fixedLayout.hides },
+                showsDisk: fixedLayout.showsDisk,
+              }}
             />
           </ReplayTimeline>
         )}

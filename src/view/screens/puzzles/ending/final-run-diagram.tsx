@@ -4,7 +4,7 @@ import type { BoardMarking } from '#view/figures/board-model/marks.ts';
 import { formatLargeCount } from '#view/figures/proof/proof-text.ts';
 import { Board } from '#view/figures/board/board.tsx';
 import { ForbiddenMoveList } from '#view/figures/board/move-menu.tsx';
-import { withoutReservedSpace } from '#view/figures/board/scenery.ts';
+import { withoutReservedSpace } from '#view/figures/board/fixed-layout.ts';
 import { hasTimeline } from '#view/figures/timeline/story.ts';
 import { ReplayTimeline } from '#view/figures/timeline/replay-timeline.tsx';
 import { findBlockedRun } from '#simulation/puzzles/attempt.ts';
@@ -18,7 +18,7 @@ import styles from '../puzzle-screen.module.css';
 import { RunHistory } from './run-history.tsx';
 import type { PuzzleStageProps } from '../stage-props.ts';
 import { getRoundTimelineOptions } from '../timeline-options.ts';
-import { useScenery } from '#view/screens/puzzles/play/use-scenery.ts';
+import { useFixedLayout } from '#view/screens/puzzles/play/use-fixed-layout.ts';
 
 /**
  * Shows the run that a round ends on. That's the player's solution or, in an impossible round, a failed attempt: the
@@ -73,7 +73,7 @@ interface FinalStageBoardProps extends PuzzleStageProps, Pick<FinalBoard, 'state
 }
 
 function FinalStageBoard({ state, marks, ...stageProps }: FinalStageBoardProps) {
-  const playScenery = useScenery(stageProps);
-  const scenery = useMemo(() => withoutReservedSpace(playScenery), [playScenery]);
-  return <Board state={state} scenery={scenery} marks={marks} />;
+  const playLayout = useFixedLayout(stageProps);
+  const fixedLayout = useMemo(() => withoutReservedSpace(playLayout), [playLayout]);
+  return <Board state={state} fixedLayout={fixedLayout} marks={marks} />;
 }

@@ -7,7 +7,7 @@ import type { MovePath } from '#simulation/puzzles/play.ts';
 import { buildReplayBoard } from '#view/figures/game-replay/replay-board.ts';
 import type { BoardMarking, MarkPhrases } from '#view/figures/board-model/marks.ts';
 import { Board } from '#view/figures/board/board.tsx';
-import { buildGameScenery } from '#view/figures/board/scenery.ts';
+import { buildGameLayout } from '#view/figures/board/fixed-layout.ts';
 import type { Game, GameResult } from '#simulation/puzzles/game.ts';
 import { loadGame } from '#simulation/puzzles/load-game.ts';
 import { replayAll, type Replay } from '#simulation/simulator/replay.ts';
@@ -119,7 +119,7 @@ interface RunOnStageProps extends Pick<RunPlaybackProps, 'path' | 'timelineOptio
 }
 
 function RunOnStage({ game, path, replay, timelineOptions, marking }: RunOnStageProps) {
-  const scenery = useMemo(() => buildGameScenery(game, path, timelineOptions.hides), [game]);
+  const fixedLayout = useMemo(() => buildGameLayout(game, path, timelineOptions.hides), [game]);
   const board = useMemo(() => buildReplayBoard(game, replay), [replay]);
-  return <Board {...board} forbidden={[]} scenery={scenery} marks={marking} />;
+  return <Board {...board} forbidden={[]} fixedLayout={fixedLayout} marks={marking} />;
 }

@@ -7,7 +7,7 @@ import { describeNextChoice } from '#view/figures/board/stage-buttons.ts';
 import { isAtRoundStart } from '#simulation/puzzles/attempt.ts';
 import type { BoardMove } from '#simulation/puzzles/board-moves.ts';
 import type { RoundBoardProps } from './round-timeline.tsx';
-import { useScenery } from './use-scenery.ts';
+import { useFixedLayout } from './use-fixed-layout.ts';
 
 /** A placeholder move that puts a "Deliver the rest" button on the board. Its index can't clash with a real move's. */
 const DELIVER_REST_MOVE: BoardMove = {
@@ -27,7 +27,7 @@ export function CustomGameBoard({
   const { roundInPlay, attempt } = stageProps;
   const { moves, shown: hintedMoveIndex, onMove, deliverRest } = board;
   const { replay } = attempt.play;
-  const scenery = useScenery(stageProps);
+  const fixedLayout = useFixedLayout(stageProps);
   const replayBoard = useMemo(() => buildReplayBoard(roundInPlay.game, replay), [replay]);
   const previousBoardState = isAtRoundStart(roundInPlay, attempt) ? undefined : replayBoard.before;
   // Only a game that's played on a site map has `distances`. It prompts for the next choice, unless a hint is showing.
@@ -48,7 +48,7 @@ export function CustomGameBoard({
     <div class={pageStyles.board} data-diagram="board" data-table="stage">
       <Board
         {...replayBoard}
-        {...{ before: previousBoardState, scenery }}
+        {...{ before: previousBoardState, fixedLayout }}
         {...(isPreview ? { forbidden: [] } : liveBoardProps)}
       />
     </div>

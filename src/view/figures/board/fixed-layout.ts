@@ -1,6 +1,4 @@
-/**
- * Computes a board's scenery: the layout that stays fixed throughout a run, so nothing jumps from one move to the next.
- */
+/** Computes the layout that a board keeps throughout a run, so that nothing jumps from one move to the next. */
 import { createRandom } from '#base/random.ts';
 import type { BoardMove } from '#simulation/puzzles/board-moves.ts';
 import type { Game } from '#simulation/puzzles/game.ts';
@@ -16,7 +14,7 @@ import {
   type NodeTag,
 } from '#view/figures/board-model/node-tags.ts';
 
-export interface Scenery {
+export interface FixedLayout {
   /** The pairs of nodes that talk to each other. */
   readonly wires: readonly StageLink[];
   /**
@@ -43,15 +41,15 @@ interface Position {
 }
 
 /**
- * Builds scenery with enough space for the tags in all of `positions`. It also includes the wires, disk icons and notes
- * line that `extraPositions` need. The grid has a default size and the table is empty; `buildGameScenery` computes
+ * Builds a layout with enough space for the tags in all of `positions`. It also includes the wires, disk icons and
+ * notes line that `extraPositions` need. The grid has a default size and the table is empty; `buildGameLayout` computes
  * both.
  */
-export function buildScenery(
+export function buildFixedLayout(
   positions: readonly Position[],
   hiddenFacts: HiddenFacts = [],
   extraPositions: readonly Position[] = [],
-): Scenery {
+): FixedLayout {
   const allPositions = [...positions, ...extraPositions];
   const boards = positions.map(({ board }) => board);
   const nodes = boards[0]?.nodes ?? [];
@@ -88,15 +86,15 @@ const TOTAL_RANDOM_MOVES = 60;
 const MOVES_PER_WALK = 12;
 
 /**
- * Builds a game's scenery from the positions along `path` and from some random play. `path` is a sequence of moves that
+ * Builds a game's layout from the positions along `path` and from some random play. `path` is a sequence of moves that
  * a player is likely to make, of which the first `openingMoveCount` have already been made.
  */
-export function buildGameScenery(
+export function buildGameLayout(
   game: Game,
   path: readonly number[],
   hiddenFacts: HiddenFacts = [],
   openingMoveCount = 0,
-): Scenery {
+): FixedLayout {
   const { system } = game;
   const likelyStates = replayAll(system, path).replay.states;
   const toPosition = (state: unknown): Position => ({
@@ -111,11 +109,11 @@ export function buildGameScenery(
   );
   // Add positions from random play, so that the wires and rows don't give away the likely path.
   const randomPositions = collectRandomStates(game, likelyStates[0]).map(toPosition);
-  const scenery = buildScenery(positions, hiddenFacts, randomPositions);
+  const fixedLayout = buildFixedLayout(positions, hiddenFacts, randomPositions);
   const boards = [...positions, ...randomPositions].map(({ board }) => board);
   const servers = findFactTableServers(boards);
   const tagLists = boards.flatMap(({ nodes }) =>
-    servers.map((nodeIndex) => buildNodeTags(nodes[nodeIndex] as BoardNode, undefined, scenery.hides, [])),
+    servers.map((nodeIndex) => buildNodeTags(nodes[nodeIndex] as BoardNode, undefined, fixedLayout.hides, [])),
   );
   const nodeCount = game.names.length;
   const grid = computeStageGrid(
@@ -125,10 +123,10 @@ export function buildGameScenery(
   );
   // A log board only shows one server's buttons at a time. On a site map, moves are made by tapping the sites.
   const gridOverrides = (boards[0]?.comparesLogs && { columns: 2, rows: 3 }) || (boards[0]?.distances && { rows: 0 });
-  return { ...scenery, grid: { ...grid, ...gridOverrides }, table: { servers, rows: buildFactRows(tagLists) } };
+  return { ...fixedLayout, grid: { ...grid, ...gridOverrides }, table: { servers, rows: buildFactRows(tagLists) } };
 }
 
-/** Returns the states from a few short random walks. The seed is fixed, so the scenery is the same every time. */
+/** Returns the states from a few short random walks. The seed is fixed, so the layout is the same every time. */
 function collectRandomStates({ system, isWithin }: Game, initialState: unknown): readonly unknown[] {
   const random = createRandom(1);
   const states: unknown[] = [];
@@ -145,10 +143,10 @@ function collectRandomStates({ system, isWithin }: Game, initialState: unknown):
 }
 
 /** Removes the space reserved for later positions, for a board that won't change any more. */
-export const withoutReservedSpace = (scenery: Scenery): Scenery => ({
-  ...scenery,
+export const withoutReservedSpace = (fixedLayout: FixedLayout): FixedLayout => ({
+  ...fixedLayout,
   largestTags: [],
-  table: { ...scenery.table, rows: [] },
+  table: { ...fixedLayout.table, rows: [] },
   hasNotes: false,
 });
 
