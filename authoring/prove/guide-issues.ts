@@ -4,7 +4,7 @@
  */
 import type { Puzzle, Round } from '#content/puzzles/puzzle.ts';
 import { matchesHighlightPhrase } from '#view/figures/timeline/ending.ts';
-import { hasTimeline, buildStory } from '#view/figures/timeline/story.ts';
+import { hasTimeline, buildTimeline } from '#view/figures/timeline/events.ts';
 import { findConditionErrors, findUnknownObservations } from '#simulation/puzzles/game-condition.ts';
 import type { Game } from '#simulation/puzzles/game.ts';
 import { resolveNearMissPath } from '#simulation/puzzles/round-paths.ts';
@@ -63,22 +63,22 @@ export function checkGuideProofIsFresh(located: Located<Round>): readonly Conten
 export function checkHighlights(located: Located<Round>, game: Game, puzzle: Puzzle): readonly ContentIssue[] {
   const round = located.value;
   const { truth, guideProof } = round;
-  const storyOptions = { ...puzzle.timeline, ...round.timeline, hides: puzzle.hides };
-  if (!storyOptions.highlights || !truth || !hasTimeline(game)) return [];
+  const timelineOptions = { ...puzzle.timeline, ...round.timeline, hides: puzzle.hides };
+  if (!timelineOptions.highlights || !truth || !hasTimeline(game)) return [];
   const runs =
     truth.kind === 'possible'
       ? [truth.path, guideProof?.path ?? truth.path].map((path) => replayAll(game.system, path).replay)
       : [replayAll(game.system, resolveNearMissPath(game, round)).replay];
-  const stories = runs.map((run) => buildStory(game, run, storyOptions));
-  return storyOptions.highlights.flatMap((phrase) => {
-    const unmatchedStory = stories.find(
+  const timelines = runs.map((run) => buildTimeline(game, run, timelineOptions));
+  return timelineOptions.highlights.flatMap((phrase) => {
+    const unmatchedTimeline = timelines.find(
       ({ events, names }) => !events.some((event) => matchesHighlightPhrase(event, names, phrase)),
     );
-    // `{any}` matches any text, so this lists every event that a highlight could name. It's `undefined` if all stories
-    // match.
-    const availableLabels = unmatchedStory?.events.flatMap((event) =>
-      matchesHighlightPhrase(event, unmatchedStory.names, '{any}') && 'node' in event
-        ? `${unmatchedStory.names[event.node]}: ${event.label}`
+    // `{any}` matches any text, so this lists every event that a highlight could name. It's `undefined` if all
+    // timelines match.
+    const availableLabels = unmatchedTimeline?.events.flatMap((event) =>
+      matchesHighlightPhrase(event, unmatchedTimeline.names, '{any}') && 'node' in event
+        ? `${unmatchedTimeline.names[event.node]}: ${event.label}`
         : [],
     );
     return availableLabels

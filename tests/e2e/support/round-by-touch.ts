@@ -15,7 +15,7 @@ import { waitForLayout } from './frames.ts';
 import { expectMoves, openRoundByLink, findCorrectClaimTarget } from './puzzle-player.ts';
 import { getTapLabel, findSolutionTaps } from './solution-taps.ts';
 import { listHandleFaults } from '#view/figures/timeline/faults.ts';
-import { hasTimeline } from '#view/figures/timeline/story.ts';
+import { hasTimeline } from '#view/figures/timeline/events.ts';
 
 export interface BoardIssues {
   /** Layout problems, each prefixed with the position where it occurred. */

@@ -7,7 +7,7 @@ import { buildNodeTags } from '#view/figures/board-model/node-tags.ts';
 import { resolveNearMissPath, resolveOpeningPath } from '#simulation/puzzles/round-paths.ts';
 import { lastState, replayAll } from '#simulation/simulator/replay.ts';
 import { buildRoundGame, coursePuzzles, courseRounds } from './course-rounds.ts';
-import { hasTimeline } from '#view/figures/timeline/story.ts';
+import { hasTimeline } from '#view/figures/timeline/events.ts';
 
 const GAME_COUNT = 20;
 const MAX_MOVES_PER_GAME = 16;

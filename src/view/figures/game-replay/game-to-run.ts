@@ -14,7 +14,7 @@ import { toDrawnCells } from '#view/figures/trace-to-run/drawn-cells.ts';
 /** Messages in a hand-written game have no latency, so each is drawn as taking this many units of time. */
 const TIME_UNITS_PER_MESSAGE = 3;
 
-/** Only for hand-written games. A protocol's run is converted directly to a timeline `Story` instead. */
+/** Only for hand-written games. A protocol's run is converted directly to a timeline instead. */
 export function gameToRun(game: Game, { states, moves }: Replay<unknown, unknown>): Run {
   assert(game.picture.kind === 'steps', 'only a game that is written by hand draws its own moves');
   const { draw } = game.picture;

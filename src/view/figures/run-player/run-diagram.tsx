@@ -10,8 +10,8 @@ import pictureStyles from '#view/figures/pictures/picture.module.css';
 import { DEFAULT_PICTURE_SPACE, usePictureSpace } from '#view/figures/pictures/use-picture-space.ts';
 import { computeTimelineWidth, areLanesCrowded, LaneNames } from '#view/figures/timeline/lane-names.tsx';
 import { createPlaybackLayout } from '#view/figures/timeline/playback.ts';
-import { StoryCanvas } from '#view/figures/timeline/story-canvas.tsx';
-import { runToStory } from '#view/figures/timeline/run-to-story.ts';
+import { TimelineCanvas } from '#view/figures/timeline/timeline-canvas.tsx';
+import { runToTimeline } from '#view/figures/timeline/run-to-timeline.ts';
 import { classNames } from '#view/ui/styles/class-names.ts';
 import styles from './run-diagram.module.css';
 import { findEventArea, EventTargets, EventHighlight, SpotTargets, type SpotChoice } from './run-targets.tsx';
@@ -56,11 +56,11 @@ export function RunDiagram(props: RunDiagramProps): VNode {
   const canvasWidth = computeTimelineWidth(space, run.nodes.length + (run.timeAxis ? 1 : 0));
   // While a prediction is open, leave later events out altogether, so that the layout can't hint at them.
   const revealedEventCount = isAwaitingPrediction ? until : run.events.length;
-  const story = useMemo(
-    () => runToStory(run, revealedEventCount, choice?.spots),
+  const timeline = useMemo(
+    () => runToTimeline(run, revealedEventCount, choice?.spots),
     [run, revealedEventCount, choice?.spots],
   );
-  const layOutUntil = useMemo(() => createPlaybackLayout(story, canvasWidth), [story, canvasWidth]);
+  const layOutUntil = useMemo(() => createPlaybackLayout(timeline, canvasWidth), [timeline, canvasWidth]);
   const layout = useMemo(() => layOutUntil(until), [layOutUntil, until]);
   const height = Math.max(layout.height, layOutUntil(revealedEventCount).height) + 4;
   const selectedArea = selected === null ? undefined : findEventArea(layout, selected);
@@ -77,13 +77,13 @@ export function RunDiagram(props: RunDiagramProps): VNode {
       class={classNames(pictureStyles.picture, styles.frame, isInText && styles.inText)}
       ref={frameRef}
       data-run
-      data-crowded={areLanesCrowded(story, canvasWidth)}
+      data-crowded={areLanesCrowded(timeline, canvasWidth)}
       // A prerendered page can't have `style` attributes.
       style={space.isMeasured ? { '--unit': `${unitPx}px` } : undefined}
       {...(isScrollable && { tabIndex: 0, role: 'group', 'aria-label': 'Diagram' })}
     >
-      <LaneNames story={story} />
-      <StoryCanvas
+      <LaneNames timeline={timeline} />
+      <TimelineCanvas
         layout={{ ...layout, height, pixels: { ...layout.pixels, meaning: describeRun(run, until, title) } }}
         background={
           <>
@@ -94,7 +94,7 @@ export function RunDiagram(props: RunDiagramProps): VNode {
       >
         {onSelect && <EventTargets {...{ layout, until, onSelect }} />}
         {choice && <SpotTargets {...choice} layout={layout} />}
-      </StoryCanvas>
+      </TimelineCanvas>
       {isAwaitingPrediction && (
         <p class={styles.open} aria-hidden="true">
           your prediction

@@ -1,9 +1,9 @@
 /** The tap targets and highlights in a run's diagram. */
 import type { VNode } from 'preact';
-import type { StoryLayout } from '#view/figures/timeline/lay-out-story.ts';
+import type { TimelineLayout } from '#view/figures/timeline/lay-out-in-order.ts';
 import type { EventArea } from '#view/figures/timeline/timeline-sheet.ts';
-import { SPOT_RADIUS } from '#view/figures/timeline/story-marks.ts';
-import type { Spot } from '#view/figures/timeline/run-to-story.ts';
+import { SPOT_RADIUS } from '#view/figures/timeline/draw-marks.ts';
+import type { Spot } from '#view/figures/timeline/run-to-timeline.ts';
 import styles from './run-diagram.module.css';
 
 export interface SpotChoice {
@@ -15,10 +15,8 @@ export interface SpotChoice {
   readonly onChoose: (id: string) => void;
 }
 
-/**
- * Finds the area of the run's event at `index`. In the story that's built from the run, that event is move `index + 1`.
- */
-export const findEventArea = ({ areas }: StoryLayout, index: number): EventArea | undefined =>
+/** Finds the area of the run's event at `index`, which is move `index + 1` in the run's timeline. */
+export const findEventArea = ({ areas }: TimelineLayout, index: number): EventArea | undefined =>
   [...areas].find(([{ move }]) => move === index + 1)?.[1];
 
 export function EventHighlight({
@@ -42,7 +40,7 @@ export function EventHighlight({
 }
 
 interface EventTargetsProps {
-  readonly layout: StoryLayout;
+  readonly layout: TimelineLayout;
   /** How many events have been played. */
   readonly until: number;
   readonly onSelect: (index: number) => void;
@@ -78,7 +76,7 @@ export function SpotTargets({
   chosen: chosenId,
   right: correctIds,
   onChoose,
-}: SpotChoice & { readonly layout: StoryLayout }): VNode {
+}: SpotChoice & { readonly layout: TimelineLayout }): VNode {
   const getAppearance = (id: string): string | undefined => {
     if (correctIds?.includes(id)) return 'right';
     if (id !== chosenId) return undefined;

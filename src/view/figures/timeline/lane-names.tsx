@@ -1,15 +1,15 @@
 import type { VNode } from 'preact';
 import type { PictureSpace } from '#view/figures/pictures/use-picture-space.ts';
 import { Crown } from '#view/ui/drawing/shapes.tsx';
-import type { Story } from './story.ts';
+import type { TimelineData } from './events.ts';
 import styles from './timeline.module.css';
 
 /**
  * The lanes' headings. They're outside the canvas, so that they stay visible while it scrolls. With more than five
  * lanes, a name that has a word of eight or more characters gets `data-long`, which shrinks it.
  */
-export function LaneNames({ story }: { readonly story: Story }): VNode {
-  const { lanes, names, crowned, timeAxis } = story;
+export function LaneNames({ timeline }: { readonly timeline: TimelineData }): VNode {
+  const { lanes, names, crowned, timeAxis } = timeline;
   return (
     <div class={styles.names} aria-hidden="true" data-axis={timeAxis && ''} data-crowns={crowned && ''}>
       {lanes.map((node) => (
@@ -22,13 +22,13 @@ export function LaneNames({ story }: { readonly story: Story }): VNode {
           )}
         </b>
       ))}
-      {renderZoneBrackets(story)}
+      {renderZoneBrackets(timeline)}
     </div>
   );
 }
 
 /** Draws one bracket below each run of adjacent lanes that are in the same zone. */
-function renderZoneBrackets({ lanes, zones = [] }: Story): readonly VNode[] {
+function renderZoneBrackets({ lanes, zones = [] }: TimelineData): readonly VNode[] {
   // The extra `undefined` ends the last zone.
   const zoneByLane = [...lanes.map((node) => zones[node]), undefined];
   return zoneByLane.flatMap((zone, startLane) => {
@@ -52,7 +52,7 @@ const UNCROWDED_LANE_WIDTH = 79;
 /** Caps the total of the lanes' preferred minimum widths, because a wider canvas would make the text too small. */
 const MAX_PREFERRED_MIN_WIDTH = 276;
 
-export const areLanesCrowded = ({ lanes }: Story, width: number): boolean =>
+export const areLanesCrowded = ({ lanes }: TimelineData, width: number): boolean =>
   width / lanes.length < UNCROWDED_LANE_WIDTH;
 
 /**

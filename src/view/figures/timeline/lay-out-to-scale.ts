@@ -1,11 +1,11 @@
 /**
- * Lays out a story that has a time axis. Every event is drawn at its exact time, and only labels move to avoid
+ * Lays out a timeline that has a time axis. Every event is drawn at its exact time, and only labels move to avoid
  * overlaps. Lengths are in canvas units.
  */
 import { maxOrZero, drawTextLines } from '#view/figures/pictures/canvas.ts';
 import { getFullSpan, layOutLabel, type TimelineLabel } from './label-layout.ts';
-import { drawEventRow, finishStoryLayout, type StoryLayout } from './lay-out-story.ts';
-import { groupStoryRows, type StoryRow } from './story-rows.ts';
+import { drawEventRow, finishTimelineLayout, type TimelineLayout } from './lay-out-in-order.ts';
+import { groupTimelineRows, type TimelineRow } from './timeline-rows.ts';
 import {
   createBoxBetween,
   recordEventArea,
@@ -14,8 +14,8 @@ import {
   type EventBox,
   type TimelineSheet,
 } from './timeline-sheet.ts';
-import { drawSlantedMessage } from './story-messages.ts';
-import type { TransitEvent, Story, StoryEvent } from './story.ts';
+import { drawSlantedMessage } from './draw-messages.ts';
+import type { TransitEvent, TimelineData, TimelineEvent } from './events.ts';
 
 /**
  * The fraction of the width that the time labels use. The lane names have the same padding in `timeline.module.css`.
@@ -26,15 +26,19 @@ const TOP_MARGIN = 24;
 const HEIGHT_PER_INSTANT = 17;
 const MIN_TICK_SPACING = 34;
 /**
- * A crowded story is stretched by the first of these factors that passes `isReadable`, or else by `MAX_STRETCH_FACTOR`.
+ * A crowded timeline is stretched by the first of these factors that passes `isReadable`, or else by
+ * `MAX_STRETCH_FACTOR`.
  */
 const STRETCH_FACTORS = [1, 1.2, 1.4, 1.6, 1.8, 2, 2.4];
 const MAX_STRETCH_FACTOR = 3;
 const MAX_LABEL_DISTANCE = 16;
 
-/** Returns a function that lays out the events that are visible so far, always on the scale of the full story. */
-export function createScaledLayout(story: Story, width: number): (visibleEvents: readonly StoryEvent[]) => StoryLayout {
-  const times = [...new Set(story.events.map(({ at = 0 }) => at))];
+/** Returns a function that lays out the events that are visible so far, always on the scale of the full timeline. */
+export function createScaledLayout(
+  timeline: TimelineData,
+  width: number,
+): (visibleEvents: readonly TimelineEvent[]) => TimelineLayout {
+  const times = [...new Set(timeline.events.map(({ at = 0 }) => at))];
   const startTime = times[0] ?? 0;
   const heightPerTimeUnit = (HEIGHT_PER_INSTANT * times.length) / Math.max(1, maxOrZero(times) - startTime);
   const createScale =
@@ -43,14 +47,14 @@ export function createScaledLayout(story: Story, width: number): (visibleEvents:
       TOP_MARGIN + (time - startTime) * heightPerTimeUnit * stretch;
   const timeToY =
     STRETCH_FACTORS.map(createScale).find((scale) =>
-      isReadable(drawToScale(story, story.events, width, scale), scale),
+      isReadable(drawToScale(timeline, timeline.events, width, scale), scale),
     ) ?? createScale(MAX_STRETCH_FACTOR);
   return (visibleEvents) => {
-    const sheet = drawToScale(story, visibleEvents, width, timeToY);
-    drawTicks(sheet, story, timeToY);
-    return finishStoryLayout(
+    const sheet = drawToScale(timeline, visibleEvents, width, timeToY);
+    drawTicks(sheet, timeline, timeToY);
+    return finishTimelineLayout(
       sheet,
-      { ...story, events: visibleEvents },
+      { ...timeline, events: visibleEvents },
       visibleEvents.map(({ at }) => timeToY(at)),
       0,
     );
@@ -77,16 +81,16 @@ function isReadable({ areas }: TimelineSheet, timeToY: TimeScale): boolean {
  * Draws `visibleEvents` on a new sheet. Hidden messages still reserve their space, so that labels stay clear of them.
  */
 function drawToScale(
-  story: Story,
-  visibleEvents: readonly StoryEvent[],
+  timeline: TimelineData,
+  visibleEvents: readonly TimelineEvent[],
   width: number,
   timeToY: TimeScale,
 ): TimelineSheet {
-  const sheet = createTimelineSheet(story.lanes, width, { gutter: GUTTER_FRACTION * width });
-  const lines = buildMessageLines(sheet, story, timeToY);
+  const sheet = createTimelineSheet(timeline.lanes, width, { gutter: GUTTER_FRACTION * width });
+  const lines = buildMessageLines(sheet, timeline, timeToY);
   const occupiedAreas = lines.flatMap(getAreasAlongLine);
   // Place the message labels first, because only their position shows which arrow they belong to.
-  for (const event of story.events) {
+  for (const event of timeline.events) {
     if (event.kind !== 'sending') continue;
     const { y, ...label } = placeMessageLabel(
       sheet,
@@ -99,15 +103,15 @@ function drawToScale(
     recordEventArea(sheet, event, y, [label]);
   }
   // Only link events (cuts and heals) share a row here. Every other event is placed on its own.
-  for (const row of groupStoryRows(visibleEvents).flatMap((sharedRow) =>
-    'other' in sharedRow[0] ? [sharedRow] : sharedRow.map((event): StoryRow => [event]),
+  for (const row of groupTimelineRows(visibleEvents).flatMap((sharedRow) =>
+    'other' in sharedRow[0] ? [sharedRow] : sharedRow.map((event): TimelineRow => [event]),
   )) {
     const [event] = row;
     const y = timeToY(event.at);
     if ('sending' in event) {
       drawSlantedMessage(sheet, event, lines.find(({ transit }) => transit.move === event.move)?.top ?? y, y);
     } else if (event.kind === 'end') recordEventArea(sheet, event, y, [createBoxBetween(0, 0, 0)]);
-    else if (event.kind !== 'sending') drawRowNearTime(sheet, row, story, y, occupiedAreas);
+    else if (event.kind !== 'sending') drawRowNearTime(sheet, row, timeline, y, occupiedAreas);
   }
   return { ...sheet, bottom: () => maxOrZero([...sheet.areas.values()].map(({ y, down }) => y + down)) + 6 };
 }
@@ -119,14 +123,14 @@ function drawToScale(
  */
 function drawRowNearTime(
   sheet: TimelineSheet,
-  row: StoryRow,
-  story: Story,
+  row: TimelineRow,
+  timeline: TimelineData,
   y: number,
   occupiedAreas: EventArea[],
 ): void {
   const [event] = row;
   const durationShape = event.kind === 'fact' && event.lasts;
-  const simultaneousEvents = story.events.filter(
+  const simultaneousEvents = timeline.events.filter(
     (candidate) => 'node' in candidate && 'node' in event && candidate.node === event.node && candidate.at === event.at,
   );
   const isCause =
@@ -140,7 +144,7 @@ function drawRowNearTime(
     return freeY;
   };
   // Override the sheet's top-to-bottom placement with a search around `y`.
-  drawEventRow({ ...sheet, place }, row, story);
+  drawEventRow({ ...sheet, place }, row, timeline);
   if (!durationShape && (event.kind === 'tick' || event.kind === 'fact') && sheet.areas.get(event)?.y !== y) {
     sheet.canvas.bars.push({ at: [sheet.xOf(event.node) - 3.5, y - 3.5], size: [7, 7] });
   }
@@ -156,7 +160,11 @@ interface MessageLine {
   readonly pointAt: (progress: number) => readonly [x: number, y: number];
 }
 
-const buildMessageLines = ({ xOf }: TimelineSheet, { events }: Story, timeToY: TimeScale): readonly MessageLine[] =>
+const buildMessageLines = (
+  { xOf }: TimelineSheet,
+  { events }: TimelineData,
+  timeToY: TimeScale,
+): readonly MessageLine[] =>
   events.flatMap((transit): MessageLine[] => {
     if (!('sending' in transit)) return [];
     const x = xOf(transit.from);
@@ -230,11 +238,11 @@ function placeMessageLabel(
 
 /**
  * Draws the time axis, with ticks at 1, 2 or 5 times a power of ten, as close together as is still legible. Ticks are
- * counted in the displayed `unit`, of which `perStep` make one unit of the story's time.
+ * counted in the displayed `unit`, of which `perStep` make one unit of the timeline's time.
  */
 function drawTicks(
   { canvas, shapes, gutter, width, bottom }: TimelineSheet,
-  { timeAxis }: Story,
+  { timeAxis }: TimelineData,
   timeToY: TimeScale,
 ): void {
   const { unit = 'units', perStep = 1 } = timeAxis ?? {};

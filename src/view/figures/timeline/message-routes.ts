@@ -7,9 +7,9 @@
  * - `slanted`: a straight line from the send time to the arrival time, for a run with a time axis or two messages that
  * cross.
  */
-import type { TransitEvent, StoryEvent } from './story.ts';
+import type { TransitEvent, TimelineEvent } from './events.ts';
 
-export type TimedEvent = StoryEvent & { readonly at: number };
+export type TimedEvent = TimelineEvent & { readonly at: number };
 
 type TimedTransit = TransitEvent & TimedEvent;
 
@@ -17,7 +17,7 @@ type TimedTransit = TransitEvent & TimedEvent;
  * Sets each message's `route`, and moves `level` arrows up to follow their `sending` event. A broadcast's `sending`
  * events, which share an ID, are merged into one. Expects the events in time order.
  */
-export function assignMessageRoutes(events: readonly TimedEvent[], isToScale: boolean): readonly StoryEvent[] {
+export function assignMessageRoutes(events: readonly TimedEvent[], isToScale: boolean): readonly TimelineEvent[] {
   const routedEvents: TimedEvent[] = [];
   for (const event of events) {
     if (event.kind === 'sending' && findSendingIndex(routedEvents, event.id) >= 0) continue;
@@ -29,10 +29,10 @@ export function assignMessageRoutes(events: readonly TimedEvent[], isToScale: bo
   return routedEvents;
 }
 
-const findSendingIndex = (events: readonly StoryEvent[], id: string): number =>
+const findSendingIndex = (events: readonly TimelineEvent[], id: string): number =>
   events.findIndex((event) => event.kind === 'sending' && event.id === id);
 
-const FAULT_KINDS: ReadonlySet<StoryEvent['kind']> = new Set(['crash', 'pause', 'recovery', 'cut', 'heal']);
+const FAULT_KINDS: ReadonlySet<TimelineEvent['kind']> = new Set(['crash', 'pause', 'recovery', 'cut', 'heal']);
 
 /**
  * Whether something relevant happens while the message is in flight, so that a `level` arrow would show the wrong
@@ -47,7 +47,7 @@ function needsHeldRoute(
     TimedEvent,
     ...TimedEvent[],
   ];
-  const involvesLane = (event: StoryEvent, lane: number): boolean =>
+  const involvesLane = (event: TimelineEvent, lane: number): boolean =>
     ('node' in event && event.node === lane) || ('other' in event && event.other === lane);
   const wasSentLater = (transit: TransitEvent): boolean =>
     (earlierEvents[findSendingIndex(earlierEvents, transit.sending)]?.at ?? 0) > sendEvent.at;
@@ -71,7 +71,7 @@ function needsHeldRoute(
  * Returns where to insert a `level` arrow after its `sending` event. Arrivals go first and losses last, so that a
  * broadcast's shared label only says "lost" if all its messages are.
  */
-function findBroadcastInsertionIndex(transit: TransitEvent, events: readonly StoryEvent[]): number {
+function findBroadcastInsertionIndex(transit: TransitEvent, events: readonly TimelineEvent[]): number {
   const rank = ({ kind }: TransitEvent): number => ['arrival', 'flight', 'loss'].indexOf(kind);
   const precedingTransits = events.filter(
     (event) =>

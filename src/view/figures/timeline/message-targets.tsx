@@ -1,6 +1,6 @@
 /** Makes the diagram's in-flight messages tappable. */
 import type { VNode } from 'preact';
-import type { DrawnMessage } from './story-messages.ts';
+import type { DrawnMessage } from './draw-messages.ts';
 import boardStyles from './timeline-board.module.css';
 import styles from './timeline.module.css';
 

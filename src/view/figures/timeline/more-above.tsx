@@ -1,7 +1,7 @@
 /** Tells the reader what has scrolled out of the top of a timeline. */
 import type { RefObject } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import type { TurningPoint } from './describe-story.ts';
+import type { TurningPoint } from './describe-timeline.ts';
 import styles from './timeline.module.css';
 
 interface ScrollMarkersProps {
@@ -27,7 +27,7 @@ export function ScrollMarkers({ markers: containerRef, turningPoints }: ScrollMa
 }
 
 /**
- * Overlays the top edge of the scroll container while the start of the story is out of view. It names the latest
+ * Overlays the top edge of the scroll container while the start of the timeline is out of view. It names the latest
  * turning point that has scrolled out of view. Naming a visible one would show it out of order.
  */
 export function MoreAboveHint({ markers: containerRef, turningPoints }: ScrollMarkersProps) {

@@ -5,7 +5,7 @@
 import type { Point } from '#content/figures/drawing.ts';
 import type { PixelNote } from '#content/figures/pixel-picture.ts';
 import { createCanvas, maxOrZero, type PictureCanvas } from '#view/figures/pictures/canvas.ts';
-import type { StoryEvent } from './story.ts';
+import type { TimelineEvent } from './events.ts';
 
 /** The space that a shape needs: its left and right edges, and how far it extends above and below its event. */
 export interface EventBox {
@@ -40,7 +40,7 @@ export interface TimelineSheet {
   readonly shapes: TimelineShape[];
   readonly envelopes: Point[];
   /** Where each event has been drawn. */
-  readonly areas: Map<StoryEvent, EventArea>;
+  readonly areas: Map<TimelineEvent, EventArea>;
   /** The width reserved for the time axis, to the left of the lanes. */
   readonly gutter: number;
   readonly width: number;
@@ -100,7 +100,7 @@ export function createTimelineSheet(
 /** Reserves space for the event's boxes, records its area, and returns its y position. */
 export function placeEvent(
   sheet: TimelineSheet,
-  event: StoryEvent,
+  event: TimelineEvent,
   boxes: readonly EventBox[],
   minStep?: number,
 ): number {
@@ -112,7 +112,7 @@ export function placeEvent(
 /** Records the bounding box of the event's boxes, without reserving any space. */
 export function recordEventArea(
   { areas }: TimelineSheet,
-  event: StoryEvent,
+  event: TimelineEvent,
   y: number,
   boxes: readonly EventBox[],
 ): void {

@@ -8,7 +8,7 @@ import { listBoardMoves } from '#simulation/puzzles/board-moves.ts';
 import { createStepPlay } from '#view/figures/game-replay/step-play.ts';
 import { Board } from '#view/figures/board/board.tsx';
 import { buildGameLayout, type FixedLayout } from '#view/figures/board/fixed-layout.ts';
-import { buildStepBoardConfig } from '#view/figures/timeline/step-story.ts';
+import { buildStepBoardConfig } from '#view/figures/timeline/step-timeline.ts';
 import { resolveOpeningPath } from '#simulation/puzzles/round-paths.ts';
 import { lastState, replayAll } from '#simulation/simulator/replay.ts';
 

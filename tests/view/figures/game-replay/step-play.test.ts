@@ -16,7 +16,7 @@ import {
 import { describeNodeView, buildNodeView } from '#view/figures/board-model/node-view.ts';
 import { listBoardTargets } from '#view/figures/board/target-labels.ts';
 import type { MovePath } from '#simulation/puzzles/play.ts';
-import { buildStepBoardConfig, buildStepStory } from '#view/figures/timeline/step-story.ts';
+import { buildStepBoardConfig, buildStepTimeline } from '#view/figures/timeline/step-timeline.ts';
 import { buildActionButtons } from '#view/figures/timeline/action-buttons.ts';
 import { assignButtonSlots } from '#view/figures/timeline/slots.ts';
 import { buildTrayButtons } from '#view/figures/timeline/tray-buttons.ts';
@@ -53,7 +53,7 @@ function collectAllText(play: StepPlay): string {
     .flatMap((path) => {
       const { state, moves } = buildStepBoard(play, path);
       const caption = path.length > 0 ? describeLastMove(play.game, replayStepMoves(play, path)) : '';
-      const timelineLabels = buildStepStory({ ...play, config: boardConfig }, path, state).events.map(
+      const timelineLabels = buildStepTimeline({ ...play, config: boardConfig }, path, state).events.map(
         ({ label }) => label,
       );
       return [...timelineLabels, ...listBoardTargets(state, []), ...moves.map(({ sentence }) => sentence), caption];
@@ -121,7 +121,7 @@ test('the lock’s board is won at the rejection, and a stored answer that also 
   ];
   const rejectionPath = appendMove(appendMove([], /token 2 reaches Storage/), /token 1 reaches Storage/);
   expect(computeStepGoalStatus(play, rejectionPath)).toBe('won');
-  const { events } = buildStepStory(
+  const { events } = buildStepTimeline(
     { ...play, config: buildStepBoardConfig(play) },
     rejectionPath,
     buildStepBoard(play, rejectionPath).state,

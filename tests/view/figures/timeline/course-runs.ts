@@ -10,9 +10,9 @@ import { applyRepairChoice, listRepairChoices } from '#content/puzzles/repair.ts
 import { buildFinalBoard } from '#view/figures/game-replay/final-board.ts';
 import { createStepPlay } from '#view/figures/game-replay/step-play.ts';
 import type { TimelineOptions } from '#view/figures/timeline/deciding-facts.ts';
-import { applyStoryEnding } from '#view/figures/timeline/ending.ts';
-import { buildStepBoardConfig } from '#view/figures/timeline/step-story.ts';
-import { hasTimeline, buildStory, addReceiversToLabels, type Story } from '#view/figures/timeline/story.ts';
+import { applyEnding } from '#view/figures/timeline/ending.ts';
+import { buildStepBoardConfig } from '#view/figures/timeline/step-timeline.ts';
+import { hasTimeline, buildTimeline, addReceiversToLabels, type TimelineData } from '#view/figures/timeline/events.ts';
 import type { Game } from '#simulation/puzzles/game.ts';
 import type { MovePath } from '#simulation/puzzles/play.ts';
 import { resolveNearMissPath, resolveOpeningPath } from '#simulation/puzzles/round-paths.ts';
@@ -28,7 +28,7 @@ export interface CourseRun {
   readonly replay: Replay<unknown, unknown>;
   readonly timelineOptions: TimelineOptions;
   /** The model that the timeline draws: its lanes and their events. */
-  readonly story: Story;
+  readonly timeline: TimelineData;
 }
 
 const { files } = loadCompiledContent(join(import.meta.dirname, '../../../..'));
@@ -72,12 +72,12 @@ export function buildEndingRun(id: string, usesTimelineOptions = true): CourseRu
   const { replay } = replayAll(game.system, path);
   const board = buildFinalBoard(game, replay, round.evidence);
   const marks = getEndingMarks(round, board, puzzle.hides);
-  const story = applyStoryEnding(
-    buildStory(game, replay, timelineOptions),
+  const timeline = applyEnding(
+    buildTimeline(game, replay, timelineOptions),
     { state: board.state, marks, highlights: timelineOptions.highlights },
     timelineOptions,
   );
-  return { id: usesTimelineOptions ? id : `${id} without edits`, game, replay, timelineOptions, story };
+  return { id: usesTimelineOptions ? id : `${id} without edits`, game, replay, timelineOptions, timeline };
 }
 
 /** Builds the run that follows `path` from the initial state. The path is appended to the run's ID. */
@@ -88,7 +88,7 @@ export function buildCourseRun(id: string, game: Game, path: MovePath, timelineO
     game,
     replay,
     timelineOptions,
-    story: addReceiversToLabels(buildStory(game, replay, timelineOptions)),
+    timeline: addReceiversToLabels(buildTimeline(game, replay, timelineOptions)),
   };
 }
 

@@ -8,9 +8,9 @@ import type { Run } from '#content/figures/figure.ts';
 import type { HistoryOperation } from '#content/reference/models.ts';
 import { historyToRun } from '#view/figures/model-map/model-history.ts';
 import { findPictureCollisions } from '#view/figures/pictures/collisions.ts';
-import type { StoryLayout } from '#view/figures/timeline/lay-out-story.ts';
+import type { TimelineLayout } from '#view/figures/timeline/lay-out-in-order.ts';
 import { createPlaybackLayout } from '#view/figures/timeline/playback.ts';
-import { runToStory } from '#view/figures/timeline/run-to-story.ts';
+import { runToTimeline } from '#view/figures/timeline/run-to-timeline.ts';
 import { recordToRun } from '#view/figures/transcript/record-to-run.ts';
 import { getPinnedCourse, filterPinnedJson } from '#tests/support/pinned-course.ts';
 
@@ -39,11 +39,14 @@ function findRuns(json: unknown): readonly Run[] {
 export const PHONE_TIMELINE_WIDTH = 294;
 
 /** Lays out the run as it looks when its first `visibleCount` events are shown. */
-export const layOutFixedRun = (run: Run, width = PHONE_TIMELINE_WIDTH, visibleCount = run.events.length): StoryLayout =>
-  createPlaybackLayout(runToStory(run, visibleCount), width)(visibleCount);
+export const layOutFixedRun = (
+  run: Run,
+  width = PHONE_TIMELINE_WIDTH,
+  visibleCount = run.events.length,
+): TimelineLayout => createPlaybackLayout(runToTimeline(run, visibleCount), width)(visibleCount);
 
 /** Lists the labels that overlap each other or extend past the canvas. */
-export function listLabelCollisions({ pixels, shapes, width, height }: StoryLayout): readonly string[] {
+export function listLabelCollisions({ pixels, shapes, width, height }: TimelineLayout): readonly string[] {
   // Turn the text inside shapes into notes, centred and 13 units apart, so that it's checked too.
   const shapeLabels = shapes.flatMap(({ at: [x, y], size, lines = [] }) =>
     lines.map((text, index) => ({
@@ -60,14 +63,14 @@ export function listLabelCollisions({ pixels, shapes, width, height }: StoryLayo
  * Finds pairs of events on the same lane that aren't drawn in the order they happened, as "earlier / later" strings.
  */
 export function findMisorderedEvents(run: Run): readonly string[] {
-  const story = runToStory(run);
+  const timeline = runToTimeline(run);
   const { eventYs } = layOutFixedRun(run);
   // Give each event one point for each place where it touches a lane, with its time (`at`) and its drawn position
   // (`y`).
   const points = run.events.flatMap((event, index) => {
-    const drawnEvents = story.events.flatMap((storyEvent, storyIndex) =>
-      storyEvent.move === index + 1 && storyEvent.kind !== 'sending'
-        ? { drawn: storyEvent, y: eventYs[storyIndex]! }
+    const drawnEvents = timeline.events.flatMap((timelineEvent, eventIndex) =>
+      timelineEvent.move === index + 1 && timelineEvent.kind !== 'sending'
+        ? { drawn: timelineEvent, y: eventYs[eventIndex]! }
         : [],
     );
     const { drawn: firstDrawn, y } = drawnEvents[0]!;
@@ -82,7 +85,7 @@ export function findMisorderedEvents(run: Run): readonly string[] {
         y: point.y,
       }));
     }
-    const sendingIndex = story.events.findIndex(
+    const sendingIndex = timeline.events.findIndex(
       (candidate) => candidate.kind === 'sending' && 'sending' in firstDrawn && candidate.id === firstDrawn.sending,
     );
     const sendPoint = { text, lane: event.from, at, y: eventYs[sendingIndex]! };

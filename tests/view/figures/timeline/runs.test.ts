@@ -7,10 +7,10 @@ import { hashText, createRandom } from '#base/random.ts';
 import type { Point } from '#content/figures/drawing.ts';
 import type { Run, RunEvent } from '#content/figures/figure.ts';
 import { gameToRun } from '#view/figures/game-replay/game-to-run.ts';
-import type { StoryLayout } from '#view/figures/timeline/lay-out-story.ts';
+import type { TimelineLayout } from '#view/figures/timeline/lay-out-in-order.ts';
 import { createPlaybackLayout } from '#view/figures/timeline/playback.ts';
-import { runToStory } from '#view/figures/timeline/run-to-story.ts';
-import type { Story, StoryEvent } from '#view/figures/timeline/story.ts';
+import { runToTimeline } from '#view/figures/timeline/run-to-timeline.ts';
+import type { TimelineData, TimelineEvent } from '#view/figures/timeline/events.ts';
 import { createLabRun } from '#optional/lab/rules/lab-run.ts';
 import { buildLabConfig } from '#optional/lab/rules/lab-config.ts';
 import { getLabMoment } from '#optional/lab/rules/moment.ts';
@@ -86,7 +86,7 @@ const runs = [
   ...Array.from({ length: 40 }, (_, seed) => generateTangledRun(seed)),
 ];
 
-const listLabels = ({ pixels, shapes }: StoryLayout): readonly string[] => [
+const listLabels = ({ pixels, shapes }: TimelineLayout): readonly string[] => [
   ...pixels.notes!.map(({ text }) => text),
   ...shapes.flatMap(({ lines = [] }) => lines),
 ];
@@ -160,8 +160,8 @@ test('before a prediction, the drawing is the same whatever happens next, and ho
 });
 
 /** Maps each arrival's move number to the events drawn above it on the receiver's lane. */
-function mapEventsAboveArrivals({ events }: Story): ReadonlyMap<number, readonly string[]> {
-  const isOnLane = (event: StoryEvent, lane: number): boolean =>
+function mapEventsAboveArrivals({ events }: TimelineData): ReadonlyMap<number, readonly string[]> {
+  const isOnLane = (event: TimelineEvent, lane: number): boolean =>
     !['flight', 'loss'].includes(event.kind) &&
     (('node' in event && event.node === lane) || ('other' in event && event.other === lane));
   return new Map(
@@ -175,9 +175,9 @@ function mapEventsAboveArrivals({ events }: Story): ReadonlyMap<number, readonly
 
 test('wherever a run stops for a prediction, the answer inserts nothing above an arrival on the same lane', () => {
   for (const { name, run } of runs) {
-    const aboveInFullRun = mapEventsAboveArrivals(runToStory(run));
+    const aboveInFullRun = mapEventsAboveArrivals(runToTimeline(run));
     const insertedEvents = run.events.flatMap((_, visibleCount) =>
-      [...mapEventsAboveArrivals(runToStory(run, visibleCount))].flatMap(([move, eventsAbove]) =>
+      [...mapEventsAboveArrivals(runToTimeline(run, visibleCount))].flatMap(([move, eventsAbove]) =>
         aboveInFullRun
           .get(move)!
           .flatMap((event) => (eventsAbove.includes(event) ? [] : `${event} above ${move} after ${visibleCount}`)),
@@ -190,7 +190,7 @@ test('wherever a run stops for a prediction, the answer inserts nothing above an
 test('before a prediction, a message is only drawn as delivered if no hidden event comes before its arrival', () => {
   /** Returns how the message is drawn if the next event, which is still hidden, happens at `time`. */
   const getMessageOutcome = (time: number) =>
-    runToStory(
+    runToTimeline(
       buildRun([
         { kind: 'message', at: 1, arrives: 5, from: 'A', to: 'B', label: 'write', text: '' },
         { kind: 'local', at: time, node: 'C', label: 'reads', text: '' },
@@ -202,14 +202,14 @@ test('before a prediction, a message is only drawn as delivered if no hidden eve
 
 test('each playback step shows its event, moves nothing vertically, and adds nothing above the events already shown', () => {
   for (const { name, run } of [...courseRuns, ...gameRuns]) {
-    const story = runToStory(run);
-    const layoutAt = createPlaybackLayout(story, PHONE_TIMELINE_WIDTH);
+    const timeline = runToTimeline(run);
+    const layoutAt = createPlaybackLayout(timeline, PHONE_TIMELINE_WIDTH);
     const { eventYs, areas } = layoutAt(run.events.length);
     let maxY = 0;
-    let previousAreas: StoryLayout['areas'] = new Map();
+    let previousAreas: TimelineLayout['areas'] = new Map();
     for (let until = 1; until <= run.events.length; until++) {
       const currentAreas = layoutAt(until).areas;
-      const addedYs = story.events.flatMap((event, index) =>
+      const addedYs = timeline.events.flatMap((event, index) =>
         currentAreas.has(event) && !previousAreas.has(event) ? eventYs[index]! : [],
       );
       const movedAreas = [...currentAreas].filter(([event, { y }]) => areas.has(event) && areas.get(event)!.y !== y);

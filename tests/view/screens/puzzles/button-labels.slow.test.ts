@@ -6,7 +6,7 @@ import { buildActionButtons } from '#view/figures/timeline/action-buttons.ts';
 import type { TimelineOptions } from '#view/figures/timeline/deciding-facts.ts';
 import { ALL_BOARD_FAULTS } from '#view/figures/timeline/faults.ts';
 import type { BoardButton, MoveOffer } from '#view/figures/timeline/move-offer.ts';
-import { hasTimeline } from '#view/figures/timeline/story.ts';
+import { hasTimeline } from '#view/figures/timeline/events.ts';
 import { buildStripLines } from '#view/figures/timeline/strip-lines.ts';
 import { buildTrayButtons } from '#view/figures/timeline/tray-buttons.ts';
 import { compileCondition } from '#simulation/puzzles/game-condition.ts';

@@ -4,7 +4,7 @@ import type { Finding } from '#optional/design/rules/answers.ts';
 import { StateStrip, StateStripRows } from '#view/figures/timeline/state-strip.tsx';
 import type { StripConfig } from '#view/figures/timeline/strip-lines.ts';
 import { Timeline } from '#view/figures/timeline/timeline.tsx';
-import { buildFindingStory } from './finding-story.ts';
+import { findingToTimeline } from './finding-to-timeline.ts';
 
 interface FindingTimelineProps {
   readonly finding: Finding;
@@ -21,15 +21,15 @@ const MAX_STRIP_COLUMNS = 5;
 
 /** A timeline of the steps so far, above a strip that shows each node's current state. */
 export function FindingTimeline({ finding, step, harm }: FindingTimelineProps): VNode {
-  const story = useMemo(() => buildFindingStory(finding, step, harm), [finding, step, harm]);
+  const timeline = useMemo(() => findingToTimeline(finding, step, harm), [finding, step, harm]);
   const boards = [finding.start, ...finding.steps.map(({ board }) => board)];
-  const Strip = story.lanes.length > MAX_STRIP_COLUMNS ? StateStripRows : StateStrip;
+  const Strip = timeline.lanes.length > MAX_STRIP_COLUMNS ? StateStripRows : StateStrip;
   return (
-    <Timeline story={story} title="The run so far" scrolls>
+    <Timeline timeline={timeline} title="The run so far" scrolls>
       <Strip
         state={boards[step] ?? finding.start}
         before={boards[step - 1]}
-        lanes={story.lanes}
+        lanes={timeline.lanes}
         config={STRIP_CONFIG}
       />
     </Timeline>

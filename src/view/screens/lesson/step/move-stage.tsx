@@ -10,7 +10,7 @@ import {
   buildStepBoard,
 } from '#view/figures/game-replay/step-play.ts';
 import { useMoveAnnouncer } from '#view/figures/board-model/move-list.tsx';
-import { buildStepStory } from '#view/figures/timeline/step-story.ts';
+import { buildStepTimeline } from '#view/figures/timeline/step-timeline.ts';
 import { TimelineBoard } from '#view/figures/timeline/timeline-board.tsx';
 import { TapHint } from '#view/figures/timeline/caption.tsx';
 import type { MovePath } from '#simulation/puzzles/play.ts';
@@ -72,10 +72,10 @@ function useMoveBoard(props: MoveStageProps, preparedStep: PreparedMoveStep | un
     [preparedStep, playedMoves.join()],
   );
   // The history that a timeline board draws. A game with `fixedLayout` has no timeline.
-  const story = useMemo(
+  const timeline = useMemo(
     () =>
       preparedStep && board && !preparedStep.fixedLayout
-        ? buildStepStory(preparedStep, playedMoves, board.state)
+        ? buildStepTimeline(preparedStep, playedMoves, board.state)
         : undefined,
     [board],
   );
@@ -146,10 +146,10 @@ function useMoveBoard(props: MoveStageProps, preparedStep: PreparedMoveStep | un
   const caption = playedMoves.length > 0 ? narrateLastMove(playedMoves) : <TapHint {...board} />;
   return {
     ...frameProps,
-    picture: story && (
+    picture: timeline && (
       <TimelineBoard
         {...board}
-        {...{ story, config, caption }}
+        {...{ timeline, config, caption }}
         isOver={!canMove}
         isWon={Boolean(answer)}
         onMove={playMove}

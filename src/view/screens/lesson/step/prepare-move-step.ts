@@ -6,8 +6,8 @@ import { getSolutionMoveIndexes } from '#content/actions/move.ts';
 import type { StepActionOf } from '#content/lessons/step.ts';
 import { createStepPlay } from '#view/figures/game-replay/step-play.ts';
 import { buildGameLayout, type FixedLayout } from '#view/figures/board/fixed-layout.ts';
-import { buildStepBoardConfig, type TimelineStepPlay } from '#view/figures/timeline/step-story.ts';
-import { hasTimeline } from '#view/figures/timeline/story.ts';
+import { buildStepBoardConfig, type TimelineStepPlay } from '#view/figures/timeline/step-timeline.ts';
+import { hasTimeline } from '#view/figures/timeline/events.ts';
 import { loadGame } from '#simulation/puzzles/load-game.ts';
 
 export interface PreparedMoveStep extends TimelineStepPlay {

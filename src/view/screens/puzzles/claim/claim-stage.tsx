@@ -23,7 +23,7 @@ import type { PuzzleStageProps } from '../stage-props.ts';
 import { RunHistory } from '#view/screens/puzzles/ending/run-history.tsx';
 import { getRoundTimelineOptions } from '../timeline-options.ts';
 import { StateStrip } from '#view/figures/timeline/state-strip.tsx';
-import { hasTimeline, orderLanes } from '#view/figures/timeline/story.ts';
+import { hasTimeline, orderLanes } from '#view/figures/timeline/events.ts';
 import { ReplayTimeline } from '#view/figures/timeline/replay-timeline.tsx';
 
 interface ClaimStageProps extends PuzzleStageProps {

@@ -5,7 +5,7 @@ import { formatLargeCount } from '#view/figures/proof/proof-text.ts';
 import { Board } from '#view/figures/board/board.tsx';
 import { ForbiddenMoveList } from '#view/figures/board/move-menu.tsx';
 import { withoutReservedSpace } from '#view/figures/board/fixed-layout.ts';
-import { hasTimeline } from '#view/figures/timeline/story.ts';
+import { hasTimeline } from '#view/figures/timeline/events.ts';
 import { ReplayTimeline } from '#view/figures/timeline/replay-timeline.tsx';
 import { findBlockedRun } from '#simulation/puzzles/attempt.ts';
 import { evaluateGoalParts, isRoundImpossible } from '#simulation/puzzles/judge.ts';

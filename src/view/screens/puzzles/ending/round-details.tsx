@@ -6,7 +6,7 @@ import { formatLargeCount } from '#view/figures/proof/proof-text.ts';
 import { Prose } from '#view/figures/prose.tsx';
 import { RunView } from '#view/figures/run-player/run-view.tsx';
 import { useRunPlayer } from '#view/figures/run-player/use-run-player.ts';
-import { hasTimeline } from '#view/figures/timeline/story.ts';
+import { hasTimeline } from '#view/figures/timeline/events.ts';
 import { href } from '#device/services/browser/navigation-service.ts';
 import { useServices } from '#device/services/services.ts';
 import { nullIfUnavailable } from '#device/services/content/null-if-unavailable.ts';

@@ -1,7 +1,7 @@
 import { useMemo } from 'preact/hooks';
 import { GrowingDiagram } from '#view/figures/game-replay/growing-diagram.tsx';
 import { gameToRun } from '#view/figures/game-replay/game-to-run.ts';
-import { hasTimeline } from '#view/figures/timeline/story.ts';
+import { hasTimeline } from '#view/figures/timeline/events.ts';
 import { ReplayTimeline, type ReplayTimelineProps } from '#view/figures/timeline/replay-timeline.tsx';
 import styles from './round-details.module.css';
 

@@ -14,7 +14,7 @@ import { replayAll, type Replay } from '#simulation/simulator/replay.ts';
 import { describeLastMove } from '#view/figures/game-replay/describe-last-move.ts';
 import styles from './round-details.module.css';
 import { buildFinalBoard } from '#view/figures/game-replay/final-board.ts';
-import { hasTimeline } from '#view/figures/timeline/story.ts';
+import { hasTimeline } from '#view/figures/timeline/events.ts';
 import { ReplayTimeline } from '#view/figures/timeline/replay-timeline.tsx';
 import type { PuzzleTimelineOptions } from '../timeline-options.ts';
 import type { BoardState } from '#simulation/simulator/board.ts';

@@ -4,7 +4,7 @@ import { OtherAttempts } from '#view/figures/game-replay/other-attempts.tsx';
 import { getWorldBudget, listBudgetedFaults } from '#view/figures/timeline/budgets.ts';
 import { FAULT_BUTTONS } from '#view/figures/timeline/faults.ts';
 import { StateStrip } from '#view/figures/timeline/state-strip.tsx';
-import { hasTimeline, orderLanes } from '#view/figures/timeline/story.ts';
+import { hasTimeline, orderLanes } from '#view/figures/timeline/events.ts';
 import { findLosingTap } from '#simulation/puzzles/attempt.ts';
 import type { BoardMove } from '#simulation/puzzles/board-moves.ts';
 import { lastState } from '#simulation/simulator/replay.ts';

@@ -3,7 +3,7 @@ import { useEffect, useState } from 'preact/hooks';
 import { formatCount } from '#base/plural.ts';
 import { focusMove } from '#view/figures/board-model/move-list.tsx';
 import { TapHint } from '#view/figures/timeline/caption.tsx';
-import { hasTimeline } from '#view/figures/timeline/story.ts';
+import { hasTimeline } from '#view/figures/timeline/events.ts';
 import { isAtRoundStart, playOutMistake } from '#simulation/puzzles/attempt.ts';
 import { chooseHintTap } from '#simulation/puzzles/guide/hint.ts';
 import type { TapChoice } from '#simulation/puzzles/guide/taps.ts';

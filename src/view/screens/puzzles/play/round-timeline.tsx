@@ -5,7 +5,12 @@ import pageStyles from '#view/features/page/board-page.module.css';
 import { buildTimelineBoardConfig, type TimelineBoardConfig } from '#view/figures/timeline/board-config.ts';
 import { getWorldBudget, listBudgetedFaults } from '#view/figures/timeline/budgets.ts';
 import type { TimelineOptions } from '#view/figures/timeline/deciding-facts.ts';
-import { buildStory, filterWaitingMessages, addReceiversToLabels, type Story } from '#view/figures/timeline/story.ts';
+import {
+  buildTimeline,
+  filterWaitingMessages,
+  addReceiversToLabels,
+  type TimelineData,
+} from '#view/figures/timeline/events.ts';
 import { TimelineBoard } from '#view/figures/timeline/timeline-board.tsx';
 import { isAtRoundStart, playOutMistake, getSolutionPath } from '#simulation/puzzles/attempt.ts';
 import type { RoundInPlay } from '#simulation/puzzles/round-in-play.ts';
@@ -41,16 +46,18 @@ export function RoundTimeline(props: RoundBoardProps): VNode {
     () => buildBoardConfig(roundInPlay, guide, getRoundTimelineOptions(model.puzzle, round)),
     [game, guide],
   );
-  // Here, a story is the list of events that the timeline draws.
-  const { story, state } = useMemo(() => {
+  const { timeline, state } = useMemo(() => {
     const displayedReplay = showsMistake ? playOutMistake(roundInPlay, attempt) : ownReplay;
     const displayedState =
       displayedReplay === ownReplay
         ? board.state
         : buildRoundOffer(roundInPlay, guide, lastState(displayedReplay)).state;
-    const fullStory = withDivider(buildStory(game, displayedReplay, config.timelineOptions), ownReplay.moves.length);
-    const events = fullStory.events.map((event) => filterWaitingMessages(event, displayedState));
-    return { story: addReceiversToLabels({ ...fullStory, events }), state: displayedState };
+    const fullTimeline = withDivider(
+      buildTimeline(game, displayedReplay, config.timelineOptions),
+      ownReplay.moves.length,
+    );
+    const events = fullTimeline.events.map((event) => filterWaitingMessages(event, displayedState));
+    return { timeline: addReceiversToLabels({ ...fullTimeline, events }), state: displayedState };
   }, [board.state, showsMistake]);
   const lastTap = isAtRoundStart(roundInPlay, attempt) ? undefined : attempt.taps.at(-1);
   return (
@@ -58,7 +65,7 @@ export function RoundTimeline(props: RoundBoardProps): VNode {
       <TimelineBoard
         key={`${guide === undefined}`}
         {...board}
-        {...{ story, config, caption }}
+        {...{ timeline, config, caption }}
         preview={showsMistake ? state : undefined}
         before={lastTap && game.board(ownReplay.states[lastTap.from])}
         budget={getWorldBudget(lastState(ownReplay))}
@@ -105,9 +112,9 @@ function buildBoardConfig(
 }
 
 /** Inserts a divider between the player's own moves and those that play out their mistake, if there are any. */
-function withDivider(story: Story, ownMoveCount: number): Story {
-  if (story.moves.length === ownMoveCount) return story;
-  const dividerIndex = story.events.findLastIndex(({ move }) => move <= ownMoveCount) + 1;
+function withDivider(timeline: TimelineData, ownMoveCount: number): TimelineData {
+  if (timeline.moves.length === ownMoveCount) return timeline;
+  const dividerIndex = timeline.events.findLastIndex(({ move }) => move <= ownMoveCount) + 1;
   const divider = { kind: 'note', move: ownMoveCount, label: 'how this would play out', isDivider: true } as const;
-  return { ...story, events: story.events.toSpliced(dividerIndex, 0, divider) };
+  return { ...timeline, events: timeline.events.toSpliced(dividerIndex, 0, divider) };
 }

@@ -1,6 +1,6 @@
 /** Decides whether a round's situation (its background text) shares the screen with the live, playable board. */
 import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
-import { hasTimeline } from '#view/figures/timeline/story.ts';
+import { hasTimeline } from '#view/figures/timeline/events.ts';
 import { isAtRoundStart } from '#simulation/puzzles/attempt.ts';
 import { observeSize } from '#view/ui/layout/observe-size.ts';
 import { useIsSplit, useMediaQuery } from '#view/ui/layout/use-media-query.ts';

@@ -1,7 +1,7 @@
-/** Converts a run with timed events to a story. The run's event at index `i` becomes move `i + 1`. */
+/** Converts a run with timed events to a timeline. The run's event at index `i` becomes move `i + 1`. */
 import type { Run, RunEvent } from '#content/figures/figure.ts';
 import { assignMessageRoutes, type TimedEvent } from './message-routes.ts';
-import type { Story } from './story.ts';
+import type { TimelineData } from './events.ts';
 
 /** A point in the diagram that the learner can choose as the answer to a question. */
 export interface Spot {
@@ -22,14 +22,19 @@ const STATUS_EVENTS = {
 } as const;
 
 /**
- * Builds the story of the first `visibleCount` events. Later events only determine which messages are still in flight.
+ * Builds the timeline of the first `visibleCount` events. Later events only determine which messages are still in
+ * flight.
  */
-export function runToStory(fullRun: Run, visibleCount = fullRun.events.length, spots: readonly Spot[] = []): Story {
+export function runToTimeline(
+  fullRun: Run,
+  visibleCount = fullRun.events.length,
+  spots: readonly Spot[] = [],
+): TimelineData {
   // The time of the last visible event, or `Infinity` once all events are visible.
   const now = visibleCount < fullRun.events.length ? (fullRun.events[visibleCount - 1]?.at ?? 0) : Infinity;
   const run = { ...fullRun, events: getVisibleEvents(fullRun, visibleCount, now) };
   const rankedEvents = [
-    ...run.events.flatMap((event, index) => toStoryEvents(event, index + 1, run, now)),
+    ...run.events.flatMap((event, index) => toTimelineEvents(event, index + 1, run, now)),
     ...spots.map(({ id, node, at }): TimedEvent => ({
       kind: 'spot',
       move: 0,
@@ -99,7 +104,7 @@ const isFaultAt = ({ kind, at }: RunEvent, time: number): boolean =>
   at === time && ['crash', 'pause', 'cut'].includes(kind);
 
 /** Converts one run event. A message, or an interval that has ended by `now`, also gets an event for its end. */
-function toStoryEvents(event: RunEvent, move: number, run: Run, now: number): readonly TimedEvent[] {
+function toTimelineEvents(event: RunEvent, move: number, run: Run, now: number): readonly TimedEvent[] {
   const { at } = event;
   if (event.kind === 'message') return toMessageEvents(event, move, run);
   if (event.kind === 'cut') {

@@ -1,16 +1,16 @@
 /**
- * Lays out a story (see `story.ts`) as a sequence diagram, with the same shapes as a lesson's diagrams. Stories are
- * much longer than those diagrams, so each event is packed as far up as the order of events allows.
+ * Lays out a timeline (see `events.ts`) as a sequence diagram, with the same shapes as a lesson's diagrams. Timelines
+ * are much longer than those diagrams, so each event is packed as far up as the order of events allows.
  *
  * Events are drawn on a `TimelineSheet`, which tracks the free space. The sheet's `canvas` collects the shapes that all
  * diagrams share, and becomes the layout's `pixels`. Lengths are in canvas units.
  */
 import type { PictureLayout } from '#view/figures/pictures/lay-out-picture.ts';
 import { MIN_TAP_TARGET_UNITS } from '#view/figures/pictures/canvas.ts';
-import { isSimultaneous, groupStoryRows, type StoryRow } from './story-rows.ts';
+import { isSimultaneous, groupTimelineRows, type TimelineRow } from './timeline-rows.ts';
 import { createBoxBetween, createTimelineSheet, placeEvent, type TimelineSheet } from './timeline-sheet.ts';
-import { drawFacts } from './story-facts.ts';
-import { drawAction, drawLinkEvents, drawNote, drawSpot, type LinkEvent } from './story-marks.ts';
+import { drawFacts } from './draw-facts.ts';
+import { drawAction, drawLinkEvents, drawNote, drawSpot, type LinkEvent } from './draw-marks.ts';
 import {
   drawTransits,
   drawSending,
@@ -18,25 +18,26 @@ import {
   getMessageRoute,
   type DelayedMessage,
   type DrawnMessage,
-} from './story-messages.ts';
-import { drawIntervals } from './story-intervals.ts';
-import type { TransitEvent, StoryEventOf, Story, StoryEvent } from './story.ts';
+} from './draw-messages.ts';
+import { drawIntervals } from './draw-intervals.ts';
+import type { TransitEvent, TimelineEventOf, TimelineData, TimelineEvent } from './events.ts';
 
-export interface StoryLayout extends PictureLayout, Pick<TimelineSheet, 'shapes' | 'envelopes' | 'areas'> {
+export interface TimelineLayout extends PictureLayout, Pick<TimelineSheet, 'shapes' | 'envelopes' | 'areas'> {
   /** The x position of each lane. The layout doesn't draw the lanes' lines or headings. */
   readonly laneXs: readonly number[];
-  /** The y position of each of the story's events. */
+  /** The y position of each of the timeline's events. */
   readonly eventYs: readonly number[];
   /** Where the in-flight messages are drawn, so that they can be made tappable. */
   readonly inFlight: readonly DrawnMessage[];
 }
 
 /**
- * Lays out a story by the order of its events, not to scale. An interval that hasn't ended, such as an outage, extends
- * `overhang` units past the bottom of the canvas. `extraEventGap` is added to the vertical space between events.
+ * Lays out a timeline by the order of its events, not to scale. An interval that hasn't ended, such as an outage,
+ * extends `overhang` units past the bottom of the canvas. `extraEventGap` is added to the vertical space between
+ * events.
  */
-export function layOutStory(story: Story, width: number, overhang = 0, extraEventGap = 0): StoryLayout {
-  const { events, lanes } = story;
+export function layOutInOrder(timeline: TimelineData, width: number, overhang = 0, extraEventGap = 0): TimelineLayout {
+  const { events, lanes } = timeline;
   const sheet = createTimelineSheet(lanes, width, { spacing: extraEventGap });
   // Where each message was sent. This is `undefined` for a horizontal arrow until the arrow is drawn.
   const yBySendingId = new Map<string, number | undefined>();
@@ -44,10 +45,10 @@ export function layOutStory(story: Story, width: number, overhang = 0, extraEven
   const delayedMessages: DelayedMessage[] = [];
   const inFlight: DrawnMessage[] = [];
   let lastMoveTop: number | undefined;
-  groupStoryRows(events).forEach((row, index, rows) => {
+  groupTimelineRows(events).forEach((row, index, rows) => {
     const [event] = row;
     // Start each move below everything drawn so far, and remember where the last one starts.
-    if (story.highlightsLastMove && event.move > (rows[index - 1]?.[0].move ?? 0)) {
+    if (timeline.highlightsLastMove && event.move > (rows[index - 1]?.[0].move ?? 0)) {
       lastMoveTop = sheet.place([createBoxBetween(0, width, 3)], 0);
     }
     if (event.kind === 'sending') {
@@ -59,12 +60,12 @@ export function layOutStory(story: Story, width: number, overhang = 0, extraEven
       const sentY = yBySendingId.get(event.sending);
       const y = drawTransits(
         sheet,
-        row as StoryRow<TransitEvent>,
+        row as TimelineRow<TransitEvent>,
         getMessageRoute(event, events) === 'level' ? undefined : sentY,
         delayedMessages,
       );
       yBySendingId.set(event.sending, sentY ?? y);
-    } else drawEventRow(sheet, row, story, canShareY(event, rows[index - 1]?.[0]) ? 0 : undefined);
+    } else drawEventRow(sheet, row, timeline, canShareY(event, rows[index - 1]?.[0]) ? 0 : undefined);
   });
   if (lastMoveTop !== undefined) {
     sheet.shapes.push({ kind: 'highlight', at: [2, lastMoveTop], size: [width - 4, sheet.bottom() + 3 - lastMoveTop] });
@@ -72,7 +73,7 @@ export function layOutStory(story: Story, width: number, overhang = 0, extraEven
   const eventYs = events.map(
     (event) => (event.kind === 'sending' ? yBySendingId.get(event.id) : sheet.areas.get(event)?.y) ?? 0,
   );
-  return { ...finishStoryLayout(sheet, story, eventYs, overhang), inFlight };
+  return { ...finishTimelineLayout(sheet, timeline, eventYs, overhang), inFlight };
 }
 
 /**
@@ -83,7 +84,7 @@ export function layOutStory(story: Story, width: number, overhang = 0, extraEven
  * - The previous event is a fact.
  * - Both events are of the same kind.
  */
-const canShareY = (event: StoryEvent, previous: StoryEvent | undefined): boolean =>
+const canShareY = (event: TimelineEvent, previous: TimelineEvent | undefined): boolean =>
   previous !== undefined &&
   isSimultaneous(previous, event) &&
   event.kind !== 'note' &&
@@ -95,13 +96,14 @@ const canShareY = (event: StoryEvent, previous: StoryEvent | undefined): boolean
  * Draws a row of any kind of event except messages. `minStep` is the minimum distance below the previous event, so 0
  * allows the same y position. Notes, link events and spots ignore it.
  */
-export function drawEventRow(sheet: TimelineSheet, row: StoryRow, story: Story, minStep?: number): void {
+export function drawEventRow(sheet: TimelineSheet, row: TimelineRow, timeline: TimelineData, minStep?: number): void {
   const [event] = row;
-  if (event.kind === 'fact' || event.kind === 'lapse') drawFacts(sheet, row as StoryRow<StoryEventOf<'fact'>>, minStep);
-  else if (event.kind === 'note') drawNote(sheet, event);
-  else if ('other' in event) drawLinkEvents(sheet, row as StoryRow<LinkEvent>, story);
-  else if (event.kind === 'spot') drawSpot(sheet, event as StoryEventOf<'spot'>);
-  else if (event.kind === 'end') placeIntervalEnd(sheet, event, story, minStep);
+  if (event.kind === 'fact' || event.kind === 'lapse') {
+    drawFacts(sheet, row as TimelineRow<TimelineEventOf<'fact'>>, minStep);
+  } else if (event.kind === 'note') drawNote(sheet, event);
+  else if ('other' in event) drawLinkEvents(sheet, row as TimelineRow<LinkEvent>, timeline);
+  else if (event.kind === 'spot') drawSpot(sheet, event as TimelineEventOf<'spot'>);
+  else if (event.kind === 'end') placeIntervalEnd(sheet, event, timeline, minStep);
   else drawAction(sheet, event, minStep);
 }
 
@@ -109,7 +111,12 @@ export function drawEventRow(sheet: TimelineSheet, row: StoryRow, story: Story, 
  * Positions the end of an interval, which `drawIntervals` draws later. Later events are kept completely below the end,
  * so that two operations only overlap in the diagram if they overlapped in the run.
  */
-function placeIntervalEnd(sheet: TimelineSheet, end: StoryEvent, { events }: Story, minStep: number | undefined): void {
+function placeIntervalEnd(
+  sheet: TimelineSheet,
+  end: TimelineEvent,
+  { events }: TimelineData,
+  minStep: number | undefined,
+): void {
   // Find the start label of each interval that ends now. The end goes below everything in those labels' columns, with a
   // gap of 8 units unless the interval is a box. With a `minStep` of 0, it ignores those columns instead.
   const endingMoves = new Set(events.flatMap(({ kind, at, move }) => (kind === 'end' && at === end.at ? move : [])));
@@ -121,12 +128,12 @@ function placeIntervalEnd(sheet: TimelineSheet, end: StoryEvent, { events }: Sto
 }
 
 /** Draws the intervals, frames everything below the divider note (if there is one), and builds the layout. */
-export function finishStoryLayout(
+export function finishTimelineLayout(
   sheet: TimelineSheet,
-  { events, lanes, names }: Story,
+  { events, lanes, names }: TimelineData,
   eventYs: readonly number[],
   overhang: number,
-): StoryLayout {
+): TimelineLayout {
   const { width, shapes, envelopes, areas } = sheet;
   const height = Math.ceil(sheet.bottom() + 6);
   drawIntervals(sheet, events, eventYs, height + overhang);

@@ -2,11 +2,11 @@
  * Draws everything that has a duration, from its start event to its end event: roles, operations, outages and
  * partitions. Lengths are in canvas units.
  */
-import { wrapBoxLabel } from './story-facts.ts';
+import { wrapBoxLabel } from './draw-facts.ts';
 import type { EventArea, TimelineSheet } from './timeline-sheet.ts';
-import type { StoryEventOf, StoryEvent } from './story.ts';
+import type { TimelineEventOf, TimelineEvent } from './events.ts';
 
-interface Interval<Event = StoryEvent> {
+interface Interval<Event = TimelineEvent> {
   readonly event: Event;
   readonly top: number;
   readonly bottom: number;
@@ -19,12 +19,12 @@ const CUT_STRIP_WIDTH = 9;
 /** Intervals that haven't ended extend down to `bottom`. */
 export function drawIntervals(
   sheet: TimelineSheet,
-  events: readonly StoryEvent[],
+  events: readonly TimelineEvent[],
   eventYs: readonly number[],
   bottom: number,
 ): void {
-  const findIntervals = <Event extends StoryEvent>(
-    isStartEvent: (event: StoryEvent) => event is Event,
+  const findIntervals = <Event extends TimelineEvent>(
+    isStartEvent: (event: TimelineEvent) => event is Event,
   ): readonly Interval<Event>[] =>
     events.flatMap((event, index) => {
       if (!isStartEvent(event)) return [];
@@ -35,20 +35,20 @@ export function drawIntervals(
     });
   drawPartitions(
     sheet,
-    findIntervals((event): event is StoryEventOf<'cut'> => event.kind === 'cut'),
+    findIntervals((event): event is TimelineEventOf<'cut'> => event.kind === 'cut'),
   );
   drawBars(
     sheet,
-    findIntervals((event): event is StoryEventOf<'fact'> => event.kind === 'fact' && event.lasts !== undefined),
+    findIntervals((event): event is TimelineEventOf<'fact'> => event.kind === 'fact' && event.lasts !== undefined),
   );
   for (const outage of findIntervals(
-    (event): event is StoryEventOf<'crash' | 'pause'> => event.kind === 'crash' || event.kind === 'pause',
+    (event): event is TimelineEventOf<'crash' | 'pause'> => event.kind === 'crash' || event.kind === 'pause',
   )) {
     drawOutage(sheet, outage);
   }
 }
 
-function isEndOfInterval(laterEvent: StoryEvent, startEvent: StoryEvent): boolean {
+function isEndOfInterval(laterEvent: TimelineEvent, startEvent: TimelineEvent): boolean {
   // A game's role has an `untilMove`, but also ends early when its machine gets another lasting fact.
   const isReplacedByNewRole =
     laterEvent.kind === 'fact' && laterEvent.lasts && 'untilMove' in startEvent && laterEvent.node === startEvent.node;
@@ -68,7 +68,7 @@ function isEndOfInterval(laterEvent: StoryEvent, startEvent: StoryEvent): boolea
 /** Draws a crash or pause as a dashed section of the machine's lane. A crash also starts with a cross. */
 function drawOutage(
   { canvas, shapes, xOf }: TimelineSheet,
-  { event, top, bottom }: Interval<StoryEventOf<'crash' | 'pause'>>,
+  { event, top, bottom }: Interval<TimelineEventOf<'crash' | 'pause'>>,
 ): void {
   const x = xOf(event.node);
   // A paused machine keeps its role, so the gap is narrow enough to leave the edges of the role's bar visible.
@@ -83,7 +83,10 @@ function drawOutage(
 }
 
 /** Draws role bars and operation boxes. Bars that overlap on one lane are placed side by side. */
-function drawBars({ shapes, areas, xOf }: TimelineSheet, intervals: readonly Interval<StoryEventOf<'fact'>>[]): void {
+function drawBars(
+  { shapes, areas, xOf }: TimelineSheet,
+  intervals: readonly Interval<TimelineEventOf<'fact'>>[],
+): void {
   const barBottomByX = new Map<number, number>();
   for (const { event, top, bottom } of intervals) {
     const { lasts = 'bar', label, node } = event;
@@ -116,7 +119,7 @@ function drawBars({ shapes, areas, xOf }: TimelineSheet, intervals: readonly Int
  */
 function drawPartitions(
   { shapes, xOf, laneSpacing }: TimelineSheet,
-  intervals: readonly Interval<StoryEventOf<'cut'>>[],
+  intervals: readonly Interval<TimelineEventOf<'cut'>>[],
 ): void {
   const cuts = intervals.map(({ event: { node, other }, top, bottom }) => {
     const left = Math.min(xOf(node), xOf(other)) + 5;

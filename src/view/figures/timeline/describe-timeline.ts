@@ -1,10 +1,10 @@
-import type { Story, StoryEvent } from './story.ts';
+import type { TimelineData, TimelineEvent } from './events.ts';
 
 /**
  * Describes a timeline for screen readers, with one sentence for each move and its effects. A sentence about the
  * initial state comes first, if there's anything to say about it.
  */
-export function describeStory({ names, zones = [], events, moves }: Story): readonly string[] {
+export function describeTimeline({ names, zones = [], events, moves }: TimelineData): readonly string[] {
   const zonePhrases = zones.flatMap((zone, node) => (zone ? `${names[node]} is in ${zone}` : []));
   return [['At the start', ...zonePhrases].join('; '), ...moves].flatMap((sentence, move) => {
     const effects = events
@@ -20,7 +20,7 @@ const TONE_SUFFIXES = {
   strong: ' (this was the goal)',
 };
 
-function describeEffect(event: StoryEvent, names: readonly string[]): string | undefined {
+function describeEffect(event: TimelineEvent, names: readonly string[]): string | undefined {
   if (event.kind === 'note') return event.label;
   const name = names[event.node];
   if (event.kind === 'fact') return `${name}: ${event.label}${event.tone ? TONE_SUFFIXES[event.tone] : ''}`;
@@ -41,7 +41,10 @@ export interface TurningPoint {
  * Finds the events that a reader would lose track of once they scroll out of view, oldest first: highlighted facts,
  * facts erased by a crash, and notes other than dividers.
  */
-export const findTurningPoints = ({ events, names }: Story, eventYs: readonly number[]): readonly TurningPoint[] =>
+export const findTurningPoints = (
+  { events, names }: TimelineData,
+  eventYs: readonly number[],
+): readonly TurningPoint[] =>
   events.flatMap((event, index) => {
     const y = eventYs[index] ?? 0;
     if (event.kind === 'erasure' || (event.kind === 'fact' && event.tone)) {

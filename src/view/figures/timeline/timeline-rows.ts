@@ -1,14 +1,14 @@
-/** Groups a story's events into rows, and works out which events are visible during playback. */
-import type { TransitEvent, Story, StoryEvent } from './story.ts';
+/** Groups a timeline's events into rows, and works out which events are visible during playback. */
+import type { TransitEvent, TimelineData, TimelineEvent } from './events.ts';
 
-export type StoryRow<Event = StoryEvent> = readonly [Event, ...Event[]];
+export type TimelineRow<Event = TimelineEvent> = readonly [Event, ...Event[]];
 
 /**
  * Groups consecutive events that are drawn together: simultaneous facts on different lanes, a broadcast's messages, or
  * a partition's links. Staggering them would suggest an order.
  */
-export function groupStoryRows(events: readonly StoryEvent[]): readonly StoryRow[] {
-  const rows: [StoryEvent, ...StoryEvent[]][] = [];
+export function groupTimelineRows(events: readonly TimelineEvent[]): readonly TimelineRow[] {
+  const rows: [TimelineEvent, ...TimelineEvent[]][] = [];
   for (const event of events) {
     const row = rows.at(-1);
     if (row?.every((rowEvent) => canShareRow(rowEvent, event))) row.push(event);
@@ -18,10 +18,10 @@ export function groupStoryRows(events: readonly StoryEvent[]): readonly StoryRow
 }
 
 /** A timed run's events are simultaneous if they have the same time, and a game's if they have the same move. */
-export const isSimultaneous = (a: StoryEvent, b: StoryEvent): boolean =>
+export const isSimultaneous = (a: TimelineEvent, b: TimelineEvent): boolean =>
   a.at === undefined ? a.move === b.move : a.at === b.at;
 
-function canShareRow(a: StoryEvent, b: StoryEvent): boolean {
+function canShareRow(a: TimelineEvent, b: TimelineEvent): boolean {
   if (a.kind === 'fact' && b.kind === 'fact') return a.node !== b.node && isSimultaneous(a, b);
   if ('sending' in a && 'sending' in b) {
     return (
@@ -36,14 +36,14 @@ function canShareRow(a: StoryEvent, b: StoryEvent): boolean {
 }
 
 /**
- * Returns the events to draw after `moveCount` moves. They're always the top part of the full story, so playback never
- * jumps upwards. A message that arrives further down is shown as still in flight.
+ * Returns the events to draw after `moveCount` moves. They're always the top part of the full timeline, so playback
+ * never jumps upwards. A message that arrives further down is shown as still in flight.
  */
-export function getEventsUpToMove({ events, moves }: Story, moveCount: number): readonly StoryEvent[] {
+export function getEventsUpToMove({ events, moves }: TimelineData, moveCount: number): readonly TimelineEvent[] {
   if (moveCount >= moves.length) return events;
-  const rows = groupStoryRows(events);
+  const rows = groupTimelineRows(events);
   // Ends, heals and delayed arrivals are drawn below the start of their move, and spots don't belong to a move.
-  const isStartOfMove = (event: StoryEvent): boolean =>
+  const isStartOfMove = (event: TimelineEvent): boolean =>
     'sending' in event ? event.route === 'level' : !['end', 'heal', 'spot'].includes(event.kind);
   const lastPlayedRow = rows.findLastIndex((row) =>
     row.some((event) => event.move <= moveCount && isStartOfMove(event)),
@@ -56,6 +56,6 @@ export function getEventsUpToMove({ events, moves }: Story, moveCount: number): 
     visibleEvents.some((event) => event.kind === 'sending' && event.id === sending);
   const inFlight = events
     .slice(visibleEvents.length)
-    .flatMap((event): StoryEvent[] => ('sending' in event && isSent(event) ? [{ ...event, kind: 'flight' }] : []));
+    .flatMap((event): TimelineEvent[] => ('sending' in event && isSent(event) ? [{ ...event, kind: 'flight' }] : []));
   return [...visibleEvents, ...inFlight];
 }

@@ -1,13 +1,13 @@
 /**
- * Draws a story's messages. A transit is the event at the end of a message's line (see `TransitEvent`), and the routes
- * are explained in `message-routes.ts`. An arrow only touches the receiver's lane if the message has arrived. Lengths
- * are in canvas units.
+ * Draws a timeline's messages. A transit is the event at the end of a message's line (see `TransitEvent`), and the
+ * routes are explained in `message-routes.ts`. An arrow only touches the receiver's lane if the message has arrived.
+ * Lengths are in canvas units.
  */
 import { maxOrZero, sum } from '#view/figures/pictures/canvas.ts';
 import { layOutLabel, getLaneSpan, type TimelineLabel } from './label-layout.ts';
-import type { StoryRow } from './story-rows.ts';
+import type { TimelineRow } from './timeline-rows.ts';
 import { createBoxBetween, recordEventArea, placeEvent, type EventBox, type TimelineSheet } from './timeline-sheet.ts';
-import type { StoryEventOf, TransitEvent, StoryEvent } from './story.ts';
+import type { TimelineEventOf, TransitEvent, TimelineEvent } from './events.ts';
 
 /**
  * The vertical track of a delayed message. It runs down beside the sender's lane, from where the message was sent to
@@ -28,7 +28,7 @@ const TRACK_SPACING = 5;
  * Returns a message's route. A game's messages have no preset route, so they're `held` if anything other than a note or
  * another send comes between the sending and the outcome, and otherwise `level`.
  */
-export function getMessageRoute(transit: TransitEvent, events: readonly StoryEvent[]): TransitEvent['route'] {
+export function getMessageRoute(transit: TransitEvent, events: readonly TimelineEvent[]): TransitEvent['route'] {
   if (transit.route) return transit.route;
   const sendingIndex = events.findIndex((event) => event.kind === 'sending' && event.id === transit.sending);
   const eventsInBetween = events.slice(sendingIndex + 1, events.indexOf(transit));
@@ -41,8 +41,8 @@ export function getMessageRoute(transit: TransitEvent, events: readonly StoryEve
  */
 export function drawSending(
   sheet: TimelineSheet,
-  sending: StoryEventOf<'sending'>,
-  events: readonly StoryEvent[],
+  sending: TimelineEventOf<'sending'>,
+  events: readonly TimelineEvent[],
 ): number | undefined {
   const firstTransit = events.find(
     (event): event is TransitEvent => 'sending' in event && event.sending === sending.id,
@@ -79,7 +79,7 @@ const LABEL_LIFT = 4;
  */
 export function drawInFlightMessage(
   sheet: TimelineSheet,
-  { node, label, waiting }: StoryEventOf<'sending'>,
+  { node, label, waiting }: TimelineEventOf<'sending'>,
 ): DrawnMessage {
   const { canvas, xOf, laneSpacing } = sheet;
   const x = xOf(node);
@@ -120,7 +120,7 @@ function findFreeTrackX(
  */
 export function drawTransits(
   sheet: TimelineSheet,
-  row: StoryRow<TransitEvent>,
+  row: TimelineRow<TransitEvent>,
   sentY: number | undefined,
   delayedMessages: DelayedMessage[],
 ): number {
@@ -179,7 +179,7 @@ const getHalfHeight = ({ kind }: TransitEvent): number => (kind === 'arrival' ? 
  */
 function stackMessageLines(
   { xOf }: TimelineSheet,
-  row: StoryRow<TransitEvent>,
+  row: TimelineRow<TransitEvent>,
 ): readonly { transit: TransitEvent; direction: number; yOffset: number }[] {
   const getDeltaX = ({ from, node }: TransitEvent): number => xOf(node) - xOf(from);
   const lastOffsetByDirection = new Map<number, number>();
@@ -197,7 +197,7 @@ function stackMessageLines(
 /**
  * Centres the label above an arrow to an adjacent lane. For longer arrows, or arrows both ways, it stays by the sender.
  */
-function layOutRowLabel(sheet: TimelineSheet, row: StoryRow<TransitEvent>, startX: number): TimelineLabel {
+function layOutRowLabel(sheet: TimelineSheet, row: TimelineRow<TransitEvent>, startX: number): TimelineLabel {
   const [{ kind, label, from, node }] = row;
   const laneX = sheet.xOf(from);
   const toX = sheet.xOf(node);

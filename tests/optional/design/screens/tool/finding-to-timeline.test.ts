@@ -10,9 +10,9 @@ import type { AnyHarmSearch, DesignModel } from '#optional/design/rules/model.ts
 import { ACKNOWLEDGED } from '#optional/design/rules/step-events.ts';
 import { listMarkablePhrases } from '#view/figures/board-model/marks.ts';
 import { computeTimelineWidth } from '#view/figures/timeline/lane-names.tsx';
-import { layOutStory, type StoryLayout } from '#view/figures/timeline/lay-out-story.ts';
-import type { Story, StoryEvent } from '#view/figures/timeline/story.ts';
-import { buildFindingStory } from '#optional/design/screens/tool/finding-story.ts';
+import { layOutInOrder, type TimelineLayout } from '#view/figures/timeline/lay-out-in-order.ts';
+import type { TimelineData, TimelineEvent } from '#view/figures/timeline/events.ts';
+import { findingToTimeline } from '#optional/design/screens/tool/finding-to-timeline.ts';
 import type { BoardNode } from '#simulation/simulator/board.ts';
 import { allDesignModels, sampleOfferedSettings } from '#tests/optional/design/rules/configs.ts';
 import { listLabelCollisions } from '#tests/view/figures/timeline/fixed-runs.ts';
@@ -56,7 +56,7 @@ function collectRuns(model: DesignModel): readonly Finding[] {
 }
 
 /** Returns the status that the timeline shows for a node after these events. */
-function getDrawnStatus(events: readonly StoryEvent[], node: number): BoardNode['status'] {
+function getDrawnStatus(events: readonly TimelineEvent[], node: number): BoardNode['status'] {
   const lastStatusEvent = events.findLast(
     (event) => ['crash', 'pause', 'recovery'].includes(event.kind) && 'node' in event && event.node === node,
   );
@@ -65,31 +65,31 @@ function getDrawnStatus(events: readonly StoryEvent[], node: number): BoardNode[
 }
 
 /** Whether the timeline shows the link between the two nodes in `ends` as cut after these events. */
-const isDrawnCut = (events: readonly StoryEvent[], ...ends: readonly number[]): boolean =>
+const isDrawnCut = (events: readonly TimelineEvent[], ...ends: readonly number[]): boolean =>
   events.findLast((event) => 'other' in event && ends.includes(event.node) && ends.includes(event.other))?.kind ===
   'cut';
 
-const layOutForPhone = (story: Story): StoryLayout =>
-  layOutStory(story, computeTimelineWidth({ widthPx: 340, scale: 1, isMeasured: true }, story.lanes.length));
+const layOutForPhone = (timeline: TimelineData): TimelineLayout =>
+  layOutInOrder(timeline, computeTimelineWidth({ widthPx: 340, scale: 1, isMeasured: true }, timeline.lanes.length));
 
 const serialiseNodeData = ({ summary: { facts, row } }: BoardNode): string => JSON.stringify([facts, row]);
 
 describe.each(allDesignModels)('in the runs of $id', (model) => {
-  // One frame for each step of each run. `story` is the timeline up to that step, `own` has only that step's events,
+  // One frame for each step of each run. `timeline` is the timeline up to that step, `own` has only that step's events,
   // `before` is the previous board, and `name` identifies the frame if an assertion fails.
   const frames = collectRuns(model).flatMap((run) =>
     run.steps.map((step, index) => {
-      // Add a dummy step, so that the story never includes the note that ends a complete run.
-      const story = buildFindingStory({ ...run, steps: [...run.steps, step] }, index + 1, '');
-      const stepEvents = story.events.filter(({ move }) => move === index + 1);
+      // Add a dummy step, so that the timeline never includes the note that ends a complete run.
+      const timeline = findingToTimeline({ ...run, steps: [...run.steps, step] }, index + 1, '');
+      const stepEvents = timeline.events.filter(({ move }) => move === index + 1);
       const previousBoard = run.steps[index - 1]?.board ?? run.start;
       return {
         ...step,
-        story,
+        timeline,
         own: stepEvents,
         before: previousBoard,
         isLast: index === run.steps.length - 1,
-        name: story.moves.join('. '),
+        name: timeline.moves.join('. '),
       };
     }),
   );
@@ -107,13 +107,17 @@ describe.each(allDesignModels)('in the runs of $id', (model) => {
   });
 
   test('a lane keeps its name, and is drawn as down, paused or in charge exactly when it is', () => {
-    for (const { story, board, name } of frames) {
-      // A node is drawn as in charge if it has a fact that lasts until the end of the story.
-      const nodesDrawnInCharge = story.events.flatMap((event) =>
+    for (const { timeline, board, name } of frames) {
+      // A node is drawn as in charge if it has a fact that lasts until the end of the timeline.
+      const nodesDrawnInCharge = timeline.events.flatMap((event) =>
         event.kind === 'fact' && event.untilMove === Infinity ? event.node : [],
       );
       expect(
-        story.names.map((lane, node) => [lane, getDrawnStatus(story.events, node), nodesDrawnInCharge.includes(node)]),
+        timeline.names.map((lane, node) => [
+          lane,
+          getDrawnStatus(timeline.events, node),
+          nodesDrawnInCharge.includes(node),
+        ]),
         name,
       ).toEqual(
         board.nodes.map(({ name: lane, status, summary }) => [
@@ -136,24 +140,24 @@ describe.each(allDesignModels)('in the runs of $id', (model) => {
   });
 
   test('two running nodes are drawn as partitioned exactly when they are', () => {
-    for (const { story, board, name } of frames) {
-      const runningNodes = story.lanes.filter((node) => board.nodes[node]!.status !== 'down');
+    for (const { timeline, board, name } of frames) {
+      const runningNodes = timeline.lanes.filter((node) => board.nodes[node]!.status !== 'down');
       const links = runningNodes.flatMap((nodeA) =>
         runningNodes.filter((nodeB) => nodeA < nodeB).map((nodeB) => [nodeA, nodeB]),
       );
       expect(
-        links.filter((link) => isDrawnCut(story.events, ...link)),
+        links.filter((link) => isDrawnCut(timeline.events, ...link)),
         name,
       ).toEqual(links.filter((link) => board.cuts?.some((cut) => cut.every((end) => link.includes(end)))));
     }
   });
 
   test('a message only arrives at a running node, from another running node that can reach it', () => {
-    for (const { story, own: stepEvents, name } of frames) {
+    for (const { timeline, own: stepEvents, name } of frames) {
       for (const event of stepEvents) {
         if (event.kind !== 'arrival') continue;
         const { from, node } = event;
-        const earlierEvents = story.events.slice(0, story.events.indexOf(event));
+        const earlierEvents = timeline.events.slice(0, timeline.events.indexOf(event));
         expect(
           [
             getDrawnStatus(earlierEvents, from),
@@ -168,11 +172,11 @@ describe.each(allDesignModels)('in the runs of $id', (model) => {
   });
 
   test('the messages in flight match the model’s, and every other message has arrived or been lost', () => {
-    for (const { story, board, name } of frames) {
-      const sendings = story.events.filter((event) => event.kind === 'sending');
+    for (const { timeline, board, name } of frames) {
+      const sendings = timeline.events.filter((event) => event.kind === 'sending');
       expect(new Set(sendings.flatMap(({ waiting }) => waiting)), name).toEqual(new Set(board.messages));
       expect(
-        story.events.flatMap((event) => ('sending' in event && !event.route ? event.sending : [])).toSorted(),
+        timeline.events.flatMap((event) => ('sending' in event && !event.route ? event.sending : [])).toSorted(),
         name,
       ).toEqual(sendings.flatMap(({ id, waiting }) => (waiting.length === 0 ? id : [])).toSorted());
     }
@@ -198,8 +202,8 @@ describe.each(allDesignModels)('in the runs of $id', (model) => {
   });
 
   test('on a phone, events are drawn in order and no labels collide', () => {
-    for (const { story, name } of frames.filter(({ isLast }) => isLast)) {
-      const layout = layOutForPhone(story);
+    for (const { timeline, name } of frames.filter(({ isLast }) => isLast)) {
+      const layout = layOutForPhone(timeline);
       const drawnEvents = [...layout.areas];
       // No event may be drawn below a later one.
       expect(
@@ -213,11 +217,11 @@ describe.each(allDesignModels)('in the runs of $id', (model) => {
   });
 
   test('a run’s only partition is drawn as one shape, however many links it cuts', () => {
-    for (const { story, name } of frames.filter(({ isLast }) => isLast)) {
+    for (const { timeline, name } of frames.filter(({ isLast }) => isLast)) {
       // Only check runs in which all the link events happen at the same time.
-      if (new Set(story.events.flatMap((event) => ('other' in event ? event.at : []))).size !== 1) continue;
+      if (new Set(timeline.events.flatMap((event) => ('other' in event ? event.at : []))).size !== 1) continue;
       expect(
-        layOutForPhone(story).shapes.filter(({ kind }) => kind === 'partition'),
+        layOutForPhone(timeline).shapes.filter(({ kind }) => kind === 'partition'),
         name,
       ).toHaveLength(1);
     }

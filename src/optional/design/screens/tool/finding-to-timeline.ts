@@ -1,9 +1,9 @@
-/** Converts the events that a design model gives for each step of a run into a `Story`, which a timeline can draw. */
+/** Converts the events that a design model gives for each step of a run into a timeline. */
 import { groupBy } from '#base/group-by.ts';
 import type { Finding } from '#optional/design/rules/answers.ts';
 import { mark, type MarkKind, type StepEvent } from '#optional/design/rules/step-events.ts';
 import { isCutBetween } from '#view/figures/board-model/describe-messages.ts';
-import { orderLanes, type Story, type StoryEvent } from '#view/figures/timeline/story.ts';
+import { orderLanes, type TimelineData, type TimelineEvent } from '#view/figures/timeline/events.ts';
 import type { BoardMessage, BoardNode, BoardState } from '#simulation/simulator/board.ts';
 import { stripBackticks } from '#view/ui/text/text-with-code.tsx';
 
@@ -12,15 +12,15 @@ interface StepContext {
   readonly move: number;
   /** The boards from this step up to the last step that has been played. */
   readonly boards: readonly BoardState[];
-  /** The story's events so far. */
-  readonly earlierEvents: readonly StoryEvent[];
+  /** The timeline's events so far. */
+  readonly earlierEvents: readonly TimelineEvent[];
 }
 
 /** The time between events. With a smaller gap, two events could share a row of the timeline. */
 const EVENT_TIME_GAP = 3;
 
-/** Builds the story of the first `stepCount` steps. The story of a whole run ends with a note that names the `harm`. */
-export function buildFindingStory(finding: Finding, stepCount: number, harm: string): Story {
+/** Builds the timeline of the first `stepCount` steps. A whole run ends with a note that names the `harm`. */
+export function findingToTimeline(finding: Finding, stepCount: number, harm: string): TimelineData {
   const { start, steps } = finding;
   const { nodes } = start;
   const playedSteps = steps.slice(0, stepCount);
@@ -29,15 +29,17 @@ export function buildFindingStory(finding: Finding, stepCount: number, harm: str
   const initialEvents = nodes.flatMap(({ summary, role }, node) =>
     summary.isInCharge ? mark('crown', node, role ?? '') : [],
   );
-  const events: StoryEvent[] = [];
+  const events: TimelineEvent[] = [];
   for (const [move, stepEvents] of [initialEvents, ...playedSteps.map((step) => step.events)].entries()) {
     for (const event of stepEvents) {
       const time = events.length * EVENT_TIME_GAP;
       events.push(
-        ...toStoryEvents(event, { move, boards: boards.slice(move), earlierEvents: events }).map((storyEvent) => ({
-          ...storyEvent,
-          at: time,
-        })),
+        ...toTimelineEvents(event, { move, boards: boards.slice(move), earlierEvents: events }).map(
+          (timelineEvent) => ({
+            ...timelineEvent,
+            at: time,
+          }),
+        ),
       );
     }
   }
@@ -78,7 +80,7 @@ const isInCharge = (node: BoardNode | undefined): boolean =>
   node?.summary.isInCharge === true && node.status !== 'down';
 
 /** Converts a model's event to timeline events. An event that happens on several nodes gives one per node. */
-function toStoryEvents(event: StepEvent, context: StepContext): readonly StoryEvent[] {
+function toTimelineEvents(event: StepEvent, context: StepContext): readonly TimelineEvent[] {
   const { move, earlierEvents } = context;
   if (event.kind === 'network') return buildNetworkEvents(event, context);
   if ('message' in event) return [buildFlightEvent(event.kind, event.message, context)];
@@ -98,7 +100,7 @@ function toStoryEvents(event: StepEvent, context: StepContext): readonly StoryEv
   }));
 }
 
-function buildMarkEvent(kind: MarkKind, node: number, label: string, { move, boards }: StepContext): StoryEvent {
+function buildMarkEvent(kind: MarkKind, node: number, label: string, { move, boards }: StepContext): TimelineEvent {
   const baseEvent = { move, node, label };
   switch (kind) {
     case 'crown': {
@@ -129,7 +131,7 @@ function buildFlightEvent(
   kind: 'sending' | 'arrival' | 'loss',
   message: BoardMessage,
   { move, boards, earlierEvents }: StepContext,
-): StoryEvent {
+): TimelineEvent {
   const { key, from, to, brief: label } = message;
   // A resent message has the same key, so the ID also counts how often it has already arrived or been lost.
   const id = `${key} ${earlierEvents.filter((event) => 'sending' in event && event.sending.startsWith(`${key} `)).length}`;
@@ -142,12 +144,12 @@ function buildFlightEvent(
 function buildNetworkEvents(
   { cuts, label }: StepEvent & { kind: 'network' },
   context: StepContext,
-): readonly StoryEvent[] {
+): readonly TimelineEvent[] {
   const linkEvents = buildLinkEvents(cuts ?? context.boards[0]?.cuts ?? [], context);
   if (label === undefined) return linkEvents;
   // If no link is newly cut, show the label as an alert. The other side may have no lane, like Kafka's controller.
   if (linkEvents.every(({ kind }) => kind !== 'cut')) {
-    return [...linkEvents, ...toStoryEvents({ kind: 'alert', label }, context)];
+    return [...linkEvents, ...toTimelineEvents({ kind: 'alert', label }, context)];
   }
   return linkEvents.map((event) => (event.kind === 'cut' ? { ...event, words: label } : event));
 }
@@ -156,10 +158,10 @@ function buildNetworkEvents(
 function buildLinkEvents(
   cuts: NonNullable<BoardState['cuts']>,
   { move, boards, earlierEvents }: StepContext,
-): readonly StoryEvent[] {
+): readonly TimelineEvent[] {
   const allNodes = boards[0]?.nodes.map((_, node) => node) ?? [];
   const changes = allNodes.flatMap((node) =>
-    allNodes.slice(node + 1).flatMap((otherNode): StoryEvent[] => {
+    allNodes.slice(node + 1).flatMap((otherNode): TimelineEvent[] => {
       const lastLinkEvent = earlierEvents.findLast(
         (event) => 'other' in event && event.node === node && event.other === otherNode,
       );

@@ -1,6 +1,6 @@
 /**
- * A story lists the events of a timeline in the order they happened, and knows nothing about layout. This file builds a
- * story from a game's moves, using only what the boards show. `run-to-story.ts` builds one from a timed run.
+ * A timeline's events in the order they happened, without any layout. This file builds them from a game's moves, using
+ * only what the boards show. `run-to-timeline.ts` builds them from a timed run.
  */
 import { groupBy } from '#base/group-by.ts';
 import { formatList } from '#base/format-list.ts';
@@ -26,7 +26,7 @@ import {
 } from './fact-changes.ts';
 import { rewordLabel } from '#simulation/puzzles/phrases.ts';
 
-export interface Story {
+export interface TimelineData {
   /** The name of each node. */
   readonly names: readonly string[];
   /** The zone of each node that has one. */
@@ -35,7 +35,7 @@ export interface Story {
   readonly crowned?: readonly boolean[];
   /** The node indexes, from left to right. */
   readonly lanes: readonly number[];
-  readonly events: readonly StoryEvent[];
+  readonly events: readonly TimelineEvent[];
   /** A sentence that describes each move. */
   readonly moves: readonly string[];
   readonly timeAxis?: Run['timeAxis'];
@@ -47,7 +47,7 @@ export interface Story {
  * One event on a timeline. `move` counts from 1, and is 0 for the initial state. `at` is the event's time, which a
  * game's events don't have. A `tick` is a clock reading, and an `erasure` is a fact that was lost in a crash.
  */
-export type StoryEvent = { readonly move: number; readonly label: string; readonly at?: number } & (
+export type TimelineEvent = { readonly move: number; readonly label: string; readonly at?: number } & (
   | { readonly kind: 'action' | 'tick' | 'crash' | 'pause' | 'recovery' | 'erasure'; readonly node: number }
   | {
       readonly kind: 'fact';
@@ -87,19 +87,23 @@ export type StoryEvent = { readonly move: number; readonly label: string; readon
   | { readonly kind: 'note'; readonly isDivider?: true; readonly tone?: 'bad' }
 );
 
-export type StoryEventOf<Kind extends StoryEvent['kind']> = StoryEvent & { readonly kind: Kind };
+export type TimelineEventOf<Kind extends TimelineEvent['kind']> = TimelineEvent & { readonly kind: Kind };
 
 /** The event at the end of a message's line: its arrival, its loss, or the fact that it's still in flight. */
-export type TransitEvent = StoryEventOf<'arrival' | 'loss' | 'flight'>;
+export type TransitEvent = TimelineEventOf<'arrival' | 'loss' | 'flight'>;
 
 /** Hand-written games have no protocol whose events a timeline could show, so they use the stage instead. */
 export const hasTimeline = ({ picture }: Game): boolean => picture.kind === 'worlds';
 
 /**
- * Builds the story of a game's replay. Each move gives its own event and its effects, then the messages it sent, then
- * any notes. `boards[n]` is the board after `n` moves.
+ * Builds the timeline of a game's replay. Each move gives its own event and its effects, then the messages it sent,
+ * then any notes. `boards[n]` is the board after `n` moves.
  */
-export function buildStory(game: Game, { states, moves }: Replay<unknown, unknown>, options: TimelineOptions): Story {
+export function buildTimeline(
+  game: Game,
+  { states, moves }: Replay<unknown, unknown>,
+  options: TimelineOptions,
+): TimelineData {
   const boards = states.map((state) => game.board(state));
   const { nodes } = boards[0] as BoardState;
   const initialFacts = nodes.flatMap((node, nodeIndex) =>
@@ -131,23 +135,29 @@ export function buildStory(game: Game, { states, moves }: Replay<unknown, unknow
  * Adds the receivers to an in-flight message's label if an identical message has already arrived, or if the arrow seems
  * to point at a nearer server.
  */
-export function addReceiversToLabels(story: Story): Story {
-  const arrivedSendingIds = new Set(story.events.flatMap((event) => (event.kind === 'arrival' ? event.sending : [])));
-  const events = story.events.map((event) => {
+export function addReceiversToLabels(timeline: TimelineData): TimelineData {
+  const arrivedSendingIds = new Set(
+    timeline.events.flatMap((event) => (event.kind === 'arrival' ? event.sending : [])),
+  );
+  const events = timeline.events.map((event) => {
     if (event.kind !== 'sending') return event;
     // Only do this for one-letter names. On a busy board, a long name would add a line to every response.
     const skipsLane = event.waiting.some(
       ({ to }) =>
-        story.names[to]?.length === 1 && Math.abs(story.lanes.indexOf(to) - story.lanes.indexOf(event.node)) > 1,
+        timeline.names[to]?.length === 1 &&
+        Math.abs(timeline.lanes.indexOf(to) - timeline.lanes.indexOf(event.node)) > 1,
     );
     if (!arrivedSendingIds.has(event.id) && !skipsLane) return event;
-    return { ...event, label: `${event.label} to ${formatList(event.waiting.map(({ to }) => story.names[to] ?? ''))}` };
+    return {
+      ...event,
+      label: `${event.label} to ${formatList(event.waiting.map(({ to }) => timeline.names[to] ?? ''))}`,
+    };
   });
-  return { ...story, events };
+  return { ...timeline, events };
 }
 
 /** Removes the in-flight messages that aren't on the given board. */
-export function filterWaitingMessages(event: StoryEvent, { messages }: BoardState): StoryEvent {
+export function filterWaitingMessages(event: TimelineEvent, { messages }: BoardState): TimelineEvent {
   if (event.kind !== 'sending') return event;
   return { ...event, waiting: event.waiting.filter(({ key }) => messages.some((message) => message.key === key)) };
 }
@@ -161,7 +171,7 @@ export const createFactEvent = (
   { summary, isClient }: BoardNode,
   node: number,
   move: number,
-): StoryEventOf<'fact'> => ({
+): TimelineEventOf<'fact'> => ({
   kind: 'fact',
   move,
   node,
@@ -174,7 +184,7 @@ export const createFactEvent = (
 /**
  * Sets a role's `untilMove` to the first move after which the node has a different role or is down, or else `Infinity`.
  */
-function addRoleDuration(event: StoryEvent, boards: readonly BoardState[]): StoryEvent {
+function addRoleDuration(event: TimelineEvent, boards: readonly BoardState[]): TimelineEvent {
   if (event.kind !== 'fact' || !event.lasts) return event;
   const roles = boards.slice(event.move).map(({ nodes }) => {
     const { role, summary, status } = nodes[event.node] as BoardNode;
@@ -197,14 +207,14 @@ export function orderLanes(nodes: readonly BoardNode[], { lanes = [] }: Timeline
 }
 
 /** Of consecutive ticks on the same clock, only the last is drawn. */
-const isSupersededTick = (event: StoryEvent, nextEvent: StoryEvent | undefined): boolean =>
+const isSupersededTick = (event: TimelineEvent, nextEvent: TimelineEvent | undefined): boolean =>
   event.kind === 'tick' && nextEvent?.kind === 'tick' && event.node === nextEvent.node;
 
 /**
  * Applies the course's `words` replacements, and removes the events whose labels become empty. Facts get their wording
  * from `facts` instead, so `words` only applies to a fact when it's repeated unchanged.
  */
-const rewordEvents = (events: readonly StoryEvent[], options: TimelineOptions): readonly StoryEvent[] =>
+const rewordEvents = (events: readonly TimelineEvent[], options: TimelineOptions): readonly TimelineEvent[] =>
   events
     .map((event) =>
       event.kind === 'fact' && !event.label.endsWith(UNCHANGED_SUFFIX)
@@ -219,7 +229,7 @@ const rewordEvents = (events: readonly StoryEvent[], options: TimelineOptions): 
  */
 const moveEventsCache = new WeakMap<
   BoardState,
-  { readonly options: TimelineOptions; readonly events: readonly StoryEvent[] }
+  { readonly options: TimelineOptions; readonly events: readonly TimelineEvent[] }
 >();
 
 function getCachedMoveEvents(
@@ -227,7 +237,7 @@ function getCachedMoveEvents(
   move: number,
   handles: readonly MoveHandle[],
   options: TimelineOptions,
-): readonly StoryEvent[] {
+): readonly TimelineEvent[] {
   const board = boards[move] as BoardState;
   const cached = moveEventsCache.get(board);
   const events =
@@ -247,7 +257,7 @@ function buildMoveEvents(
   move: number,
   handles: readonly MoveHandle[],
   options: TimelineOptions,
-): readonly StoryEvent[] {
+): readonly TimelineEvent[] {
   const before = boards[move - 1] as BoardState;
   const after = boards[move] as BoardState;
   const cause = buildCauseEvent(boards, move, handles);
@@ -260,13 +270,18 @@ function buildMoveEvents(
     kind === 'loss' ? factsBefore : { machine, facts: selectDecidingFacts(machine, options, { causeLabel }) };
   const endedFactEvents =
     kind === 'crash'
-      ? describeErasedFacts(factsBefore, factsAfter).map((label): StoryEvent => ({
+      ? describeErasedFacts(factsBefore, factsAfter).map((label): TimelineEvent => ({
           kind: 'erasure',
           move,
           node,
           label,
         }))
-      : describeLapsedFacts(factsBefore, factsAfter).map((label): StoryEvent => ({ kind: 'lapse', move, node, label }));
+      : describeLapsedFacts(factsBefore, factsAfter).map((label): TimelineEvent => ({
+          kind: 'lapse',
+          move,
+          node,
+          label,
+        }));
   // A note that has only gained extra detail doesn't count as a new event.
   const notes = (after.notes ?? []).filter(
     (note) => !before.notes?.some((previousNote) => note.startsWith(previousNote)),
@@ -275,7 +290,7 @@ function buildMoveEvents(
     cause,
     ...endedFactEvents,
     ...findNewFacts(factsBefore, factsAfter).map((fact) => createFactEvent(fact, machine, node, move)),
-    ...notes.map((label): StoryEvent => ({ kind: 'note', move, label })),
+    ...notes.map((label): TimelineEvent => ({ kind: 'note', move, label })),
   ];
 }
 
@@ -284,7 +299,7 @@ function buildCauseEvent(
   boards: readonly BoardState[],
   move: number,
   [handle, otherEnd]: readonly MoveHandle[],
-): Exclude<StoryEvent, { kind: 'note' }> | undefined {
+): Exclude<TimelineEvent, { kind: 'note' }> | undefined {
   if (handle?.on === 'message') {
     const { messages } = boards[move - 1] as BoardState;
     const { from, to, brief, key } = messages.find((message) => message.key === handle.key) as BoardMessage;
@@ -315,7 +330,7 @@ function buildCauseEvent(
  * Builds a `sending` event for each group of identical messages that the move sent. A message is `waiting` if it's
  * still in flight on every later board.
  */
-function buildSendingEvents(boards: readonly BoardState[], move: number): readonly StoryEvent[] {
+function buildSendingEvents(boards: readonly BoardState[], move: number): readonly TimelineEvent[] {
   const sentMessages = (boards[move] as BoardState).messages.filter(({ key }) => !isInFlight(key, boards[move - 1]));
   return [...groupBy(sentMessages, (message) => buildSendingId(move, message))].map(([id, messages]) => {
     const { from, brief } = messages[0] as BoardMessage;

@@ -1,6 +1,6 @@
 /**
- * Draws a story's layout. Every tap changes the story, so this uses far fewer DOM elements than `PixelPictureView`
- * would: all wires of one kind share a single path, and a label keeps its element when it moves.
+ * Draws a timeline's layout. Every tap changes the timeline, so this uses far fewer DOM elements than
+ * `PixelPictureView` would: all wires of one kind share a single path, and a label keeps its element when it moves.
  */
 import type { ComponentChildren, VNode } from 'preact';
 import { groupBy } from '#base/group-by.ts';
@@ -12,23 +12,23 @@ import pictureStyles from '#view/figures/pictures/picture.module.css';
 import { svgCanvasClass as canvasClass } from '#view/ui/drawing/canvas.ts';
 import { Cross, NodeShape } from '#view/ui/drawing/shapes.tsx';
 import { envelopePath } from './envelope.ts';
-import type { StoryLayout } from './lay-out-story.ts';
+import type { TimelineLayout } from './lay-out-in-order.ts';
 import type { TimelineShape } from './timeline-sheet.ts';
 import styles from './timeline.module.css';
 
-interface StoryCanvasProps {
-  readonly layout: StoryLayout;
-  /** Drawn behind the story's events. */
+interface TimelineCanvasProps {
+  readonly layout: TimelineLayout;
+  /** Drawn behind the timeline's events. */
   readonly background?: ComponentChildren;
   /** Drawn on top of everything else. */
   readonly children?: ComponentChildren;
 }
 
-export function StoryCanvas({
+export function TimelineCanvas({
   layout: { pixels, width, height, shapes, envelopes },
   background,
   children,
-}: StoryCanvasProps): VNode {
+}: TimelineCanvasProps): VNode {
   const { meaning, wires = [], bars = [], nodes = [], crosses = [], notes = [] } = pixels;
   const wiresByKind = groupBy(wires, ({ state, tone }) => `${state} ${tone}`);
   const countByText = new Map<string, number>();
@@ -36,7 +36,7 @@ export function StoryCanvas({
   const nextNoteKey = (text: string): string =>
     `${text} ${countByText.set(text, (countByText.get(text) ?? 0) + 1).get(text)}`;
   return (
-    <div class={`${pictureStyles.pixels} ${styles.story}`}>
+    <div class={`${pictureStyles.pixels} ${styles.drawn}`}>
       <svg class={canvasClass} viewBox={`0 0 ${width} ${height}`} role="img" aria-label={meaning}>
         {bars.map((bar, index) => bar.tone === 'frame' && <BarShape key={index} {...bar} />)}
         {background}
@@ -86,7 +86,8 @@ function Rectangle({ kind, at: [x, y], size: [width, height], lines, tone }: Tim
 }
 
 /**
- * Returns the SVG path of a wire and its arrowhead. The casts are safe because a story's wires never refer to node IDs.
+ * Returns the SVG path of a wire and its arrowhead. The casts are safe because a timeline's wires never refer to node
+ * IDs.
  */
 function toWirePath({ from, to, hasArrow }: NonNullable<PixelPicture['wires']>[number]): string {
   const [fromX, fromY] = from as Point;

@@ -1,4 +1,4 @@
-/** Builds the config and the story for the timeline board in a lesson step. */
+/** Builds the config and the timeline for the timeline board in a lesson step. */
 import { getSolutionMoveIndexes } from '#content/actions/move.ts';
 import type { StepActionOf } from '#content/lessons/step.ts';
 import { replayStepMoves, buildStepBoard, type StepPlay } from '#view/figures/game-replay/step-play.ts';
@@ -6,9 +6,15 @@ import type { Game } from '#simulation/puzzles/game.ts';
 import type { BoardNode, BoardState } from '#simulation/simulator/board.ts';
 import { CLOCK_FACT, ROLE_FACT, type HiddenFacts } from '#view/figures/board-model/node-tags.ts';
 import type { MovePath } from '#simulation/puzzles/play.ts';
-import { isMissedMessage, applyStoryEnding } from './ending.ts';
+import { isMissedMessage, applyEnding } from './ending.ts';
 import { listHandleFaults } from './faults.ts';
-import { buildStory, filterWaitingMessages, addReceiversToLabels, type Story, type StoryEvent } from './story.ts';
+import {
+  buildTimeline,
+  filterWaitingMessages,
+  addReceiversToLabels,
+  type TimelineData,
+  type TimelineEvent,
+} from './events.ts';
 import { buildTimelineBoardConfig, type TimelineBoardConfig } from './board-config.ts';
 
 /** A node lists its most important facts first, so only this many are checked for changes. */
@@ -38,16 +44,16 @@ export function buildStepBoardConfig(play: StepPlay): TimelineBoardConfig {
 }
 
 /**
- * Builds the story after the learner's moves. Only messages on the board (`state`) and `missed` messages are drawn as
- * in flight.
+ * Builds the timeline after the learner's moves. Only messages on the board (`state`) and `missed` messages are drawn
+ * as in flight.
  */
-export function buildStepStory(play: TimelineStepPlay, learnerMoves: MovePath, state: BoardState): Story {
+export function buildStepTimeline(play: TimelineStepPlay, learnerMoves: MovePath, state: BoardState): TimelineData {
   const { game, start: openingMoves, config, isGoal } = play;
   const { timelineOptions } = config;
   const replay = replayStepMoves(play, learnerMoves);
-  const fullStory = buildStory(game, replay, timelineOptions);
+  const fullTimeline = buildTimeline(game, replay, timelineOptions);
   // The opening moves drop messages to clear the board. Those losses aren't part of the lesson, so hide them.
-  const events = fullStory.events.filter(
+  const events = fullTimeline.events.filter(
     (event) => event.kind !== 'loss' || event.move > openingMoves.length || isMissedMessage(event, timelineOptions),
   );
   if (!isGoal(replay.states.at(-1))) {
@@ -56,25 +62,25 @@ export function buildStepStory(play: TimelineStepPlay, learnerMoves: MovePath, s
     );
     const fullBoard = game.board(replay.states.at(-1));
     return {
-      ...fullStory,
-      events: addReceiversToLabels({ ...fullStory, events: visibleEvents }).events.map((event) =>
+      ...fullTimeline,
+      events: addReceiversToLabels({ ...fullTimeline, events: visibleEvents }).events.map((event) =>
         addUnavailableReason(event, state, fullBoard),
       ),
     };
   }
   // The goal is reached, so highlight the last move's facts and keep only the `missed` messages in flight.
-  const highlightedEvents = events.map((event): StoryEvent =>
-    event.kind === 'fact' && event.move === fullStory.moves.length ? { ...event, tone: 'strong' } : event,
+  const highlightedEvents = events.map((event): TimelineEvent =>
+    event.kind === 'fact' && event.move === fullTimeline.moves.length ? { ...event, tone: 'strong' } : event,
   );
-  return applyStoryEnding(
-    { ...fullStory, events: highlightedEvents },
+  return applyEnding(
+    { ...fullTimeline, events: highlightedEvents },
     { state: { ...state, messages: [] }, marks: { phrases: [], meaning: 'safe' } },
     timelineOptions,
   );
 }
 
 /** If an in-flight message has no button, adds the reason to its label. */
-function addUnavailableReason(event: StoryEvent, visibleBoard: BoardState, fullBoard: BoardState): StoryEvent {
+function addUnavailableReason(event: TimelineEvent, visibleBoard: BoardState, fullBoard: BoardState): TimelineEvent {
   if (event.kind !== 'sending' || event.waiting.length === 0) return event;
   const findMessagesOn = ({ messages }: BoardState) =>
     messages.filter(({ key }) => event.waiting.some((message) => message.key === key));

@@ -4,9 +4,9 @@ import { wrapLabel, maxOrZero, clampToCanvas, sum, estimateLabelWidth } from '#v
 import { PILL_LINE_HEIGHT, pillSize } from '#view/figures/pictures/pill-size.ts';
 import { layOutPill, getLaneSpan, type TimelineLabel, type HorizontalSpan } from './label-layout.ts';
 import { recordEventArea, type EventBox, type TimelineSheet } from './timeline-sheet.ts';
-import type { StoryEventOf } from './story.ts';
+import type { TimelineEventOf } from './events.ts';
 
-type Fact = StoryEventOf<'fact'>;
+type Fact = TimelineEventOf<'fact'>;
 
 /** One label and the facts that it represents. Adjacent lanes with the same fact can share a label. */
 interface FactGroup {

@@ -1,16 +1,16 @@
 /** Draws the events that are just a label or a symbol: actions, faults, notes and a question's answer spots. */
 import { formatList } from '#base/format-list.ts';
 import { getFullSpan, layOutSideLabel, layOutLabel, getLaneSpan } from './label-layout.ts';
-import type { StoryRow } from './story-rows.ts';
+import type { TimelineRow } from './timeline-rows.ts';
 import { createBoxBetween, recordEventArea, placeEvent, type TimelineSheet } from './timeline-sheet.ts';
-import type { StoryEventOf, Story, StoryEvent } from './story.ts';
+import type { TimelineEventOf, TimelineData, TimelineEvent } from './events.ts';
 
-export type LinkEvent = StoryEventOf<'cut' | 'heal'>;
+export type LinkEvent = TimelineEventOf<'cut' | 'heal'>;
 
 export const SPOT_RADIUS = 9;
 
 /** Draws a note in the centre, with a faint line across the canvas on each side. */
-export function drawNote(sheet: TimelineSheet, note: StoryEventOf<'note'>): void {
+export function drawNote(sheet: TimelineSheet, note: TimelineEventOf<'note'>): void {
   const { canvas, width } = sheet;
   const labelLayout = layOutLabel(sheet, note.label, { x: width / 2, span: getFullSpan(sheet), maxWidth: width - 20 });
   const y = placeEvent(sheet, note, [createBoxBetween(0, width, labelLayout.up + 3)]);
@@ -24,7 +24,7 @@ export function drawNote(sheet: TimelineSheet, note: StoryEventOf<'note'>): void
 /** Draws the label of an event on one lane. An outage's or recovery's label goes beside the lane if it fits. */
 export function drawAction(
   sheet: TimelineSheet,
-  action: Exclude<StoryEvent, { kind: 'note' }>,
+  action: Exclude<TimelineEvent, { kind: 'note' }>,
   minStep?: number,
 ): void {
   const { kind, node, label } = action;
@@ -46,7 +46,11 @@ export function drawAction(
 }
 
 /** Draws links being cut or restored. All the links of one partition share a label. */
-export function drawLinkEvents(sheet: TimelineSheet, links: StoryRow<LinkEvent>, { names, lanes }: Story): void {
+export function drawLinkEvents(
+  sheet: TimelineSheet,
+  links: TimelineRow<LinkEvent>,
+  { names, lanes }: TimelineData,
+): void {
   const [{ kind, node, other: otherNode, label, words: partitionLabel }] = links;
   const isInGap =
     !partitionLabel && links.length === 1 && Math.abs(lanes.indexOf(node) - lanes.indexOf(otherNode)) === 1;
@@ -67,7 +71,7 @@ export function drawLinkEvents(sheet: TimelineSheet, links: StoryRow<LinkEvent>,
 }
 
 /** Returns text such as "A is cut off from B and C" if the links separate two groups, and otherwise lists the links. */
-function describeLinkEvents(links: StoryRow<LinkEvent>, names: readonly string[]): string {
+function describeLinkEvents(links: TimelineRow<LinkEvent>, names: readonly string[]): string {
   const [firstLink] = links;
   const formatNames = (nodes: readonly number[]): string => formatList(nodes.map((node) => names[node] ?? ''));
   const findPeers = (end: number): readonly number[] =>
@@ -92,7 +96,7 @@ function describeLinkEvents(links: StoryRow<LinkEvent>, names: readonly string[]
 }
 
 /** Places an answer spot beside the fact that it points at, or on its lane if there's no such fact. */
-export function drawSpot(sheet: TimelineSheet, spot: StoryEventOf<'spot'>): void {
+export function drawSpot(sheet: TimelineSheet, spot: TimelineEventOf<'spot'>): void {
   const [, area] =
     [...sheet.areas].findLast(([event]) => event.kind === 'fact' && event.node === spot.node && event.at === spot.at) ??
     [];
