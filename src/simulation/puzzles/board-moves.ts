@@ -3,6 +3,7 @@ import type { Game } from './game.ts';
 
 /** A move that's currently possible, and the places on the board where the player can make it. */
 export interface BoardMove {
+  readonly kind: 'move';
   /** The move's index among all the currently possible moves. */
   readonly index: number;
   readonly sentence: string;
@@ -23,7 +24,8 @@ export function listBoardMoves(
   return moves.flatMap((move, index) => {
     const nextState = game.system.apply(state, move);
     if (!game.isWithin(nextState) && !isGoal(nextState)) return [];
-    return { index, sentence: numberIfDuplicate(sentences, index), handles: game.listMoveHandles(state, move) };
+    const sentence = numberIfDuplicate(sentences, index);
+    return { kind: 'move', index, sentence, handles: game.listMoveHandles(state, move) };
   });
 }
 

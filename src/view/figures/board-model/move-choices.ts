@@ -1,11 +1,18 @@
 /** Finds the moves that can be made on a given node or message. */
 import type { BoardMove } from '#simulation/puzzles/board-moves.ts';
+import type { TapChoice } from '#simulation/puzzles/guide/taps.ts';
 import type { ForbiddenMove, MoveHandle } from '#simulation/simulator/board.ts';
+
+/** What one tap on a board does: a game's move, a guide's named action, or a fixed sequence of moves. */
+export type OfferedMove = TapChoice & Pick<BoardMove, 'sentence' | 'handles'>;
+
+/** Returns the value of a button's data attribute, by which tests find the button for a game's move. */
+export const toMoveAttribute = (move: OfferedMove | undefined): number | string | undefined =>
+  move?.kind === 'move' ? move.index : move?.kind;
 
 /** A move, with the label for its button. */
 export interface MoveChoice {
-  /** The move's index among all the currently possible moves. */
-  readonly index: number;
+  readonly move: OfferedMove;
   /** The button's label. */
   readonly verb: string;
   readonly kind: Exclude<MoveHandle, { on: 'board' }>['kind'];
@@ -21,12 +28,12 @@ export const isHandleOnTarget = (handle: MoveHandle, target: MoveTarget): boolea
  * Lists the moves that can be made on a target. Every node and message calls this on every render, so it uses plain
  * loops to avoid allocating an array per move.
  */
-export function listMoveChoices(moves: readonly BoardMove[], target: MoveTarget): readonly MoveChoice[] {
+export function listMoveChoices(moves: readonly OfferedMove[], target: MoveTarget): readonly MoveChoice[] {
   const choices: MoveChoice[] = [];
-  for (const { index, handles } of moves) {
-    for (const handle of handles) {
+  for (const move of moves) {
+    for (const handle of move.handles) {
       if (handle.on !== 'board' && isHandleOnTarget(handle, target)) {
-        choices.push({ index, verb: handle.verb, kind: handle.kind });
+        choices.push({ move, verb: handle.verb, kind: handle.kind });
       }
     }
   }
@@ -38,8 +45,8 @@ export const filterForbiddenMoves = (
   target: MoveTarget,
 ): readonly ForbiddenMove[] => forbidden.filter(({ handle }) => isHandleOnTarget(handle, target));
 
-export const findDeliveryMove = (moves: readonly BoardMove[], key: string): MoveChoice | undefined =>
-  listMoveChoices(moves, key).find(({ kind }) => kind === 'deliver');
+export const findDeliveryMove = (moves: readonly OfferedMove[], key: string): OfferedMove | undefined =>
+  listMoveChoices(moves, key).find(({ kind }) => kind === 'deliver')?.move;
 
 /** Removes a node's name from the start of a label. For node A, "A’s timer runs out" becomes "timer runs out". */
 export function stripSubject(label: string, name: string): string {

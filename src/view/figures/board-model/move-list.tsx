@@ -9,12 +9,12 @@ import { shortcutsEnabled } from '#view/ui/controls/shortcuts-enabled.ts';
 import { createDigitShortcuts, useShortcuts } from '#view/ui/controls/shortcuts.ts';
 import { announce } from '#view/ui/layout/live-region.tsx';
 import styles from './move-list.module.css';
-import type { BoardMove } from '#simulation/puzzles/board-moves.ts';
+import { toMoveAttribute, type OfferedMove } from './move-choices.ts';
 
 interface MoveListProps {
-  readonly moves: readonly BoardMove[];
+  readonly moves: readonly OfferedMove[];
   readonly forbidden: readonly ForbiddenMove[];
-  readonly onMove: (index: number) => void;
+  readonly onMove: (move: OfferedMove) => void;
 }
 
 /** The keys 1 to 9 are shortcuts for the first nine moves. */
@@ -23,7 +23,7 @@ const DIGIT_SHORTCUT_COUNT = 9;
 export function MoveList({ moves, forbidden, onMove }: MoveListProps) {
   const listRef = useRef<HTMLDivElement>(null);
   const firstItemKey = useStableFocus(listRef, moves);
-  useShortcuts(createDigitShortcuts(moves, ({ index }) => onMove(index)));
+  useShortcuts(createDigitShortcuts(moves, onMove));
   return (
     <div
       class={styles.list}
@@ -41,10 +41,10 @@ export function MoveList({ moves, forbidden, onMove }: MoveListProps) {
             No move is possible.
           </li>
         )}
-        {moves.map(({ index, sentence }, position) => (
+        {moves.map((move, position) => (
           <li key={firstItemKey + position}>
-            <button type="button" class={styles.move} data-move={index} onClick={() => onMove(index)}>
-              {sentence}
+            <button type="button" class={styles.move} data-move={toMoveAttribute(move)} onClick={() => onMove(move)}>
+              {move.sentence}
               {position < DIGIT_SHORTCUT_COUNT && shortcutsEnabled.value && (
                 <kbd class={classNames('key', styles.key)} aria-hidden="true">
                   {position + 1}
@@ -72,7 +72,7 @@ export function MoveList({ moves, forbidden, onMove }: MoveListProps) {
  * Returns the Preact key for the first item, chosen so that the focused button keeps its DOM element. Otherwise, a
  * screen reader would announce the newly focused button before the result of the move.
  */
-function useStableFocus(listRef: { readonly current: HTMLElement | null }, moves: readonly BoardMove[]): number {
+function useStableFocus(listRef: { readonly current: HTMLElement | null }, moves: readonly OfferedMove[]): number {
   // The index of the focused button, or -1 if no button in the list has the focus.
   const focusedIndex = useRef(-1);
   const firstItemKey = useRef(0);
@@ -121,11 +121,11 @@ export function useMoveAnnouncer(): (text: string) => void {
 }
 
 /**
- * Focuses a move in the list and scrolls it into view. If the list stays hidden, as it does for touch users, scrolls to
- * the hinted move's button on the board instead.
+ * Focuses the move at `position` in the list and scrolls it into view. If the list stays hidden, as it does for touch
+ * users, scrolls to the hinted move's button on the board instead.
  */
-export function focusMove(index: number): void {
-  const button = document.querySelector<HTMLElement>(`[data-moves] [data-move="${index}"]`);
+export function focusMove(position: number): void {
+  const button = document.querySelectorAll<HTMLElement>('[data-moves] [data-move]')[position];
   button?.focus({ preventScroll: true });
   const visibleButton = button?.matches(':focus-visible')
     ? button

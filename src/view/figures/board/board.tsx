@@ -87,12 +87,9 @@ export function Board(props: BoardProps): VNode {
  * Returns the index of the server whose moves a log board offers: the one that the player selected, or else the one
  * that a hint points to, or else the one that moved last. Defaults to the first server.
  */
-function getActiveServer(
-  { openMenuKey, moves, hintedMoveIndex }: BoardControls,
-  lastMove: MoveHandle | undefined,
-): number {
+function getActiveServer({ openMenuKey, hintedMove }: BoardControls, lastMove: MoveHandle | undefined): number {
   if (typeof openMenuKey === 'number') return openMenuKey;
-  const handle = moves.find(({ index }) => index === hintedMoveIndex)?.handles[0] ?? lastMove;
+  const handle = hintedMove?.handles[0] ?? lastMove;
   return handle?.on === 'node' ? handle.node : 0;
 }
 

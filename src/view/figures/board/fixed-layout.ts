@@ -101,7 +101,7 @@ export function buildGameLayout(
     board: game.board(state),
     moves: system
       .moves(state)
-      .map((move, index) => ({ index, sentence: '', handles: game.listMoveHandles(state, move) })),
+      .map((move, index) => ({ kind: 'move', index, sentence: '', handles: game.listMoveHandles(state, move) })),
   });
   // Don't reserve space for buttons that are only used in a round's opening moves.
   const positions = likelyStates.map((state, moveCount) =>

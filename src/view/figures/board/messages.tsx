@@ -10,7 +10,7 @@ import { Cross } from '#view/ui/drawing/shapes.tsx';
 import { Wire } from '#view/ui/drawing/wire.tsx';
 import type { NodeSeat } from './board-layout.ts';
 import type { MessageChip } from '#view/figures/board-model/chips.ts';
-import { findDeliveryMove } from '#view/figures/board-model/move-choices.ts';
+import { toMoveAttribute, findDeliveryMove } from '#view/figures/board-model/move-choices.ts';
 import { listCollapsedMessages } from './menu-sections.tsx';
 import { isCutBetween } from '#view/figures/board-model/describe-messages.ts';
 import styles from './messages.module.css';
@@ -94,7 +94,7 @@ const StopSign = ({ at, isBroken }: { readonly at: Point; readonly isBroken: boo
 /** The buttons that overlay the stage: the chips, the selected chip's inboxes and "more messages". */
 export function MessageButtons(props: MessageLayerProps) {
   const { state, seats, chipBoxes, controls } = props;
-  const { chips, selected: selectedKey, moves, hintedMoveIndex, makeMove, toggleMenu } = controls;
+  const { chips, selected: selectedKey, moves, hintedMove, makeMove, toggleMenu } = controls;
   const moreButtonBox = chipBoxes.get(COLLAPSED_MESSAGES_KEY);
   const collapsedMessages = listCollapsedMessages(state, controls, chipBoxes);
   return (
@@ -107,8 +107,8 @@ export function MessageButtons(props: MessageLayerProps) {
         .find(({ key }) => key === selectedKey)
         ?.messages.map(({ key, to }) => {
           const { inbox, isAbove } = seats[to] as NodeSeat;
-          const moveIndex = findDeliveryMove(moves, key)?.index;
-          if (moveIndex === undefined) return null;
+          const move = findDeliveryMove(moves, key);
+          if (move === undefined) return null;
           return (
             <button
               key={key}
@@ -118,9 +118,9 @@ export function MessageButtons(props: MessageLayerProps) {
               tabIndex={-1}
               title={`Deliver to ${state.nodes[to]?.name}`}
               data-inbox={state.nodes[to]?.name}
-              data-makes={moveIndex}
-              data-shown={moveIndex === hintedMoveIndex}
-              onClick={() => makeMove(moveIndex)}
+              data-makes={toMoveAttribute(move)}
+              data-shown={move === hintedMove}
+              onClick={() => makeMove(move)}
             >
               <svg viewBox="-22 -22 44 44">
                 <circle r={20} />

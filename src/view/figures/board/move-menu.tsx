@@ -2,7 +2,7 @@ import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { ForbiddenMove } from '#simulation/simulator/board.ts';
 import { Icon } from '#view/ui/styles/icon.tsx';
-import type { MoveChoice } from '#view/figures/board-model/move-choices.ts';
+import { toMoveAttribute, type MoveChoice } from '#view/figures/board-model/move-choices.ts';
 import styles from './move-menu.module.css';
 import type { BoardControls } from './use-board-controls.ts';
 
@@ -23,7 +23,7 @@ interface MoveMenuProps {
 }
 
 /** The menu of moves for a node or message. It also lists forbidden moves, along with the rules that forbid them. */
-export function MoveMenu({ sections, side, controls: { hintedMoveIndex, makeMove, toggleMenu } }: MoveMenuProps) {
+export function MoveMenu({ sections, side, controls: { hintedMove, makeMove, toggleMenu } }: MoveMenuProps) {
   const menuRef = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     const element = menuRef.current;
@@ -45,15 +45,15 @@ export function MoveMenu({ sections, side, controls: { hintedMoveIndex, makeMove
         <div key={sectionIndex} class={styles.part}>
           <p class={styles.title}>{title}</p>
           {facts}
-          {choices.map(({ index, verb }) => (
+          {choices.map(({ move, verb }) => (
             <button
-              key={index}
+              key={toMoveAttribute(move)}
               type="button"
               class={styles.do}
               tabIndex={-1}
-              data-makes={index}
-              data-shown={index === hintedMoveIndex}
-              onClick={() => makeMove(index)}
+              data-makes={toMoveAttribute(move)}
+              data-shown={move === hintedMove}
+              onClick={() => makeMove(move)}
             >
               {verb}
             </button>

@@ -1,9 +1,8 @@
 /**
  * Selects the chips that stay visible on a busy board. Moves on the others are still available under "more messages".
  */
-import type { BoardMove } from '#simulation/puzzles/board-moves.ts';
 import type { MessageChip } from '#view/figures/board-model/chips.ts';
-import { listMoveChoices } from '#view/figures/board-model/move-choices.ts';
+import { listMoveChoices, type OfferedMove } from '#view/figures/board-model/move-choices.ts';
 
 /** The number of chips that a player can take in at a glance. Chips that were just sent are shown even beyond this. */
 const MAX_VISIBLE_CHIPS = 3;
@@ -13,7 +12,10 @@ const MAX_VISIBLE_CHIPS = 3;
  * without any moves are dropped first, and then the oldest. Nothing else is considered, because it would give away the
  * solution.
  */
-export function selectRecentChips(chips: readonly MessageChip[], moves: readonly BoardMove[]): readonly MessageChip[] {
+export function selectRecentChips(
+  chips: readonly MessageChip[],
+  moves: readonly OfferedMove[],
+): readonly MessageChip[] {
   const isStuck = (chip: MessageChip): boolean =>
     getChipAge(chip) > 0 && chip.messages.every(({ key }) => listMoveChoices(moves, key).length === 0);
   const visibleChips = chips

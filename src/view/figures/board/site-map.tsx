@@ -1,5 +1,6 @@
 import type { VNode } from 'preact';
 import type { Point } from '#content/figures/drawing.ts';
+import { toMoveAttribute } from '#view/figures/board-model/move-choices.ts';
 import { ServerBadge } from '#view/figures/pictures/server-badge.tsx';
 import tableStyles from '#view/figures/pictures/table.module.css';
 import type { NodeDistances } from '#simulation/simulator/board.ts';
@@ -28,7 +29,7 @@ export function SiteMap({ distances, controls, isFrozen, ...position }: SiteMapP
         <ul aria-label={distances.title}>
           {nodes.map((node, nodeIndex) => {
             const [x, y] = getSitePosition(nodeIndex, nodes.length);
-            const moveIndex = findPlacementMove(nodeIndex, controls.moves);
+            const move = findPlacementMove(nodeIndex, controls.moves);
             return (
               <NodeItem key={nodeIndex} {...position} nodeIndex={nodeIndex} style={{ left: `${x}%`, top: `${y}%` }}>
                 <p class="hidden-text">
@@ -43,15 +44,15 @@ export function SiteMap({ distances, controls, isFrozen, ...position }: SiteMapP
                   {node.role && <small>{node.role.replaceAll(' = ', '\u00a0=\u00a0')}</small>}
                   {node.summary.isInCharge && <ServerBadge symbol="crown" />}
                 </span>
-                {moveIndex !== undefined && (
+                {move && (
                   <button
                     type="button"
                     tabIndex={-1}
                     aria-hidden="true"
                     title={node.name}
-                    data-makes={moveIndex}
-                    data-shown={moveIndex === controls.hintedMoveIndex}
-                    onClick={() => !isFrozen && controls.makeMove(moveIndex)}
+                    data-makes={toMoveAttribute(move)}
+                    data-shown={move === controls.hintedMove}
+                    onClick={() => !isFrozen && controls.makeMove(move)}
                   />
                 )}
                 <BoardTarget label={formatRoleTarget(node)} />

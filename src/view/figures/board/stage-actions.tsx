@@ -1,6 +1,7 @@
 import type { ComponentChildren, VNode } from 'preact';
 import { useRef, useState } from 'preact/hooks';
 import type { ActionButton } from '#view/figures/timeline/action-buttons.ts';
+import type { OfferedMove } from '#view/figures/board-model/move-choices.ts';
 import { ActionGrid } from '#view/figures/timeline/action-grid.tsx';
 import { BoardCaption } from '#view/figures/timeline/caption.tsx';
 import { FAULT_BUTTONS, listHandleFaults } from '#view/figures/timeline/faults.ts';
@@ -29,14 +30,14 @@ interface StageActionsProps {
 /** The reason a tap on a disabled button was rejected. It's shown until the position or the hinted move changes. */
 interface RejectedTap {
   readonly state: BoardState;
-  /** The index of the move that was hinted at the time of the tap. */
-  readonly hintedMove: number | undefined;
+  /** The move that was hinted at the time of the tap. */
+  readonly hintedMove: OfferedMove | undefined;
   readonly message: string | undefined;
 }
 
 /** The action buttons and caption below the stage. It uses the same components as the timeline board. */
 export function StageActions({ state, grid, controls, caption, isFrozen, actor }: StageActionsProps): VNode {
-  const { moves, forbidden, hintedMoveIndex, openMenuKey } = controls;
+  const { moves, forbidden, hintedMove, openMenuKey } = controls;
   const [rejectedTap, setRejectedTap] = useState<RejectedTap>();
   const slottedButtons = useRef<readonly SlottedButton<StageButton>[]>([]);
   const availableButtons = [
@@ -49,15 +50,15 @@ export function StageActions({ state, grid, controls, caption, isFrozen, actor }
     actor === undefined
       ? placeButtonsOnGrid(slottedButtons.current, grid)
       : slottedButtons.current.filter(({ group }) => group === actor);
-  const handlePress = ({ index, isDisabled, refusal }: ActionButton): void => {
+  const handlePress = ({ move, isDisabled, refusal }: ActionButton): void => {
     if (isFrozen) return;
-    if (isDisabled) setRejectedTap({ state, hintedMove: hintedMoveIndex, message: refusal });
+    if (isDisabled) setRejectedTap({ state, hintedMove, message: refusal });
     // Only the drop button has no move of its own. It opens a menu of the messages that can be dropped.
-    else if (index === undefined) controls.toggleMenu(DROP_MENU_KEY);
-    else controls.makeMove(index);
+    else if (move === undefined) controls.toggleMenu(DROP_MENU_KEY);
+    else controls.makeMove(move);
   };
   const captionContent =
-    rejectedTap?.state === state && rejectedTap.hintedMove === hintedMoveIndex ? rejectedTap.message : caption;
+    rejectedTap?.state === state && rejectedTap.hintedMove === hintedMove ? rejectedTap.message : caption;
   return (
     <>
       <ActionGrid
@@ -65,7 +66,7 @@ export function StageActions({ state, grid, controls, caption, isFrozen, actor }
         columns={grid.columns}
         rows={Math.max(grid.rows + Number(grid.hasSharedRow), countSlotRows(buttons, grid.columns))}
         selectedFault={openMenuKey === DROP_MENU_KEY ? 'drop' : undefined}
-        isHinted={({ index }) => hintedMoveIndex !== undefined && index === hintedMoveIndex}
+        isHinted={({ move }) => hintedMove !== undefined && move === hintedMove}
         onPress={handlePress}
       />
       <BoardCaption>{captionContent}</BoardCaption>

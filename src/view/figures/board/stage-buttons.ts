@@ -6,7 +6,7 @@ import { maxOrZero } from '#view/figures/pictures/canvas.ts';
 import type { ActionButton } from '#view/figures/timeline/action-buttons.ts';
 import type { MoveOffer } from '#view/figures/timeline/move-offer.ts';
 import { countSlotRows, type SlottedButton } from '#view/figures/timeline/slots.ts';
-import type { BoardMove } from '#simulation/puzzles/board-moves.ts';
+import type { OfferedMove } from '#view/figures/board-model/move-choices.ts';
 import type { BoardState, MoveHandle } from '#simulation/simulator/board.ts';
 
 /** The grid that's reserved for the buttons. Its size is computed once per game. */
@@ -34,7 +34,7 @@ const MAX_RESERVED_ROWS = 4;
 /** Sizes the button grid. Each sample lists the moves available in one position that the game passes through. */
 export function computeStageGrid(
   nodeCount: number,
-  samples: readonly (readonly BoardMove[])[],
+  samples: readonly (readonly OfferedMove[])[],
   isByNode: boolean,
 ): StageGrid {
   const handlesBySample = samples.map((moves) => moves.flatMap((move) => move.handles.slice(-1)));
@@ -60,7 +60,7 @@ export function computeStageGrid(
  */
 export function buildStageButtons({ state, moves, forbidden: forbiddenMoves = [] }: MoveOffer): readonly StageButton[] {
   return [
-    ...moves.map(({ index, handles }) => ({ handle: handles.at(-1), index, isDisabled: false })),
+    ...moves.map((move) => ({ handle: move.handles.at(-1), move, isDisabled: false })),
     ...forbiddenMoves.map(({ handle, rule }) => ({ handle, refusal: rule, isDisabled: true })),
   ].flatMap(({ handle, ...button }): StageButton | [] => {
     if (!handle || handle.on === 'message' || (state.distances && isPlacement(handle))) return [];
@@ -79,7 +79,7 @@ export function buildStageButtons({ state, moves, forbidden: forbiddenMoves = []
 const isPlacement = ({ verb }: MoveHandle): boolean => verb.endsWith(' here');
 
 /** Returns the site map's prompt for the player's next choice, once the leader has been placed. */
-export function describeNextChoice(moves: readonly BoardMove[]): string | undefined {
+export function describeNextChoice(moves: readonly OfferedMove[]): string | undefined {
   const handles = moves.flatMap((move) => move.handles);
   if (handles.some(isPlacement)) return 'Tap a site to add a replica.';
   if (handles.some(({ verb }) => verb.startsWith('W ='))) return 'How many replicas should a write wait for?';
@@ -87,10 +87,9 @@ export function describeNextChoice(moves: readonly BoardMove[]): string | undefi
   return undefined;
 }
 
-/** Returns the index of the move that a tap on the site makes, if there is one. */
-export const findPlacementMove = (siteIndex: number, moves: readonly BoardMove[]): number | undefined =>
-  moves.find(({ handles: [handle] }) => handle?.on === 'node' && handle.node === siteIndex && isPlacement(handle))
-    ?.index;
+/** Returns the move that a tap on the site makes, if there is one. */
+export const findPlacementMove = (siteIndex: number, moves: readonly OfferedMove[]): OfferedMove | undefined =>
+  moves.find(({ handles: [handle] }) => handle?.on === 'node' && handle.node === siteIndex && isPlacement(handle));
 
 /**
  * Adds the node's name to the verb if it's missing, because the button isn't next to its node. The site map doesn't

@@ -3,10 +3,9 @@
  * label of one or more in-flight messages.
  */
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
-import type { BoardMove } from '#simulation/puzzles/board-moves.ts';
 import type { BoardState, ForbiddenMove } from '#simulation/simulator/board.ts';
 import { buildMessageChips, selectChipAfterMove, type MessageChip } from '#view/figures/board-model/chips.ts';
-import { findDeliveryMove } from '#view/figures/board-model/move-choices.ts';
+import { findDeliveryMove, type OfferedMove } from '#view/figures/board-model/move-choices.ts';
 import { selectRecentChips } from './recent-chips.ts';
 
 /** Identifies a menu: a node's index, a chip's key, `COLLAPSED_MESSAGES_KEY` or `DROP_MENU_KEY`. */
@@ -16,16 +15,16 @@ export type BoardMenuKey = number | string;
 export interface BoardControls {
   /** False while the board is read-only. */
   readonly isInteractive: boolean;
-  readonly moves: readonly BoardMove[];
+  readonly moves: readonly OfferedMove[];
   readonly forbidden: readonly ForbiddenMove[];
-  readonly hintedMoveIndex: number | undefined;
+  readonly hintedMove: OfferedMove | undefined;
   /** The visible chips. On an interactive board, older chips are collapsed and left out. */
   readonly chips: readonly MessageChip[];
   /** The key of the selected chip, whose routes are drawn. */
   readonly selected: string | undefined;
   /** The menu that's open, if any. */
   readonly openMenuKey: BoardMenuKey | null;
-  readonly makeMove: (index: number) => void;
+  readonly makeMove: (move: OfferedMove) => void;
   readonly select: (chipKey: string) => void;
   /** Opens a menu, or closes it if it's already open. Pass `null` to close any menu. */
   readonly toggleMenu: (menuKey: BoardMenuKey | null) => void;
@@ -33,11 +32,11 @@ export interface BoardControls {
 
 export interface PlayableBoardProps {
   readonly state: BoardState;
-  readonly moves?: readonly BoardMove[];
+  readonly moves?: readonly OfferedMove[];
   readonly forbidden?: readonly ForbiddenMove[] | undefined;
   /** Omit this to make the board read-only. */
-  readonly onMove?: (index: number) => void;
-  readonly shown?: number | undefined;
+  readonly onMove?: (move: OfferedMove) => void;
+  readonly hintedMove?: OfferedMove | undefined;
 }
 
 /** The key of the counter that represents all messages without a chip of their own. */
@@ -54,7 +53,7 @@ export function useBoardControls({
   moves = EMPTY,
   forbidden = EMPTY,
   onMove,
-  shown: hintedMoveIndex,
+  hintedMove,
 }: PlayableBoardProps): BoardControls {
   // The menu remembers the position it was opened in, so that a new position closes it.
   const [menu, setMenu] = useState<{ readonly key: BoardMenuKey; readonly openedInState: BoardState } | null>(null);
@@ -64,13 +63,12 @@ export function useBoardControls({
     [state, moves.length],
   );
   const { selected, select } = useChipSelection(chips, moves);
-  const getMoveHandles = (index: number | undefined) => moves.find((move) => move.index === index)?.handles ?? [];
   const openMenuKey = menu?.openedInState === state ? menu.key : null;
   const setOpenMenu = (menuKey: BoardMenuKey | null): void =>
     setMenu(menuKey === null ? null : { key: menuKey, openedInState: state });
   // Reveal the hinted move's button, by selecting its chip and opening the menu that contains it, if any.
   useLayoutEffect(() => {
-    const [handle] = getMoveHandles(hintedMoveIndex);
+    const handle = hintedMove?.handles[0];
     if (handle?.on === 'message') {
       const chip = chips.find(({ messages }) => messages.some(({ key }) => key === handle.key));
       if (chip) select(chip.key);
@@ -78,18 +76,18 @@ export function useBoardControls({
       // menu.
       setOpenMenu(chip && handle.kind === 'deliver' ? null : (chip?.key ?? COLLAPSED_MESSAGES_KEY));
     } else if (handle) setOpenMenu(null);
-  }, [hintedMoveIndex]);
+  }, [hintedMove]);
   return {
     isInteractive,
     moves,
     forbidden,
-    hintedMoveIndex,
+    hintedMove,
     chips,
     selected,
     openMenuKey,
-    makeMove: (index) => {
+    makeMove: (move) => {
       setOpenMenu(null);
-      onMove?.(index);
+      onMove?.(move);
     },
     select: (chipKey) => {
       select(chipKey);
@@ -105,7 +103,7 @@ export function useBoardControls({
  */
 function useChipSelection(
   chips: readonly MessageChip[],
-  moves: readonly BoardMove[],
+  moves: readonly OfferedMove[],
 ): Pick<BoardControls, 'selected' | 'select'> {
   // `chipsAtTap` is the list of chips at the time of the tap. The tap no longer applies once that list changes.
   const [lastTap, setLastTap] = useState<{ readonly key: string; readonly chipsAtTap: readonly MessageChip[] } | null>(

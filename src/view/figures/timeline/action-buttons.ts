@@ -31,9 +31,9 @@ export function buildActionButtons(
 ): readonly ActionButton[] {
   const { state, moves, forbidden = [] } = offer;
   const moveButtons = [
-    ...moves.map(({ index, handles: [handle] }) => ({
-      label: handle && getActionLabel(handle, state),
-      index,
+    ...moves.map((move) => ({
+      label: move.handles[0] && getActionLabel(move.handles[0], state),
+      move,
       isDisabled: false,
     })),
     ...forbidden.map(({ handle, rule }) => ({ label: getActionLabel(handle, state), refusal: rule, isDisabled: true })),

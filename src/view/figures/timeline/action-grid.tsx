@@ -1,4 +1,5 @@
 import type { VNode } from 'preact';
+import { toMoveAttribute } from '#view/figures/board-model/move-choices.ts';
 import type { ActionButton } from './action-buttons.ts';
 import type { BoardFault } from './faults.ts';
 import { preventFocusChange } from './move-offer.ts';
@@ -37,7 +38,7 @@ export function ActionGrid({ buttons, columns, rows, selectedFault, isHinted, on
             data-fault={button.fault}
             data-chosen={selectedFault !== undefined && button.fault === selectedFault}
             data-shown={isHinted(button)}
-            data-makes={button.index}
+            data-makes={toMoveAttribute(button.move)}
             data-off={button.isDisabled}
             onClick={() => onPress(button)}
           >

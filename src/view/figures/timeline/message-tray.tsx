@@ -1,4 +1,5 @@
 import type { VNode } from 'preact';
+import { toMoveAttribute, type OfferedMove } from '#view/figures/board-model/move-choices.ts';
 import { envelopePath } from './envelope.ts';
 import type { BoardFault } from './faults.ts';
 import { preventFocusChange } from './move-offer.ts';
@@ -14,7 +15,7 @@ interface MessageTrayProps {
   readonly lanes: readonly number[];
   /** The fault that's waiting for a target, if any. */
   readonly fault: BoardFault | undefined;
-  readonly hintedMoveIndex: number | undefined;
+  readonly hintedMove: OfferedMove | undefined;
   readonly onPress: (button: TrayButton) => void;
 }
 
@@ -30,7 +31,7 @@ const Envelope = (): VNode => (
 /**
  * The buttons at the bottom of the lanes. Slots are numbered from the bottom, so adding a row doesn't move any button.
  */
-export function MessageTray({ buttons, rows, lanes, fault, hintedMoveIndex, onPress }: MessageTrayProps): VNode {
+export function MessageTray({ buttons, rows, lanes, fault, hintedMove, onPress }: MessageTrayProps): VNode {
   return (
     <div
       class={styles.rows}
@@ -54,9 +55,9 @@ export function MessageTray({ buttons, rows, lanes, fault, hintedMoveIndex, onPr
             data-kind={button.kind}
             data-lane={button.group}
             data-idle={button.isIdle}
-            data-shown={hintedMoveIndex !== undefined && button.index === hintedMoveIndex}
-            data-makes={button.index}
-            data-off={button.index === undefined}
+            data-shown={hintedMove !== undefined && button.move === hintedMove}
+            data-makes={toMoveAttribute(button.move)}
+            data-off={!button.move}
             // Ignore double taps here, because the app's guard only loads on a page's first tap, which may be this one.
             onClick={({ detail }) => detail < 2 && onPress(button)}
           >

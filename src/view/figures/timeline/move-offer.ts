@@ -1,20 +1,20 @@
-import type { BoardMove } from '#simulation/puzzles/board-moves.ts';
+import type { OfferedMove } from '#view/figures/board-model/move-choices.ts';
 import type { BoardState, ForbiddenMove } from '#simulation/simulator/board.ts';
 
-/** A position with its allowed and forbidden moves. A "named action" is a move whose handle has `on: 'board'`. */
+/** A position with its allowed and forbidden moves. */
 export interface MoveOffer {
   readonly state: BoardState;
-  readonly moves: readonly BoardMove[];
+  readonly moves: readonly OfferedMove[];
   readonly forbidden?: readonly ForbiddenMove[] | undefined;
 }
 
 export interface BoardButton {
-  /** Stable from one position to the next, unlike the move's index. */
+  /** Stable from one position to the next. */
   readonly key: string;
   readonly label: string;
   readonly detail?: string | undefined;
-  /** The index of the move that a tap makes, if any. */
-  readonly index?: number | undefined;
+  /** The move that a tap makes, if any. */
+  readonly move?: OfferedMove | undefined;
   /** The explanation to show if a tap doesn't make a move. */
   readonly refusal?: string | undefined;
 }

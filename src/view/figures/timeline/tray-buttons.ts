@@ -35,13 +35,13 @@ function buildMessageButtons(
   const moveKind = fault ?? 'deliver';
   return labelMessages(state, timelineOptions).flatMap(({ message, label, detail }): TrayButton | [] => {
     const { key, to, isIdle } = message;
-    const index = listMoveChoices(moves, key).find(({ kind }) => kind === moveKind)?.index;
+    const move = listMoveChoices(moves, key).find(({ kind }) => kind === moveKind)?.move;
     const rule = filterForbiddenMoves(forbidden, key).find(
       ({ handle }) => handle.on === 'message' && handle.kind === moveKind,
     )?.rule;
-    if (fault && index === undefined && rule === undefined) return [];
+    if (fault && !move && rule === undefined) return [];
     const refusal = rule ?? describeMessageStatus(message, state, true);
-    return { key, group: to, kind: 'message', label, detail, isIdle, index, refusal };
+    return { key, group: to, kind: 'message', label, detail, isIdle, move, refusal };
   });
 }
 
@@ -69,8 +69,8 @@ export function findTappedMessageKeys(
  */
 function buildMachineTargets({ state, moves, forbidden = [] }: MoveOffer, fault: BoardFault): readonly TrayButton[] {
   const candidates = [
-    ...moves.map(({ index, handles: [handle] }) => ({ handle, index, refusal: undefined })),
-    ...forbidden.map(({ handle, rule }) => ({ handle, index: undefined, refusal: rule })),
+    ...moves.map((move) => ({ handle: move.handles[0], move, refusal: undefined })),
+    ...forbidden.map(({ handle, rule }) => ({ handle, move: undefined, refusal: rule })),
   ];
   return candidates.flatMap(({ handle, ...candidate }): TrayButton | [] => {
     if (handle?.on !== 'node' || handle.kind !== fault) return [];

@@ -25,7 +25,7 @@ function renderShopBoard(overrides: Partial<PuzzleSystem> = {}) {
         {...board}
         fixedLayout={fixedLayout}
         moves={listBoardMoves(game, state)}
-        onMove={(index) => setPlay(playMove(game.system, play, index))}
+        onMove={(move) => move.kind === 'move' && setPlay(playMove(game.system, play, move.index))}
       />
     );
   };

@@ -99,5 +99,5 @@ test('the oldest of four messages is collapsed, and can still be delivered from 
   fireEvent.click(screen.getByText('1 more message'));
   fireEvent.click(screen.getByText('Deliver'));
   const oldestDelivery = moves.find(({ sentence }) => sentence === 'A’s prepare request for ballot 1 reaches C');
-  expect(onMove).toHaveBeenCalledWith(oldestDelivery?.index);
+  expect(onMove).toHaveBeenCalledWith(oldestDelivery);
 });

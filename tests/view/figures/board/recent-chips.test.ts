@@ -14,6 +14,7 @@ const buildChips = (...ages: number[]): MessageChip[] =>
   }));
 const buildDeliveryMoves = (...ages: number[]): BoardMove[] =>
   ages.map((age, index) => ({
+    kind: 'move',
     index,
     sentence: '',
     handles: [{ on: 'message', key: `${age}`, verb: 'Deliver', kind: 'deliver' }],

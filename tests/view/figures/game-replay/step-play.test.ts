@@ -79,9 +79,8 @@ describe.each(boardSteps)('the board of $id', ({ module, ask }) => {
         ...[undefined, ...boardConfig.faults].flatMap((fault) => buildTrayButtons({ state, moves }, {}, fault)),
         ...buildActionButtons({ state, moves }, boardConfig),
       ];
-      expect(buttons.flatMap(({ index }) => index ?? []).toSorted((a, b) => a - b)).toEqual(
-        moves.map(({ index }) => index),
-      );
+      const buttonMoves = buttons.flatMap(({ move }) => (move?.kind === 'move' ? move : []));
+      expect(buttonMoves.toSorted((a, b) => a.index - b.index)).toEqual(moves);
     }
   });
 

@@ -1,5 +1,6 @@
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import { formatCount } from '#base/plural.ts';
+import { assert } from '#base/assert.ts';
 import { type MoveAnswer, getSolutionMoveIndexes } from '#content/actions/move.ts';
 import type { StepActionOf } from '#content/lessons/step.ts';
 import { describeLastMove } from '#view/figures/game-replay/describe-last-move.ts';
@@ -10,6 +11,7 @@ import {
   buildStepBoard,
 } from '#view/figures/game-replay/step-play.ts';
 import { useMoveAnnouncer } from '#view/figures/board-model/move-list.tsx';
+import type { OfferedMove } from '#view/figures/board-model/move-choices.ts';
 import { buildStepTimeline } from '#view/figures/timeline/step-timeline.ts';
 import { TimelineBoard } from '#view/figures/timeline/timeline-board.tsx';
 import { TapHint } from '#view/figures/timeline/caption.tsx';
@@ -114,8 +116,9 @@ function useMoveBoard(props: MoveStageProps, preparedStep: PreparedMoveStep | un
 
   const narrateLastMove = (moves: MovePath): string =>
     `${describeLastMove(preparedStep.game, replayStepMoves(preparedStep, moves))}.`;
-  const playMove = (moveIndex: number): void => {
-    const moves = [...playedMoves, moveIndex];
+  const playMove = (move: OfferedMove): void => {
+    assert(move.kind === 'move', 'a lesson step only offers its game’s moves');
+    const moves = [...playedMoves, move.index];
     const goalStatus = computeStepGoalStatus(preparedStep, moves);
     const attempt = { moves, hasReachedGoal: goalStatus === 'won' };
     // An attempt is submitted automatically once it reaches the goal or can no longer do so.

@@ -5,16 +5,8 @@ import { buildReplayBoard } from '#view/figures/game-replay/replay-board.ts';
 import { Board } from '#view/figures/board/board.tsx';
 import { describeNextChoice } from '#view/figures/board/stage-buttons.ts';
 import { isAtRoundStart } from '#simulation/puzzles/attempt.ts';
-import type { BoardMove } from '#simulation/puzzles/board-moves.ts';
 import type { RoundBoardProps } from './round-timeline.tsx';
 import { useFixedLayout } from './use-fixed-layout.ts';
-
-/** A placeholder move that puts a "Deliver the rest" button on the board. Its index can't clash with a real move's. */
-const DELIVER_REST_MOVE: BoardMove = {
-  index: -1,
-  sentence: 'Deliver the rest',
-  handles: [{ on: 'board', verb: 'Deliver the rest' }],
-};
 
 /** The board for a hand-written game, as opposed to one that runs a protocol. */
 export function CustomGameBoard({
@@ -25,24 +17,24 @@ export function CustomGameBoard({
   ...stageProps
 }: RoundBoardProps): VNode {
   const { roundInPlay, attempt } = stageProps;
-  const { moves, shown: hintedMoveIndex, onMove, deliverRest } = board;
+  const { moves, hintedMove, onMove, deliverRest } = board;
   const { replay } = attempt.play;
   const fixedLayout = useFixedLayout(stageProps);
   const replayBoard = useMemo(() => buildReplayBoard(roundInPlay.game, replay), [replay]);
   const previousBoardState = isAtRoundStart(roundInPlay, attempt) ? undefined : replayBoard.before;
   // Only a game that's played on a site map has `distances`. It prompts for the next choice, unless a hint is showing.
   const siteMapPrompt =
-    replayBoard.state.distances && previousBoardState && hintedMoveIndex === undefined && describeNextChoice(moves);
+    replayBoard.state.distances && previousBoardState && hintedMove === undefined && describeNextChoice(moves);
   const liveBoardProps = {
-    shown: hintedMoveIndex,
+    hintedMove,
     caption: (
       <>
         {caption} {siteMapPrompt && <span aria-hidden="true">{siteMapPrompt}</span>}
       </>
     ),
     isFrozen: showsMistake,
-    moves: deliverRest ? [...moves, DELIVER_REST_MOVE] : moves,
-    onMove: (index: number): void => (index === DELIVER_REST_MOVE.index ? deliverRest?.() : onMove(index)),
+    moves: deliverRest ? [...moves, deliverRest] : moves,
+    onMove,
   };
   return (
     <div class={pageStyles.board} data-diagram="board" data-table="stage">

@@ -73,12 +73,12 @@ export function PlayStage(stageProps: PuzzleStageProps): VNode {
   });
   useOpeningAnnouncement(stageProps);
   useTapAnnouncements(stageProps, board, goalParts);
-  // Announce and focus the hinted move (`board.shown`) in an effect, which runs after the dialog has closed. Otherwise,
-  // closing it would return the focus to the Hint button.
+  // Announce and focus the hinted move in an effect, which runs after the dialog has closed. Otherwise, closing it
+  // would return the focus to the Hint button.
   useEffect(() => {
-    if (board.shown === undefined) return;
+    if (board.hintedMove === undefined) return;
     announce(describeHintedMove(board));
-    focusMove(board.shown);
+    focusMove(board.moves.indexOf(board.hintedMove));
   }, [hint]);
   if (isWatchingExample) return <ExampleAttemptStage {...stageProps} onWatched={() => setWatchingExample(false)} />;
   if (activeClaim) {
@@ -168,7 +168,7 @@ export function PlayStage(stageProps: PuzzleStageProps): VNode {
 function renderCaption(stageProps: PuzzleStageProps, board: RoundBoard): ComponentChildren {
   const { roundInPlay, attempt } = stageProps;
   const { round } = roundInPlay;
-  if (board.shown !== undefined) return describeHintedMove(board);
+  if (board.hintedMove !== undefined) return describeHintedMove(board);
   const reminder = getMistakeReminder(stageProps, board);
   if (reminder) return <DeadEndFeedback why={reminder} />;
   if (!isAtRoundStart(roundInPlay, attempt)) return describeLastTap(stageProps, board);
@@ -190,8 +190,7 @@ const DeadEndFeedback = ({ why }: { readonly why: string }): VNode => (
   </FeedbackBox>
 );
 
-const describeHintedMove = ({ moves, shown: hintedMoveIndex }: RoundBoard): string =>
-  `A good next move: ${moves.find(({ index }) => index === hintedMoveIndex)?.sentence}.`;
+const describeHintedMove = ({ hintedMove }: RoundBoard): string => `A good next move: ${hintedMove?.sentence}.`;
 
 const describeOpening = (openingMoveCount: number): string =>
   openingMoveCount === 0 ? '' : `The round starts with ${formatCount(openingMoveCount, 'move')} already made.`;

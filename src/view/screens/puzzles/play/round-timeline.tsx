@@ -73,7 +73,7 @@ export function RoundTimeline(props: RoundBoardProps): VNode {
       >
         {deliverRest && !isPreview && (
           <div class={styles.rest}>
-            <Button onClick={deliverRest}>Deliver the rest</Button>
+            <Button onClick={() => board.onMove(deliverRest)}>{deliverRest.sentence}</Button>
           </div>
         )}
       </TimelineBoard>

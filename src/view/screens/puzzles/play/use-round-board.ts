@@ -6,6 +6,7 @@
  */
 import { useMemo } from 'preact/hooks';
 import type { Guide } from '#content/puzzles/puzzle-guide.ts';
+import type { OfferedMove } from '#view/figures/board-model/move-choices.ts';
 import type { MoveOffer } from '#view/figures/timeline/move-offer.ts';
 import type { RoundInPlay } from '#simulation/puzzles/round-in-play.ts';
 import type { BoardMove } from '#simulation/puzzles/board-moves.ts';
@@ -24,58 +25,48 @@ export interface RoundOffer extends MoveOffer {
 
 export interface RoundBoard extends RoundOffer {
   readonly guide: Guide | undefined;
-  /** The index of the move that a hint points at. */
-  readonly shown: number | undefined;
-  readonly onMove: (index: number) => void;
+  /** The member of `moves` that a hint points at. */
+  readonly hintedMove: OfferedMove | undefined;
+  readonly onMove: (move: OfferedMove) => void;
   /**
    * Delivers the remaining messages. Only set if there's no guide, several deliveries remain, and the player has
    * nothing left to decide.
    */
-  readonly deliverRest: (() => void) | undefined;
+  readonly deliverRest: OfferedMove | undefined;
 }
-
-/**
- * The board identifies every button by a move index. Named actions get indexes from this number up, which is more moves
- * than any position has.
- */
-const FIRST_ACTION_INDEX = 1000;
 
 export function useRoundBoard(
   { model, roundInPlay, attempt }: PuzzleStageProps,
   hint: TapChoice | undefined,
 ): RoundBoard {
-  const { game, round } = roundInPlay;
   const { replay } = attempt.play;
   const state = lastState(replay);
   const guide = getActiveGuide(roundInPlay, replay.indexes);
-  const hintedIndex = hint && getChoiceIndex(hint, guide);
+  const hintedIndex = hint && getFirstMoveIndex(hint);
   const offer = useMemo(() => buildRoundOffer(roundInPlay, guide, state, hintedIndex), [replay, hintedIndex]);
   // A guide groups moves in its own way, so it doesn't get a "Deliver the rest" button.
-  const remainingDeliveries = useMemo(
-    () => (guide ? [] : findRemainingDeliveries(game, state, compileCondition(round.goal, game))),
-    [replay],
+  const deliverRest = useMemo(() => (guide ? undefined : offerRemainingDeliveries(roundInPlay, state)), [replay]);
+  const hintedMove = offer.moves.find((move) =>
+    move.kind === 'action'
+      ? hint?.kind === 'action' && move.action === hint.action
+      : getFirstMoveIndex(move) === hintedIndex,
   );
-  const getChoiceAt = (index: number): TapChoice => {
-    const action = guide?.actions?.[index - FIRST_ACTION_INDEX];
-    return action ? { kind: 'action', action } : { kind: 'move', index };
-  };
-  return {
-    ...offer,
-    guide,
-    shown: hintedIndex,
-    // Apply the hint's own choice, because it may be a single move without the chain that normally follows it.
-    onMove: (index) => model.apply(hint && index === hintedIndex ? hint : getChoiceAt(index)),
-    deliverRest:
-      remainingDeliveries.length > 0
-        ? () => model.apply({ kind: 'singleMoves', moves: remainingDeliveries })
-        : undefined,
-  };
+  // Apply the hint's own choice, because it may be a single move without the chain that normally follows it.
+  const onMove = (move: OfferedMove): void => model.apply(hint && move === hintedMove ? hint : move);
+  return { ...offer, guide, hintedMove, onMove, deliverRest };
 }
 
-/** Returns the move index of the button that stands for this choice. */
-function getChoiceIndex(choice: TapChoice, guide: Guide | undefined): number | undefined {
-  if (choice.kind === 'action') return FIRST_ACTION_INDEX + (guide?.actions?.indexOf(choice.action) ?? 0);
+/** Returns `undefined` for a named action, which has its own button. */
+function getFirstMoveIndex(choice: TapChoice): number | undefined {
+  if (choice.kind === 'action') return undefined;
   return choice.kind === 'move' ? choice.index : choice.moves[0];
+}
+
+function offerRemainingDeliveries({ game, round }: RoundInPlay, state: unknown): OfferedMove | undefined {
+  const moves = findRemainingDeliveries(game, state, compileCondition(round.goal, game));
+  if (moves.length === 0) return undefined;
+  const sentence = 'Deliver the rest';
+  return { kind: 'singleMoves', moves, sentence, handles: [{ on: 'board', verb: sentence }] };
 }
 
 /** Returns the board for a game state, with the moves and named actions on offer and those that are forbidden. */
@@ -86,16 +77,16 @@ export function buildRoundOffer(
   hintedIndex?: number,
 ): RoundOffer {
   const { board, moves, actions, allMoves } = buildGuidedOffer(roundInPlay, guide, state, hintedIndex);
-  const namedActions = (guide?.actions ?? []).map((action, actionIndex) => {
+  const namedActions = (guide?.actions ?? []).map((action) => {
     const handle: MoveHandle = { on: 'board', verb: action.label };
-    return { action, handle, index: FIRST_ACTION_INDEX + actionIndex, isPossible: actions.includes(action) };
+    return { action, handle, isPossible: actions.includes(action) };
   });
   return {
     state: board,
     allMoves,
     moves: [
-      ...namedActions.flatMap(({ action, handle, index, isPossible }) =>
-        isPossible ? { index, sentence: action.label, handles: [handle] } : [],
+      ...namedActions.flatMap(({ action, handle, isPossible }): OfferedMove | [] =>
+        isPossible ? { kind: 'action', action, sentence: action.label, handles: [handle] } : [],
       ),
       ...moves,
     ],
