@@ -36,8 +36,8 @@ function CurrentPage({ services, navigation, firstPage }: AppProps) {
   const lastNavigation = navigation.lastNavigation.value;
   const targetPath = lastNavigation?.path ?? firstPage.path;
   const [page, setPage] = useState(firstPage);
-  /** The path of the last screen whose scroll position and focus were set. It's empty until the first one. */
-  const lastSettledPath = useRef('');
+  /** The last page whose scroll position and focus were set. */
+  const lastSettledPage = useRef<Page>(null);
   /** The element that had the focus when the navigation started. */
   const focusBeforeNavigation = useRef<Element>(null);
   const [cameFrom, setCameFrom] = useState<string>();
@@ -76,15 +76,15 @@ function CurrentPage({ services, navigation, firstPage }: AppProps) {
     // Wait until the new page has loaded.
     if (page.path !== targetPath) return;
     const { fragment } = navigation.currentUrl();
-    const isNewScreen = targetPath !== lastSettledPath.current;
+    const isNewScreen = targetPath !== lastSettledPage.current?.path;
     if (isNewScreen) {
       // If the learner left an activity to look up a paragraph (a link with a fragment), record the activity in the
       // history entry, so that the layout can offer a way back. Moving on to another activity isn't looking up.
-      const interruptedActivity = findActivity(lastSettledPath.current);
-      if (lastNavigation?.isNewEntry && interruptedActivity && fragment && !findActivity(targetPath)) {
+      const interruptedActivity = lastSettledPage.current?.screen?.activity;
+      if (lastNavigation?.isNewEntry && interruptedActivity && fragment && !page.screen?.activity) {
         navigation.setEntryState(CAME_FROM, interruptedActivity);
       }
-      lastSettledPath.current = targetPath;
+      lastSettledPage.current = page;
       setCameFrom(navigation.entryState(CAME_FROM));
     }
     // This runs after the first paint, so a screen whose data loaded quickly may already have moved the focus.
@@ -107,7 +107,3 @@ function CurrentPage({ services, navigation, firstPage }: AppProps) {
     </Layout>
   );
 }
-
-/** Names the activity at a path, such as a review or a quiz. Each `.` stands in for a slash, as in `/practise/mixed/`. */
-const findActivity = (path: string): string | undefined =>
-  /^.practise.(mixed|drills)/.test(path) ? 'questions' : /^.(review|check|quiz|exam)/.exec(path)?.[1];

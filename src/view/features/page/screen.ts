@@ -13,6 +13,8 @@ export interface Screen<Data> {
   readonly load: (params: RouteParams, content: ContentService) => Promise<Data | undefined>;
   /** Whether to hide the navigation tabs, so that the learner can concentrate on one thing. */
   readonly isFocused?: boolean;
+  /** Names an activity, such as "review". If the learner leaves it to look something up, a button leads back to it. */
+  readonly activity?: string;
   /** The document title, without the app's name, which is appended. */
   readonly title: (data: Data) => string;
   /** The text for link previews. Defaults to the course's description. */

@@ -29,6 +29,7 @@ interface DrillData {
  */
 export const drillScreen: Screen<DrillData> = {
   isFocused: true,
+  activity: 'questions',
   load: async (params, content) => {
     const family = (await content.deck()).drills.find(({ id }) => id === params['family']);
     const bank = family && (await content.check(family.module));

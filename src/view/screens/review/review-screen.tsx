@@ -37,6 +37,7 @@ import styles from './review-screen.module.css';
 
 export const reviewScreen: Screen<TrackIndex> = {
   isFocused: true,
+  activity: 'review',
   load: async (_params, content) => {
     // The deck isn't used here. The model loads it, but loading it now makes the page show an error if it's
     // unavailable.

@@ -22,6 +22,7 @@ interface CheckData {
 
 export const checkScreen: Screen<CheckData> = {
   isFocused: true,
+  activity: 'check',
   load: async ({ module = '' }, content) => {
     const [bank, { modules }] = await Promise.all([content.check(module), content.track()]);
     if (!bank) return undefined;

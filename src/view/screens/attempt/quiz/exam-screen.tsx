@@ -23,6 +23,7 @@ interface ExamData {
 
 export const examScreen: Screen<ExamData> = {
   isFocused: true,
+  activity: 'exam',
   load: async (_params, content) => {
     const [{ keyConcepts, modules }, questions] = await Promise.all([content.track(), content.quizzes()]);
     if (countExamItems(keyConcepts) === 0) return undefined;

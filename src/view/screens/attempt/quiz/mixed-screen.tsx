@@ -20,6 +20,7 @@ import { StartHeader } from './start-header.tsx';
 /** Five questions from different sections that the learner has read. It has no pass mark, and starts straight away. */
 export const mixedScreen: Screen<TrackIndex> = {
   isFocused: true,
+  activity: 'questions',
   load: (_params, content) => content.track(),
   title: () => 'Mixed quiz',
   View: MixedView,

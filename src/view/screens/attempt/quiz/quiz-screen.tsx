@@ -29,6 +29,7 @@ interface QuizData {
 /** A key concept's quiz. */
 export const quizScreen: Screen<QuizData> = {
   isFocused: true,
+  activity: 'quiz',
   load: async ({ concept: conceptId }, content) => {
     const [{ keyConcepts, modules }, questions] = await Promise.all([content.track(), content.quizzes()]);
     const concept = keyConcepts.find(({ id, hasQuiz }) => id === conceptId && hasQuiz);
