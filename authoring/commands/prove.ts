@@ -4,6 +4,7 @@
  * and the solver tests whether the *harm* can still happen.
  */
 import { resolve } from 'node:path';
+import { isDeepEqual } from '#base/deep-equal.ts';
 import { formatIssue } from '../issue.ts';
 import { checkSchema } from '../parse/check-schema.ts';
 import { parseJson, type ContentFile } from '../parse/parse-json.ts';
@@ -252,7 +253,7 @@ function writeProofResults(
     rounds,
     ...(oldJson.repair && { repair: mergeRepairTruths(oldJson.repair, repairTruths) }),
   };
-  if (canonicalJson(newJson) === canonicalJson(oldJson)) return;
+  if (isDeepEqual(newJson, oldJson)) return;
   writeContentFile(absolutePath, JSON.stringify(newJson));
   console.log(`  written into ${file}`);
 }

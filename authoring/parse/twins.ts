@@ -2,6 +2,7 @@
  * Expands a question in the source format into the items that learners are asked: the original, and its twin if it has
  * one.
  */
+import { isDeepEqual } from '#base/deep-equal.ts';
 import { failed, ok, type Result } from '#base/result.ts';
 import type { SourceItem, SourceNumericItem, SourceSingleItem } from '#content/questions/check-file.ts';
 import type { Item, ItemOf, Twin } from '#content/questions/item.ts';
@@ -199,7 +200,7 @@ function requireVisibleChange(
   original: StructuredPicture,
   changed: StructuredPicture,
 ): Result<StructuredPicture, string> {
-  const isSame = JSON.stringify(original) === JSON.stringify({ ...changed, meaning: original.meaning });
+  const isSame = isDeepEqual(original, { ...changed, meaning: original.meaning });
   return isSame ? failed('it changes nothing that can be seen') : ok(changed);
 }
 

@@ -3,7 +3,8 @@
  * comes with two runs within the same bounds: one in which the protocol does its job, and one in which a weakened
  * version of it breaks an invariant.
  */
-import { isSameMove, listMovesWithinBounds, fuzzForGoal } from '#optional/lab/rules/fuzz-run.ts';
+import { isDeepEqual } from '#base/deep-equal.ts';
+import { listMovesWithinBounds, fuzzForGoal } from '#optional/lab/rules/fuzz-run.ts';
 import type { CatalogEntry, ProtocolExample, ObservedValue } from '#simulation/protocols/kit/catalog-entry.ts';
 import { buildExample, type ExampleVariation } from '#simulation/protocols/kit/variation.ts';
 import { applyMove, initialWorld } from '#simulation/simulator/apply.ts';
@@ -62,7 +63,7 @@ const GOOD_OUTCOME_OVERRIDES: Readonly<Record<string, readonly [observation: str
  * state has changed.
  */
 function createGoodOutcomeTest({ entry, example: { config, hasSettled } }: SafetyClaim): Goal {
-  const initialStateJson = JSON.stringify(initialWorld(config).nodes.map(getNodeState));
+  const initialStates = initialWorld(config).nodes.map(getNodeState);
   const outcome = GOOD_OUTCOME_OVERRIDES[entry.id];
   const isDone: Goal = outcome
     ? (world) => entry.observations?.[outcome[0]]?.(world) === outcome[1]
@@ -71,7 +72,7 @@ function createGoodOutcomeTest({ entry, example: { config, hasSettled } }: Safet
     config.requests.every((requests, node) => world.requestsMade[node] === requests.length) &&
     world.nodes.every(({ status }) => status === 'up') &&
     isDone(world) &&
-    JSON.stringify(world.nodes.map(getNodeState)) !== initialStateJson;
+    !isDeepEqual(world.nodes.map(getNodeState), initialStates);
 }
 
 const getNodeState = ({ durable, volatile }: AnyWorld['nodes'][number]): unknown => [durable, volatile];
@@ -146,7 +147,7 @@ function findBySearch(example: AnyExample, isGoal: Goal): string | null {
 export function serialiseRun(example: AnyExample, path: readonly Move<AnyProtocol>[]): string {
   let world = initialWorld(example.config);
   const indexes = path.map((move) => {
-    const index = listMovesWithinBounds(example, world).findIndex((candidate) => isSameMove(candidate, move));
+    const index = listMovesWithinBounds(example, world).findIndex((candidate) => isDeepEqual(candidate, move));
     world = applyMove(example.config, world, move);
     return index;
   });

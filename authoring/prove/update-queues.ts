@@ -2,7 +2,7 @@
  * Recomputes the queues whose results are missing or stale, and writes the answers that depend on them into the steps.
  */
 import { resolve } from 'node:path';
-import { canonicalJson } from '#simulation/simulator/digest.ts';
+import { isDeepStrictEqual } from 'node:util';
 import { formatIssue, type ContentIssue } from '../issue.ts';
 import { checkSchema } from '../parse/check-schema.ts';
 import { parseJson, type ContentFile } from '../parse/parse-json.ts';
@@ -64,7 +64,7 @@ function updateSectionAnswers(root: string, file: ContentFile, results: QueueRes
 
 function writeIfChanged(root: string, { path }: ContentFile, before: unknown, after: unknown): void {
   const text = JSON.stringify(after);
-  if (canonicalJson(JSON.parse(text)) === canonicalJson(before)) return;
+  if (isDeepStrictEqual(JSON.parse(text), before)) return;
   writeContentFile(resolve(root, path), text);
   console.log(`  written into ${path}`);
 }

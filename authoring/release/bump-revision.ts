@@ -1,5 +1,5 @@
 import { getMajorRevision, getRevision } from '#content/revision.ts';
-import { canonicalJson } from '#simulation/simulator/digest.ts';
+import { isDeepStrictEqual } from 'node:util';
 import type { Located } from '../issue.ts';
 import { getValueAtPath } from '../json-path.ts';
 import type { VersionedContent } from './releases.ts';
@@ -22,7 +22,7 @@ export function bumpMinorRevision(text: string, { value, path }: Located<Version
   for (const { 0: matchedText, 1: indentation, index } of text.matchAll(new RegExp(pattern, 'g'))) {
     const replacement = indentation === undefined ? `"rev": "${rev}"` : `${matchedText},${indentation}"rev": "${rev}"`;
     const editedText = text.slice(0, index) + replacement + text.slice(index + matchedText.length);
-    if (canonicalJson(JSON.parse(editedText)) === canonicalJson(expectedJson)) return editedText;
+    if (isDeepStrictEqual(JSON.parse(editedText), expectedJson)) return editedText;
   }
   return `${JSON.stringify(expectedJson, null, 2)}\n`;
 }

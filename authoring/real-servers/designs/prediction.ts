@@ -1,4 +1,5 @@
 /** Asks a design model for a case's counterexample, and checks previously recorded moves against the model. */
+import { isDeepEqual } from '#base/deep-equal.ts';
 import { computeDesignAnswers, type Finding } from '#optional/design/rules/answers.ts';
 import type { DesignModel, SettingValues } from '#optional/design/rules/model.ts';
 import { validateDesignSettings } from '#optional/design/rules/model-settings.ts';
@@ -50,8 +51,8 @@ export function countFaultsInReplay(
   let state: unknown = system.init();
   let faultCount = 0;
   for (const moveJson of moves) {
-    const move: unknown = (system.allMoves ?? system.moves)(state).find(
-      (candidate) => JSON.stringify(candidate) === moveJson,
+    const move: unknown = (system.allMoves ?? system.moves)(state).find((candidate) =>
+      isDeepEqual(candidate, JSON.parse(moveJson)),
     );
     if (move === undefined) return null;
     if (system.faultOf(move, state) !== null) faultCount += 1;

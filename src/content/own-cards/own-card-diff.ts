@@ -2,6 +2,7 @@
  * Computes a word-level diff between two versions of a card's side, so that the changes can be highlighted in place.
  */
 import { diffArrays } from 'diff';
+import { isDeepEqual } from '#base/deep-equal.ts';
 import { fillClozes, parseClozes } from './clozes.ts';
 import { plainTextToMarkdown } from './markdown-escapes.ts';
 import type { CardText } from './own-card.ts';
@@ -75,7 +76,7 @@ const listWords = (tokens: readonly Token[]): readonly Token[] => tokens.filter(
 const listTexts = (tokens: readonly Token[]): string[] => tokens.map(({ text }) => text);
 
 const haveSameWords = (tokens: readonly Token[], otherTokens: readonly Token[]): boolean =>
-  JSON.stringify(listTexts(listWords(tokens))) === JSON.stringify(listTexts(listWords(otherTokens)));
+  isDeepEqual(listTexts(listWords(tokens)), listTexts(listWords(otherTokens)));
 
 /**
  * Joins `tokens` into runs, setting `isChanged` on the words that the diff against `otherTokens` reports as changed.

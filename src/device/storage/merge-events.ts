@@ -3,12 +3,13 @@
  * the rows match a full replay. Saving a grade has to wait for any merge transaction, so the transactions avoid reading
  * the whole log where possible. See `schema.ts` for the terms used here.
  */
+import { isDeepEqual } from '#base/deep-equal.ts';
 import { assert } from '#base/assert.ts';
 import { failed, ok, type Result } from '#base/result.ts';
 import type { LogEvent } from '#study/progress/log/event.ts';
 import { MAX_CLOCK_CORRECTIONS, MAX_LOG_EVENTS } from '#study/progress/log/log-limits.ts';
 import { computeLogEndAfterMerge } from '#study/progress/log/log-end.ts';
-import { isJsonEqual, mergeLogs } from '#study/progress/log/merge.ts';
+import { mergeLogs } from '#study/progress/log/merge.ts';
 import { findClockCorrections } from '#study/progress/log/event-order.ts';
 import { replayLog, type ReplayedRows } from '#study/progress/projections/replay.ts';
 import type { Subject, SubjectKind } from '#study/progress/projections/rows.ts';
@@ -119,7 +120,7 @@ export function selectNewEvents(
 ): Result<readonly LogEvent[], MergeError> {
   const storedById = new Map(storedEvents.map((event) => [event.id, event]));
   const conflicts = incomingEvents.filter(
-    (event) => storedById.has(event.id) && !isJsonEqual(storedById.get(event.id), event),
+    (event) => storedById.has(event.id) && !isDeepEqual(storedById.get(event.id), event),
   );
   if (conflicts.length > 0) return failed({ kind: 'conflict', ids: conflicts.map(({ id }) => id).sort() });
   const newEvents = incomingEvents.filter(({ id }) => !storedById.has(id));

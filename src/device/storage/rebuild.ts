@@ -116,7 +116,7 @@ function replaceRows(
   const nextTick = computeNextTick(eventsRead, findClockCorrections(eventsRead));
   const removedSubjects = [...(oldRows?.keys() ?? [])].filter((subject) => !rebuiltRows.has(subject));
   const changedRows = Array.from(rebuiltRows, ([subject, row]) => toStoredRow(subject, row)).filter(
-    (storedRow) => !isDeepEqual(storedRow, oldRows?.get(storedRow.subject)),
+    (storedRow) => !isIdentical(storedRow, oldRows?.get(storedRow.subject)),
   );
   return inWriteTransaction(connection, async (transaction) => {
     const metaStore = transaction.objectStore('meta');
@@ -137,18 +137,18 @@ function replaceRows(
 }
 
 /**
- * Compares plain objects, arrays, maps and sets, including the order of their keys. Other objects, such as dates, never
- * compare equal, but rows don't contain any.
+ * Stricter than `isDeepEqual`, because a row that's kept must be exactly what the replay produced, down to the order of
+ * its keys and the keys that are `undefined`. Objects such as dates never compare equal, but rows don't contain any.
  */
-function isDeepEqual(a: unknown, b: unknown): boolean {
+function isIdentical(a: unknown, b: unknown): boolean {
   if (typeof a !== 'object' || typeof b !== 'object' || !a || !b) return Object.is(a, b);
   const prototype: unknown = Object.getPrototypeOf(a);
   if (prototype !== Object.getPrototypeOf(b)) return false;
-  if (a instanceof Map || a instanceof Set) return isDeepEqual([...a], [...(b as Iterable<unknown>)]);
+  if (a instanceof Map || a instanceof Set) return isIdentical([...a], [...(b as Iterable<unknown>)]);
   if (Array.isArray(a) ? a.length !== (b as unknown[]).length : prototype !== Object.prototype) return false;
   const keysA = Object.keys(a);
   const keysB = Object.keys(b);
   const isSameEntry = (key: string, index: number): boolean =>
-    key === keysB[index] && isDeepEqual(Reflect.get(a, key), Reflect.get(b, key));
+    key === keysB[index] && isIdentical(Reflect.get(a, key), Reflect.get(b, key));
   return keysA.length === keysB.length && keysA.every(isSameEntry);
 }

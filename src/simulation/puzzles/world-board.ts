@@ -1,6 +1,7 @@
 /**
  * Builds a cluster's board for a puzzle. It adds details that the player needs, and hides those the round never uses.
  */
+import { isDeepEqual } from '#base/deep-equal.ts';
 import type { ProtocolExample } from '#simulation/protocols/kit/catalog-entry.ts';
 import { buildBoardState, isClientNode, type BoardNode, type BoardState } from '#simulation/simulator/board.ts';
 import type { Move } from '#simulation/simulator/move.ts';
@@ -70,7 +71,7 @@ function describeRequestTiming(
   const otherRequestLabel = `“${config.protocol.labels.request(otherInvocation.request)}”`;
   // A client's card already shows its request, but a server's card doesn't.
   if (isClient || invocation?.kind !== 'invoked') return `began ${preposition} ${otherRequestLabel}`;
-  const isSameRequest = JSON.stringify(invocation.request) === JSON.stringify(otherInvocation.request);
+  const isSameRequest = isDeepEqual(invocation.request, otherInvocation.request);
   const requestLabel = `“${config.protocol.labels.request(invocation.request)}”`;
   const otherNodeName = nodeName(config, otherInvocation.node);
   return `${requestLabel} came ${preposition} ${isSameRequest ? `that of ${otherNodeName}` : otherRequestLabel}`;

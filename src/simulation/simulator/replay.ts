@@ -2,6 +2,7 @@
  * Represents a run as a list of move indexes. Share links contain this list, undo truncates it, and alternative runs
  * branch off from it.
  */
+import { isDeepEqual } from '#base/deep-equal.ts';
 import type { System } from './system.ts';
 
 export interface Replay<State, Move> {
@@ -61,15 +62,14 @@ export function truncateReplay<State, Move>(
   return { states: states.slice(0, length + 1), moves: moves.slice(0, length), indexes: indexes.slice(0, length) };
 }
 
-/** Converts moves to their indexes by comparing them as JSON. Returns `undefined` if any of them isn't possible. */
+/** Converts moves to their indexes. Returns `undefined` if any of them isn't possible. */
 export function findMoveIndexes<State, Move>(
   system: System<State, Move>,
   moves: readonly Move[],
 ): readonly number[] | undefined {
   let replay = startReplay(system);
   for (const move of moves) {
-    const moveJson = JSON.stringify(move);
-    const index = system.moves(lastState(replay)).findIndex((candidate) => JSON.stringify(candidate) === moveJson);
+    const index = system.moves(lastState(replay)).findIndex((candidate) => isDeepEqual(candidate, move));
     const extendedReplay = extendReplay(system, replay, index);
     if (extendedReplay === undefined) return undefined;
     replay = extendedReplay;

@@ -3,6 +3,7 @@
  * runs, and a network that treats every link and server the same almost never hits them. So each run has its own random
  * biases: some links are slow, some timers fire often, and some kinds of fault practically never happen.
  */
+import { isDeepEqual } from '#base/deep-equal.ts';
 import { createRandom, type Random } from '#base/random.ts';
 import type { ProtocolExample } from '#simulation/protocols/kit/catalog-entry.ts';
 import { applyMove, initialWorld } from '#simulation/simulator/apply.ts';
@@ -92,7 +93,7 @@ function replayUntilGoal(
   const playedMoves: AnyMove[] = [];
   let world = initialWorld(example.config);
   for (const plannedMove of plannedMoves) {
-    const move = listMovesWithinBounds(example, world).find((candidate) => isSameMove(candidate, plannedMove));
+    const move = listMovesWithinBounds(example, world).find((candidate) => isDeepEqual(candidate, plannedMove));
     if (move === undefined) return null;
     playedMoves.push(move);
     world = applyMove(example.config, world, move);
@@ -100,13 +101,6 @@ function replayUntilGoal(
   }
   return null;
 }
-
-/** Packets are new objects in each run, so they're compared by key, which is equal if their contents are. */
-export const isSameMove = (a: AnyMove, b: AnyMove): boolean =>
-  a.kind === b.kind &&
-  getTargetKey(a) === getTargetKey(b) &&
-  ('packet' in a && 'packet' in b ? a.packet.key === b.packet.key : true) &&
-  ('timer' in a && 'timer' in b ? a.timer === b.timer : true);
 
 /** Identifies the link or node that a move acts on. */
 function getTargetKey(move: AnyMove): string {

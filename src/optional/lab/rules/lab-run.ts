@@ -2,6 +2,7 @@
  * An open-ended run that advances on demand and accepts manual moves at any time. It keeps a history of recent moves
  * and checks the invariants in every world. It doesn't depend on real time or on the UI.
  */
+import { isDeepEqual } from '#base/deep-equal.ts';
 import type { Move } from '#simulation/simulator/move.ts';
 import { listPossibleMoves } from '#simulation/simulator/moves.ts';
 import type { AnyProtocol } from '#simulation/simulator/protocol.ts';
@@ -227,9 +228,7 @@ export function createLabRun(
       return false;
     },
     makeMove: (move) =>
-      makeManualMove(listPossibleMoves(config, world).findIndex((candidate) => isSameMove(candidate, move))),
+      makeManualMove(listPossibleMoves(config, world).findIndex((candidate) => isDeepEqual(candidate, move))),
     repairNetwork,
   };
 }
-
-const isSameMove = (a: Move<AnyProtocol>, b: Move<AnyProtocol>): boolean => JSON.stringify(a) === JSON.stringify(b);

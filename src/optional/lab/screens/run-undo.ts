@@ -1,5 +1,6 @@
 /** Lets the learner bring back a run after a new setting, protocol or move has discarded their work in it. */
 import { batch, computed, signal } from '@preact/signals';
+import { isDeepEqual } from '#base/deep-equal.ts';
 import type { LabSettings } from '#optional/lab/rules/lab-settings.ts';
 import type { LabState } from './lab-state.ts';
 import { getSettingsForResuming } from './run-links.ts';
@@ -19,7 +20,7 @@ export function createRunUndo(state: LabState) {
         action(argument);
         const workBefore = listWork(before);
         const workAfter = listWork(getOwnRun());
-        if (workBefore.some((work) => !workAfter.includes(work))) discardedRun.value = before;
+        if (workBefore.some((work) => !workAfter.some((kept) => isDeepEqual(kept, work)))) discardedRun.value = before;
         // Once there's new work, undoing would discard that instead.
         else if (workAfter.length > workBefore.length) discardedRun.value = null;
       });
@@ -35,5 +36,4 @@ export function createRunUndo(state: LabState) {
 }
 
 /** The learner's work is their own moves and the faults that they've scheduled. The seed reproduces everything else. */
-const listWork = ({ position, faults = [] }: LabSettings): readonly string[] =>
-  [...(position?.made ?? []), ...faults].map((work) => JSON.stringify(work));
+const listWork = ({ position, faults = [] }: LabSettings): readonly unknown[] => [...(position?.made ?? []), ...faults];

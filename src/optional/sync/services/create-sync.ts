@@ -1,5 +1,6 @@
 /** Decides when to sync, and saves each sync's outcome. The sync itself runs in a worker. */
 import { signal } from '@preact/signals';
+import { isDeepEqual } from '#base/deep-equal.ts';
 import { failed, ok, type Result } from '#base/result.ts';
 import { DAY_MS } from '#study/scheduling/study-day.ts';
 import type { Services } from '#device/services/services.ts';
@@ -86,7 +87,7 @@ export function createSync(dependencies: SyncServiceDependencies): SyncScheduler
   const reread = (): void => {
     const { isRunning, progress: syncProgress, pairing } = state.value;
     state.value = { ...readSavedState(sharedStorage), isRunning, progress: syncProgress };
-    if (JSON.stringify(pairing) !== JSON.stringify(state.value.pairing)) syncController.abort();
+    if (!isDeepEqual(pairing, state.value.pairing)) syncController.abort();
   };
   const saveStatus = (status: SyncStatus): void => {
     const isSaved = sharedStorage.write('syncStatus', JSON.stringify(status));

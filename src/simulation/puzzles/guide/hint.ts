@@ -1,4 +1,5 @@
 /** Converts a solution, given as single moves, into the tap that a hint points to. */
+import { isDeepEqual } from '#base/deep-equal.ts';
 import { lastState, replayAll, type Replay } from '#simulation/simulator/replay.ts';
 import type { RoundInPlay } from '../round-in-play.ts';
 import { compileCondition } from '../game-condition.ts';
@@ -17,14 +18,14 @@ export function chooseHintTap(roundInPlay: RoundInPlay, replay: Replay<unknown, 
   const replayWith = (moves: MovePath): Replay<unknown, unknown> =>
     replayAll(system, [...replay.indexes, ...moves]).replay;
   // Identify the moves by their content, because their indexes change when they're reordered.
-  const plan = replayWith(path).moves.slice(playedCount).map(getMoveKey);
+  const plan = replayWith(path).moves.slice(playedCount);
   const [firstMoveIndex = 0] = path;
   const guide = getActiveGuide(roundInPlay, replay.indexes);
   const candidates = (guide ? listTapChoices(buildGuidedOffer(roundInPlay, guide, lastState(replay))) : []).flatMap(
     (choice) => {
       const tap = resolveTap(roundInPlay, replay, choice);
       const run = replayWith(tap.moves);
-      const remainingPlan = subtractPlayedMoves(plan, run.moves.slice(playedCount).map(getMoveKey));
+      const remainingPlan = subtractPlayedMoves(plan, run.moves.slice(playedCount));
       const isHelpful =
         !tap.mistake && remainingPlan.length < plan.length && leadsToGoal(roundInPlay, lastState(run), remainingPlan);
       return isHelpful
@@ -43,22 +44,19 @@ export function chooseHintTap(roundInPlay: RoundInPlay, replay: Replay<unknown, 
   return bestCandidate?.choice ?? { kind: 'singleMoves', moves: [firstMoveIndex] };
 }
 
-const getMoveKey = (move: unknown): string => JSON.stringify(move);
+const subtractPlayedMoves = (plan: readonly unknown[], playedMoves: readonly unknown[]): readonly unknown[] =>
+  playedMoves.reduce((remainingPlan: readonly unknown[], playedMove) => {
+    const index = remainingPlan.findIndex((move) => isDeepEqual(move, playedMove));
+    return index < 0 ? remainingPlan : remainingPlan.toSpliced(index, 1);
+  }, plan);
 
-const subtractPlayedMoves = (plan: readonly string[], playedMoves: readonly string[]): readonly string[] =>
-  playedMoves.reduce(
-    (remainingPlan, move) =>
-      remainingPlan.includes(move) ? remainingPlan.toSpliced(remainingPlan.indexOf(move), 1) : remainingPlan,
-    plan,
-  );
-
-/** Whether playing the moves with these keys, in order, reaches the goal. */
-function leadsToGoal({ game, round }: RoundInPlay, startState: unknown, plan: readonly string[]): boolean {
+/** Whether playing these moves, in order, reaches the goal. */
+function leadsToGoal({ game, round }: RoundInPlay, startState: unknown, plan: readonly unknown[]): boolean {
   const isGoal = compileCondition(round.goal, game);
   let state = startState;
-  for (const moveKey of plan) {
+  for (const plannedMove of plan) {
     if (isGoal(state)) break;
-    const move = game.system.moves(state).find((candidate) => getMoveKey(candidate) === moveKey);
+    const move = game.system.moves(state).find((candidate) => isDeepEqual(candidate, plannedMove));
     if (move === undefined) return false;
     state = game.system.apply(state, move);
   }

@@ -2,6 +2,7 @@
  * Merges two logs by taking the union of their events, by ID. Merging is commutative, associative and idempotent, and
  * never loses an event.
  */
+import { isDeepEqual } from '#base/deep-equal.ts';
 import { failed, ok, type Result } from '#base/result.ts';
 import type { LogEvent } from './event.ts';
 import { sortEvents } from './event-order.ts';
@@ -21,21 +22,9 @@ export function mergeLogs(a: readonly LogEvent[], b: readonly LogEvent[]): Resul
     for (const event of log) {
       const existing = union.get(event.id);
       if (existing === undefined) union.set(event.id, event);
-      else if (!isJsonEqual(existing, event)) conflictingIds.add(event.id);
+      else if (!isDeepEqual(existing, event)) conflictingIds.add(event.id);
     }
   }
   if (conflictingIds.size > 0) return failed({ kind: 'conflict', ids: [...conflictingIds].sort() });
   return ok(sortEvents([...union.values()]));
-}
-
-/** Whether two JSON values are equal, whatever the order of their keys. */
-export function isJsonEqual(a: unknown, b: unknown): boolean {
-  if (a === b) return true;
-  if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false;
-  if (Array.isArray(a) !== Array.isArray(b)) return false;
-  const entries = Object.entries(a);
-  if (entries.length !== Object.keys(b).length) return false;
-  return entries.every(
-    ([key, value]) => Object.hasOwn(b, key) && isJsonEqual(value, (b as Record<string, unknown>)[key]),
-  );
 }

@@ -1,4 +1,5 @@
 import { useRef, useState } from 'preact/hooks';
+import { isDeepEqual } from '#base/deep-equal.ts';
 import { type Draft, findDraftsByPrefix, createDraft, openDraft } from '#device/services/browser/drafts.ts';
 import { migrateSessionCardDraft } from '#device/services/browser/session-card-draft.ts';
 
@@ -34,7 +35,7 @@ export function useFormDraft<Value>(subject: string, savedValue: Value, options:
   // Adding an image is asynchronous, so the change has to go to whichever draft is open when it finishes.
   const draftRef = useRef(draft);
   draftRef.current = draft;
-  const isChanged = (value: Value): boolean => JSON.stringify(value) !== JSON.stringify(initialValue);
+  const isChanged = (value: Value): boolean => !isDeepEqual(value, initialValue);
 
   const change = (value: Value): void => {
     latestValueRef.current = value;

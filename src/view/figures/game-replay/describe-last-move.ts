@@ -1,3 +1,4 @@
+import { isDeepEqual } from '#base/deep-equal.ts';
 import { createMoveNarrator } from '#simulation/narration/narrate.ts';
 import type { Game } from '#simulation/puzzles/game.ts';
 import { replacePhrasesDeep } from '#simulation/puzzles/story-wording.ts';
@@ -21,7 +22,7 @@ export function describeLastMove(game: Game, replay: Replay<unknown, unknown>): 
   const { decision, sentence, names } = narrateMove(game, before, lastMove, after);
   if (decision !== undefined) return decision;
   const board = game.board(after);
-  if (JSON.stringify(game.board(before)) !== JSON.stringify(board)) return sentence;
+  if (!isDeepEqual(game.board(before), board)) return sentence;
   const [handle] = game.listMoveHandles(before, lastMove);
   const actingNodeIndex = handle?.on === 'node' ? handle.node : undefined;
   return board.messages.some(({ from }) => from === actingNodeIndex)

@@ -1,4 +1,5 @@
 /** Converts the moves made in a game to a run that the diagram can draw. */
+import { isDeepEqual } from '#base/deep-equal.ts';
 import { assert } from '#base/assert.ts';
 import type { Run, RunEvent } from '#content/figures/figure.ts';
 import type { GameDiagramEvent } from '#simulation/puzzles/games/game-entry.ts';
@@ -34,7 +35,7 @@ export function gameToRun(game: Game, { states, moves }: Replay<unknown, unknown
       if (event.kind !== 'local' || runEvent.kind !== 'local') return runEvent;
       // Draw the whole log when it changes, so that the learner can see an entry being replaced.
       const cells = cellsAfter[event.node] ?? [];
-      const hasChanged = cells.length > 0 && JSON.stringify(cells) !== JSON.stringify(cellsBefore[event.node]);
+      const hasChanged = cells.length > 0 && !isDeepEqual(cells, cellsBefore[event.node]);
       return hasChanged ? { ...runEvent, cells } : runEvent;
     });
   });

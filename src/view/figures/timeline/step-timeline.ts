@@ -1,4 +1,5 @@
 /** Builds the config and the timeline for the timeline board in a lesson step. */
+import { isDeepEqual } from '#base/deep-equal.ts';
 import { getSolutionMoveIndexes } from '#content/actions/move.ts';
 import type { StepActionOf } from '#content/lessons/step.ts';
 import { replayStepMoves, buildStepBoard, type StepPlay } from '#view/figures/game-replay/step-play.ts';
@@ -114,6 +115,6 @@ function listChangedFactNames(before: BoardNode, after: BoardNode): readonly str
   return [
     ...(before.clock === after.clock ? [] : [CLOCK_FACT]),
     ...changedMainFacts.map(({ name, heading = name }) => heading),
-    ...(row && JSON.stringify(row.cells) !== JSON.stringify(before.summary.row?.cells ?? []) ? [row.name] : []),
+    ...(row && !isDeepEqual(row.cells, before.summary.row?.cells ?? []) ? [row.name] : []),
   ];
 }

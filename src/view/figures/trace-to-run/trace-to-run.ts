@@ -5,6 +5,7 @@
  * A *bar* (a `span` event) shows a role or client operation that lasts for a while. A *mark* (a `local` event) shows
  * something that happens on one node at one moment.
  */
+import { isDeepEqual } from '#base/deep-equal.ts';
 import { assert } from '#base/assert.ts';
 import type { RunCell, Run, RunEvent } from '#content/figures/figure.ts';
 import type { AnyProtocol, NodeId } from '#simulation/simulator/protocol.ts';
@@ -218,7 +219,7 @@ function drawRowChange<P extends AnyProtocol>(
   const getCells = ({ durable, volatile, clock }: NodeState<P>): readonly RunCell[] =>
     toDrawnCells(config.protocol.labels.summary(durable, volatile, nodeIndex, clock));
   const cells = getCells(after);
-  if (cells.length === 0 || JSON.stringify(cells) === JSON.stringify(getCells(before))) return;
+  if (cells.length === 0 || isDeepEqual(cells, getCells(before))) return;
   const label = cells.map(({ text, isCommitted }) => (isCommitted ? `${text} committed` : text)).join(', ');
   const text = `${nodeName(config, nodeIndex)} has ${label}.`;
   events.push({ kind: 'local', at, node: toRunNodeId(nodeIndex), label, cells: [...cells], text });

@@ -6,6 +6,7 @@
  * optional ("Go deeper") sections have `isDeeper`, and a round with `isCore` leaves them out.
  */
 import { computed } from '@preact/signals';
+import { isDeepEqual } from '#base/deep-equal.ts';
 import { ok } from '#base/result.ts';
 import { answerCram, endsCramBatch, getCurrentCramIndex, startCram } from '#study/scheduling/cram.ts';
 import { type StudyDay, toStudyDay } from '#study/scheduling/study-day.ts';
@@ -68,20 +69,20 @@ export function createCramModel(services: Services) {
   let urlQuery = '';
   /** The IDs of all the cards that the URL selects, in cramming order. */
   let candidateIds: readonly string[] = [];
-  /** The saved round as JSON, as this tab last saw it. Another tab may have changed it since. */
-  let lastSeenRoundJson: string | undefined;
+  /** The saved round as this tab last saw it. Another tab may have changed it since. */
+  let lastSeenRound: CramRound | undefined;
   /** Shows the round with its answer hidden, and saves it to localStorage and the history entry. */
   const commitRound = (round: CramRound, undoStack: readonly CramRound[], isOnBreak = false) => {
     set({ round, undoStack, isAnswerRevealed: false, isOnBreak });
     saveCramRound(urlQuery, round);
     // Saving may trim or delete the round, so read back what was stored.
-    lastSeenRoundJson = JSON.stringify(loadCramRound(urlQuery));
+    lastSeenRound = loadCramRound(urlQuery);
     navigation.setEntryState(ROUND_KEY, round);
   };
   /** Whether another tab has saved a different round for this URL. Deleting the saved round doesn't count. */
   const hasChangedInOtherTab = (): boolean => {
     const savedRound = loadCramRound(urlQuery);
-    return savedRound !== undefined && JSON.stringify(savedRound) !== lastSeenRoundJson;
+    return savedRound !== undefined && !isDeepEqual(savedRound, lastSeenRound);
   };
   const startFixedRound = (ids: readonly string[], undoStack: readonly CramRound[] = []) =>
     commitRound({ ids, cram: startCram(ids.length), followsFilter: false }, undoStack);
@@ -141,9 +142,9 @@ export function createCramModel(services: Services) {
     set({ collection, cards, optionalIds, error: null });
     const savedRound = loadCramRound(urlQuery);
     // If another tab has moved on, drop this tab's round in favour of the saved one. This must come before
-    // `lastSeenRoundJson` is updated, because the check compares against it.
+    // `lastSeenRound` is updated, because the check compares against it.
     if (hasChangedInOtherTab()) set({ round: null, undoStack: [], isAnswerRevealed: false, isOnBreak: false });
-    lastSeenRoundJson = JSON.stringify(savedRound);
+    lastSeenRound = savedRound;
     const round =
       state.value.round ??
       (savedRound ? extendRound(savedRound, listCandidateIds(savedRound.isCore)) : navigation.entryState(ROUND_KEY));

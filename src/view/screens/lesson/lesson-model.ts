@@ -1,5 +1,6 @@
 /** Runs a lesson's pure state transitions and handles their I/O: the progress log and the saved visit. */
 import { computed } from '@preact/signals';
+import { isDeepEqual } from '#base/deep-equal.ts';
 import { selectMainStepItems } from '#study/assessment/main-items.ts';
 import { getItemSectionId } from '#study/assessment/item-section.ts';
 import type { Item } from '#content/questions/item.ts';
@@ -87,15 +88,14 @@ export function createLessonModel(services: Services, content: LessonContent, se
     quizItems,
     recallCards,
   ]);
-  let savedVisitJson = '';
+  let savedVisit: LessonVisit | undefined;
   // Save the visit on the device whenever it changes.
   state.subscribe((currentState) => {
     // A learner who reaches the end without finishing the section is about to be redirected to its summary page.
     if (!currentState.isLoaded || (currentState.at === 'end' && !hasLessonEnded(currentState))) return;
     const visit = toLessonVisit(currentState);
-    const json = JSON.stringify(visit);
-    if (json !== savedVisitJson) visitRecord.save(visit);
-    savedVisitJson = json;
+    if (!isDeepEqual(visit, savedVisit)) visitRecord.save(visit);
+    savedVisit = visit;
   });
 
   /** If a write fails, the screen shows the error but the learner can keep reading. */
@@ -139,7 +139,7 @@ export function createLessonModel(services: Services, content: LessonContent, se
       isLogReadable: rows !== null,
     });
     // Just opening the section mustn't overwrite the saved visit, so treat this state as already saved.
-    if (events.length === 0 && !baseState.hasNavigated) savedVisitJson = JSON.stringify(toLessonVisit(restoredState));
+    if (events.length === 0 && !baseState.hasNavigated) savedVisit = toLessonVisit(restoredState);
     void saveTransition([hideStaleAnswer(restoredState, getToday()), ...events]);
   };
 

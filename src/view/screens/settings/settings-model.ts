@@ -1,4 +1,5 @@
 import { computed, signal } from '@preact/signals';
+import { isDeepEqual } from '#base/deep-equal.ts';
 import { defaultSettings, type SettingName, type Settings } from '#study/progress/log/settings.ts';
 import type { OutlookInput } from '#study/planner/outlook.ts';
 import { nullIfUnavailable } from '#device/services/content/null-if-unavailable.ts';
@@ -58,7 +59,7 @@ export function createSettingsModel(services: Services) {
       otherTaskMinutes.value = estimateOtherTaskMinutes(collection.value);
       const nextPlan = buildOutlookInput(collection.value);
       // Replacing the plan reruns the slow review simulation, so skip it for unrelated changes such as the theme.
-      if (JSON.stringify(nextPlan) !== JSON.stringify(plan.peek())) plan.value = nextPlan;
+      if (!isDeepEqual(nextPlan, plan.peek())) plan.value = nextPlan;
     },
   });
 

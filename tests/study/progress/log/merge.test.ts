@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { LogEvent } from '#study/progress/log/event.ts';
-import { isJsonEqual, mergeLogs } from '#study/progress/log/merge.ts';
+import { mergeLogs } from '#study/progress/log/merge.ts';
 import { historyArbitrary } from '#tests/support/histories.ts';
 
 const threeLogs = historyArbitrary.map(({ logs: [a = [], b = [], c = []] }) => [a, b, c] as const);
@@ -51,13 +51,4 @@ test('two different events with the same ID are a conflict, whichever log is mer
   const conflict = { ok: false, error: { kind: 'conflict', ids: ['a-1-x', 'a-1-y'] } };
   expect(mergeLogs(events, changedEvents)).toEqual(conflict);
   expect(mergeLogs(changedEvents, [...events].reverse())).toEqual(conflict);
-});
-
-test('two objects are equal even if their keys are in a different order', () => {
-  expect(isJsonEqual({ a: [1, { b: 2, c: null }] }, { a: [1, { c: null, b: 2 }] })).toBe(true);
-  expect(isJsonEqual({ a: [1, 2] }, { a: [2, 1] })).toBe(false);
-  expect(isJsonEqual({ a: 1 }, { a: 1, b: 1 })).toBe(false);
-  expect(isJsonEqual({ a: 1, b: 1 }, { a: 1, c: 1 })).toBe(false);
-  expect(isJsonEqual([], {})).toBe(false);
-  expect(isJsonEqual(null, {})).toBe(false);
 });

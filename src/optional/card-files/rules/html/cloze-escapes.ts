@@ -3,6 +3,7 @@
  * text. Our cards look for clozes in plain text, where those characters would be adjacent again. To prevent that, we
  * mark each such position with a cloze break, and later escape it if necessary.
  */
+import { isDeepEqual } from '#base/deep-equal.ts';
 import { type ClozeNode, parseClozes } from '#content/own-cards/clozes.ts';
 
 /** Marks where the HTML separated two characters. No field contains it, as the parsers strip it from every file. */
@@ -34,7 +35,7 @@ export function escapeClozeBreaks(textWithBreaks: string): string {
   const intendedJson = JSON.stringify(nodes, (_, value: unknown) =>
     typeof value === 'string' ? stripClozeBreaks(value) : value,
   );
-  return intendedJson === JSON.stringify(parseClozes(textWithoutBreaks))
+  return isDeepEqual(JSON.parse(intendedJson), parseClozes(textWithoutBreaks))
     ? textWithoutBreaks
     : serialiseWithEscapes(nodes);
 }

@@ -1,4 +1,5 @@
 import { useId, useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { isDeepEqual } from '#base/deep-equal.ts';
 import { capitalise } from '#base/capitalise.ts';
 import { faultKinds, faultNames, type FaultKind } from '#optional/design/rules/faults.ts';
 import type { DesignSetting, DesignConfig } from '#optional/design/rules/model.ts';
@@ -29,7 +30,7 @@ export function DesignConfigForm({ design: { model, page }, setUp, onChange }: D
       settings: completeSettings(model, chosenSettings),
       ruledOut: sortFaultKinds(excludedFaults),
     };
-    if (JSON.stringify(nextConfig) !== JSON.stringify(setUp)) onChange(nextConfig);
+    if (!isDeepEqual(nextConfig, setUp)) onChange(nextConfig);
   };
   // The prerendered page is usable before the app starts, so pick up anything that the learner has already chosen.
   useLayoutEffect(reportFormChanges, []);

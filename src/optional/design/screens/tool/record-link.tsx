@@ -1,3 +1,4 @@
+import { isDeepEqual } from '#base/deep-equal.ts';
 import type { DesignPage } from '#content/compiled.ts';
 import type { Finding, FindingId } from '#optional/design/rules/answers.ts';
 import type { DesignConfig } from '#optional/design/rules/model.ts';
@@ -20,14 +21,15 @@ type DesignRecord = DesignPage['records'][number];
  * says "Seen on" if both the settings and the moves were the same.
  */
 export function RecordLink({ design: { model, page }, setUp, findingId, finding }: RecordLinkProps) {
-  const findingMoves = finding.steps.map(({ move }) => JSON.stringify(move)).join();
+  const findingMoves = finding.steps.map(({ move }) => move);
   /** Counts the settings that differ, plus one if the moves differ. */
   const countDifferences = ({ settings, moves }: DesignRecord): number => {
     // A recording doesn't include the settings that were added to the model later.
     const recordedSettings = completeSettings(model, settings);
+    const recordedMoves = moves.map((json): unknown => JSON.parse(json));
     return (
       model.settings.filter((setting) => recordedSettings[setting.id] !== setUp.settings[setting.id]).length +
-      Number(moves.join() !== findingMoves)
+      Number(!isDeepEqual(recordedMoves, findingMoves))
     );
   };
   const [record] = page.records

@@ -1,5 +1,6 @@
 import type { Ref, VNode } from 'preact';
 import { useState } from 'preact/hooks';
+import { isDeepEqual } from '#base/deep-equal.ts';
 import type { DesignConfig } from '#optional/design/rules/model.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { announce } from '#view/ui/layout/live-region.tsx';
@@ -20,7 +21,7 @@ interface DesignSettingsPanelProps {
 /** Shows the learner's configuration as a diagram and a form. */
 export function DesignSettingsPanel({ design, setUp, headingRef, onChange }: DesignSettingsPanelProps): VNode {
   const defaults = createDesignVisit(design.model).setUp;
-  const isDefault = JSON.stringify(setUp) === JSON.stringify(defaults);
+  const isDefault = isDeepEqual(setUp, defaults);
   const [configBeforeReset, setConfigBeforeReset] = useState<DesignConfig | null>(null);
   const change = (config: DesignConfig): void => {
     setConfigBeforeReset(null);

@@ -1,4 +1,5 @@
 /** Replays the learner's manual moves from one run in another run, at the same times. */
+import { isDeepEqual } from '#base/deep-equal.ts';
 import type { Move } from '#simulation/simulator/move.ts';
 import { listPossibleMoves } from '#simulation/simulator/moves.ts';
 import type { AnyProtocol } from '#simulation/simulator/protocol.ts';
@@ -44,17 +45,17 @@ export function withManualMoves(
     world = timedMove.world;
     return timedMove;
   };
-  const findPossibleMove = (target: AnyMove, isMatch: typeof isSameMove): AnyMove | undefined =>
+  const findPossibleMove = (target: AnyMove, isMatch: typeof isSameKindOfMessage): AnyMove | undefined =>
     listPossibleMoves(config, world).find((move) => isMatch(move, target));
   /** Finds the same move in this run, or else one that acts on a message of the same kind between the same nodes. */
   const findCounterpart = (move: AnyMove): AnyMove | undefined =>
-    findPossibleMove(move, isSameMove) ?? findPossibleMove(move, isSameKindOfMessage);
+    findPossibleMove(move, isDeepEqual) ?? findPossibleMove(move, isSameKindOfMessage);
   /**
    * A message that the learner dropped may be sent later in this run. This finds a missed drop that has become
    * possible, so that `next` can make it at once.
    */
   const findDelayedDrop = (): AnyMove | undefined =>
-    missedMoves.find((move) => move.kind === 'drop' && findPossibleMove(move, isSameMove));
+    missedMoves.find((move) => move.kind === 'drop' && findPossibleMove(move, isDeepEqual));
   /** Whether a pending manual move (of this kind, if given) is due by `until` and possible in the current world. */
   const isManualMoveDue = (until: number, kind?: AnyMove['kind']): boolean =>
     pendingMoves.some(
@@ -85,7 +86,7 @@ export function withManualMoves(
     const delayedDrop = findDelayedDrop();
     if (delayedDrop) {
       missedMoves = missedMoves.filter((move) => move !== delayedDrop);
-      return trackWorld(run.injectMove(findPossibleMove(delayedDrop, isSameMove) ?? delayedDrop));
+      return trackWorld(run.injectMove(findPossibleMove(delayedDrop, isDeepEqual) ?? delayedDrop));
     }
     // Skipped moves only join `missedMoves` once another move is made, so that the run doesn't depend on how often it's
     // paused.
@@ -122,16 +123,6 @@ export function withManualMoves(
       ...pendingMoves.flatMap((manualMove) => ('move' in manualMove ? [manualMove.move] : [])),
     ],
   };
-}
-
-function isSameMove(a: AnyMove, b: AnyMove): boolean {
-  if (a.kind !== b.kind) return false;
-  if ('packet' in a && 'packet' in b) {
-    return isSameKindOfMessage(a, b) && JSON.stringify(a.packet.message) === JSON.stringify(b.packet.message);
-  }
-  if ('between' in a && 'between' in b) return a.between.join() === b.between.join();
-  if (a.kind === 'fire' && b.kind === 'fire' && a.timer !== b.timer) return false;
-  return 'node' in a && 'node' in b && a.node === b.node;
 }
 
 function isSameKindOfMessage(a: AnyMove, b: AnyMove): boolean {

@@ -1,6 +1,7 @@
 /**
  * A lab guide tells the lab how to present a protocol, such as which picture suits it and which messages are routine.
  */
+import { isDeepEqual } from '#base/deep-equal.ts';
 import type { ExampleOptions } from '#simulation/protocols/kit/catalog-entry.ts';
 import type { FactColumn, NodeSummary } from '#simulation/simulator/node-summary.ts';
 import type { AnyProtocol, MessageKind, NodeId } from '#simulation/simulator/protocol.ts';
@@ -106,9 +107,7 @@ export function classifyMessage(
     { kind: 'message', from, message },
     context,
   );
-  return durable === receiver.durable || JSON.stringify(durable) === JSON.stringify(receiver.durable)
-    ? 'routine'
-    : 'data';
+  return isDeepEqual(durable, receiver.durable) ? 'routine' : 'data';
 }
 
 export function getMessageLabel(

@@ -1,4 +1,5 @@
 /** The lab guide for each protocol in the catalogue, by protocol ID. `LabGuide` in `guide.ts` explains the keys. */
+import { isDeepEqual } from '#base/deep-equal.ts';
 import { describeLogChange } from '#simulation/protocols/kit/families/log-change.ts';
 import type { Heartbeats } from '#simulation/protocols/heartbeats/protocol.ts';
 import { lockServiceNode, storeNode, type LeaseLock } from '#simulation/protocols/lease-lock/protocol.ts';
@@ -110,9 +111,7 @@ const guides: Readonly<Record<string, LabGuide>> = {
     kinds: { replicate: 'sync', replicated: 'routine' },
     messageLabels: { stored: 'ok' },
     change: ({ durable: before }, { durable: after }) =>
-      JSON.stringify(before.log) === JSON.stringify(after.log)
-        ? null
-        : describeLogChange(before.log, after.log, ({ value }) => value),
+      isDeepEqual(before.log, after.log) ? null : describeLogChange(before.log, after.log, ({ value }) => value),
   },
   paxos: {
     picture: 'replicas',
