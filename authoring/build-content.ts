@@ -4,12 +4,11 @@
  * publish.
  */
 import { createHash } from 'node:crypto';
-import { getSectionBlocks } from '#content/lessons/blocks.ts';
-import { getActionAuthoring } from './actions.ts';
 import { drillFamilies } from '#study/drills/catalog.ts';
 import { contentPath } from '#device/services/content/http-content.ts';
 import { compileFiles } from './compile/compile.ts';
-import { allSections, filterApplicableIssues, type Course } from './course.ts';
+import { usesLab } from './compile/uses-lab.ts';
+import { filterApplicableIssues, type Course } from './course.ts';
 import { findReliableIssues, tryDespiteParseGaps } from './parse-gaps.ts';
 import { generateHueCss } from './hues.ts';
 import { withSeverity, type ContentIssue } from './issue.ts';
@@ -93,20 +92,6 @@ export const compileCourse = (course: Course): CompiledCourse => ({
   files: [...compileFiles(course)].map(([name, value]) => toCompiledFile(name, value)),
   styles: generateHueCss(course.track.value.hues ?? []),
 });
-
-function usesLab(course: Course): boolean {
-  const { puzzles, whatIfs, drills, records, referencePages, designs, outages } = course;
-  if ([puzzles, whatIfs, drills, records, referencePages, designs, outages].some((list) => list.length > 0)) {
-    return true;
-  }
-  const hasModelsOrHashRing = allSections(course).some(({ value }) =>
-    getSectionBlocks(value).some(({ kind }) => kind === 'models' || kind === 'hash-ring'),
-  );
-  const steps = allSections(course).flatMap(({ value }) => value.steps ?? []);
-  if (steps.some(({ ask }) => ask && getActionAuthoring(ask).usesSimulator)) return true;
-  // A simulated run can appear in a figure, a question, a card or the track's opening question.
-  return hasModelsOrHashRing || JSON.stringify(course).includes('"simulation":{');
-}
 
 function toCompiledFile(name: string, value: object): CompiledFile {
   const json = JSON.stringify(value);

@@ -4,8 +4,6 @@ interface ImportMetaEnv {
   readonly BUILD_ID: string;
   /** The version number from package.json. Several builds can share it, so compare `BUILD_ID` instead. */
   readonly VERSION: string;
-  /**
-   * True if the course has no protocols, puzzles, drills or recorded runs, so the code behind this flag isn't shipped.
-   */
+  /** True if nothing in the course needs the simulator. Use it only to drop an import (docs/architecture.md). */
   readonly WITHOUT_LAB?: boolean;
 }

@@ -41,6 +41,7 @@ import { buildQuestionPages, buildQuestionSummaries } from './question-pages.ts'
 import { buildConceptCoverage } from './concept-coverage.ts';
 import { resolveKeyConceptId, listKeyConceptsInOrder } from '../key-concepts.ts';
 import { buildReferencePages } from './reference-pages.ts';
+import { usesLab } from './uses-lab.ts';
 import { buildSearchFile } from './search-entries.ts';
 import { toSectionLogKey } from '#content/lessons/section-log-key.ts';
 import { canMakeRevisionSheet } from '#content/lessons/summary.ts';
@@ -175,6 +176,7 @@ function buildTrackIndex(course: Course, modules: readonly ModuleSummary[], quiz
     minutes: modules.reduce((sum, module) => sum + module.minutes, 0),
     modules,
     questions: course.questions.length,
+    ...(!usesLab(course) && { isWithoutLab: true }),
     keyConcepts: listKeyConceptsInOrder(course).map((concept) => ({
       ...pick(concept, 'id', 'name', 'module'),
       ...(Object.hasOwn(quizzes, concept.id) && { hasQuiz: true }),

@@ -12,3 +12,19 @@ export const modelRevisions: Readonly<Record<string, number>> = {
   retry: 5,
   outbox: 5,
 };
+
+/**
+ * The options that have been withdrawn. They explained how to restart, promote or fence a server, or promised something
+ * that depended on doing so.
+ */
+export const WITHDRAWN_TITLES = [
+  'Restart a crashed master only after the failover',
+  'Never start a master without its data',
+  'Add a replica in another zone',
+  'Run two standbys, and wait for either',
+  'Make every commit wait for any one standby',
+  'Make every commit wait for the standby',
+  'Never create a database on an empty volume',
+  'Promote the standby that is furthest ahead',
+  'Switch off the old primary before every promotion',
+];

@@ -3,6 +3,7 @@
  * without knowing the reader's target. That text stays in the log, but isn't shown or exported. The learner didn't type
  * any of it.
  */
+import { WITHDRAWN_TITLES } from '#optional/design/rules/revisions.ts';
 
 export const WITHDRAWN_ADVICE_WARNING =
   'Advice that was saved with this configuration is no longer shown, because following it could lose data.';
@@ -22,21 +23,6 @@ interface FindingText {
 
 /** Before this revision, advice either came with steps, or was just whichever settings change the search had found. */
 const FIRST_REVISION_WITHOUT_STEPS = 4;
-
-/**
- * These options explained how to restart, promote or fence a server, or promised something that depended on doing so.
- */
-const WITHDRAWN_TITLES = [
-  'Restart a crashed master only after the failover',
-  'Never start a master without its data',
-  'Add a replica in another zone',
-  'Run two standbys, and wait for either',
-  'Make every commit wait for any one standby',
-  'Make every commit wait for the standby',
-  'Never create a database on an empty volume',
-  'Promote the standby that is furthest ahead',
-  'Switch off the old primary before every promotion',
-];
 
 /** Matches a finding's detail that gives advice. */
 const ADVICE_PATTERN = /^(What helps: |The smallest change that helps)/;

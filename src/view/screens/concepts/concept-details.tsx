@@ -125,11 +125,9 @@ function PracticeLinks({ data }: Pick<ConceptProps, 'data'>) {
       renderLinkRow(`/check/${module}/`, `Check ${module}`, formatCount(count, 'question')),
     ),
     'Look it up': useReferencePages({ concept: concept.id }).map(renderReferenceRow),
-    ...(!import.meta.env.WITHOUT_LAB && {
-      'Recorded on real servers': records.map(({ id, title, system }) =>
-        renderLinkRow(`/learn/records/${id}/`, title, system),
-      ),
-    }),
+    'Recorded on real servers': records.map(({ id, title, system }) =>
+      renderLinkRow(`/learn/records/${id}/`, title, system),
+    ),
   }).filter(([, rows]) => rows.length > 0);
   if (groups.length === 0) return null;
   return (

@@ -70,9 +70,7 @@ export function AboutCourse({ index, front }: AboutCourseProps) {
         )}
         <Readings title="Books" readings={track.books} front={front} />
         <Readings title="Papers" readings={track.papers} front={front} />
-        {!import.meta.env.WITHOUT_LAB && front.records > 0 && (
-          <Button href={href('/learn/records/')}>Recorded on real servers</Button>
-        )}
+        {front.records > 0 && <Button href={href('/learn/records/')}>Recorded on real servers</Button>}
       </CollapsibleRow>
     </RowList>
   );

@@ -58,7 +58,7 @@ export const progressScreen: Screen<ProgressData> = {
     ]);
     const partKinds: MasteryPart['kind'][] = index.keyConcepts.length > 0 ? ['lesson', 'cards'] : [];
     if (index.keyConcepts.some(({ hasQuiz }) => hasQuiz)) partKinds.push('quiz');
-    if (!import.meta.env.WITHOUT_LAB && partKinds.length > 0 && puzzleIndex?.puzzles.length) partKinds.push('puzzle');
+    if (partKinds.length > 0 && puzzleIndex?.puzzles.length) partKinds.push('puzzle');
     return { index, track, partKinds };
   },
   title: () => 'Progress',

@@ -46,7 +46,6 @@ export const questionsScreen: Screen<QuestionsData> = {
 /** The table of questions, followed by links to ways of using them. */
 function QuestionsView({ data }: { readonly data: QuestionsData }) {
   const { intro, questions, workedExamples, sources, models } = data.pages;
-  const hasModels = !import.meta.env.WITHOUT_LAB && models.length > 0;
   return (
     <ReferencesProvider sources={sources}>
       <div class={classNames('page', styles.page)} data-columns data-hue={data.modules.at(-1)?.hue}>
@@ -72,7 +71,7 @@ function QuestionsView({ data }: { readonly data: QuestionsData }) {
           <ClosingSectionTile {...data} />
           <DesignReviewTile pages={data.pages} />
           <RowList>
-            {hasModels && <LinkRow href={href('/design/')}>Test your design</LinkRow>}
+            {models.length > 0 && <LinkRow href={href('/design/')}>Test your design</LinkRow>}
             {workedExamples.length > 0 && <ExampleLinks examples={workedExamples} />}
             {sources.length > 0 && (
               <CollapsibleRow title="Sources" end={sources.length}>

@@ -17,7 +17,7 @@ interface DeleteEverythingProps {
 export function DeleteEverything({ model, backup }: DeleteEverythingProps) {
   const { sync, optional } = useServices();
   const [isOpen, setOpen] = useState(false);
-  const { deletionOutcome, hasDesignReviews } = model.state.value;
+  const { deletionOutcome, hasDesignReviews, hasLab } = model.state.value;
   // Deleting has to wait for a backup that is still being prepared or shared.
   const isBusy = model.state.value.isBusy || backup.state.value.isBusy;
   /** Opens the confirmation dialog. */
@@ -60,7 +60,7 @@ export function DeleteEverything({ model, backup }: DeleteEverythingProps) {
             <li>your review history, and which cards you reworded or suspended</li>
             <li>your check results and confidence ratings</li>
             <li>your own cards and their images, notes{hasDesignReviews && ', design reviews'} and written answers</li>
-            {!import.meta.env.WITHOUT_LAB && <li>your puzzles and saved lab configurations</li>}
+            {hasLab && <li>your puzzles and saved lab configurations</li>}
             <li>settings{sync.isOn() && ', and the sync code, which turns off sync here'}</li>
             <li>the automatic copies of your progress</li>
           </ul>

@@ -23,6 +23,7 @@ interface StorageSettingsState {
    * none.
    */
   readonly hasDesignReviews: boolean;
+  readonly hasLab: boolean;
   readonly exportOutcome: CommandOutcome | null;
   /** All the cards while the export dialog is open, and otherwise `null`. */
   readonly cardsToExport: CardList | null;
@@ -43,6 +44,7 @@ export function createStorageSettingsModel(services: Services) {
     storage: null,
     wasPersistenceGranted: null,
     hasDesignReviews: true,
+    hasLab: true,
     exportOutcome: null,
     cardsToExport: null,
     deletionOutcome: null,
@@ -54,12 +56,13 @@ export function createStorageSettingsModel(services: Services) {
       Promise.all([
         progress.summary(),
         device.storage(),
+        content.track().catch(nullIfUnavailable),
         content.questions().catch(nullIfUnavailable),
         progress.rows('designReview'),
       ]),
-    show: ([summary, storage, questionsContent, reviews]) => {
+    show: ([summary, storage, track, questionsContent, reviews]) => {
       const hasDesignReviews = questionsContent?.offersReviews !== false || (reviews.ok && reviews.value.length > 0);
-      set({ storage, hasDesignReviews, ...(summary.ok && { summary: summary.value }) });
+      set({ storage, hasDesignReviews, hasLab: !track?.isWithoutLab, ...(summary.ok && { summary: summary.value }) });
       // "Everything has been deleted" stops being true as soon as a restore or a change adds something.
       if (summary.ok && summary.value.events > 0 && state.value.deletionOutcome?.isSuccess) {
         set({ deletionOutcome: null });
