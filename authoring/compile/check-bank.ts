@@ -7,7 +7,6 @@ import { allCards, type Course, type CourseModule, listModuleItems } from '../co
 import type { Located } from '../issue.ts';
 import { listKeyConceptsInOrder, selectKeyConceptQuestions } from '../key-concepts.ts';
 import type { TeachingParagraph } from '../paragraphs.ts';
-import { QUESTION_BOUNDARY_PATTERN } from './question-boundary.ts';
 import { pick, stripSchemaKey } from './extract.ts';
 
 export function buildCheckBank(
@@ -79,3 +78,17 @@ export function buildQuestionLinks({ modules }: Course): Deck['questionLinks'] {
   );
   return Object.fromEntries(links);
 }
+
+/**
+ * Matches the sentence break before a question or an instruction. A full stop may belong to an abbreviation, so the
+ * lookbehind rejects common ones, such as `Dr.` and `e.g.`. The next word must be one that questions and instructions
+ * typically start with, and may be wrapped in `*` for emphasis. The `g` flag makes `test` and `exec` stateful.
+ *
+ * The app must not import this file, because Safari before 16.4 can't parse a lookbehind.
+ */
+export const QUESTION_BOUNDARY_PATTERN = new RegExp(
+  String.raw`(?<!\b(?:Dr|Mrs?|Ms|vs|cf|e\.g|i\.e))[.?!]”? (?=\**(?:` +
+    'What|Which|Who|Whom|Whose|When|Where|Why|How|Is|Are|Was|Were|Do|Does|Did|Has|Can|Could|Should|Would|' +
+    'About|After|At|By|For|From|If|In|On|To|Under|Up|With|Choose|Match|Order|Pick|Put|Select|Tap)[ ,’*])',
+  'g',
+);

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { loadFigureClaims } from '#authoring/prove/figure-claims.ts';
 import { readFigureResults, checkFigureResult, buildStoredAnswers } from '#authoring/prove/prove-figures.ts';
-import { getProofQuestionText } from '#view/figures/proof/proof-questions.ts';
+import { getProofQuestionText } from '#view/figures/proof/proof-panel.tsx';
 import { findStoredAnswer } from '#view/figures/proof/stored-answer.ts';
 
 const root = join(import.meta.dirname, '../..');

@@ -3,11 +3,21 @@ import { startRound } from '#tests/e2e/support/puzzle-player.ts';
 import { join } from 'node:path';
 import { findCourseFolder } from '#authoring/course-folder.ts';
 import type { Page } from '@playwright/test';
+import { createRequire } from 'node:module';
+import type * as Upng from '@pdf-lib/upng';
 import { boardAction, waitingMessages } from '#tests/e2e/support/board.ts';
 import { displayVariants, applyDisplayVariant } from './display-variants.ts';
-import { toPalettePng } from './palette-png.ts';
 import type { ScreenshotScene } from './scene.ts';
 import { withOpenScene, type ScreenshotStudio } from './studio.ts';
+
+// The package's types declare named exports, but it only has a default export.
+const upng = (createRequire(import.meta.url)('@pdf-lib/upng') as { default: typeof Upng }).default;
+
+/** Reduces a PNG file to 256 colours. Screenshots have few colours, so the difference isn't visible. */
+function toPalettePng(png: Buffer): Buffer {
+  const image = upng.decode(new Uint8Array(png).buffer);
+  return Buffer.from(upng.encode(upng.toRGBA8(image), image.width, image.height, 256));
+}
 
 /** The middle of a Raft election, which shows more of the timeline than the first puzzle does. */
 const electionScene: ScreenshotScene = {

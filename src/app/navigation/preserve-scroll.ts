@@ -6,7 +6,6 @@
 import { afterLayout } from '#view/ui/layout/after-layout.ts';
 import { observeSize } from '#view/ui/layout/observe-size.ts';
 import { onNextInput } from '#view/ui/layout/on-next-input.ts';
-import { preserveOpenDetails } from './preserve-open-details.ts';
 import { findScrollAnchor, scrollToAnchor, type ScrollAnchor } from './scroll-anchor.ts';
 
 const RECORD_DELAY_MS = 100;
@@ -117,4 +116,29 @@ function revealFocus(): void {
 function isTopInView(element: Element): boolean {
   const { top } = element.getBoundingClientRect();
   return top >= 0 && top < innerHeight;
+}
+
+/** The titles of the `<details>` elements that were open when they were last seen, and the path of their page. */
+let openDetails = { path: '', titles: new Set<string>() };
+
+const getSummaryText = (details: Element): string => details.firstElementChild?.textContent ?? '';
+
+/**
+ * Some sections of a page move, or are only rendered at certain widths, so a resize can recreate their `<details>`
+ * elements. Call this before the page re-renders for a new width, to reopen them until the returned function is called.
+ */
+function preserveOpenDetails(): () => void {
+  if (openDetails.path !== location.pathname) openDetails = { path: location.pathname, titles: new Set() };
+  const { titles } = openDetails;
+  const existingDetails = new Set(document.querySelectorAll('details'));
+  // Forget the titles on this layout and add the open ones back. Titles that only another layout has are kept.
+  for (const details of existingDetails) titles.delete(getSummaryText(details));
+  for (const details of existingDetails) if (details.open) titles.add(getSummaryText(details));
+  const observer = new MutationObserver(() => {
+    for (const details of document.querySelectorAll('details')) {
+      if (!existingDetails.has(details) && titles.has(getSummaryText(details))) details.open = true;
+    }
+  });
+  observer.observe(document.body, { childList: true, subtree: true });
+  return () => observer.disconnect();
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { QUESTION_BOUNDARY_PATTERN } from '#authoring/compile/question-boundary.ts';
+import { QUESTION_BOUNDARY_PATTERN } from '#authoring/compile/check-bank.ts';
 import { normaliseItemLayout, type Grid } from '#content/questions/question-layout.ts';
 import { splitFactsAndQuestion } from '#content/questions/question-text.ts';
 import { addTwin, getFixtureItem, validFixture } from '#tests/authoring/fixture.ts';

@@ -4,7 +4,7 @@ import type { ProvenRound } from '#content/compiled.ts';
 import { buildReplayBoard } from '#view/figures/game-replay/replay-board.ts';
 import { listBoardMoves } from '#simulation/puzzles/board-moves.ts';
 import { buildMessageChips, type MessageChip } from '#view/figures/board-model/chips.ts';
-import { selectRecentChips } from '#view/figures/board/recent-chips.ts';
+import { selectRecentChips } from '#view/figures/board/use-board-controls.ts';
 import { compileCondition } from '#simulation/puzzles/game-condition.ts';
 import type { Game } from '#simulation/puzzles/game.ts';
 import { resolveOpeningPath } from '#simulation/puzzles/round-paths.ts';

@@ -1,7 +1,7 @@
 import { cleanup, render } from '@testing-library/preact';
 import { afterEach, expect, test, vi } from 'vitest';
 import { emptyAnswerDraft } from '#view/features/item/answer-draft.ts';
-import { useRevealFooter } from '#view/features/item/use-reveal-footer.ts';
+import { useRevealFooter } from '#view/features/item/item-question.tsx';
 
 afterEach(() => {
   cleanup();

@@ -13,9 +13,11 @@ import type { Services } from '#device/services/services.ts';
 import { runInterruptibleAction } from '#device/page-freeze/interruptible.ts';
 import type { ProgressStore, StorageError } from '#device/storage/progress-store.ts';
 import { createVersionId } from '#device/services/study/version-id.ts';
-import { readBackupWritings } from '#device/storage/backup-rows.ts';
+import { readBackupWritings, readBackupEvents, replayBackup } from '#device/storage/backup-rows.ts';
 import type { RestoreReport } from '#device/storage/restore-backup.ts';
-import { findResetsSince } from './resets-since.ts';
+import type { EventOf } from '#study/progress/log/event.ts';
+import { findClockCorrections } from '#study/progress/log/event-order.ts';
+import { listEffectiveEvents } from '#study/progress/projections/replay.ts';
 
 const DELETABLE_KINDS = ['ownCard', 'note', 'designReview', 'labSetUp'] as const;
 
@@ -96,4 +98,21 @@ async function listReturningDecks(progress: ProgressStore, cards: readonly Writi
   const decksNow = nameDecks(writings.value);
   const decksAfter = nameDecks(writings.value.map((row) => (returningKeys.has(row.key) ? undelete(row) : row)));
   return [...decksAfter].flatMap(([id, name]) => (decksNow.has(id) ? [] : name));
+}
+
+/** Returns the resets that wiped a schedule which the backup has. Returns none if the log can't be read. */
+async function findResetsSince(progress: ProgressStore, backupText: string): Promise<readonly EventOf<'cardReset'>[]> {
+  const log = await progress.events();
+  if (!log.ok) return [];
+  const resets = listEffectiveEvents(log.value, findClockCorrections(log.value)).filter(
+    (event) => event.kind === 'cardReset',
+  );
+  if (resets.length === 0) return [];
+  const savedIds = new Set((await readBackupEvents(backupText, /"cardReset"/)).map(({ id }) => id));
+  const laterResets = resets.filter(({ id }) => !savedIds.has(id));
+  if (laterResets.length === 0) return [];
+  // Only now is it worth replaying the backup's grades.
+  const savedCards = (await replayBackup(backupText, /"(card|clockCorrected)"/))('card');
+  const scheduledCards = new Set(savedCards.filter(({ memory }) => memory !== null).map(({ card }) => card));
+  return laterResets.filter(({ card }) => scheduledCards.has(card));
 }

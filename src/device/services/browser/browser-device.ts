@@ -1,6 +1,6 @@
 import { signal, type Signal } from '@preact/signals';
-import { downloadFile, readStorageState, requestPersistentStorage, takeReceivedFile } from './browser-actions.ts';
-import type { DeviceService, LogLossDetector } from './device-service.ts';
+import { fetchReceivedFile } from '#device/services/backup/received-file.ts';
+import type { DeviceService, LogLossDetector, StorageState } from './device-service.ts';
 import { readFirstPaint, saveFirstPaint } from './first-paint.ts';
 import { hasSeparateStorage } from './separate-storage.ts';
 
@@ -86,4 +86,32 @@ async function isVersionReplaced(): Promise<boolean> {
   } catch {
     return false;
   }
+}
+
+async function readStorageState(): Promise<StorageState> {
+  const [estimate, isPersisted] = await Promise.all([
+    navigator.storage?.estimate?.(),
+    navigator.storage?.persisted?.(),
+  ]);
+  return {
+    isPersisted: isPersisted ?? false,
+    usedBytes: estimate?.usage ?? null,
+    quotaBytes: estimate?.quota ?? null,
+  };
+}
+
+const requestPersistentStorage = async (): Promise<boolean> => (await navigator.storage?.persist?.()) ?? false;
+
+function downloadFile(name: string, type: string, content: string | Blob): void {
+  const url = URL.createObjectURL(typeof content === 'string' ? new Blob([content], { type }) : content);
+  const link = document.createElement('a');
+  link.href = url;
+  link.download = name;
+  link.click();
+  // After a minute, the download has its own reference to the data, so the URL can be revoked.
+  setTimeout(() => URL.revokeObjectURL(url), 60_000);
+}
+
+async function takeReceivedFile(): Promise<File | null> {
+  return new URLSearchParams(location.search).has('received') ? fetchReceivedFile() : null;
 }

@@ -15,10 +15,10 @@ import {
   type FindingId,
 } from './answers.ts';
 import { applyChangeRule, type ChangeRule } from './change-rules.ts';
-import { findCriticalServers } from './critical-servers.ts';
 import { createHarmFinder, type HarmFinder, type FaultScope } from './harm-finder.ts';
 import type { AnyHarmSearch, DesignModel, SettingValues, DesignConfig } from './model.ts';
 import { countFindingFaults, getEasiestFinding, listFindingIds, rankAnswers } from './risks.ts';
+import { createStateGraph, findReachableWithoutFault } from './state-graph.ts';
 
 /** The gains and setbacks of changing the settings. The verdict is the set of answers for a configuration. */
 export interface VerdictEffect {
@@ -173,4 +173,25 @@ function isHarmEasierToCause(after: DesignAnswer, before: DesignAnswer | undefin
     (countFindingFaults(after.zone) === 1 && countFindingFaults(before.zone) > 1) ||
     listSingleFaults(after).some((kind) => !listSingleFaults(before).includes(kind))
   );
+}
+
+/**
+ * Returns the names of the servers whose crash alone causes the harm. The main search can't tell which they are,
+ * because it merges interchangeable servers. Only crashes that are possible in the initial state are tried.
+ */
+function findCriticalServers({ system, isHarmed }: AnyHarmSearch): readonly string[] {
+  const initialState: unknown = system.init();
+  const names = system
+    .moves(initialState)
+    .filter((move) => system.faultOf(move, initialState) === 'crash')
+    .flatMap((move) => {
+      const crashedState: unknown = system.apply(initialState, move);
+      const graph = createStateGraph({ ...system, init: () => crashedState });
+      const causesHarm = [...findReachableWithoutFault(graph, [graph.start])].some((node) =>
+        isHarmed(node.state, (goal) => graph.canReach(node, goal)),
+      );
+      const { nodes } = system.board(crashedState);
+      return causesHarm ? nodes.flatMap(({ name, status }) => (status === 'down' ? name : [])) : [];
+    });
+  return [...new Set(names)];
 }

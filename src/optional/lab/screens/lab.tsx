@@ -1,4 +1,5 @@
 import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
+import type { VNode } from 'preact';
 import type { WhatIf } from '#content/simulations/what-if.ts';
 import { useUrlSync } from '#view/features/page/use-url-sync.ts';
 import { protocolCatalog } from '#simulation/protocols/catalog.ts';
@@ -7,10 +8,12 @@ import { useMediaQuery } from '#view/ui/layout/use-media-query.ts';
 import { LabWorkspace } from './workspace.tsx';
 import { readInitialRun, useSaveRunOnLeave } from './saved-run.ts';
 import { createLabModel, type LabModel } from './lab-model.ts';
-import { ProtocolDialog } from './protocol-dialog.tsx';
 import { parseLabFragment } from './settings-link.ts';
 import { getLabGuide } from '#optional/lab/rules/guides/guides.ts';
 import { serialiseLabSettings } from '#optional/lab/rules/settings-params.ts';
+import { Button } from '#view/ui/controls/button.tsx';
+import { Dialog } from '#view/ui/controls/dialog.tsx';
+import styles from './lab-screen.module.css';
 
 interface LabProps {
   /** Gives the page the name of the protocol on the board. */
@@ -93,4 +96,30 @@ function useSettingsInUrl(model: LabModel | undefined, whatIfs: readonly WhatIf[
     },
   });
   useLayoutEffect(() => () => model?.pause(), [model]);
+}
+
+interface ProtocolDialogProps {
+  readonly model: LabModel;
+  readonly onClose: () => void;
+}
+
+function ProtocolDialog({ model, onClose }: ProtocolDialogProps): VNode {
+  useLayoutEffect(model.pause, []);
+  const currentProtocol = model.settings.value.protocol;
+  const choose = (protocol: string): void => {
+    // Choosing the current protocol again only resets it if there's no run, because its settings were invalid.
+    if (protocol !== currentProtocol || model.progress.peek() === null) model.chooseProtocol(protocol);
+    onClose();
+  };
+  return (
+    <Dialog title="Choose a protocol" isOpen onClose={onClose}>
+      <div class={styles.tiles}>
+        {model.entries.map(({ id, name }) => (
+          <Button key={id} isPressed={id === currentProtocol} onClick={() => choose(id)}>
+            {name}
+          </Button>
+        ))}
+      </div>
+    </Dialog>
+  );
 }

@@ -1,10 +1,13 @@
 import { useMemo, useRef, useState } from 'preact/hooks';
+import type { VNode } from 'preact';
 import type { WhatIf } from '#content/simulations/what-if.ts';
 import type { LabMove } from '#optional/lab/rules/lab-moves.ts';
 import { moveFocus } from '#view/ui/layout/focus.ts';
 import { announce } from '#view/ui/layout/live-region.tsx';
 import { useMediaQuery } from '#view/ui/layout/use-media-query.ts';
 import { classNames } from '#view/ui/styles/class-names.ts';
+import { serialiseLabSettings } from '#optional/lab/rules/settings-params.ts';
+import { ShareDialog } from '#view/features/page/share-dialog.tsx';
 import { CompareDialog } from './comparison/compare-dialog.tsx';
 import { LabControls, toggleLabPlayback } from './lab-controls.tsx';
 import { ActiveFaultList } from './active-fault-list.tsx';
@@ -18,7 +21,6 @@ import { LabStage } from './stage/lab-stage.tsx';
 import { MessagesDialog } from './stage/messages-dialog.tsx';
 import { NodeDialog } from './stage/node-dialog.tsx';
 import { usePlaybackLoop } from './use-frames.ts';
-import { ShareRunDialog } from './share-run.tsx';
 import { SafetyCheckPanel } from './safety-check-panel.tsx';
 import { WhatIfDialog, WhatIfPanel, WhatIfSection } from './what-if.tsx';
 import layoutStyles from './workspace.module.css';
@@ -174,4 +176,26 @@ function useDialogs(model: LabModel) {
       setActiveDialog(null);
     },
   };
+}
+
+interface ShareRunDialogProps {
+  readonly model: LabModel;
+  readonly onClose: () => void;
+}
+
+function ShareRunDialog({ model, onClose }: ShareRunDialogProps): VNode {
+  const settings = model.getSettingsForMoment();
+  return (
+    <ShareDialog
+      heading={settings.ask ? 'Share this question' : 'Share this moment'}
+      title="Lab"
+      path={`/lab/#${serialiseLabSettings(settings)}`}
+      isOpen
+      onClose={onClose}
+    >
+      {settings.ask
+        ? 'Anyone who opens the link is asked the same question.'
+        : 'Anyone who opens the link sees the same run, with your moves, at this moment.'}
+    </ShareDialog>
+  );
 }

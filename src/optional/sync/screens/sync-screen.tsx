@@ -8,11 +8,11 @@ import { Sheet } from '#view/ui/layout/sheet.tsx';
 import { moveFocus } from '#view/ui/layout/focus.ts';
 import { Banner } from '#view/ui/drawing/banner.tsx';
 import { DrawingView } from '#view/ui/drawing/drawing-view.tsx';
-import { syncDrawing } from './sync-drawing.ts';
 import { SyncCodeSection } from './sync-code-section.tsx';
 import { ConnectionSection } from './connection-section.tsx';
 import { JoinForm } from './join-form.tsx';
 import { href } from '#device/services/browser/navigation-service.ts';
+import type { CoverDrawing } from '#content/figures/drawing.ts';
 import { AccessForm } from './access-form.tsx';
 import { getSharedOriginWarning } from './shared-origin.ts';
 import { SyncStatusSection } from './sync-status-section.tsx';
@@ -95,3 +95,17 @@ function SyncView() {
 }
 
 const focusOnMount = (element: HTMLElement | null): void => moveFocus(element, { scrolls: true });
+
+const syncDrawing: CoverDrawing = {
+  meaning: 'A phone and a laptop exchange progress through your own storage.',
+  isWide: true,
+  nodes: [
+    { id: 'phone', at: [40, 40], name: 'Phone', state: 'filled', hue: 'amber' },
+    { id: 'storage', at: [160, 40], name: 'Your storage', size: 'large', hue: 'teal' },
+    { id: 'laptop', at: [280, 40], name: 'Laptop', state: 'filled', hue: 'indigo' },
+  ],
+  wires: [
+    { from: 'phone', to: 'storage', hue: 'amber', message: {} },
+    { from: 'laptop', to: 'storage', hue: 'indigo', message: {} },
+  ],
+};

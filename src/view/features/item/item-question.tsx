@@ -1,5 +1,5 @@
 import type { Ref } from 'preact';
-import { useId, useLayoutEffect, useRef } from 'preact/hooks';
+import { useId, useLayoutEffect, useRef, useEffect } from 'preact/hooks';
 import { orderOptionsByPictureRows } from '#study/assessment/arrange-choices.ts';
 import { getCorrectOptionIds } from '#study/assessment/kinds/options.ts';
 import type { Item } from '#content/questions/item.ts';
@@ -17,12 +17,11 @@ import {
   describeQuestionContext,
 } from './answer-feedback.ts';
 import { ChangedFact } from './changed-fact.tsx';
-import { emptyAnswerDraft } from './answer-draft.ts';
+import { emptyAnswerDraft, type AnswerDraft } from './answer-draft.ts';
 import styles from './item.module.css';
 import type { AnswerProps } from './item-renderer.ts';
 import { getItemRenderer, draftToResponse } from './renderers.ts';
 import { getDiagramAttribute, QuestionPicture } from './question-picture.tsx';
-import { useRevealFooter } from './use-reveal-footer.ts';
 
 interface ItemQuestionProps {
   readonly openItem: OpenItem;
@@ -202,3 +201,23 @@ const formatRowTapHint = (item: Item, chosen: readonly string[]): string =>
   item.kind === 'multiple'
     ? `Tap the rows in the diagram. ${formatSelectionHint(getCorrectOptionIds(item.options).length, chosen)}`
     : 'Tap a row in the diagram.';
+
+/** Scrolling is delayed by this long, so that the second tap of a double tap can't land on a button. */
+const SCROLL_DELAY_MS = 500;
+
+/**
+ * After a long question, the submit buttons may be cut off by the bottom of the viewport. This scrolls them into view
+ * after each change to `answer`, but only if the footer's top edge is already visible. Pass `null` while there's
+ * nothing to submit.
+ */
+export function useRevealFooter(answer: AnswerDraft | null): void {
+  useEffect(() => {
+    const timer = answer ? setTimeout(scrollFooterIntoView, SCROLL_DELAY_MS) : undefined;
+    return () => clearTimeout(timer);
+  }, [answer]);
+}
+
+function scrollFooterIntoView(): void {
+  const footer = document.querySelector('[data-foot]')?.getBoundingClientRect();
+  if (footer && footer.top <= innerHeight && footer.bottom > innerHeight) scrollBy(0, footer.bottom - innerHeight);
+}

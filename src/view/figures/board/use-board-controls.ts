@@ -5,8 +5,7 @@
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { BoardState, ForbiddenMove } from '#simulation/simulator/board.ts';
 import { buildMessageChips, selectChipAfterMove, type MessageChip } from '#view/figures/board-model/chips.ts';
-import { findDeliveryMove, type OfferedMove } from '#view/figures/board-model/move-choices.ts';
-import { selectRecentChips } from './recent-chips.ts';
+import { findDeliveryMove, listMoveChoices, type OfferedMove } from '#view/figures/board-model/move-choices.ts';
 
 /** Identifies a menu: a node's index, a chip's key, `COLLAPSED_MESSAGES_KEY` or `DROP_MENU_KEY`. */
 export type BoardMenuKey = number | string;
@@ -123,3 +122,25 @@ function useChipSelection(
   previous.current = { chips, selected };
   return { selected, select: (key) => setLastTap({ key, chipsAtTap: chips }) };
 }
+
+/** The number of chips that a player can take in at a glance. Chips that were just sent are shown even beyond this. */
+const MAX_VISIBLE_CHIPS = 3;
+
+/**
+ * Returns up to `MAX_VISIBLE_CHIPS` chips, plus any more that were just sent, in their original order. Older chips
+ * without any moves are dropped first, and then the oldest. Nothing else is considered, because it would give away the
+ * solution.
+ */
+export function selectRecentChips(
+  chips: readonly MessageChip[],
+  moves: readonly OfferedMove[],
+): readonly MessageChip[] {
+  const isStuck = (chip: MessageChip): boolean =>
+    getChipAge(chip) > 0 && chip.messages.every(({ key }) => listMoveChoices(moves, key).length === 0);
+  const visibleChips = chips
+    .toSorted((a, b) => Number(isStuck(a)) - Number(isStuck(b)) || getChipAge(a) - getChipAge(b))
+    .filter((chip, rank) => rank < MAX_VISIBLE_CHIPS || getChipAge(chip) === 0);
+  return chips.filter((chip) => visibleChips.includes(chip));
+}
+
+const getChipAge = ({ messages }: MessageChip): number => Math.min(...messages.map(({ age = 0 }) => age));

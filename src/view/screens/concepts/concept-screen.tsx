@@ -16,8 +16,8 @@ import { loadConcept, type ConceptData } from './concept-data.ts';
 import { ConceptDetails } from './concept-details.tsx';
 import { createConceptModel, type ConceptState } from './concept-model.ts';
 import styles from './concept-screen.module.css';
-import { GlossaryDefinition } from './glossary-definition.tsx';
 import { KeyConceptCard } from '#view/features/reading/key-concept-card.tsx';
+import { Prose } from '#view/figures/prose.tsx';
 import { MasteryPanel, MasteryPanelPlaceholder } from './mastery-panel.tsx';
 import { useSwipe } from './use-swipe.ts';
 
@@ -125,5 +125,23 @@ function MainButton({ state, onOpenLesson }: MainButtonProps): VNode | null {
         {action.label}
       </Button>
     </Footer>
+  );
+}
+
+/**
+ * The header of a glossary term's page. It has no drawing, because the drawing in the term's lesson may show the
+ * opposite idea.
+ */
+function GlossaryDefinition({ concept, module, names }: ConceptData): VNode {
+  const { name, meaning, below: parentId = '' } = concept;
+  return (
+    <header class={`stack ${styles.head}`}>
+      <p class="kicker">{module && <a href={href(`/learn/${module.id}/`)}>{`${module.id} ${module.title}`}</a>}</p>
+      <h1 tabIndex={-1}>{name}</h1>
+      <Prose as="p" class={styles.meaning} text={meaning} />
+      <p class="quiet">
+        Listed under <a href={href(`/concepts/${parentId}/`)}>{names[parentId] ?? parentId}</a>
+      </p>
+    </header>
   );
 }

@@ -1,4 +1,5 @@
 import { useEffect, useLayoutEffect, useMemo, useRef } from 'preact/hooks';
+import type { VNode } from 'preact';
 import { isArticle } from '#content/lessons/lesson.ts';
 import { SUMMARY_ID } from '#content/lessons/summary.ts';
 import { PageHeader } from '#view/features/page/page-header.tsx';
@@ -13,6 +14,8 @@ import { Deferred, preloadComponent } from '#view/ui/layout/deferred.tsx';
 import { announce } from '#view/ui/layout/live-region.tsx';
 import { StudyFrame } from '#view/ui/layout/study-frame.tsx';
 import { onReturnOrDayChange } from '#device/services/browser/return-or-day-change.ts';
+import { IconButton } from '#view/ui/controls/icon-button.tsx';
+import { useShortcuts } from '#view/ui/controls/shortcuts.ts';
 import { loadFigures } from './article/load-figures.ts';
 import { BookmarkButton } from './bookmark-button.tsx';
 import { useBookmarks } from './bookmarks.tsx';
@@ -24,17 +27,16 @@ import {
   findMovedBlockPath,
   findFragmentPosition,
   getSummaryPath,
+  ONE_PAGE_ID,
   type LessonData,
 } from './lesson-positions.ts';
 import styles from './lesson-screen.module.css';
-import { hasLessonEnded, isExtraStep, isInArticle } from './lesson-state.ts';
-import { OnePageButton } from './one-page-button.tsx';
+import { hasLessonEnded, isExtraStep, isInArticle, hasOpenQuestion } from './lesson-state.ts';
 import { RecallPrompts } from './recall-prompts.tsx';
 import { StepBar } from './step-bar.tsx';
 import type { StepNavigation } from './step/step-frame.tsx';
 import { prepareStep, StepView } from './step/step-view.tsx';
 import { ShareSummaryButton } from './summary-screen.tsx';
-import { useStepNavigation } from './use-step-navigation.ts';
 import { useStepFocus } from './use-step-focus.ts';
 
 const loadQuestions = async () => (await import('./section-questions.tsx')).SectionQuestions;
@@ -230,4 +232,42 @@ function CurrentPositionView(props: CurrentPositionViewProps) {
     return <Deferred load={loadQuestions} props={{ bank: content.bank, model }} />;
   }
   return hasLessonEnded(model.state.value) && <LessonEnd {...props} />;
+}
+
+/** Switches from the step-by-step view to the one-page view of the section. */
+function OnePageButton({ model }: { readonly model: LessonModel }): VNode {
+  const { navigation } = useServices();
+  const showOnePage = (): void => {
+    navigation.rewriteUrl({ fragment: ONE_PAGE_ID });
+    model.showOnePage('');
+  };
+  return (
+    <span class={styles.onePage}>
+      <IconButton icon="page" label="Read as one page" onClick={showOnePage} />
+    </span>
+  );
+}
+
+/**
+ * Returns a step's navigation handlers, and registers their keyboard shortcuts. `turnPage` wraps every navigation, so
+ * that the caller can clear the URL's fragment first. Articles and the one-page view get no shortcuts, because the
+ * browser needs Space and the arrow keys for scrolling.
+ */
+function useStepNavigation(model: LessonModel, turnPage: (navigate: () => void) => void): StepNavigation {
+  const { at: position, isRead, onePageAt, repeated: retryStepIndexes } = model.state.value;
+  const step = model.step.value;
+  const goForward = () => turnPage(model.forward);
+  const goBack = () => turnPage(model.back);
+  // The right arrow can skip an open question, but Space can't.
+  const forwardShortcuts = step && {
+    ArrowRight: goForward,
+    ...(!hasOpenQuestion(model.state.value, step) && { ' ': goForward }),
+  };
+  useShortcuts(onePageAt !== null || isInArticle(model.state.value) ? {} : { ...forwardShortcuts, ArrowLeft: goBack });
+  const isAtStart = position === 0 && retryStepIndexes.length === 0;
+  return {
+    onNext: goForward,
+    onBack: isAtStart ? undefined : goBack,
+    onSkipSection: isAtStart && !isRead ? () => turnPage(() => model.markKnown(true)) : undefined,
+  };
 }

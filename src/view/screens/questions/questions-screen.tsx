@@ -16,7 +16,7 @@ import { PrintOnly } from '#view/features/print/print-only.tsx';
 import { PageHeader } from '#view/features/page/page-header.tsx';
 import { ReferencesProvider } from '#view/features/reading/references-provider.tsx';
 import type { Screen } from '#view/features/page/screen.ts';
-import { resolveQuestionLink } from './question-link.ts';
+import { getParagraphPath } from '#view/features/reading/paragraph-path.ts';
 import { DesignReviewTile } from './design-review-tile.tsx';
 import styles from './questions-screen.module.css';
 
@@ -165,4 +165,16 @@ function BulletList({ title, texts }: { readonly title: string; readonly texts: 
       </ul>
     </>
   );
+}
+
+/**
+ * Returns the path for a question's link, whose target is a section, a concept, or a paragraph in either
+ * (`page#paragraph`).
+ */
+export function resolveQuestionLink(target: string, modules: readonly ModuleSummary[]): string {
+  const [pageId = ''] = target.split('#');
+  // `deeper` lists a module's optional sections. If no module has the page, it's a concept.
+  const moduleId = modules.find(({ sections, deeper }) => [...sections, ...deeper].some(({ id }) => id === pageId))?.id;
+  if (target.includes('#')) return getParagraphPath(target, moduleId ?? '');
+  return moduleId === undefined ? `/concepts/${target}/` : `/learn/${moduleId}/${target}/`;
 }

@@ -30,7 +30,6 @@ import { NextActionFooter, getNextDayAction } from '#view/features/day/next-acti
 import { buildReviewDots } from './review-dots.ts';
 import { describeMasteryChanges } from './describe-mastery-changes.ts';
 import { describeMisses } from './describe-misses.ts';
-import { describeReviewScore } from './describe-score.ts';
 import { MissedCards } from './missed-cards.tsx';
 import type { ReviewModel } from './review-model.ts';
 import { ReviewScore } from './review-score.tsx';
@@ -276,4 +275,12 @@ function ReminderOffer({ settings }: { readonly settings: Settings }) {
       Add a review reminder at {formatHour(hour)} to my calendar
     </button>
   );
+}
+
+/** Says how many cards the learner knew, given the first grade of each. */
+export function describeReviewScore(grades: readonly Grade[]): string {
+  const knownCount = grades.filter((grade) => grade !== 'again').length;
+  if (knownCount === 0) return `You practised ${formatCount(grades.length, 'card')}`;
+  if (knownCount < grades.length) return `You knew ${knownCount} of ${grades.length}`;
+  return ['You knew it', 'You knew both'][knownCount - 1] ?? `You knew all ${knownCount}`;
 }

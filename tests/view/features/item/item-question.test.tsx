@@ -9,7 +9,7 @@ import { type AnswerDraft, responseToDraft, emptyAnswerDraft } from '#view/featu
 import { sampleItems } from '#tests/study/assessment/sample-items.ts';
 import { getCorrectAnswerTexts } from '#tests/study/drills/guessers.ts';
 import { buildItemResponse } from '#tests/support/responses.ts';
-import { QUESTION_BOUNDARY_PATTERN } from '#authoring/compile/question-boundary.ts';
+import { QUESTION_BOUNDARY_PATTERN } from '#authoring/compile/check-bank.ts';
 import { normaliseItemLayout, type Grid } from '#content/questions/question-layout.ts';
 
 const grid: Grid = {

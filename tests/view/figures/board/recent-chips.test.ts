@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { BoardMove } from '#simulation/puzzles/board-moves.ts';
 import type { MessageChip } from '#view/figures/board-model/chips.ts';
-import { selectRecentChips } from '#view/figures/board/recent-chips.ts';
+import { selectRecentChips } from '#view/figures/board/use-board-controls.ts';
 
 /** Builds one chip for each age, where 0 is the newest message. The age doubles as the chip's key. */
 const buildChips = (...ages: number[]): MessageChip[] =>

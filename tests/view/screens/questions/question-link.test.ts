@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { ModuleSummary } from '#content/compiled.ts';
-import { resolveQuestionLink } from '#view/screens/questions/question-link.ts';
+import { resolveQuestionLink } from '#view/screens/questions/questions-screen.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 
 const modules: readonly ModuleSummary[] = (await fixtureContent().track()).modules;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { describeReviewScore } from '#view/screens/review/describe-score.ts';
+import { describeReviewScore } from '#view/screens/review/review-end.tsx';
 
 test('the score says how many cards the learner knew', () => {
   expect(describeReviewScore(['good', 'hard', 'again'])).toBe('You knew 2 of 3');

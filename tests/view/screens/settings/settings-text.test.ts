@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { formatBytes } from '#view/screens/settings/format-bytes.ts';
+import { formatBytes } from '#view/screens/settings/storage-section.tsx';
 import { formatMistakeReport } from '#view/features/mistake-report/mistake-report.ts';
 
 test('a byte count is formatted with at most three digits and a unit', () => {

@@ -3,7 +3,7 @@
  * pitfalls, gains and cost are always seen together.
  */
 import type { ComponentChildren, JSX } from 'preact';
-import { useId } from 'preact/hooks';
+import { useId, useState } from 'preact/hooks';
 import { capitalise } from '#base/capitalise.ts';
 import { formatList } from '#base/format-list.ts';
 import type { Alternative } from '#optional/design/rules/alternatives.ts';
@@ -12,6 +12,8 @@ import { Prose } from '#view/figures/prose.tsx';
 import { Button } from '#view/ui/controls/button.tsx';
 import { Disclosure } from '#view/ui/controls/disclosure.tsx';
 import { TextWithCode } from '#view/ui/text/text-with-code.tsx';
+import type { HistoryStateKey } from '#device/services/browser/navigation-service.ts';
+import { useServices } from '#device/services/services.ts';
 import styles from './alternative-disclosure.module.css';
 import {
   formatAlternativeTitle,
@@ -26,7 +28,6 @@ import { CHANGE_SECTION_LABELS, getReadingLinks } from './change-sections.ts';
 import { describeExcludedFaults } from './finding-text.ts';
 import type { LoadedDesign } from './load-design.ts';
 import { ChangedTopology } from './topology.tsx';
-import { usePersistedDisclosure } from './use-disclosure.ts';
 
 export interface AlternativeBaseProps {
   readonly design: LoadedDesign;
@@ -175,4 +176,28 @@ function EffectSection({
       {paragraphs.map((text, index) => text && <p key={index}>{text}</p>)}
     </div>
   );
+}
+
+/** The names of the disclosures that the learner has toggled away from their initial state. */
+const TOGGLED_DISCLOSURES_KEY: HistoryStateKey<readonly string[]> = { name: 'toggledFolds' };
+
+interface DisclosureState {
+  readonly isOpen: boolean;
+  readonly onToggle: (isOpen: boolean) => void;
+}
+
+/**
+ * Stores a disclosure's state in the history entry, so that it's restored when the learner comes back from a link
+ * inside it. The disclosure mustn't be prerendered.
+ */
+function usePersistedDisclosure(name: string, startsOpen: boolean): DisclosureState {
+  const { navigation } = useServices();
+  const getToggledNames = (): readonly string[] => navigation.entryState(TOGGLED_DISCLOSURES_KEY) ?? [];
+  const [isOpen, setOpen] = useState(() => getToggledNames().includes(name) !== startsOpen);
+  const onToggle = (isNowOpen: boolean): void => {
+    setOpen(isNowOpen);
+    const otherNames = getToggledNames().filter((toggledName) => toggledName !== name);
+    navigation.setEntryState(TOGGLED_DISCLOSURES_KEY, isNowOpen === startsOpen ? otherNames : [...otherNames, name]);
+  };
+  return { isOpen, onToggle };
 }

@@ -1,6 +1,6 @@
 /** Renders a prose section as one scrolling page. Its flashcards and wrap-up are the same as for any other section. */
 import type { VNode } from 'preact';
-import { useMemo } from 'preact/hooks';
+import { useMemo, useEffect, useRef } from 'preact/hooks';
 import { formatCount } from '#base/plural.ts';
 import { listCitedSources } from '#view/features/reading/cited-sources.ts';
 import { ReferencesProvider } from '#view/features/reading/references-provider.tsx';
@@ -8,13 +8,13 @@ import { Prose } from '#view/figures/prose.tsx';
 import { Button } from '#view/ui/controls/button.tsx';
 import { FooterAction } from '#view/ui/layout/study-footer.tsx';
 import { SourceList } from '#view/ui/text/source-list.tsx';
+import { onWindowEvents } from '#view/ui/layout/window-event.ts';
 import { ONE_PAGE_ID } from '../lesson-positions.ts';
 import lessonStyles from '../lesson-screen.module.css';
 import { hasLessonEnded } from '../lesson-state.ts';
 import type { OnePageProps } from '../one-page.tsx';
 import styles from './article.module.css';
 import { findOpeningCase, OpeningCaseStudy, OpeningQuestion, ArticlePart } from './article-parts.tsx';
-import { ReadingProgress } from './reading-progress.tsx';
 import { useReadingPosition } from './use-reading-position.ts';
 
 export function Article(props: OnePageProps): VNode {
@@ -118,4 +118,21 @@ function ArticleEnding({ section: { takeaway }, model, turnPage }: OnePageProps)
       </Button>
     </div>
   );
+}
+
+/**
+ * A progress bar under the header that grows as the reader scrolls. It sets its style directly, so that scrolling
+ * doesn't cause a re-render.
+ */
+function ReadingProgress(): VNode {
+  const barRef = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    const updateBar = (): void => {
+      const scrollablePx = Math.max(1, document.documentElement.scrollHeight - innerHeight);
+      barRef.current?.style.setProperty('scale', `${Math.min(1, scrollY / scrollablePx)} 1`);
+    };
+    updateBar();
+    return onWindowEvents({ scroll: updateBar });
+  }, []);
+  return <div class={styles.progress} ref={barRef} />;
 }

@@ -12,13 +12,14 @@ import { OptionList } from '#view/ui/answers/option-list.tsx';
 import { Button } from '#view/ui/controls/button.tsx';
 import { FooterAction, StudyFooter } from '#view/ui/layout/study-footer.tsx';
 import { PuzzleEndFooter } from '#view/screens/puzzles/ending/puzzle-end-footer.tsx';
+import type { HistoryStateKey } from '#device/services/browser/navigation-service.ts';
+import { useServices } from '#device/services/services.ts';
 import type { PuzzleNextAction } from '../puzzle-next-action.ts';
 import type { PuzzleModel } from '../puzzle-model.ts';
 import styles from '../puzzle-screen.module.css';
 import { RepairResult } from './repair-result.tsx';
 import { RepairSwitches } from './repair-switches.tsx';
 import { getPuzzleTimelineOptions } from '../timeline-options.ts';
-import { useRepairWork } from './use-repair-work.ts';
 
 interface RepairRoundProps {
   readonly model: PuzzleModel;
@@ -141,4 +142,24 @@ export function RepairRound({ model, repair, nextAction }: RepairRoundProps) {
       </StudyFooter>
     </>
   );
+}
+
+/** What the player has done in the repair round. The log only records the round once it's solved. */
+interface RepairWork {
+  /** The IDs of the switches that are on. */
+  readonly switches: readonly string[];
+  readonly tried: readonly { readonly id: string; readonly isWorking: boolean }[];
+}
+
+const REPAIR_WORK: HistoryStateKey<RepairWork> = { name: 'repairWork' };
+
+/** Keeps the work in the history entry, so that it survives Back, a reload and a look at another round. */
+function useRepairWork(): readonly [RepairWork, (change: Partial<RepairWork>) => void] {
+  const { navigation } = useServices();
+  const [work, setWork] = useState<RepairWork>(() => navigation.entryState(REPAIR_WORK) ?? { switches: [], tried: [] });
+  const updateWork = (change: Partial<RepairWork>): void => {
+    navigation.setEntryState(REPAIR_WORK, { ...work, ...change });
+    setWork({ ...work, ...change });
+  };
+  return [work, updateWork];
 }
