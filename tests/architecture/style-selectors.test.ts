@@ -1,18 +1,15 @@
-import { readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { globSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 
-const srcFolder = join(import.meta.dirname, '../../src');
-const readSourceFiles = (filePattern: RegExp): readonly string[] =>
-  readdirSync(srcFolder, { recursive: true, encoding: 'utf8' })
-    .filter((file) => filePattern.test(file))
-    .map((file) => readFileSync(join(srcFolder, file), 'utf8'));
-
-test('every attribute value in a CSS selector still exists in the code, so rewording can’t remove a style', () => {
-  const code = readSourceFiles(/\.tsx?$/).join('\n');
-  const attributeValues = readSourceFiles(/\.css$/).flatMap((css) =>
-    [...css.matchAll(/\[[\w-]+='([a-z][^']*)'\]/gi)].map(([, value]) => value!),
+/** Returns the first group of every match in the files. */
+const findInFiles = (files: string, pattern: RegExp): ReadonlySet<string | undefined> =>
+  new Set(
+    globSync(files).flatMap((file) => [...readFileSync(file, 'utf8').matchAll(pattern)].map((match) => match[1])),
   );
-  expect(attributeValues.length).toBeGreaterThan(100);
-  expect([...new Set(attributeValues)].filter((value) => !code.includes(value))).toEqual([]);
+
+test('every attribute value in a CSS selector is a whole string in the code, so rewording can’t remove a style', () => {
+  const strings = findInFiles('src/**/*.{ts,tsx}', /(?<=['"])([\w -]+)(?=['"])/g);
+  const attributeValues = findInFiles('src/**/*.css', /\[[\w-]+='([a-z][^']*)'\]/gi);
+  expect(attributeValues.size).toBeGreaterThan(100);
+  expect([...attributeValues].filter((value) => !strings.has(value))).toEqual([]);
 });

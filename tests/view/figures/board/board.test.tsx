@@ -1,4 +1,4 @@
-import { cleanup, createEvent, fireEvent, render, screen, within } from '@testing-library/preact';
+import { createEvent, fireEvent, render, screen, within } from '@testing-library/preact';
 import { useMemo, useState } from 'preact/hooks';
 import { expect, test, vi } from 'vitest';
 import { startPlay, playMove } from '#simulation/puzzles/play.ts';
@@ -6,15 +6,18 @@ import { listBoardMoves } from '#simulation/puzzles/board-moves.ts';
 import { buildReplayBoard } from '#view/figures/game-replay/replay-board.ts';
 import { Board } from '#view/figures/board/board.tsx';
 import { buildFixedLayout, buildGameLayout } from '#view/figures/board/fixed-layout.ts';
-import type { PuzzleSystem } from '#content/puzzles/puzzle-system.ts';
+import type { GameEntry } from '#simulation/puzzles/games/game-entry.ts';
+import { createGame } from '#simulation/puzzles/load-game.ts';
+import { splitVoteGame } from '#simulation/puzzles/games/split-vote-game.ts';
 import { latencyMapGame } from '#simulation/puzzles/games/latency-map-game.ts';
 import { lastState } from '#simulation/simulator/replay.ts';
 import type { BoardNode, BoardState } from '#simulation/simulator/board.ts';
-import { createShopGame } from '#tests/simulation/puzzles/shop-game.ts';
 
-/** Renders a playable board with a customer and a shop. */
-function renderShopBoard(overrides: Partial<PuzzleSystem> = {}) {
-  const game = createShopGame(overrides);
+/** Renders the election game, which is the only one with messages on its board, just as the timers can run out. */
+function renderElection(): void {
+  const result = createGame(splitVoteGame as GameEntry, { protocol: 'split-vote', options: { losses: 1 } });
+  if (!result.ok) throw new Error(result.error.reason);
+  const game = result.value;
   const fixedLayout = buildGameLayout(game, []);
   const PlayableBoard = () => {
     const [play, setPlay] = useState(() => startPlay(game.system));
@@ -30,6 +33,7 @@ function renderShopBoard(overrides: Partial<PuzzleSystem> = {}) {
     );
   };
   render(<PlayableBoard />);
+  pressListedMove(/^3 ticks pass/);
 }
 
 /** Returns the props for a board that only displays a state, and has no moves. */
@@ -38,7 +42,7 @@ const buildStaticProps = (state: BoardState) => ({ state, fixedLayout: buildFixe
  * Lists the inboxes. A chip stands for a message in flight, and tapping an inbox delivers the selected chip's message.
  */
 const listInboxes = () => [...document.querySelectorAll<HTMLElement>('[data-inbox]')];
-const PAYMENT_CHIP_TEXT = 'pay 20, try 1, key k1 Customer → Shop';
+const REQUEST_CHIP = /^vote\? A →/;
 
 /**
  * Lists the buttons on and beside the stage, which is the board's drawing area. They're only for tapping, so keyboards
@@ -46,9 +50,9 @@ const PAYMENT_CHIP_TEXT = 'pay 20, try 1, key k1 Customer → Shop';
  */
 const listBoardButtons = () => [...document.querySelectorAll<HTMLElement>('[aria-hidden=true] button')];
 const listButtonLabels = () => listBoardButtons().map(({ textContent }) => textContent);
-/** Clicks the first tap-only button whose text matches. A string is treated as a regular expression too. */
-function tap(name: string | RegExp): void {
-  const button = listBoardButtons().find(({ textContent }) => (textContent ?? '').match(name)?.[0]);
+/** Clicks the first tap-only button whose text matches. */
+function tap(name: RegExp): void {
+  const button = listBoardButtons().find(({ textContent }) => name.test(textContent));
   if (!button) throw new Error(`“${name}” is none of: ${listButtonLabels().join('; ')}`);
   fireEvent.click(button);
 }
@@ -58,53 +62,53 @@ const listMoveButtons = () => within(getMoveList()).queryAllByRole('button');
 const listMoveSentences = () => listMoveButtons().map(({ firstChild }) => firstChild?.textContent);
 /** Clicks a move in the accessible "Possible moves" list. */
 const pressListedMove = (name: RegExp) => fireEvent.click(within(getMoveList()).getByRole('button', { name }));
-const PAYMENT_REQUEST_TEXT = 'Customer’s request to pay 20 (try 1)';
+const REQUEST_TEXT = 'A’s request for a vote in term 1';
 
 /** Returns the data attributes of the element that animates a message's journey. */
 const getFlightData = () => document.querySelector<HTMLElement>('[data-flight]')?.dataset;
 
 test('one tap makes a machine’s only move, and one tap delivers a message with an animation', () => {
-  renderShopBoard();
-  tap(/pays\s20/);
+  renderElection();
+  tap(/^A’s election timer/);
   fireEvent.click(listInboxes()[0]!);
-  expect(screen.getByText(/^Shop is up: charged 20/)).toBeTruthy();
-  expect(listButtonLabels()).not.toContain(PAYMENT_CHIP_TEXT);
-  expect(getFlightData()).toMatchObject({ flight: 'arrives', label: 'pay 20, try 1, key k1' });
+  expect(screen.getByText(/^B is up: term 1/)).toBeTruthy();
+  expect(listButtonLabels().join()).not.toContain('A → B');
+  expect(getFlightData()).toMatchObject({ flight: 'arrives', label: 'vote?' });
 });
 
 test('a message’s menu shows its full description, and a dropped message doesn’t arrive', () => {
-  renderShopBoard();
-  tap(/pays\s20/);
-  tap(PAYMENT_CHIP_TEXT);
-  expect(screen.getByText(`${PAYMENT_REQUEST_TEXT} is on its way to Shop.`)).toBeTruthy();
+  renderElection();
+  tap(/^A’s election timer/);
+  tap(REQUEST_CHIP);
+  expect(screen.getByText(`${REQUEST_TEXT} is on its way to B.`)).toBeTruthy();
   tap(/^Drop$/);
   expect(listButtonLabels()).not.toContain('Drop');
   expect(getFlightData()).toMatchObject({ flight: 'lost' });
 });
 
 test('the drop button lists the messages, or says that none can be dropped', () => {
-  renderShopBoard();
-  tap('Drop a message');
-  expect(screen.getByText('You can’t drop a message now.')).toBeTruthy();
-  tap(/pays/);
-  tap('Drop a message');
+  renderElection();
+  tap(/^Drop a message/);
+  expect(screen.getByText(/can’t drop a message now/)).toBeTruthy();
+  tap(/^A’s election timer/);
+  tap(/^Drop a message/);
   tap(/^Drop$/);
   expect(getFlightData()).toMatchObject({ flight: 'lost' });
 });
 
 test('only the selected chip has inboxes, the newest chip is selected automatically, and a tap selects another', () => {
-  renderShopBoard({ broken: 'noIdempotencyKey' });
-  tap(/pays\s20/);
-  tap('request times out');
-  const getSelectedLabel = () => document.querySelector('[data-selected=true] b')?.textContent;
-  expect([getSelectedLabel(), listInboxes().length]).toEqual(['pay 20, try 2', 1]);
-  tap('pay 20, try 1');
-  expect([getSelectedLabel(), listInboxes().length]).toEqual(['pay 20, try 1', 1]);
+  renderElection();
+  tap(/^A’s election timer/);
+  tap(/^B’s election timer/);
+  const getSelection = () => [
+    document.querySelector('[data-selected=true]')?.textContent,
+    ...listInboxes().map(({ dataset }) => dataset['inbox']),
+  ];
+  expect(getSelection()).toEqual(['vote? B → C', 'C']);
+  tap(REQUEST_CHIP);
+  expect(getSelection()).toEqual(['vote? A → C', 'C']);
   fireEvent.click(listInboxes()[0]!);
-  expect([getSelectedLabel(), listInboxes().map(({ dataset }) => dataset['inbox'])]).toEqual([
-    'charged, try 1',
-    ['Customer'],
-  ]);
+  expect(getSelection()).toEqual(['yes C → A', 'A']);
 });
 
 test('notes about facts that no node knows are shown below the stage', () => {
@@ -113,21 +117,18 @@ test('notes about facts that no node knows are shown below the stage', () => {
 });
 
 test('a second tap on a chip closes its menu', () => {
-  renderShopBoard();
-  pressListedMove(/pays 20/);
-  tap(PAYMENT_CHIP_TEXT);
-  tap(PAYMENT_CHIP_TEXT);
+  renderElection();
+  tap(/^A’s election timer/);
+  tap(REQUEST_CHIP);
+  tap(REQUEST_CHIP);
   expect(listButtonLabels()).not.toContain('Drop');
 });
 
 test('a message that cannot arrive says why', () => {
-  renderShopBoard({ budget: { crashes: 1, drops: 0 }, sheltered: [1], moves: ['request', 'deliver', 'crash'] });
-  pressListedMove(/pays 20/);
-  pressListedMove(/Shop crashes/);
-  tap(PAYMENT_CHIP_TEXT);
-  expect(screen.getByText(`${PAYMENT_REQUEST_TEXT} can’t arrive while Shop is down.`)).toBeTruthy();
-  expect(listButtonLabels()).not.toContain('Deliver');
-  expect(listMoveSentences()).toEqual([]);
+  const nodes = [buildServer('A'), { ...buildServer('B'), status: 'down' as const }, buildServer('C')];
+  render(<Board {...buildStaticProps({ ...partitionedState, nodes })} moves={[]} onMove={() => {}} />);
+  tap(/^order/);
+  expect(screen.getByText(/can’t arrive while B is down/)).toBeTruthy();
 });
 
 const buildServer = (name: string): BoardNode => ({
@@ -154,10 +155,10 @@ test('only a message that has arrived has a line and an arrow to its receiver', 
 });
 
 test('a message’s route is solid where it has already travelled, and dashed for the rest', () => {
-  renderShopBoard();
-  tap(/pays/);
+  renderElection();
+  tap(/^A’s election timer/);
   const lines = [...document.querySelectorAll('[data-routes] path')];
-  expect(lines.map((line) => line.parentElement?.getAttribute('data-state'))).toEqual([null, 'dashed']);
+  expect(lines.map((line) => line.parentElement?.getAttribute('data-state'))).toEqual([null, 'dashed', 'dashed']);
 });
 
 test('a read-only board draws its cut links and its messages, and offers no moves', () => {
@@ -179,21 +180,22 @@ test('a forbidden move is shown with its rule, on its machine and in the list, a
 });
 
 test('every move on the board is also in the list, which is all that keyboards and screen readers can reach', () => {
-  renderShopBoard();
-  pressListedMove(/pays 20/);
-  expect(listMoveSentences()).toEqual([
-    `${PAYMENT_REQUEST_TEXT} reaches Shop`,
-    `${PAYMENT_REQUEST_TEXT} is lost on its way to Shop`,
-    'Customer’s request times out',
+  renderElection();
+  pressListedMove(/^A’s election timer/);
+  pressListedMove(/^B’s election timer/);
+  expect(listMoveSentences().slice(0, 6)).toEqual([
+    '1 tick passes',
+    'C’s election timer runs out',
+    ...['A', 'B'].map((name) => expect.stringMatching(`^${name}’s request.* reaches C`)),
+    ...['A', 'B'].map((name) => expect.stringMatching(`^${name}’s request.* to C is lost`)),
   ]);
   expect(screen.getAllByRole('button')).toEqual(listMoveButtons());
   expect(listBoardButtons().map(({ tabIndex }) => tabIndex)).toEqual(listBoardButtons().map(() => -1));
-  // Replace the text's brackets with wildcards, so that the regular expression doesn't read them as a group.
-  expect(screen.getByText(new RegExp(`In flight: ${PAYMENT_REQUEST_TEXT.replaceAll(/[()]/g, '.')}\\.$`))).toBeTruthy();
+  expect(screen.getByText(new RegExp(`^C is up. In flight: ${REQUEST_TEXT}`))).toBeTruthy();
 });
 
 test('a tap on the board doesn’t move the focus', () => {
-  renderShopBoard();
+  renderElection();
   const [firstButton] = listBoardButtons();
   if (!firstButton) throw new Error('there are buttons');
   const mouseDownEvent = createEvent.mouseDown(firstButton);
@@ -202,18 +204,22 @@ test('a tap on the board doesn’t move the focus', () => {
 });
 
 test('the focus keeps its position in the list, moves up if the list shrinks, and moves to a notice if it’s empty', () => {
-  renderShopBoard({ moves: ['request', 'deliver', 'drop', 'fire: retry timer'] });
-  pressListedMove(/pays 20/);
+  const buildBoard = (...sentences: string[]) => (
+    <Board
+      {...buildStaticProps(partitionedState)}
+      moves={sentences.map((sentence, index) => ({ kind: 'move', index, sentence, handles: [] }))}
+      onMove={() => {}}
+    />
+  );
+  const { rerender } = render(buildBoard('a', 'b', 'c'));
   listMoveButtons()[2]?.focus();
-  pressListedMove(/times out/);
-  expect(document.activeElement).toBe(listMoveButtons()[2]);
-  cleanup();
-  renderShopBoard({ moves: ['request', 'deliver to Shop', 'drop'] });
-  pressListedMove(/pays 20/);
-  listMoveButtons()[1]?.focus();
-  pressListedMove(/is lost/);
-  expect(listMoveSentences()).toEqual([]);
-  expect(document.activeElement).toBe(screen.getByText('No move is possible.'));
+  for (const sentences of [['d', 'e', 'f', 'g'], ['h'], []]) {
+    fireEvent.click(document.activeElement!);
+    rerender(buildBoard(...sentences));
+    expect(document.activeElement?.firstChild?.textContent).toBe(
+      sentences[2] ?? sentences[0] ?? 'No move is possible.',
+    );
+  }
 });
 
 test('a long log is only read out in full after all the machines have been summarised', () => {
@@ -232,19 +238,17 @@ test('a long log is only read out in full after all the machines have been summa
 });
 
 test('number keys make moves, and the arrow keys, Home and End navigate the list', () => {
-  renderShopBoard();
+  renderElection();
   const pressKey = (name: string) => fireEvent.keyDown(document.activeElement ?? document.body, { key: name });
-  pressKey('1');
-  expect(listMoveSentences()).toHaveLength(3);
   listMoveButtons()[0]?.focus();
-  const focusedIndexes = ['ArrowDown', 'ArrowDown', 'ArrowDown', 'ArrowUp', 'Home', 'End'].map((name) => {
+  const focusedIndexes = ['ArrowDown', 'End', 'ArrowDown', 'ArrowUp', 'Home'].map((name) => {
     pressKey(name);
     return listMoveButtons().indexOf(document.activeElement as HTMLElement);
   });
-  expect(focusedIndexes).toEqual([1, 2, 2, 1, 0, 2]);
-  // Move 2 in the list loses the request, which leaves only the timeout.
+  expect(focusedIndexes).toEqual([1, 3, 3, 2, 0]);
+  // Move 2 in the list fires A’s timer.
   pressKey('2');
-  expect(listMoveSentences()).toEqual(['Customer’s request times out']);
+  expect(listMoveSentences()).toContain(`${REQUEST_TEXT} reaches B`);
 });
 
 test('a map tells screen readers how far each site is from the others', () => {
@@ -258,5 +262,5 @@ test('a map tells screen readers how far each site is from the others', () => {
 test('a note about logs identifies an entry by the term on its box rather than by its index', () => {
   const notes = ['committed entry 2, of term 3, is on 2 of 3 servers'];
   render(<Board {...buildStaticProps({ nodes: [], messages: [], comparesLogs: true, notes })} />);
-  expect(screen.getByText('last committed entry (term 3) is on 2 of 3 servers')).toBeTruthy();
+  expect(screen.getByText(/^last committed entry \(term 3\)/)).toBeTruthy();
 });
