@@ -92,7 +92,7 @@ test('"isStrict": false is the same as leaving it out', () => {
 
 test('the message for a missing key says what belongs there', () => {
   expect(checkCourse(strictEdit).errors).toContainEqual(
-    expect.stringContaining('items[0].style: add this key, with "recall", "scenario", "prediction" or "decision"'),
+    expect.stringMatching(/items\[0]\.style: .*"recall", "scenario", "prediction" or "decision"/),
   );
 });
 

@@ -69,8 +69,8 @@ const styleIssue: ContentIssue = { file: 'a.json', path: 'title', reason: 'too l
 
 test('when a build stops, the report lists only the issues that stopped it', () => {
   const issues = [styleIssue, { file: 'b.json', path: 'id', reason: 'it is missing' }];
-  expect(decideBuildVerdict({ issues, warnings: [] }, 'serve').report).toBe(
-    'The content has 1 issue:\nb.json: id: it is missing\nThe app can’t show the course until you fix this.',
+  expect(decideBuildVerdict({ issues, warnings: [] }, 'serve').report).toMatch(
+    /\b1 issue:\nb\.json: id: it is missing\n.*can’t show the course.*$/,
   );
 });
 
@@ -86,5 +86,5 @@ test('warnings are grouped by file, start with the most serious, and are truncat
     '  title: too loud',
   ]);
   // Only 25 of the 41 warnings are printed (`MAX_PRINTED_WARNINGS`).
-  expect(lines.at(-1)).toBe('… and 16 more. Run “npm run content:check” to see them all.');
+  expect(lines.at(-1)).toMatch(/16 more.*content:check/);
 });

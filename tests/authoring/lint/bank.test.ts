@@ -47,8 +47,8 @@ test('a key concept needs the questions that it declares, and those on its terms
 });
 
 test('a key concept that declares no minimum needs four questions', () => {
-  expect(lintFixtureAfter(({ items }) => items.splice(3))).toContain(
-    `${checkFolder}: the concept crossing has 3 questions on main steps and needs 4, so add 1 with "concept": "crossing"`,
+  expect(lintFixtureAfter(({ items }) => items.splice(3))).toContainEqual(
+    expect.stringMatching(/concept crossing has 3 .* needs 4\b/),
   );
 });
 

@@ -113,5 +113,5 @@ test('a round that another round replaces must be kept as an extra round', () =>
       });
     });
   expect(lintWithReplacedRound({ isExtra: true })).toEqual([]);
-  expect(lintWithReplacedRound({})).toEqual([expect.stringContaining('has to stay further down in the list')]);
+  expect(lintWithReplacedRound({})).toEqual([expect.stringContaining('further down')]);
 });

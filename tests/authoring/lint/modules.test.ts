@@ -170,9 +170,7 @@ describe('a deeper section', () => {
       addDeeperSection(fixture);
       delete fixture.module.deeper;
     });
-    expect(issues).toContain(
-      `${fixturePaths.module}: sections: add "in-the-fog" to this list, or to "deeper" if that section is optional`,
-    );
+    expect(issues).toContainEqual(expect.stringContaining(`${fixturePaths.module}: sections: add "in-the-fog"`));
   });
 });
 

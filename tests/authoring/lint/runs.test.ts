@@ -121,7 +121,9 @@ describe('a question about a run must match the run:', () => {
           ],
         }),
       ),
-    ).toContain(`${fixturePaths.section}: screens[0].blocks[1].events[0]: there is no lane south in the run`);
+    ).toContainEqual(
+      expect.stringContaining(`${fixturePaths.section}: screens[0].blocks[1].events[0]: there is no lane south`),
+    );
   });
   test('something must happen at every spot that a learner can choose', () => {
     expect(

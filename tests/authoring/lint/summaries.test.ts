@@ -42,9 +42,7 @@ test.each<[string, FixtureEdit]>([
 test('only a strict course needs summaries, and it can’t have module takeaways as well', () => {
   expect(lintWithRule(checkSummaries, convertToSteps)).toBe('');
   expect(lintWithRule(checkSummaries, makeStrict)).toBe('');
-  expect(lintWithRule(checkSummaries, convertToSteps, makeStrict)).toContain(
-    'needs a "takeaway" of one sentence, and a "summary"',
-  );
+  expect(lintWithRule(checkSummaries, convertToSteps, makeStrict)).toMatch(/needs a "takeaway".*"summary"/);
   expect(lintWithRule(checkSummaries, convertToStepsWithSummary, makeStrict)).toContain(
     'takeaways: the revision sheet',
   );

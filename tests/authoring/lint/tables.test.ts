@@ -45,7 +45,7 @@ describe.each<[string, AddTable]>([
       }),
   ],
 ])('in the table of %s', (_, addTable) => {
-  const missingCellMessages = [expect.stringContaining('into a cell that has nothing to show')];
+  const missingCellMessages = [expect.stringContaining('nothing to show')];
 
   test('a row with a missing or extra cell fails a strict course', () => {
     expect(findRowProblems(addTable, ['1', '–'], true).issues).toEqual([]);

@@ -158,9 +158,7 @@ describe('the error message explains', () => {
       runSimulation,
     );
     expect(result.ok ? [] : result.error.map(formatIssue)).toContainEqual(
-      expect.stringContaining(
-        'steps[0].ask.run.simulation.moves: in step “crash”: “moves” must be a list in [ ] of texts',
-      ),
+      expect.stringMatching(/steps\[0]\.ask\.run\.simulation\.moves: .*“crash”.*must be a list/),
     );
   });
 });

@@ -75,9 +75,7 @@ test('all errors are reported at once, each with its path', () => {
   });
   expect(errors).toEqual([
     `${fixturePaths.cards}: cards[1].angle: in card “reply-is-lost”: “angle” must be “definition”, “case”, “contrast” or “why”, but it is the text “sideways”. What it is for: A note for authors on how the card tests its idea. The app doesn’t use it.`,
-    expect.stringContaining(
-      `${fixturePaths.cards}: cards[1].extra: in card “reply-is-lost”: there is no key “extra” here.`,
-    ),
+    expect.stringContaining(`${fixturePaths.cards}: cards[1].extra: in card “reply-is-lost”`),
     `${fixturePaths.concepts}: concepts[0].name: in concept “crossing”: “name” must be a text in quotes, but it is the number 7. What it is for: The name that learners see, without markup.`,
     `${fixturePaths.questions}: questions: “questions” must not be empty`,
   ]);

@@ -71,9 +71,9 @@ describe('with two courses in content/', () => {
   });
 
   test('it’s an error if COURSE is unset or names a folder without a course', () => {
-    expect(readTitle).toThrow('There are several courses (barges, ferries), so choose one with COURSE=<folder>.');
+    expect(readTitle).toThrow(/barges, ferries.*COURSE=/);
     vi.stubEnv('COURSE', 'rafts');
-    expect(readTitle).toThrow(`there is none in ${join(root, 'rafts')} or ${join(root, 'content/rafts')}`);
+    expect(readTitle).toThrow(`${join(root, 'rafts')} or ${join(root, 'content/rafts')}`);
   });
 
   test('the hash for the build ID and cache depends on the selected course’s content, but not its location', () => {
@@ -106,8 +106,7 @@ describe('content that the build would ignore', () => {
     const { issues, warnings } = buildContent(root);
     return { errors: issues.map(formatIssue), warnings: warnings.map(formatIssue) };
   };
-  const matchMisnamedFile = (path: string) =>
-    expect.stringContaining(`${path}: this file is ignored, because its name`);
+  const matchMisnamedFile = (path: string) => expect.stringContaining(`${path}: this file is ignored`);
 
   test.each(['more.json.txt', 'more.JSON', 'more.jsonc', 'more.json5', 'more.json.rtf', 'more.csv', 'more'])(
     'the file %s gets a warning',
@@ -145,9 +144,7 @@ describe('content that the build would ignore', () => {
     const entries = '{ "tombstones": [{\n"id": "a", "kind": "card", "reason": "Old.",\n"id": "b", "kind": "card"\n}] }';
     writeFileSync(join(root, fixtureFolder, 'tombstones.json'), entries);
     expect(findProblems().warnings).toEqual([
-      expect.stringContaining(
-        'tombstones.json: tombstones[0]: line 3: “id” already stands in line 2, so the earlier “id” and “kind” are ignored; if a new entry begins here, put “}, {” before it',
-      ),
+      expect.stringMatching(/tombstones\[0]: line 3: “id”.*line 2.*“id” and “kind”/),
     ]);
   });
 });

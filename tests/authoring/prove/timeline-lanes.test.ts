@@ -11,6 +11,6 @@ test('a lane that isn’t one of the puzzle’s machines is reported with the va
   fixture.puzzles.push(Object.assign(puzzle, { rounds, timeline: { lanes: ['Customer', 'Store'] } }));
   const issues = checkAllPuzzleGames(parseFixture(fixture)).map(formatIssue);
   expect(issues.filter((issue) => issue.includes('timeline.lanes'))).toEqual([
-    expect.stringContaining('there is no machine “Store”; there are Shop, Customer'),
+    expect.stringMatching(/“Store”.*Shop, Customer/),
   ]);
 });

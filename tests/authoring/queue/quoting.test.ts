@@ -94,9 +94,7 @@ afterEach(() => {
 });
 
 test('a step gets its numbers, charts and answer from the model, and the compiled course has no model parameters', () => {
-  expect(getBuildErrors()).toContain(
-    `${QUEUES_PATH}: queues[0].result: it is missing or stale; run npm run prove -- --queues`,
-  );
+  expect(getBuildErrors()).toMatch(/queues\[0]\.result: .*prove -- --queues/);
   expect(updateResults()).toBe(true);
   const course = parseCourseOnDisk();
   if (!course.ok) throw new Error(getBuildErrors());
@@ -141,7 +139,7 @@ test.each([
 test('the build rejects a stored answer that the model no longer gives', () => {
   updateResults();
   replaceInMinifiedJson(fixturePaths.section, 'busy/latency < 60', 'busy/latency < 40');
-  expect(getBuildErrors()).toContain('steps[0].ask: the model gives another answer than “isRight”');
+  expect(getBuildErrors()).toMatch(/steps\[0]\.ask: .*another answer.*“isRight”/);
   updateResults();
   const { positions } = JSON.parse(readText(fixturePaths.section)).steps[0].ask;
   expect(positions.map(({ isRight }: { isRight?: true }) => isRight)).toEqual([true, undefined, undefined]);

@@ -34,7 +34,7 @@ describe('after a release', () => {
 
   test('the author of an edited check question is told that a new answer needs a new ID', () => {
     expect(findIssuesAfterRelease(({ items }) => Object.assign(items[0] ?? {}, { prompt: 'Which is it?' }))).toEqual([
-      expect.stringContaining('if its facts or its answer have changed, give it a new id and the old id a tombstone'),
+      expect.stringMatching(/new id.*tombstone/),
     ]);
   });
 

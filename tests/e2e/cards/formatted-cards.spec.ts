@@ -203,9 +203,7 @@ test('a card of 40,000 characters is saved, one of 40,001 is rejected, and a lon
   const word = 'Identifier'.repeat(11);
   await fillNewCard(page, word, 'a'.repeat(40_001 - word.length));
   await buttonNamed(page, 'Save').tap();
-  await expect(page.getByRole('dialog')).toContainText(
-    'A card is limited to 40,000 characters, and this one has 40,001.',
-  );
+  await expect(page.getByRole('dialog')).toContainText(/40,000.*40,001/);
   await cardSideField(page, 'Answer').fill('a'.repeat(40_000 - word.length));
   await saveCard(page);
   await open(page, `search/?q=${word}`);

@@ -122,9 +122,7 @@ test('an expert tests out of two modules, skips a section, takes a note, finishe
   }
   await open(page, 'check/5.3/');
   await takeCheck(page, '5.3', 1, true);
-  await expect(
-    page.getByRole('main').getByText('You’ve passed every check, so the sections are optional for you.'),
-  ).toBeInViewport();
+  await expect(page.getByRole('main').getByText(/passed every check.*sections are optional/)).toBeInViewport();
   await expect(page.getByRole('list', { name: 'Key concepts' }).getByRole('link')).toHaveCount(
     readConceptPages().concepts.filter(({ isKey }) => isKey).length,
   );

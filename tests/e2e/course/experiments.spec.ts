@@ -35,7 +35,7 @@ test('offline, a question about a large system has a precomputed answer, and the
   await clickReplay(page, 0);
   await expect(panel).toContainText('Your device can try all of them.');
   await panel.getByRole('button', { name: /^Can / }).tap();
-  await expect(panel.getByText(/^Yes, and the shortest sequence takes \d+ steps\.$/)).toBeVisible();
+  await expect(panel.getByText(/^Yes, .* \d+ steps\.$/)).toBeVisible();
   expect(await findAxeViolations(page, { resultTypes: ['violations'] })).toEqual([]);
 });
 

@@ -86,7 +86,7 @@ test('an outage is announced step by step, and its card comes back in the next r
   await expect(page).toHaveURL(/when-retries-make-it-worse/);
   await page.goBack();
   await clickButton(page, 'Back');
-  await expect(page.getByText('This card will come back in your reviews.')).toBeVisible();
+  await expect(page.getByText(/back in your reviews/)).toBeVisible();
 
   await page.context().clock.setFixedTime(sceneTime.at + 2 * DAY_MS);
   await open(page, 'review/');

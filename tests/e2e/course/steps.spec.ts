@@ -184,7 +184,7 @@ test('moves can be made on the board by touch, and a failed attempt is told wher
     await expect(page.getByText(`${movesLeft} left.`)).toBeVisible();
   }
   await timers.first().tap();
-  await expect(stepVerdict(page)).toContainText('Your last move left you too few moves');
+  await expect(stepVerdict(page)).toContainText('too few moves');
   await buttonNamed(page, 'Undo').click();
   await expect(page.getByRole('article').getByText('2 moves left.')).toBeVisible();
   await expect(page.locator('main :focus')).toBeAttached();

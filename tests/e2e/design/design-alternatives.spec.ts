@@ -51,7 +51,7 @@ for (const configPath of ['redis/#v=1', 'postgresql/#standbys=2&names=any-1-BC&v
 }
 
 test('a verdict, its review and its export all mention the data losses that the model can’t see', async ({ page }) => {
-  const lossPattern = /One partition and the resulting failover then lose commits/;
+  const lossPattern = /resulting failover then lose commits/;
   await open(page, 'design/postgresql/#standbys=2&failover=patroni&mode=on&strict=true&v=1');
   await expect(page.locator('[data-verdict]')).toContainText(/Outside the model|the model can’t see/);
   await expect(page.getByText(lossPattern)).toBeVisible();

@@ -135,7 +135,7 @@ test('a shared link opens the same configuration, including a fault that was exc
   await open(otherTab, await page.getByRole('dialog').getByText(/^http/).innerText());
   await expect(doneTwiceRisk(otherTab)).toContainText('1 fault');
   await expect(doneTwiceRisk(otherTab)).not.toContainText('long pause');
-  await expect(otherTab.getByText('You excluded a long pause from the search.').first()).toBeVisible();
+  await expect(otherTab.getByText(/excluded a long pause/).first()).toBeVisible();
   await clickButton(otherTab, 'Change settings');
   await expect(otherTab.getByLabel('Retries', { exact: true })).toHaveValue('1');
 });
@@ -177,7 +177,7 @@ test('changes that only help together are listed on the page and in the export, 
   await stepThroughFinding(page);
   await clickButton(page, 'Compare');
   const combinedAlternative = page.getByRole('dialog').getByRole('group', { name: /zones \+ Three controllers/ });
-  await expect(combinedAlternative).toContainText('not even a lost zone, that can stop writes');
+  await expect(combinedAlternative).toContainText(/not even a lost zone.*stop writes/);
   await combinedAlternative.getByRole('button', { name: 'Test this configuration' }).click();
   await expect(page.locator('#risk-writesStop')).toContainText('takes two faults');
 

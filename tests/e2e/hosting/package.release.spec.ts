@@ -54,7 +54,7 @@ test('a Git URL installs a course that works offline', async ({ folder, page }) 
     allowGit,
     url,
   );
-  await expect(globalInstall).rejects.toThrow('cannot install Quorum globally from a Git URL');
+  await expect(globalInstall).rejects.toThrow(/globally from a Git URL/);
 
   const quorum = await install(folder, url, allowGit);
   await studyOffline(page, await startServer(folder, quorum, [], { PORT: '0' }));

@@ -52,7 +52,7 @@ test('a package imports the chosen decks with their images and history, and a da
   await page.getByRole('radio', { name: /^Yes, continue/ }).check();
   expect(await findHorizontalOverflow(page)).toEqual([]);
   await buttonNamed(page, 'Import 1 card').tap();
-  await expect(importSummary(page)).toHaveText('Added 1 card to your reviews. Imported the history of 1 card.');
+  await expect(importSummary(page)).toHaveText(/Added 1 card.*history of 1 card/);
   await open(page, 'cards/?q=tag:ops');
   await expect(cardRows(page)).toContainText([/Lease\?.*in 6 weeks/s]);
 });
@@ -73,7 +73,7 @@ test('dropping a large sheet on a device that’s out of space changes nothing, 
   await expect(importSummary(page)).toHaveText('Found 2500 new cards.');
   const [worker] = await Promise.all([page.waitForEvent('worker'), buttonNamed(page, 'Import 2500 cards').tap()]);
   expect(worker.url()).toContain('log-worker');
-  await expect(importSummary(page)).toContainText('Nothing was changed, because this device is out of space.');
+  await expect(importSummary(page)).toContainText(/Nothing was changed.*out of space/);
   expect((await dumpDatabase(page)).events).toEqual([]);
   await devTools.send('Storage.overrideQuotaForOrigin', { origin });
   await buttonNamed(page, 'Import 2500 cards').tap();

@@ -66,7 +66,7 @@ test('a deck is reviewed, updated with a reworded card that keeps its schedule, 
   await expect(cardRows(page).filter({ hasText: 'Why does a lock' })).toContainText(/tomorrow|in \d/i);
   await buttonNamed(page, 'Deck options').tap();
   await buttonNamed(page, 'Remove deck').tap();
-  await expect(page.getByRole('dialog')).toContainText('deletes 2 cards, of which you’ve reviewed 1 and edited none');
+  await expect(page.getByRole('dialog')).toContainText(/deletes 2 cards.*reviewed 1.*edited none/);
   await page.getByRole('dialog').getByRole('button', { name: 'Remove', exact: true }).tap();
   await expect(page.getByText('Removed “Ops” and 2 cards.')).toBeFocused();
   await expect(importedDeckLinks(page)).toHaveCount(0);

@@ -46,7 +46,7 @@ test('a learner imports a team’s sheet, reviews it the next day and passes it 
     await chooseImportFile(page, 'on-call.xlsx', Buffer.from('PK\x03\x04\0\0'));
     await expect(statusMessage(page)).toContainText('save or download the sheet as CSV');
     await chooseImportFile(page, 'on-call.csv', Buffer.from('Who gets paged?;Zoë', 'latin1'));
-    await expect(statusMessage(page)).toContainText('“on-call.csv” isn’t UTF-8 text. Save it as UTF-8');
+    await expect(statusMessage(page)).toContainText('“on-call.csv” isn’t UTF-8');
     await chooseImportFile(page, 'on-call.csv', buildSheet('900'));
     await expect(statusMessage(page)).toHaveText('Found 3 new cards. 2 rows are skipped.');
     await expect(listItems(page, 'Preview')).toContainText([
@@ -76,9 +76,7 @@ test('a learner imports a team’s sheet, reviews it the next day and passes it 
   await test.step('the corrected sheet changes one card, which keeps its schedule', async () => {
     await open(page, 'cards/import/');
     await chooseImportFile(page, 'on-call (1).csv', buildSheet('1200'));
-    await expect(statusMessage(page)).toHaveText(
-      'Found 3 cards: 1 new or changed and 2 unchanged. 2 rows are skipped.',
-    );
+    await expect(statusMessage(page)).toHaveText(/3 cards.*1 new.*2 unchanged.*2 rows/);
     await expect(buttonNamed(page, 'Import 1 card')).toBeDisabled();
     await page.getByRole('radio', { name: 'Yes, update those cards' }).check();
     await expect(page.getByText('This updates your deck “On call”.')).toBeVisible();

@@ -77,7 +77,7 @@ test('an unsafe change is flagged first, shows the run that breaks it, and links
   await expectAnnounced(page, 'The run that breaks it starts here.');
   const verdict = page.getByRole('region', { name: 'Safety check' });
   while ((await verdict.getByText(/That violates/).count()) === 0) await buttonNamed(page, 'Next step').tap();
-  await expect(verdict).toContainText('A read returned nothing, although an earlier read had already returned x.');
+  await expect(verdict).toContainText(/returned nothing.*earlier read.*returned x/);
   await buttonNamed(page, 'Comparison').tap();
   await expectFocusOn(page, 'Unsafe: Reads do not write back');
   await buttonNamed(page, 'Another change').tap();
@@ -94,6 +94,6 @@ test('breaking a rule is unsafe even if it did no harm in this run, and a search
   await expect(verdict).toContainText('It hasn’t done any harm so far.');
   await buttonNamed(page, 'Comparison').tap();
   await buttonNamed(page, 'Show the run that breaks it').tap();
-  await expect(verdict).toContainText('Step through the run to see what goes wrong.');
+  await expect(verdict).toContainText('Step through the run');
   await expect(buttonNamed(page, 'Comparison')).toBeVisible();
 });

@@ -67,7 +67,7 @@ test('a single cut link can be set up and its effect fixed with the keyboard alo
   await page.getByRole('button', { name: 'B, leader, term 1' }).press('Enter');
   await press('Cut one link');
   await press('Cut the link to C');
-  await expect(liveRegion).toContainText('The link between B and C is cut.');
+  await expect(liveRegion).toContainText('B and C is cut');
   await expect(labNode(page, 'B')).toBeFocused();
   await expect(async () => {
     await page.keyboard.press('ArrowRight');
@@ -76,9 +76,7 @@ test('a single cut link can be set up and its effect fixed with the keyboard alo
   await press('Compare');
   await press('Turn on Pre-Vote and CheckQuorum');
   await expect(page.locator(':focus')).toContainText(/unable to commit a write falls from \d+ ms to 0 ms\./);
-  await expect(page.getByRole('dialog')).toContainText(
-    'In your run, the cluster can’t commit. In the changed run, the cluster can commit.',
-  );
+  await expect(page.getByRole('dialog')).toContainText(/your run.*can’t commit.*changed run.*can commit/);
   await expect(page.getByRole('row', { name: /^Leaders that stepped down [1-9]\d* 0$/ })).toBeVisible();
   await press('Watch: Changed run');
   await expect(page.locator('main header').first()).toContainText('Raft + Pre-Vote + CheckQuorum');

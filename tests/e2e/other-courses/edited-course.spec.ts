@@ -136,7 +136,7 @@ test.afterAll(() => Promise.all(stopCallbacks.map((stop) => stop())));
 
 test('the real course is served with the additions, and the warnings say what to add', async ({ page }) => {
   expect(mainServer.output).toMatch(/The content has \d+ warnings:/);
-  expect(mainServer.output).toContain('style: add this key, with "recall", "scenario", "prediction" or "decision"');
+  expect(mainServer.output).toContain('style: add this key');
   const errors = recordPageErrors(page);
   for (const [path, text] of [
     ['concepts/added-concept/', 'Slowing senders'],

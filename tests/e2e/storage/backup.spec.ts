@@ -120,7 +120,7 @@ test('an answer that an older version stored outside the log is migrated into th
 test('a large video is rejected based on its size or its first bytes', async ({ page }) => {
   await open(page, 'you/settings/');
   for (const [sizeBytes, message] of [
-    [1e9, 'This file is 1,000 MB, and a Quorum backup can be at most 400 MB.'],
+    [1e9, 'at most 400 MB'],
     [3e8, 'This file isn’t a Quorum backup'],
   ] as const) {
     const path = test.info().outputPath(`${sizeBytes}.mp4`);

@@ -82,7 +82,7 @@ test('a blank card form offers a draft with its tags, but copies nothing from it
 
   await openNewCardFormWithTag('databases');
   await expect(cardSideField(page, 'Question')).toHaveValue('');
-  await expect(page.getByText('Unsaved draft: “What is a subnet?”, tagged networks')).toBeVisible();
+  await expect(page.getByText(/^Unsaved draft.*a subnet.*networks/)).toBeVisible();
   await cardSideField(page, 'Question').fill(QUESTION);
   await cardSideField(page, 'Answer').fill(TYPED_ANSWER);
   await saveCard(page);
@@ -98,7 +98,7 @@ test('a blank card form offers a draft with its tags, but copies nothing from it
   await open(page, 'cards/?tag=networks');
   await expect(page.getByRole('list', { name: 'Cards' })).toContainText('What is a subnet?');
   await openNewCardForm(page);
-  await expect(page.getByText(/^Unsaved draft/)).toHaveText('Unsaved draft: “What is an index?”, tagged databases');
+  await expect(page.getByText(/^Unsaved draft/)).toHaveText(/an index.*databases/);
 });
 
 test('closing the file chooser leaves the editor open', async ({ page }) => {

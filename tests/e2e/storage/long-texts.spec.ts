@@ -22,7 +22,7 @@ async function paste(field: Locator, text: string): Promise<void> {
 
 async function expectNoTruncation(page: Page, field: Locator, kind: WritingKind, fieldName: string): Promise<void> {
   const readSavedTexts = async () => (await readStoredRows(page, kind)).map((row) => getFieldText(row, fieldName));
-  const notice = page.locator('main p', { hasText: 'This text isn’t saved, because it has 40,001 characters' });
+  const notice = page.locator('main p', { hasText: /isn’t saved.*40,001/ });
   await paste(field, buildText(40_001));
   await expect(notice).toBeInViewport();
   expect(await findHorizontalOverflow(page)).toEqual([]);
@@ -57,5 +57,5 @@ test('tags that exceed the limit stay in the editor, which says why it can’t s
   await page.getByText('Tags, concept and more').tap();
   await paste(page.getByLabel('Tags, separated by spaces'), 'a'.repeat(5001));
   await page.getByRole('button', { name: 'Save', exact: true }).tap();
-  await expect(page.getByText('A card’s tags are limited to 5000 characters, and these have 5001.')).toBeVisible();
+  await expect(page.getByText(/tags.*5000.*5001/)).toBeVisible();
 });

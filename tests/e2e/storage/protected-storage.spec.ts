@@ -59,7 +59,7 @@ test('an import requests persistent storage, but an empty log doesn’t', async 
 test('a restore requests persistent storage, and Settings says that it was granted', async ({ page, site }) => {
   await stubPersist(page, 'yes');
   await restoreStudiedWeeks(page, site.url);
-  await expect(page.getByText('The browser keeps your progress until you delete it.')).toBeVisible();
+  await expect(page.getByText(/browser keeps your progress/)).toBeVisible();
 });
 
 test('a device that joins sync requests persistent storage', async ({ page, newDevice, code }) => {

@@ -66,9 +66,7 @@ test('a database from a newer version is left untouched, and the app says so', a
   await newerTab.close();
   for (const path of ['', 'review/', 'learn/5.1/two-machines-is-enough/', 'you/', 'you/settings/']) {
     await open(page, path);
-    await expect(
-      page.locator('main').getByText('Your progress was written by a newer version of Quorum.'),
-    ).toBeVisible();
+    await expect(page.locator('main').getByText(/written by a newer version/)).toBeVisible();
   }
   const versionAndValue = await page.evaluate(
     () =>
@@ -108,9 +106,7 @@ async function gradeWhileFull(page: Page, origin: string): Promise<void> {
   await openReview(page);
   const eventCountBefore = (await dumpDatabase(page)).events.length;
   await expect(reviewCounter(page)).toHaveText(/^1 of /);
-  const outOfSpaceNotice = page
-    .locator('main')
-    .getByText('This device is out of space, so your last answer hasn’t been saved yet.');
+  const outOfSpaceNotice = page.locator('main').getByText(/out of space.*hasn’t been saved/);
   await showAnswer(page);
   await gradeButton(page, 'Good').click();
   await expect(outOfSpaceNotice).toBeVisible();

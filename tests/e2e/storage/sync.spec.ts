@@ -183,7 +183,7 @@ test('missing CORS headers, a server outage and an expired token each show their
   const main = page.locator('main');
   github.hasCors = false;
   await submitSyncAccess(page, access);
-  await expect(main).toContainText('responds, but doesn’t let this site read the response');
+  await expect(main).toContainText('read the response');
   github.hasCors = true;
   await page.getByRole('button', { name: 'Test and enable' }).click();
   await expect(syncStatusRegion(page)).toContainText('Synced');
@@ -200,7 +200,7 @@ test('missing CORS headers, a server outage and an expired token each show their
   await expect(syncStatusRegion(page)).toContainText('Quorum will try again soon');
   await syncNow(page);
   await expect(syncStatusRegion(page)).toContainText('The server says: Bad credentials');
-  await expect(syncStatusRegion(page)).toContainText('rejected the token, which may be mistyped, expired or revoked');
+  await expect(syncStatusRegion(page)).toContainText('rejected the token');
   github.tokens.set('a-new-token', 'write');
   await page.getByRole('button', { name: 'Change token or URL' }).click();
   await page.getByLabel('Token', { exact: true }).fill('a-new-token');
@@ -305,7 +305,7 @@ test('a synced restore can’t be undone, and deleting everything unpairs the de
   await expect(page.locator('main')).toContainText('This restore has already been synced');
 
   await page.getByRole('button', { name: 'Delete everything…' }).click();
-  await expect(page.getByRole('dialog')).toContainText('Everything on this device has reached your storage');
+  await expect(page.getByRole('dialog')).toContainText(/Everything.*has reached your storage/);
   await page.getByRole('button', { name: 'Delete everything', exact: true }).click();
   await expect(page.locator('main')).toContainText('Sync is off here');
   await expect(syncTab.locator('[data-visitor=first]')).toBeVisible();

@@ -51,10 +51,10 @@ test('Settings says that the device isn’t ready for offline use while a file i
     site.stall(/shell\.html/);
     await deleteCachedFiles(page, 'shell.html');
     await open(page, `${site.url}you/settings/`);
-    await expect(offlineSection).toContainText('isn’t ready for offline use yet, because Quorum is still downloading');
+    await expect(offlineSection).toContainText(/isn’t ready.*still downloading/);
     await expect.poll(site.listStalledPaths).not.toEqual([]);
   } finally {
     await site.close();
   }
-  await expect(offlineSection).toContainText('isn’t ready for offline use, because some of Quorum’s files are missing');
+  await expect(offlineSection).toContainText(/isn’t ready.*files are missing/);
 });

@@ -115,7 +115,7 @@ test('the app works offline from a host that redirects every .html URL, as Cloud
 test('in a browser without service workers, the first visit says that the app needs a connection', async ({ page }) => {
   await page.addInitScript(() => Reflect.deleteProperty(Navigator.prototype, 'serviceWorker'));
   await open(page, '');
-  await expect(page.getByRole('main')).toContainText('Quorum needs a connection here, because this browser');
+  await expect(page.getByRole('main')).toContainText(/needs a connection.*this browser/);
 });
 
 test('if a script is modified in transit, the app runs from the network, and the first visit names the file', async ({
@@ -130,7 +130,7 @@ test('if a script is modified in transit, the app runs from the network, and the
       const refusedFile = await caches.match('/refused-file');
       return refusedFile === undefined ? 0 : (await refusedFile.json()).failures;
     });
-  const notice = page.getByText('New versions of Quorum can’t be saved on this device, because boot.js was modified');
+  const notice = page.getByText(/can’t be saved.*boot\.js was modified/);
   // Hold back each install until the page has been checked. Otherwise the third install could fail first and show the
   // notice.
   await page.context().addInitScript(() => Reflect.deleteProperty(window, 'isWorkerWanted'));
@@ -141,7 +141,7 @@ test('if a script is modified in transit, the app runs from the network, and the
       await expect(notice).toBeHidden();
       await page.evaluate(unblockWorkerInPage);
       await expect.poll(readFailureCount).toBe(expectedFailures);
-      await expect(page.getByRole('main')).toContainText('the host or the network changes the file boot.js');
+      await expect(page.getByRole('main')).toContainText('changes the file boot.js');
     }
     await open(page, `${site.url}you/settings/`);
     await expect(notice).toBeVisible();

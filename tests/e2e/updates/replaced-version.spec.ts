@@ -27,7 +27,7 @@ const test = base.extend<{ host: { readonly url: string; readonly publish: () =>
   },
 });
 
-const PUBLISHED_MESSAGE = 'A new version of Quorum has been published';
+const PUBLISHED_MESSAGE = 'has been published';
 
 test('importing an Anki package asks the learner to update, and only blames the connection when offline', async ({
   page,

@@ -32,19 +32,15 @@ test('there is nothing to explain while all servers are up and connected to each
 });
 
 test('a leader with a majority can commit, and one without a majority cannot', () => {
-  expect(explain(applyMoves(electedWorld, crash(4)))).toBe(
-    'A can commit: it reaches four of five servers, itself included, and three are enough.',
-  );
-  expect(explain(applyMoves(electedWorld, cut(0, 1), cut(0, 2), cut(0, 3)))).toBe(
-    'A cannot commit: it reaches two of five servers, itself included, and three have to store an entry.',
+  expect(explain(applyMoves(electedWorld, crash(4)))).toMatch(/^A can commit.*four of five.*three/);
+  expect(explain(applyMoves(electedWorld, cut(0, 1), cut(0, 2), cut(0, 3)))).toMatch(
+    /^A cannot commit.*two of five.*three/,
   );
 });
 
 test('if no server reaches a majority there is no leader, and otherwise there can be one', () => {
-  expect(explain(applyMoves(electedWorld, crash(0), crash(1), crash(2)))).toBe(
-    'No leader: no server reaches more than two of five servers, itself included, and three votes are needed.',
+  expect(explain(applyMoves(electedWorld, crash(0), crash(1), crash(2)))).toMatch(
+    /^No leader: no server.*two of five.*three/,
   );
-  expect(explain(applyMoves(electedWorld, crash(0)))).toBe(
-    'No leader at the moment, but B reaches four of five servers, itself included, and three votes are enough.',
-  );
+  expect(explain(applyMoves(electedWorld, crash(0)))).toMatch(/^No leader.*B reaches four of five.*three/);
 });

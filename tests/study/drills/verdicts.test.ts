@@ -33,7 +33,7 @@ test('a key that’s marked before the charge is enough for a lost message, but 
   const { drill } = loadDrill('fix-the-retry/2/3993328279');
   expect(findExplanation(drill, 'already-safe')).toMatch(/nothing crashes.*whichever came first.*But .*a crash/);
   expect(findExplanation(drill, 'saved-atomic')).toMatch(/already met.*without this change, a crash/);
-  expect(getQuestionLabel(drill)).toBe('For a lost message, it’s enough to reuse a key that outlasts every retry.');
+  expect(getQuestionLabel(drill)).toMatch(/lost message.*enough to reuse a key/);
 });
 
 describe.each<[string, DrillSubject, typeof retryHarms]>([

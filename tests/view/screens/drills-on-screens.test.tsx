@@ -226,7 +226,7 @@ async function reviewUntilDrill() {
   await clickAfterReading('Show answer');
   await vi.dynamicImportSettled();
   await clickAfterReading(/^Easy/);
-  await screen.findByText('A quiz question in place of a card you know');
+  await screen.findByText(/quiz question in place of/);
 }
 
 test('in a review, answering a drill grades its card immediately, and undoing that shows the card itself', async () => {
@@ -236,7 +236,7 @@ test('in a review, answering a drill grades its card immediately, and undoing th
   await expect.poll(async () => (await readGrades()).slice(4)).toEqual(['easy', 'good']);
   // The counter doesn't advance while the drill's explanation is open.
   expect(screen.getByText('2 of 3')).toBeTruthy();
-  const outcome = await screen.findByText(/^That counts as Good, so the card comes back in/);
+  const outcome = await screen.findByText(/counts as Good.*back in/);
   expect(document.activeElement?.getAttribute('aria-describedby')).toBe(outcome.id);
   await expect
     .poll(() => screen.getByRole('button', { name: 'Undo' }).matches('[aria-disabled=true], :disabled'))

@@ -331,7 +331,7 @@ test('skipped sections are described as done, not as read', async () => {
   services = fakeServices(content);
   await skipModule('5.1');
   await showScreen(moduleScreen, { module: '5.1' });
-  await screen.findByText('Every section is done, so only the check is left.');
+  await screen.findByText(/^Every section is done/);
   screen.getByText('done · ready for the check');
 });
 

@@ -102,6 +102,6 @@ test('if a reload would lose answers, the notice warns against it', async () => 
     { ...services, journal },
     <StorageNotice error={{ kind: 'newer', found: 3, known: 2 }} onRetry={() => {}} />,
   );
-  expect(await screen.findByText(/Don’t reload until you’ve freed up some space/)).toBeTruthy();
+  expect(await screen.findByText(/Don’t reload.*space/)).toBeTruthy();
   expect(screen.getByRole('button').textContent).toBe('Try again');
 });

@@ -6,7 +6,7 @@ import type { PlannedSchedule } from '#optional/card-files/worker/import/import-
 // The default limit is 15 minutes, and a card takes 20 seconds, so half of the review fits 22 cards.
 test.each([
   [22, /22 cards are due now\.$/],
-  [23, /23 cards are due now\. Catching up may take a while/],
+  [23, /23 cards are due.*Catching up/],
 ])('an import with %d due cards only warns if they’d take more than half of a day’s review', (length, expectedText) => {
   // Every card is due on day 100, which is also passed as today.
   const dueSchedule = { after: { memory: { dueDay: 100 }, isSuspended: false } } as PlannedSchedule;

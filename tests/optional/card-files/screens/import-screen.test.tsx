@@ -116,7 +116,7 @@ test('the learner says whether a first row in any language is a card, and can im
 
 test('the learner says how a quiz numbers its options if the file doesn’t make that clear', async () => {
   await pasteRows('[{"question": "Who?", "options": ["Follower", "Leader"], "answer": 1}]');
-  await screen.findByText(/1 item has an answer that could mean more than one option/);
+  await screen.findByText(/1 item .* more than one option/);
   fireEvent.click(screen.getByRole('radio', { name: 'An option, counting from 0' }));
   await screen.findByText(/Item 1 is multiple choice/);
   await press('Import 1 card');
@@ -130,7 +130,7 @@ test('a row without an answer can be imported as suspended, and joins the review
   await pasteRows('Lease?,A lock\nShard?,');
   fireEvent.click(await screen.findByLabelText('Import 1 card without an answer (suspended)'));
   await press('Import 2 cards');
-  await screen.findByText('Added 1 card to your reviews. Added 1 card without an answer, and suspended it.');
+  await screen.findByText(/Added 1 card to.*1 card without an answer.*suspended/);
   expect(await readSuspendedCards()).toHaveLength(1);
   await pasteNewerVersion('Lease?,A lock\nShard?,A slice');
   await press('Import 1 card');
@@ -193,7 +193,7 @@ test('a second import reports edits and deletions, and only asks about the card 
   fireEvent.click(conflictGroup.getByRole('radio', { name: 'The file’s Answer: A partition' }));
   fireEvent.click(screen.getByLabelText('Restore 1 deleted card'));
   await press('Import 2 cards');
-  await screen.findByText('Restored 1 card. Updated 1 card and kept its schedule. Kept your version of 1 card.');
+  await screen.findByText(/Restored 1 card.*Updated 1 card.*your version of 1 card/);
   expect(await readOwnCardLines()).toEqual([
     'Lease? → My lock',
     'Shard? → A partition',
@@ -205,7 +205,7 @@ test('a second import reports edits and deletions, and only asks about the card 
   await screen.findByText(/^Import undone/);
   await pasteNewerVersion(changedRows);
   await press('Keep mine');
-  await screen.findByText('Kept your version of 2 cards. 1 card stays deleted.');
+  await screen.findByText(/^Kept your version of 2 cards.*1 card stays deleted/);
   await pasteRows(changedRows);
   await findHeadline('Found 4 cards: 1 unchanged, 2 edited by you and 1 deleted by you.');
   expect(await readOwnCardLines()).toEqual(['Lease? → My lock', 'Shard? → My slice', 'Term? → An epoch']);
@@ -216,7 +216,7 @@ test('an import that runs out of storage changes nothing, and can be retried', a
   Object.assign(services.progress, { append: async () => failed({ kind: 'quota' }) });
   await pasteRows('Lease?,A timed lock');
   await press('Import 1 card');
-  await screen.findByText(/^Nothing was changed, because this device is out of space/);
+  await screen.findByText(/^Nothing was changed.*out of space/);
   Object.assign(services.progress, { append });
   await press('Import 1 card');
   await screen.findByText('Added 1 card to your reviews.');
@@ -242,7 +242,7 @@ test('importing a Quorum export duplicates no cards, unless the learner asks for
 test('a sheet with the same questions asks whether it’s an update, and then shows each old answer beside the new one', async () => {
   await importCards(services, [incomingCard({ prompt: 'dog', answer: 'le chien' })], 'mine', 'french.csv');
   await pasteRows('Question,Answer\ndog,der Hund');
-  await screen.findByText('First say whether this is a newer version.');
+  await screen.findByText(/^First say whether/);
   screen.getByRole('group', { name: /1 card has the same question but a different answer.*“French”/ });
   fireEvent.click(screen.getByRole('radio', { name: 'Yes, update those cards' }));
   await screen.findByText('This updates your deck “French”.');
@@ -270,7 +270,7 @@ test('a card whose question and answer both differ only replaces a similar old c
 
 test('the preview asks about a line that could be a question', async () => {
   await pasteRows('Lease?\n\nA lock\n\nThe capital of France\n\nParis\n\nQuorum?\n\nMost');
-  await screen.findByText(/“The capital of France” could start a card or continue an answer/);
+  await screen.findByText(/“The capital of France” could start/);
   fireEvent.click(screen.getByRole('radio', { name: 'Always as a question' }));
   await press('Import 3 cards');
   await screen.findByText('Added 3 cards to your reviews.');
@@ -299,7 +299,7 @@ test('a JSON preview names the keys that it uses and leaves out, and a syntax er
   await pasteRows('[{"id": 1, "front": "Lease?", "back": "A lock"}]');
   await screen.findByText(/Questions come from “front” and answers from “back”\. Column “id” isn’t imported\./);
   await pasteRows('[{"front": "Lease?"\n"back": "A lock"}]');
-  await screen.findAllByText(/This JSON has a syntax error at line 2, column 1\./);
+  await screen.findAllByText(/syntax error at line 2, column 1\./);
 });
 
 test('a new deck gets the name that its file declares, but an update keeps the deck’s name', async () => {

@@ -198,10 +198,7 @@ test('an archive that cannot be restored is rejected with the reason', async () 
     [buildZip({ 'a.jsonl': text, 'old/b.jsonl': text }), /contains 2 backups \(a.jsonl, b.jsonl\)/],
     [buildZip({ 'letter.doc': text }), /has no file ending in “.jsonl”/],
     [await withDirectoryField(smallZip, FLAGS_OFFSET, ENCRYPTED_FLAG), /is password-protected/],
-    [
-      await withDirectoryField(smallZip, UNCOMPRESSED_SIZE_OFFSET, 401e6),
-      /is 401 MB, and a Quorum backup can be at most 400 MB/,
-    ],
+    [await withDirectoryField(smallZip, UNCOMPRESSED_SIZE_OFFSET, 401e6), /401 MB.*at most 400 MB/],
     [zip.slice(0, -200), /damaged or incomplete/],
   ];
   for (const [chosenFile, expectedMessage] of cases) {

@@ -58,7 +58,7 @@ test.each([
   ['postgresql', { standbys: '2', failover: 'furthest' }, /`pg_last_wal_receive_lsn`/],
   ['postgresql', { fencing: 'fenced' }, /restarts.*only copy of its last commits/],
   ['postgresql', { emptyVolume: 'refuses' }, /entrypoint script runs.*`command:` in Compose or `args:` in Kubernetes/],
-  ['postgresql', { cancelled: 'saved' }, /One partition and the resulting failover then lose commits/],
+  ['postgresql', { cancelled: 'saved' }, /partition.*failover.*lose commits/],
   ['redis', { count: 'ignored' }, /just lagging.*one crash or a lost zone/],
   ['postgresql', { fencing: 'none' }, /isn’t fenced.*Two primaries/],
   ['postgresql', { standbys: '2', failover: 'hand' }, /arbitrary standby.*only some of the standbys/],

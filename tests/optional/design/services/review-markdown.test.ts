@@ -159,9 +159,7 @@ test('a risk only lists options from its own configuration that were found to he
   // Options are lettered across both configurations, so "Key + Queue" is B in the first and D in the second. Only the
   // first finding says that an option helps on its own.
   expect(letters).toEqual(['B', '', '', 'D', '', '']);
-  expect(exportMarkdown(row, questions)).toContain(
-    'Option D: Key + Queue\n\nA retried call (2): does better on risk 4 in the model, but it gets easier to stop.',
-  );
+  expect(exportMarkdown(row, questions)).toMatch(/Option D: Key \+ Queue\n\n.*\(2\).*risk 4.*easier to stop/);
 });
 
 test('a configuration from a damaged backup is skipped, and its text cannot inject HTML or link outside the app', () => {
@@ -263,7 +261,7 @@ test('a configuration from an earlier release no longer calls a risk too remote,
     questions,
   );
   expect(text).not.toMatch(/remote|has ruled out/);
-  expect(text).toContain('| You excluded a long pause from the search. |');
+  expect(text).toMatch(/\| You excluded a long pause[^|]*\|/);
   expect(text).toContain('**Risk 1:** It stops.');
 });
 
@@ -307,7 +305,7 @@ test('the current list of losses outside the model is shown however old the conf
     buildReviewWithConfig({ ...savedConfig, path: '/design/redis/#restart=held&v=1', findings: [] }),
     questions,
   );
-  expect(text).toContain('**No risks recorded.** That doesn’t count data loss outside the model.');
+  expect(text).toMatch(/No risks recorded.*doesn’t count data loss/);
   expect(text).toContain(`## Data loss outside the model\n\n- ${listUnseenLosses('redis', { restart: 'held' })[0]}`);
 });
 

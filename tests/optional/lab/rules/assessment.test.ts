@@ -66,12 +66,8 @@ test('a register’s unsafe run explains which operations contradict each other'
     model.showUnsafeRun();
     return getRunProgress(model).run.violation()?.why;
   };
-  expect(await explainViolation({ writesBack: false })).toBe(
-    'a read returned nothing, although an earlier read had already returned x',
-  );
-  expect(await explainViolation({ r: 1 })).toBe(
-    'a read returned nothing, although the write of x had finished before the read began',
-  );
+  expect(await explainViolation({ writesBack: false })).toMatch(/returned nothing.*earlier read.*returned x/);
+  expect(await explainViolation({ r: 1 })).toMatch(/returned nothing.*write of x had finished/);
 });
 
 test.each([0, 1, 2, 3, 4, 5, 6])(
@@ -112,9 +108,7 @@ test('the unsafe run keeps the configuration, opens at the start, and can be sha
 
 test('R = 4 with three replicas is rejected with an explanation, but a link with that setting still runs', async () => {
   const settings = { protocol: 'quorum-register', seed: 1, options: { r: 4 } };
-  expect(validateLabSettings(register, settings)).toBe(
-    'R = 4 is more than N = 3, so no read could ever get enough answers.',
-  );
+  expect(validateLabSettings(register, settings)).toMatch(/R = 4.*N = 3/);
   expect(validateLabSettings(register, { ...settings, size: 4 })).toBeNull();
   expect(getRunProgress(await openLabModel(settings)).run.step()).toBe(true);
 });

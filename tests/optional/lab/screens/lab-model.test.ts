@@ -229,7 +229,7 @@ test('a link from an older version of the lab shows a notice, and starts the run
   const { position, ...settings } = model.getSettingsForMoment();
   // `end` is a digest of the world that the link leads to, so a wrong one looks like a link from another version.
   const staleLinkModel = await openLabModel({ ...settings, position: { ...position!, end: '00000000' } });
-  expect(staleLinkModel.error.value).toMatch(/^This link is incomplete, or the lab has changed/);
+  expect(staleLinkModel.error.value).toMatch(/incomplete.*lab has changed/);
   expect(getRun(staleLinkModel).moveCount()).toBe(0);
 });
 

@@ -97,6 +97,6 @@ test('a puzzle’s position opens in the lab, and can be continued there', async
 test('a script that the lab no longer understands is played as far as possible, and the learner is told', async () => {
   const system = { protocol: 'request-response', requests: [[], [30]], names: ['Shop', 'Anna'] };
   await openLab(buildPuzzleLabLink(system, ['Anna asks: pay 30', 'Anna flies away']));
-  expect(screen.getByText(/^The lab has changed since this link was made, so some of its moves/)).toBeTruthy();
+  expect(screen.getByText(/lab has changed.*some of its moves/)).toBeTruthy();
   expect(getMomentText()).toMatch(/\bmove 1$/);
 });

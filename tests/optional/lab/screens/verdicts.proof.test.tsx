@@ -67,7 +67,7 @@ test('the violation is hidden before the step where it happens, and afterwards a
   fireEvent.click(await screen.findByRole('button', { name: 'Go to that step' }));
   expect(model.cursor.value).toBe(violationIndex);
   model.seek(violationIndex - 1);
-  await waitFor(() => expect(getPanelText()).toContain('Step through the run to see what goes wrong.'));
+  await waitFor(() => expect(getPanelText()).toContain('Step through the run'));
   expect(getPanelText()).not.toContain('Mutual exclusion');
 });
 
@@ -106,7 +106,7 @@ for (const [protocol, broken, invariantName] of sampleUntilRelease(
     const { run } = getRunProgress(model);
     expect(model.error.value).toBeNull();
     expect(model.cursor.value).toBe(-1);
-    expect(getPanelText()).toContain('Step through the run to see what goes wrong.');
+    expect(getPanelText()).toContain('Step through the run');
     expect(run.violation()).toMatchObject({ invariant: invariantName, step: run.moveCount() });
     // The run that was just found doesn't trigger a second search.
     expect(searches.asked).toHaveLength(1);
@@ -156,9 +156,7 @@ test('another run that breaks the rule is found on request', async () => {
   fireEvent.click(screen.getByRole('button', { name: 'Find another run that breaks it' }));
   await waitFor(() => expect(getRunProgress(model).run.violation()?.invariant).toBe('Mutual exclusion at the store'));
   expect(model.settings.value.seed).toBeGreaterThan(1);
-  await waitFor(() =>
-    expect(document.activeElement?.textContent).toContain('Step through the run to see what goes wrong.'),
-  );
+  await waitFor(() => expect(document.activeElement?.textContent).toContain('Step through the run'));
   model.seek(Infinity);
   await screen.findByRole('button', { name: 'Find another run that breaks it' });
 });

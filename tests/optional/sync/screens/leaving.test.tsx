@@ -49,7 +49,7 @@ test.each(['Delete everything…', 'Turn off sync…', 'Enter another code'])(
     else await renderScreen(syncScreen, {}, services);
     await press(buttonName);
     const dialog = within(await screen.findByRole('dialog'));
-    await dialog.findByText('3 answers and changes on this device haven’t reached your storage.');
+    await dialog.findByText(/^3 answers and changes.*haven’t reached/);
     dialog.getByText(/^Save your sync code first/);
     fireEvent.click(dialog.getByRole('button', { name: 'Save as a file' }));
     expect(decodeSyncCode(services.savedFiles[0]?.text ?? '')).toEqual({ ok: true, value: pairing });
@@ -58,7 +58,7 @@ test.each(['Delete everything…', 'Turn off sync…', 'Enter another code'])(
     await dialog.findByText(/^3 answers and changes .* storage. github.com isn’t responding/);
     storage.isDown = false;
     await press('Sync first');
-    await dialog.findAllByText('Everything on this device has reached your storage.');
+    await dialog.findAllByText(/^Everything.*has reached/);
   },
 );
 

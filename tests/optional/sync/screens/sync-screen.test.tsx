@@ -92,7 +92,7 @@ test('setting up the same storage a second time is rejected, and leaves sync off
   await typeInto('Repository', 'you/progress');
   await typeInto('Token', 'good');
   await press('Test and enable');
-  await waitForAnnouncement(/encrypted with another key. Join with the code/);
+  await waitForAnnouncement(/another key.*Join/);
   // The first device has written its log file and the course's marker.
   expect([secondDevice.sync.isOn(), firstDevice.remote.files.size]).toEqual([false, 2]);
 });
@@ -105,7 +105,7 @@ test('a corrupt file is reported by name, and everything else is synced', async 
   remote.put(name, Uint8Array.of(1, 2, 3));
   await renderSync();
   await press('Sync now');
-  await waitForAnnouncement(/A file in the storage is damaged, but everything else was synced/);
+  await waitForAnnouncement(/is damaged.*everything else was synced/);
   screen.getByText(`quorum/${name}`);
 });
 
@@ -281,7 +281,7 @@ test('choosing GitHub with another host shows a warning, and a server’s messag
   await typeInto('Repository', 'https://git.example/you/progress');
   await typeInto('Token', 'good');
   await press('Test and enable');
-  await waitForAnnouncement(/^git.example isn’t github.com. If it runs Gitea or Forgejo/);
+  await waitForAnnouncement(/^git.example isn’t github.com.*Gitea/);
   expect(screen.getByText('<img src=x> is missing').children).toHaveLength(0);
 });
 

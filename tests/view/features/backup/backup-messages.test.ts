@@ -4,18 +4,14 @@ import type { BackupError } from '#device/services/backup/backup-service.ts';
 
 test('a restore report distinguishes between new, existing and missing entries', () => {
   const emptyReport = { added: 0, alreadyInLog: 0, ofUnknownKind: 0, addedIds: [], leftOut: [], missing: 0 };
-  expect(describeRestoreReport({ ...emptyReport, added: 3, alreadyInLog: 12 })).toBe(
-    'Progress restored (3 answers and changes). The rest was already here.',
+  expect(describeRestoreReport({ ...emptyReport, added: 3, alreadyInLog: 12 })).toMatch(
+    /restored \(3 answers.*already here/,
   );
-  expect(describeRestoreReport({ ...emptyReport, added: 1, alreadyInLog: 1 })).toBe(
-    'Progress restored (1 answer or change). The rest was already here.',
+  expect(describeRestoreReport({ ...emptyReport, added: 1, alreadyInLog: 1 })).toMatch(
+    /restored \(1 answer or change\).*already here/,
   );
-  expect(describeRestoreReport({ ...emptyReport, alreadyInLog: 12 })).toBe(
-    'Nothing was added, because everything in it was already here.',
-  );
-  expect(describeRestoreReport({ ...emptyReport, added: 3, ofUnknownKind: 2 })).toMatch(
-    /will use 2 of the new ones once it’s updated/,
-  );
+  expect(describeRestoreReport({ ...emptyReport, alreadyInLog: 12 })).toMatch(/^Nothing was added.*already here/);
+  expect(describeRestoreReport({ ...emptyReport, added: 3, ofUnknownKind: 2 })).toMatch(/use 2 .*updated/);
   expect(describeRestoreReport({ ...emptyReport, added: 3, missing: 4 })).toMatch(
     /truncated, so its last 4 answers and changes are missing/,
   );

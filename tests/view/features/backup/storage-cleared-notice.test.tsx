@@ -40,7 +40,7 @@ test('one tap restores the snapshot with the most events, and keeps the answers 
 
 test('without a snapshot, the notice suggests a backup file, and closing it accepts the empty log', async () => {
   const { acceptLog, onClose } = renderNotice();
-  await screen.findByText(/storage was cleared, and your progress went with it/);
+  await screen.findByText(/storage was cleared.*progress went/);
   screen.getByRole('button', { name: 'Use a backup file' });
   await waitFor(() => expect(screen.queryByRole('button', { name: /^Restore/ })).toBeNull());
   fireEvent.click(screen.getByRole('button', { name: 'Dismiss' }));

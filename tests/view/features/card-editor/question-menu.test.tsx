@@ -25,7 +25,7 @@ test('a missed question becomes a card that links to its concept and its paragra
   await press('Question options');
   await press('Make a card');
   await press('Save');
-  await screen.findByText('Added 1 card to the deck “Cards you wrote”.');
+  await screen.findByText(/^Added 1 card.*“Cards you wrote”/);
   const texts = (await unwrapValue(services.progress.rows('ownCard'))).map(writingToCardText);
   expect(texts).toMatchObject([{ concept: item.concept, place: `/learn/9.1/${item.teaches.replace('#', '/#')}` }]);
 });

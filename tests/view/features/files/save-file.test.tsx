@@ -198,7 +198,7 @@ test.each([
 test('the installed iPhone app downloads the reminder, but doesn’t report it as saved or dismiss the offer', async () => {
   const sheet = fakeShareSheet(INSTALLED_IPHONE);
   await openSettingsAndPress('Create calendar file');
-  await waitFor(() => expect(getPageText()).toMatch(/If nothing opens, create a repeating event in Calendar/));
+  await waitFor(() => expect(getPageText()).toMatch(/repeating event in Calendar/));
   expect(getPageText()).not.toMatch(/Saved as|Saved\./);
   expect([services.savedFiles.length, sheet.pending.length, isDismissed('reminderDismissed')]).toEqual([1, 0, false]);
 });

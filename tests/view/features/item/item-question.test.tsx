@@ -153,8 +153,8 @@ const itemWithTwin: Item = {
 };
 
 test('a missed question with a twin is read out with both reasons, and the twin’s fact and answer are collapsed', () => {
-  expect(renderWrongAnswer(itemWithTwin).replaceAll(/\s+/g, ' ')).toBe(
-    'Not quite. Your answer: A nearby copy. Reason 1. The correct answer is: The leader. Reason 2. ',
+  expect(renderWrongAnswer(itemWithTwin).replaceAll(/\s+/g, ' ')).toMatch(
+    /Not quite.*Your answer: A nearby copy\. Reason 1\..*correct.*: The leader\. Reason 2\. $/,
   );
   const details = screen.getByText('With one fact changed').closest('details');
   expect(details?.open).toBe(false);

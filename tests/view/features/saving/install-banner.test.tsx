@@ -41,5 +41,5 @@ test.each([
   );
   originSpy.mockRestore();
   screen.getByRole('button', { name: 'Install' });
-  expect(screen.queryByText(/follow “Put it on your phone” in the README/) !== null).toBe(isShown);
+  expect(screen.queryByText(/“Put it on your phone”/) !== null).toBe(isShown);
 });

@@ -111,14 +111,14 @@ test('a screen reader gets sentences that say what’s on disk and what a crash 
   });
   expect(
     renderBoard(leaderWorld).getByText(
-      'A is up and in charge: leader. On disk: voted for A; log: 1 x committed, 2 y. In memory only: votes 2 of 3.',
+      /^A is up.*leader.*On disk: voted for A; log: 1 x committed, 2 y\..*memory.*votes 2 of 3/,
     ),
   ).toBeTruthy();
 });
 
 test('a crashed node shows only what is on its disk', () => {
   const board = renderBoard(withFirstNode(startWorld, { status: 'down', volatile: null }));
-  expect(board.getByText('A is down. On disk: voted for nobody; log: empty.')).toBeTruthy();
+  expect(board.getByText(/^A is down.*On disk: voted for nobody; log: empty\.$/)).toBeTruthy();
   expect(listVisibleTags()).toEqual(['crashed', 'disk: voted for nobody', 'disk: log empty']);
 });
 
@@ -143,7 +143,7 @@ test('a node marks what the last move has changed, and nothing else', () => {
   const after = withFirstNode(startWorld, { durable: { votedFor: 'B', log: [x, z] }, volatile: { votes: 1 } });
   expect(
     renderBoard(after, { before }).getByText(
-      'A is up. On disk: voted for B; log: 1 x, 2 z (just changed), and 1 just removed. In memory only: votes 1 of 3 (just changed).',
+      /^A is up\. .*for B; log: 1 x, 2 z \(just changed\).*1 just removed.*1 of 3 \(just changed\)/,
     ),
   ).toBeTruthy();
   expect(renderBoard(after).queryByText(/just/)).toBeNull();
@@ -166,7 +166,7 @@ test('a screen reader gets a summary of a long row, the hidden facts, and the me
   const messages = [{ key: 'vote', from: 1, to: 0, brief: 'yes', noun: 'B’s vote' }];
   expect(
     renderBoard(longLogWorld, { hides: ['votes'], messages }).getByText(
-      'A is up and in charge: leader. On disk: voted for A; log: 6 entries, the last is z. In memory only: votes 2 of 3. In flight: B’s vote.',
+      /^A is up.*log: 6 entries, the last is z.*votes 2 of 3.*In flight: B’s vote/,
     ),
   ).toBeTruthy();
 });

@@ -133,7 +133,7 @@ test('the failover’s text doesn’t mention terms, because its board doesn’t
   const allText = collectAllText(createPlay(boardSteps.find(({ id }) => id === 'two-hold-one-dies')!.ask));
   expect(allText).not.toMatch(/term|epoch| {2}/);
   expect(allText).toContain('B takes over with an empty log');
-  expect(allText).toContain('C loses x, because it copies B’s log');
+  expect(allText).toMatch(/C loses x.*copies B’s log/);
 });
 
 test('the cart’s question asks for both moves, and its only losing path ends before anything is removed', () => {

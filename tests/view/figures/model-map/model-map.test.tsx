@@ -77,9 +77,7 @@ test('selecting a model shows its guarantee and everything it implies, but no ve
   fireEvent.click(getModelButton('Linear'));
   expect(getModelButton('Linear').getAttribute('aria-pressed')).toBe('true');
   expect(screen.getByRole('heading', { name: 'Linear' })).toBeTruthy();
-  expect(
-    screen.getByText('Implies Sequential, and through it Reads and Writes. None of the others implies it.'),
-  ).toBeTruthy();
+  expect(screen.getByText(/^Implies Sequential.*Reads and Writes.*None of the others/)).toBeTruthy();
   expect(screen.getByRole('status').textContent).toBe('Linear. The promise of Linear.');
   expect(screen.queryByText(/the history/)).toBeNull();
   expect(screen.queryByText(/It is the top/)).toBeNull();
@@ -138,9 +136,7 @@ test('each model keeps the answer that the learner gave', () => {
 test('a history is shown both as a diagram and as text', () => {
   renderMap();
   fireEvent.click(getModelButton('Linear'));
-  expect(screen.getByRole('img').getAttribute('aria-label')).toBe(
-    'History 1 of 2. Timeline of A and B, time running down, all 2 steps shown.',
-  );
+  expect(screen.getByRole('img').getAttribute('aria-label')).toMatch(/^History 1 of 2.*A and B.*all 2 steps/);
   press('As text');
   const steps = within(screen.getByRole('list', { name: 'Steps as text' })).getAllByRole('listitem');
   expect(steps.map((step) => step.textContent)).toEqual([

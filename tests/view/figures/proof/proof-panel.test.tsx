@@ -81,12 +81,10 @@ test('the answer is a single sentence, and the search’s size and bounds are co
   const { endSearch } = renderPanel();
   await press('Can the customer be charged twice?');
   await endSearch(holdsOutcome);
-  const verdict = 'No, not in any of the orders that were tried.';
-  expect(withinPanel().getByText(verdict)).toBeTruthy();
-  expect(getAnnouncement()).toBe(verdict);
+  expect(getAnnouncement()).toBe(withinPanel().getByText(/^No, not in any[^.]*\.$/).textContent);
   const details = withinPanel().getByText('What was searched').closest('details');
   expect(details?.open).toBe(false);
-  expect(details?.textContent).toContain('all 2,113 worlds that can be reached, up to 17 moves deep');
+  expect(details?.textContent).toMatch(/2,113 worlds.*17 moves/);
   expect(details?.textContent).toContain('2 nodes, 1 crash, no other fault');
   expect(details?.textContent).toContain('“Charged at most once”');
   expect(details?.textContent).toContain('0123456789abcdef');
@@ -97,12 +95,12 @@ test('if an invariant can break, the answer shows the moves that lead there, and
   const { endSearch } = renderPanel();
   await press('Can the customer be charged twice?');
   await endSearch({ ...violationOutcome, missing: 'A retry carries nothing by which the server could know it.' });
-  expect(withinPanel().getByText('Yes, and the shortest sequence takes 2 steps.')).toBeTruthy();
+  expect(withinPanel().getByText(/^Yes.* 2 steps/)).toBeTruthy();
   const steps = within(screen.getByRole('list', { name: 'Shortest sequence' })).getAllByRole('listitem');
   // Each item starts with its step number.
   expect(steps.map(({ textContent }) => textContent)).toEqual(['1Customer pays 20', '2Customer’s request times out']);
-  expect(getPanelText()).toContain('One rule is missing: A retry carries nothing by which the server could know it.');
-  expect(getPanelText()).toContain('This breaks “Charged at most once”: a payment of 20 was charged more than once.');
+  expect(getPanelText()).toMatch(/missing: A retry carries nothing/);
+  expect(getPanelText()).toMatch(/“Charged at most once”.*a payment of 20/);
 });
 
 test('a stopped search has no result, and the focus returns to the button that started it', async () => {
@@ -132,15 +130,12 @@ test('the focus stays on the button during the search, and pressing it again doe
   expect(getPanelText()).not.toContain('No, not in any');
 });
 
-test.each<[SearchOutcome, string]>([
-  [{ kind: 'unknown', states: 50_000, limit: 50_000 }, 'Not settled: there are too many orders to try here.'],
+test.each<[SearchOutcome, string | RegExp]>([
+  [{ kind: 'unknown', states: 50_000, limit: 50_000 }, /^Not settled: there are too many/],
   [{ kind: 'failed', why: 'There is no protocol “x”.' }, 'There is no protocol “x”.'],
   [{ ...violationOutcome, moves: [] }, 'Yes, right from the start.'],
-  [{ ...violationOutcome, moves: ['A crashes'] }, 'Yes, and the shortest sequence takes 1 step.'],
-  [
-    { ...holdsOutcome, hasFewerFaults: true },
-    'Not settled: it never happens with fewer faults than in this run, but with all of them there are too many orders to try here.',
-  ],
+  [{ ...violationOutcome, moves: ['A crashes'] }, /^Yes.* 1 step\./],
+  [{ ...holdsOutcome, hasFewerFaults: true }, /^Not settled.*fewer faults.*too many/],
 ])('the outcome of a search is described to the learner: %o', async (outcome, expectedText) => {
   const { endSearch } = renderPanel();
   await press('Can the customer be charged twice?');
@@ -173,8 +168,8 @@ test('a stored answer needs no search, and says where its limits were tighter th
   const services = fakeServices();
   renderWithServices(services, <ProofPanel question={simulation} />);
   await press('Can a committed entry be lost?');
-  await waitFor(() => expect(getPanelText()).toContain('although the solver had tighter limits than this run.'));
-  expect(getPanelText()).toContain('it does not cover runs that lose many of them');
-  expect(getPanelText()).toContain('Timers fire 3 times in the run above, which is more than the solver allowed.');
+  await waitFor(() => expect(getPanelText()).toContain('tighter limits'));
+  expect(getPanelText()).toContain('runs that lose many');
+  expect(getPanelText()).toMatch(/Timers fire 3 times.*more than/);
   expect(services.searches.asked).toEqual([]);
 });

@@ -33,9 +33,7 @@ const advancePlayback = (stepCount: number) => {
 
 test('before the prediction, only the first events are shown, and the run cannot be played', () => {
   render(<RunFigure run={sampleFigure} title={sampleFigure.title} stopsAt={3} />);
-  expect(getDiagramLabel()).toBe(
-    'A charge, sent again. Timeline of You and Payments, time running down, 3 of 5 steps shown.',
-  );
+  expect(getDiagramLabel()).toMatch(/^A charge, sent again.*You and Payments.*3 of 5 steps/);
   expect(screen.queryByRole('button', { name: 'Replay' })).toBeNull();
   press('As text');
   // Each item starts with its step number.

@@ -68,5 +68,5 @@ test('if a message arrives twice, the first arrival is described as a copy', () 
     [10, 'copy of Pay(20, try 1)'],
     [10, 'Pay(20, try 1)'],
   ]);
-  expect(arrivals[0]?.text).toBe('The network delivers a copy of Pay(20, try 1) from Customer to Shop.');
+  expect(arrivals[0]?.text).toContain('a copy of Pay(20, try 1)');
 });

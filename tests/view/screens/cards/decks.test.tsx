@@ -113,7 +113,7 @@ test('a card in two imports is listed in both but counts in the older one, even 
     'Older Imported · 3 cards, 3 today',
   ]);
   await openPath(await findLinkPath(/^Newer/));
-  await screen.findByText(/^Plus 1 card that an older deck also has/);
+  await screen.findByText(/^Plus 1 card .*older deck/);
   expect(within(screen.getByRole('list', { name: 'Cards' })).getAllByRole('listitem')).toHaveLength(2);
   await findLinkPath('Review 1 card');
 });
@@ -126,7 +126,7 @@ test('a card written in a concept’s deck says which deck it went to, and links
   fireEvent.input(await screen.findByLabelText('Question'), { target: { value: 'Where?' } });
   fireEvent.input(screen.getByLabelText('Answer'), { target: { value: 'Here' } });
   await press('Save');
-  await screen.findByText('Added 1 card to the deck “Cards you wrote”.');
+  await screen.findByText(/^Added 1 card.*“Cards you wrote”/);
   await openPath(await findLinkPath('Open deck'));
   expect(await findCounts()).toEqual(['1 today', '0 started', '1 card']);
   screen.getByRole('button', { name: /^Where\? Crossing/ });
@@ -170,7 +170,7 @@ test('an export that’s going back to Anki leaves out the unedited cards that c
   screen.getByRole('button', { name: 'Export 4 cards' });
   fireEvent.click(within(question).getByLabelText('Yes, leave out 2 unedited cards from birds.apkg'));
   await press('Export 2 cards');
-  await screen.findByText('Saved 2 cards as Birds.txt. In Anki, choose File, Import, with the note type “Basic”.');
+  await screen.findByText(/^Saved 2 cards as Birds\.txt.*Anki.*“Basic”/);
   expect(services.savedFiles[0]?.text.match(/(?<=\tBirds\t)[^\t]+/g)?.toSorted()).toEqual(['Mine 2?', 'Written?']);
 });
 

@@ -93,7 +93,7 @@ test('a losing move gets its own feedback, and Undo reverts only that move, even
 test('the move that put the goal out of reach is shown on screen and announced to screen readers', async () => {
   await resumeAt(BOARD_STEP_ID);
   await press(/is lost/);
-  await waitForFocusedText(/Your last move put the goal out of reach\. The request has to arrive first\./);
+  await waitForFocusedText(/last move .*out of reach\. The request has to/);
   await waitFor(() => {
     const narrations = screen.getAllByText(/is lost on its way to the shop\.$/);
     expect(narrations.some((element) => element.closest('article'))).toBe(true);

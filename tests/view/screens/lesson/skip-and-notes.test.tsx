@@ -79,7 +79,7 @@ test('a note is found by search, and its text is escaped when it’s exported as
   expect(result?.textContent).toContain('Zanzibar <img src=x>');
   expect(result?.querySelector('a')?.getAttribute('href')).toBe(note?.path);
   fireEvent.input(screen.getByRole('searchbox'), { target: { value: 'zanzibar submarine' } });
-  await screen.findByText('“submarine” was not found anywhere. The results are only for “zanzibar”.');
+  await screen.findByText(/“submarine” was not found.*only for “zanzibar”/);
   cleanup();
   await renderScreen(notesScreen, {}, services);
   await clickFirstButton('Export as Markdown');

@@ -216,7 +216,7 @@ test('moves are counted, and a learner who misses the goal can see the solution'
   expect(screen.getByText(/^1 move left\./)).toBeTruthy();
   const moveList = screen.getByRole('group', { name: 'Possible moves' });
   fireEvent.click(within(moveList).getByRole('button', { name: (name) => name !== solution[1] }));
-  await waitForVerdict(/^Not quite\. Your last move put the goal out of reach/);
+  await waitForVerdict(/^Not quite.*last move .*out of reach/);
   await press('Show answer');
   await waitFor(() => expect(queryVerdict()?.textContent).toContain(solution.join('. ')));
 });

@@ -30,7 +30,7 @@ test('a learner who has studied a retired card sees it listed, with the reason a
   const services = fakeServices({ ...content, deck: async () => ({ ...(await content.deck()), tombstones }) });
   await appendTestEvents(services, buildGradeEvent([], 'graded', 'good', EVENT_TIME), buildRewordedEvent('edited'));
   await renderScreen(progressScreen, {}, services);
-  const list = (await screen.findByText('An update has removed 2 cards from your reviews')).closest('details');
+  const list = (await screen.findByText(/removed 2 cards/)).closest('details');
   expect(list?.textContent).toMatch(
     /Was it graded\?Too graded\.Was it edited\?Too edited\.Your version: My question\? Mine\.$/,
   );

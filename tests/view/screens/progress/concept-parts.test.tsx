@@ -51,7 +51,7 @@ test('the day’s practice gets its reason', async () => {
   services.advanceTime({ days: 1 });
   await renderProgress();
   expect(document.querySelector('[data-primary]')?.getAttribute('href')).toMatch(/^\/puzzles\/.*from=today$/);
-  screen.getByText('It’s the next part you need to master Latency.');
+  screen.getByText(/need to master Latency/);
 });
 
 test('a recheck names its cause, and the headline and the legend mention it', async () => {

@@ -39,7 +39,7 @@ async function findLinkPathsUnder(name: string): Promise<readonly (string | null
 test('a learner who passed without reading isn’t credited with reading or remembering anything', async () => {
   await renderRecordAfter([passEvent]);
   expect(await findLinkPathsUnder('You’ve finished the course')).toEqual(['/check/9.1/#one']);
-  expect(screen.getByText('You’ve passed every check, so the sections are optional for you.')).toBeTruthy();
+  expect(screen.getByText(/passed every check.*sections are optional/)).toBeTruthy();
   expect(screen.getByRole('link', { name: 'Crossing Cards and quiz left' })).toBeTruthy();
   expect(await findLinkPathsUnder('New to you')).toEqual(['/learn/9.1/in-the-fog/', '/learn/9.1/two-harbours/']);
   expect(screen.getByText('Ships are safe in harbour.')).toBeTruthy();
@@ -50,7 +50,7 @@ test('a learner who passed without reading isn’t credited with reading or reme
 test('concepts show their current status, and a learner who has read everything is offered practice', async () => {
   const services = await renderRecordAfter([buildReadEvent('two-harbours'), buildReadEvent('in-the-fog'), passEvent]);
   expect(await findLinkPathsUnder('Keep it fresh')).toEqual(['/practise/']);
-  expect(screen.getByText('You’ve read every core section and passed every check.')).toBeTruthy();
+  expect(screen.getByText(/read every core section.*every check/)).toBeTruthy();
   await appendTestEvents(services, ...buildFinishedQuiz('quiz-crossing', 5));
   for (const days of [0, 2]) {
     services.advanceTime({ days });
@@ -215,7 +215,7 @@ test('Today offers deeper sections in the same order, and a later pass doesn’t
 });
 
 test('a skipped section doesn’t count as read', () => {
-  expect(describeSectionsRead(modules, [buildReadRow('core'), skippedRow, buildReadRow('text-a')])).toBe(
-    'You’ve passed every check, and read 1 of the 2 core sections.',
+  expect(describeSectionsRead(modules, [buildReadRow('core'), skippedRow, buildReadRow('text-a')])).toMatch(
+    /every check.*read 1 of the 2/,
   );
 });

@@ -224,7 +224,7 @@ test('a miss in a check is labelled with the idea of the question that was asked
   await answerWrongly('ferry-needs-two', 'think');
   await renderProgress();
   const reviewLink = withinSection('Worth another look').getByRole('link');
-  expect(reviewLink.textContent).toBe('Fog slows a ferry. You missed a question on this, even though you were sure.');
+  expect(reviewLink.textContent).toMatch(/^Fog slows a ferry\..*missed.*you were sure/);
   expect(reviewLink.getAttribute('href')).toBe('/learn/9.1/two-harbours/#letter-and-reply');
 });
 

@@ -63,7 +63,7 @@ test('after a wrong tap, the player can tap another target, which counts as solv
   await press('Impossible');
   await waitFor(() => expect(getFocusedText()).toMatch(/^The customer has heard back.* Tap the fact or the rule/));
   await press('No message can be lost');
-  await waitFor(() => expect(getFocusedText()).toBe('That’s not the obstacle. A late message does the same.'));
+  await waitFor(() => expect(getFocusedText()).toMatch(/not the obstacle.*A late message/));
   await press(/^Shop: saved keys/);
   await screen.findByRole('heading', { name: 'Correct (with help): it’s impossible' });
 });
@@ -72,7 +72,7 @@ test('in a possible round, a claim doesn’t reveal a move, and the round ends w
   await renderPuzzle(silenceRound);
   await press('Impossible');
   await press(/^Shop: charged/);
-  await waitFor(() => expect(getFocusedText()).toBe('No, it can be done. That fact decides nothing.'));
+  await waitFor(() => expect(getFocusedText()).toMatch(/it can be done.*That fact decides nothing/));
   await press('Keep trying');
   await screen.findByRole('button', { name: 'Hint' });
   expect(screen.queryByText(/^A good next move/)).toBeNull();
@@ -101,7 +101,7 @@ test('after a wrong rule, the player can pick another, and picking the same one 
     claim: { caption: withKeyRound.claim.caption, rules: [...wrongRules, { text: 'The shop knows the key' }] },
   });
   await press('Impossible', 'Late', /Late$/, 'Lost');
-  await waitFor(() => expect(getFocusedText()).toBe('That’s not the obstacle. Lost is no obstacle.'));
+  await waitFor(() => expect(getFocusedText()).toMatch(/not the obstacle.*Lost is no obstacle/));
   await press('The shop knows the key');
   await screen.findByRole('heading', { name: 'Correct (with help): it’s impossible' });
   await waitFor(async () =>

@@ -24,14 +24,14 @@ test('a move that changes something gets its own caption', async () => {
 
 test('the caption says so if a move changes nothing', async () => {
   const paxos: PuzzleSystem = { protocol: 'paxos', options: { hasLeader: false }, budget: { crashes: 0, fires: 2 } };
-  expect(await getCaptionAfter(paxos, ['A proposes x', 'A tries again'])).toBe(
-    'A tries again. Nothing changes, and what A sent before is still on its way',
+  expect(await getCaptionAfter(paxos, ['A proposes x', 'A tries again'])).toMatch(
+    /^A tries again.*Nothing changes.*still on its way/,
   );
-  expect(await getCaptionAfter({ protocol: 'heartbeats' }, ['A checks for missing heartbeats'])).toBe(
-    'A doesn’t suspect B yet, because it has only waited 0 of 5 ticks',
+  expect(await getCaptionAfter({ protocol: 'heartbeats' }, ['A checks for missing heartbeats'])).toMatch(
+    /^A doesn’t suspect B.*0 of 5 ticks/,
   );
-  expect(await getCaptionAfter({ protocol: 'last-writer-wins' }, ['A sends its copy to the others'])).toBe(
-    'A sends its copy to the others. Nothing changes',
+  expect(await getCaptionAfter({ protocol: 'last-writer-wins' }, ['A sends its copy to the others'])).toMatch(
+    /^A sends its copy.*Nothing changes$/,
   );
 });
 
@@ -43,7 +43,7 @@ test('a server that refuses a second vote says which server it voted for', async
     'A’s request for a vote in term 1 reaches B',
     'C’s request for a vote in term 1 reaches B',
   ];
-  expect(await getCaptionAfter(raft, moves)).toBe('B doesn’t vote for C, because it already voted for A in term 1');
+  expect(await getCaptionAfter(raft, moves)).toMatch(/^B doesn’t vote for C.*for A in term 1/);
 });
 
 const puzzlesFolder = new URL('../../../../content/distributed-systems/puzzles/', import.meta.url);

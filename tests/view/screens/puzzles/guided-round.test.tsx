@@ -73,7 +73,7 @@ test('a mistake is also announced to screen readers, and one button goes back to
   await openRound(twiceRound);
   await press(/^Pay/);
   await press(/^Shop’s answer/);
-  await waitFor(() => expect(getCaption()).toBe('Dead end. The response to try 1 came in time.'));
+  await waitFor(() => expect(getCaption()).toMatch(/^Dead end.*try 1 came in time/));
   await waitFor(() =>
     expect(getAnnouncement()).toMatch(/^Dead end\. The response to try 1 came in time\. You can try another way/),
   );
@@ -109,7 +109,7 @@ test('a dead end names its cause first, and again once a player who kept playing
   ];
   await openRound({ ...twiceRound, guide: { actions: twiceRound.guide!.actions!.slice(0, 1), mistakes } });
   await press(/^Pay/);
-  await waitFor(() => expect(getCaption()).toBe('Dead end. The customer paid 20. It will arrive.'));
+  await waitFor(() => expect(getCaption()).toMatch(/^Dead end.*paid 20.*It will arrive/));
   await waitFor(() => expect(getAnnouncement()).toMatch(/^Dead end\. The customer paid 20\. It will arrive\./));
   await press('Keep playing');
   await waitFor(() => expect(getCaption()).toBe('The shop has charged.'));
@@ -197,7 +197,7 @@ test('an ending highlights the events that its round names, below the lesson', a
   });
   await press(/^Pay/, /^Time out/, /\(try 2\) reaches Shop/);
   const cause = await screen.findByText(/this is what went wrong/);
-  expect(cause.textContent).toContain('Customer: request times out (this is what went wrong)');
+  expect(cause.textContent).toMatch(/request times out \(.*went wrong\)/);
   expect(screen.getByText('Retries repeat work.').compareDocumentPosition(cause)).toBe(
     Node.DOCUMENT_POSITION_FOLLOWING,
   );

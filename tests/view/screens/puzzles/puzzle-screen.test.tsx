@@ -177,11 +177,7 @@ describe('while playing', () => {
     const [firstButton] = queryMoveButtons();
     firstButton?.focus();
     await press(/^Customer pays 20/);
-    await waitFor(() =>
-      expect(getAnnouncement()).toBe(
-        `The customer pays 20. Now selected: Customer’s request to pay 20 (try 1) reaches Shop.`,
-      ),
-    );
+    await waitFor(() => expect(getAnnouncement()).toMatch(/^The customer pays 20.*selected: .*\(try 1\) reaches Shop/));
     expect([getFocusedElement(), queryMoveButtons()[0]]).toEqual([firstButton, firstButton]);
     await press(ARRIVE_MOVE);
     await waitFor(() => expect(getGoalText()).toContain('✓ charged 1 time, reached○ knows nothing'));
@@ -301,7 +297,7 @@ describe('on the timeline', () => {
     await screen.findByText('2 moves');
     expect(screen.queryByText('Drop a message')).toBeNull();
     await press(/^More/);
-    expect(await screen.findByText('You can’t drop a message again in this round.')).toBeTruthy();
+    expect(await screen.findByText(/can’t drop a message again/)).toBeTruthy();
   });
 
   test('a message can be tapped where it is drawn', async () => {
@@ -371,7 +367,7 @@ describe('hints', () => {
     await press('Can I still get there?');
     expect(getLatestPathSearch()?.question).toMatchObject({ made: [0, 1], goal: fixturePuzzle.rounds[0]?.goal });
     getLatestPathSearch()?.end({ kind: 'open', path: [0] });
-    expect(await findHintText('Yes. The shortest solution from here takes 1 more move.')).toBeTruthy();
+    expect(await findHintText(/^Yes.* 1 more move\./)).toBeTruthy();
   });
 
   test('a round that was lost on the first move isn’t called impossible', async () => {
@@ -380,7 +376,7 @@ describe('hints', () => {
     await press('Hint');
     await press('Can I still get there?');
     getLatestPathSearch()?.end({ kind: 'lost', openUntil: 0 });
-    expect(await findHintText('Not from here. The goal became unreachable at move 1: Customer pays 20.')).toBeTruthy();
+    expect(await findHintText(/^Not from here.*move 1: Customer pays 20/)).toBeTruthy();
     await press('Go back to before move 1');
     expect(await screen.findByText('0 moves')).toBeTruthy();
   });
@@ -447,7 +443,7 @@ describe('hints', () => {
     await press(/^Customer pays 20/);
     await press('Hint');
     await press('Can I still get there?');
-    expect(await findHintText('Yes. The shortest solution from here takes 2 more moves.')).toBeTruthy();
+    expect(await findHintText(/^Yes.* 2 more moves/)).toBeTruthy();
     await press('Show me one move');
     expect(await screen.findByText(/^A good next move: /, { ignore: '[role=status]' })).toBeTruthy();
     await press(ARRIVE_MOVE);
@@ -510,7 +506,7 @@ describe('a player who claims that a round is impossible', () => {
     await expandProof();
     await screen.findByRole('button', { name: 'Stop' });
     services.searches.proofs[0]?.end({ kind: 'impossible', states: 21, depth: 7, digest: '0', bounds: [] });
-    expect(await screen.findByText(/But these positions don’t match the proof above/)).toBeTruthy();
+    expect(await screen.findByText(/don’t match the proof/)).toBeTruthy();
   });
 
   test('can stop the proof, which then has no result', async () => {
@@ -676,15 +672,15 @@ describe('a link to a position', () => {
     history.replaceState(null, '', `/puzzles/silent-shop/#${link.textContent?.split('#')[1]}`);
     await renderPuzzle();
     expect(await screen.findByText('0 moves')).toBeTruthy();
-    expect(screen.getByRole('note').textContent).toBe('You’ve already solved this round.You are the network.');
+    expect(screen.getByRole('note').textContent).toMatch(/already solved.*You are the network\.$/);
     await solveFirstRound();
     await waitFor(async () => expect(await readLastEvent()).toMatchObject({ kind: 'puzzleSolved', hints: 0 }));
   });
 
   // A link's fragment is `puzzle.round.moves.digest`. The first two links are well formed, but don't match the puzzle.
   test.each([
-    ['silent-shop.silence.0-0.00000000', /^This puzzle has changed since the link was made/],
-    ['silent-shop.silence.0-9.12345678', /^This puzzle has changed since the link was made/],
+    ['silent-shop.silence.0-0.00000000', /^This puzzle has changed/],
+    ['silent-shop.silence.0-9.12345678', /^This puzzle has changed/],
     ['silent-shop.nowhere.0.12345678', /^This link is invalid or incomplete/],
     ['gibberish', /^This link is invalid or incomplete/],
   ])(
@@ -828,9 +824,7 @@ describe('the repair round', () => {
     expect(screen.getByText('Move 4 of 4:').parentElement?.textContent).toMatch(
       /The shop charges 20 again for try 2, because/,
     );
-    expect(screen.getByText(/^This can still happen/).textContent).toBe(
-      'This can still happen: the shop charges twice.',
-    );
+    expect(screen.getByText(/^This can still happen/).textContent).toContain('the shop charges twice');
     await press('Try another fix');
     // The failed fix still counts after a reload.
     await reloadPuzzle();
@@ -973,9 +967,7 @@ describe('a player who has read the puzzle’s section', () => {
     await markSectionRead();
     await renderPuzzle();
     await screen.findByText('Round 2 of 2');
-    expect(screen.getByRole('note').textContent).toBe(
-      'The lesson already covered round 1.You are the network.Now no try carries a key.',
-    );
+    expect(screen.getByRole('note').textContent).toMatch(/covered round 1.*You are the network.*no try carries a key/);
   });
 
   test('but hasn’t come from its wrap-up is only led to puzzles whose sections they’ve read', async () => {

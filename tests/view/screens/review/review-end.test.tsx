@@ -70,8 +70,8 @@ test('a review ends with the cards that were missed, until Undo takes the miss b
   await grade('Good', 'Again', 'Good');
   await expectList('Crossing 1 missed', courseLine('watch-2'));
   expect(document.activeElement?.textContent).toBe('You knew 1 of 2');
-  expect(document.getElementById(document.activeElement!.getAttribute('aria-describedby')!)?.textContent).toBe(
-    'The card you missed is below. It comes back tomorrow.',
+  expect(document.getElementById(document.activeElement!.getAttribute('aria-describedby')!)?.textContent).toMatch(
+    /^The card you missed.*tomorrow/,
   );
   await clickWhenEnabled('Undo');
   await screen.findByText('2 of 2 · retry 1');

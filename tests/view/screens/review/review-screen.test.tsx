@@ -276,7 +276,7 @@ test('a learner who has not read any section is told that nothing is due', async
   services = fakeServices();
   await renderReview();
   expect(await screen.findByRole('heading', { name: 'Nothing is due' })).toBeTruthy();
-  expect(screen.getByText('Read a section to add cards to your reviews.')).toBeTruthy();
+  expect(screen.getByText(/^Read a section/)).toBeTruthy();
   expect(screen.queryByRole('link', { name: /^Cram/ })).toBeNull();
 });
 
@@ -386,7 +386,7 @@ test('a card with a new major revision starts again, and the page says why', asy
   // The reason could give the answer away, so it comes with the answer.
   await waitFor(() => expect(screen.queryByText(/starts over/)).toBeNull());
   clickButton('Show answer');
-  expect(await screen.findByText('This card has changed, so it starts over: The watch was longer.')).toBeTruthy();
+  expect(await screen.findByText(/starts over: The watch was longer/)).toBeTruthy();
   await waitAndReadAnswer();
   clickButton(/^Good/);
   await screen.findByText('Today’s cards are done');

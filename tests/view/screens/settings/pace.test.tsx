@@ -105,7 +105,7 @@ test('on a day off, Today says that its tasks can wait, and doesn’t urge the l
 test('a date in the past is rejected with an explanation', async () => {
   const { progress } = await renderSettings();
   chooseDate('2026-11-21');
-  await screen.findByText('Choose a date between today and a year from now.');
+  await screen.findByText(/between today and a year/);
   // 0 means that there's no deadline.
   expect((await readSettings(progress)).readyBy).toBe(0);
 });

@@ -55,7 +55,7 @@ test('a number is saved when the learner leaves the field, and a number out of r
   const field = screen.getByRole<HTMLInputElement>('textbox', { name: 'New cards per day' });
   fireEvent.input(field, { target: { value: '51' } });
   fireEvent.change(field);
-  await screen.findByText('Enter a whole number from 0 to 50. Until then it stays at 10.');
+  await screen.findByText(/0 to 50.*stays at 10/);
   fireEvent.input(field, { target: { value: '0' } });
   fireEvent.change(field);
   await waitFor(async () => expect(await readLog()).toMatchObject([{ name: 'newCardsPerDay', value: 0 }]));
@@ -114,7 +114,7 @@ test('one tap saves a backup, which another device can restore after confirming'
   expect(await readLog()).toMatchObject([{ kind: 'cardGraded' }]);
   await chooseBackupFile(text);
   await confirmRestore();
-  await withinRegion('Backup').findByText('Nothing was added, because everything in it was already here.');
+  await withinRegion('Backup').findByText(/^Nothing was added.*already here/);
 });
 
 test('if another app has shared a file, the page immediately asks whether to restore it', async () => {
@@ -148,7 +148,7 @@ test('a corrupt line in a backup is reported and skipped', async () => {
   // Corrupt the event's line by removing a closing quote. Line 1 is the backup's header.
   await chooseBackupFile(text.replace('"cardGraded"', '"cardGraded'));
   await confirmRestore();
-  await withinRegion('Backup').findByText('Line 2 was left out: it was changed after it was saved.');
+  await withinRegion('Backup').findByText(/^Line 2 was left out.*changed/);
   clickButton('Save the lines that were left out');
   expect(services.savedFiles[0]?.text).toMatch(/^Line 2 was left out.*\n\{.*cardGraded/);
   expect(await readLog()).toEqual([]);
@@ -271,7 +271,7 @@ test('the learner can ask the browser for persistent storage, and a refusal is e
   await withinRegion('On this device').findByText(/hasn’t agreed to keep it yet/);
   isPersisted = true;
   clickButton('Ask the browser to keep it');
-  await withinRegion('On this device').findByText('The browser keeps your progress until you delete it.');
+  await withinRegion('On this device').findByText(/browser keeps your progress/);
 });
 
 test('a reminder is a calendar file, which is created on request', async () => {

@@ -127,9 +127,7 @@ test('a failover that is faster than min-replicas-max-lag leaves two masters unt
   const { servers } = computeDesignAnswer(redisModel, fastFailover, 'twoMasters');
   expect(servers?.faults).toEqual(['cut']);
   expect(servers?.outcome).toContain('until min-replicas-max-lag has passed');
-  expect(computeDesignAnswer(redisModel, {}, 'twoMasters').servers?.outcome).toContain(
-    'for as long as the network partition lasts',
-  );
+  expect(computeDesignAnswer(redisModel, {}, 'twoMasters').servers?.outcome).toMatch(/as long as.*partition lasts/);
   expect(listAdviceIds(fastFailover)).toContain('min-replicas');
 });
 

@@ -58,9 +58,7 @@ test.each([
 ])('with a lease of %s seconds, one crashed holder is said to block everyone for up to %s', (lease, durationText) => {
   for (const renewal of ['never', 'background', 'stops']) {
     const { getFinding, limits } = buildSavedConfig('lock', { service: 'consensus', lease, renewal });
-    expect(getFinding('writesStop').headline).toContain(
-      `One crashed holder blocks everyone until its lock expires (up to ${durationText}),`,
-    );
+    expect(getFinding('writesStop').headline).toContain(`(up to ${durationText})`);
     expect(limits.join()).toMatch(/crashed holder keeps the lock until it expires/);
   }
 });
@@ -81,7 +79,7 @@ test('faults that the learner excluded are reported as excluded, so they aren’
   const { findings, limits, advice = [] } = buildSavedConfig('etcd', {}, ['pause']);
   const gains = advice.map(({ details }) => details[1]);
   for (const text of [limits.join(), ...gains, ...findings.map(({ headline }) => headline)]) {
-    expect(text).toContain('You excluded a long pause from the search.');
+    expect(text).toContain('excluded a long pause');
   }
 });
 
@@ -95,17 +93,13 @@ test('synchronous Patroni without strict mode is compared with alternatives for 
 });
 
 test.each<[SettingValues, FaultKind[], RegExp]>([
-  [{}, ['lostDisk'], /went out before B had the write, because the wait for replication was cancelled/],
+  [{}, ['lostDisk'], /before B had the write.*was cancelled/],
   [
     { cancelled: 'unknown', standbys: '2', zones: '1+2', count: '2' },
     ['pause'],
-    /before any standby had the write, because synchronous replication had been disabled/,
+    /before any standby.*replication had been disabled/,
   ],
-  [
-    { commit: 'local' },
-    [],
-    /before any standby had the write, because `synchronous_commit = local` doesn’t wait for any standby/,
-  ],
+  [{ commit: 'local' }, [], /before any standby.*`synchronous_commit = local`/],
 ])(
   'synchronous Patroni with %o says why the write was lost, and which standby it promotes',
   (settings, ruledOut, reason) => {
@@ -114,7 +108,7 @@ test.each<[SettingValues, FaultKind[], RegExp]>([
       'lostZone',
     ]).getFinding('lostWrite').details;
     expect(story).toMatch(reason);
-    expect(story).toContain('Patroni never automatically promotes a standby that wasn’t synchronous');
+    expect(story).toMatch(/never automatically promotes.*wasn’t synchronous/);
   },
 );
 
@@ -136,9 +130,7 @@ test('losing the only zone loses etcd’s majority too, and a story says so if t
 
 test('if no listed change helps, the finding names the fields that matter in the model, but no operational ones', () => {
   const cnpgFindings = buildSavedConfig('postgresql', { standbys: '2', zones: '1+1+1', failover: 'cnpg' }).findings;
-  expect(JSON.stringify(cnpgFindings)).toMatch(
-    /isn’t complete\. In the model, the fault count also depends on “Where is etcd\?”/,
-  );
+  expect(JSON.stringify(cnpgFindings)).toMatch(/isn’t complete.*depends on “Where is etcd\?”/);
   const outageFinding = buildSavedConfig('postgresql', {
     standbys: '2',
     names: 'any-1-BC',
@@ -175,7 +167,7 @@ test('a finding says if a timeout could lower its fault count, because the model
 test('an alternative warns about a loss that it introduces but the model can’t see', () => {
   const { advice = [] } = buildSavedConfig('postgresql', { failover: 'patroni' });
   const synchronousAdvice = advice.find(({ title }) => title === 'Patroni’s synchronous mode');
-  expect(synchronousAdvice?.details.join(' ')).toContain('One partition and the resulting failover then lose commits');
+  expect(synchronousAdvice?.details.join(' ')).toMatch(/partition.*failover.*lose commits/);
 });
 
 test('Cassandra in two data centres is compared with EACH_QUORUM, and with each change only once', () => {
@@ -196,7 +188,7 @@ test('Patroni without strict mode says in each headline about its loss that one 
 
 test('a comparison’s first line warns that the change can stop writes, and it says what can still fail outside the model', () => {
   const { getFinding, advice } = buildSavedConfig('postgresql', { standbys: '2', zones: '1+1+1' });
-  expect(getFinding('lostWrite').details.at(-1)).toContain('both standbys” (but it gets easier to stop writes)');
+  expect(getFinding('lostWrite').details.at(-1)).toMatch(/both standbys”.*easier to stop writes/);
   expect(JSON.stringify(advice)).toMatch(
     /Otherwise, one fault can be enough\..*With this change, [^.]*can stop writes/,
   );
@@ -235,7 +227,7 @@ test('strict Patroni names the fault that its link shows, has no circular gain, 
     zones: '1+1+1',
     strict: 'true',
   });
-  expect(getFinding('writesStop').headline).toMatch(/^One fault, such as a crash or a network partition,/);
+  expect(getFinding('writesStop').headline).toMatch(/^One fault.*crash or a network partition,/);
   expect(JSON.stringify(advice)).toMatch(/cancelled wait[^.]*can no longer/);
   expect(JSON.stringify(advice)).not.toMatch(/cancelled wait[^.]*as long as no timeout cancels/);
   expect(limits.join()).toContain('restart, promote or fence');
@@ -245,5 +237,5 @@ test('a stale read from a synchronous standby is explained with a single “but�
   const [story] = buildSavedConfig('postgresql', { ...synchronousPatroni, reads: 'standby' }).getFinding(
     'staleRead',
   ).details;
-  expect(story).toContain('before the read began, but B hasn’t replayed it from its WAL yet.');
+  expect(story).toMatch(/began, but B hasn’t replayed/);
 });

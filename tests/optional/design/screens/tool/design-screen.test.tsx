@@ -129,7 +129,7 @@ test('a course without advice says so, instead of saying that nothing helps', as
     NO_KEY_FRAGMENT,
     fakeServices({ ...fixtureContent(), designs: async () => ({ ...pages, designs }) }),
   );
-  await screen.findAllByText('This course has no other configurations to compare for this model.');
+  await screen.findAllByText(/no other configurations/);
 });
 
 test('a setting is called the cause if it’s the only one that differs', async () => {

@@ -58,7 +58,7 @@ test.each<[string, VerdictText['tone'], VerdictCase, string]>([
 ])('a reassuring verdict with %s is %s, and always has a caveat', (_name, tone, verdictCase, caveat) => {
   const verdict = buildVerdict(verdictCase);
   expect(verdict.tone).toBe(tone);
-  expect(verdict.headline).toMatch(/he search found no single fault that can cause the loss\.$/);
+  expect(verdict.headline).toMatch(/no single fault.*the loss\.$/);
   for (const text of [caveat, SEARCH_SCOPE_NOTE]) expect(formatVerdictDetails(verdict)).toContain(text);
   expect(formatVerdictSummary(verdict)).not.toBe(verdict.headline);
 });

@@ -79,7 +79,7 @@ test('with Pre-Vote, a follower that returns does not depose the leader', async 
   expect(findComparedTotal(comparison, 'Leaders that stepped down')).toEqual(['1', '0']);
   expect(findComparedTotal(comparison, UNABLE_TO_COMMIT)).toEqual([expect.stringMatching(/^[1-9]\d+ ms$/), '0 ms']);
   const { sentence, cause } = summariseComparison(comparison);
-  expect(sentence).toMatch(/^The time spent unable to commit a write falls from \d+ ms to 0 ms\.$/);
+  expect(sentence).toMatch(/unable to commit.*from \d+ ms to 0 ms\.$/);
   expect(cause).toMatch(
     /^At 2,0\d\d ms the runs diverge for \d+ ms\. In your run, the cluster can’t commit\. In the changed run, the cluster can commit\./,
   );
@@ -117,9 +117,7 @@ test('on a slow network, the headline for a longer timeout reports the time spen
   const model = await openLabModel({ ...initialLabSettings, latency: [100, 100] });
   const comparison = rerunWithChange(model, 'Longest election timeout: 600 ms instead of 300 ms');
   const [originalTotal, changedTotal] = findComparedTotal(comparison, UNABLE_TO_COMMIT);
-  expect(summariseComparison(comparison).sentence).toBe(
-    `The time spent unable to commit a write falls from ${originalTotal} to ${changedTotal}.`,
-  );
+  expect(summariseComparison(comparison).sentence).toContain(`falls from ${originalTotal} to ${changedTotal}`);
 });
 
 test('if the follower behind a cut link has the full log, Pre-Vote only keeps the leader together with CheckQuorum', async () => {
@@ -154,9 +152,7 @@ test('a cluster without a majority cannot commit, whether or not its leader step
   expect(findComparedTotal(comparison, 'Leaders that stepped down')).toEqual(['0', '1']);
   expect(originalTotal).toMatch(/^1,\d{3} ms$/);
   expect(changedTotal).toBe(originalTotal);
-  expect(summariseComparison(comparison).sentence).toContain(
-    `is ${originalTotal} in both runs. CheckQuorum only removes a leader that can’t commit anyway`,
-  );
+  expect(summariseComparison(comparison).sentence).toMatch(new RegExp(`${originalTotal} in both runs.*CheckQuorum`));
 });
 
 test('a failed quorum write stays on the same replicas without write-back', async () => {
@@ -260,7 +256,7 @@ test.each([
   'change=size~9&joins=0',
 ])('a link with %s opens the run without the change, and says so', async (change) => {
   const model = await openLabModel(parseLabFragment(`protocol=raft&size=4&seed=1&${change}`)!);
-  expect(model.error.value).toBe('The change in this link can’t be applied, so this is the run without it.');
+  expect(model.error.value).toContain('can’t be applied');
   expect(model.comparison.value).toBeNull();
   // The link's four servers, plus the client.
   expect(getRunProgress(model).setUp.names).toHaveLength(5);

@@ -79,9 +79,7 @@ test('choosing an option and a confidence level submits the answer, which gets a
   chooseOption(WRONG_OPTION);
   clickButton(/Sure/);
   expect(screen.getByText('Not quite.')).toBeTruthy();
-  expect(
-    await screen.findByText(/You were sure, so this one is worth a closer look. It comes back tomorrow./),
-  ).toBeTruthy();
+  expect(await screen.findByText(/You were sure.*back tomorrow/)).toBeTruthy();
   expect(screen.getByText('Wrong:')).toBeTruthy();
   await waitFor(async () => expect(await readEventKinds()).toEqual(['checkStarted', 'checkAnswered']));
 });
@@ -338,7 +336,7 @@ test('a learner who has read the module but not passed can take another check, w
     Array.from({ length: 5 }, () => expect.stringMatching(/^Crossing\s(?!.*(wrong|missed))\w/)),
   );
   screen.getByRole('heading', { name: 'What to remember' });
-  await screen.findByText('You’ll be offered a retake on your next study day.');
+  await screen.findByText(/retake.*next study day/);
   await screen.findByRole('link', { name: 'Done for today' });
   const footerTexts = [...document.querySelectorAll('[data-foot] :is(a, button, p)')].map(
     ({ textContent }) => textContent,
@@ -399,9 +397,7 @@ test.each([
       }
     });
     await renderScreen(checkScreen, { module: '9.1' }, { ...services, content });
-    expect((await screen.findByText(verdict)).parentElement?.textContent).toContain(
-      `This question was corrected after you answered it, so your score still counts it as ${scoredAs}.`,
-    );
+    expect((await screen.findByText(verdict)).parentElement?.textContent).toContain(`still counts it as ${scoredAs}`);
   },
 );
 

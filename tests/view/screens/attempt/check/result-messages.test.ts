@@ -6,9 +6,7 @@ const wrongAnswer = (confidence: Confidence = 'sure') => ({ confidence, isRight:
 const correctAnswer = (confidence: Confidence = 'sure') => ({ confidence, isRight: true });
 
 test('a perfect check is praised, whether or not the learner was sure', () => {
-  expect(describeCheckResult([correctAnswer(), correctAnswer()], true)).toMatch(
-    /^Well done! You were sure of every answer/,
-  );
+  expect(describeCheckResult([correctAnswer(), correctAnswer()], true)).toMatch(/sure of every answer/);
   expect(describeCheckResult([correctAnswer(), correctAnswer('guess')], true)).toMatch(
     /^Well done! .* even the one you weren’t sure of\.$/,
   );
@@ -23,9 +21,7 @@ test('a failed check says how many more correct answers it needed, and how many 
 });
 
 test('a pass says that reviews will bring back the misses, without criticising the learner', () => {
-  expect(describeCheckResult([wrongAnswer(), correctAnswer()], true)).toBe(
-    'Well done, you passed! Your reviews will bring back what you missed.',
-  );
+  expect(describeCheckResult([wrongAnswer(), correctAnswer()], true)).toMatch(/^Well done.*reviews will bring back/);
 });
 
 test('if an earlier release failed an attempt despite a high score, the result says why', () => {

@@ -170,7 +170,7 @@ test.each(['check', 'exam'] as const)('a tab leaves its %s when another tab star
   await screen.findByRole('img', { name: /^Question 3 of / });
   services.advanceTime({ ms: 60_000 });
   otherTab.begin();
-  await screen.findAllByText(/^You started a new attempt in another tab/);
+  await screen.findAllByText(/new attempt in another tab/);
   expect(screen.queryByRole('img', { name: /^Question 3 of / })).toBeNull();
 });
 

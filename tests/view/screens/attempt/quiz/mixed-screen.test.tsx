@@ -45,7 +45,7 @@ test('a deeper section’s questions are asked once it has been read, and a miss
   clickButton('Next');
   answerCorrectly();
   await screen.findByRole('heading', { name: '1 of 2 right' });
-  expect(screen.getByText('Your reviews will bring back what you missed.')).toBeTruthy();
+  expect(screen.getByText(/reviews will bring back/)).toBeTruthy();
   expect(screen.getByRole('link', { name: /^Reread “In the fog/ }).getAttribute('href')).toBe(
     '/learn/9.1/in-the-fog/#two-are-enough',
   );

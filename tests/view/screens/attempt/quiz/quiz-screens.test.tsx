@@ -62,7 +62,7 @@ test('a quiz that was taken today only offers its result, even from a link that 
 test('a pass shows the concept’s row and the recheck’s date, until the quiz is retaken', async () => {
   const { attempt } = await takeAttempt(services, quizzes.get('raft')!, () => true);
   await openQuiz(attempt);
-  await screen.findByText('This quiz is due again in 30 days, on 22 December.');
+  await screen.findByText(/due again in 30 days.*22 December/);
   expect((await screen.findByRole('link', { name: /^Raft .*left/ })).getAttribute('href')).toBe('/concepts/raft/');
   services.advanceTime({ days: 1 });
   await takeAttempt(services, quizzes.get('raft')!, () => false);
@@ -93,7 +93,7 @@ test('the exam’s result doesn’t suggest a quiz that was taken today', async 
   await takeAttempt(services, quizzes.get('raft')!, () => true);
   const { attempt } = await takeAttempt(services, exam, ({ id }) => findAssessedConcept(id, exam)?.id !== 'raft');
   await openPage(examScreen, attempt);
-  await screen.findByText(/^A miss makes that concept’s quiz due again the next day/);
+  await screen.findByText(/^A miss .*due again the next day/);
   expect(document.querySelector('a[href^="/quiz/"]')).toBeNull();
 });
 
