@@ -1,7 +1,8 @@
 // Vitest has its own config, because `vite.config.ts` loads the whole content pipeline before it starts.
 import { join } from 'node:path';
 import { normalizePath } from 'vite';
-import { defineConfig, type TestProjectInlineConfiguration } from 'vitest/config';
+import { configDefaults, defineConfig, type TestProjectInlineConfiguration } from 'vitest/config';
+import { vitestFailureReporter } from './tests/support/failure-reporter.ts';
 
 type TestOptions = NonNullable<TestProjectInlineConfiguration['test']>;
 
@@ -53,6 +54,7 @@ export default defineConfig(({ mode }) => ({
     testTimeout: process.env['WHOLE_SWEEPS'] === '1' ? HALF_AN_HOUR_MS : 120_000,
     hookTimeout: 120_000,
     expect: { poll: { timeout: 20_000 } },
+    reporters: [...configDefaults.reporters, vitestFailureReporter],
     // `--changed` follows imports, so it can't tell which tests read these files from disk.
     forceRerunTriggers: ['{content,examples,public,tests/golden,tests/released/samples}/**', '*.{json,ts}'].map(
       fromRoot,

@@ -1,22 +1,38 @@
 // `npm test`, `npm run test:long` and `npm run test:release`. A suite's steps are the npm scripts that start with its
 // name, such as `quick:lint`. This file imports no package, because it runs before they're installed.
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { stripVTControlCharacters } from 'node:util';
 import manifest from '../../package.json' with { type: 'json' };
-import { run, setUp } from './set-up.ts';
+import { root, setUp, toSpawnArguments } from './set-up.ts';
+
+interface Failure {
+  readonly title: string;
+  readonly error: string;
+}
 
 const SUITES = ['quick', 'long', 'release'];
 const CHANGED_STEPS = ['quick:format', 'quick:types', 'quick:lint', 'quick:content', 'long:unused', 'changed:source'];
+/** A CI service may only show the end of a log, so the failures share this many lines. */
+const MAX_FAILURE_LINES = 48;
+/** `tests/support/failure-reporter.ts` writes one `Failure` per line to this file. */
+const failuresFile = join(root, 'node_modules/.cache', `failures-${process.pid}.jsonl`);
 
 const [suite = 'quick', ...words] = process.argv.slice(2);
 const steps = chooseSteps();
 setUp();
 
 // A failure doesn't end the run, so that you see all of them.
-const results = steps.map(runStep);
+const results = [];
+for (const step of steps) results.push(await runStep(step));
+printFailures(results.flatMap(({ failures }) => failures));
 console.log();
-for (const { step, hasPassed, seconds } of results) {
-  console.log(`${hasPassed ? 'passed' : 'FAILED'} ${seconds.toFixed(1).padStart(7)} s  ${step}`);
+for (const { step, failures, seconds } of results) {
+  console.log(`${failures.length === 0 ? 'passed' : 'FAILED'} ${seconds.toFixed(1).padStart(7)} s  ${step}`);
 }
-const failedCount = results.filter(({ hasPassed }) => !hasPassed).length;
+const failedCount = results.filter(({ failures }) => failures.length > 0).length;
 console.log(`Steps: ${results.length - failedCount} passed, ${failedCount} failed`);
 process.exitCode = failedCount === 0 ? 0 : 1;
 
@@ -40,8 +56,35 @@ function listSteps(suiteName: string): readonly string[] {
   return Object.keys(manifest.scripts).filter((name) => name.startsWith(`${suiteName}:`));
 }
 
-function runStep(step: string): { step: string; hasPassed: boolean; seconds: number } {
+/** A step that fails without a failed test, such as the type check, is described by the end of its output. */
+async function runStep(step: string): Promise<{ step: string; failures: readonly Failure[]; seconds: number }> {
   const startedMs = performance.now();
-  const hasPassed = run('npm', ['run', step]) === 0;
-  return { step, hasPassed, seconds: (performance.now() - startedMs) / 1000 };
+  writeFileSync(failuresFile, '');
+  const env = { ...process.env, FAILURES_FILE: failuresFile, ...(process.stdout.isTTY && { FORCE_COLOR: '1' }) };
+  const child = spawn(...toSpawnArguments('npm', ['run', step], { env, stdio: ['inherit', 'pipe', 'pipe'] }));
+  let output = '';
+  for (const name of ['stdout', 'stderr'] as const) {
+    child[name]
+      ?.setEncoding('utf8')
+      .on('data', (text) => (output += text))
+      .pipe(process[name]);
+  }
+  const [status] = await once(child, 'close');
+  const failedTests: Failure[] = splitLines(readFileSync(failuresFile, 'utf8')).map((line) => JSON.parse(line));
+  rmSync(failuresFile);
+  const failures =
+    failedTests.length > 0 ? failedTests : [{ title: step, error: splitLines(output).slice(-12).join('\n') }];
+  return { step, failures: status === 0 ? [] : failures, seconds: (performance.now() - startedMs) / 1000 };
+}
+
+function printFailures(failures: readonly Failure[]): void {
+  const linesPerError = Math.max(1, Math.floor(MAX_FAILURE_LINES / failures.length) - 1);
+  for (const { title, error } of failures) {
+    console.log(`✘ ${title}`);
+    for (const line of splitLines(error).slice(0, linesPerError)) console.log(`    ${line.slice(0, 300)}`);
+  }
+}
+
+function splitLines(text: string): readonly string[] {
+  return stripVTControlCharacters(text).match(/\S.*/g) ?? [];
 }
