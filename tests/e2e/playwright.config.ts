@@ -1,6 +1,6 @@
 import { defineConfig, devices } from '@playwright/test';
 import { ensureHeadlessChromium } from '#tests/support/chromium.ts';
-import { setupProjects, sharedConfig, withOwnOutput } from './shared-config.ts';
+import { limitWaits, setupProjects, sharedConfig, withOwnOutput } from './shared-config.ts';
 
 const isRoot = process.getuid?.() === 0;
 
@@ -10,12 +10,13 @@ export default defineConfig({
   // A test's suffix decides its suite, and in the release suite its folder decides its step (docs/testing.md).
   projects: [
     ...setupProjects,
-    { name: 'quick', testMatch: 'tests/e2e/**/*.quick.spec.ts' },
+    { name: 'quick', testMatch: 'tests/e2e/**/*.quick.spec.ts', ...limitWaits(60_000) },
     {
       name: 'journeys',
       testMatch: 'tests/e2e/**/*.spec.ts',
       testIgnore: '*.{quick,walk,release}.spec.ts',
       dependencies: ['sites'],
+      ...limitWaits(60_000),
     },
     { name: 'walks', testMatch: 'tests/e2e/**/*.walk.spec.ts' },
     {
@@ -36,14 +37,13 @@ export default defineConfig({
   workers: 3,
   fullyParallel: true,
   use: {
+    ...sharedConfig.use,
     ...devices['Pixel 7'],
     // Study days depend on the local time, so the tests need a fixed time zone.
     locale: 'en-GB',
     timezoneId: 'Europe/Berlin',
     // Any installed Chromium will do. Playwright downloads its own only if there is none.
     launchOptions: { executablePath: await ensureHeadlessChromium(), args: isRoot ? ['--no-sandbox'] : [] },
-    // If an element doesn't appear within this time, the test fails and says what it was looking for.
-    actionTimeout: 120_000,
     // Tracing every test would take longer than most of the tests. Run a failed test with `--trace on` to get a trace.
     trace: 'off',
   },
