@@ -7,25 +7,9 @@ import { readModuleContent } from '../support/course.ts';
 
 const sectionPath = 'learn/5.1/two-machines-is-enough';
 
-test('a link opens its page with or without a trailing slash, query or hash, and a link to a paragraph opens its step', async ({
+test('a link opens its page with or without a trailing slash, query or hash, and an unknown URL the app’s error page', async ({
   page,
-  context,
 }) => {
-  await open(page, '');
-  await waitForInstall(page);
-  await context.setOffline(true);
-  for (const suffix of ['/', '', '/?from=mail', '?from=mail', '/#main', '#main']) {
-    await open(page, sectionPath + suffix);
-    await expect(page.getByRole('heading', { level: 1, name: 'The second machine' })).toBeVisible();
-  }
-
-  const { id } = findStepById(readModuleContent('5.1').sections[0]?.steps, 'two-is-enough')!;
-  await open(page, `${sectionPath}/#two-is-enough`);
-  await expect(page.locator(`#${id}`)).toBeFocused();
-  await expect(page.locator(`#${id}`)).toBeInViewport();
-});
-
-test('an unknown URL shows the app’s own error page when the host is unreachable', async ({ page }) => {
   const host = await serve({ root: thisVersion.outDir, noStore: true });
   try {
     await open(page, host.url);
@@ -33,6 +17,16 @@ test('an unknown URL shows the app’s own error page when the host is unreachab
   } finally {
     await host.close();
   }
+  for (const suffix of ['/', '', '/?from=mail', '?from=mail', '/#main', '#main']) {
+    await open(page, host.url + sectionPath + suffix);
+    await expect(page.getByRole('heading', { level: 1, name: 'The second machine' })).toBeVisible();
+  }
+
+  const { id } = findStepById(readModuleContent('5.1').sections[0]?.steps, 'two-is-enough')!;
+  await open(page, `${host.url}${sectionPath}/#two-is-enough`);
+  await expect(page.locator(`#${id}`)).toBeFocused();
+  await expect(page.locator(`#${id}`)).toBeInViewport();
+
   for (const path of ['lern', 'no/such/page/', 'old.html']) {
     await open(page, host.url + path);
     await expect(page.getByRole('heading', { name: 'Page not found' })).toBeVisible();

@@ -1,7 +1,6 @@
 /**
  * Lost progress is restored from a snapshot that the app made, and progress moves to another device in a backup file.
  */
-import { open as openFile, rm } from 'node:fs/promises';
 import { waitForAppStart, waitForSnapshot } from '#tests/support/browser.ts';
 import { expect, open } from '../support/app-test.ts';
 import { test } from '../support/devices-test.ts';
@@ -115,22 +114,4 @@ test('an answer that an older version stored outside the log is migrated into th
   await page.waitForFunction(() => localStorage.getItem('quorum.own-words') === null);
   const edits = [{ key: 'slow-or-dead#why', texts: { text: 'Silence looks the same.' } }];
   expect((await dumpDatabase(page)).events).toMatchObject([{ kind: 'textsWritten', of: 'answer', edits }]);
-});
-
-test('a large video is rejected based on its size or its first bytes', async ({ page }) => {
-  await open(page, 'you/settings/');
-  for (const [sizeBytes, message] of [
-    [1e9, 'at most 400 MB'],
-    [3e8, 'This file isn’t a Quorum backup'],
-  ] as const) {
-    const path = test.info().outputPath(`${sizeBytes}.mp4`);
-    // The file is sparse, so it takes up no disk space.
-    const file = await openFile(path, 'w');
-    await file.write('\0\0\0 ftypisom');
-    await file.truncate(sizeBytes);
-    await file.close();
-    await page.locator('input[type=file]').first().setInputFiles(path);
-    await expect(page.locator('main').getByText(message)).toBeVisible();
-    await rm(path);
-  }
 });

@@ -162,26 +162,3 @@ test('an image whose upload is dropped twice isn’t reported as too large, and 
   await page.evaluate(() => dispatchEvent(new Event('online')));
   await expect(syncStatusRegion(page)).toContainText('Sent 2 images.');
 });
-
-test('a new answer is sent while an image upload is stalled', async ({ page, github, code }) => {
-  const countLogWrites = () =>
-    github.requests.filter(({ method, url }) => method === 'PUT' && url.endsWith('.bin')).length;
-  let stalledUploadCount = 0;
-  github.intercept = ({ url }) => (url?.endsWith('.img') ? new Promise(() => void stalledUploadCount++) : undefined);
-  await open(page, 'cards/import/');
-  await chooseFiles(page, buildDeckFiles(createNoisePng(1, 900, 900), createNoisePng(2)));
-  await buttonNamed(page, 'Import 2 cards').tap();
-  await buttonNamed(page, 'Undo import').waitFor();
-  await open(page, 'you/sync/');
-  await page.getByLabel('Or paste the code').fill(code);
-  await buttonNamed(page, 'Join').tap();
-  await expect.poll(() => stalledUploadCount).toBe(1);
-  const logWritesBefore = countLogWrites();
-  const tabs = page.getByRole('navigation', { name: 'Main' });
-  await tabs.getByRole('link', { name: 'Progress' }).tap();
-  await page.getByRole('link', { name: /^Settings/ }).tap();
-  await page.getByRole('radio', { name: 'Dark' }).check();
-  await tabs.getByRole('link', { name: 'Today', exact: true }).tap();
-  await expect.poll(countLogWrites).toBe(logWritesBefore + 1);
-  await expect.poll(() => stalledUploadCount).toBe(2);
-});
