@@ -1,4 +1,4 @@
-/** Tests sync in a real browser, against the fake GitHub. `sync-story.spec.ts` uses real servers. */
+/** Tests sync in a real browser, against the fake GitHub. `sync-story.release.spec.ts` uses real servers. */
 import { readFileSync } from 'node:fs';
 import type { BrowserContext, Locator, Page } from '@playwright/test';
 import { type FakeGitHub } from '#tests/optional/sync/support/fake-github.ts';

@@ -15,6 +15,7 @@ import { reviewCounter, stepIndicator } from '#tests/e2e/support/learner.ts';
 import { buttonNamed, cardSideField, openOwnCard } from '#tests/e2e/support/own-cards.ts';
 import { planOpenQuiz, submitAnswer } from '#tests/e2e/support/quiz-taker.ts';
 import { studiedMorning } from '#tests/e2e/support/studied-weeks.ts';
+import { tagWalkCases } from '#tests/e2e/support/walk.ts';
 
 /** Returns the morning on which a release's sample was recorded. */
 const getRecordingTime = (release: string): Date =>
@@ -28,8 +29,16 @@ async function restoreReleaseStorage(page: Page, release: string): Promise<void>
   await page.evaluate(() => localStorage.removeItem('quorum.sync-code'));
 }
 
-for (const [index, release] of releasesWithSync.entries()) {
-  test(`the log, a card, a draft and each position that ${release} stored are all there`, async ({ page }) => {
+/** Releases have the same layout if they use the same databases, and the same kinds of key in local storage. */
+function describeLayout(release: string): string {
+  const { databases, localStorage } = readStorageDump(release);
+  const keyKinds = Object.keys(localStorage).map((key) => key.split('.')[1] ?? key);
+  return [...databases.map(({ name }) => name), ...keyKinds.toSorted()].join();
+}
+
+for (const [release, details] of tagWalkCases(releasesWithSync, (candidate) => [describeLayout(candidate)])) {
+  test(`the log, a card, a draft and each position that ${release} stored are all there`, details, async ({ page }) => {
+    const index = releasesWithSync.indexOf(release);
     await restoreReleaseStorage(page, release);
     await open(page, '');
     await expect(page.locator('[data-visitor=returning]')).toBeVisible();

@@ -95,7 +95,7 @@ for (const [name, startServer] of [
   });
 }
 
-// The scenario is the same for every bucket, and `sync-servers.test.ts` covers this server's API. Only its CORS
+// The scenario is the same for every bucket, and `sync-servers.slow.test.ts` covers this server's API. Only its CORS
 // handling needs a browser.
 test('a browser can write, replace and read files on seaweedfs', async ({ page: laptop, browser, site }) => {
   const skipReason = getServerSkipReason('seaweedfs');
