@@ -1,4 +1,5 @@
-import { expect, open, test } from '../support/app-test.ts';
+import { expect, open } from '../support/app-test.ts';
+import { test } from '../support/shared-tab-test.ts';
 import { findBoardLayoutIssues } from '../support/board.ts';
 import { recallAll, sectionSavedIndicator } from '../support/learner.ts';
 import { openStep } from '../support/open-step.ts';

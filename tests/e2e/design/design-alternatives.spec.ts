@@ -2,7 +2,8 @@
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
 import { clickButton } from '#tools/screenshots/scene.ts';
-import { expect, open, test } from '../support/app-test.ts';
+import { expect, open } from '../support/app-test.ts';
+import { test } from '../support/shared-tab-test.ts';
 
 test.use({ viewport: { width: 360, height: 740 } });
 

@@ -1,6 +1,7 @@
 /** An engineer who believes that retries are safe gets a list of open risks for their design document. */
 import { readFile } from 'node:fs/promises';
-import { expect, open, test } from '../support/app-test.ts';
+import { expect, open } from '../support/app-test.ts';
+import { test } from '../support/shared-tab-test.ts';
 import { readConceptPages } from '../support/course.ts';
 import { expectFocusOn } from '#tests/e2e/support/announcements.ts';
 

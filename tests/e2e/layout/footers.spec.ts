@@ -1,11 +1,12 @@
 /** Footer layout: secondary buttons keep their position and style after an answer, labels fit, and Done is centred. */
 import type { Page } from '@playwright/test';
-import { expect, open, test } from '../support/app-test.ts';
+import { expect, open } from '../support/app-test.ts';
+import { test } from '../support/shared-tab-test.ts';
 import { LAPTOP_VIEWPORT } from '#tests/e2e/support/wide-layout.ts';
 import { openStep, listUsedActions } from '../support/open-step.ts';
 import { playOutage } from '../support/outage.ts';
 
-test.use({ serviceWorkers: 'block', reducedMotion: 'reduce' });
+test.use({ reducedMotion: 'reduce' });
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 

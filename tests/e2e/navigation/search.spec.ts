@@ -1,5 +1,6 @@
 /** A learner searches for words that aren't in the course, and returns from a result. */
-import { expect, open, test } from '../support/app-test.ts';
+import { expect, open } from '../support/app-test.ts';
+import { test } from '../support/shared-tab-test.ts';
 import { expectAnnounced } from '#tests/e2e/support/announcements.ts';
 import { findHorizontalOverflow } from '../support/overflow.ts';
 import { fillNewCard, saveCard } from '../support/own-cards.ts';

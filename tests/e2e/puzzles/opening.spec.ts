@@ -1,7 +1,8 @@
 /** The opening screen of a puzzle round, on a phone. */
 import type { Locator, Page } from '@playwright/test';
 import { markupToPlainText } from '#content/text/markup.ts';
-import { expect, open, test } from '../support/app-test.ts';
+import { expect, open } from '../support/app-test.ts';
+import { test } from '../support/shared-tab-test.ts';
 import { boardAction, measureTapTarget, tapMessage } from '../support/board.ts';
 import { readModulePuzzles, readPuzzleRound } from '../support/course.ts';
 import { buttonNamed } from '../support/own-cards.ts';
