@@ -12,6 +12,7 @@ import { importSyncKey } from '#optional/sync/worker/sealing.ts';
 import { testConnection } from '#optional/sync/worker/test-connection.ts';
 import { testImage } from '#tests/support/images.ts';
 import { unwrapError, unwrapValue } from '#tests/support/stores.ts';
+import { chooseSweepSize } from '#tests/support/sweep.ts';
 import { loopbackNetwork, type StorageServer } from './storage-server.ts';
 import { buildPastGrades, buildSyncKey, type SyncingDevice, createSyncingDevice } from './syncing-device.ts';
 
@@ -57,8 +58,11 @@ export function testRemoteContract(startServer: () => Promise<StorageServer>): v
     expect(Buffer.compare(download.content, content)).toBe(0);
   });
 
-  test('more than 1,000 files are all listed, but none from outside the folder or from its subfolders', async () => {
+  test('more than 1,000 files are all listed, but none from outside the folder or from its subfolders', async ({
+    skip,
+  }) => {
     const storage = await server.newStorage();
+    skip(chooseSweepSize(storage.access.kind === 'gitea', false), 'Gitea takes half a minute to commit these files.');
     const names = Array.from({ length: 1005 }, (_, index) => `${index}.bin`);
     // In a repository, these notes put the folder on the second page of the root's listing.
     const notes = storage.access.kind === 's3' ? ['README.md'] : names.map((name) => `note-${name}`);

@@ -5,12 +5,16 @@ import { startGitea } from '#tests/optional/sync/support/gitea.ts';
 import { getServerSkipReason } from '#tests/optional/sync/support/install-servers.ts';
 import { testRemoteContract } from '#tests/optional/sync/support/remote-contract.ts';
 import { startSeaweedFs } from '#tests/optional/sync/support/seaweedfs.ts';
+import { chooseSweepSize } from '#tests/support/sweep.ts';
 
-for (const [name, startServer] of [
+const servers = [
   ['garage', startGarage],
   ['gitea', startGitea],
   ['seaweedfs', startSeaweedFs],
-] as const) {
+] as const;
+
+// The sample has one bucket and one repository.
+for (const [name, startServer] of servers.slice(0, chooseSweepSize(2, servers.length))) {
   const skipReason = getServerSkipReason(name);
   if (skipReason !== null) console.warn(skipReason);
   describe.skipIf(skipReason !== null)(name, () => testRemoteContract(() => startServer()));
