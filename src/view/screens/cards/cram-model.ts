@@ -24,7 +24,7 @@ import { createProgressReader } from '#view/features/page/progress-reader.ts';
 import { createModelState } from '#view/features/page/screen-model.ts';
 import { createWriteQueue } from '#device/services/journal/write-queue.ts';
 import { selectCardsToCram, shouldStartWithCore, SELECTED_CARDS_KEY, SELECTED_CARDS_QUERY } from './cram-round.ts';
-import { dropDeletedCards, saveCramRound, loadCramRound, type CramRound } from './saved-rounds.ts';
+import { filterRound, saveCramRound, loadCramRound, type CramRound } from './saved-rounds.ts';
 
 interface CramScreenState {
   readonly collection: CardList['collection'] | null;
@@ -93,11 +93,14 @@ export function createCramModel(services: Services) {
     commitRound({ ids, cram: startCram(ids.length), followsFilter: true, isCore }, undoStack);
   };
   const resumeRound = (round: CramRound): void => {
-    const { cards, undoStack } = state.value;
-    const dropDeleted = (anyRound: CramRound): CramRound => dropDeletedCards(anyRound, (id) => cards.has(id));
-    const remainingRound = dropDeleted(round);
-    if (remainingRound === round) set({ round, undoStack: undoStack.map(dropDeleted) });
-    else commitRound(remainingRound, undoStack.map(dropDeleted));
+    const { cards, collection, undoStack } = state.value;
+    // The URL only selects suspended cards if the learner has asked for them.
+    const isStillAsked = (id: string): boolean =>
+      cards.has(id) && (!collection?.rows.get(id)?.isSuspended || candidateIds.includes(id));
+    const trim = (anyRound: CramRound): CramRound => filterRound(anyRound, isStillAsked);
+    const remainingRound = trim(round);
+    if (remainingRound === round) set({ round, undoStack: undoStack.map(trim) });
+    else commitRound(remainingRound, undoStack.map(trim));
   };
 
   const writeQueue = createWriteQueue(services, (error) => set({ error }));
@@ -153,7 +156,7 @@ export function createCramModel(services: Services) {
     else startFilteredRound(shouldStartWithCore(parseCardFilter(urlQuery)));
   };
   const reader = createProgressReader(services.progress, {
-    kinds: ['ownCard', 'wording'],
+    kinds: ['card', 'ownCard', 'wording'],
     read: readCards,
     show: showRound,
   });

@@ -22,10 +22,10 @@ type SavedRound = readonly [query: string, round: CramRound];
 /** Saving one more round drops the one that was saved longest ago. */
 const MAX_SAVED_ROUNDS = 8;
 
-/** Removes the cards that no longer exist from a round, and keeps the learner's progress with the others. */
-export function dropDeletedCards(round: CramRound, exists: (id: string) => boolean): CramRound {
-  if (round.ids.every(exists)) return round;
-  const keptIndexes = round.ids.flatMap((id, index) => (exists(id) ? index : []));
+/** Removes the cards that `isKept` rejects from a round, and keeps the learner's progress with the others. */
+export function filterRound(round: CramRound, isKept: (id: string) => boolean): CramRound {
+  if (round.ids.every(isKept)) return round;
+  const keptIndexes = round.ids.flatMap((id, index) => (isKept(id) ? index : []));
   const newIndexes = new Map(keptIndexes.map((index, newIndex) => [index, newIndex]));
   const { next, answered, retries, missed } = round.cram;
   const cram: CramState = {
@@ -38,7 +38,7 @@ export function dropDeletedCards(round: CramRound, exists: (id: string) => boole
     }),
     missed: missed.flatMap((index) => newIndexes.get(index) ?? []),
   };
-  return { ...round, ids: round.ids.filter(exists), cram };
+  return { ...round, ids: round.ids.filter(isKept), cram };
 }
 
 export const loadCramRound = (query: string): CramRound | undefined =>
