@@ -117,6 +117,9 @@ export const routes: readonly Route[] = [
   route('/cards/cram/', 'practise', () =>
     import('#view/screens/cards/cram-screen.tsx').then((file) => file.cramScreen),
   ),
+  route('/minutes/', 'today', () =>
+    import('#view/screens/minutes/minutes-screen.tsx').then((file) => file.minutesScreen),
+  ),
   route('/review/', 'today', () => import('#view/screens/review/review-screen.tsx').then((file) => file.reviewScreen)),
 ];
 

@@ -39,7 +39,8 @@ export async function studyWithQuorum(learner: SimulatedLearner, settings: Parti
   const progress = createMemoryStore(() => `token${++tokenCount}`);
   const services = { clock, progress, content: fixtureContent(withManyCards(SIMULATED_CARD_COUNT)) };
   const append = (body: EventBody) => unwrapValue(progress.append([body], clock.now()));
-  await append({ kind: 'sectionRead', section: 'two-harbours', module: '9.1' });
+  // With the course passed, the review has the whole day.
+  await append({ kind: 'checkFinished', attempt: 'one', module: '9.1', right: 10, of: 10, passed: true });
   for (const [name, value] of Object.entries(settings)) {
     await append({ kind: 'settingChanged', name: name as SettingName, value });
   }
@@ -65,31 +66,18 @@ export function computeStudyMetrics({ answers, dueDays }: SimulatedStudy, learne
   const dueAnswers = answers.filter(({ day, dueDay }) => dueDay !== null && dueDay <= day);
   const newCardAnswers = answers.filter(({ dueDay }) => dueDay === null);
   const msByDay = new Map<number, number>();
-  const seenDayCardPairs = new Set<string>();
-  let latestFirstAnswerMs = 0;
-  for (const { card, day, elapsedMs } of answers) {
-    const spentMs = (msByDay.get(day) ?? 0) + elapsedMs;
-    msByDay.set(day, spentMs);
-    if (!seenDayCardPairs.has(`${day} ${card}`)) latestFirstAnswerMs = Math.max(latestFirstAnswerMs, spentMs);
-    seenDayCardPairs.add(`${day} ${card}`);
-  }
+  for (const { day, elapsedMs } of answers) msByDay.set(day, (msByDay.get(day) ?? 0) + elapsedMs);
   return {
     /** The fraction of due cards that were recalled. New cards and same-day repeats don't count. */
     retention: dueAnswers.filter(({ isRecalled }) => isRecalled).length / dueAnswers.length,
     reviewsPerDay: answers.length / SIMULATED_DAY_COUNT,
     longestDayMinutes: Math.max(...msByDay.values()) / 60_000,
-    /**
-     * The same, but without the retries at the end of a day, because missed cards get a last try even after the time
-     * limit.
-     */
-    longestDayMinutesBeforeLastTries: latestFirstAnswerMs / 60_000,
     /** The longest that any card was overdue, including cards that are still overdue at the end. */
     longestWaitDays: Math.max(
       ...dueAnswers.map(({ day, dueDay }) => day - (dueDay ?? day)),
       endDay - Math.min(...dueDays),
     ),
     introduced: newCardAnswers.length,
-    lastIntroducedDay: newCardAnswers.at(-1)?.day,
     /** The expected number of cards that the learner would recall on the day after the simulation ends. */
     remembered: newCardAnswers.reduce((sum, { card }) => sum + learner.recall(card, endDay), 0),
   };

@@ -32,8 +32,7 @@ export const readOffers = async () =>
   (await learner.day()).offers.map((offer) => (offer.kind === 'step' ? getCourseStepPath(offer.step) : offer.kind));
 export const readReviewCards = async () =>
   buildReview((await learner.day()).collection!).entries.map(({ card }) => card);
-export const changeSetting = (name: SettingName, value: string | number) =>
-  learner.log({ kind: 'settingChanged', name, value });
+export const changeSetting = (name: SettingName, value: string | number) => learner.set(name, value);
 export const startSection = (location: typeof closingSection) =>
   learner.log({ kind: 'sectionReached', ...location, screen: 2 });
 export const postponeCard = (card: string) => learner.log({ kind: 'cardBuried', card, until: learner.today() + 1 });
@@ -56,6 +55,19 @@ export async function expectCountdown(firstCards: readonly string[] = []): Promi
     await learner.grade(card, 'review');
   }
   expect(await readTaskKinds()).toContain('reviewDone');
+}
+
+/** Takes just the course's next step, and waits until the next day. */
+export async function takeOneStep(): Promise<void> {
+  await learner.take((await readPlan()).step!);
+  learner.wait(1);
+}
+
+/** Makes `count` course cards due tomorrow, without spending any of today's review time. */
+export async function missCards(count: number): Promise<void> {
+  for (const { id } of deck.cards.filter(({ isDeeper }) => !isDeeper).slice(0, count)) {
+    await learner.grade(id, 'recall', 'again');
+  }
 }
 
 export async function passCourse(): Promise<void> {

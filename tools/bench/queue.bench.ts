@@ -16,7 +16,7 @@ const CONCEPT_COUNT = 200;
 const TODAY = 20_500;
 
 /**
- * Measures how long it takes to order 100,000 due cards: on a normal day, after a break, and when all of them fit in
+ * Measures how long it takes to order 100,000 due cards: on a normal day, and when all of them fit in
  * the review.
  */
 export function* benchQueue({ effort: { runs, scale } }: BenchContext): Iterable<BenchResult> {
@@ -28,7 +28,6 @@ export function* benchQueue({ effort: { runs, scale } }: BenchContext): Iterable
     budget: '',
   });
   yield buildRow('', normalRequest);
-  yield buildRow(', after a pause', { ...normalRequest, startsWithEasyCards: true });
   yield buildRow(', all of them asked', { ...normalRequest, slots: cardCount });
 }
 
@@ -48,6 +47,7 @@ function buildQueueRequest(count: number): QueueRequest {
       lastDay: TODAY - 60 - randomIntBelow(60),
       memory: { stability: 1 + randomIntBelow(60), difficulty: 1 + randomIntBelow(10) },
       isSureAndWrong: random() < 0.01,
+      isMissedOnLastDay: random() < 0.01,
       isSuspended: false,
       buriedUntil: null,
     })),

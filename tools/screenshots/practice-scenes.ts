@@ -120,7 +120,7 @@ const startManyCards: NonNullable<ScreenshotScene['study']> = async (learner, { 
     await learner.grade(card.id, getMajorRevision(card), 'review', 'hard');
   }
   learner.goTo(0);
-  await learner.append({ kind: 'settingChanged', name: 'reviewMinutesPerDay', value: 120 });
+  await learner.append({ kind: 'settingChanged', name: 'minutesPerDay', value: 60 });
 };
 
 const reviewManyCards: NonNullable<ScreenshotScene['study']> = async (learner, course) => {

@@ -7,8 +7,6 @@ export const canStillPassQuiz = (answers: readonly { readonly isRight: boolean }
   answers.filter(({ isRight }) => !isRight).length <= ITEMS_PER_QUIZ - MIN_CORRECT_TO_PASS_QUIZ;
 
 export const EXAM_ITEMS_PER_CONCEPT = 2;
-/** How many of the exam's missed questions come back in one day's review. */
-export const MAX_EXAM_MISSES_PER_DAY = 3;
 const MIN_QUIZZES_FOR_EXAM = 5;
 
 /** The exam covers the key concepts that have a quiz. Returns 0 if the course has too few of them for an exam. */

@@ -4,7 +4,7 @@ import type { CardSource } from '#study/progress/projections/rows.ts';
 import { getConceptCards } from './concept-cards.ts';
 import type { StudyRows } from './collection.ts';
 
-export type CardPredicate = (card: DeckCard) => boolean;
+type CardPredicate = (card: DeckCard) => boolean;
 
 /** Whether a section teaches the card and the card isn't optional. */
 export const isMainCard: CardPredicate = ({ section, isDeeper }) => section !== undefined && !isDeeper;

@@ -2,20 +2,18 @@
  * Combines the day's plan with its offers and card counts. The Today screen shows this overview, and the screen at the
  * end of each activity uses it to suggest what to do next.
  */
-import type { Deck, KeyConceptSummary, ModuleSummary, PuzzleIndex, PuzzleSummary } from '#content/compiled.ts';
+import type { Deck, ModuleSummary, PuzzleIndex, PuzzleSummary } from '#content/compiled.ts';
 import { pickOutageOfWeek } from '#study/progress/course/outages.ts';
 import { computePuzzleProgress } from '#study/progress/course/puzzle-progress.ts';
 import { type Instant, type StudyDay, toStudyDay } from '#study/scheduling/study-day.ts';
 import { type Collection, type StudyRows, buildCollection } from './collection.ts';
 import { listCardsToRetry, countDueCards, sumDueCards } from './due-cards.ts';
-import { findExamOffer, findExamRetakeOffer } from './exam-offer.ts';
 import { type DayOffer, chooseDayOffers } from './offers.ts';
-import { getDayPlan } from './day-plan.ts';
-import type { Practice } from './practice-queue.ts';
+import { type DayPlan, getDayPlan } from './day-plan.ts';
+import { type Practice, listPractice } from './practice-queue.ts';
 import { hasStudyActivity } from './recent-days.ts';
 import { findRedo } from './redo.ts';
 import { getReviewQueue } from './review.ts';
-import { type DayPlan, buildDayPlan } from './tasks.ts';
 
 /** All the data on a returning learner's Today screen. It's loaded in one go, to avoid layout shifts. */
 export interface DayOverview {
@@ -51,19 +49,30 @@ interface DayOverviewInput extends Pick<DayOverview, 'modules'> {
   readonly deck: Deck | null;
   readonly rows: StudyRows;
   readonly puzzleIndex: PuzzleIndex | null;
-  /** Only needed to offer the exam. */
-  readonly keyConcepts?: readonly KeyConceptSummary[];
   readonly now: Instant;
 }
 
+const emptyDeck: Deck = {
+  cards: [],
+  concepts: [],
+  masteryGoals: [],
+  lookAlikes: [],
+  sources: [],
+  tombstones: [],
+  questionLinks: {},
+  drills: [],
+  designs: [],
+  incidents: [],
+  extraSteps: [],
+};
+
 export function buildDayOverview(input: DayOverviewInput): DayOverview {
-  const { modules, rows, deck, puzzleIndex, keyConcepts = [], now } = input;
-  const { days, settings, prompts } = rows;
+  const { modules, rows, deck, puzzleIndex, now } = input;
+  const { days, prompts } = rows;
   const today = toStudyDay(now);
   const collection = deck && buildCollection(deck, rows, today);
-  const plan = collection
-    ? getDayPlan(collection)
-    : buildDayPlan({ modules, standing: rows, days, settings, cards: null, hasOwnCards: false, now });
+  // Without the course's cards, the day only has lessons.
+  const plan = getDayPlan(collection ?? buildCollection(emptyDeck, { ...rows, ownDeck: undefined }, today));
   const remaining = countRemainingCards(collection, plan);
   const puzzles = puzzleIndex?.puzzles ?? [];
   // What the day asks for, or what the learner has just put off, isn't offered as well.
@@ -73,7 +82,6 @@ export function buildDayOverview(input: DayOverviewInput): DayOverview {
     .filter(({ id }) => !practice.some((entry) => entry.kind === 'puzzle' && entry.puzzle.id === id));
   const outage = pickOutageOfWeek(deck?.incidents ?? [], prompts, today);
   const redo = collection ? findRedo(collection) : undefined;
-  const exam = findExamOffer(keyConcepts, rows) ?? findExamRetakeOffer(keyConcepts, rows, plan.deadline, today);
   const offers = chooseDayOffers({
     modules,
     standing: rows,
@@ -84,7 +92,7 @@ export function buildDayOverview(input: DayOverviewInput): DayOverview {
     unsolved: unsolvedPuzzles,
     outage,
     redo,
-    exam: practice.some(({ kind }) => kind === 'exam') ? undefined : exam,
+    practice: collection ? findPracticeOffer(collection, plan) : undefined,
   });
   const isDone = collection !== null && plan.open.length === 0 && (plan.tasks.length > 0 || remaining.due > 0);
   return {
@@ -106,6 +114,19 @@ const listDayPractice = ({ tasks }: DayPlan): readonly Practice[] =>
     if (task.kind === 'practice') return [task.practice, ...task.morePractice];
     return task.kind === 'practiceDone' ? task.handled : [];
   });
+
+/** Finds an attempt that's half done or, once no practice is planned, the next quiz or exam that's due. */
+function findPracticeOffer(collection: Collection, plan: DayPlan): Practice | undefined {
+  const topics = listDayPractice(plan).map(({ topic }) => topic);
+  const entries = listPractice(collection)
+    .filter((entry) => entry.kind !== 'puzzle')
+    .filter(({ topic, isFinishedToday }) => !isFinishedToday && !topics.includes(topic));
+  const hasPlannedPractice = plan.open.some(({ kind }) => kind === 'practice');
+  return (
+    entries.find(({ answered }) => answered > 0) ??
+    entries.find(({ dueDay }) => dueDay <= collection.today && !hasPlannedPractice)
+  );
+}
 
 /** New cards are queued behind due cards, so they're only counted once nothing is due. */
 function countRemainingCards(

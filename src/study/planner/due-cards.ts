@@ -10,7 +10,7 @@ import { getLastReviewDay } from './rhythm.ts';
 export interface DueCards {
   /** The course's due cards, in teaching order. */
   readonly course: readonly ReviewCard[];
-  /** The learner's own due cards: those studied here first, then imported ones, each in order of due day. */
+  /** The learner's own due cards: those studied here first, then imported ones. */
   readonly own: readonly ReviewCard[];
   /** The length of `own` plus the own cards that are waiting for the next weekly review. */
   readonly ownCount: number;
@@ -64,14 +64,15 @@ export const countDueCards = (collection: Collection, cutoffDay = getDueCutoffDa
 
 /**
  * Returns the course's due cards in teaching order. A card with a missed question is due whatever its schedule says,
- * even if it has never been started. That card gets `dueDay: 0`, making it the most overdue, so that it isn't left out
- * when time is short.
+ * even if it has never been started. That card counts as the most overdue of the misses.
  */
 export function listDueCourseCards(collection: Collection, missed: readonly MissedQuestion[]): readonly ReviewCard[] {
   const { deck, rows, today } = collection;
   return deck.cards.flatMap(({ id }) => {
     const row = rows.get(id);
-    if (missed.some(({ card }) => card === id)) return { ...unstartedCardDefaults, ...row, card: id, dueDay: 0 };
+    if (missed.some(({ card }) => card === id)) {
+      return { ...unstartedCardDefaults, ...row, card: id, dueDay: 0, isMissedOnLastDay: true };
+    }
     return row && isCardRowCurrent(collection, row) && isDueOn(row, today) ? row : [];
   });
 }

@@ -33,11 +33,11 @@ export function buildFilteredReview(
   cardIds: ReadonlySet<string>,
   introducedCount: number,
 ): FilteredReview {
-  const { newCardsPerDay, reviewMinutesPerDay } = collection.settings;
+  const { newCardsPerDay, minutesPerDay } = collection.settings;
   const { fullReview, retries } = getCandidates(collection);
   const plannedEntries = getPlannedReviewCards(collection).filter(({ card }) => cardIds.has(card));
   const isPartOfTodaysReview = plannedEntries.length > 0;
-  const leftMs = isPartOfTodaysReview ? fullReview.leftMs : reviewMinutesPerDay * 60_000;
+  const leftMs = isPartOfTodaysReview ? fullReview.leftMs : minutesPerDay * 60_000;
   const maxNewCards = Math.max(0, newCardsPerDay - introducedCount);
   const entries = isPartOfTodaysReview
     ? plannedEntries

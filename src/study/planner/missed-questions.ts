@@ -4,13 +4,11 @@
  * card, and the review asks it in place of that card.
  */
 import { getMajorRevision } from '#content/revision.ts';
-import { MAX_EXAM_MISSES_PER_DAY } from '#study/assessment/quiz-size.ts';
 import { findSectionDoneDay } from '#study/progress/course/section-done-day.ts';
 import type { MissedQuestion } from '#study/progress/projections/rows.ts';
 import { isBuried, isImpossibleDay } from '#study/scheduling/next-day.ts';
 import type { StudyDay } from '#study/scheduling/study-day.ts';
 import { type Collection, memoisePerCollection } from './collection.ts';
-import { getLastReviewDay } from './rhythm.ts';
 
 /**
  * Returns every missed question that will come back, with its module and card in the current version of the course.
@@ -18,7 +16,7 @@ import { getLastReviewDay } from './rhythm.ts';
  */
 export const getOpenMisses = memoisePerCollection((collection): readonly MissedQuestion[] => {
   const misses = (collection.studyRows.practice?.missed ?? []).flatMap((miss) => toOpenMiss(collection, miss) ?? []);
-  return spreadExamMisses(collection, misses).map((miss) => waitForReviewedCard(collection, miss));
+  return misses.map((miss) => waitForReviewedCard(collection, miss));
 });
 
 /**
@@ -61,19 +59,6 @@ function toOpenMiss(collection: Collection, miss: MissedQuestion): MissedQuestio
   const sectionDay = miss.section === undefined ? 0 : findSectionDoneDay(collection.studyRows, miss.section);
   if (sectionDay === undefined) return undefined;
   return { ...miss, ...link, card: currentCard.id, day: findLatestDay([miss.day, sectionDay], today) };
-}
-
-/** Queues the exam's misses, longest wait first, so that each review asks only a few of them. */
-function spreadExamMisses(collection: Collection, misses: readonly MissedQuestion[]): readonly MissedQuestion[] {
-  const { studyRows, settings, today } = collection;
-  const reviewDay = getLastReviewDay(settings, today);
-  const askedCount = (studyRows.practice?.examRetryDays ?? []).filter((day) => day >= reviewDay && day <= today).length;
-  const queue = misses.filter(({ isFromExam }) => isFromExam).sort((a, b) => a.day - b.day);
-  return misses.map((miss) => {
-    if (!miss.isFromExam) return miss;
-    const daysInQueue = Math.floor((askedCount + queue.indexOf(miss)) / MAX_EXAM_MISSES_PER_DAY);
-    return { ...miss, day: Math.max(miss.day, reviewDay - 1 + daysInQueue) };
-  });
 }
 
 /** A question isn't asked on a day when its card has already been reviewed. */

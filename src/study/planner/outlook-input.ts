@@ -2,13 +2,7 @@ import { isOwnCardId } from '#content/own-cards/own-card-id.ts';
 import { getMajorRevision } from '#content/revision.ts';
 import { getNextShowDay } from '#study/scheduling/next-day.ts';
 import type { Collection } from './collection.ts';
-import { getSetDay } from './deadline-pace.ts';
-import {
-  listUnstartedCourseCards,
-  countNewDeadlineCards,
-  getIntroducedToday,
-  listUnstartedOwnCards,
-} from './new-cards.ts';
+import { listUnstartedCourseCards, listUnstartedOwnCards } from './new-cards.ts';
 import type { OutlookInput } from './outlook.ts';
 import { buildReview } from './review.ts';
 
@@ -29,22 +23,14 @@ export function buildOutlookInput(collection: Collection): OutlookInput {
       isOwn: isOwnCardId(card.id),
     };
   });
-  const deadlineCardCount = countNewDeadlineCards(collection);
-  const otherCourseCardCount = listUnstartedCourseCards(collection).length - deadlineCardCount;
-  const newCardCounts = {
-    newDeadlineCardCount: deadlineCardCount,
-    newOtherCourseCardCount: otherCourseCardCount,
-    newOwnCardCount: listUnstartedOwnCards(collection).length,
-  };
-  const { readyBy, readyByWeekdays, retention, reviewOn, newCardsPerDay, reviewMinutesPerDay } = settings;
-  const paceSettings = { readyBy, readyByWeekdays, retention, reviewOn, newCardsPerDay, reviewMinutesPerDay };
+  const { readyBy, retention, reviewOn, newCardsPerDay, minutesPerDay } = settings;
+  const paceSettings = { readyBy, retention, reviewOn, newCardsPerDay, minutesPerDay };
   return {
     ...paceSettings,
-    readyBySetDay: getSetDay(settings, today),
-    ...newCardCounts,
+    newCourseCardCount: listUnstartedCourseCards(collection).length,
+    newOwnCardCount: listUnstartedOwnCards(collection).length,
     cards: startedCards,
     today,
-    introducedToday: getIntroducedToday(collection).planned,
     leftMs,
     forgetting,
   };

@@ -15,17 +15,17 @@ const importedCardDefaults = {
   lastDay: null,
   buriedUntil: null,
   isSureAndWrong: false,
+  isMissedOnLastDay: false,
   isSuspended: false,
 };
 
 /**
- * Returns the due cards, with at most one per card text: those in `rows` first, then imported ones, each in order of
- * due day. `usedTextKeys` holds the keys of the texts that have a card in the result, or had one graded or postponed
+ * Returns the due cards, with at most one per card text: those that were missed last time, the rest of `rows` and then
+ * imported ones, in order of due day. `usedTextKeys` holds the keys of the texts that have a card in the result, or had one graded or postponed
  * today.
  *
  * `importedDueDays` must be sorted earliest first, and only fills the list up to `backlogFillLimit`. Otherwise,
- * `fillSlots`, which takes the most overdue cards first, could put the whole backlog ahead of a card that was missed
- * yesterday.
+ * `fillSlots`, which takes the most overdue cards first, could put the whole backlog ahead of the cards studied here.
  */
 export function selectDueOwnCards(
   rows: readonly ReviewCard[],
@@ -40,9 +40,10 @@ export function selectDueOwnCards(
     if (!usedTextKeys.has(getOwnCardKey(row.card))) due.push(row);
     usedTextKeys.add(getOwnCardKey(row.card));
   };
+  const getRank = ({ isMissedOnLastDay, dueDay }: ReviewCard): number => (isMissedOnLastDay ? -1 : (dueDay ?? 0));
   rows
     .filter((row) => isDueOn(row, today))
-    .sort((a, b) => (a.dueDay ?? 0) - (b.dueDay ?? 0) || (a.card < b.card ? -1 : 1))
+    .sort((a, b) => getRank(a) - getRank(b) || (a.card < b.card ? -1 : 1))
     .forEach(addUnlessSiblingUsed);
   for (const [card, dueDay] of importedDueDays) {
     if (dueDay > today || due.length >= backlogFillLimit) break;

@@ -1,72 +1,103 @@
 /**
- * Lists the quizzes and puzzles that are due. The queue is the one from the start of the day, so that nothing the
- * learner does today can add to it and reopen a finished day.
+ * Lists the practice: each concept's quiz and puzzle, and the exam. The list is the one from the start of the day, so
+ * that nothing the learner does today can add to it and reopen a finished day.
  */
 import type { MasteryGoal, MasteryPuzzle } from '#content/compiled.ts';
+import { QUIZ_MINUTES, countExamItems, estimateExamMinutes } from '#study/assessment/quiz-size.ts';
 import { findSolvedDay } from '#study/progress/course/puzzle-progress.ts';
-import { getConceptTopic, isTakenToday } from '#study/progress/course/quiz-history.ts';
+import { EXAM_TOPIC, countOpenAnswers, getConceptTopic, isTakenToday } from '#study/progress/course/quiz-history.ts';
 import { findSectionDoneDay } from '#study/progress/course/section-done-day.ts';
+import { PUZZLE_MINUTES } from '#study/progress/mastery/puzzle-part.ts';
 import { computeQuizPart, endOfWait, type QuizPart } from '#study/progress/mastery/quiz-part.ts';
+import { isImpossibleDay } from '#study/scheduling/next-day.ts';
 import type { StudyDay } from '#study/scheduling/study-day.ts';
 import type { Collection } from './collection.ts';
 
-interface QueueEntry {
+export type Practice = {
   /** Identifies the entry in the log when it's put off. */
   readonly topic: string;
+  readonly minutes: number;
+  /** The IDs of the sections that have to be done first. */
+  readonly lesson: readonly string[];
+  /** It's `Infinity` until the lesson is done. */
   readonly dueDay: StudyDay;
   readonly isFinishedToday: boolean;
-}
+} &
+  /** `part` is the quiz as it stood this morning, and `answered` counts the answers in an unfinished attempt. */
+  (
+    | { readonly kind: 'quiz'; readonly concept: MasteryGoal; readonly part: QuizPart; readonly answered: number }
+    | { readonly kind: 'puzzle'; readonly concept: MasteryGoal; readonly puzzle: MasteryPuzzle }
+    | { readonly kind: 'exam'; readonly itemCount: number; readonly answered: number }
+  );
 
-export type ConceptPractice = QueueEntry & { readonly concept: MasteryGoal } &
-  /** `part` is the quiz as it stood this morning. */
-  ({ readonly kind: 'quiz'; readonly part: QuizPart } | { readonly kind: 'puzzle'; readonly puzzle: MasteryPuzzle });
-
-export type Practice = ConceptPractice | (QueueEntry & { readonly kind: 'exam'; readonly itemCount: number });
-
-/** Returns what's due, longest wait first. Putting an entry off sends it behind everything that's due the next day. */
-export function listDuePractice(collection: Collection): readonly ConceptPractice[] {
+/**
+ * Returns every entry, due or not, longest wait first. Putting an entry off sends it behind everything that's due the
+ * next day, and behind the entries that were put off before it.
+ */
+export function listPractice(collection: Collection): readonly Practice[] {
   const { deck, studyRows, today } = collection;
-  const getQueuePosition = ({ topic, dueDay }: ConceptPractice): number => {
-    const postponement = studyRows.practice?.postponed?.find((entry) => entry.topic === topic);
-    return postponement && postponement.day >= dueDay ? Math.min(postponement.day, today) + 1.5 : dueDay;
+  const postponed = (studyRows.practice?.postponed ?? []).filter(({ day }) => day !== today);
+  const getQueuePosition = ({ topic, dueDay }: Practice): number => {
+    const index = postponed.findIndex((entry) => entry.topic === topic && entry.day >= dueDay);
+    const day = postponed[index]?.day;
+    return day === undefined ? dueDay : Math.min(day, today) + 1 + (index + 1) / (postponed.length + 1);
   };
-  return deck.masteryGoals
-    .flatMap((concept) => {
-      const firstDay = findFirstPracticeDay(concept, collection);
-      return [findQuiz(concept, firstDay, collection), findPuzzle(concept, firstDay, collection)];
-    })
-    .filter((entry): entry is ConceptPractice => entry !== undefined && entry.dueDay <= today)
-    .sort((a, b) => getQueuePosition(a) - getQueuePosition(b));
+  return [
+    ...deck.masteryGoals.flatMap((concept) => [findQuiz(concept, collection), findPuzzle(concept, collection)]),
+    findExam(collection),
+  ]
+    .filter((entry) => entry !== undefined)
+    .sort((a, b) => getQueuePosition(a) - getQueuePosition(b) || 0);
 }
 
-/** Returns the day after the concept's lesson was done, or `Infinity` if it isn't done or there's no lesson. */
-export function findFirstPracticeDay({ lesson }: MasteryGoal, { studyRows, today }: Collection): StudyDay {
-  const doneDays = lesson.map((section) => findSectionDoneDay(studyRows, section) ?? Infinity);
-  const lastDay = lesson.length > 0 ? Math.max(...doneDays) : Infinity;
-  return lastDay === Infinity ? Infinity : endOfWait(lastDay, 1, today);
+/** Returns the day after the last of these sections was done, or `Infinity` if one isn't done or there are none. */
+function findDayAfter(lesson: readonly string[], { studyRows, today }: Collection): StudyDay {
+  const lastDay = Math.max(...lesson.map((section) => findSectionDoneDay(studyRows, section) ?? Infinity));
+  if (!Number.isFinite(lastDay)) return Infinity;
+  // If a wrong clock put the lesson in the future, the wait could otherwise last for years.
+  return isImpossibleDay(lastDay, today) ? 0 : lastDay + 1;
 }
 
-/** From `firstDay` on, a quiz is due if it hasn't been taken, on the day after a failure, and for a recheck. */
-function findQuiz(concept: MasteryGoal, firstDay: StudyDay, collection: Collection): ConceptPractice | undefined {
+/** After its lesson, a quiz is due if it hasn't been taken, on the day after a failure, and for a recheck. */
+function findQuiz(concept: MasteryGoal, collection: Collection): Practice | undefined {
   const { studyRows, today } = collection;
   const { quizHistory } = studyRows;
   const earlierResults = quizHistory.results.filter(({ day }) => day !== today);
   const part = computeQuizPart(concept, { ...quizHistory, results: earlierResults }, today);
   if (!part) return undefined;
+  const { lesson } = concept;
   const retakeDay = part.recheck?.dueDay ?? (part.result ? endOfWait(part.result.day, 1, today) : 0);
+  const dueDay = Math.max(findDayAfter(lesson, collection), retakeDay);
   const topic = getConceptTopic(concept.id);
   const isFinishedToday = isTakenToday(quizHistory, topic, today);
-  return { kind: 'quiz', concept, part, topic, dueDay: Math.max(firstDay, retakeDay), isFinishedToday };
+  const answered = countOpenAnswers(quizHistory, topic, today);
+  return { kind: 'quiz', concept, part, answered, topic, minutes: QUIZ_MINUTES, lesson, dueDay, isFinishedToday };
 }
 
-/** From `firstDay` on, a puzzle is due until one of the concept's core puzzles is solved. */
-function findPuzzle(concept: MasteryGoal, firstDay: StudyDay, collection: Collection): ConceptPractice | undefined {
+/** After its lesson, a puzzle is due until one of the concept's core puzzles is solved. */
+function findPuzzle(concept: MasteryGoal, collection: Collection): Practice | undefined {
   const { studyRows, today } = collection;
   const solvedDays = concept.puzzles.map((puzzle) => findSolvedDay(puzzle, studyRows.puzzles));
-  if (solvedDays.some((day) => day !== undefined && day !== today)) return undefined;
   const puzzle = concept.puzzles[Math.max(0, solvedDays.indexOf(today))];
+  if (!puzzle || solvedDays.some((day) => day !== undefined && day !== today)) return undefined;
+  const { lesson } = concept;
+  const dueDay = findDayAfter(lesson, collection);
+  const topic = `puzzle-${concept.id}`;
   const isFinishedToday = solvedDays.includes(today);
-  return (
-    puzzle && { kind: 'puzzle', concept, puzzle, topic: `puzzle-${concept.id}`, dueDay: firstDay, isFinishedToday }
-  );
+  return { kind: 'puzzle', concept, puzzle, topic, minutes: PUZZLE_MINUTES, lesson, dueDay, isFinishedToday };
+}
+
+/** The exam is due from the day after the course's last lesson, until one has been finished since then. */
+export function findExam(collection: Collection): Practice | undefined {
+  const { deck, studyRows, today } = collection;
+  const itemCount = countExamItems(deck.masteryGoals);
+  const lesson = studyRows.modules.flatMap(({ sections }) => sections.map(({ id }) => id));
+  const dueDay = findDayAfter(lesson, collection);
+  const examDays = studyRows.quizHistory.results.filter(({ topic }) => topic === EXAM_TOPIC).map(({ day }) => day);
+  const isFinishedToday = examDays.includes(today);
+  const wasTaken = examDays.some((day) => day >= dueDay);
+  if (itemCount === 0 || (wasTaken && !isFinishedToday)) return undefined;
+  const minutes = estimateExamMinutes(itemCount);
+  const answered = countOpenAnswers(studyRows.quizHistory, EXAM_TOPIC, today);
+  return { kind: 'exam', itemCount, answered, topic: EXAM_TOPIC, minutes, lesson, dueDay, isFinishedToday };
 }

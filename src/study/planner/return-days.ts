@@ -4,8 +4,7 @@
  */
 import type { CardRow } from '#study/progress/projections/rows.ts';
 import { type Collection, isCardRowCurrent } from './collection.ts';
-import { isDayOff } from './deadline-pace.ts';
-import { getPlannedReviewDay } from './review-day.ts';
+import { getPlannedReviewDay, isDayOff } from './days-off.ts';
 import { getNextShowDay, getEffectiveDueDay } from '#study/scheduling/next-day.ts';
 import { describeDue, type StudyDay } from '#study/scheduling/study-day.ts';
 import { getOpenMisses } from './missed-questions.ts';

@@ -1,4 +1,4 @@
-/** Once a deadline's steps are done, its last quarter offers revision instead of new material. */
+/** Once a deadline's steps are done, Today offers revision instead of new material. */
 import type { ModuleSummary } from '#content/compiled.ts';
 import type { Deadline } from './deadline.ts';
 
@@ -7,8 +7,7 @@ export type RevisionOffer =
   | { readonly kind: 'cram'; readonly module: ModuleSummary | null }
   | { readonly kind: 'sheet'; readonly module: ModuleSummary };
 
-export const isRevising = (deadline: Deadline | null): deadline is Deadline =>
-  deadline !== null && deadline.isLastQuarter && deadline.steps.length === 0;
+export const isRevising = (deadline: Deadline | null): deadline is Deadline => deadline?.steps.length === 0;
 
 /**
  * Offers to cram the deadline's cards, and one module's revision sheet, moving on to the next with each day of study.

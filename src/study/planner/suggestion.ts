@@ -2,7 +2,6 @@
 import { type ConceptMastery, type MasteryPart, findNextPart, findPart } from '#study/progress/mastery/mastery.ts';
 import type { CourseStep } from '#study/progress/course/next-step.ts';
 import type { DayOverview } from './day-overview.ts';
-import type { ExamOffer } from './exam-offer.ts';
 import type { RedoSuggestion } from './redo.ts';
 import type { OpenTask } from './tasks.ts';
 
@@ -16,24 +15,22 @@ export type Suggestion =
   | { readonly kind: 'task'; readonly task: OpenTask }
   | ({ readonly kind: 'redo' } & RedoSuggestion)
   | PartSuggestion
-  | { readonly kind: 'step'; readonly step: CourseStep }
-  | ({ readonly kind: 'exam' } & ExamOffer);
+  | { readonly kind: 'step'; readonly step: CourseStep };
 
 /**
  * Today's first open task always comes first, so that the two screens agree. After that, the order is a section to
- * redo, a quiz or puzzle, the course's next step, and the exam.
+ * redo, a quiz or puzzle, and the course's next step.
  */
 export function chooseSuggestion(
   { plan, offers }: Pick<DayOverview, 'plan' | 'offers'>,
   masteries: readonly ConceptMastery[],
-  exam: ExamOffer | undefined,
 ): Suggestion | undefined {
   const [task] = plan.open;
   if (task) return { kind: 'task', task };
   return (
     offers.find((offer) => offer.kind === 'redo') ??
     listPartSuggestions(masteries)[0] ??
-    (plan.step ? { kind: 'step', step: plan.step } : exam && { kind: 'exam', ...exam })
+    (plan.step ? { kind: 'step', step: plan.step } : undefined)
   );
 }
 

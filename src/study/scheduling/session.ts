@@ -85,19 +85,16 @@ export function getSessionCounts(session: Session) {
 
 /**
  * Grades the current card. After Again, the card comes back after three others, or at the end if there are fewer left.
- * Once the daily time limit is reached, each missed card gets one last try, and the cards that haven't been shown wait
- * for another day.
+ * The session ends when the review's time is up, as a reopened one would.
  */
 export function gradeCurrentCard(session: Session, grade: Grade, elapsedMs = 0): Session {
   const [current, ...rest] = session.waiting;
   if (current === undefined) return session;
-  const willReturn = grade === 'again' && hasTimeForCard(session.leftMs);
-  const waiting = willReturn ? rest.toSpliced(CARDS_BEFORE_RETRY, 0, { ...current, isNew: false }) : rest;
-  const wasAlreadyShown = ({ card }: QueuedCard): boolean => card === current.card || getFirstGrades(session).has(card);
+  const waiting = grade === 'again' ? rest.toSpliced(CARDS_BEFORE_RETRY, 0, { ...current, isNew: false }) : rest;
   const step: SessionStep = { kind: 'graded', card: current.card, grade };
   const leftMs = session.leftMs - clampAnswerMs(elapsedMs);
   return {
-    waiting: hasTimeForCard(leftMs) ? waiting : waiting.filter(wasAlreadyShown),
+    waiting: hasTimeForCard(leftMs) ? waiting : [],
     leftMs,
     answered: session.answered + 1,
     past: { step, session },

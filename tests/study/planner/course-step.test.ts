@@ -26,7 +26,6 @@ beforeEach(resetLearner);
 
 describe('the course task', () => {
   test('advances when a module is skipped, but isn’t completed by that', async () => {
-    await studyFor(1);
     await learner.skip('5.1');
     expect([await readTaskKinds(), await readNextStepPath()]).toEqual([['review', 'course'], '/check/5.1/']);
   });
@@ -107,7 +106,7 @@ describe('the course task', () => {
     await passCourse();
     expect([(await readPlan()).step, await readOffers()]).toEqual([
       null,
-      ['exam', 'puzzle', sectionPath(closingSection), 'outage'],
+      ['puzzle', sectionPath(closingSection), 'outage'],
     ]);
     await learner.log(...buildOutageFinishEvents(deck.incidents[0]!.id, learner.today()));
     expect(await readOffers()).not.toContain('outage');
@@ -150,6 +149,8 @@ describe('the course task', () => {
 
   test('gives way to a different puzzle and deeper section on each study day once the course is passed, with easy puzzles first', async () => {
     await passCourse();
+    // With five minutes a day, the practice doesn't take the puzzles that would be offered.
+    await changeSetting('minutesPerDay', 5);
     await studyFor(1);
     const offers = [];
     for (let visit = 0; visit < 4; visit++) {

@@ -2,10 +2,9 @@
 import { beforeEach, expect, test } from 'vitest';
 import {
   content,
-  coreSections,
   learner,
   readOffers,
-  sectionPath,
+  readNextStepPath,
   readPlan,
   resetLearner,
   studyFor,
@@ -14,18 +13,18 @@ import {
 
 beforeEach(resetLearner);
 
-test('a day has a review, one course step and practice, after which the next section and new cards are only offers', async () => {
-  await studyFor(3);
-  expect(await readTaskKinds()).toEqual(['review', 'course', 'practice']);
-  expect(await learner.finishDay()).toHaveLength(3);
+test('a day has a review, lessons and practice, after which the next section and new cards are only offers', async () => {
+  await studyFor(1);
+  expect(await readTaskKinds()).toEqual(['review', 'practice', 'course']);
+  await learner.finishDay();
   expect(await readTaskKinds()).toEqual(['reviewDone', 'courseDone', 'practiceDone']);
-  expect(await readOffers()).toEqual([sectionPath(coreSections[4]!), 'newCards', 'puzzle']);
+  expect((await readOffers()).slice(0, 2)).toEqual([await readNextStepPath(), 'newCards']);
 });
 
-test('a learner who follows the course is offered every core puzzle on the day of its section, and never an extra puzzle', async () => {
+test('a learner who follows the course is offered every core puzzle straight after its section, and never an extra puzzle', async () => {
   const sectionIdByPuzzleId = new Map<string, string>();
   for (let step = (await readPlan()).step; step; step = (await readPlan()).step) {
-    await learner.finishDay();
+    await learner.take(step);
     const puzzle = (await learner.day()).offers.find((offer) => offer.kind === 'puzzle')?.puzzle;
     if (puzzle && !sectionIdByPuzzleId.has(puzzle.id)) {
       sectionIdByPuzzleId.set(puzzle.id, step.kind === 'section' ? step.section.id : '');

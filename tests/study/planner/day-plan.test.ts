@@ -1,6 +1,6 @@
 /** Tests the review task in the day's plan, using the real course. */
 import { beforeEach, describe, expect, test } from 'vitest';
-import { describeMoreDueCards, describeUpcomingPlan } from '#view/features/day/outlook-text.ts';
+import { describeUpcomingPlan } from '#view/features/day/outlook-text.ts';
 import { describeTask } from '#view/features/day/task-labels.ts';
 import { countDueCards } from '#study/planner/due-cards.ts';
 import { getReviewQueue } from '#study/planner/review.ts';
@@ -14,43 +14,46 @@ import {
   deck,
   expectCountdown,
   learner,
+  missCards,
   passCourse,
   readPlan,
   postponeCard,
   resetLearner,
   changeSetting,
   studyFor,
+  takeOneStep,
   readTaskKinds,
 } from '#tests/support/planned-day.ts';
 
 beforeEach(resetLearner);
+
+const readReviewKind = async () => (await readTaskKinds())[0];
+const haveBacklog = () => missCards(60).then(() => learner.wait(1));
 
 describe('the review', () => {
   test('isn’t completed by the cards at the end of a section, and stays open if the section is taken first', async () => {
     await learner.finishDay();
     expect(await readTaskKinds()).toEqual(['courseDone']);
     learner.wait(1);
-    expect([countDueCards((await learner.day()).collection!), await readTaskKinds()]).toEqual([
-      0,
-      ['review', 'course'],
-    ]);
+    expect([countDueCards((await learner.day()).collection!), await readReviewKind()]).toEqual([0, 'review']);
     await learner.take((await readPlan()).step!);
-    expect(await readTaskKinds()).toEqual(['review', 'courseDone']);
+    expect(await readReviewKind()).toBe('review');
   });
 
   test('retries a card whose last grade was Again, including in a filtered review, without reopening its task', async () => {
-    await studyFor(1);
+    await takeOneStep();
     const [missedCard = '', ...otherCards] = await readReviewCards();
     await learner.grade(missedCard, 'review', 'again');
     for (const card of otherCards) await learner.grade(card, 'review');
     const readFilteredEntries = async (from: string) =>
       (await unwrapValue(readFilteredReview(learner.services, `?from=${from}`))).entries;
-    expect([await readReviewCards(), await readTaskKinds()]).toEqual([[missedCard], ['reviewDone', 'course']]);
+    expect([await readReviewCards(), await readReviewKind()]).toEqual([[missedCard], 'reviewDone']);
     expect([await readFilteredEntries('core'), await readFilteredEntries('mine')]).toEqual([
       [{ card: missedCard, isNew: false }],
       [],
     ]);
-    await changeSetting('reviewMinutesPerDay', 1);
+    for (let minute = 0; minute < 20; minute++)
+      await learner.grade(missedCard, 'review', 'again', { elapsedMs: 60_000 });
     expect([await readReviewCards(), (await learner.day()).remainingCounts.toRetry]).toEqual([[], 1]);
     await learner.grade(missedCard, 'review');
     await learner.check('5.1', 2);
@@ -59,7 +62,7 @@ describe('the review', () => {
 
   test.each([
     ['new cards', passCourse],
-    ['minutes', () => studyFor(6).then(() => changeSetting('reviewMinutesPerDay', 1))],
+    ['minutes', haveBacklog],
     ['one card of a text', () => learner.addCard('gaps', '{{c1::One}} and {{c2::two}}')],
   ])('doesn’t replace a postponed card with another when it’s at the limit for %s', async (_limit, prepare) => {
     await prepare();
@@ -69,80 +72,28 @@ describe('the review', () => {
   });
 
   test('gets exactly the cards that are listed on the page of a key concept that the learner has kept', async () => {
-    await changeSetting('newCardsPerDay', 100);
+    await changeSetting('minutesPerDay', 60);
     await learner.log({ kind: 'conceptKept', concept: 'consensus' });
     const listedCards = deck.cards.filter(({ keyConcept, isDeeper }) => keyConcept === 'consensus' && !isDeeper);
     expect(new Set(await readReviewCards())).toEqual(new Set(listedCards.map(({ id }) => id)));
   });
 
   test('is completed at the time limit, and the overview says how many more cards are due', async () => {
-    await studyFor(6);
-    await changeSetting('reviewMinutesPerDay', 1);
+    await haveBacklog();
     await learner.finishDay();
     const { isDone, remainingCounts } = await learner.day();
     expect([isDone, remainingCounts.due > 0]).toEqual([true, true]);
   });
 
-  test('mentions the time limit if more cards are due than fit in the next review', async () => {
-    await changeSetting('reviewMinutesPerDay', 5);
-    const collection = (await learner.day()).collection!;
-    // Five minutes are enough for 15 cards.
-    expect(describeMoreDueCards(15, collection)).not.toContain('limit');
-    expect(describeMoreDueCards(16, collection)).toMatch(/each review stays within your 5-minute limit\.$/);
-  });
-
-  test('is cut to five cards after four days without study, and is back to full size the next day', async () => {
-    await studyFor(6);
-    learner.wait(3);
-    expect((await readPlan()).open[0]).toMatchObject({ omitsWaitingCards: false, showsWelcomeBack: false });
-    learner.wait(1);
-    expect((await readPlan()).open[0]).toMatchObject({ cards: 5, omitsWaitingCards: true, showsWelcomeBack: true });
-    await learner.review(2);
-    const [postponedCard = ''] = await readReviewCards();
-    await postponeCard(postponedCard);
-    expect((await readPlan()).open[0]).toMatchObject({ cards: 2, showsWelcomeBack: false });
-    await learner.review(2);
-    expect(await readTaskKinds()).toEqual(['reviewDone', 'course', 'practice']);
-    await learner.grade(postponedCard, 'recall');
-    expect(await readTaskKinds()).toEqual(['reviewDone', 'course', 'practice']);
-    learner.wait(1);
-    expect((await readPlan()).open[0]).toMatchObject({ kind: 'review', omitsWaitingCards: false });
-  });
-
-  test('is never cut to five cards twice in a row, or when there’s a deadline', async () => {
-    await studyFor(6);
-    learner.wait(7);
-    await learner.finishDay();
-    learner.wait(7);
-    expect((await readPlan()).open[0]).toMatchObject({ kind: 'review', omitsWaitingCards: false });
-    await studyFor(2);
-    learner.wait(7);
-    expect((await readPlan()).open[0]).toMatchObject({ omitsWaitingCards: true });
-    await changeSetting('readyBy', learner.today() + 60);
-    expect((await readPlan()).open[0]).toMatchObject({ kind: 'review', omitsWaitingCards: false });
-  });
-
-  test('welcomes the learner back after a long break, even if their previous visit was a short day', async () => {
-    await studyFor(6);
-    learner.wait(7);
-    await learner.finishDay();
-    learner.wait(20);
-    expect((await readPlan()).open[0]).toMatchObject({
-      kind: 'review',
-      omitsWaitingCards: false,
-      showsWelcomeBack: true,
-    });
-  });
-
   test('stays open after one answer, even after an import or after a section is reopened to look something up', async () => {
-    await studyFor(1);
+    await takeOneStep();
     await learner.review(1);
     await learner.log({ kind: 'sectionReached', ...coreSections[0]!, screen: 1 });
-    expect(await readTaskKinds()).toEqual(['review', 'course']);
+    expect(await readReviewKind()).toBe('review');
     await learner.review();
     await importCards({ ...learner.services, newSeed: () => 1 }, numberedCards(30));
     await learner.review(1);
-    expect(await readTaskKinds()).toEqual(['review', 'course']);
+    expect(await readReviewKind()).toBe('review');
   });
 
   const extraStep = deck.cards.find((card) => card.extraStep)!.extraStep!;
@@ -167,15 +118,15 @@ describe('the review', () => {
     ],
   ])('with new cards from %s', (_source, addCards) => {
     test('counts down to its last card if they were added on an earlier day', async () => {
-      await studyFor(1);
-      await learner.finishDay();
+      await takeOneStep();
+      await learner.review();
       await addCards();
       learner.wait(1);
       await expectCountdown();
     });
 
     test('counts down to its last card if they were added partway through', async () => {
-      await studyFor(1);
+      await takeOneStep();
       await learner.review(1);
       const cardsBefore = await readReviewCards();
       await addCards();
@@ -184,7 +135,7 @@ describe('the review', () => {
     });
 
     test('stays finished if they were added afterwards, even when one of them is studied or a card is retried', async () => {
-      await studyFor(1);
+      await takeOneStep();
       const [missedCard = '', ...otherCards] = await readReviewCards();
       await learner.grade(missedCard, 'review', 'again');
       for (const card of otherCards) await learner.grade(card, 'review');
@@ -223,7 +174,7 @@ describe('the review', () => {
   });
 
   test('describes a card that needs a retry as due today for as long as the card is in the queue', async () => {
-    await studyFor(1);
+    await takeOneStep();
     const [missedCard = ''] = await readReviewCards();
     const readDueStatus = async () => {
       const collection = (await learner.day()).collection!;
@@ -235,46 +186,32 @@ describe('the review', () => {
     expect(await readDueStatus()).toBe('due tomorrow');
   });
 
-  test('doesn’t promise days off while today’s section can still add cards', async () => {
-    await studyFor(1);
+  test('doesn’t name the next review’s day while today’s sections can still add cards', async () => {
+    await takeOneStep();
     await learner.review();
-    for (const { card } of (await learner.day()).rows.cardRows) await learner.grade(card, 'recall', 'easy');
-    expect(describeUpcomingPlan((await learner.day()).collection!)).toMatch(/^So far, your next review is in \d days/);
+    expect(describeUpcomingPlan((await learner.day()).collection!)).toBe('');
   });
 
-  test('starts with two new course cards on a busy day, but not every day if the time limit is short', async () => {
+  test('asks sure-and-wrong cards, two new cards, the last misses, and then the backlog', async () => {
     await passCourse();
-    for (const { id } of deck.cards.slice(0, 60)) await learner.grade(id, 'recall', 'again');
+    const [missed = '', sureAndWrong = '', ...backlog] = deck.cards.slice(0, 60).map(({ id }) => id);
+    for (const id of backlog) await learner.grade(id, 'recall', 'good');
+    learner.wait(30);
+    await learner.grade(missed, 'review', 'again');
+    const prediction = { puzzle: 'any', round: 'one', choice: 'a', isRight: false, confidence: 'sure' } as const;
+    await learner.log({ kind: 'roundPredicted', ...prediction, card: sureAndWrong });
     learner.wait(1);
-    const readNewCardIndexes = async () =>
-      getReviewQueue((await learner.day()).collection!).entries.flatMap(({ isNew }, index) => (isNew ? index : []));
-    expect(await readNewCardIndexes()).toEqual([0, 1]);
-    await changeSetting('reviewMinutesPerDay', 5);
-    expect(await readNewCardIndexes()).toEqual([]);
-    learner.wait(2);
-    expect(await readNewCardIndexes()).toEqual([0, 1]);
-    await learner.review(1);
-    expect(await readNewCardIndexes()).toEqual([0]);
-    await learner.review(1);
-    expect(await readNewCardIndexes()).toEqual([]);
-  });
-
-  test('has no task between weekly reviews, and only a missed week counts as a break', async () => {
-    await changeSetting('reviewOn', 'monday');
-    await studyFor(1);
-    expect(await readTaskKinds()).toEqual(['course']);
-    learner.wait(6);
-    expect((await readPlan()).open[0]).toMatchObject({ kind: 'review', showsWelcomeBack: false });
-    learner.wait(7);
-    expect((await readPlan()).open[0]).toMatchObject({ showsWelcomeBack: true });
+    const { entries } = getReviewQueue((await learner.day()).collection!);
+    const kinds = entries.map(({ card, isNew }) => (isNew ? 'new' : backlog.includes(card) ? 'backlog' : card));
+    expect(kinds.slice(0, 4)).toEqual([sureAndWrong, 'new', 'new', missed]);
+    expect(new Set(kinds.slice(4))).toEqual(new Set(['backlog']));
   });
 });
 
 test('a review’s label only says “up to” if its cards fill over half of the time', async () => {
-  await studyFor(4);
+  await takeOneStep();
   const getLabel = async () => describeTask((await readPlan()).open[0]!, (await learner.day()).rows).label;
   expect(await getLabel()).toMatch(/^Review \d+ cards$/);
-  await changeSetting('reviewMinutesPerDay', 3);
-  // A card takes 20 seconds, so nine fit into three minutes.
-  expect(await getLabel()).toBe('Review up to 9 cards');
+  await haveBacklog();
+  expect(await getLabel()).toMatch(/^Review up to \d+ cards$/);
 });

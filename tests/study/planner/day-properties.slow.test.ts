@@ -4,10 +4,10 @@ import { expect, test } from 'vitest';
 import { createRandom } from '#base/random.ts';
 import { getReviewAction } from '#view/features/cards/study-actions.ts';
 import { describeUpcomingPlan } from '#view/features/day/outlook-text.ts';
-import { hasWeekday } from '#study/planner/deadline-pace.ts';
-import { listUnstartedCourseCards, getDeadlineCards } from '#study/planner/new-cards.ts';
+import { sumMinutes } from '#study/planner/fit-work.ts';
+import { getCurrentCard, gradeCurrentCard, startSession } from '#study/scheduling/session.ts';
+import { listUnstartedCourseCards } from '#study/planner/new-cards.ts';
 import { buildReview } from '#study/planner/review.ts';
-import type { SettingName } from '#study/progress/log/settings.ts';
 import { filterCards, emptyCardFilter } from '#study/cards/card-filter.ts';
 import { readCardList } from '#device/services/cards/read-card-list.ts';
 import { countCardsByDeck } from '#study/cards/decks.ts';
@@ -30,8 +30,6 @@ const closingSection = { module: '5.3', section: 'six-questions-for-a-checkout' 
 
 let learner: DailyLearner;
 const readReviewCards = async () => buildReview((await learner.day()).collection!).entries.map(({ card }) => card);
-const changeSetting = (name: SettingName, value: string | number) =>
-  learner.log({ kind: 'settingChanged', name, value });
 const postponeCard = (card: string) => learner.log({ kind: 'cardBuried', card, until: learner.today() + 1 });
 /** Imports up to 12 of 30 cards. The files overlap, so some cards belong to several imports. */
 const importFile = (seed: number) =>
@@ -111,7 +109,7 @@ const anyDay = fc.record({
 const anyLearnerProfile = fc.noBias(
   fc.record({
     seed: fc.nat(),
-    minutes: fc.constantFrom(2, 5, 15, 60),
+    minutes: fc.constantFrom(5, 7, 10, 20, 60),
     reviewOn: fc.constantFrom('everyDay', 'everyDay', 'thursday'),
     hasPassed: fc.constantFrom(false, false, true),
     hasImports: fc.boolean(),
@@ -139,11 +137,11 @@ function forAnyLearner(
     async (profile, days) => {
       const random = createRandom(profile.seed);
       learner = await createDailyLearner(content, () => (random() < 0.8 ? 'good' : 'again'));
-      await changeSetting('reviewMinutesPerDay', profile.minutes);
-      await changeSetting('reviewOn', profile.reviewOn);
-      await changeSetting('readyByModule', profile.deadlineModule);
-      await changeSetting('readyByWeekdays', profile.weekdays);
-      if (profile.deadline > 0) await changeSetting('readyBy', learner.today() + profile.deadline);
+      await learner.set('minutesPerDay', profile.minutes);
+      await learner.set('reviewOn', profile.reviewOn);
+      await learner.set('readyByModule', profile.deadlineModule);
+      await learner.set('readyByWeekdays', profile.weekdays);
+      if (profile.deadline > 0) await learner.set('readyBy', learner.today() + profile.deadline);
       for (const { id } of profile.hasPassed ? modules : []) await learner.check(id, 10);
       // A learner who has passed the course starts on the day after their checks.
       learner.wait(Number(profile.hasPassed));
@@ -211,35 +209,43 @@ test('the decks’ counts add up to the card total and to Today’s review, and 
   expect(totalReviewCount).toBeGreaterThan(200);
 });
 
-test('tomorrow’s tasks match what was announced at the end of today', async () => {
-  const announcements = new Set<string>();
-  /** Reads a count such as "3 sections" or "a check" from an announcement. Returns 0 if the noun isn't mentioned. */
-  const parseCount = (announcement: string, noun: string) =>
-    Number(new RegExp(`^Tomorrow: [^.]*?(\\d+|a) ${noun}`).exec(announcement)?.[1]?.replace('a', '1') ?? 0);
+test('a review that’s reopened after any answer has the cards and the time that the running one had left', async () => {
+  let answerCount = 0;
+  const random = createRandom(1);
+  await forAnyLearner(chooseSweepSize(4, 100), async () => {
+    const { plan, collection } = await learner.day();
+    if (plan.open[0]?.kind !== 'review') return;
+    const { entries, leftMs } = buildReview(collection!);
+    let session = startSession(entries, leftMs);
+    for (let entry = getCurrentCard(session); entry; entry = getCurrentCard(session)) {
+      const elapsedMs = pick([3000, 8000, 8000, 45_000, 300_000], Math.floor(random() * 5));
+      const grade = await learner.grade(entry.card, 'review', undefined, { elapsedMs });
+      session = gradeCurrentCard(session, grade, elapsedMs);
+      const reopened = buildReview((await learner.day()).collection!);
+      expect([reopened.entries.map(({ card }) => card).sort(), reopened.leftMs]).toEqual([
+        session.waiting.map(({ card }) => card).sort(),
+        session.leftMs,
+      ]);
+      answerCount++;
+    }
+  });
+  expect(answerCount).toBeGreaterThan(200);
+});
+
+test('tomorrow takes the minutes that were announced at the end of today', async () => {
+  let announcedCount = 0;
   const expectTomorrowAsAnnounced = async (daysLater: number) => {
     await learner.finishDay();
     const announcement = describeUpcomingPlan((await learner.day()).collection!);
-    announcements.add(announcement);
-    // Tomorrow is a day off, so the announcement names the next study day instead.
-    if (announcement.startsWith('Your plan continues on')) return learner.wait(daysLater);
+    const announcedMinutes = Number(/^Tomorrow .* (\d+) minute/.exec(announcement)?.[1] ?? 0);
     learner.wait(1);
-    const { open } = (await learner.day()).plan;
-    const kinds = open.flatMap((task) => {
-      if (task.kind === 'review') return Array<string>(task.cards).fill('card');
-      const entries = task.kind === 'course' ? [task.step, ...task.moreSteps] : [task.practice, ...task.morePractice];
-      return entries.map(({ kind }) => kind);
-    });
-    for (const noun of ['card', 'section', 'check', 'quiz', 'puzzle']) {
-      expect([announcement, noun, parseCount(announcement, noun)]).toEqual([
-        announcement,
-        noun,
-        kinds.filter((kind) => kind === noun).length,
-      ]);
-    }
+    const { open, isDayOff } = (await learner.day()).plan;
+    expect(announcedMinutes).toBe(isDayOff ? 0 : sumMinutes(open));
+    announcedCount += Number(announcedMinutes > 0);
     learner.wait(daysLater - 1);
   };
   await forAnyLearner(chooseSweepSize(8, 150), async () => {}, expectTomorrowAsAnnounced);
-  expect([...announcements].join()).toMatch(/\d sections/);
+  expect(announcedCount).toBeGreaterThan(20);
 });
 
 const intervalsInDays = Array.from({ length: 14 }, (_, index) => index + 1);
@@ -260,76 +266,3 @@ test.each([...new Set([7, ...sampleCases(intervalsInDays, 3)])])(
     return fc.assert(property, { seed: daysApart, numRuns: chooseSweepSize(1, 6), endOnFailure: true });
   },
 );
-
-const allWeekdayMasks = Array.from({ length: 127 }, (_, index) => index + 1);
-const SUNDAY_ONLY = 0b100_0000;
-
-test.each([...new Set([SUNDAY_ONLY, ...sampleCases(allWeekdayMasks, 3)])])(
-  'studying on the weekdays in bit mask %d finishes the steps before the last quarter of 7, 14 and 28 days, whichever of those weekdays comes first',
-  async (weekdayMask) => {
-    const chosenWeekdays = [0, 1, 2, 3, 4, 5, 6].filter((weekday) => hasWeekday(weekdayMask, weekday));
-    for (const days of [7, 14, 28]) {
-      for (const firstWeekday of sampleCases(chosenWeekdays, 2)) {
-        learner = await createDailyLearner(content);
-        learner.wait(firstWeekday);
-        await changeSetting('readyBy', learner.today() + days - 1);
-        await changeSetting('readyByWeekdays', weekdayMask);
-        const chosenDayCount = (days / 7) * chosenWeekdays.length;
-        for (let day = firstWeekday, visits = 0; visits < Math.round(0.75 * chosenDayCount); day++) {
-          if (hasWeekday(weekdayMask, day % 7)) {
-            await learner.finishDay();
-            visits++;
-          }
-          learner.wait(1);
-        }
-        const { isCoursePassed, sections } = (await learner.day()).rows;
-        const unread = [...coreSections, closingSection].filter(
-          ({ section }) => !sections.some((row) => row.section === section && row.isRead),
-        );
-        expect({ days, first: firstWeekday, isCoursePassed, unread }).toEqual({
-          days,
-          first: firstWeekday,
-          isCoursePassed: true,
-          unread: [],
-        });
-      }
-    }
-  },
-);
-
-test('a deadline’s daily share depends on the current settings and the remaining work, not on earlier visits or settings', () => {
-  const anyDeadline = fc.record({ days: fc.nat(60), weekdays: fc.nat(127) });
-  const setDeadline = async ({ days, weekdays }: { days: number; weekdays: number }) => {
-    await changeSetting('readyBy', learner.today() + days);
-    await changeSetting('readyByWeekdays', weekdays);
-  };
-  const getShares = async () => {
-    const { plan, collection } = await learner.day();
-    return [plan.deadline?.stepsAhead, getDeadlineCards(collection!).perDay];
-  };
-  const anyVisit = fc.record({ choice: anyDeadline, gapDays: fc.integer({ min: 1, max: 9 }) });
-  const property = fc.property(
-    fc.array(anyVisit, { minLength: 1, maxLength: 8 }),
-    anyDeadline,
-    async (visits, finalDeadline) => {
-      learner = await createDailyLearner(content);
-      for (const [index, { choice, gapDays }] of visits.entries()) {
-        await setDeadline(choice);
-        await learner.read(coreSections[index]!.module, coreSections[index]!.section);
-        learner.wait(gapDays);
-      }
-      await setDeadline(finalDeadline);
-      const sharesAfterVisits = await getShares();
-      // Create a second learner who reads the same sections in one day, without any earlier deadlines, and skips to the
-      // same date.
-      const today = learner.today();
-
-      learner = await createDailyLearner(content);
-      for (const { module, section } of coreSections.slice(0, visits.length)) await learner.read(module, section);
-      learner.wait(today - learner.today());
-      await setDeadline(finalDeadline);
-      expect(sharesAfterVisits).toEqual(await getShares());
-    },
-  );
-  return fc.assert(property, { seed: 1, numRuns: chooseSweepSize(20, 300), endOnFailure: true });
-});

@@ -8,7 +8,7 @@ import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { withManyCards } from '#tests/support/many-cards.ts';
 import { unwrapValue } from '#tests/support/stores.ts';
 
-test('the day’s review takes 45 of 100 due cards, and studying more asks exactly the 55 still counted as due, with no new cards', async () => {
+test('the day’s review takes what fits of 100 due cards, and studying more asks exactly those still counted as due, with no new cards', async () => {
   const services = fakeServices(fixtureContent(withManyCards(110)));
   const { progress, clock } = services;
   const gradeAllGood = async (cards: readonly string[]) => {
@@ -27,12 +27,14 @@ test('the day’s review takes 45 of 100 due cards, and studying more asks exact
     return { asked: entries.length, due: countDueCards(await unwrapValue(readCollection(services))) };
   };
   await progress.append([{ kind: 'sectionRead', section: 'two-harbours', module: '9.1' }], clock.now());
+  await progress.append([{ kind: 'settingChanged', name: 'newCardsPerDay', value: 0 }], clock.now());
   await gradeAllGood((await services.content.deck()).cards.slice(0, 100).map(({ id }) => id));
   services.advanceTime({ days: 60 });
 
-  // The default limit of 15 minutes has room for 45 cards, at 20 seconds each.
-  expect(await runReview()).toEqual({ asked: 45, due: 55 });
-  expect(await runReview()).toEqual({ asked: 0, due: 55 });
-  expect(await runReview(buildStudyMoreReview)).toEqual({ asked: 45, due: 10 });
-  expect(await runReview(buildStudyMoreReview)).toEqual({ asked: 10, due: 0 });
+  // A card takes 20 seconds. Lessons have 8 of the day's 20 minutes, but studying more gets all 20 again.
+  expect(await runReview()).toEqual({ asked: 36, due: 64 });
+  expect(await runReview()).toEqual({ asked: 0, due: 64 });
+  await progress.append([{ kind: 'settingChanged', name: 'newCardsPerDay', value: 10 }], clock.now());
+  expect(await runReview(buildStudyMoreReview)).toEqual({ asked: 60, due: 4 });
+  expect(await runReview(buildStudyMoreReview)).toEqual({ asked: 4, due: 0 });
 });

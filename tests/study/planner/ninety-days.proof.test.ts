@@ -11,7 +11,7 @@ import {
 import { createSimulatedLearner, simulatedLearnerNames } from '#tests/support/simulated-learner.ts';
 import { sampleUntilRelease } from '#tests/support/sweep.ts';
 
-const { retention: defaultRetention, reviewMinutesPerDay: defaultMinutes } = defaultSettings;
+const { retention: defaultRetention, minutesPerDay: defaultMinutes } = defaultSettings;
 
 /**
  * `least` is the minimum number of cards that must have been started. Five minutes a day isn't enough for the whole
@@ -31,36 +31,22 @@ test.each(sampleUntilRelease(scenarios, 1, ({ name, seed }) => name === 'typical
   async ({ name, retention, minutes, least, seed }) => {
     const learner = createSimulatedLearner(name, seed);
     const metrics = computeStudyMetrics(
-      await studyWithQuorum(learner, { retention, reviewMinutesPerDay: minutes }),
+      await studyWithQuorum(learner, { retention, minutesPerDay: minutes, newCardsPerDay: 10 }),
       learner,
     );
     expect(Math.abs(metrics.retention - retention)).toBeLessThanOrEqual(0.03);
-    expect(metrics.longestDayMinutesBeforeLastTries).toBeLessThanOrEqual(minutes);
+    expect(metrics.longestDayMinutes).toBeLessThanOrEqual(minutes);
     expect(metrics.longestWaitDays).toBeLessThanOrEqual(3);
     expect(metrics.introduced).toBeGreaterThanOrEqual(least);
     expect(metrics.introduced).toBeLessThanOrEqual(SIMULATED_CARD_COUNT);
   },
 );
 
-test('a learner is ready on the chosen date, with roughly the estimated amount of work', async () => {
+test('a learner has roughly the estimated amount of work', async () => {
   const learner = createSimulatedLearner('typical', 1);
-  const readyBy = FIRST_SIMULATED_DAY + 60;
-  const initialState = {
-    today: FIRST_SIMULATED_DAY,
-    cards: [],
-    newDeadlineCardCount: SIMULATED_CARD_COUNT,
-    introducedToday: 0,
-    leftMs: 900_000,
-    forgetting: 1,
-  };
-  const estimate = simulateOutlook(fsrs, {
-    ...defaultSettings,
-    ...initialState,
-    readyBy,
-    readyBySetDay: initialState.today,
-  });
-  const metrics = computeStudyMetrics(await studyWithQuorum(learner, { readyBy }), learner);
-  // The last quarter of the days has no new cards.
-  expect(metrics).toMatchObject({ introduced: SIMULATED_CARD_COUNT, lastIntroducedDay: readyBy - 15 });
+  const cardCounts = { cards: [], newCourseCardCount: SIMULATED_CARD_COUNT, newOwnCardCount: 0 };
+  const start = { today: FIRST_SIMULATED_DAY, leftMs: 900_000, forgetting: 1 };
+  const estimate = simulateOutlook(fsrs, { ...defaultSettings, ...cardCounts, ...start });
+  const metrics = computeStudyMetrics(await studyWithQuorum(learner, {}), learner);
   expect(Math.abs(estimate.reviewsPerDay / metrics.reviewsPerDay - 1)).toBeLessThan(0.15);
 });

@@ -17,8 +17,8 @@ const buildDueCards = (length: number) =>
  */
 const buildOutlookInput = (cardsPerDay: number) => ({
   ...defaultSettings,
-  ...{ today, cards: [], newDeadlineCardCount: 0, introducedToday: 0, forgetting: 0 },
-  ...{ reviewMinutesPerDay: (cardsPerDay + 2) / 3, leftMs: (cardsPerDay + 2) * 20_000 },
+  ...{ today, cards: [], newCourseCardCount: 0, newOwnCardCount: 0, forgetting: 0 },
+  ...{ minutesPerDay: (cardsPerDay + 2) / 3, leftMs: (cardsPerDay + 2) * 20_000 },
 });
 
 test.each([

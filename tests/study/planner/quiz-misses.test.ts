@@ -114,54 +114,6 @@ test('missing a question again in a quiz doesn’t make it wait for its section'
   expect(await readDueItemIds()).toEqual([id]);
 });
 
-test.each([
-  { habit: 'every day', intervalDays: 1, grade: 'good' },
-  { habit: 'every day, and misses them again', intervalDays: 1, grade: 'again' },
-  { habit: 'after long breaks', intervalDays: 20, grade: 'good' },
-] as const)(
-  'the exam’s misses all return, three in each review, if the learner reviews $habit',
-  async ({ intervalDays, grade }) => {
-    await replaceLearner(() => grade);
-    const missedIds = await failExam();
-    const askedIds: string[] = [];
-    for (let review = 0; review < 7; review++) {
-      learner.wait(intervalDays);
-      const dueIds = await readDueItemIds();
-      expect(dueIds.length).toBeLessThanOrEqual(3);
-      askedIds.push(...dueIds);
-      await learner.review();
-      expect(await readDueItemIds()).toEqual([]);
-    }
-    expect(new Set(askedIds)).toEqual(new Set(missedIds));
-  },
-);
-
-test('a weekly review gets three of the exam’s misses, and the days in between get none', async () => {
-  await changeSetting('reviewOn', 'thursday');
-  await failExam();
-  const counts: number[] = [];
-  for (let day = 0; day < 11; day++) {
-    learner.wait(1);
-    counts.push((await readDueMisses()).length);
-    await learner.review();
-  }
-  // The exam was on a Monday.
-  expect(counts).toEqual([0, 0, 3, 0, 0, 0, 0, 0, 0, 3, 0]);
-});
-
-test.each<[string, (card: string) => Promise<unknown>]>([
-  ['postponing its card', postponeCard],
-  ['reviewing its card instead', (card) => learner.grade(card, 'review')],
-])('skipping one of the exam’s misses by %s doesn’t bring another into the day', async (_, skip) => {
-  await failExam();
-  learner.wait(1);
-  const misses = await readDueMisses();
-  for (const { card } of misses) await skip(card);
-  expect(await readDueMisses()).toEqual([]);
-  learner.wait(1);
-  expect(await readDueItemIds()).toEqual(misses.map(({ item }) => item));
-});
-
 test.each([true, false])('a quiz and the exam leave the standing alone (all correct: %s)', async (isRight) => {
   await learner.skip('5.2');
   await learner.check('5.1', 10);

@@ -13,7 +13,6 @@ import {
   readPlan,
   resetLearner,
   changeSetting,
-  readTaskKinds,
 } from '#tests/support/planned-day.ts';
 
 beforeEach(resetLearner);
@@ -38,12 +37,12 @@ describe('a failed check', () => {
       `/check/${id}/`,
     ]);
 
-  test('completes the day’s task, and is offered from the next day while the course goes on', async () => {
-    expect(await readTaskKinds()).toContain('courseDone');
-    expect(await readOffers()).not.toContain('/check/5.1/');
+  test('isn’t asked for again that day, and is offered from the next day while the course goes on', async () => {
+    const paths = await finishDayFailingChecks();
+    expect([...paths, ...(await readOffers())]).not.toContain('/check/5.1/');
     learner.wait(1);
     expect(await readOffers()).toContain('/check/5.1/');
-    expect(await readNextStepPath()).toBe(laterSteps[0]);
+    expect(await readNextStepPath()).toBe(laterSteps[paths.length]);
   });
 
   test('stays on offer on the day that another check is failed', async () => {
@@ -52,12 +51,16 @@ describe('a failed check', () => {
     expect((await readOffers()).filter((offer) => offer.startsWith('/check/'))).toEqual(['/check/5.1/']);
   });
 
-  test('is required once only checks are left, taking turns with the other failed checks', async () => {
+  test('is required once only checks are left, at most once a day, taking turns with the other failed checks', async () => {
     const expectedSteps = [...laterSteps, '/check/5.1/', '/check/5.2/', '/check/5.3/', '/check/5.1/'];
-    for (const path of expectedSteps) {
+    const paths = [];
+    while (paths.length < expectedSteps.length) {
       learner.wait(1);
-      expect(await finishDayFailingChecks()).toEqual([path]);
+      const pathsToday = await finishDayFailingChecks();
+      expect(new Set(pathsToday).size).toBe(pathsToday.length);
+      paths.push(...pathsToday);
     }
+    expect(paths.slice(0, expectedSteps.length)).toEqual(expectedSteps);
   });
 
   test('isn’t required by rereading its module or starting a retake', async () => {
@@ -66,14 +69,6 @@ describe('a failed check', () => {
     await learner.check('5.1', 3, 3);
     expect(await readNextStepPath()).toBe(laterSteps[0]);
     expect(await readOffers()).toContain('/check/5.1/');
-  });
-
-  test('is required once on the last day of the course’s deadline, after the other steps', async () => {
-    learner.wait(1);
-    await changeSetting('readyBy', learner.today());
-    const paths = await finishDayFailingChecks();
-    expect(paths.filter((path) => path.startsWith('/check/'))).toEqual(['/check/5.2/', '/check/5.3/', '/check/5.1/']);
-    expect(paths.at(-1)).toBe('/check/5.1/');
   });
 
   test.each([

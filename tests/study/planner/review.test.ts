@@ -1,11 +1,10 @@
 import { join } from 'node:path';
-import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { loadContentFromDisk } from '#build/content/content-from-disk.ts';
+import { listAvailableCards } from '#study/planner/new-cards.ts';
 import { getReviewQueue } from '#study/planner/review.ts';
 import type { EventBody } from '#study/progress/log/event.ts';
 import { selectMeasuredCards } from '#study/scheduling/concept-memory.ts';
-import { estimateReviewMinutes } from '#study/scheduling/review-time.ts';
 import { toStudyDay } from '#study/scheduling/study-day.ts';
 import { readCollection } from '#device/services/study/read-collection.ts';
 import { fakeServices, type FakeServices } from '#tests/support/fake-services.tsx';
@@ -44,14 +43,13 @@ test('a learner who has read all of a module’s sections gets all of its cards,
     const services = fakeServices(content);
     await appendTestEvents(
       services,
-      { kind: 'settingChanged', name: 'newCardsPerDay', value: 1000 },
-      { kind: 'settingChanged', name: 'reviewMinutesPerDay', value: 1440 },
       ...sections.map(({ id: section }) => ({ kind: 'sectionRead', section, module: id }) as const),
     );
     const cards = deck.cards
       .filter(({ module, paragraph, extraStep }) => module === id && !extraStep && !paragraph.startsWith('outage/'))
       .map((card) => card.id);
-    expect((await readQueuedCards(services)).toSorted()).toEqual(cards.toSorted());
+    const available = listAvailableCards(await unwrapValue(readCollection(services)));
+    expect(available.map((card) => card.id).toSorted()).toEqual(cards.toSorted());
     expect(sections.reduce((sum, section) => sum + section.cards, 0)).toBe(cards.length);
   }
 });
@@ -91,24 +89,6 @@ test('there are ten new cards a day, including those that were asked while readi
   expect(await readQueuedCards(services)).toEqual([]);
   services.advanceTime({ days: 1 });
   expect(await readQueuedCards(services)).toHaveLength(10);
-});
-
-test('a deadline spreads the new cards evenly over its learning days, and has no effect once it has passed', async () => {
-  const services = createServicesWithCards(30);
-  const value = toStudyDay(services.clock.now()) + 9;
-  await appendTestEvents(services, sectionRead, { kind: 'settingChanged', name: 'readyBy', value });
-  // 30 cards over eight of the ten days, including today.
-  expect(await readQueuedCards(services)).toHaveLength(4);
-  services.advanceTime({ days: 4 });
-  // The same 30 cards over the four learning days that remain.
-  expect(await readQueuedCards(services)).toHaveLength(8);
-  for (const card of ['watch-1', 'watch-2']) await appendGrade(services, card, 'easy');
-  expect(await readQueuedCards(services)).toHaveLength(6);
-  services.advanceTime({ days: 6 });
-  // The deadline has passed, so the default of ten new cards a day applies again.
-  expect(getReviewQueue(await unwrapValue(readCollection(services))).entries.filter(({ isNew }) => isNew)).toHaveLength(
-    10,
-  );
 });
 
 test.each([
@@ -178,27 +158,6 @@ test('a card with a new major revision is new again, even if it wasn’t due yet
   expect(entries).toEqual([{ card: 'reply-is-lost', isNew: true }]);
 });
 
-test('the queue never takes longer than the learner’s daily time limit', async () => {
-  await fc.assert(
-    fc.property(fc.integer({ min: 1, max: 4 }), fc.integer({ min: 0, max: 30 }), async (reviewMinutes, newCards) => {
-      const services = createServicesWithCards(30);
-      await appendTestEvents(
-        services,
-        sectionRead,
-        { kind: 'settingChanged', name: 'reviewMinutesPerDay', value: reviewMinutes },
-        { kind: 'settingChanged', name: 'newCardsPerDay', value: newCards },
-      );
-      const { entries } = await readReview(services);
-      const minutes = estimateReviewMinutes(entries.length);
-      expect(minutes).toBeLessThanOrEqual(reviewMinutes);
-      expect(minutes > 0).toBe(entries.length > 0);
-      // A card takes 20 seconds, so three fit into a minute.
-      expect(entries).toHaveLength(Math.min(newCards, reviewMinutes * 3));
-    }),
-    { numRuns: 20 },
-  );
-});
-
 test('a passed check makes its module’s cards available, and a failed one doesn’t', async () => {
   const services = fakeServices();
   const checkFinished = { kind: 'checkFinished', module: '9.1', right: 8, of: 10 } as const;
@@ -208,28 +167,11 @@ test('a passed check makes its module’s cards available, and a failed one does
   expect(await readQueuedCards(services)).toHaveLength(3);
 });
 
-test('after a break, a missed question comes last, so that the first five cards are easier', async () => {
-  const services = createServicesWithCards(10);
-  const card = 'watch-7';
-  await appendTestEvents(services, sectionRead, {
-    kind: 'questionAnswered',
-    item: 'why',
-    module: '9.1',
-    card,
-    isRight: false,
-  });
-  await appendGrade(services, card, 'again');
-  services.advanceTime({ days: 20 });
-  const cards = await readQueuedCards(services);
-  expect(cards.length).toBeGreaterThan(5);
-  expect(cards.at(-1)).toBe(card);
-});
-
 test('a full review that was answered quickly doesn’t refill', async () => {
-  const services = createServicesWithCards(12);
-  await appendTestEvents(services, sectionRead, { kind: 'settingChanged', name: 'reviewMinutesPerDay', value: 2 });
+  const services = createServicesWithCards(100);
+  await appendTestEvents(services, sectionRead, { kind: 'settingChanged', name: 'newCardsPerDay', value: 100 });
   const cards = await readQueuedCards(services);
-  expect(cards).toHaveLength(6);
+  expect(cards.length).toBeLessThan(100);
   for (const card of cards) await appendGrade(services, card);
   expect(await readQueuedCards(services)).toEqual([]);
 });

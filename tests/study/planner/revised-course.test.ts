@@ -142,7 +142,7 @@ test.each<[string, (fixture: CourseFixture) => unknown, string, string[]]>([
   learner.goTo(0);
   updateCourse(learner, change);
   const review = await readReview(learner.services);
-  expect(review.entries[0]?.card).toBe(firstCard);
+  expect(review.entries.find(({ isNew }) => !isNew)?.card).toBe(firstCard);
   const questions = await loadMissedQuestions(learner.services, review);
   expect(questions).toMatchObject(returningItemIds.map((id) => ({ item: { id }, card: firstCard })));
 });

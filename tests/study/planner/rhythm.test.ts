@@ -14,8 +14,8 @@ import { withManyCards } from '#tests/support/many-cards.ts';
 import { unwrapValue } from '#tests/support/stores.ts';
 
 /**
- * Creates a learner who has chosen to review on Sundays. It's a Sunday, and they've just answered ten (the default
- * daily limit for new cards) of the course's thirty cards.
+ * Creates a learner who has chosen to review on Sundays. It's a Sunday, and they've just answered seven (a week of one
+ * new card a day) of the course's thirty cards.
  */
 async function createWeeklyLearner() {
   const services = fakeServices(fixtureContent(withManyCards(30)));
@@ -30,6 +30,7 @@ async function createWeeklyLearner() {
   await append(
     { kind: 'sectionRead', section: 'two-harbours', module: '9.1' },
     { kind: 'settingChanged', name: 'reviewOn', value: 'sunday' },
+    { kind: 'settingChanged', name: 'newCardsPerDay', value: 1 },
   );
   await completeReview();
   return {
@@ -54,45 +55,37 @@ test.each(weekdays)('the reviews of a learner who has chosen %s fall on that wee
   }
 });
 
-test('nothing is asked or counted as due until the review day, which has the ten waiting cards and ten new ones', async () => {
+test('nothing is asked or counted as due until the review day, which has the waiting cards and the week’s new ones', async () => {
   const { services, collection: loadCollection, count: countReviewCards } = await createWeeklyLearner();
   for (let day = 1; day < 7; day++) {
     services.advanceTime({ days: 1 });
     expect([await countReviewCards(), countDueCards(await loadCollection())]).toEqual([0, 0]);
   }
   services.advanceTime({ days: 1 });
-  expect(await countReviewCards()).toBe(20);
+  expect(await countReviewCards()).toBe(7 + 7);
 });
 
 test('a missed weekly review stays open until it’s done', async () => {
   const { services, review: completeReview, count: countReviewCards } = await createWeeklyLearner();
   services.advanceTime({ days: 9 });
-  expect(await countReviewCards()).toBe(20);
+  expect(await countReviewCards()).toBe(7 + 7);
   await completeReview();
   services.advanceTime({ days: 3 });
   expect(await countReviewCards()).toBe(0);
 });
 
-test('a weekly review gets the whole week’s minutes', async () => {
-  const { services, append, count: countReviewCards } = await createWeeklyLearner();
-  await append({ kind: 'settingChanged', name: 'reviewMinutesPerDay', value: 1 });
-  services.advanceTime({ days: 7 });
-  // One minute only has room for three cards, but seven minutes have room for all twenty.
-  expect(await countReviewCards()).toBe(20);
-});
-
 test('waiting cards can be reviewed early, and setting a deadline or changing the setting restores daily reviews', async () => {
   const { services, append, count: countReviewCards } = await createWeeklyLearner();
   services.advanceTime({ days: 4 });
-  expect(buildStudyMoreReview(await unwrapValue(readCollection(services))).entries).toHaveLength(10);
+  expect(buildStudyMoreReview(await unwrapValue(readCollection(services))).entries).toHaveLength(7);
   await append({ kind: 'settingChanged', name: 'readyBy', value: toStudyDay(services.clock.now()) + 9 });
-  // The ten waiting cards, plus three new ones, because the twenty unstarted cards are spread over eight days.
-  expect(await countReviewCards()).toBe(13);
+  // A deadline ignores the limit on new cards.
+  expect(await countReviewCards()).toBe(30);
   await append(
     { kind: 'settingChanged', name: 'readyBy', value: 0 },
     { kind: 'settingChanged', name: 'reviewOn', value: 'everyDay' },
   );
-  expect(await countReviewCards()).toBe(20);
+  expect(await countReviewCards()).toBe(7 + 1);
 });
 
 test('a grade button shows the next weekly review, although the card is due earlier', async () => {

@@ -9,10 +9,9 @@ import { type ConceptMastery, findPart } from '#study/progress/mastery/mastery.t
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 
 const step = listCourseSteps({ ...emptyStanding, modules: (await fixtureContent().track()).modules })[0]!;
-const exam = { itemCount: 20 };
 
 const buildDay = (plan: Partial<DayOverview['plan']> = {}): Pick<DayOverview, 'plan' | 'offers'> => ({
-  plan: { tasks: [], open: [], step: null, laterMinutes: 0, isCourseRequired: true, deadline: null, ...plan },
+  plan: { tasks: [], open: [], step: null, isDayOff: false, isBackFromBreak: false, deadline: null, ...plan },
   offers: [],
 });
 
@@ -62,7 +61,7 @@ test('whatever is weak, the first open task comes first', async () => {
   const task: OpenTask = { kind: 'course', step, moreSteps: [], minutes: 5 };
   await fc.assert(
     fc.property(anyMasteries, (masteries) => {
-      expect(chooseSuggestion(buildDay({ open: [task], step }), masteries, exam)).toEqual({ kind: 'task', task });
+      expect(chooseSuggestion(buildDay({ open: [task], step }), masteries)).toEqual({ kind: 'task', task });
     }),
     { seed: 1 },
   );
@@ -71,7 +70,7 @@ test('whatever is weak, the first open task comes first', async () => {
 test('a suggested part is open, its lesson is done, and it isn’t a quiz that was taken today', async () => {
   await fc.assert(
     fc.property(anyMasteries, (masteries) => {
-      const suggestion = chooseSuggestion(buildDay(), masteries, undefined);
+      const suggestion = chooseSuggestion(buildDay(), masteries);
       fc.pre(suggestion?.kind === 'part');
       expect(suggestion.part.isDone).toBe(false);
       expect(findPart(suggestion.mastery, 'lesson')?.isDone).toBe(true);
@@ -81,17 +80,16 @@ test('a suggested part is open, its lesson is done, and it isn’t a quiz that w
   );
 });
 
-test('with no task open, the order is the weakest quiz, any missing part, the next step and the exam', () => {
+test('with no task open, the order is the weakest quiz, any missing part and the next step', () => {
   const unsolved = buildMastery({ right: 5, isSolved: false });
   const failed = buildMastery({ right: 3 });
   const weakest = buildMastery({ right: 2 });
   const complete = buildMastery({ right: 5 });
-  const choose = (...masteries: ConceptMastery[]) => chooseSuggestion(buildDay({ step }), masteries, exam);
+  const choose = (...masteries: ConceptMastery[]) => chooseSuggestion(buildDay({ step }), masteries);
   expect(choose(unsolved, failed, weakest)).toMatchObject({ mastery: weakest, part: { kind: 'quiz' } });
   expect(choose(complete, unsolved)).toMatchObject({ mastery: unsolved, part: { kind: 'puzzle' } });
   expect(choose(complete)).toEqual({ kind: 'step', step });
-  expect(chooseSuggestion(buildDay(), [complete], exam)).toMatchObject({ kind: 'exam' });
-  expect(chooseSuggestion(buildDay(), [complete], undefined)).toBeUndefined();
+  expect(chooseSuggestion(buildDay(), [complete])).toBeUndefined();
 });
 
 test('only a failed quiz can be the weakest, even if it was taken today', () => {

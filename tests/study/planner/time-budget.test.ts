@@ -4,9 +4,6 @@ import { buildCollection } from '#study/planner/collection.ts';
 import { listDueCourseCards } from '#study/planner/due-cards.ts';
 import { fillSlots } from '#study/planner/time-budget.ts';
 import { interleaveGroups } from '#study/planner/queue-order.ts';
-import { isAfterBreak } from '#study/planner/recent-days.ts';
-import { dayProjection } from '#study/progress/projections/day-projection.ts';
-import { recallProbability } from '#study/scheduling/forgetting-curve.ts';
 import type { ReviewCard } from '#study/scheduling/next-day.ts';
 
 const TODAY = 20_500;
@@ -29,6 +26,7 @@ function dueCard(card: string, overrides: Partial<ReviewCard> = {}): ReviewCard 
     lastDay: TODAY - 5,
     memory: { stability: 5, difficulty: 5 },
     isSureAndWrong: false,
+    isMissedOnLastDay: false,
     isSuspended: false,
     buriedUntil: null,
     ...overrides,
@@ -40,22 +38,14 @@ const defaultRequest = {
   newCards: [] as string[],
   /** The number of cards that there's time for. */
   slots: 90,
-  lastStudyDay: (TODAY - 1) as number | null,
 };
 type QueueRequest = typeof defaultRequest;
 
 /** Collects the due cards, fills the available slots and puts the result in order. */
-function buildQueue({ cards, newCards, slots, lastStudyDay }: QueueRequest) {
+function buildQueue({ cards, newCards, slots }: QueueRequest) {
   const cardRows = cards.map((row) => ({ ...row, major: 1 }));
   const collection = buildCollection(deck as never, { cardRows } as never, TODAY);
-  const startsWithEasyCards = isAfterBreak(
-    lastStudyDay === null ? [] : [dayProjection.initial(String(lastStudyDay))],
-    TODAY,
-  );
-  return interleaveGroups(
-    fillSlots({ due: listDueCourseCards(collection, []), newCards, startsWithEasyCards }, slots, TODAY),
-    collection,
-  );
+  return interleaveGroups(fillSlots({ due: listDueCourseCards(collection, []), newCards }, slots, TODAY), collection);
 }
 
 function expectQueue(overrides: Partial<QueueRequest>, expected: readonly string[]): void {
@@ -78,13 +68,13 @@ const anyRequest = fc
           difficulty: fc.integer({ min: 1, max: 10 }),
         }),
         isSureAndWrong: fc.boolean(),
+        isMissedOnLastDay: fc.boolean(),
         isSuspended: fc.boolean(),
         buriedUntil: fc.option(fc.integer({ min: TODAY - 2, max: TODAY + 2 })),
       }),
       { minLength: cardIds.length, maxLength: cardIds.length },
     ),
     slots: fc.nat(70),
-    lastStudyDay: fc.option(fc.integer({ min: TODAY - 10, max: TODAY })),
   })
   .map(({ chosen, rows, ...otherFields }): QueueRequest => ({
     ...defaultRequest,
@@ -111,32 +101,6 @@ test('the queue has the cards that are due by today, but no suspended or buried 
 
 test('a card that was removed from the deck is left out', () => {
   expectQueue({ cards: [dueCard('gone-1'), dueCard('lease-0')], newCards: ['lock-1'] }, ['lease-0', 'lock-1']);
-});
-
-test('after a break of several days, the three easiest cards come first', () => {
-  const cards = [
-    dueCard('lease-0', { lastDay: TODAY - 80 }),
-    dueCard('lock-1', { lastDay: TODAY - 9 }),
-    dueCard('quorum-2', { lastDay: TODAY - 70 }),
-    dueCard('clock-3', { lastDay: TODAY - 8 }),
-    dueCard('quorum-6', { lastDay: TODAY - 7 }),
-  ];
-  // Four days without study count as a break, but three don't.
-  expectQueue({ cards, lastStudyDay: TODAY - 5 }, ['quorum-6', 'clock-3', 'lock-1', 'lease-0', 'quorum-2']);
-  expectQueue({ cards, lastStudyDay: TODAY - 4 }, ['quorum-2', 'lease-0', 'lock-1', 'clock-3', 'quorum-6']);
-});
-
-test('if several cards are equally likely to be recalled, the less difficult ones count as easier', () => {
-  const cards = cardIds
-    .slice(0, 8)
-    .map((card, index) => dueCard(card, { memory: { stability: 5, difficulty: 9 - index } }));
-  const firstThree = buildQueue({ ...defaultRequest, cards, lastStudyDay: TODAY - 6 }).slice(0, 3);
-  expect(firstThree.map(({ card }) => card).sort()).toEqual(['clock-7', 'lock-5', 'quorum-6']);
-});
-
-test('a learner who has never studied doesn’t count as returning from a break', () => {
-  const cards = [dueCard('lease-0', { lastDay: TODAY - 80 }), dueCard('quorum-2', { lastDay: TODAY - 1 })];
-  expectQueue({ cards, lastStudyDay: null }, ['lease-0', 'quorum-2']);
 });
 
 test('cards of look-alike concepts are placed next to each other', () => {
@@ -217,7 +181,7 @@ test('the queue respects the time limit, and uses it fully', async () => {
   );
 });
 
-test('confident mistakes come first, then easy cards after a break, then the rest, and each group interleaves its concepts', async () => {
+test('confident mistakes come first, then the last misses, then the rest, and each group interleaves its concepts', async () => {
   await fc.assert(
     fc.property(anyRequest, (request) => {
       const queue = buildQueue(request).map(({ card }) => card);
@@ -226,29 +190,15 @@ test('confident mistakes come first, then easy cards after a break, then the res
       const sureAndWrongCount = queue.filter(isSureAndWrong).length;
       expect(queue.slice(0, sureAndWrongCount).every(isSureAndWrong)).toBe(true);
 
-      const isBackFromBreak = request.lastStudyDay !== null && TODAY - request.lastStudyDay > 4;
-      const otherDueCount = queue.slice(sureAndWrongCount).filter((card) => rowsByCard.has(card)).length;
-      const easyCount = isBackFromBreak ? Math.min(3, otherDueCount) : 0;
-      const groupBoundaries = [0, sureAndWrongCount, sureAndWrongCount + easyCount, queue.length];
+      const isMissed = (card: string): boolean => rowsByCard.get(card)?.isMissedOnLastDay ?? false;
+      const missedEnd = sureAndWrongCount + queue.slice(sureAndWrongCount).filter(isMissed).length;
+      expect(queue.slice(sureAndWrongCount, missedEnd).every(isMissed)).toBe(true);
+      const groupBoundaries = [0, sureAndWrongCount, missedEnd, queue.length];
       for (const [index, card] of queue.entries()) {
         const groupEnd = groupBoundaries.find((boundary) => boundary > index) ?? queue.length;
         const previousConcept = conceptOf(queue[index - 1] ?? '');
         if (queue.slice(index, groupEnd).some((laterCard) => conceptOf(laterCard) !== previousConcept)) {
           expect(conceptOf(card)).not.toBe(previousConcept);
-        }
-      }
-      const getRecallProbability = (card: string): number => {
-        const row = rowsByCard.get(card);
-        return row?.memory ? recallProbability(row.memory, Math.max(0, TODAY - (row.lastDay ?? TODAY))) : 0;
-      };
-      const remainingDueCards = queue.slice(sureAndWrongCount + easyCount).filter((card) => rowsByCard.has(card));
-      const minEasyRecall = Math.min(
-        1,
-        ...queue.slice(sureAndWrongCount, sureAndWrongCount + easyCount).map(getRecallProbability),
-      );
-      if (easyCount > 0) {
-        for (const card of remainingDueCards) {
-          expect(getRecallProbability(card)).toBeLessThanOrEqual(minEasyRecall + 1e-12);
         }
       }
     }),
@@ -259,7 +209,6 @@ test('confident mistakes come first, then easy cards after a break, then the res
 test('the same request gives the same queue, in whatever order the rows are read', async () => {
   await fc.assert(
     fc.property(anyRequest, (request) => {
-      fc.pre(request.lastStudyDay === null || TODAY - request.lastStudyDay <= 4);
       expect(buildQueue({ ...request, cards: [...request.cards].reverse() })).toEqual(buildQueue(request));
     }),
   );

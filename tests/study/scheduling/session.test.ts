@@ -43,15 +43,15 @@ test('if fewer than three cards are left, a forgotten card returns at the end', 
   expect(formatQueue(gradeCurrentCard(createSession('a'), 'again'))).toBe('a');
 });
 
-test('at the time limit, each missed card gets one last try and the unasked cards are dropped', () => {
+test('the session ends at the time limit, even if cards are waiting for a retry', () => {
   // The session has 100 seconds, and each answer below takes 20.
   let session = startSession(createSession('abcdef').waiting, 100_000);
   const queues = [];
-  for (const grade of ['again', 'good', 'again', 'again', 'again'] as const) {
+  for (const grade of ['again', 'good', 'again'] as const) {
     session = gradeCurrentCard(session, grade, 20_000);
     queues.push(formatQueue(session));
   }
-  expect(queues).toEqual(['bcdaef', 'cdaef', 'ac', 'c', '']);
+  expect(queues).toEqual(['bcdaef', 'cdaef', '']);
 });
 
 test('a new card doesn’t count as new when it returns', () => {

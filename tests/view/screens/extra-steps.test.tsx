@@ -66,17 +66,17 @@ async function readDayOverview(): Promise<DayOverview> {
 }
 
 test.each(Object.entries({ read: sectionReadEvents, skipped: sectionSkippedEvents, passed: checkPassedEvents }))(
-  'once a section is %s, an extra step’s card isn’t queued or counted towards a deadline until that step is played',
+  'once a section is %s, an extra step’s card isn’t queued or counted as new until that step is played',
   async (_how, events) => {
     await appendEvents(...events);
     expect(await readQueuedCards()).toContain('ferry-needs-two');
     expect(await readQueuedCards()).not.toContain('reply-is-lost');
-    const { newDeadlineCardCount } = buildOutlookInput(await unwrapValue(readCollection(services)));
+    const { newCourseCardCount } = buildOutlookInput(await unwrapValue(readCollection(services)));
     await appendEvents(firstExtraStepEvent);
     expect(await readQueuedCards()).toContain('reply-is-lost');
     // The extra step teaches two cards.
-    expect(buildOutlookInput(await unwrapValue(readCollection(services))).newDeadlineCardCount).toBe(
-      newDeadlineCardCount + 2,
+    expect(buildOutlookInput(await unwrapValue(readCollection(services))).newCourseCardCount).toBe(
+      newCourseCardCount + 2,
     );
   },
 );

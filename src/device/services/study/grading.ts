@@ -2,7 +2,7 @@
 import type { Result } from '#base/result.ts';
 import type { EventBody } from '#study/progress/log/event.ts';
 import type { CardRow } from '#study/progress/projections/rows.ts';
-import { getPlannedReviewDay, type ReviewDaySettings } from '#study/planner/review-day.ts';
+import { getPlannedReviewDay, type ReviewDaySettings } from '#study/planner/days-off.ts';
 import {
   type CardMemory,
   computeDueDay,

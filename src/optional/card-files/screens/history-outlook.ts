@@ -1,6 +1,6 @@
 import { formatCount } from '#base/plural.ts';
 import type { Settings } from '#study/progress/log/settings.ts';
-import { isWeekly, getReviewMinutes } from '#study/planner/rhythm.ts';
+import { countDaysPerReview, isWeekly, getMaxDayMinutes } from '#study/planner/rhythm.ts';
 import { estimateReviewMinutes } from '#study/scheduling/review-time.ts';
 import type { StudyDay } from '#study/scheduling/study-day.ts';
 import type { PlannedSchedule } from '#optional/card-files/worker/import/import-schedules.ts';
@@ -20,12 +20,12 @@ export function describeHistoryOutlook(
   const dueCount = activeMemoryStates.filter(({ dueDay }) => dueDay <= today).length;
   if (dueCount === 0) return dueDatesText;
   const backlogText = `${dueDatesText} ${formatCount(dueCount, 'card is', 'cards are')} due now`;
-  const limitMinutes = getReviewMinutes(settings, today);
-  // Course cards can take up to half of the review time, so the imported cards only fit for sure if twice as many
-  // would.
-  if (estimateReviewMinutes(2 * dueCount) <= limitMinutes) return `${backlogText}.`;
+  const limitMinutes = getMaxDayMinutes(settings, today);
+  // Lessons can take half of the day and course cards half of the review, so the imported cards only fit for sure if
+  // four times as many would.
+  if (estimateReviewMinutes(4 * dueCount) <= limitMinutes) return `${backlogText}.`;
   const limitText = `${formatCount(limitMinutes, 'minute')} ${isWeekly(settings, today) ? 'a review' : 'a day'}`;
-  return `${backlogText}. Catching up may take a while, because your limit is ${limitText} and the course keeps up to half of that.`;
+  return `${backlogText}. Catching up may take a while, because you have ${limitText}, and they’re shared with the course once you start it.`;
 }
 
 /** Describes how quickly the imported cards that have no history will be added to the reviews. */
@@ -33,7 +33,7 @@ export function describeNewCardPace(settings: Settings, today: StudyDay): string
   if (settings.newCardsPerDay === 0) {
     return 'Your reviews won’t include any new cards, because your limit in Settings is 0.';
   }
-  // With weekly reviews, new cards only come on the review day, so the daily limit is also the weekly one.
+  const limit = settings.newCardsPerDay * countDaysPerReview(settings, today);
   const period = isWeekly(settings, today) ? 'week' : 'day';
-  return `Your reviews include up to ${formatCount(settings.newCardsPerDay, 'new card')} a ${period}.`;
+  return `Your reviews include up to ${formatCount(limit, 'new card')} a ${period}.`;
 }

@@ -1,6 +1,6 @@
 /** Finds the sections and checks that a learner finished on a given day. */
 import type { ModuleSummary, SectionSummary } from '#content/compiled.ts';
-import { toStudyDay, type Instant } from '#study/scheduling/study-day.ts';
+import type { StudyDay } from '#study/scheduling/study-day.ts';
 import type { CheckRow } from '#study/progress/projections/rows.ts';
 import { compareByRecency, type Standing } from './standing.ts';
 
@@ -11,11 +11,10 @@ export type FinishedStep = { readonly module: ModuleSummary; readonly recency: n
 );
 
 /**
- * Returns the steps finished on the study day of `now`, oldest first, with one attempt at each check: the pass, or else
+ * Returns the steps finished on a study day, oldest first, with one attempt at each check: the pass, or else
  * the latest. Going back to a section or check that was already done isn't a step.
  */
-export function listStepsFinishedOn(now: Instant, { modules, sections, checks }: Standing): readonly FinishedStep[] {
-  const day = toStudyDay(now);
+export function listStepsFinishedOn(day: StudyDay, { modules, sections, checks }: Standing): readonly FinishedStep[] {
   const rowsReadThatDay = sections.filter(({ readDay, added }) => readDay === day && added?.day === day);
   return modules
     .flatMap((module): FinishedStep[] => {

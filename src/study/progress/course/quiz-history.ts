@@ -39,6 +39,13 @@ export const findTodaysResult = (history: QuizHistoryRow, topic: string, today: 
 export const isTakenToday = (history: QuizHistoryRow, topic: string, today: StudyDay): boolean =>
   isConceptTopic(topic) && findTodaysResult(history, topic, today) !== undefined;
 
+/** Counts the answers in the topic's latest attempt, if it's unfinished and can be continued today. */
+export function countOpenAnswers(history: QuizHistoryRow, topic: string, today: StudyDay): number {
+  const attempt = history.started.find((entry) => entry.topic === topic)?.attempt;
+  const isOver = listResults(history, topic, today).some((result) => result.attempt === attempt);
+  return isOver ? 0 : (history.openAnswers ?? []).filter((answer) => answer.attempt === attempt).length;
+}
+
 /**
  * Picks from one topic's results, which must be oldest first. The latest counts, except that an attempt has its best
  * finish's result, and a concept has its day's best result.

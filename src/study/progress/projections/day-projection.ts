@@ -23,7 +23,9 @@ export const dayProjection: Projection<'day'> = {
     reviewMs: 0,
   }),
   on: {
-    cardGraded: (row, event) => withGrade(row, event, event.tick, clampAnswerMs(event.elapsedMs)),
+    // A card at the end of a section is part of that section's minutes.
+    cardGraded: (row, event) =>
+      withGrade(row, event, event.tick, event.during === 'review' ? clampAnswerMs(event.elapsedMs) : 0),
     checkAnswered: withCardAnswer,
     quizAnswered: (row, event) => countQuestion(withCardAnswer(row, event), event),
     puzzlePredicted: withCardAnswer,

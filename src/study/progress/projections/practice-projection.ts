@@ -1,4 +1,3 @@
-import { MAX_EXAM_MISSES_PER_DAY } from '#study/assessment/quiz-size.ts';
 import { toStudyDay } from '#study/scheduling/study-day.ts';
 import { EXAM_TOPIC } from '#study/progress/course/quiz-history.ts';
 import type { EventOf } from '#study/progress/log/event.ts';
@@ -19,8 +18,7 @@ export const practiceProjection: Projection<'practice'> = {
     checkAnswered: (row, event) => withAnswer(row, event),
     quizAnswered: withQuizAnswer,
     quizFinished: releaseExamMisses,
-    questionAnswered: (row, event) =>
-      isExamMiss(row, event.item) ? withExamRetry(row, event) : withAnswer(row, event),
+    questionAnswered: (row, event) => withAnswer(row, event),
     practicePostponed: (row, event) => {
       const others = (row.postponed ?? []).filter(({ topic }) => topic !== event.topic);
       return { ...row, postponed: [...others, { topic: event.topic, day: toStudyDay(event) }] };
@@ -40,7 +38,7 @@ export const practiceProjection: Projection<'practice'> = {
 function withAnswer(
   row: PracticeRow,
   event: EventOf<'checkAnswered' | 'quizAnswered' | 'questionAnswered'>,
-  origin: Pick<MissedQuestion, 'section' | 'isFromExam'> = {},
+  origin: Pick<MissedQuestion, 'section'> = {},
 ): PracticeRow {
   const { item, module, card, isRight } = event;
   const day = toStudyDay(event);
@@ -73,20 +71,8 @@ function releaseExamMisses(row: PracticeRow, finish: EventOf<'quizFinished'>): P
   const missed = [...row.missed];
   for (const { attempt, ...miss } of row.heldExamMisses) {
     if (attempt !== finish.attempt || missed.some(({ item }) => item === miss.item)) continue;
-    missed.push({ ...miss, day: toStudyDay(finish), isFromExam: true });
+    missed.push({ ...miss, day: toStudyDay(finish) });
   }
   const heldExamMisses = row.heldExamMisses.filter(({ attempt }) => attempt !== finish.attempt);
   return { ...row, missed: missed.slice(-MAX_MISSED_QUESTIONS), heldExamMisses };
-}
-
-const isExamMiss = ({ missed }: PracticeRow, itemId: string): boolean =>
-  missed.some(({ item, isFromExam }) => item === itemId && isFromExam);
-
-/**
- * Records that one of the exam's misses has used one of the day's few turns. If it's missed again, it rejoins their
- * queue, so that they can't pile up in the reviews.
- */
-function withExamRetry(row: PracticeRow, event: EventOf<'questionAnswered'>): PracticeRow {
-  const examRetryDays = [...(row.examRetryDays ?? []), toStudyDay(event)].slice(-MAX_EXAM_MISSES_PER_DAY);
-  return withAnswer({ ...row, examRetryDays }, event, { isFromExam: true });
 }

@@ -1,6 +1,6 @@
 /** The rows for quizzes and exams. */
 import { ITEMS_PER_QUIZ, canStillPassQuiz } from '#study/assessment/quiz-size.ts';
-import { MIXED_TOPIC, emptyQuizHistory } from '#study/progress/course/quiz-history.ts';
+import { MIXED_TOPIC, emptyQuizHistory, isConceptTopic } from '#study/progress/course/quiz-history.ts';
 import type { EventOf } from '#study/progress/log/event.ts';
 import { toStudyDay } from '#study/scheduling/study-day.ts';
 import { createAttemptRow, withAnswer, withFinish, withStart } from './attempt-reducers.ts';
@@ -32,7 +32,7 @@ export const quizHistoryProjection: Projection<'quizHistory'> = {
       ...row,
       started: [...row.started.filter((entry) => entry.topic !== topic), { topic, attempt }],
     }),
-    quizAnswered: withConceptAnswer,
+    quizAnswered: withOpenAnswer,
     quizFinished: (row, finish) => {
       const { topic, attempt, right, of, passed, missedConcepts } = finish;
       const openAnswers = (row.openAnswers ?? []).filter((answer) => answer.attempt !== attempt);
@@ -43,7 +43,7 @@ export const quizHistoryProjection: Projection<'quizHistory'> = {
 };
 
 /** Once a concept's quiz can't be passed, each answer records the fail that will count if the learner stops there. */
-function withConceptAnswer(row: QuizHistoryRow, event: EventOf<'quizAnswered'>): QuizHistoryRow {
+function withOpenAnswer(row: QuizHistoryRow, event: EventOf<'quizAnswered'>): QuizHistoryRow {
   const { topic, attempt, item, isRight } = event;
   const { results, openAnswers = [] } = row;
   const isFinished = results.some((result) => result.attempt === attempt && !result.isUnfinished);
@@ -52,7 +52,7 @@ function withConceptAnswer(row: QuizHistoryRow, event: EventOf<'quizAnswered'>):
   const answer = { attempt, item, isRight };
   const updatedRow = { ...row, openAnswers: [...openAnswers, answer].slice(-MAX_OPEN_ANSWERS) };
   const answers = [...earlierAnswers, answer];
-  if (canStillPassQuiz(answers)) return updatedRow;
+  if (!isConceptTopic(topic) || canStillPassQuiz(answers)) return updatedRow;
   const score = { right: answers.filter((given) => given.isRight).length, of: ITEMS_PER_QUIZ, passed: false };
   const missedConcepts = event.keyConcept === undefined ? [] : [event.keyConcept];
   const day = toStudyDay(event);

@@ -4,7 +4,7 @@
  */
 import { answerForms } from '#study/assessment/response.ts';
 import { toStudyDay, type Instant } from '#study/scheduling/study-day.ts';
-import { isConceptTopic } from '#study/progress/course/quiz-history.ts';
+import { MIXED_TOPIC } from '#study/progress/course/quiz-history.ts';
 import type { EventKind, EventOf, LogEvent, ProgressEvent } from '#study/progress/log/event.ts';
 import type { Subject, SubjectKind } from './rows.ts';
 import { writingKinds } from '#study/progress/writing/writing.ts';
@@ -46,7 +46,7 @@ const subjectGetters: SubjectGetters = {
   quizStarted: ({ attempt }) => [`quiz:${attempt}`, 'quizHistory:all'],
   quizAnswered: (event) => [
     `quiz:${event.attempt}`,
-    ...(isConceptTopic(event.topic) ? (['quizHistory:all'] as const) : []),
+    ...(event.topic === MIXED_TOPIC ? [] : (['quizHistory:all'] as const)),
     ...getAnswerSubjects(event),
   ],
   quizFinished: ({ attempt }) => [`quiz:${attempt}`, 'quizHistory:all', 'practice:all'],

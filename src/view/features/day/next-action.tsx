@@ -4,13 +4,13 @@
  */
 import type { VNode } from 'preact';
 import type { DayOverview } from '#study/planner/day-overview.ts';
-import { estimateStepMinutes } from '#study/planner/course-task.ts';
-import { estimatePracticeMinutes } from '#study/planner/practice-task.ts';
+import { estimateStepMinutes } from '#study/planner/work.ts';
+import type { OpenTask } from '#study/planner/tasks.ts';
 import { findStepAfterSection, type CourseStep } from '#study/progress/course/next-step.ts';
 import { href } from '#device/services/browser/navigation-service.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { FooterAction, StudyFooter } from '#view/ui/layout/study-footer.tsx';
-import { describeCourseStep, describeTask, type ActionLink } from './task-labels.ts';
+import { MINUTES_PATH, describeCourseStep, describeTask, type ActionLink } from './task-labels.ts';
 import styles from './next-action.module.css';
 
 export interface NextAction extends ActionLink {
@@ -28,9 +28,12 @@ export const DONE_FOR_TODAY: ActionLink = { label: 'Done for today', path: '/' }
 /** Returns the day's first open task, which is also where Today's main button leads, or "Done" if there isn't one. */
 export function getNextDayAction(day: DayOverview | null): NextAction {
   const task = day?.plan.open[0];
-  if (!day || !task) return DONE;
+  return day && task ? createTaskAction(task, day) : DONE;
+}
+
+function createTaskAction(task: OpenTask, day: DayOverview): NextAction {
   if (task.kind === 'course') return createStepAction(task.step, day);
-  const minutes = task.kind === 'practice' ? estimatePracticeMinutes(task.practice) : task.minutes;
+  const minutes = task.kind === 'practice' ? task.practice.minutes : task.minutes;
   return { ...describeTask(task, day.rows), minutes };
 }
 
@@ -44,12 +47,12 @@ export function getNextCourseAction(day: DayOverview | null): NextAction {
   const stepAction = createStepAction(day.plan.step, day);
   if (day.isDone) return { ...DONE_FOR_TODAY, ahead: stepAction };
   const { open: openTasks } = day.plan;
-  const hasOnlyOtherTasks = openTasks.length > 0 && openTasks.every(({ kind }) => kind !== 'course');
-  if (!hasOnlyOtherTasks) return stepAction;
+  // A learner who started with a lesson can leave the review until the lessons and practice have had their turns.
+  const task = openTasks.find(({ kind }) => kind !== 'review') ?? openTasks[0];
+  if (!task || task.kind === 'course') return stepAction;
   // The two buttons share a row, which has no room for a concept's name.
-  const [task] = openTasks;
-  const shortLabel = task?.kind === 'practice' && { label: `Today’s ${task.practice.kind}` };
-  return { ...getNextDayAction(day), ...shortLabel, ahead: stepAction };
+  const shortLabel = task.kind === 'practice' && { label: `Today’s ${task.practice.kind}` };
+  return { ...createTaskAction(task, day), ...shortLabel, ahead: stepAction };
 }
 
 /**
@@ -59,6 +62,7 @@ export function getNextCourseAction(day: DayOverview | null): NextAction {
  */
 export function getActionAfterSection(day: DayOverview, sectionId: string, wasRead: boolean): NextAction {
   const { modules, rows } = day;
+  if (!wasRead && isTimeToAskForMinutes(day)) return { label: 'Next: Plan your days', path: MINUTES_PATH };
   const isModulePassed = modules.some(
     ({ id, sections }) => rows.passed.has(id) && sections.some((section) => section.id === sectionId),
   );
@@ -66,6 +70,10 @@ export function getActionAfterSection(day: DayOverview, sectionId: string, wasRe
   if (!nextStep) return getNextCourseAction(day);
   return day.isDone ? { ...DONE_FOR_TODAY, ahead: createStepAction(nextStep, day) } : createStepAction(nextStep, day);
 }
+
+/** The learner is asked once, straight after their first section. */
+const isTimeToAskForMinutes = ({ rows: { settings, days }, plan }: DayOverview): boolean =>
+  !settings.hasChosenMinutes && plan.step !== null && days.reduce((sum, day) => sum + day.sectionsRead, 0) === 1;
 
 function createStepAction(step: CourseStep, { rows }: DayOverview): NextAction {
   const { title, path } = describeCourseStep(step, rows);

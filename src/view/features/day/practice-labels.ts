@@ -8,13 +8,19 @@ import { EXAM_PATH } from '#view/features/modules/quiz-paths.ts';
 
 export function describePractice(practice: Practice): Readonly<Record<'title' | 'note' | 'label' | 'path', string>> {
   if (practice.kind === 'exam') {
-    const note = formatCount(practice.itemCount, 'question');
-    return { title: 'Final exam', note, label: 'Take the final exam', path: EXAM_PATH };
+    const { itemCount, answered } = practice;
+    const exam = { title: 'Final exam', path: EXAM_PATH };
+    return answered > 0
+      ? { ...exam, note: `${answered} of ${itemCount} answered`, label: 'Continue the exam' }
+      : { ...exam, note: formatCount(itemCount, 'question'), label: 'Take the final exam' };
   }
   const { concept } = practice;
   const title = `Practise ${concept.name}`;
   if (practice.kind === 'quiz') {
-    return { title, note: describeQuizReason(practice.part), ...getQuizLink(concept, practice.part) };
+    const link = getQuizLink(concept, practice.part);
+    if (practice.answered === 0) return { title, note: describeQuizReason(practice.part), ...link };
+    const note = `Finish its quiz: ${practice.answered} of ${ITEMS_PER_QUIZ} answered`;
+    return { title, note, ...link, label: 'Continue the quiz' };
   }
   const { label, path } = getPuzzleLink(concept, practice.puzzle);
   // The query makes the puzzle's ending lead to the day's next task, instead of to another puzzle.

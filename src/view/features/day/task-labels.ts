@@ -2,7 +2,7 @@
 import { ITEMS_PER_CHECK } from '#study/assessment/check-size.ts';
 import { capitalise } from '#base/capitalise.ts';
 import { formatCount } from '#base/plural.ts';
-import { SHORT_DAY_CARDS, type OpenTask, type ReviewTask } from '#study/planner/tasks.ts';
+import type { OpenTask, ReviewTask } from '#study/planner/tasks.ts';
 import { getCourseStepPath, type CourseStep } from '#study/progress/course/next-step.ts';
 import { type Standing, findLastCheckResult } from '#study/progress/course/standing.ts';
 import { describePractice } from './practice-labels.ts';
@@ -12,8 +12,7 @@ export interface ActionLink {
   readonly path: string;
 }
 
-/** A number in the fragment limits the review to that many cards. */
-export const FIVE_CARDS_LINK: ActionLink = { label: 'Just five cards', path: `/review/#${SHORT_DAY_CARDS}` };
+export const MINUTES_PATH = '/minutes/';
 
 /** Continues reviewing beyond what today's plan asks for. */
 export const STUDY_MORE_LINK: ActionLink = { label: 'Study more', path: '/review/#more' };
@@ -87,19 +86,10 @@ export function describeTask(task: OpenTask, standing: Standing): StepDescriptio
   }
   if (task.kind === 'practice') {
     const { length } = task.morePractice;
-    return extendNote(describePractice(task.practice), length > 0 ? ` · first of ${length + 1} left today` : '');
+    return extendNote(describePractice(task.practice), length > 0 ? `, then ${length} more` : '');
   }
   const reviewSize = formatReviewSize(task);
-  // After a break, the task covers only some of the waiting cards, and the fragment says how many.
-  const reviewLink = {
-    label: `Review ${reviewSize}`,
-    path: task.omitsWaitingCards ? `/review/#${task.cards}` : '/review/',
-  };
-  return {
-    title: 'Today’s review',
-    note: capitalise(reviewSize),
-    ...(task.omitsWaitingCards && task.cards === SHORT_DAY_CARDS ? FIVE_CARDS_LINK : reviewLink),
-  };
+  return { title: 'Today’s review', note: capitalise(reviewSize), label: `Review ${reviewSize}`, path: '/review/' };
 }
 
 const extendNote = (description: StepDescription, ending: string): StepDescription => ({

@@ -1,7 +1,6 @@
 import { formatCount } from '#base/plural.ts';
 import type { Collection } from '#study/planner/collection.ts';
-import { findOpenReviewTask, getDayPlan } from '#study/planner/day-plan.ts';
-import { isDayOff } from '#study/planner/deadline-pace.ts';
+import { findOpenReviewTask } from '#study/planner/day-plan.ts';
 import { formatWeekdayAndDate } from '#view/features/formatting/format-date.ts';
 import { formatReviewSize } from './task-labels.ts';
 
@@ -10,11 +9,6 @@ import { formatReviewSize } from './task-labels.ts';
  * collection on the day of that review, as returned by `findUpcomingReview`.
  */
 export function describeUpcomingReview(collection: Collection, upcoming: Collection | undefined): string {
-  // Under a deadline, today's review can be empty until a section adds its cards (`laterMinutes`).
-  const isReviewLater = !findOpenReviewTask(collection) && getDayPlan(collection).laterMinutes > 0;
-  if (isReviewLater && !isDayOff(collection.settings, collection.today)) {
-    return 'Your next review is today, after the next section.';
-  }
   const review = upcoming && findOpenReviewTask(upcoming);
   if (!upcoming || !review) return '';
   const dayPhrase = upcoming === collection ? 'today' : `on ${formatWeekdayAndDate(upcoming.today)}`;

@@ -1,6 +1,6 @@
 /** The button that works on one part of a concept. */
 import { QUIZ_MINUTES } from '#study/assessment/quiz-size.ts';
-import { estimateStepMinutes } from '#study/planner/course-task.ts';
+import { estimateStepMinutes } from '#study/planner/work.ts';
 import { buildSectionStep, getCourseStepPath } from '#study/progress/course/next-step.ts';
 import type { Standing } from '#study/progress/course/standing.ts';
 import type { ConceptMastery, MasteryPart } from '#study/progress/mastery/mastery.ts';

@@ -4,7 +4,7 @@
  */
 import { formatCount } from '#base/plural.ts';
 import { weekdays, type Settings } from '#study/progress/log/settings.ts';
-import { DAYS_PER_WEEK, getReviewMinutes, getWeekday } from '#study/planner/rhythm.ts';
+import { DAYS_PER_WEEK, getMaxDayMinutes, getWeekday } from '#study/planner/rhythm.ts';
 import { DAY_MS, toLocalDate, toStudyDay, type StudyDay } from '#study/scheduling/study-day.ts';
 import { planReminderDays, type ReminderSettings } from './reminder-days.ts';
 
@@ -22,7 +22,7 @@ export interface Reminder {
   readonly day: StudyDay;
   /** From 0 to 23, in the time zone that the calendar uses on that day. */
   readonly hour: number;
-  readonly settings: ReminderSettings & Pick<Settings, 'reviewMinutesPerDay'>;
+  readonly settings: ReminderSettings & Pick<Settings, 'minutesPerDay'>;
   /** Whether the learner has ever set a deadline, in which case an earlier file may have had an event for it. */
   readonly hasHadDeadline: boolean;
   /** When the file was created, in UTC milliseconds. */
@@ -114,7 +114,7 @@ const buildCancelledLines = (name: EventName, reminder: Reminder): readonly stri
 function buildEventLines({ name, firstDay, rule }: EventSeries, reminder: Reminder): readonly string[] {
   const { hour, settings, url } = reminder;
   const date = getAlarmDate(firstDay, hour);
-  const minutes = getReviewMinutes(settings, firstDay);
+  const minutes = getMaxDayMinutes(settings, firstDay);
   return [
     'BEGIN:VEVENT',
     ...buildIdentityLines(name, reminder),
@@ -123,7 +123,7 @@ function buildEventLines({ name, firstDay, rule }: EventSeries, reminder: Remind
     `DURATION:PT${minutes}M`,
     `RRULE:${rule}`,
     `SUMMARY:${escapeText('Quorum: review')}`,
-    `DESCRIPTION:${escapeText(`Your cards, ${formatCount(minutes, 'minute')} at most.\n${url === null ? 'Open Quorum from its icon.' : `${url}\n${OPEN_FROM_ICON_HINT}`}`)}`,
+    `DESCRIPTION:${escapeText(`Up to about ${formatCount(minutes, 'minute')}.\n${url === null ? 'Open Quorum from its icon.' : `${url}\n${OPEN_FROM_ICON_HINT}`}`)}`,
     ...(url === null ? [] : [`URL:${url}`]),
     'TRANSP:TRANSPARENT',
     'BEGIN:VALARM',

@@ -80,7 +80,7 @@ function describeNeed(part: MasteryPart, quizStatus: QuizStatus | undefined): st
   if (quizStatus?.kind === 'open') return formatUnfinishedStatus(quizStatus);
   if (isRecheckDue(part)) return 'Pass it again';
   if (part.isDone) return '';
-  return part.todaysResult ? 'Retake tomorrow' : `${MIN_CORRECT_TO_PASS_QUIZ} of ${ITEMS_PER_QUIZ} to pass`;
+  return part.todaysResult ? 'Retake another day' : `${MIN_CORRECT_TO_PASS_QUIZ} of ${ITEMS_PER_QUIZ} to pass`;
 }
 
 /** A finished lesson opens at its first section, and a quiz that was taken today opens at its result. */

@@ -7,9 +7,8 @@ import type { Track } from '#content/track.ts';
 import { Prose } from '#view/figures/prose.tsx';
 import { computeModuleState } from '#study/progress/course/module-state.ts';
 import { listFinishes } from '#study/progress/course/list-attempts.ts';
-import { EXAM_TOPIC, findExamResult } from '#study/progress/course/quiz-history.ts';
+import { findExamResult } from '#study/progress/course/quiz-history.ts';
 import { findCourseFinishingPass, isAttemptListed } from '#study/progress/course/standing.ts';
-import { findExamOffer, type ExamOffer } from '#study/planner/exam-offer.ts';
 import { listActiveDays } from '#study/planner/recent-days.ts';
 import type { CheckRow, QuizResult } from '#study/progress/projections/rows.ts';
 import { href } from '#device/services/browser/navigation-service.ts';
@@ -57,7 +56,6 @@ export function CourseRecord({ index, track, state, name, children }: CourseReco
   // A finished course's record is dated to the day of the pass that finished it.
   const recordDay = finishingPass?.day ?? today;
   const studyDays = listActiveDays(state.days, recordDay).map(({ day }) => day);
-  const examOffer = findExamOffer(keyConcepts, state);
   const examResult = countExamItems(keyConcepts) > 0 ? findExamResult(state.quizHistory) : undefined;
   return (
     <article class={styles.record}>
@@ -87,7 +85,6 @@ export function CourseRecord({ index, track, state, name, children }: CourseReco
           </a>
         )}
       </div>
-      {examOffer && <ExamSuggestion {...examOffer} />}
       <div class={`stack loose ${styles.whole}`}>
         <MasteryLegend kinds={listPartKinds(state.masteries)} isOpen hasRecheck={false} />
         <ModuleCards index={index} standing={state} progress={state} />
@@ -103,16 +100,6 @@ export function CourseRecord({ index, track, state, name, children }: CourseReco
         {recordDay !== today && ` Sections and concepts are shown as of ${formatFullDate(today)}.`}
       </p>
     </article>
-  );
-}
-
-function ExamSuggestion({ itemCount }: ExamOffer): VNode {
-  const getStatus = useQuizStatuses();
-  return (
-    <section class={`stack ${styles.whole}`} data-print="no">
-      <h2>See what you remember</h2>
-      <ExamTile itemCount={itemCount} status={getStatus(EXAM_TOPIC)} />
-    </section>
   );
 }
 

@@ -1,6 +1,7 @@
 import type { VNode } from 'preact';
 import type { TrackIndex } from '#content/compiled.ts';
 import { EXAM_ITEMS_PER_CONCEPT, countExamItems, estimateExamMinutes } from '#study/assessment/quiz-size.ts';
+import { findExam } from '#study/planner/practice-queue.ts';
 import { EXAM_TOPIC } from '#study/progress/course/quiz-history.ts';
 import { type QuizStatus, computeQuizStatus } from '#study/progress/course/quiz-status.ts';
 import type { StudyDay } from '#study/scheduling/study-day.ts';
@@ -24,7 +25,8 @@ export function ExamCard({ index: { modules, keyConcepts }, state }: ExamCardPro
   if (itemCount === 0) return null;
   const status = computeQuizStatus(state.quizzes, EXAM_TOPIC, state.today);
   const isEarly = modules.some(({ sections }) => sections.some(({ id }) => !state.known.has(id)));
-  const [note, label] = describeExam(status, isEarly, state.today);
+  const finalExam = state.collection && findExam(state.collection);
+  const [note, label] = describeExam(status, isEarly, finalExam?.dueDay ?? 0, state.today);
   const nodes = keyConcepts
     .filter(({ hasQuiz }) => hasQuiz)
     .flatMap(({ module }) => {
@@ -53,12 +55,20 @@ export function ExamCard({ index: { modules, keyConcepts }, state }: ExamCardPro
   );
 }
 
-/** Returns a note and the button's label. */
-function describeExam(status: QuizStatus, isEarly: boolean, today: StudyDay): readonly [string, string] {
+/** Returns a note and the button's label. An exam from before `dueDay` isn't the final one. */
+function describeExam(
+  status: QuizStatus,
+  isEarly: boolean,
+  dueDay: StudyDay,
+  today: StudyDay,
+): readonly [string, string] {
   if (status.kind === 'open') return [`${formatUnfinishedStatus(status)}.`, 'Continue the exam'];
   if (status.kind === 'finished') {
     const { right, of, day } = status.result;
-    return [`You got ${right} of ${of} on ${formatDate(day, today)}.`, 'See results or retake'];
+    return [
+      `You got ${right} of ${of}${day < dueDay ? ' in an early try' : ''} on ${formatDate(day, today)}.`,
+      'See results or retake',
+    ];
   }
   return isEarly ? ['Best after the last section.', 'Take the exam early'] : ['Not taken yet.', 'Take the final exam'];
 }

@@ -2,7 +2,6 @@ import { formatCount } from '#base/plural.ts';
 import type { DayOverview } from '#study/planner/day-overview.ts';
 import { getLastVisit } from '#study/planner/recent-days.ts';
 import { type ConceptMastery, countConcepts } from '#study/progress/mastery/mastery.ts';
-import { formatDeadlineOutlook } from '#view/features/day/deadline-text.ts';
 import {
   COURSE_FINISHED_TITLE,
   type ProgressHeadline,
@@ -12,23 +11,22 @@ import {
 
 /** The headline of Progress. It counts sections until a concept is mastered, and concepts from then on. */
 export function describeProgress(day: DayOverview, masteries: readonly ConceptMastery[]): ProgressHeadline {
-  const { modules, rows, plan, collection, today } = day;
+  const { modules, rows, plan, today } = day;
   const [sectionsDone, workLeft] = describeCourseProgress(modules, rows);
   const course = rows.isCoursePassed ? `${COURSE_FINISHED_TITLE}.` : sectionsDone;
   const masteredCount = countConcepts(masteries, 'mastered');
   const recheckCount = countConcepts(masteries, 'recheck');
   const rechecks = recheckCount > 0 && `${formatConceptsAre(recheckCount)} due for a recheck.`;
-  const deadline = collection && formatDeadlineOutlook(collection);
-  const join = (...sentences: readonly (string | false | null)[]): string => sentences.filter(Boolean).join(' ');
+  const join = (...sentences: readonly (string | false)[]): string => sentences.filter(Boolean).join(' ');
 
-  if (plan.open.some((task) => task.kind === 'review' && task.showsWelcomeBack)) {
+  if (plan.isBackFromBreak && plan.open.length > 0) {
     const daysAway = today - getLastVisit(rows.days, today) - 1;
     const progress = masteredCount > 0 ? `${formatConceptsAre(masteredCount)} still mastered.` : course;
-    return [`Welcome back after ${formatCount(daysAway, 'day')}.`, join(progress, rechecks, deadline)];
+    return [`Welcome back after ${formatCount(daysAway, 'day')}.`, join(progress, rechecks)];
   }
-  if (!hasMasteredAny(masteries)) return [course, join(rechecks, deadline || workLeft)];
+  if (!hasMasteredAny(masteries)) return [course, join(rechecks, workLeft)];
   const title = `You’ve mastered ${masteredCount} of ${formatCount(masteries.length, 'concept')}.`;
-  return [title, join(course, rechecks, deadline)];
+  return [title, join(course, rechecks)];
 }
 
 const formatConceptsAre = (count: number): string => formatCount(count, 'concept is', 'concepts are');

@@ -14,7 +14,7 @@ import type { Screen } from '#view/features/page/screen.ts';
 import { ProgressTabPage } from '#view/features/page/progress-tab-page.tsx';
 import { PrintOnly } from '#view/features/print/print-only.tsx';
 import { StorageNotice } from '#view/features/saving/storage-notice.tsx';
-import { findExamOffer } from '#study/planner/exam-offer.ts';
+import { PaceNotice } from '#view/features/day/pace-notice.tsx';
 import { chooseSuggestion } from '#study/planner/suggestion.ts';
 import { listCourseSteps } from '#study/progress/course/next-step.ts';
 import { emptyStanding } from '#study/progress/course/standing.ts';
@@ -148,6 +148,7 @@ function CourseProgress({ index, partKinds, state }: ProgressData & { readonly s
         </Headline>
         <SuggestionButton suggestion={getSuggestionText(index, state)} day={state?.day} />
       </div>
+      {state?.collection && <PaceNotice collection={state.collection} />}
       {state?.collection === null ? (
         <p class="quiet">{CARDS_MISSING_NOTE}</p>
       ) : (
@@ -170,7 +171,7 @@ function getSuggestionText(index: TrackIndex, state: ProgressScreenState | undef
     const [firstStep] = listCourseSteps({ ...emptyStanding, modules: index.modules });
     return firstStep ? describeStep(firstStep, emptyStanding) : undefined;
   }
-  const suggestion = chooseSuggestion(state.day, state.masteries, findExamOffer(index.keyConcepts, state));
+  const suggestion = chooseSuggestion(state.day, state.masteries);
   return suggestion && describeSuggestion(suggestion, state.day, state.masteries);
 }
 

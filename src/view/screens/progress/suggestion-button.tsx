@@ -5,6 +5,7 @@ import { href } from '#device/services/browser/navigation-service.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { Icon } from '#view/ui/styles/icon.tsx';
 import { describeUpcomingPlan, describeMoreDueCards } from '#view/features/day/outlook-text.ts';
+import { formatWeekday } from '#view/features/formatting/format-date.ts';
 import styles from './suggestion-button.module.css';
 import type { SuggestionText } from './suggestion-text.ts';
 
@@ -14,7 +15,7 @@ interface SuggestionButtonProps {
   readonly day: DayOverview | undefined;
 }
 
-/** What to do next, and why. Once today's tasks are done, it says so, and the button is no longer the primary one. */
+/** What to do next, and why. On a finished day or a day off, it says so, and the button isn't the primary one. */
 export function SuggestionButton({ suggestion, day }: SuggestionButtonProps): VNode | null {
   const reasonId = useId();
   if (!suggestion && !day?.isDone) return null;
@@ -30,9 +31,14 @@ export function SuggestionButton({ suggestion, day }: SuggestionButtonProps): VN
           {!suggestion && describeUpcomingPlan(day.collection)}
         </p>
       )}
+      {day?.plan.isDayOff && !day.isDone && <p class="quiet">{formatWeekday(day.today)} is a day off.</p>}
       {suggestion && (
         <>
-          <Button variant={day?.isDone ? 'plain' : 'go'} href={href(suggestion.path)} describedBy={reasonId}>
+          <Button
+            variant={day?.isDone || day?.plan.isDayOff ? 'plain' : 'go'}
+            href={href(suggestion.path)}
+            describedBy={reasonId}
+          >
             <span>
               {suggestion.label} {suggestion.minutes && <span class="unbroken">· {suggestion.minutes} min </span>}
             </span>

@@ -1,7 +1,6 @@
 /** Puts the suggestion on Progress into words: a button, and the reason for it. */
 import { formatCount } from '#base/plural.ts';
-import { estimateExamMinutes } from '#study/assessment/quiz-size.ts';
-import { estimateStepMinutes } from '#study/planner/course-task.ts';
+import { estimateStepMinutes } from '#study/planner/work.ts';
 import type { DayOverview } from '#study/planner/day-overview.ts';
 import { type PartSuggestion, type Suggestion, findWeakestConcept } from '#study/planner/suggestion.ts';
 import type { OpenTask } from '#study/planner/tasks.ts';
@@ -13,7 +12,6 @@ import { describeRedo } from '#view/features/day/redo-offer.ts';
 import { type ActionLink, describeCourseStep } from '#view/features/day/task-labels.ts';
 import { formatPartProgress, formatRecheckCause } from '#view/features/mastery/mastery-text.ts';
 import { getPartAction } from '#view/features/mastery/part-action.ts';
-import { EXAM_PATH } from '#view/features/modules/quiz-paths.ts';
 
 export interface SuggestionText extends ActionLink {
   readonly minutes?: number | undefined;
@@ -34,13 +32,6 @@ export function describeSuggestion(
       return describePart(suggestion, day, masteries);
     case 'step':
       return describeStep(suggestion.step, day.rows);
-    case 'exam':
-      return {
-        label: 'Take the final exam',
-        path: EXAM_PATH,
-        minutes: estimateExamMinutes(suggestion.itemCount),
-        reason: 'You’ve passed every check, so see what you remember.',
-      };
   }
 }
 
@@ -54,10 +45,8 @@ export function describeStep(step: CourseStep, standing: Standing): SuggestionTe
 function describeOpenTask(task: OpenTask, day: DayOverview, masteries: readonly ConceptMastery[]): SuggestionText {
   if (task.kind === 'course') return describeStep(task.step, day.rows);
   const { label, path, minutes } = getNextDayAction(day);
-  if (task.kind === 'review' && task.showsWelcomeBack) {
-    const shortLabel = `Start with ${formatCount(task.cards + task.retries, 'card')}`;
-    return { label: task.omitsWaitingCards ? shortLabel : label, path, minutes, reason: describeMemory(masteries) };
-  }
+  if (task.kind === 'review' && day.plan.isBackFromBreak)
+    return { label, path, minutes, reason: describeMemory(masteries) };
   const practice = task.kind === 'practice' && task.practice.kind !== 'exam' ? task.practice : undefined;
   const mastery = masteries.find(({ concept }) => concept.id === practice?.concept.id);
   const part = mastery?.parts.find(({ kind }) => kind === practice?.kind);

@@ -4,23 +4,24 @@ import type { Collection } from '#study/planner/collection.ts';
 import { type ConceptMastery, computeMastery, countConcepts, findPart } from '#study/progress/mastery/mastery.ts';
 
 /**
- * Names the concepts that have been mastered since the cards were in the state of `earlierRows`, and those whose Cards
- * part has reopened. Returns '' if there are none.
+ * Names the concepts that a review has mastered, and those whose Cards part it has reopened, or returns '' if there are
+ * none. `rememberedConcepts` are the ones whose Cards part was done before it.
  */
-export function describeMasteryChanges(collection: Collection, earlierRows: Collection['rows']): string {
-  const earlier = computeMastery({ ...collection, rows: earlierRows });
-  const current = computeMastery(collection);
-  const masteredNames = current
-    .filter(({ status }, index) => status === 'mastered' && earlier[index]?.status !== 'mastered')
+export function describeMasteryChanges(collection: Collection, rememberedConcepts: readonly string[]): string {
+  const masteries = computeMastery(collection);
+  const wasRemembered = ({ concept }: ConceptMastery): boolean => rememberedConcepts.includes(concept.id);
+  const masteredNames = masteries
+    .filter((mastery) => mastery.status === 'mastered' && findPart(mastery, 'cards') && !wasRemembered(mastery))
     .map(({ concept }) => concept.name);
-  const total = `${countConcepts(current, 'mastered')} of ${formatCount(current.length, 'key concept')}`;
+  const total = `${countConcepts(masteries, 'mastered')} of ${formatCount(masteries.length, 'key concept')}`;
   const gain = masteredNames.length > 0 ? `You’ve now mastered ${formatList(masteredNames)}. That’s ${total}.` : '';
-  return [gain, ...current.map((mastery, index) => describeSlip(mastery, earlier[index]))].filter(Boolean).join(' ');
+  return [gain, ...masteries.filter(wasRemembered).map(describeSlip)].filter(Boolean).join(' ');
 }
 
-function describeSlip(mastery: ConceptMastery, earlier: ConceptMastery | undefined): string {
+function describeSlip(mastery: ConceptMastery): string {
   const cards = findPart(mastery, 'cards');
-  if (!earlier || !findPart(earlier, 'cards')?.isDone || !cards || cards.isDone) return '';
-  const change = earlier.status === 'mastered' ? 'is no longer mastered' : 'has slipped';
+  if (!cards || cards.isDone) return '';
+  const wasMastered = mastery.status !== 'recheck' && mastery.parts.every((part) => part === cards || part.isDone);
+  const change = wasMastered ? 'is no longer mastered' : 'has slipped';
   return `${mastery.concept.name} ${change}: you remember ${cards.rememberedCount} of its ${formatCount(cards.cardCount, 'card')}, and need ${cards.neededCount}.`;
 }

@@ -1,6 +1,5 @@
 import type { VNode } from 'preact';
-import { LATER_REVIEW_TEXT } from '#study/planner/return-days.ts';
-import { getPlannedReviewDay } from '#study/planner/review-day.ts';
+import { getPlannedReviewDay } from '#study/planner/days-off.ts';
 import { describeDue, toStudyDay } from '#study/scheduling/study-day.ts';
 import { useServices } from '#device/services/services.ts';
 import { describeNextReview } from '#device/services/study/grading.ts';
@@ -35,9 +34,6 @@ export function QuestionView({ question, state, onAnswer, onSkip, onNext, onLook
   const today = toStudyDay(useServices().clock.now());
   const nextReviewText =
     state.review && describeDue(getPlannedReviewDay(state.review.collection.settings, today + 1), today);
-  // If an exam's question is missed again, it goes to the back of the exam's queue.
-  const isFromExam = state.review?.missed.some((miss) => miss.item === item.id && miss.isFromExam);
-  const returnTimeText = isFromExam ? LATER_REVIEW_TEXT : nextReviewText;
   return (
     <UnscoredQuestion
       item={item}
@@ -46,7 +42,7 @@ export function QuestionView({ question, state, onAnswer, onSkip, onNext, onLook
       onProgressChange={(work) => savedWork.set(question, work)}
       onLookUp={onLookUp}
       kicker={kickers[kind]}
-      returnTimeText={kind === 'missed' ? returnTimeText : null}
+      returnTimeText={kind === 'missed' ? nextReviewText : null}
       isSubmitDisabled={!canAnswer(state)}
       hint={formatHint(answer)}
       onCorrect={() => onAnswer(true)}

@@ -9,7 +9,6 @@ import { type DayOverview, buildDayOverview } from '#study/planner/day-overview.
 import { listCardsToRetry, countDueCards } from '#study/planner/due-cards.ts';
 import { narrowCollection } from '#study/planner/filtered-review.ts';
 import { listUnstartedCourseCards, listUnstartedOwnCards } from '#study/planner/new-cards.ts';
-import { getReviewMinutes } from '#study/planner/rhythm.ts';
 import type { Settings } from '#study/progress/log/settings.ts';
 import type { Grade } from '#study/scheduling/memory.ts';
 import { hasTimeForCard } from '#study/scheduling/review-time.ts';
@@ -25,7 +24,7 @@ import { Button } from '#view/ui/controls/button.tsx';
 import { useFocus } from '#view/ui/layout/focus.ts';
 import { StudyFooter } from '#view/ui/layout/study-footer.tsx';
 import { Milestone } from '#view/ui/layout/milestone.tsx';
-import { describeUpcomingPlan, describeMoreDueCards, formatMoreDueCards } from '#view/features/day/outlook-text.ts';
+import { describeUpcomingPlan, describeMoreDueCards } from '#view/features/day/outlook-text.ts';
 import { NextActionFooter, getNextDayAction } from '#view/features/day/next-action.tsx';
 import { buildReviewDots } from './review-dots.ts';
 import { describeMasteryChanges } from './describe-mastery-changes.ts';
@@ -33,7 +32,6 @@ import { describeMisses } from './describe-misses.ts';
 import { MissedCards } from './missed-cards.tsx';
 import type { ReviewModel } from './review-model.ts';
 import { ReviewScore } from './review-score.tsx';
-import { promiseCardsInUrl } from './review-size.ts';
 import styles from './review-end.module.css';
 
 interface ReviewEndProps {
@@ -47,7 +45,7 @@ export function ReviewEnd({ model, modules, review }: ReviewEndProps) {
   const { collection, entries, filter } = review;
   const { cards, today, deck, settings } = collection;
   const reviewedCollection = filter ? narrowCollection(collection, filter.ids) : collection;
-  const { session, rowsAtStart, ownCards } = model.state.value;
+  const { session, rememberedConcepts, ownCards } = model.state.value;
   const { clock, navigation } = useServices();
   // The review has just read the rows, so the overview can be built from them without waiting.
   const dayOverview = useMemo(
@@ -71,7 +69,7 @@ export function ReviewEnd({ model, modules, review }: ReviewEndProps) {
   const { outlook, hasCardsLeft, canStudyMore } = describeOutlook(review, dayOverview, session, hasMisses);
   const hasReviewed = firstGrades.size + cardsDoneToday.length > 0;
   const statusText = getEndStatus(dayOverview, hasCardsLeft, hasReviewed, filter !== undefined);
-  const masteryText = describeMasteryChanges(collection, rowsAtStart);
+  const masteryText = describeMasteryChanges(collection, rememberedConcepts);
   const title = firstGrades.size > 0 ? describeReviewScore([...firstGrades.values()]) : statusText;
   // If nothing was graded in this review, the ring shows the cards that were graded earlier today.
   const ringCardIds = firstGrades.size > 0 ? [...firstGrades.keys()] : cardsDoneToday;
@@ -149,45 +147,42 @@ function ReviewEndFooter({
     );
   }
   const [task] = day.plan.open;
-  const startReview = (promisedCount: number | undefined): void => {
-    promiseCardsInUrl(promisedCount, navigation);
-    void (promisedCount ? model.loadPromised(promisedCount) : model.load());
+  const startReview = (): void => {
+    // The URL has to select the same review after a reload.
+    navigation.rewriteUrl({ fragment: '' });
+    void model.load();
   };
-  const startNextReview =
-    task?.kind === 'review' ? () => startReview(task.omitsWaitingCards ? task.cards : undefined) : undefined;
+  const startNextReview = task?.kind === 'review' ? startReview : undefined;
   return <NextActionFooter day={day} action={getNextDayAction(day)} onClick={startNextReview} />;
 }
 
 /** Describes the cards that are left or, if there are none, when the next review is. */
 function describeOutlook(
-  { collection, entries, filter }: LoadedReview,
+  { collection, filter }: LoadedReview,
   dayOverview: DayOverview,
   session: Session,
   hasMisses: boolean,
 ): { readonly outlook: string; readonly hasCardsLeft: boolean; readonly canStudyMore: boolean } {
-  const { settings, today } = collection;
-  const firstGrades = getFirstGrades(session);
+  const { today } = collection;
   // Set if today's plan still requires a review, as when the learner only did part of it.
   const reviewTask = filter ? undefined : dayOverview.plan.open.find((openTask) => openTask.kind === 'review');
   const narrowedCollection = filter && narrowCollection(collection, filter.ids);
   const remaining = narrowedCollection
     ? { due: countDueCards(narrowedCollection, today), fresh: 0, toRetry: listCardsToRetry(narrowedCollection).length }
     : dayOverview.remainingCounts;
-  const isOutOfTime =
-    !hasTimeForCard(session.leftMs) && firstGrades.size > 0 && entries.some(({ card }) => !firstGrades.has(card));
   // An open review task already counts the retries, so don't mention them twice.
   const remainingText = describeRemainingCards(
     reviewTask ? { ...remaining, toRetry: 0 } : remaining,
     reviewTask ? reviewTask.cards + reviewTask.retries : 0,
     collection,
-    isOutOfTime,
   );
   const describeNextDue = (): string =>
     filter
       ? describeNextFilteredReview(collection, filter)
       : describeNextPlannedReview(dayOverview.collection ?? collection);
   const restOfTodayText = filter ? describeRestOfToday(dayOverview) : '';
-  const timeLimitText = isOutOfTime ? `You’ve reached your ${getReviewMinutes(settings, today)}-minute limit. ` : '';
+  const isOutOfTime = !hasTimeForCard(session.leftMs) && session.answered > 0 && remainingText !== '';
+  const timeLimitText = isOutOfTime ? 'The review’s time is up. ' : '';
   // The sentence about the misses already says when the reviews go on.
   const outlook = (timeLimitText + (remainingText || (hasMisses ? '' : describeNextDue())) + restOfTodayText).trim();
   const hasCardsLeft = remainingText !== '';
@@ -195,13 +190,13 @@ function describeOutlook(
 }
 
 function getEndStatus(
-  { isDone, plan }: DayOverview,
+  { isDone }: DayOverview,
   hasCardsLeft: boolean,
   hasReviewed: boolean,
   isFiltered: boolean,
 ): string {
   if (isDone && !isFiltered) return 'Done for today';
-  if (hasCardsLeft || (!isFiltered && plan.tasks.some(({ kind }) => kind === 'reviewLater'))) return 'Done for now';
+  if (hasCardsLeft) return 'Done for now';
   if (isFiltered) return hasReviewed ? 'Done with these cards' : 'None of these cards is due';
   return hasReviewed ? 'Today’s cards are done' : 'Nothing is due';
 }
@@ -214,21 +209,20 @@ function describeRemainingCards(
   { due: dueCount, fresh: newCount, toRetry: retryCount }: DayOverview['remainingCounts'],
   plannedCount: number,
   collection: Collection,
-  isOutOfTime: boolean,
 ): string {
   const sentences = [
     plannedCount > 0 && `Today’s review has ${formatCount(plannedCount, 'card')} left.`,
-    // If time ran out, the summary has already named the limit.
-    dueCount > 0 &&
-      (isOutOfTime ? formatMoreDueCards(dueCount, collection) : describeMoreDueCards(dueCount, collection)),
+    dueCount > 0 && describeMoreDueCards(dueCount, collection),
     retryCount > 0 && `You have ${formatCount(retryCount, 'card')} to retry.`,
     newCount > 0 && `${formatCount(newCount, 'new card is', 'new cards are')} ready if you have time.`,
   ];
   return sentences.filter(Boolean).join(' ');
 }
 
-const describeNextPlannedReview = (collection: Collection): string =>
-  describeUpcomingPlan(collection) || 'Read a section to add cards to your reviews.';
+function describeNextPlannedReview(collection: Collection): string {
+  const hasStartedCards = [...collection.rows.values()].some(({ memory }) => memory);
+  return describeUpcomingPlan(collection) || (hasStartedCards ? '' : 'Read a section to add cards to your reviews.');
+}
 
 /** Says when the next of the filtered cards is due, and whether the new-card limit is holding any of them back. */
 function describeNextFilteredReview(

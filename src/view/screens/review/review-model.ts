@@ -4,7 +4,7 @@ import { ok, type Result } from '#base/result.ts';
 import { isOwnCardId } from '#content/own-cards/own-card-id.ts';
 import { getMajorRevision } from '#content/revision.ts';
 import { type Collection, buildCollection } from '#study/planner/collection.ts';
-import { type Review, buildStudyMoreReview, buildReview } from '#study/planner/review.ts';
+import { type Review, buildRetryReview, buildStudyMoreReview, buildReview } from '#study/planner/review.ts';
 import type { Grade } from '#study/scheduling/memory.ts';
 import { toStudyDay } from '#study/scheduling/study-day.ts';
 import type { LoadedReview } from '#device/services/cards/read-filtered-review.ts';
@@ -20,7 +20,6 @@ import { createAnswerClock } from '#view/features/page/answer-clock.ts';
 import { createModelState } from '#view/features/page/screen-model.ts';
 import { loadMissedQuestions, loadNewQuestion } from './load-questions.ts';
 import { answerQuestion, closeQuestion, skipQuestion } from './question-transitions.ts';
-import { countPromisedCardsLeft } from './review-size.ts';
 import {
   startReview,
   gradeOpenCard,
@@ -36,7 +35,7 @@ import {
   isBusy,
   type ReviewState,
 } from './review-state.ts';
-import { openReviewVisit, type ReviewVisitRecord } from './review-visit.ts';
+import { openReviewVisit, type ReviewVisit } from './review-visit.ts';
 
 /**
  * To start quickly, a review only waits for the text of the learner's own cards among this many at the front of the
@@ -60,8 +59,8 @@ export function createReviewModel(services: Services) {
   const { state, set } = createModelState(initialReviewState);
   const openCard = computed(() => getOpenCard(state.value));
 
-  let visitRecord: ReviewVisitRecord | undefined;
-  computed(() => state.value.session).subscribe((session) => visitRecord?.save(session));
+  let visit: ReviewVisit | undefined;
+  computed(() => state.value.session).subscribe((session) => visit?.save(session));
 
   /** All reads and writes of the log go through the saver's queue, so that nothing overtakes a failed write. */
   const saver = createTransitionSaver(services, { state, set });
@@ -143,21 +142,19 @@ export function createReviewModel(services: Services) {
   };
 
   /**
-   * Loads and starts a review. `maxCards` limits it to that many cards from the front of the day's queue, plus retries.
+   * Loads and starts a review. `maxCards` limits it to that many cards from the front of the day's queue.
    * `kind` tells reviews apart, so that an interrupted one is only continued by another of its kind.
    */
-  const load = (
-    maxCards?: number,
-    selectCards = (collection: Collection) => buildReview(collection, { maxCards }),
-    kind = String(maxCards ?? 'all'),
-  ) =>
+  const load = (maxCards?: number, selectCards = buildReview, kind = String(maxCards ?? 'all')) =>
     saver.add(async () => {
       const reviewResult = await readReview(selectCards);
       if (!reviewResult.ok) return reviewResult;
-      const review = reviewResult.value;
+      const isFollowUp = state.value.review !== null;
+      const nextVisit = openReviewVisit(services.navigation, reviewResult.value, { kind, maxCards, isFollowUp });
+      const { review, earlierGrades, rememberedConcepts } = nextVisit;
       // If the query contains no filter (it may be just a tracking parameter), this is the normal daily review.
       if (!review.filter) filterQuery = '';
-      // Missed questions come first, so the review has to wait for them. If they can't be loaded, it asks their cards.
+      // Missed questions come early, so the review has to wait for them. If they can't be loaded, it asks their cards.
       const questions = review.missed.length > 0 ? await loadMissedQuestions(services, review).catch(() => []) : [];
       const ownCardsResult = await readOwnCardsInReview(services, review, INITIAL_TEXT_COUNT);
       if (!ownCardsResult.ok) return ownCardsResult;
@@ -165,10 +162,8 @@ export function createReviewModel(services: Services) {
       // A formatted card is blank until its parser has loaded, but the review only has to wait if it's the first card.
       const firstCard = ownCardsResult.value.get(review.entries[0]?.card ?? '');
       if (firstCard) await preloadCardRenderers([firstCard]);
-      visitRecord = openReviewVisit(services.navigation, review, kind);
-      // A review that follows another on the same screen starts its own count.
-      const earlierGrades = state.value.review ? [] : visitRecord.readGrades();
-      const loaded = { review, ownCards: ownCardsResult.value, questions, maxCards };
+      visit = nextVisit;
+      const loaded = { review, ownCards: ownCardsResult.value, questions, maxCards, rememberedConcepts };
       set(startReview(state.value, loaded, answerClock.nowMs(), earlierGrades));
       const { waiting } = state.value.session;
       if (waiting.length > 0) void prepareNewQuestion(review);
@@ -187,14 +182,8 @@ export function createReviewModel(services: Services) {
       filterQuery = query;
       return load();
     },
-    /** Loads a review of the size that a link such as `/review/#5` promised, minus any cards done since. */
-    loadPromised: (promisedCount: number) =>
-      load(promisedCount, (collection) =>
-        buildReview(collection, { maxCards: countPromisedCardsLeft(promisedCount, collection, services.navigation) }),
-      ),
     /** Loads only the cards that were missed earlier today and still need a retry. */
-    loadRetries: () =>
-      load(undefined, (collection) => buildReview(collection, { maxCards: 0, isExtra: true }), 'retry'),
+    loadRetries: () => load(undefined, buildRetryReview, 'retry'),
     /** Reviews more of the due cards, even if the day's time limit has been reached. */
     loadMore: () => load(undefined, buildStudyMoreReview, filterQuery ? 'all' : 'more'),
     reloadOwnCards,

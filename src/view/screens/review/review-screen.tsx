@@ -78,7 +78,7 @@ function ReviewView({ data: { modules } }: { readonly data: TrackIndex }) {
     if (query && !fragment) void model.loadFiltered(query);
     else if (fragment === 'more') void model.loadMore();
     else if (fragment === 'retry') void model.loadRetries();
-    else void (Number(fragment) > 0 ? model.loadPromised(Number(fragment)) : model.load());
+    else void model.load(Number(fragment) > 0 ? Number(fragment) : undefined);
   }, []);
   useEffect(() => onReturnOrDayChange(() => void model.catchUp()), []);
   useLayoutEffect(model.watchEdits, []);

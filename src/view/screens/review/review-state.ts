@@ -43,6 +43,8 @@ export interface ReviewState extends SavingState {
    * because it's reloaded when the review ends.
    */
   readonly rowsAtStart: Collection['rows'];
+  /** The key concepts whose Cards part was done when the review started. */
+  readonly rememberedConcepts: readonly string[];
   /** Set if the learner has asked to review only part of the queue. */
   readonly maxCards?: number | undefined;
   /** The queue of remaining cards, and the history of grades. */
@@ -79,6 +81,7 @@ export const initialReviewState: ReviewState = {
   review: null,
   ownCards: new Map(),
   rowsAtStart: new Map(),
+  rememberedConcepts: [],
   session: emptySession,
   preview: null,
   question: undefined,
@@ -110,7 +113,9 @@ export const getReviewCardRow = ({ preview, review }: ReviewState, cardId: strin
 
 export function startReview(
   state: ReviewState,
-  loaded: Pick<ReviewState, 'ownCards' | 'questions' | 'maxCards'> & { readonly review: LoadedReview },
+  loaded: Pick<ReviewState, 'ownCards' | 'questions' | 'maxCards' | 'rememberedConcepts'> & {
+    readonly review: LoadedReview;
+  },
   nowMs: number,
   earlierGrades: readonly GradedStep[] = [],
 ): ReviewState {

@@ -1,7 +1,7 @@
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
-import type { OutlookInput } from '#study/planner/outlook.ts';
-import type { Settings } from '#study/progress/log/settings.ts';
+import type { Collection } from '#study/planner/collection.ts';
+import { type Settings, settingRules } from '#study/progress/log/settings.ts';
 import { Disclosure } from '#view/ui/controls/disclosure.tsx';
 import { Sheet } from '#view/ui/layout/sheet.tsx';
 import { PageSection } from '#view/features/page/progress-tab-page.tsx';
@@ -17,46 +17,42 @@ import { formatReviewSchedule, WeeklySetting } from './weekly-setting.tsx';
 /** The pace settings: the daily limits, desired retention, deadline, weekly review and reminder. */
 export function PaceSection({ model, settings }: { readonly model: SettingsModel; readonly settings: Settings }) {
   const { plan, field } = model;
-  const otherMinutes = model.otherTaskMinutes.value;
-  const dayNote =
-    otherMinutes > 0
-      ? `With lessons and practice, a full day takes about ${settings.reviewMinutesPerDay + otherMinutes} minutes.`
-      : '';
+  const collection = model.collection.value;
   return (
     <PageSection title="Your pace">
       <Sheet tone="list">
         <NumberSetting
-          label="Daily review limit"
+          label="Minutes a day"
           unit="minutes"
-          min={5}
-          max={60}
-          note={dayNote}
-          {...field('reviewMinutesPerDay')}
+          min={settingRules.minutesPerDay.least}
+          max={settingRules.minutesPerDay.most}
+          note="That covers your review, lessons and practice."
+          {...field('minutesPerDay')}
         />
         <NumberSetting label="New cards per day" unit="cards" min={0} max={50} {...field('newCardsPerDay')} />
         <RetentionSetting plan={plan.value} {...field('retention')} />
-        {plan.value && <DeadlineDisclosure plan={plan.value} model={model} />}
-        {plan.value && <WeeklyReviewDisclosure plan={plan.value} model={model} />}
+        {collection && <DeadlineDisclosure collection={collection} model={model} />}
+        {collection && <WeeklyReviewDisclosure collection={collection} model={model} />}
         <ReminderSetting settings={settings} onHourChange={model.field('reminderHour').onChange} />
       </Sheet>
     </PageSection>
   );
 }
 
-/**
- * The deadline settings. The summary shows the date even when collapsed, so the learner can see why their days are
- * busier.
- */
-function DeadlineDisclosure({ plan, model }: { readonly plan: OutlookInput; readonly model: SettingsModel }) {
-  const { field, deadline, deadlineOutlook } = model;
+interface DisclosureProps {
+  readonly collection: Collection;
+  readonly model: SettingsModel;
+}
+
+/** The deadline settings. The summary shows the date even when collapsed. */
+function DeadlineDisclosure({ collection, model }: DisclosureProps) {
+  const { field } = model;
   const readyBy = field('readyBy');
-  const summary = readyBy.value > 0 ? `Deadline: ${formatDate(readyBy.value, plan.today)}` : 'Deadline';
+  const summary = readyBy.value > 0 ? `Deadline: ${formatDate(readyBy.value, collection.today)}` : 'Deadline';
   return (
     <LinkableDisclosure id="deadline" summary={summary}>
       <ReadyBySetting
-        plan={plan}
-        deadline={deadline.value}
-        outlook={deadlineOutlook.value}
+        collection={collection}
         module={field('readyByModule')}
         weekdays={field('readyByWeekdays')}
         {...readyBy}
@@ -66,18 +62,18 @@ function DeadlineDisclosure({ plan, model }: { readonly plan: OutlookInput; read
 }
 
 /** Only offered once the course is finished, but a learner who has turned on weekly review can always turn it off. */
-function WeeklyReviewDisclosure({ plan, model }: { readonly plan: OutlookInput; readonly model: SettingsModel }) {
+function WeeklyReviewDisclosure({ collection, model }: DisclosureProps) {
   const reviewOn = model.field('reviewOn');
   const isEnabled = reviewOn.value !== 'everyDay';
   // Stay visible after weekly review is turned off, so that the control doesn't vanish while it's being used.
   const [wasEnabled] = useState(isEnabled);
-  if (!model.hasFinished.value && !isEnabled && !wasEnabled) return null;
+  if (!collection.studyRows.isCoursePassed && !isEnabled && !wasEnabled) return null;
   return (
     <LinkableDisclosure
       id="weekly"
       summary={isEnabled ? `Weekly review: ${formatReviewSchedule(reviewOn.value)}` : 'Weekly review'}
     >
-      <WeeklySetting plan={plan} {...reviewOn} />
+      <WeeklySetting collection={collection} {...reviewOn} />
     </LinkableDisclosure>
   );
 }

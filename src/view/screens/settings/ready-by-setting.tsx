@@ -1,14 +1,11 @@
-import { useEffect, useId, useRef, useState } from 'preact/hooks';
-import type { ModuleSummary } from '#content/compiled.ts';
-import type { OutlookInput } from '#study/planner/outlook.ts';
+import { useId, useMemo, useRef } from 'preact/hooks';
+import type { Collection } from '#study/planner/collection.ts';
 import { DAY_MS, type StudyDay } from '#study/scheduling/study-day.ts';
 import { serialiseCardFilter } from '#device/services/cards/card-filter-url.ts';
 import { href } from '#device/services/browser/navigation-service.ts';
-import { useServices } from '#device/services/services.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { SelectField } from '#view/ui/fields/select-field.tsx';
-import type { Deadline } from '#study/planner/deadline.ts';
-import { describeNoDeadline, describeWorkLeft } from './deadline-summary.ts';
+import { countCardsToStart, describeDeadline } from './deadline-summary.ts';
 import styles from './settings-screen.module.css';
 import { useDraftValue } from './use-draft-value.ts';
 import { WeekdaysSetting, type WeekdaysSettingProps } from './weekdays-setting.tsx';
@@ -16,11 +13,7 @@ import { WeekdaysSetting, type WeekdaysSettingProps } from './weekdays-setting.t
 const MAX_DAYS_TO_DEADLINE = 365;
 
 interface ReadyBySettingProps {
-  readonly plan: OutlookInput;
-  /** The progress towards the deadline, or `null` if no deadline is in effect. */
-  readonly deadline: Deadline | null;
-  /** The study days left and the minutes a day. */
-  readonly outlook: string;
+  readonly collection: Collection;
   /**
    * The state of the module picker. `value` is the ID of the module that the deadline applies to, or '' for the whole
    * course.
@@ -34,9 +27,7 @@ interface ReadyBySettingProps {
 
 /** The deadline picker, for the whole course or one module. It also shows the remaining work. */
 export function ReadyBySetting({
-  plan,
-  deadline: deadlineProgress,
-  outlook,
+  collection,
   module: moduleField,
   weekdays,
   value: deadlineDay,
@@ -45,21 +36,8 @@ export function ReadyBySetting({
   const id = useId();
   const inputRef = useRef<HTMLInputElement>(null);
   const [draftText, setDraftText] = useDraftValue(deadlineDay, toDateInputValue);
-  const { content } = useServices();
-  const [modules, setModules] = useState<readonly ModuleSummary[]>([]);
-  useEffect(
-    () =>
-      void content.track().then(
-        (track) => setModules(track.modules),
-        // If the course can't be loaded, the picker only offers "The whole course".
-        () => {},
-      ),
-    [],
-  );
-  const paragraphs = deadlineProgress
-    ? [outlook, describeWorkLeft(deadlineProgress, plan)]
-    : [describeNoDeadline(plan, moduleField.value)];
-  const { today } = plan;
+  const { studyRows, today } = collection;
+  const paragraphs = useMemo(() => describeDeadline(collection), [collection]);
   const maxDay = today + MAX_DAYS_TO_DEADLINE;
   // 0 clears the deadline. The saved date is allowed even if it has passed, so that it isn't flagged as invalid.
   const isAllowed = (day: StudyDay) => day === 0 || day === deadlineDay || (day >= today && day <= maxDay);
@@ -99,7 +77,7 @@ export function ReadyBySetting({
         label="What to learn by then"
         options={[
           ['', 'The whole course'],
-          ...modules.map(({ id: moduleId, title }) => [moduleId, `${moduleId} ${title}`] as const),
+          ...studyRows.modules.map(({ id: moduleId, title }) => [moduleId, `${moduleId} ${title}`] as const),
         ]}
         {...moduleField}
       />
@@ -108,7 +86,7 @@ export function ReadyBySetting({
           <p key={text}>{text} </p>
         ))}
       </div>
-      {plan.newDeadlineCardCount > 0 && (
+      {countCardsToStart(collection) > 0 && (
         <Button
           variant="quiet"
           href={href(`/cards/${serialiseCardFilter({ module: moduleField.value, from: 'course', show: 'new' })}`)}

@@ -5,7 +5,7 @@ import { formatHour, hasReminderHour } from '#view/features/reminder/reminder-ho
 import { saveReminder } from '#view/features/reminder/save-reminder.ts';
 import { hasDeadlineRhythm } from '#view/features/reminder/reminder-days.ts';
 import { weekdays, type Settings } from '#study/progress/log/settings.ts';
-import { hasWeekday } from '#study/planner/deadline-pace.ts';
+import { hasWeekday } from '#study/planner/days-off.ts';
 import { toStudyDay } from '#study/scheduling/study-day.ts';
 import { useServices } from '#device/services/services.ts';
 import { Button } from '#view/ui/controls/button.tsx';

@@ -5,11 +5,8 @@ import type { OutlookInput } from '#study/planner/outlook.ts';
 import { nullIfUnavailable } from '#device/services/content/null-if-unavailable.ts';
 import type { StorageError } from '#device/storage/progress-store.ts';
 import type { Services } from '#device/services/services.ts';
-import type { Deadline } from '#study/planner/deadline.ts';
-import { getDayPlan } from '#study/planner/day-plan.ts';
-import { estimateOtherTaskMinutes } from '#study/planner/usual-day.ts';
+import type { Collection } from '#study/planner/collection.ts';
 import { buildOutlookInput } from '#study/planner/outlook-input.ts';
-import { formatDeadlineOutlook } from '#view/features/day/deadline-text.ts';
 import { createProgressReader } from '#view/features/page/progress-reader.ts';
 import { createWriteQueue } from '#device/services/journal/write-queue.ts';
 import { readCollection } from '#device/services/study/read-collection.ts';
@@ -20,21 +17,10 @@ export type SettingsModel = ReturnType<typeof createSettingsModel>;
 export function createSettingsModel(services: Services) {
   const { progress, device } = services;
   const savedSettings = signal<Settings | null>(null);
-  /**
-   * The input for the deadline and review estimates. It's `null` while loading, or if the course's cards or the log
-   * can't be read.
-   */
+  /** It's `null` while loading, or if the course's cards or the log can't be read. */
+  const collection = signal<Collection | null>(null);
+  /** The input for the estimate of the reviews. */
   const plan = signal<OutlookInput | null>(null);
-  const deadline = signal<Deadline | null>(null);
-  /** The study days left and the minutes a day, in the same words as on Today. */
-  const deadlineOutlook = signal('');
-  /**
-   * The usual minutes for a day's other tasks, besides the review. It's 0 once the course is passed, or with a
-   * deadline.
-   */
-  const otherTaskMinutes = signal(0);
-  /** Whether the learner has passed the course. */
-  const hasFinished = signal(false);
   const error = signal<StorageError | null>(null);
   /** Changes that haven't been written to the log yet, oldest first. */
   const pendingChanges = signal<readonly Partial<Settings>[]>([]);
@@ -49,15 +35,12 @@ export function createSettingsModel(services: Services) {
   const reader = createProgressReader(progress, {
     read: () =>
       Promise.all([progress.row('settings', 'all'), readCollection(services, 'all').catch(nullIfUnavailable)]),
-    show: ([settingsRow, collection]) => {
+    show: ([settingsRow, collectionResult]) => {
       if (!settingsRow.ok) error.value = settingsRow.error;
       savedSettings.value = { ...defaultSettings, ...(settingsRow.ok ? settingsRow.value : savedSettings.value) };
-      if (!collection?.ok) return;
-      hasFinished.value = collection.value.studyRows.isCoursePassed;
-      deadline.value = getDayPlan(collection.value).deadline;
-      deadlineOutlook.value = formatDeadlineOutlook(collection.value);
-      otherTaskMinutes.value = estimateOtherTaskMinutes(collection.value);
-      const nextPlan = buildOutlookInput(collection.value);
+      if (!collectionResult?.ok) return;
+      collection.value = collectionResult.value;
+      const nextPlan = buildOutlookInput(collectionResult.value);
       // Replacing the plan reruns the slow review simulation, so skip it for unrelated changes such as the theme.
       if (!isDeepEqual(nextPlan, plan.peek())) plan.value = nextPlan;
     },
@@ -66,10 +49,7 @@ export function createSettingsModel(services: Services) {
   return {
     settings,
     plan,
-    deadline,
-    deadlineOutlook,
-    otherTaskMinutes,
-    hasFinished,
+    collection,
     error,
     watch: reader.watch,
     /** Returns the `value` and `onChange` props for a setting's control. Every change is saved immediately. */

@@ -1,14 +1,13 @@
 import { useMemo } from 'preact/hooks';
 import { capitalise } from '#base/capitalise.ts';
 import { weekdays, type Settings } from '#study/progress/log/settings.ts';
-import type { OutlookInput } from '#study/planner/outlook.ts';
+import type { Collection } from '#study/planner/collection.ts';
 import { findUpcomingReview } from '#study/planner/return-days.ts';
-import { useCollection } from '#view/features/memory/use-collection.ts';
 import { describeUpcomingReview } from '#view/features/day/upcoming-review-text.ts';
 import { SelectField } from '#view/ui/fields/select-field.tsx';
 
 interface WeeklySettingProps {
-  readonly plan: OutlookInput;
+  readonly collection: Collection;
   readonly value: Settings['reviewOn'];
   readonly onChange: (value: Settings['reviewOn']) => void;
 }
@@ -19,17 +18,16 @@ export const formatReviewSchedule = (value: Settings['reviewOn']): string =>
 const options = (['everyDay', ...weekdays] as const).map((value) => [value, formatReviewSchedule(value)] as const);
 
 /** Lets a learner who has finished the course review on just one day a week, and explains the trade-off. */
-export function WeeklySetting({ plan, value, onChange }: WeeklySettingProps) {
-  const collection = useCollection();
+export function WeeklySetting({ collection, value, onChange }: WeeklySettingProps) {
   const nextReviewText = useMemo(
-    () => collection && describeUpcomingReview(collection, findUpcomingReview(collection)),
+    () => describeUpcomingReview(collection, findUpcomingReview(collection)),
     [collection],
   );
   return (
     <div class="stack">
       <p>
         You’ll forget more than with daily reviews, especially the cards you’ve learned recently. Each review is also
-        longer, and can take up to seven times your daily limit.
+        longer, and can take up to a week’s minutes.
       </p>
       <SelectField
         label="When to review"
@@ -38,9 +36,10 @@ export function WeeklySetting({ plan, value, onChange }: WeeklySettingProps) {
       />
       <p aria-live="polite">{nextReviewText}</p>
       <p class="quiet">
-        New cards also come only on that day, and if you miss it, the review waits for you.
-        {plan.readyBy >= plan.today && ' Until your deadline has passed, you still review every day.'} After a change,
-        create your reminder’s calendar file again.
+        The week’s new cards and practice also come on that day, and if you miss it, the review waits for you.
+        {collection.settings.readyBy >= collection.today &&
+          ' Until your deadline has passed, you still review every day.'}{' '}
+        After a change, create your reminder’s calendar file again.
       </p>
     </div>
   );

@@ -1,25 +1,24 @@
 import type { VNode } from 'preact';
 import { formatCount } from '#base/plural.ts';
-import { estimateExamMinutes } from '#study/assessment/quiz-size.ts';
 import type { DayOverview } from '#study/planner/day-overview.ts';
 import type { DayOffer } from '#study/planner/offers.ts';
 import { buildReview } from '#study/planner/review.ts';
 import type { RevisionOffer } from '#study/planner/revision-offers.ts';
-import { estimateStepMinutes } from '#study/planner/course-task.ts';
+import { estimateStepMinutes } from '#study/planner/work.ts';
 import { buildSectionStep } from '#study/progress/course/next-step.ts';
-import { findExamResult } from '#study/progress/course/quiz-history.ts';
 import { findOpenGoal } from '#study/progress/course/puzzle-progress.ts';
 import { estimateReviewMinutes } from '#study/scheduling/review-time.ts';
 import { href } from '#device/services/browser/navigation-service.ts';
 import { Tile } from '#view/ui/drawing/tile.tsx';
+import { describePractice } from '#view/features/day/practice-labels.ts';
 import { describeRedo } from '#view/features/day/redo-offer.ts';
 import { hasLostAttempt, describeCourseStep } from '#view/features/day/task-labels.ts';
-import { EXAM_PATH } from '#view/features/modules/quiz-paths.ts';
 import type { DayProps } from './day-list.tsx';
 import styles from './returning.module.css';
 import {
   buildCardsRing,
   TaskIllustrationView,
+  getPracticeIllustration,
   getStepIllustration,
   type TaskIllustration,
 } from './task-illustration.tsx';
@@ -62,14 +61,11 @@ function buildOfferTile(offer: DayOffer, day: DayOverview): OfferTile {
       const kicker = `Worth redoing · ${offer.section.minutes} min`;
       return { module: offer.module.id, illustration, kicker, title, note: reason, path };
     }
-    case 'exam': {
-      const { itemCount } = offer;
-      const lastResult = findExamResult(day.rows.quizHistory);
-      const nodes = Array.from({ length: itemCount }, (_, index) => ({ isLit: index < (lastResult?.right ?? 0) }));
-      const kicker = `${itemCount} questions · ${estimateExamMinutes(itemCount)} min`;
-      const illustration = { nodes, centre: { count: String(lastResult?.right ?? '?') } };
-      const note = lastResult ? `Last time ${lastResult.right} of ${lastResult.of}` : 'Covers the key concepts';
-      return { illustration, kicker, title: 'Final exam', note, path: EXAM_PATH };
+    case 'practice': {
+      const { practice } = offer;
+      const { title, note, path } = describePractice(practice);
+      const tile = { illustration: getPracticeIllustration(practice), kicker: `Practice · ${practice.minutes} min` };
+      return { ...tile, title, note, path, ...(practice.kind !== 'exam' && { module: practice.concept.module }) };
     }
     case 'step': {
       const { step } = offer;

@@ -1,100 +1,58 @@
 /** The headline, outlook and secondary links around Today's task list. */
 import { formatCount } from '#base/plural.ts';
+import { countMinutesSpent } from '#study/planner/day-budget.ts';
 import type { DayOverview } from '#study/planner/day-overview.ts';
-import { isDayOff } from '#study/planner/deadline-pace.ts';
 import { getDueCutoffDay } from '#study/planner/due-cards.ts';
-import { getReviewQueue, buildStudyMoreReview } from '#study/planner/review.ts';
-import { SHORT_DAY_CARDS } from '#study/planner/tasks.ts';
+import { sumMinutes } from '#study/planner/fit-work.ts';
+import { buildStudyMoreReview } from '#study/planner/review.ts';
 import { findCourseFinishingPass, isAttemptListed } from '#study/progress/course/standing.ts';
-import { isWeekly } from '#study/planner/rhythm.ts';
-import { formatDeadlineOutlook } from '#view/features/day/deadline-text.ts';
 import { describeUpcomingPlan, describeMoreDueCards } from '#view/features/day/outlook-text.ts';
-import { FIVE_CARDS_LINK, STUDY_MORE_LINK, type ActionLink } from '#view/features/day/task-labels.ts';
-import { estimateReviewMinutes } from '#study/scheduling/review-time.ts';
-import type { StudyDay } from '#study/scheduling/study-day.ts';
+import { STUDY_MORE_LINK, type ActionLink } from '#view/features/day/task-labels.ts';
 import { formatWeekday } from '#view/features/formatting/format-date.ts';
 
-/** A review that's longer than this also offers a five-card version. */
-const LONG_REVIEW_MINUTES = 10;
+/** A review with more cards than this also offers a five-card version. */
+const LONG_REVIEW_CARDS = 15;
+/** A number in the fragment limits the review to that many cards. */
+const FIVE_CARDS_LINK: ActionLink = { label: 'Just five cards', path: '/review/#5' };
 
-/** If today's tasks fall on one of a deadline's days off, returns the next day that the learner has chosen to study. */
-export function findDayAfterDayOff({ plan: { deadline, open }, rows, today }: DayOverview): StudyDay | null {
-  return deadline && open.length > 0 && isDayOff(rows.settings, today) ? deadline.nextDay : null;
+/** Returns `undefined` unless the headline is the time that the open tasks take. */
+export function formatTimeLeft({ plan, collection }: DayOverview): string | undefined {
+  if (plan.open.length === 0 || plan.isDayOff) return undefined;
+  const duration = formatCount(sumMinutes(plan.open), 'minute');
+  return collection && countMinutesSpent(collection) > 0 ? `${duration} left` : `About ${duration}`;
 }
 
-export const sumOpenMinutes = ({ plan: { open, laterMinutes } }: DayOverview): number =>
-  open.reduce((sum, task) => sum + task.minutes, laterMinutes);
-
-export function formatDayHeadline(day: DayOverview): string {
-  const { plan, collection, isDone, today } = day;
-  const [firstTask] = plan.open;
+/** The headline for a day that doesn't ask for any more time. */
+export function formatDayStatus({ plan, collection, isDone, today }: DayOverview): string {
   if (isDone) return 'Done for today';
-  if (!firstTask) return collection ? 'Nothing is due' : 'Cards not downloaded yet';
   // This names the weekday instead of saying "today", because a study day lasts past midnight.
-  if (findDayAfterDayOff(day) !== null) return `${formatWeekday(today)} is a day off`;
-  if (firstTask.kind === 'review' && firstTask.showsWelcomeBack) return 'Welcome back';
-  const duration = formatCount(sumOpenMinutes(day), 'minute');
-  return plan.tasks.some(({ kind }) => kind.endsWith('Done')) ? `${duration} left` : `About ${duration}`;
+  if (plan.open.length > 0) return `${formatWeekday(today)} is a day off`;
+  return collection ? 'Nothing is due' : 'Cards not downloaded yet';
 }
 
-/** Returns the text below the headline, which may be empty. Under a deadline, it ends with the study days left. */
-export const describeDayOutlook = (day: DayOverview): string =>
-  [describeWhatsNext(day), day.collection && formatDeadlineOutlook(day.collection)].filter(Boolean).join(' ');
-
-/**
- * On a day off, says when the plan continues. Otherwise, before the review, it's only a welcome after a break. After
- * the review, it covers any cards that are still due, and the upcoming plan once no task is open (or at once, with
- * weekly reviews).
- */
-function describeWhatsNext(day: DayOverview): string {
-  const { plan, collection, remainingCounts, rows, today } = day;
-  const [firstTask] = plan.open;
-  const nextStudyDay = findDayAfterDayOff(day);
-  if (nextStudyDay !== null) return `This can wait until ${formatWeekday(nextStudyDay)}.`;
-  // "Them" refers to the headline, "Cards not downloaded yet".
-  if (!collection) return firstTask ? '' : 'Go online to download them.';
-  if (firstTask?.kind === 'review') {
-    if (!firstTask.showsWelcomeBack) return '';
-    // A deadline needs all of the day's work, so this mustn't suggest stopping early.
-    if (plan.deadline) return 'It will come back to you quickly.';
-    return firstTask.cards > SHORT_DAY_CARDS
-      ? 'It will come back to you quickly. Start with a few cards, and stop whenever you like.'
-      : 'It will come back to you quickly, so a few cards are enough for today’s review.';
+/** Returns the one sentence below the headline, which may be empty. */
+export function describeDayOutlook({ plan, collection, remainingCounts }: DayOverview): string {
+  const { open, deadline, isDayOff, isBackFromBreak } = plan;
+  if (open.length > 0) {
+    if (isDayOff) return deadline?.nextDay ? `Your plan continues on ${formatWeekday(deadline.nextDay)}.` : '';
+    return isBackFromBreak ? 'Welcome back.' : '';
   }
-  const sentences = [
-    remainingCounts.due > 0 && describeMoreDueCards(remainingCounts.due, collection),
-    // A deadline's last day doesn't look past it.
-    (!firstTask || isWeekly(rows.settings, today)) &&
-      plan.deadline?.nextDay !== null &&
-      describeUpcomingPlan(collection),
-  ];
-  return sentences.filter(Boolean).join(' ');
+  // "Them" refers to the headline, "Cards not downloaded yet".
+  if (!collection) return 'Go online to download them.';
+  if (remainingCounts.due > 0) return describeMoreDueCards(remainingCounts.due, collection);
+  // A deadline's last day doesn't look past it.
+  return deadline?.nextDay === null ? '' : describeUpcomingPlan(collection);
 }
 
 /** Returns the links for the low-emphasis buttons below the primary one. */
 export const getSecondaryLinks = (day: DayOverview): readonly ActionLink[] =>
   [getReviewLink(day), getCourseLink(day)].filter((link) => link !== null);
 
-/**
- * Offers an alternative to the planned review: the full one if the plan has only part of it, or five cards if it's
- * long. If the review isn't the next task, it offers to study more cards, if there are any.
- */
+/** Offers five cards in place of a long review. If the review isn't the next task, it offers any other due cards. */
 function getReviewLink({ plan, collection, remainingCounts, today }: DayOverview): ActionLink | null {
   const [firstTask] = plan.open;
   if (!collection) return null;
-  if (firstTask?.kind === 'review') {
-    if (firstTask.omitsWaitingCards) {
-      return {
-        label: `Full review · ${estimateReviewMinutes(getReviewQueue(collection).entries.length)} min`,
-        path: '/review/',
-      };
-    }
-    // Retries are always asked, so they count towards the five cards.
-    const otherCardCount = SHORT_DAY_CARDS - firstTask.retries;
-    return firstTask.minutes > LONG_REVIEW_MINUTES && otherCardCount > 0
-      ? { ...FIVE_CARDS_LINK, path: `/review/#${otherCardCount}` }
-      : null;
-  }
+  if (firstTask?.kind === 'review') return firstTask.cards > LONG_REVIEW_CARDS ? FIVE_CARDS_LINK : null;
   if (remainingCounts.due > 0) return STUDY_MORE_LINK;
   // With weekly reviews, offer to review cards ahead of the next review day. The cutoff is today with daily reviews,
   // and on the weekly review day itself.
@@ -115,7 +73,7 @@ function getCourseLink({ plan: { tasks, open }, rows }: DayOverview): ActionLink
   if (
     finishingPass &&
     finishingPass === attempts.at(-1) &&
-    tasks.some((task) => task.kind === 'courseDone' && task.checks > 0)
+    tasks.some((task) => task.kind === 'courseDone' && task.steps.some(({ kind }) => kind === 'check'))
   ) {
     return { label: 'See where you stand', path: '/you/finished/' };
   }

@@ -5,11 +5,7 @@ import type { Deadline } from '#study/planner/deadline.ts';
 import { listStudiedDays } from '#study/planner/recent-days.ts';
 import { href } from '#device/services/browser/navigation-service.ts';
 import { Icon } from '#view/ui/styles/icon.tsx';
-import { sumOpenMinutes } from './day-text.ts';
 import styles from './returning.module.css';
-
-/** If a deadline asks for more than this in one day, its card suggests moving the date. */
-const LONG_DAY_MINUTES = 45;
 
 interface DeadlinePrompt {
   readonly title: string;
@@ -20,7 +16,7 @@ interface DeadlinePrompt {
 /** Links to the deadline's settings, but only on a day when the learner has something to decide. */
 export function DeadlineCard({ day }: { readonly day: DayOverview }): VNode | null {
   const { deadline } = day.plan;
-  const prompt = deadline ? findPlanPrompt(deadline, day) : (findDateOffer(day) ?? findMissedDatePrompt(day));
+  const prompt = deadline ? findWeekdaysPrompt(deadline, day) : (findDateOffer(day) ?? findMissedDatePrompt(day));
   if (!prompt) return null;
   return (
     <a class={styles.deadline} href={href('/you/settings/#deadline')}>
@@ -34,15 +30,13 @@ export function DeadlineCard({ day }: { readonly day: DayOverview }): VNode | nu
   );
 }
 
-/** Asks for the weekdays on the day that the date is set, and suggests a later date if the day is very long. */
-function findPlanPrompt(deadline: Deadline, day: DayOverview): DeadlinePrompt | undefined {
-  const { rows, today } = day;
-  // `readyByWeekdays` is a bitmask of the chosen weekdays, and is 0 until the learner chooses.
-  if (deadline.setDay === today && deadline.day > today && rows.settings.readyByWeekdays === 0) {
-    return { title: 'Which days will you study?', action: 'Choose your days' };
-  }
-  const isLongDay = deadline.stepsAhead < 0 && sumOpenMinutes(day) > LONG_DAY_MINUTES;
-  return isLongDay ? { title: 'Too much for one day?', action: 'Change the date' } : undefined;
+/** Asks for the weekdays on the day that the date is set. `readyByWeekdays` is 0 until the learner chooses. */
+function findWeekdaysPrompt(
+  deadline: Deadline,
+  { rows: { settings }, today }: DayOverview,
+): DeadlinePrompt | undefined {
+  const isAsked = settings.readyBySetDay === today && deadline.day > today && settings.readyByWeekdays === 0;
+  return isAsked ? { title: 'Which days will you study?', action: 'Choose your days' } : undefined;
 }
 
 /** Offers a deadline on the day that the learner finishes their first section, unless they've ever set one. */
@@ -62,5 +56,5 @@ function findMissedDatePrompt({ modules, rows, today }: DayOverview): DeadlinePr
     readyByModule === '' ? !rows.isCoursePassed : module?.checkItemCount && !rows.passed.has(module.id);
   if (!isFirstDayAfter || !isUnfinished) return undefined;
   const title = `Your deadline was ${formatDate(readyBy, today)}`;
-  return { title, note: 'You’re back to the usual pace.', action: 'Set a new date' };
+  return { title, note: 'You can carry on without one.', action: 'Set a new date' };
 }

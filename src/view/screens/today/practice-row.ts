@@ -1,12 +1,11 @@
 /** Describes the practice that the learner has finished or put off today, for its row in Today's list. */
 import type { DayOverview } from '#study/planner/day-overview.ts';
 import type { Practice } from '#study/planner/practice-queue.ts';
-import type { PracticeDone } from '#study/planner/practice-task.ts';
 import { findTodaysResult } from '#study/progress/course/quiz-history.ts';
 import { describePractice } from '#view/features/day/practice-labels.ts';
 import type { TaskRow } from './task-row-content.ts';
 
-export function buildPracticeDoneRow({ handled }: PracticeDone, { rows, plan, today }: DayOverview): TaskRow {
+export function buildPracticeDoneRow(handled: readonly Practice[], { rows, plan, today }: DayOverview): TaskRow {
   const getResult = ({ topic }: Practice) => findTodaysResult(rows.quizHistory, topic, today);
   const isFailedQuiz = (practice: Practice): boolean =>
     practice.kind === 'quiz' && getResult(practice)?.passed === false;

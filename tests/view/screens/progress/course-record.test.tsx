@@ -197,7 +197,7 @@ test('Today offers deeper sections in the same order, and a later pass doesn’t
     buildPassedCheck('2', 100 * DAY_MS),
     buildPassedCheck('1', 90 * DAY_MS),
   ];
-  const plan = { tasks: [], open: [], step: null, laterMinutes: 0, isCourseRequired: true, deadline: null };
+  const plan = { tasks: [], open: [], step: null, isDayOff: false, isBackFromBreak: false, deadline: null };
   const chooseOffers = (...readSectionIds: string[]) =>
     chooseDayOffers({
       modules,
@@ -207,6 +207,7 @@ test('Today offers deeper sections in the same order, and a later pass doesn’t
       now: { at: 0, offset: 0 },
       newCards: 0,
       redo: undefined,
+      practice: undefined,
       unsolved: [],
       outage: undefined,
     });

@@ -29,7 +29,11 @@ const preview = await unwrapValue(previewGrades(services, firstCard, 1));
 
 /** Starts the review at 0 ms. The other times in this file are milliseconds since then. */
 const startTestReview = (overrides = {}) => ({
-  ...startReview(initialReviewState, { review, ownCards: new Map(), questions: [], ...overrides }, 0),
+  ...startReview(
+    initialReviewState,
+    { review, ownCards: new Map(), questions: [], rememberedConcepts: [], ...overrides },
+    0,
+  ),
   preview,
 });
 const markSaved = (step: ScreenTransition<ReviewState> | null) => markStepSaved(step![0], step![0], []);

@@ -105,7 +105,7 @@ function describeResult(
   }
   if (isSuperseded(attempt, state, today)) return `${change} You’ve retaken this quiz since.`.trim();
   if (attempt.result?.passed) return `${change} ${describeRecheck(attempt, mastery, today)}`.trim();
-  const retake = attempt.day === today ? ', and you can retake it tomorrow' : '';
+  const retake = attempt.day === today ? ', and you can retake it on your next study day' : '';
   return `${change} You need ${MIN_CORRECT_TO_PASS_QUIZ} right to pass${retake}.`.trim();
 }
 

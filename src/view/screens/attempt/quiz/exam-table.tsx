@@ -2,7 +2,6 @@ import type { VNode } from 'preact';
 import type { ModuleSummary } from '#content/compiled.ts';
 import type { DatedAttempt } from '#study/assessment/attempt.ts';
 import type { ConceptResult } from '#study/assessment/exam-result.ts';
-import { MAX_EXAM_MISSES_PER_DAY } from '#study/assessment/quiz-size.ts';
 import { toLocalDate, type StudyDay } from '#study/scheduling/study-day.ts';
 import { Icon } from '#view/ui/styles/icon.tsx';
 import { formatMonth } from '#view/features/formatting/format-date.ts';
@@ -49,8 +48,8 @@ export function ExamTable({ attempt, previous, results, modules, today }: ExamTa
       </table>
       {!attempt.isOutscored && attempt.answers.some(({ isRight }) => !isRight) && (
         <p class="quiet">
-          A miss makes that concept’s quiz due again the next day. Your reviews bring back up to{' '}
-          {MAX_EXAM_MISSES_PER_DAY} of your mistakes a day, once you’ve read their lessons.
+          A miss makes that concept’s quiz due again on your next study day. Your reviews bring back your mistakes, once
+          you’ve read their lessons.
         </p>
       )}
     </div>

@@ -70,7 +70,7 @@ function QuizStart({ model, concept }: { readonly model: AttemptModel; readonly 
     <>
       <StartHeader count={ITEMS_PER_QUIZ} attempt={openAttempt} title={concept.name}>
         {todaysResult
-          ? `You got ${todaysResult.right} of ${todaysResult.of} today. You can take this quiz again tomorrow.`
+          ? `You got ${todaysResult.right} of ${todaysResult.of} today. You can take this quiz again on your next study day.`
           : describeRules(openAttempt)}
       </StartHeader>
       <AttemptHistory model={model} />
@@ -96,5 +96,5 @@ function describeRules(openAttempt: Attempt | undefined): string {
   const progress = `You’ve answered ${openAttempt.answers.length} of ${openAttempt.items.length}`;
   return canStillPassQuiz(openAttempt.answers)
     ? `${progress}, and you need ${MIN_CORRECT_TO_PASS_QUIZ} right to pass.`
-    : `${progress}, and can no longer get ${MIN_CORRECT_TO_PASS_QUIZ} right. You can finish it today. Either way, it counts as not passed, and you can start a new one tomorrow.`;
+    : `${progress}, and can no longer get ${MIN_CORRECT_TO_PASS_QUIZ} right. You can finish it today. Either way, it counts as not passed, and you can start a new one on your next study day.`;
 }

@@ -1,0 +1,108 @@
+/** Uses the forecast to say when the course will be finished, and how many minutes a day a deadline needs. */
+import type { MasteryGoal } from '#content/compiled.ts';
+import { getCourseStepPath } from '#study/progress/course/next-step.ts';
+import { settingRules } from '#study/progress/log/settings.ts';
+import type { StudyDay } from '#study/scheduling/study-day.ts';
+import { type Collection, memoisePerCollection } from './collection.ts';
+import { listStudyDays } from './days-off.ts';
+import type { Deadline } from './deadline.ts';
+import { forecastDays } from './forecast.ts';
+import { getDayWork } from './work.ts';
+
+export type DeadlinePace =
+  | { readonly kind: 'noDeadline' | 'onTrack' }
+  | { readonly kind: 'needsMore'; readonly minutes: number }
+  /** No setting is enough. `minutes` gets furthest: to `count` of the remaining steps or, if they all fit, of the concepts. */
+  | {
+      readonly kind: 'outOfReach';
+      readonly minutes: number;
+      readonly unit: 'step' | 'concept';
+      readonly count: number;
+      readonly of: number;
+    };
+
+const MAX_FORECAST_DAYS = 365;
+/** The forecast isn't any more precise than this. */
+const ROUNDING_MINUTES = 5;
+/** This share of a deadline's remaining days is kept spare, because some quizzes and cards need another try. */
+const SPARE_SHARE = 1 / 5;
+
+/** Returns the day of the course's last step, or `undefined` if that's over a year away. */
+export function forecastCourseEnd(collection: Collection, minutes: number): StudyDay | undefined {
+  const { settings, today } = collection;
+  const days = listStudyDays(settings, today, today + MAX_FORECAST_DAYS);
+  let daysTaken = 0;
+  for (const { steps } of forecastDays(collection, minutes, days)) {
+    if (steps.length === 0) return days[daysTaken - 1] ?? today;
+    daysTaken++;
+  }
+  return undefined;
+}
+
+/** Says whether the learner's minutes are enough to finish the deadline's steps and master its concepts. */
+export const getDeadlinePace = memoisePerCollection((collection): DeadlinePace => {
+  const { deadline } = getDayWork(collection);
+  if (!deadline) return { kind: 'noDeadline' };
+  const { settings, today } = collection;
+  const allDays = listStudyDays(settings, today, Math.min(deadline.day, today + MAX_FORECAST_DAYS));
+  const days = allDays.slice(0, allDays.length - Math.floor(SPARE_SHARE * allDays.length));
+  const { most } = settingRules.minutesPerDay;
+  const { minutesPerDay } = settings;
+  const forecast = (minutes: number): Shortfall => forecastShortfall(collection, deadline, minutes, days);
+  const isEnough = (minutes: number): boolean => countMissing(forecast(minutes)) === 0;
+  if (isEnough(minutesPerDay)) return { kind: 'onTrack' };
+  const choices = Array.from({ length: most / ROUNDING_MINUTES }, (_, index) => (index + 1) * ROUNDING_MINUTES);
+  const neededMinutes = choices.find((minutes) => minutes > minutesPerDay && isEnough(minutes));
+  if (neededMinutes) return { kind: 'needsMore', minutes: neededMinutes };
+
+  const atBest = forecast(most);
+  // More time doesn't help if only days are missing, such as the one that a failed quiz has to wait.
+  const minutes = countMissing(atBest) < countMissing(forecast(minutesPerDay)) ? most : minutesPerDay;
+  // A step doesn't need another try, so the steps may use the spare days.
+  const lateSteps = forecastShortfall(collection, deadline, minutes, allDays).steps;
+  const stepCount = deadline.steps.length;
+  const conceptCount = listConcepts(collection, deadline).length;
+  if (lateSteps > 0) return { kind: 'outOfReach', minutes, unit: 'step', count: stepCount - lateSteps, of: stepCount };
+  if (atBest.concepts > 0) {
+    return { kind: 'outOfReach', minutes, unit: 'concept', count: conceptCount - atBest.concepts, of: conceptCount };
+  }
+  // At worst, the exam is left over.
+  return minutes > minutesPerDay ? { kind: 'needsMore', minutes } : { kind: 'onTrack' };
+});
+
+export const isBehind = (collection: Collection): boolean => 'minutes' in getDeadlinePace(collection);
+
+/** What a deadline would still need: the numbers of steps and of concepts, and the exam. */
+interface Shortfall {
+  readonly steps: number;
+  readonly concepts: number;
+  readonly hasExam: boolean;
+}
+
+function forecastShortfall(
+  collection: Collection,
+  deadline: Deadline,
+  minutes: number,
+  days: readonly StudyDay[],
+): Shortfall {
+  const paths = new Set(deadline.steps.map(getCourseStepPath));
+  const concepts = listConcepts(collection, deadline);
+  let shortfall: Shortfall = { steps: 0, concepts: 0, hasExam: false };
+  for (const { steps, practice, unlearnedConcepts } of forecastDays(collection, minutes, days)) {
+    const isUnmastered = ({ id }: MasteryGoal): boolean =>
+      unlearnedConcepts.has(id) || practice.some((entry) => entry.kind !== 'exam' && entry.concept.id === id);
+    shortfall = {
+      steps: steps.filter((step) => paths.has(getCourseStepPath(step))).length,
+      concepts: concepts.filter(isUnmastered).length,
+      hasExam: !deadline.module && practice.some(({ kind }) => kind === 'exam'),
+    };
+    if (countMissing(shortfall) === 0) break;
+  }
+  return shortfall;
+}
+
+/** A concept without a lesson never comes up, so no deadline waits for it. */
+const listConcepts = ({ deck }: Collection, { module }: Deadline): readonly MasteryGoal[] =>
+  deck.masteryGoals.filter((concept) => concept.lesson.length > 0 && (!module || module.id === concept.module));
+
+const countMissing = ({ steps, concepts, hasExam }: Shortfall): number => steps + concepts + Number(hasExam);

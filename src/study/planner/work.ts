@@ -1,0 +1,107 @@
+/**
+ * Lists the day's *work*: the lessons and practice that share its minutes with the review. A lesson here is a step of
+ * the course, so a section or a check. Each piece counts as its estimate, however long it really takes.
+ */
+import type { SectionSummary } from '#content/compiled.ts';
+import { ITEMS_PER_CHECK } from '#study/assessment/check-size.ts';
+import { type FinishedStep, listStepsFinishedOn } from '#study/progress/course/finished-steps.ts';
+import type { CourseStep } from '#study/progress/course/next-step.ts';
+import { findSolvedDay } from '#study/progress/course/puzzle-progress.ts';
+import type { StudyDay } from '#study/scheduling/study-day.ts';
+import { type Collection, memoisePerCollection } from './collection.ts';
+import { computeDeadline, type Deadline, listNextSteps } from './deadline.ts';
+import { listPractice, type Practice } from './practice-queue.ts';
+import { getLastVisit } from './recent-days.ts';
+import { isFailedToday } from './retake.ts';
+
+export type Lesson<Step = CourseStep> = { readonly kind: 'lesson'; readonly step: Step; readonly minutes: number };
+export type Work = Lesson | Practice;
+
+export interface DayWork {
+  readonly deadline: Deadline | null;
+  /** Every step that's left in the course, in order. */
+  readonly steps: readonly CourseStep[];
+  /** The steps that today could ask for. */
+  readonly lessons: readonly Lesson[];
+  readonly finishedLessons: readonly Lesson<FinishedStep>[];
+  /** What's due, longest wait first. */
+  readonly practice: readonly Practice[];
+  /** What the learner has finished or put off today. */
+  readonly handledPractice: readonly Practice[];
+  readonly isPracticeNext: boolean;
+  /** Whether neither today nor the last visit has had any work. */
+  readonly isWorkOverdue: boolean;
+}
+
+const QUESTIONS_PER_MINUTE = 2;
+
+export const getDayWork = memoisePerCollection((collection): DayWork => {
+  const { studyRows, ownCardIds, today } = collection;
+  const deadline = computeDeadline(collection);
+  const steps = listNextSteps(studyRows, deadline);
+  const isCourseAnOffer = ownCardIds.length > 0 && !deadline && !hasStartedCourse(collection);
+  const lessons = isCourseAnOffer ? [] : steps.filter((step) => !isFailedToday(step, studyRows, today)).map(toLesson);
+  const finishedLessons = listStepsFinishedOn(today, studyRows).map(toLesson);
+
+  const postponed = (studyRows.practice?.postponed ?? []).filter(({ day }) => day === today);
+  const isHandled = ({ topic, isFinishedToday }: Practice): boolean =>
+    isFinishedToday || postponed.some((entry) => entry.topic === topic);
+  const allPractice = listPractice(collection);
+  const handledPractice = allPractice.filter(isHandled);
+
+  const { lessonDay, practiceDay } = findLastWorkDays(collection);
+  const lessonLead = finishedLessons.length - handledPractice.length;
+  const hasWorkedToday = finishedLessons.length + handledPractice.length > 0;
+  return {
+    deadline,
+    steps,
+    lessons,
+    finishedLessons,
+    practice: allPractice.filter((entry) => entry.dueDay <= today && !isHandled(entry)),
+    handledPractice,
+    isPracticeNext: lessonLead === 0 ? practiceDay < lessonDay : lessonLead > 0,
+    isWorkOverdue: !hasWorkedToday && Math.max(lessonDay, practiceDay) < getLastVisit(studyRows.days, today),
+  };
+});
+
+type TimedStep = { readonly kind: 'check' } | { readonly kind: 'section'; readonly section: SectionSummary };
+
+/** A step counts in full on the day that it's finished, so that the plan doesn't change while it's under way. */
+export function toLesson<Step extends TimedStep>(step: Step): Lesson<Step> {
+  const minutes = step.kind === 'section' ? step.section.minutes : ITEMS_PER_CHECK / QUESTIONS_PER_MINUTE;
+  return { kind: 'lesson', step, minutes };
+}
+
+/** Estimates the time needed to finish a step, in whole minutes. */
+export function estimateStepMinutes(step: CourseStep): number {
+  if (step.kind === 'check') {
+    return Math.max(1, Math.ceil((ITEMS_PER_CHECK - (step.openAttempt?.answers.length ?? 0)) / QUESTIONS_PER_MINUTE));
+  }
+  const { minutes, steps: lessonStepCount } = step.section;
+  // Subtract the part that's already done: `step.at` lesson steps. The cards at the end of the section count as one
+  // more lesson step.
+  return minutes - Math.floor((minutes * (step.at ?? 0)) / (lessonStepCount + 1));
+}
+
+/** Today's work doesn't count, because accepting an offer to start the course would then reopen a finished day. */
+function hasStartedCourse({ studyRows: { days, sections, begun, openAttempts }, today }: Collection): boolean {
+  return [
+    ...days.filter((row) => row.sectionsRead + row.checksFinished > 0).map(({ day }) => day),
+    ...sections.filter(({ section }) => begun.has(section)).map(({ firstDay = today }) => firstDay),
+    ...Array.from(openAttempts.values(), ({ day }) => day),
+  ].some((day) => day < today);
+}
+
+/** Finds the last days before today that had a lesson and that had practice. Each is 0 if there was none. */
+function findLastWorkDays({ deck, studyRows, today }: Collection): Record<'lessonDay' | 'practiceDay', StudyDay> {
+  const { days, quizHistory, practice, puzzles } = studyRows;
+  const findLast = (list: readonly StudyDay[]): StudyDay => Math.max(0, ...list.filter((day) => day < today));
+  const corePuzzles = deck.masteryGoals.flatMap((concept) => concept.puzzles);
+  return {
+    lessonDay: findLast(days.filter((row) => row.sectionsRead + row.checksFinished > 0).map(({ day }) => day)),
+    practiceDay: findLast([
+      ...[...quizHistory.results, ...(practice?.postponed ?? [])].map(({ day }) => day),
+      ...corePuzzles.flatMap((puzzle) => findSolvedDay(puzzle, puzzles) ?? []),
+    ]),
+  };
+}

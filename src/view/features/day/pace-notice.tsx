@@ -1,0 +1,55 @@
+import type { VNode } from 'preact';
+import { useState } from 'preact/hooks';
+import type { Collection } from '#study/planner/collection.ts';
+import { getDeadlinePace } from '#study/planner/pace.ts';
+import { href } from '#device/services/browser/navigation-service.ts';
+import { useServices } from '#device/services/services.ts';
+import type { StorageError } from '#device/storage/progress-store.ts';
+import { Button } from '#view/ui/controls/button.tsx';
+import { announce } from '#view/ui/layout/live-region.tsx';
+import { StorageNotice } from '#view/features/saving/storage-notice.tsx';
+import { describeShortfall, formatDeadlineOutlook } from './deadline-text.ts';
+import styles from './pace-notice.module.css';
+
+type Choice = 'use' | 'keep';
+
+/**
+ * Says whether the learner is on track for their deadline. If they're behind, it asks what to do about it, until they
+ * choose to keep their minutes for that date.
+ */
+export function PaceNotice({ collection }: { readonly collection: Collection }): VNode | null {
+  const { progress, clock } = useServices();
+  const [failure, setFailure] = useState<{ readonly choice: Choice; readonly error: StorageError } | null>(null);
+  const { minutesPerDay, readyBy, minutesKeptFor } = collection.settings;
+  const pace = getDeadlinePace(collection);
+  if (pace.kind === 'noDeadline') return null;
+  const minutes = 'minutes' in pace ? pace.minutes : undefined;
+  const isAsking = minutes !== undefined && minutesKeptFor !== readyBy;
+  const choose = async (choice: Choice): Promise<void> => {
+    const newMinutes = (choice === 'use' && minutes) || minutesPerDay;
+    const [name, value] =
+      choice === 'use' ? (['minutesPerDay', newMinutes] as const) : (['minutesKeptFor', readyBy] as const);
+    const result = await progress.append([{ kind: 'settingChanged', name, value }], clock.now());
+    setFailure(result.ok ? null : { choice, error: result.error });
+    if (result.ok) announce(`Today plans ${newMinutes} minutes a day.`);
+  };
+  const settingsUrl = href('/you/settings/#deadline');
+  return (
+    <section class={styles.pace} aria-label="Your deadline">
+      <p>
+        {minutes !== undefined && <b>{describeShortfall(pace)} </b>}
+        <span class="quiet">
+          {formatDeadlineOutlook(collection)} {!isAsking && <a href={settingsUrl}>Change the date</a>}
+        </span>
+      </p>
+      {isAsking && (
+        <div class={styles.choices}>
+          {minutes > minutesPerDay && <Button onClick={() => void choose('use')}>Use {minutes}</Button>}
+          <Button href={settingsUrl}>Move the date</Button>
+          <Button onClick={() => void choose('keep')}>Keep {minutesPerDay}</Button>
+        </div>
+      )}
+      {failure && <StorageNotice error={failure.error} onRetry={() => void choose(failure.choice)} />}
+    </section>
+  );
+}
