@@ -59,7 +59,7 @@ export const learnerScenes: readonly ScreenshotScene[] = [
   },
   { name: 'today-deadline', path: '', study: setDeadlineIn(13, 0), readyText: 'Choose your days' },
   { name: 'today-day-off', path: '', study: setDeadlineIn(21), readyText: 'is a day off' },
-  { name: 'today-deadline-last-day', path: '', study: setDeadlineIn(0), readyText: 'last study day' },
+  { name: 'today-deadline-last-day', path: '', study: setDeadlineIn(0, 0), readyText: 'last study day' },
   { name: 'today-deadline-on-track', path: '', study: setDeadlineIn(60, 0b111_1111), readyText: 'on track' },
   { name: 'progress-deadline', path: 'you/', study: setDeadlineIn(21), readyText: 'This date needs' },
   { name: 'minutes', path: 'minutes/', study: noExtraStudy, readyText: /^20 minutes: finish/ },

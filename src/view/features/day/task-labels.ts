@@ -82,11 +82,14 @@ export const formatReviewSize = ({ cards, retries, mayRunOutOfTime }: ReviewTask
 export function describeTask(task: OpenTask, standing: Standing): StepDescription {
   if (task.kind === 'course') {
     const { length } = task.moreSteps;
-    return extendNote(describeCourseStep(task.step, standing), length > 0 ? `, then ${length} more` : '');
+    return extendNote(
+      describeCourseStep(task.step, standing),
+      length > 0 ? ` · then ${formatCount(length, 'more lesson')}` : '',
+    );
   }
   if (task.kind === 'practice') {
     const { length } = task.morePractice;
-    return extendNote(describePractice(task.practice), length > 0 ? `, then ${length} more` : '');
+    return extendNote(describePractice(task.practice), length > 0 ? ` · then ${length} more to practise` : '');
   }
   const reviewSize = formatReviewSize(task);
   return { title: 'Today’s review', note: capitalise(reviewSize), label: `Review ${reviewSize}`, path: '/review/' };

@@ -47,7 +47,7 @@ function MinutesView(): VNode {
       <StorageNotice error={error ?? saveError} onRetry={error ? retry : () => void writeQueue.flush()} />
       <div class="stack">
         <h2>{QUESTION}</h2>
-        <p class="quiet">Today fits your review, lessons and practice into that time. You can always do more.</p>
+        <p class="quiet">Your review, lessons and practice will fit into that time. You can always do more.</p>
         {options && <OptionList label={QUESTION} options={options} chosen={String(minutes)} onChoose={setChoice} />}
       </div>
       <StudyFooter>
@@ -62,7 +62,9 @@ function MinutesView(): VNode {
 function listOptions(collection: Collection): readonly { readonly id: string; readonly text: string }[] {
   const describeEnd = (minutes: number): string => {
     const day = forecastCourseEnd(collection, minutes);
-    return day === undefined ? 'over a year' : `finish around ${formatDate(day, collection.today)}`;
+    return day === undefined
+      ? 'over a year'
+      : `finish around ${formatDate(day, collection.today).replaceAll(' ', '\u00A0')}`;
   };
   const hasStepsLeft = getDayWork(collection).steps.length > 0;
   return [...new Set([...USUAL_MINUTES, collection.settings.minutesPerDay])]
