@@ -38,7 +38,7 @@ function createTaskAction(task: OpenTask, day: DayOverview): NextAction {
 }
 
 /**
- * Returns the next course step as the main action. If the day doesn't ask for it, what the day does ask for comes first
+ * Returns the next course step as the main action. Unless it's a lesson's turn, the day's first open task comes first
  * instead, and the step is offered as `ahead`, because the course is self-paced. With no step left, this falls back to
  * `getNextDayAction`.
  */
@@ -47,9 +47,9 @@ export function getNextCourseAction(day: DayOverview | null): NextAction {
   const stepAction = createStepAction(day.plan.step, day);
   if (day.isDone) return { ...DONE_FOR_TODAY, ahead: stepAction };
   const { open: openTasks } = day.plan;
-  // A learner who started with a lesson can leave the review until the lessons and practice have had their turns.
-  const task = openTasks.find(({ kind }) => kind !== 'review') ?? openTasks[0];
-  if (!task || task.kind === 'course') return stepAction;
+  const [task] = openTasks;
+  // A learner who started with a lesson can leave the review for as long as it's a lesson's turn.
+  if (!task || openTasks.find(({ kind }) => kind !== 'review')?.kind === 'course') return stepAction;
   // The two buttons share a row, which has no room for a concept's name.
   const shortLabel = task.kind === 'practice' && { label: `Today’s ${task.practice.kind}` };
   return { ...createTaskAction(task, day), ...shortLabel, ahead: stepAction };
