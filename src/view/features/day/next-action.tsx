@@ -62,7 +62,7 @@ export function getNextCourseAction(day: DayOverview | null): NextAction {
  */
 export function getActionAfterSection(day: DayOverview, sectionId: string, wasRead: boolean): NextAction {
   const { modules, rows } = day;
-  if (!wasRead && isTimeToAskForMinutes(day)) return { label: 'Next: Plan your days', path: MINUTES_PATH };
+  if (!wasRead && isTimeToAskForMinutes(day, sectionId)) return { label: 'Next: Plan your days', path: MINUTES_PATH };
   const isModulePassed = modules.some(
     ({ id, sections }) => rows.passed.has(id) && sections.some((section) => section.id === sectionId),
   );
@@ -71,9 +71,12 @@ export function getActionAfterSection(day: DayOverview, sectionId: string, wasRe
   return day.isDone ? { ...DONE_FOR_TODAY, ahead: createStepAction(nextStep, day) } : createStepAction(nextStep, day);
 }
 
-/** The learner is asked once, straight after their first section. */
-const isTimeToAskForMinutes = ({ rows: { settings, days }, plan }: DayOverview): boolean =>
-  !settings.hasChosenMinutes && plan.step !== null && days.reduce((sum, day) => sum + day.sectionsRead, 0) === 1;
+/** The learner is asked once, straight after the first section that they read instead of skipping. */
+function isTimeToAskForMinutes({ rows: { settings, days, sections }, plan }: DayOverview, sectionId: string): boolean {
+  const isSkipped = sections.some((row) => row.section === sectionId && row.isSkipped);
+  const readCount = days.reduce((sum, day) => sum + day.sectionsRead, 0);
+  return !settings.hasChosenMinutes && plan.step !== null && !isSkipped && readCount === 1;
+}
 
 function createStepAction(step: CourseStep, { rows }: DayOverview): NextAction {
   const { title, path } = describeCourseStep(step, rows);

@@ -2,6 +2,7 @@ import type { PuzzleSummary } from '#content/compiled.ts';
 import type { DayOverview } from '#study/planner/day-overview.ts';
 import { href } from '#device/services/browser/navigation-service.ts';
 import { getActionAfterSection, getNextDayAction, type NextAction } from '#view/features/day/next-action.tsx';
+import { MINUTES_PATH } from '#view/features/day/task-labels.ts';
 import { findNextPuzzle } from './next-puzzle.ts';
 import type { PuzzleModel } from './puzzle-model.ts';
 
@@ -48,6 +49,9 @@ export function getActionAfterPuzzle(
     return { ...courseAction, href: href(sectionAction.ahead.path), plannedAction: sectionAction };
   }
   if (sectionAction?.step) return { ...courseAction, href: href(sectionAction.path) };
+  if (sectionAction?.path === MINUTES_PATH) {
+    return { ...courseAction, label: sectionAction.label, href: href(MINUTES_PATH) };
+  }
   const readyPuzzles = puzzles.filter(({ section }) => standing.known.has(section));
   const nextPuzzle = findNextPuzzle(readyPuzzles, rows ?? [], puzzle.id);
   if (nextPuzzle) {
