@@ -50,18 +50,19 @@ export function openReviewVisit(
   const otherEntries = entries.filter((entry) => !savedEntries.includes(entry));
   // Only a link to the whole review can add the cards that have joined it since.
   const isUnchanged = visit?.waiting !== undefined && (isReturn || maxCards !== undefined);
-  const remaining: readonly QueuedCard[] = isUnchanged
+  // The log may no longer have a grade, for example because a restore was undone.
+  const earlierGrades = (visit?.grades ?? []).filter(
+    ({ card }) => collection.rows.get(card)?.reviewDay === collection.today,
+  );
+  const remaining = isUnchanged
     ? savedEntries
-    : [...savedEntries, ...otherEntries].slice(0, maxCards);
+    : limitEntries([...savedEntries, ...otherEntries], earlierGrades, maxCards);
   const rememberedConcepts =
     visit?.rememberedConcepts ??
     computeMastery(collection).flatMap((mastery) => (findPart(mastery, 'cards')?.isDone ? mastery.concept.id : []));
   return {
     review: { ...review, entries: remaining, leftMs: isUnchanged ? Math.min(leftMs, review.leftMs) : review.leftMs },
-    // The log may no longer have a grade, for example because a restore was undone.
-    earlierGrades: (visit?.grades ?? []).filter(
-      ({ card }) => collection.rows.get(card)?.reviewDay === collection.today,
-    ),
+    earlierGrades,
     rememberedConcepts,
     save: (session) =>
       record.save({
@@ -72,4 +73,15 @@ export function openReviewVisit(
         rememberedConcepts,
       }),
   };
+}
+
+/** The cards that the visit has already graded count towards `maxCards`, and their retries don't count again. */
+function limitEntries(
+  entries: readonly QueuedCard[],
+  grades: readonly GradedStep[],
+  maxCards?: number,
+): readonly QueuedCard[] {
+  const cardIds = new Set([...grades, ...entries].map(({ card }) => card));
+  const keptIds = new Set([...cardIds].slice(0, maxCards));
+  return entries.filter(({ card }) => keptIds.has(card));
 }
