@@ -23,6 +23,8 @@ interface SavedVisit {
   readonly isFinished: boolean;
   readonly waiting?: readonly string[];
   readonly leftMs?: number;
+  /** The ratio at the start of the review, which its later grades must use too. */
+  readonly forgetting?: number;
   readonly rememberedConcepts?: readonly string[];
 }
 
@@ -45,7 +47,7 @@ export function openReviewVisit(
   const lastVisit = isFollowUp ? undefined : record.read();
   // A finished review only comes back after Back or a reload.
   const visit = isReturn || (!lastVisit?.isFinished && entries.length > 0) ? lastVisit : undefined;
-  const { waiting = [], leftMs = review.leftMs } = visit ?? {};
+  const { waiting = [], leftMs = review.leftMs, forgetting = review.forgetting } = visit ?? {};
   const savedEntries = waiting.flatMap((id) => entries.find(({ card }) => card === id) ?? []);
   const otherEntries = entries.filter((entry) => !savedEntries.includes(entry));
   // Only a link to the whole review can add the cards that have joined it since.
@@ -61,7 +63,12 @@ export function openReviewVisit(
     visit?.rememberedConcepts ??
     computeMastery(collection).flatMap((mastery) => (findPart(mastery, 'cards')?.isDone ? mastery.concept.id : []));
   return {
-    review: { ...review, entries: remaining, leftMs: isUnchanged ? Math.min(leftMs, review.leftMs) : review.leftMs },
+    review: {
+      ...review,
+      entries: remaining,
+      forgetting,
+      leftMs: isUnchanged ? Math.min(leftMs, review.leftMs) : review.leftMs,
+    },
     earlierGrades,
     rememberedConcepts,
     save: (session) =>
@@ -70,6 +77,7 @@ export function openReviewVisit(
         isFinished: session.waiting.length === 0,
         waiting: session.waiting.map(({ card }) => card),
         leftMs: session.leftMs,
+        forgetting,
         rememberedConcepts,
       }),
   };
