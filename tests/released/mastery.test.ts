@@ -1,4 +1,6 @@
 import { expect, test } from 'vitest';
+import { sumMinutes } from '#study/planner/fit-work.ts';
+import { findExam } from '#study/planner/practice-queue.ts';
 import type { LogEvent } from '#study/progress/log/event.ts';
 import { computeMastery } from '#study/progress/mastery/mastery.ts';
 import { toStudyDay } from '#study/scheduling/study-day.ts';
@@ -26,7 +28,7 @@ async function openNextDay(release: string) {
 }
 
 test.each(releases.slice(0, releases.indexOf('09e7db29')))(
-  'the study in the backup from %s counts towards mastery, and leaves one concept to practise',
+  'the study in the backup from %s counts towards mastery, and its practice fits in the day',
   async (release) => {
     const { collection, plan, rows } = await openNextDay(release);
     const concepts = computeMastery(collection!);
@@ -34,11 +36,16 @@ test.each(releases.slice(0, releases.indexOf('09e7db29')))(
     const statuses = concepts.map(({ status }) => status).filter((status) => status !== 'notStarted');
     expect(new Set(statuses)).toEqual(new Set(['started']));
     const hasFinishedLesson = concepts.some(({ concept }) => concept.lesson.every((id) => rows.known.has(id)));
-    expect(plan.open.filter((task) => task.kind === 'practice')).toMatchObject(
-      hasFinishedLesson ? [{ morePractice: [] }] : [],
-    );
+    expect(plan.open.some(({ kind }) => kind === 'practice')).toBe(hasFinishedLesson);
+    expect(sumMinutes(plan.open)).toBeLessThanOrEqual(1.2 * collection!.settings.minutesPerDay);
   },
 );
+
+test('the learner who finished the course and its exam in 09e7db29 isn’t asked for either again', async () => {
+  const { collection, plan } = await openNextDay('09e7db29');
+  expect(plan.step).toBeNull();
+  expect(findExam(collection!)).toBeUndefined();
+});
 
 test('the concepts that were mastered in the backup from 09e7db29 still are', async () => {
   const concepts = computeMastery((await openNextDay('09e7db29')).collection!);

@@ -67,8 +67,8 @@ test.each(releases)('no card from %s is reset, or removed without a tombstone', 
 });
 
 test.each([
-  [10, 15],
-  [3, 5],
+  [10, 20],
+  [3, 10],
 ])(
   'a graduate of c0e35a39 stays finished, and gets the added cards at up to %i a day within %i minutes',
   async (maxNewCards, minutes) => {
@@ -83,7 +83,8 @@ test.each([
       ...buildGraduationEvents('c0e35a39'),
       { kind: 'sectionRead', module: '5.3', section: 'six-questions-for-a-checkout' },
       { kind: 'settingChanged', name: 'newCardsPerDay', value: maxNewCards },
-      { kind: 'settingChanged', name: 'reviewMinutesPerDay', value: minutes },
+      // That release only limited the review, and the day is five minutes longer.
+      { kind: 'settingChanged', name: 'reviewMinutesPerDay', value: minutes - 5 },
     );
     const listCoreIdsToStart = async () =>
       listCardIdsToStart((await learner.day()).collection!).filter((id) => coreIds.includes(id));

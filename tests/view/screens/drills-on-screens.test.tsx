@@ -112,6 +112,13 @@ test('a drill family resumes at the level where the learner left it', async () =
   await waitFor(async () => expect((await unwrapValue(services.progress.rows('day')))[0]?.questions).toBe(5));
 });
 
+/** Turns new cards off, because two of them would come before the missed questions. */
+async function openTomorrowsReview() {
+  await appendTestEvents(services, { kind: 'settingChanged', name: 'newCardsPerDay', value: 0 });
+  services.advanceTime({ days: 1 });
+  await renderScreen(reviewScreen, {}, services);
+}
+
 test('the next review asks the missed questions again, and two questions about one card only grade it once', async () => {
   const items = (await services.content.check('9.1'))?.items ?? [];
   const card = items[0]?.card ?? '';
@@ -123,8 +130,7 @@ test('the next review asks the missed questions again, and two questions about o
   for (const { id } of missedItems) {
     await appendTestEvents(services, { kind: 'questionAnswered', item: id, module: '9.1', card, isRight: false });
   }
-  services.advanceTime({ days: 1 });
-  await renderScreen(reviewScreen, {}, services);
+  await openTomorrowsReview();
   for (const prompt of missedItems.map(getFullQuestionText)) {
     await screen.findByRole('heading', { name: prompt });
     expect(screen.getByText('A question you missed')).toBeTruthy();
@@ -145,8 +151,7 @@ test.each([
     const { id, card } = (await services.content.check('9.1'))!.items[0]!;
     await appendGrade(services, card, 'again');
     await appendTestEvents(services, { kind: 'questionAnswered', item: id, module: '9.1', card, isRight: false });
-    services.advanceTime({ days: 1 });
-    await renderScreen(reviewScreen, {}, services);
+    await openTomorrowsReview();
     fireEvent.click(await screen.findByRole('radio', { name: /Engines astern/ }));
     if (isAnswered) {
       await clickAfterReading('Submit');
@@ -173,8 +178,7 @@ test('a missed twin comes back unchanged, so the same mistake is wrong again, an
     createCardGradedEvent(await unwrapValue(previewGrades(services, card, 1)), 'again', 'recall', 0),
   );
   await appendTestEvents(services, { kind: 'questionAnswered', item: id, module: '9.1', card, isRight: false });
-  services.advanceTime({ days: 1 });
-  await renderScreen(reviewScreen, {}, services);
+  await openTomorrowsReview();
   await screen.findByRole('heading', { name: getFullQuestionText(missedTwin!) });
   expect(screen.getByText('A question you missed')).toBeTruthy();
   expect(screen.queryByText('With one fact changed')).toBeNull();

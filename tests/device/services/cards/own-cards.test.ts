@@ -166,11 +166,11 @@ test('a handwritten card is not queued behind an import, and building the queue 
   expect(rowKindsRead).not.toContain('ownCard');
 });
 
-// The section that's read is in module 9.1, and '' means all modules. A deadline for 9.2 leaves the usual five course
-// cards.
+// The section that's read is in module 9.1, and '' means all modules. A deadline's cards don't use the limit of
+// ten, but a deadline for 9.2 leaves the course and the own cards sharing it.
 test.each([
-  ['', { own: 5, course: 15 }],
-  ['9.1', { own: 5, course: 15 }],
+  ['', { own: 10, course: 30 }],
+  ['9.1', { own: 10, course: 30 }],
   ['9.2', { own: 5, course: 5 }],
 ])(
   'setting "Ready by" to tomorrow for module %j only speeds up the cards that it applies to',
@@ -182,6 +182,8 @@ test.each([
       sectionReadEvent,
       { kind: 'settingChanged', name: 'readyBy', value: toStudyDay(services.clock.now()) + 1 },
       { kind: 'settingChanged', name: 'readyByModule', value: module },
+      { kind: 'settingChanged', name: 'newCardsPerDay', value: 10 },
+      { kind: 'settingChanged', name: 'minutesPerDay', value: 30 },
     );
     expect(countBySource(await readQueuedIds(services))).toEqual(expected);
   },

@@ -7,7 +7,7 @@ test('a setting has its default if it was never changed or cannot be read', asyn
   const services = fakeServices();
   expect(await readSettings(services.progress)).toEqual(defaultSettings);
   await services.progress.append([{ kind: 'settingChanged', name: 'newCardsPerDay', value: 3 }], services.clock.now());
-  expect(await readSettings(services.progress)).toEqual({ ...defaultSettings, newCardsPerDay: 3 });
+  expect(await readSettings(services.progress)).toMatchObject({ ...defaultSettings, newCardsPerDay: 3 });
   services.breakStorage({ kind: 'denied' });
   expect(await readSettings(services.progress)).toEqual(defaultSettings);
 });

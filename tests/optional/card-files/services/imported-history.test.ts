@@ -135,11 +135,11 @@ test('with an imported backlog, course cards still get half of the review, and a
     ids.filter((id) => !isOwnCardId(id)).length,
   ];
   const firstQueue = await readQueuedIds(services);
-  // The review is limited to 45 cards, which are split as evenly as possible.
-  expect(countOwnAndCourseCards(firstQueue)).toEqual([23, 22]);
+  // The section took two of the day's 20 minutes, which leaves time for 54 cards.
+  expect(countOwnAndCourseCards(firstQueue)).toEqual([27, 27]);
   const missedIds = firstQueue.filter(isOwnCardId).slice(0, 10);
   for (const card of missedIds) await appendGrade(services, card, 'again');
-  expect(countOwnAndCourseCards(await readQueuedIds(services))).toEqual([13, 22]);
+  expect(countOwnAndCourseCards(await readQueuedIds(services))).toEqual([17, 27]);
   services.advanceTime({ days: 1 });
   expect(await readQueuedIds(services)).toEqual(expect.arrayContaining(missedIds));
 });
@@ -147,7 +147,7 @@ test('with an imported backlog, course cards still get half of the review, and a
 test('a filtered review reaches its due cards despite another deck’s backlog, even after the daily time limit', async () => {
   const services = fakeServices(content);
   await importNotes(services, [
-    ...Array.from({ length: 100 }, (_, index) => ({ fields: [`q${index}`, 'k8s'], cards: [buildCardDueIn(-100)] })),
+    ...Array.from({ length: 130 }, (_, index) => ({ fields: [`q${index}`, 'k8s'], cards: [buildCardDueIn(-100)] })),
     { type: reversedNoteType, fields: ['inu', 'japanese'], cards: [buildCardDueIn(-1), buildCardDueIn(0)] },
     { fields: ['neko', 'japanese'], cards: [buildCardDueIn(3)] },
     { fields: ['tori', 'japanese'], cards: [{ ...buildCardDueIn(-1), queue: -1 }] },
@@ -158,7 +158,7 @@ test('a filtered review reaches its due cards despite another deck’s backlog, 
   expect(await readFilteredIds('?utm_source=mail')).toEqual(await readQueuedIds(services));
   for (const card of await readQueuedIds(services)) await appendGrade(services, card);
   expect(await readQueuedIds(services)).toEqual([]);
-  expect(await readFilteredIds('?q=k8s')).toHaveLength(45);
+  expect(await readFilteredIds('?q=k8s')).toHaveLength(60);
   // Only the "inu" note is due and not suspended, and only one of a note's cards is asked per day.
   const [onlyId = '', ...otherIds] = await readFilteredIds('?q=japanese');
   expect([onlyId, otherIds]).toEqual([expect.stringMatching(/\.front$/), []]);

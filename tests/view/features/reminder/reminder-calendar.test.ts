@@ -20,7 +20,7 @@ test('the reminder repeats daily at the same local time, in any time zone', () =
   const lines = unfoldLines(buildReminderCalendar(reminder));
   expect(lines).toContain('DTSTART:20261122T070000');
   expect(lines).toContain('RRULE:FREQ=DAILY');
-  expect(lines).toContain('DURATION:PT15M');
+  expect(lines).toContain('DURATION:PT20M');
   expect(lines).toContain('URL:https://example.org/quorum/review/');
 });
 
@@ -47,9 +47,7 @@ test('the file’s components are nested correctly, and every line ends with CRL
 
 test('commas and line breaks in text values are escaped', () => {
   const description = unfoldLines(buildReminderCalendar(reminder)).find((line) => line.startsWith('DESCRIPTION:'));
-  expect(description).toContain(
-    'DESCRIPTION:Your cards\\, 15 minutes at most.\\nhttps://example.org/quorum/review/\\n',
-  );
+  expect(description).toContain('\\nhttps://example.org/quorum/review/\\nIf you have installed Quorum\\, open');
 });
 
 test('a folded line has at most 75 octets per part, and unfolds to the original', async () => {
@@ -87,8 +85,8 @@ const buildMondaySchedule = (hour: number, readyBy = 0) =>
   ).filter((line) => /^(DTSTART|RRULE|DURATION)/.test(line));
 
 test('with a weekly review, the reminder falls on that weekday and lasts for the whole week’s minutes', () => {
-  // 105 minutes is seven days at the default 15 minutes a day.
-  expect(buildMondaySchedule(7)).toEqual(['DTSTART:20261123T070000', 'DURATION:PT105M', 'RRULE:FREQ=WEEKLY']);
+  // 140 minutes is seven days at the default 20 minutes a day.
+  expect(buildMondaySchedule(7)).toEqual(['DTSTART:20261123T070000', 'DURATION:PT140M', 'RRULE:FREQ=WEEKLY']);
 });
 
 test('a weekly reminder in the small hours falls on the night after the weekday, when the review is open', () => {
@@ -99,7 +97,7 @@ test('a weekly reminder in the small hours falls on the night after the weekday,
 test('a weekly reviewer’s events last for a day’s minutes up to a deadline, and for a week’s after it', () => {
   // The deadline's event runs from 22 to 25 November.
   expect(buildMondaySchedule(7, reminder.day + 3).join(' ')).toBe(
-    'DTSTART:20261130T070000 DURATION:PT105M RRULE:FREQ=WEEKLY DTSTART:20261122T070000 DURATION:PT15M RRULE:FREQ=WEEKLY;BYDAY=MO,TU,WE,SU;COUNT=4',
+    'DTSTART:20261130T070000 DURATION:PT140M RRULE:FREQ=WEEKLY DTSTART:20261122T070000 DURATION:PT20M RRULE:FREQ=WEEKLY;BYDAY=MO,TU,WE,SU;COUNT=4',
   );
 });
 

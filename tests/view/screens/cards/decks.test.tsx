@@ -85,7 +85,7 @@ test('once the day’s review is done, no deck has cards for today, and the butt
   await completeReview('');
   await openPath('/cards/');
   await screen.findByText('Done for today');
-  screen.getByText(/^Tomorrow: \d+ cards\.$/);
+  screen.getByText(/^Tomorrow takes about \d+ minutes\.$/);
   expect((await findDeckLines()).join()).not.toContain('today');
   await openPath(await findLinkPath(/^Queues/));
   // The default limit of 10 new cards a day is shared between the two decks.

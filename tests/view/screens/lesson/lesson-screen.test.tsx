@@ -7,6 +7,7 @@ import { addDeeperSection } from '#tests/authoring/fixture.ts';
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { unwrapValue } from '#tests/support/stores.ts';
+import { appendTestEvents } from '#tests/support/studying.ts';
 import { waitForSectionSaved } from './reader.ts';
 
 const lessonPath = '/learn/9.1/two-harbours/';
@@ -58,6 +59,7 @@ const openRecallPrompts = async () => {
 };
 
 test('recall prompts hide their answers at first, and lead to the end of the section', async () => {
+  await appendTestEvents(services, { kind: 'settingChanged', name: 'minutesPerDay', value: 20 });
   await openRecallPrompts();
   // The first card's answer is "two".
   expect(screen.getByRole('group', { name: 'Card' }).textContent).not.toContain('two');
@@ -198,6 +200,7 @@ test('selecting a consistency model on an article’s map shows its details and 
 
 test('an optional deeper section ends with its own questions, logs each answer, and only grades a missed one’s card', async () => {
   services = fakeServices(fixtureContent(addDeeperSection));
+  await appendTestEvents(services, { kind: 'settingChanged', name: 'minutesPerDay', value: 20 });
   await renderScreen(lessonScreen, { module: '9.1', section: 'in-the-fog' }, services);
   clickButton('Finish with 2 flashcards');
   // The IDs are the section's two cards. Only their positions are used.
@@ -223,7 +226,7 @@ test('an optional deeper section ends with its own questions, logs each answer, 
   clickButton('Submit');
   expect(screen.getByText('Correct.')).toBeTruthy();
   clickButton('Next');
-  const nextLink = await screen.findByRole('link', { name: 'Next section' });
+  const nextLink = await screen.findByRole('link', { name: 'Next: Two harbours' });
   expect(nextLink.getAttribute('href')).toBe('/learn/9.1/two-harbours/');
   const readAnswers = async () =>
     (await unwrapValue(services.progress.events())).flatMap((event) => {

@@ -57,6 +57,7 @@ const findTakeawayHeading = () => screen.findByRole('heading', { level: 1, name:
 const getLinkPath = (name: string | RegExp) => screen.getByRole('link', { name }).getAttribute('href');
 
 test('the cards lead to a single wrap-up, with the summary, optional extras and the next action, but no score', async () => {
+  await appendTestEvents(services, { kind: 'settingChanged', name: 'minutesPerDay', value: 20 });
   await openInNewHistoryEntry(services);
   await press('One', 'Go to step 8', 'Next');
   await screen.findByText('From memory · 1 of 2');

@@ -149,8 +149,8 @@ test('time in another app isn’t counted as time spent on a section’s card', 
   spendTimeHidden(services, 120_000);
   await gradeCards(services, 'Got it', 'Got it');
   await expect
-    .poll(() => unwrapValue(services.progress.rows('day')))
-    .toMatchObject([{ graded: 2, reviewMs: 2 * MIN_READING_MS }]);
+    .poll(async () => (await unwrapValue(services.progress.events())).filter(({ kind }) => kind === 'cardGraded'))
+    .toMatchObject([{ elapsedMs: MIN_READING_MS }, { elapsedMs: MIN_READING_MS }]);
 });
 
 test('missed steps are restored, both in the wrap-up and during their retry round', async () => {

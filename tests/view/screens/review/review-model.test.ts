@@ -2,6 +2,7 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { ok } from '#base/result.ts';
 import { getOwnCardKey } from '#content/own-cards/own-card-id.ts';
+import { EARLY_NEW_CARDS } from '#study/planner/new-cards.ts';
 import type { EventBody } from '#study/progress/log/event.ts';
 import { buildTextsWrittenEvents } from '#study/progress/writing/writing-edits.ts';
 import { grades } from '#study/scheduling/memory.ts';
@@ -58,7 +59,7 @@ test('if the learner leaves before a card that was graded Again returns, it is d
   await revealAndGrade(model, 'again');
   expect((await readCardRows(services)).get(firstCard)?.dueDay).toBe(toStudyDay(services.clock.now()) + 1);
   services.advanceTime({ days: 1 });
-  expect(listWaitingCards(await openReview(services))[0]).toBe(firstCard);
+  expect(listWaitingCards(await openReview(services)).indexOf(firstCard)).toBe(EARLY_NEW_CARDS);
 });
 
 test('each undo restores the rows and the session exactly as they were before the step, back to the start', async () => {

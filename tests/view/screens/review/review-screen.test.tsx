@@ -1,5 +1,7 @@
 import { cleanup, fireEvent, screen, waitFor, within } from '@testing-library/preact';
 import { expect, test } from 'vitest';
+import { toStudyDay } from '#study/scheduling/study-day.ts';
+import { openVisitRecord } from '#device/services/browser/visits.ts';
 import { MIN_READING_MS } from '#view/features/cards/double-tap.ts';
 import { isDismissed } from '#device/services/browser/dismissals.ts';
 import { readSettings } from '#device/services/study/read-settings.ts';
@@ -9,7 +11,7 @@ import type { CourseFixture } from '#tests/authoring/fixture.ts';
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { spendTimeHidden } from '#tests/support/hidden-page.ts';
-import { withManyCards } from '#tests/support/many-cards.ts';
+import { generateCardIds, withManyCards } from '#tests/support/many-cards.ts';
 import { unwrapValue } from '#tests/support/stores.ts';
 import { importCards, numberedCards } from '#tests/support/own-cards.ts';
 import { appendTestEvents, appendGrade } from '#tests/support/studying.ts';
@@ -124,17 +126,46 @@ test('the retry link asks only the cards to retry', async ({ onTestFinished }) =
   expect(await findOpenCardId()).toBe('watch-3');
 });
 
-test('"Just five cards" ends after five cards, and doesn’t claim that the day is done', async ({ onTestFinished }) => {
-  location.hash = '5';
-  onTestFinished(() => void (location.hash = ''));
+test('"Just five cards" counts to five even if its link is reopened, and doesn’t claim that the day is done', async ({
+  onTestFinished,
+}) => {
+  onTestFinished(() => history.replaceState(null, '', '/'));
+  const followLink = async () => {
+    cleanup();
+    history.replaceState(null, '', '/review/#5');
+    await renderReview();
+  };
   await setUpLearner(withManyCards(8));
-  await renderReview();
+  await followLink();
   for (let position = 1; position <= 5; position++) {
     await screen.findByText(`${position} of 5`);
+    if (position === 4) await followLink().then(() => screen.findByText('4 of 5'));
     await revealAndGrade(/^Good/);
   }
-  expect(await screen.findByText('Done for now')).toBeTruthy();
+  await screen.findByRole('heading', { name: 'You knew all 5' });
+  screen.getByText('Done for now');
 });
+
+test.for([
+  ['all', '/review/', '3 of 8'],
+  ['5', '/review/#5', '3 of 5'],
+] as const)(
+  'a review of %s cards that was left in 2.0.0 keeps its count',
+  async ([kind, url, counter], { onTestFinished }) => {
+    onTestFinished(() => history.replaceState(null, '', '/'));
+    await setUpLearner(withManyCards(8));
+    const grades = [
+      { kind: 'graded', card: 'watch-1', grade: 'again' },
+      { kind: 'graded', card: 'watch-2', grade: 'good' },
+    ] as const;
+    for (const { card, grade } of grades) await appendGrade(services, card, grade);
+    const today = toStudyDay(services.clock.now());
+    openVisitRecord(services.navigation, 'review', [today, kind, undefined]).save({ grades, isFinished: false });
+    history.replaceState(null, '', url);
+    await renderReview();
+    await screen.findByText(counter);
+  },
+);
 
 test('the answer is hidden until the learner asks for it, and then each grade button says when the card returns', async () => {
   await setUpLearner();
@@ -250,14 +281,13 @@ test('no app update is offered while a card is open or an answer is unsaved', as
 });
 
 test('the end of the review gets the focus, and says how many cards were known and when the next card comes', async () => {
-  await setUpLearner(withManyCards(1));
+  services = fakeServices();
+  await importCards(services, numberedCards(1));
   await renderReview();
   await findCard();
-  await revealAndGrade(/^Hard/);
+  await revealAndGrade(/^Easy/);
   const endHeading = await screen.findByRole('heading', { name: 'You knew it' });
-  const row = await unwrapValue(services.progress.row('card', 'watch-1'));
-  expect(row?.dueDay).toBeTruthy();
-  expect(screen.getByText(/^(Tomorrow: 1 card so far|So far, your next review is in \d+ days)\.$/)).toBeTruthy();
+  screen.getByText(/^Your next review is in \d+ (days|weeks)\.$/);
   await waitFor(() => expect(document.activeElement).not.toBe(document.body));
   expect(document.activeElement?.contains(endHeading)).toBe(true);
 });
@@ -299,7 +329,8 @@ test('a learner who comes back after today’s review gets the card that they mi
   history.replaceState(null, '', '/');
   await renderReview();
   expect(await screen.findByRole('heading', { name: 'Today’s cards are done' })).toBeTruthy();
-  expect(screen.getByText('Tomorrow: 1 card so far.')).toBeTruthy();
+  // Today’s check and quiz can still change the days ahead.
+  expect(screen.queryByText(/Tomorrow|next review/)).toBeNull();
 });
 
 test('after the review, the learner can cram the cards that are not due yet', async () => {
@@ -507,7 +538,7 @@ test('the end of the review has one node per card, lights those known on the fir
       .getAllByRole('link')
       .filter((link) => !link.closest('header'))
       .map((link) => link.textContent),
-  ).toEqual(['Crossing', 'Stop here', 'Take check 9.1 5 min']);
+  ).toEqual(['Crossing', 'Stop here', 'Take the Crossing quiz 3 min']);
 });
 
 test('new cards that replace suspended ones are offered before the review is called done', async () => {
@@ -521,15 +552,13 @@ test('new cards that replace suspended ones are offered before the review is cal
   expect(await findOpenCardId()).toBe('watch-2');
 });
 
-test('after a break, the main button at the end of a review asks the rest of the five cards, as Today’s does', async ({
+test('the main button at the end of a short review asks the rest of the day’s cards, as Today’s does', async ({
   onTestFinished,
 }) => {
   // Limit the review to one card, which leaves four of the five.
   location.hash = '1';
   onTestFinished(() => void (location.hash = ''));
-  await setUpLearner(withManyCards(8));
-  for (const id of ['watch-1', 'watch-2']) await appendGrade(services, id);
-  services.advanceTime({ days: 20 });
+  await setUpLearner();
   await renderReview();
   await findCard();
   await revealAndGrade(/^Good/);
@@ -550,23 +579,20 @@ test('the notice on a course card that keeps being missed offers its lesson', as
   expect((await screen.findByRole('link', { name: /its lesson/ })).getAttribute('href')).toMatch(/two-harbours\/#./);
 });
 
-test('a review that runs out of time says that it has reached the limit', async () => {
-  await setUpLearner();
-  await appendTestEvents(services, { kind: 'settingChanged', name: 'reviewMinutesPerDay', value: 1 });
-  await renderReview();
-  await findCard();
-  await revealAndGrade(/^Good/);
-  await screen.findByText(/^You’ve reached your 1-minute limit\./);
-});
-
-test('a review that runs out of time with a large backlog names the limit only once', async () => {
-  await setUpLearner(withManyCards(10));
-  for (let card = 1; card <= 10; card++) await appendGrade(services, `watch-${card}`, 'hard');
+test('a slow review stops when its time is up, and says how many cards are still due', async () => {
+  services = fakeServices(fixtureContent(withManyCards(10)));
+  await appendTestEvents(
+    services,
+    { kind: 'sectionRead', section: 'two-harbours', module: '9.1' },
+    { kind: 'settingChanged', name: 'minutesPerDay', value: 5 },
+  );
+  for (const card of generateCardIds(10)) await appendGrade(services, card, 'hard');
   services.advanceTime({ days: 2 });
-  await appendTestEvents(services, { kind: 'settingChanged', name: 'reviewMinutesPerDay', value: 1 });
   await renderReview();
-  await findCard();
-  await revealAndGrade(/^Good/);
-  const { textContent } = await screen.findByText(/^You’ve reached your 1-minute limit\. \d+ more cards are due/);
-  expect(textContent).not.toContain('catch up');
+  for (let position = 1; position <= 5; position++) {
+    await screen.findByText(`${position} of 10`);
+    services.advanceTime({ ms: 60_000 });
+    await revealAndGrade(/^Good/);
+  }
+  await screen.findByText(/^The review’s time is up\. 5 more cards are due/);
 });
