@@ -223,7 +223,7 @@ export const practiceScenes: readonly ScreenshotScene[] = [
   },
   { name: 'review-many', path: 'review/', study: startManyCards, readyText: 'Show answer' },
   { name: 'today-many', path: '', study: startManyCards, readyText: /days of study$/ },
-  { name: 'review-done-many', path: 'review/', study: reviewManyCards, readyText: CARDS_DONE },
+  { name: 'review-done-many', path: 'review/', study: reviewManyCards, readyText: /^Done for now$/ },
   { name: 'review-nothing-due', path: 'review/', readyText: 'Nothing is due' },
   { name: 'check-start-first', path: checkPath, readyText: 'Start' },
   { name: 'check-start', path: checkPath, study: noExtraStudy, readyText: 'Your attempts' },

@@ -103,6 +103,7 @@ export const readingScenes: readonly ScreenshotScene[] = [
     name: 'today-done',
     path: '',
     study: async (learner, course) => {
+      await learner.append({ kind: 'settingChanged', name: 'minutesPerDay', value: 10 });
       await reviewAndRead(learner, course);
       await learner.append(...buildFinishedQuiz('quiz-latency', 4));
     },

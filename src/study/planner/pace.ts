@@ -12,7 +12,7 @@ import { getDayWork } from './work.ts';
 export type DeadlinePace =
   | { readonly kind: 'noDeadline' | 'onTrack' }
   | { readonly kind: 'needsMore'; readonly minutes: number }
-  /** No setting is enough. `minutes` gets furthest: to `count` of the remaining steps or, if they all fit, of the concepts. */
+  /** No setting is safely enough. `minutes` gets furthest: to `count` of the remaining steps or, if they all fit, of the concepts. */
   | {
       readonly kind: 'outOfReach';
       readonly minutes: number;
@@ -24,7 +24,7 @@ export type DeadlinePace =
 const MAX_FORECAST_DAYS = 365;
 /** The forecast isn't any more precise than this. */
 const ROUNDING_MINUTES = 5;
-/** This share of a deadline's remaining days is kept spare, because some quizzes and cards need another try. */
+/** The minutes that a deadline names keep this share of its days spare, because some quizzes need another try. */
 const SPARE_SHARE = 1 / 5;
 
 /** Returns the day of the course's last step, or `undefined` if that's over a year away. */
@@ -45,29 +45,30 @@ export const getDeadlinePace = memoisePerCollection((collection): DeadlinePace =
   if (!deadline) return { kind: 'noDeadline' };
   const { settings, today } = collection;
   const allDays = listStudyDays(settings, today, Math.min(deadline.day, today + MAX_FORECAST_DAYS));
-  const days = allDays.slice(0, allDays.length - Math.floor(SPARE_SHARE * allDays.length));
-  const { most } = settingRules.minutesPerDay;
+  const spareDays = Math.round(SPARE_SHARE * allDays.length);
+  const forecast = (minutes: number, daysLeftOut: number): Shortfall =>
+    forecastShortfall(collection, deadline, minutes, allDays.slice(0, allDays.length - daysLeftOut));
+  // A learner may use up half of the spare days and still be on track, or the number would change with every miss.
+  const forecastLoosely = (minutes: number): Shortfall => forecast(minutes, Math.floor(spareDays / 2));
   const { minutesPerDay } = settings;
-  const forecast = (minutes: number): Shortfall => forecastShortfall(collection, deadline, minutes, days);
-  const isEnough = (minutes: number): boolean => countMissing(forecast(minutes)) === 0;
-  if (isEnough(minutesPerDay)) return { kind: 'onTrack' };
-  const choices = Array.from({ length: most / ROUNDING_MINUTES }, (_, index) => (index + 1) * ROUNDING_MINUTES);
-  const neededMinutes = choices.find((minutes) => minutes > minutesPerDay && isEnough(minutes));
-  if (neededMinutes) return { kind: 'needsMore', minutes: neededMinutes };
+  const missingCount = countMissing(forecastLoosely(minutesPerDay));
+  if (missingCount === 0) return { kind: 'onTrack' };
 
-  const atBest = forecast(most);
+  const { most } = settingRules.minutesPerDay;
+  const choices = Array.from({ length: most / ROUNDING_MINUTES }, (_, index) => (index + 1) * ROUNDING_MINUTES);
+  const needed = choices.find((minutes) => minutes > minutesPerDay && countMissing(forecast(minutes, spareDays)) === 0);
+  if (needed) return { kind: 'needsMore', minutes: needed };
+
   // More time doesn't help if only days are missing, such as the one that a failed quiz has to wait.
-  const minutes = countMissing(atBest) < countMissing(forecast(minutesPerDay)) ? most : minutesPerDay;
-  // A step doesn't need another try, so the steps may use the spare days.
-  const lateSteps = forecastShortfall(collection, deadline, minutes, allDays).steps;
-  const stepCount = deadline.steps.length;
-  const conceptCount = listConcepts(collection, deadline).length;
-  if (lateSteps > 0) return { kind: 'outOfReach', minutes, unit: 'step', count: stepCount - lateSteps, of: stepCount };
-  if (atBest.concepts > 0) {
-    return { kind: 'outOfReach', minutes, unit: 'concept', count: conceptCount - atBest.concepts, of: conceptCount };
-  }
-  // At worst, the exam is left over.
-  return minutes > minutesPerDay ? { kind: 'needsMore', minutes } : { kind: 'onTrack' };
+  const minutes = countMissing(forecastLoosely(most)) < missingCount ? most : minutesPerDay;
+  const { steps, concepts } = forecast(minutes, 0);
+  const [unit, of, missing] =
+    steps > 0 || listConcepts(collection, deadline).length === 0
+      ? (['step', deadline.steps.length, steps] as const)
+      : (['concept', listConcepts(collection, deadline).length, concepts] as const);
+  // With nothing to gain from more time, an exam or a spare day that doesn't fit isn't worth a warning.
+  if (missing === 0 && minutes === minutesPerDay) return { kind: 'onTrack' };
+  return { kind: 'outOfReach', minutes, unit, count: of - missing, of };
 });
 
 export const isBehind = (collection: Collection): boolean => 'minutes' in getDeadlinePace(collection);
@@ -90,7 +91,7 @@ function forecastShortfall(
   let shortfall: Shortfall = { steps: 0, concepts: 0, hasExam: false };
   for (const { steps, practice, unlearnedConcepts } of forecastDays(collection, minutes, days)) {
     const isUnmastered = ({ id }: MasteryGoal): boolean =>
-      unlearnedConcepts.has(id) || practice.some((entry) => entry.kind !== 'exam' && entry.concept.id === id);
+      unlearnedConcepts.includes(id) || practice.some((entry) => entry.kind !== 'exam' && entry.concept.id === id);
     shortfall = {
       steps: steps.filter((step) => paths.has(getCourseStepPath(step))).length,
       concepts: concepts.filter(isUnmastered).length,

@@ -87,7 +87,7 @@ function findPuzzle(concept: MasteryGoal, collection: Collection): Practice | un
   return { kind: 'puzzle', concept, puzzle, topic, minutes: PUZZLE_MINUTES, lesson, dueDay, isFinishedToday };
 }
 
-/** The exam is due from the day after the course's last lesson, until one has been finished since then. */
+/** The exam is due from the day after the course's last section, until there's been one that wasn't an early try. */
 export function findExam(collection: Collection): Practice | undefined {
   const { deck, studyRows, today } = collection;
   const itemCount = countExamItems(deck.masteryGoals);
@@ -95,9 +95,12 @@ export function findExam(collection: Collection): Practice | undefined {
   const dueDay = findDayAfter(lesson, collection);
   const examDays = studyRows.quizHistory.results.filter(({ topic }) => topic === EXAM_TOPIC).map(({ day }) => day);
   const isFinishedToday = examDays.includes(today);
-  const wasTaken = examDays.some((day) => day >= dueDay);
+  const wasTaken = examDays.some((day) => !isEarlyExam(day, dueDay));
   if (itemCount === 0 || (wasTaken && !isFinishedToday)) return undefined;
   const minutes = estimateExamMinutes(itemCount);
   const answered = countOpenAnswers(studyRows.quizHistory, EXAM_TOPIC, today);
   return { kind: 'exam', itemCount, answered, topic: EXAM_TOPIC, minutes, lesson, dueDay, isFinishedToday };
 }
+
+/** An exam on the day of the last section isn't early, because that's when many learners go straight on to it. */
+export const isEarlyExam = (examDay: StudyDay, dueDay: StudyDay): boolean => examDay < dueDay - 1;

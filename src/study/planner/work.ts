@@ -24,7 +24,7 @@ export interface DayWork {
   /** The steps that today could ask for. */
   readonly lessons: readonly Lesson[];
   readonly finishedLessons: readonly Lesson<FinishedStep>[];
-  /** What's due, longest wait first. */
+  /** What's due, in order. There's none once the learner has put practice off for the day. */
   readonly practice: readonly Practice[];
   /** What the learner has finished or put off today. */
   readonly handledPractice: readonly Practice[];
@@ -57,12 +57,23 @@ export const getDayWork = memoisePerCollection((collection): DayWork => {
     steps,
     lessons,
     finishedLessons,
-    practice: allPractice.filter((entry) => entry.dueDay <= today && !isHandled(entry)),
+    practice:
+      postponed.length > 0 ? [] : selectDuePractice(allPractice, today, deadline).filter((entry) => !isHandled(entry)),
     handledPractice,
     isPracticeNext: lessonLead === 0 ? practiceDay < lessonDay : lessonLead > 0,
     isWorkOverdue: !hasWorkedToday && Math.max(lessonDay, practiceDay) < getLastVisit(studyRows.days, today),
   };
 });
+
+/** Keeps the longest wait first, except that a module's deadline puts its own concepts ahead. */
+export function selectDuePractice(
+  practice: readonly Practice[],
+  day: StudyDay,
+  deadline: Deadline | null,
+): readonly Practice[] {
+  const isAhead = (entry: Practice): boolean => entry.kind !== 'exam' && entry.concept.module === deadline?.module?.id;
+  return practice.filter(({ dueDay }) => dueDay <= day).sort((a, b) => Number(isAhead(b)) - Number(isAhead(a)));
+}
 
 type TimedStep = { readonly kind: 'check' } | { readonly kind: 'section'; readonly section: SectionSummary };
 

@@ -13,12 +13,12 @@ import {
 
 beforeEach(resetLearner);
 
-test('a day has a review, lessons and practice, after which the next section and new cards are only offers', async () => {
+test('a day has a review, lessons and practice, after which the next section is only an offer', async () => {
   await studyFor(1);
   expect(await readTaskKinds()).toEqual(['review', 'practice', 'course']);
   await learner.finishDay();
   expect(await readTaskKinds()).toEqual(['reviewDone', 'courseDone', 'practiceDone']);
-  expect((await readOffers()).slice(0, 2)).toEqual([await readNextStepPath(), 'newCards']);
+  expect((await readOffers())[0]).toBe(await readNextStepPath());
 });
 
 test('a learner who follows the course is offered every core puzzle straight after its section, and never an extra puzzle', async () => {

@@ -5,6 +5,7 @@ import { describeUpcomingPlan } from '#view/features/day/outlook-text.ts';
 import { describeDayOutlook, formatDayStatus } from '#view/screens/today/day-text.ts';
 import { describeNextReview, previewGrades } from '#device/services/study/grading.ts';
 import { describeCardReturn, describeMissedQuestionReturn, findUpcomingReview } from '#study/planner/return-days.ts';
+import { importCards, numberedCards } from '#tests/support/own-cards.ts';
 import { unwrapValue } from '#tests/support/stores.ts';
 import { listUnstartedCourseCards } from '#study/planner/new-cards.ts';
 import { getReviewQueue } from '#study/planner/review.ts';
@@ -12,6 +13,7 @@ import { sumMinutes } from '#study/planner/fit-work.ts';
 import { getDeadlinePace } from '#study/planner/pace.ts';
 import {
   coreSections,
+  deck,
   learner,
   modules,
   readNextStepPath,
@@ -55,6 +57,24 @@ describe('a deadline', () => {
     );
   });
 
+  test('for a module puts that module’s practice first', async () => {
+    await passCourse();
+    await changeSetting('readyByModule', '5.3');
+    await changeSetting('readyBy', learner.today() + 5);
+    expect((await readPlan()).open.at(-1)).toMatchObject({ practice: { concept: { module: '5.3' } } });
+  });
+
+  test('is on track once the minutes that it names are accepted, even with a backlog of own cards', async () => {
+    await importCards({ ...learner.services, newSeed: () => 1 }, numberedCards(100));
+    for (const card of (await readCollection()).ownCardIds) await learner.grade(card, 'recall', 'again');
+    learner.wait(1);
+    await changeSetting('minutesPerDay', 10);
+    await changeSetting('readyBy', learner.today() + 27);
+    const pace = await readPace();
+    await changeSetting('minutesPerDay', pace.kind === 'needsMore' ? pace.minutes : 5);
+    expect(await readPace()).toEqual({ kind: 'onTrack' });
+  });
+
   test('names the minutes that it needs, and works them out again after days away', async () => {
     await changeSetting('readyBy', learner.today() + 20);
     const pace = await readPace();
@@ -82,6 +102,8 @@ describe('a deadline', () => {
     await studyFor(14);
     await changeSetting('minutesPerDay', 20);
     await changeSetting('readyBy', learner.today());
+    // A concept stays mastered without one of its cards.
+    await learner.log({ kind: 'cardReset', card: deck.cards[0]!.id });
     expect(await readPace()).toEqual({ kind: 'onTrack' });
     await learner.quiz('latency', () => false);
     expect(await readPace()).toEqual({ kind: 'outOfReach', minutes: 20, unit: 'concept', count: 9, of: 10 });

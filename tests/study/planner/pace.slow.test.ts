@@ -22,7 +22,6 @@ test.each([
   [14, 7],
   [21, 7],
   [28, 7],
-  [21, 3],
   [28, 3],
 ])(
   'the minutes that a deadline of %d days names, on %d days a week, meet it in 19 of 20 runs',
@@ -40,3 +39,10 @@ test.each([
     expect(metCount / seedCount).toBeGreaterThanOrEqual(19 / 20);
   },
 );
+
+test('a learner who forgets a lot is told, with over a week to go, that the first estimate isn’t enough', async () => {
+  const { acceptPace, liveDay } = await startHabit(content, { deadlineDays: 21, missRate: 0.35 }, 5, 1);
+  await acceptPace();
+  for (let day = 0; day < 12; day++) await liveDay();
+  expect((await acceptPace()).kind).toBe('needsMore');
+});

@@ -6,9 +6,11 @@ import {
   changeSetting,
   deck,
   learner,
+  modules,
   passCourse,
   readOffers,
   readPlan,
+  readReviewCards,
   resetLearner,
 } from '#tests/support/planned-day.ts';
 import { buildOpenQuiz } from '#tests/support/quiz-events.ts';
@@ -88,6 +90,7 @@ describe('with every concept due', () => {
   test('putting off the day’s entries doesn’t replace them, and they come back after the others', async () => {
     const topics = await readTopics();
     await putOff(...topics.toReversed());
+    for (const card of await readReviewCards()) await learner.grade(card, 'review', 'good', { elapsedMs: 1000 });
     expect(await readTopics()).toEqual([]);
     learner.wait(1);
     expect(listPractice((await learner.day()).collection!).map(({ topic }) => topic)).toEqual([
@@ -128,6 +131,13 @@ describe('the exam', () => {
     await learner.quiz(undefined);
     learner.wait(1);
     expect(await readTopics()).toEqual([]);
+  });
+
+  test('isn’t asked for if it was taken on the day of the last section', async () => {
+    for (const { id } of modules) await learner.check(id, 10);
+    await learner.quiz(undefined);
+    learner.wait(1);
+    expect(listPractice((await learner.day()).collection!).map(({ topic }) => topic)).not.toContain('exam');
   });
 
   test('is offered if it was started early and left half finished', async () => {

@@ -28,6 +28,7 @@ export function describeShortfall(pace: DeadlinePace): string {
   if (pace.kind === 'needsMore') return `This date needs about ${pace.minutes} minutes a day.`;
   if (pace.kind !== 'outOfReach') return '';
   const { minutes, unit, count, of } = pace;
+  if (count === of) return `Even ${minutes} minutes a day leaves no time to spare.`;
   const result =
     unit === 'step'
       ? `finish ${count} of the ${formatCount(of, 'section or check', 'sections and checks')} left`

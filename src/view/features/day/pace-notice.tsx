@@ -1,12 +1,12 @@
 import type { VNode } from 'preact';
-import { useState } from 'preact/hooks';
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { Collection } from '#study/planner/collection.ts';
 import { getDeadlinePace } from '#study/planner/pace.ts';
 import { href } from '#device/services/browser/navigation-service.ts';
 import { useServices } from '#device/services/services.ts';
 import type { StorageError } from '#device/storage/progress-store.ts';
 import { Button } from '#view/ui/controls/button.tsx';
-import { announce } from '#view/ui/layout/live-region.tsx';
+import { moveFocus } from '#view/ui/layout/focus.ts';
 import { StorageNotice } from '#view/features/saving/storage-notice.tsx';
 import { describeShortfall, formatDeadlineOutlook } from './deadline-text.ts';
 import styles from './pace-notice.module.css';
@@ -20,23 +20,31 @@ type Choice = 'use' | 'keep';
 export function PaceNotice({ collection }: { readonly collection: Collection }): VNode | null {
   const { progress, clock } = useServices();
   const [failure, setFailure] = useState<{ readonly choice: Choice; readonly error: StorageError } | null>(null);
+  const status = useRef<HTMLParagraphElement>(null);
+  const hasChosen = useRef(false);
+  // A choice removes its own button, so the new status takes the focus.
+  useLayoutEffect(() => {
+    if (hasChosen.current) moveFocus(status.current);
+    hasChosen.current = false;
+  }, [collection]);
   const { minutesPerDay, readyBy, minutesKeptFor } = collection.settings;
   const pace = getDeadlinePace(collection);
   if (pace.kind === 'noDeadline') return null;
   const minutes = 'minutes' in pace ? pace.minutes : undefined;
   const isAsking = minutes !== undefined && minutesKeptFor !== readyBy;
   const choose = async (choice: Choice): Promise<void> => {
-    const newMinutes = (choice === 'use' && minutes) || minutesPerDay;
-    const [name, value] =
-      choice === 'use' ? (['minutesPerDay', newMinutes] as const) : (['minutesKeptFor', readyBy] as const);
-    const result = await progress.append([{ kind: 'settingChanged', name, value }], clock.now());
+    hasChosen.current = true;
+    const change =
+      choice === 'use' && minutes
+        ? ({ name: 'minutesPerDay', value: minutes } as const)
+        : ({ name: 'minutesKeptFor', value: readyBy } as const);
+    const result = await progress.append([{ kind: 'settingChanged', ...change }], clock.now());
     setFailure(result.ok ? null : { choice, error: result.error });
-    if (result.ok) announce(`Today plans ${newMinutes} minutes a day.`);
   };
   const settingsUrl = href('/you/settings/#deadline');
   return (
     <section class={styles.pace} aria-label="Your deadline">
-      <p>
+      <p ref={status}>
         {minutes !== undefined && <b>{describeShortfall(pace)} </b>}
         <span class="quiet">
           {formatDeadlineOutlook(collection)} {!isAsking && <a href={settingsUrl}>Change the date</a>}

@@ -1,7 +1,7 @@
 import type { ComponentChildren, VNode } from 'preact';
 import { useMemo } from 'preact/hooks';
 import { formatCount } from '#base/plural.ts';
-import { getCramAction, getReviewAction } from '#view/features/cards/study-actions.ts';
+import { getActionVariant, getCramAction, getReviewAction } from '#view/features/cards/study-actions.ts';
 import { describeUpcomingPlan } from '#view/features/day/outlook-text.ts';
 import { STUDY_MORE_LINK } from '#view/features/day/task-labels.ts';
 import { formatMasteryStatus } from '#view/features/mastery/mastery-text.ts';
@@ -200,7 +200,7 @@ function TodayActions({ list }: { readonly list: CardList }): VNode {
     return (
       <div class={styles.actions}>
         {cramPath && <Button href={href(cramPath)}>Cram</Button>}
-        <Button variant="go" href={href(action.path)}>
+        <Button variant={getActionVariant(action, list)} href={href(action.path)}>
           {action.label}
         </Button>
       </div>

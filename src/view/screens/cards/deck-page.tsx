@@ -1,7 +1,12 @@
 import type { VNode } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
 import { formatCount, pluralise } from '#base/plural.ts';
-import { getConceptAction, getCramAction, getReviewAction } from '#view/features/cards/study-actions.ts';
+import {
+  getActionVariant,
+  getConceptAction,
+  getCramAction,
+  getReviewAction,
+} from '#view/features/cards/study-actions.ts';
 import { RowList } from '#view/features/page/collapsible-row.tsx';
 import { PageHeader } from '#view/features/page/page-header.tsx';
 import { StorageNotice } from '#view/features/saving/storage-notice.tsx';
@@ -178,7 +183,7 @@ function DeckActions({ model, list, deck: { concept } }: DeckProps & { readonly 
   return (
     <div class={styles.actions}>
       {cramAction && primaryAction.kind !== 'cram' && <Button href={href(cramAction.path)}>Cram</Button>}
-      <Button variant="go" href={href(primaryAction.path)}>
+      <Button variant={getActionVariant(primaryAction, list)} href={href(primaryAction.path)}>
         {primaryAction.label}
       </Button>
     </div>

@@ -1,7 +1,7 @@
 import type { VNode } from 'preact';
 import type { TrackIndex } from '#content/compiled.ts';
 import { EXAM_ITEMS_PER_CONCEPT, countExamItems, estimateExamMinutes } from '#study/assessment/quiz-size.ts';
-import { findExam } from '#study/planner/practice-queue.ts';
+import { findExam, isEarlyExam } from '#study/planner/practice-queue.ts';
 import { EXAM_TOPIC } from '#study/progress/course/quiz-history.ts';
 import { type QuizStatus, computeQuizStatus } from '#study/progress/course/quiz-status.ts';
 import type { StudyDay } from '#study/scheduling/study-day.ts';
@@ -55,7 +55,7 @@ export function ExamCard({ index: { modules, keyConcepts }, state }: ExamCardPro
   );
 }
 
-/** Returns a note and the button's label. An exam from before `dueDay` isn't the final one. */
+/** Returns a note and the button's label. */
 function describeExam(
   status: QuizStatus,
   isEarly: boolean,
@@ -66,7 +66,7 @@ function describeExam(
   if (status.kind === 'finished') {
     const { right, of, day } = status.result;
     return [
-      `You got ${right} of ${of}${day < dueDay ? ' in an early try' : ''} on ${formatDate(day, today)}.`,
+      `You got ${right} of ${of}${isEarlyExam(day, dueDay) ? ' in an early try' : ''} on ${formatDate(day, today)}.`,
       'See results or retake',
     ];
   }

@@ -4,6 +4,7 @@ import { countMinutesSpent } from '#study/planner/day-budget.ts';
 import type { DayOverview } from '#study/planner/day-overview.ts';
 import { getDueCutoffDay } from '#study/planner/due-cards.ts';
 import { sumMinutes } from '#study/planner/fit-work.ts';
+import { isBehind } from '#study/planner/pace.ts';
 import { buildStudyMoreReview } from '#study/planner/review.ts';
 import { findCourseFinishingPass, isAttemptListed } from '#study/progress/course/standing.ts';
 import { describeUpcomingPlan, describeMoreDueCards } from '#view/features/day/outlook-text.ts';
@@ -35,7 +36,9 @@ export function describeDayOutlook({ plan, collection, remainingCounts }: DayOve
   const { open, deadline, isDayOff, isBackFromBreak } = plan;
   if (open.length > 0) {
     if (isDayOff) return deadline?.nextDay ? `Your plan continues on ${formatWeekday(deadline.nextDay)}.` : '';
-    return isBackFromBreak ? 'Welcome back.' : '';
+    if (isBackFromBreak) return 'Welcome back.';
+    // On a small phone, the deadline's own notice is below the fold.
+    return collection && isBehind(collection) ? 'Your deadline needs more time.' : '';
   }
   // "Them" refers to the headline, "Cards not downloaded yet".
   if (!collection) return 'Go online to download them.';
