@@ -70,6 +70,9 @@ async function logAMinuteLater(...events: readonly EventBody[]): Promise<void> {
   await appendTestEvents(services, ...events);
 }
 
+const chooseMinutes = (value: number): Promise<void> =>
+  logAMinuteLater({ kind: 'settingChanged', name: 'minutesPerDay', value });
+
 /** Logs a check attempt and returns its ID. Without `correctCount` (out of 10), the attempt stays open. */
 async function takeCheck(module: string, correctCount?: number): Promise<string> {
   const attempt = `attempt-${services.newSeed()}`;
@@ -138,6 +141,7 @@ const anyDay = fc.record({
   actions: fc.array(fc.constantFrom(...cardActions), { maxLength: 5 }),
   mostCards: fc.constantFrom(undefined, undefined, 5),
 });
+const anyHistory = fc.array(anyDay, { minLength: 6, maxLength: 10 });
 
 /** Logs the named work on a section or its module. 'leave' leaves a check unfinished, and 'none' logs nothing. */
 function doWork(work: string, sectionRef: SectionRef): Promise<unknown> | undefined {
@@ -179,11 +183,11 @@ async function expectWrapUpToAgree(sectionRef: SectionRef): Promise<string> {
   const { plan, rows, isDone } = await readDayOverview();
   for (const module of rows.passed) expect(getMainPath()).not.toContain(`/check/${module}/`);
   const nextSection = sectionRefs[sectionRefs.indexOf(sectionRef) + 1];
-  const isAheadOfPlan = !isReread && plan.open.every(({ kind }) => kind !== 'course');
+  const isAheadOfPlan = !isReread && plan.open.find(({ kind }) => kind !== 'review')?.kind !== 'course';
   const rereadingPath = isDone ? getAheadPath() : getMainPath();
   if (isDone) expect(getMainPath()).toBe('/');
-  // A new section leads to the plan's next step. If the day has no course task left, that step is the secondary link
-  // instead of the main button. A reread leads to the next section, or to the check at the end of a module that hasn't
+  // A new section leads to the plan's next step. Unless it's a lesson's turn, that step is the secondary link, and the
+  // main button is Today's. A reread leads to the next section, or to the check at the end of a module that hasn't
   // been passed.
   if (isAheadOfPlan) {
     expect(getMainPath()).toBe(isDone ? '/' : describeTask(plan.open[0]!, rows).path);
@@ -217,8 +221,9 @@ async function expectCourseToAgree(): Promise<void> {
 test('after any history, the wrap-ups, Learn, the module page and Progress lead to the same place as Today', async () => {
   const casesSeen = new Set<string>();
   await fc.assert(
-    fc.property(fc.array(anyDay, { minLength: 6, maxLength: 10 }), anySection, async (days, lastSection) => {
+    fc.property(anyHistory, anySection, fc.constantFrom(5, 10, 20), async (days, lastSection, minutes) => {
       services = fakeServices(content);
+      await chooseMinutes(minutes);
       await logAMinuteLater({ kind: 'sectionRead', ...sectionRefs[0]! });
       for (const { daysLater, work, place, actions, mostCards } of days) {
         cleanup();
@@ -232,7 +237,7 @@ test('after any history, the wrap-ups, Learn, the module page and Progress lead 
     { seed: 1, numRuns: chooseSweepSize(12, 40), endOnFailure: true },
   );
   // Make sure that the random histories reached every kind of ending.
-  expect([...casesSeen]).toEqual(expect.arrayContaining(['done', 'course', 'review', 'first', 'again']));
+  expect([...casesSeen]).toEqual(expect.arrayContaining(['done', 'course', 'practice', 'review', 'first', 'again']));
 });
 
 test('an open check in a half-read module comes next on every screen, until the learner reads on', async () => {
@@ -250,6 +255,7 @@ test('an open check in a half-read module comes next on every screen, until the 
 
 test('passing a check and finishing its module’s last section both lead to the next module, and the sections count as done', async () => {
   services = fakeServices(content);
+  await chooseMinutes(5);
   const moduleSections = sectionRefs.filter(({ module }) => module === '5.2');
   const path = `/learn/5.3/${modules[2]!.sections[0]!.id}/`;
   await showScreen(checkScreen, { module: '5.2' }, `#${await takeCheck('5.2', 10)}`);
@@ -262,6 +268,7 @@ test('passing a check and finishing its module’s last section both lead to the
 
 test('the day’s section leads to the review if it’s still open, and otherwise ends the day', async () => {
   services = fakeServices(content);
+  await chooseMinutes(8);
   await finishSection(sectionRefs[0]!);
   expect([getAheadPath(), queryMainButton()?.textContent]).toEqual([
     `/learn/5.1/${sectionRefs[1]!.section}/`,
@@ -270,6 +277,25 @@ test('the day’s section leads to the review if it’s still open, and otherwis
   services.advanceTime({ days: 1 });
   await finishSection(sectionRefs[1]!);
   expect([getAheadPath(), getMainPath()]).toEqual([`/learn/5.1/${sectionRefs[2]!.section}/`, '/review/']);
+});
+
+test('when it’s practice’s turn, a wrap-up leads to an open review first, as Today does', async () => {
+  services = fakeServices(content);
+  await chooseMinutes(30);
+  await takeCheck('5.1', 9);
+  services.advanceTime({ days: 1 });
+  await expectWrapUpToAgree(sectionRefs.find(({ module }) => module === '5.2')!);
+  expect((await readDayOverview()).plan.open.map(({ kind }) => kind)).toEqual(['review', 'practice', 'course']);
+});
+
+test('only the first section’s wrap-up asks for the minutes, even if the learner doesn’t answer', async () => {
+  services = fakeServices(content);
+  await finishSection(sectionRefs[0]!);
+  expect(getMainPath()).toBe('/minutes/');
+  await showScreen(lessonScreen, sectionRefs[1]!);
+  fireEvent.click(await screen.findByRole('button', { name: 'Skip section' }));
+  await waitUntil(() => expect(getMainPath()).toBe(`/learn/5.1/${sectionRefs[2]!.section}/`));
+  await expectWrapUpToAgree(sectionRefs[2]!);
 });
 
 test('after the course, a module can be read again in order, without reopening the day', async () => {
@@ -300,12 +326,10 @@ test('the end of a review and Today both treat the new cards from today’s pass
 
 test('a review that runs out of time says that a missed card is left, and can continue with it', async () => {
   services = fakeServices(content);
-  await logAMinuteLater(
-    { kind: 'sectionRead', ...sectionRefs[0]! },
-    { kind: 'settingChanged', name: 'reviewMinutesPerDay', value: 1 },
-  );
-  // The second answer is the missed card's last try.
-  const model = await runReview(['again', 'again']);
+  // The section leaves one minute for the review.
+  await chooseMinutes(modules[0]!.sections[0]!.minutes + 1);
+  await logAMinuteLater({ kind: 'sectionRead', ...sectionRefs[0]! });
+  const model = await runReview(['again']);
   await expectReviewToAgree(model);
   expect(getPageText()).toContain('You have 1 card to retry.');
   await showScreen(todayScreen);

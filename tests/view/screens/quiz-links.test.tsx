@@ -7,7 +7,7 @@ import type { ContentService } from '#device/services/content/content-service.ts
 import { conceptScreen } from '#view/screens/concepts/concept-screen.tsx';
 import { checksScreen } from '#view/screens/practise/checks-screen.tsx';
 import { practiseScreen } from '#view/screens/practise/practise-screen.tsx';
-import { courseEndScreen, courseRecordScreen } from '#view/screens/progress/course-record-screen.tsx';
+import { courseEndScreen } from '#view/screens/progress/course-record-screen.tsx';
 import { todayScreen } from '#view/screens/today/today-screen.tsx';
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
 import { createPinnedContent } from '#tests/support/pinned-course.ts';
@@ -77,7 +77,7 @@ test('on the day of a quiz, a concept’s page only links to its result, even if
     ...buildOpenQuiz('quiz-raft', 1),
   ]);
   await renderScreen(conceptScreen, { concept: 'raft' }, services);
-  await expectLinkText('/quiz/raft/#quiz-raft-with-3', /3\sof\s5 last time\sRetake tomorrow$/);
+  await expectLinkText('/quiz/raft/#quiz-raft-with-3', /3\sof\s5 last time\sRetake another day$/);
   expect(listQuizPaths()).toHaveLength(1);
   cleanup();
   services.advanceTime({ days: 1 });
@@ -98,11 +98,9 @@ test('a recheck names its cause on the concept’s page and in Quiz and checks',
   await expectLinkText('/quiz/raft/', /Recheck due · Quiz passed 34 days ago$/);
 });
 
-test('the closing page suggests the exam until one is finished, and then prints its latest score', async () => {
+test('the closing page prints the exam’s latest score', async () => {
   const services = await createServices(passEvents);
   await renderScreen(courseEndScreen, {}, services);
-  await expectLinkText('/exam/', /Final exam Not taken yet$/);
-  expect(queryLink('/exam/')?.closest('[data-print=no]')).not.toBeNull();
   await appendTestEvents(services, ...buildFinishedQuiz('exam', 18, 20));
   services.advanceTime({ days: 2 });
   await appendTestEvents(services, ...buildFinishedQuiz('exam', 16, 20));
@@ -111,21 +109,8 @@ test('the closing page suggests the exam until one is finished, and then prints 
   expect(queryLink('/exam/#exam-with-16')?.closest('[data-print=no]')).toBeNull();
 });
 
-test('the record doesn’t suggest the exam before the last check', async () => {
-  await renderScreen(courseRecordScreen, {}, await createServices(passEvents.slice(1)));
-  await screen.findByText(/^This record is self-assessed/);
-  expect(listQuizPaths()).toEqual([]);
-});
-
-test('Today offers the exam under “If you have time”', async () => {
-  const services = await createServices(passEvents);
-  await renderScreen(todayScreen, {}, services);
-  const offers = await screen.findByRole('list', { name: 'If you have time' });
-  expect(offers.querySelector('a[href="/exam/"]')?.textContent).toMatch(/20 questions · 12 min Final exam/);
-});
-
 test('a course with four quizzes has no exam on any screen', async () => {
-  const services = await createServices(passEvents, limitQuizzes(4));
+  const services = await createServices([...passEvents, ...buildOpenQuiz('exam', 7, 20)], limitQuizzes(4));
   await renderScreen(checksScreen, {}, services);
   expect(listQuizPaths()).toHaveLength(4);
   await renderScreen(practiseScreen, {}, services);

@@ -64,11 +64,14 @@ test('a recheck names its cause, and the headline and the legend mention it', as
 });
 
 test.each([
-  ['not taken', [], 'Not taken yet.'],
-  ['unfinished', buildOpenQuiz('exam', 3, 20), '3 of 20 answered.'],
-  ['finished', buildFinishedQuiz('exam', 14, 20), 'You got 14 of 20 on 22 November.'],
-])('the exam’s tile says when it’s %s', async (_status, events, note) => {
+  ['not taken', 0, [], 'Not taken yet.'],
+  ['unfinished', 0, buildOpenQuiz('exam', 3, 20), '3 of 20 answered.'],
+  ['finished', 0, buildFinishedQuiz('exam', 14, 20), 'You got 14 of 20 on 22 November.'],
+  ['finished too early', 1, buildFinishedQuiz('exam', 14, 20), 'You got 14 of 20 in an early try on 21 November.'],
+])('the exam’s tile says when it’s %s', async (_status, daysAgo, events, note) => {
+  services.advanceTime({ days: -daysAgo });
   if (events.length > 0) await appendTestEvents(services, ...events);
+  services.advanceTime({ days: daysAgo });
   await renderProgress();
   const tile = within(screen.getByRole('heading', { name: 'Final exam' }).closest('section')!);
   tile.getByText(note);

@@ -2,7 +2,6 @@ import { cleanup, screen, waitFor, within } from '@testing-library/preact';
 import { beforeEach, expect, test } from 'vitest';
 import { listOwnCardIds } from '#study/planner/collection.ts';
 import type { EventBody } from '#study/progress/log/event.ts';
-import { toStudyDay } from '#study/scheduling/study-day.ts';
 import { progressScreen } from '#view/screens/progress/progress-screen.tsx';
 import { ContentUnavailable } from '#device/services/content/content-service.ts';
 import { createCardGradedEvent, previewGrades } from '#device/services/study/grading.ts';
@@ -107,24 +106,18 @@ test('once a concept is mastered, the headline counts concepts and the legend fo
   expect(legend.open).toBe(false);
 });
 
-test('under a deadline, the headline gives the study days left and the minutes a day', async () => {
-  const value = toStudyDay(services.clock.now()) + 9;
-  await appendTestEvents(services, { kind: 'settingChanged', name: 'readyBy', value });
-  await renderProgress();
-  expect(getHeadlineText()).toMatch(/\d+ study days .* \d+ minutes a day\.$/);
-});
-
-test('after a long break, five cards come before a failed check, and a finished day mentions the cards still due', async () => {
-  services = fakeServices(fixtureContent(withManyCards(12)));
+test('after a long break, the review comes before a failed check, and a finished day mentions the cards still due', async () => {
+  services = fakeServices(fixtureContent(withManyCards(22)));
   const { cards } = await services.content.deck();
+  await appendTestEvents(services, { kind: 'settingChanged', name: 'minutesPerDay', value: 5 });
   await appendTestEvents(services, sectionReadEvent, buildCheckFinished(6));
   for (const { id } of cards) await appendGrade(services, id, 'easy');
   services.advanceTime({ days: 60 });
   await renderProgress();
   expect(getHeadlineText()).toMatch(/^Welcome back after 59 days\./);
-  expect(getSuggestionLink().textContent).toMatch(/^Start with 5 cards · \d min/);
-  expect(getSuggestionLink().getAttribute('href')).toBe('/review/#5');
-  for (const { id } of cards.slice(0, 5)) await appendGrade(services, id);
+  expect(getSuggestionLink().textContent).toMatch(/^Review up to 15 cards · 5 min/);
+  expect(getSuggestionLink().getAttribute('href')).toBe('/review/');
+  for (const { id } of cards.slice(0, 15)) await appendGrade(services, id);
   await appendTestEvents(services, buildCheckFinished(9, 'a2'), ...passedQuiz);
   await waitFor(() => expect(getSuggestion().textContent).toMatch(/^Done for today\. 7 more cards are due/));
   expect(within(getSuggestion()).queryByRole('link')).toBeNull();
@@ -317,7 +310,7 @@ test('every number on the page matches an independent count of one short log', a
   );
   expect(getFirstLinkIn('Key concepts').textContent).toBe('Crossing Cards: you remember 5 of 8, and need 6 ');
   expect(getFirstLinkIn('Key concepts').getAttribute('href')).toBe('/concepts/crossing/');
-  expect(getSuggestion().textContent).toBe('Done for today. Tomorrow: 3 cards.');
+  expect(getSuggestion().textContent).toBe('Done for today. Tomorrow takes about 1 minute.');
   withinSection('Worth another look').getByText('1 question');
   screen.getByText('You missed it on 2 days.');
   screen.getByText('4 days of study in total');

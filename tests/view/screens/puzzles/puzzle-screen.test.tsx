@@ -884,8 +884,10 @@ describe('the repair round', () => {
 
 describe('a player who has read the puzzle’s section', () => {
   const { module, section } = fixturePuzzle;
+  const sectionReadEvent = { kind: 'sectionRead', module, section } as const;
+  /** With five minutes a day, the section is all that the day asks for. */
   const markSectionRead = () =>
-    unwrapValue(services.progress.append([{ kind: 'sectionRead', module, section }], services.clock.now()));
+    appendTestEvents(services, { kind: 'settingChanged', name: 'minutesPerDay', value: 5 }, sectionReadEvent);
   const findLinkPath = async (name: RegExp) => (await screen.findByRole('link', { name })).getAttribute('href');
   const [firstRound, secondRound] = fixturePuzzle.rounds as [ProvenRound, ProvenRound];
 
@@ -897,6 +899,14 @@ describe('a player who has read the puzzle’s section', () => {
     expect(await findLinkPath(/^Continue the course/)).toBe(`/check/${module}/`);
     expect(await findLinkPath(/Lesson/)).toBe(`/learn/${module}/${section}/#summary`);
     expect(getButton('Next round')).toBeTruthy();
+  });
+
+  test('is asked for their minutes after their first section, as on its wrap-up', async () => {
+    await appendTestEvents(services, sectionReadEvent);
+    history.replaceState(null, '', '?from=lesson');
+    await predictAndStart();
+    await solveFirstRound();
+    expect(await findLinkPath(/Plan your days/)).toBe('/minutes/');
   });
 
   test('is led past a check that they have failed, as on Today', async () => {

@@ -1,7 +1,6 @@
 import { cleanup, fireEvent, screen, waitFor, within } from '@testing-library/preact';
 import { expect, test } from 'vitest';
 import { settingsScreen } from '#view/screens/settings/settings-screen.tsx';
-import { todayScreen } from '#view/screens/today/today-screen.tsx';
 import { readSettings } from '#device/services/study/read-settings.ts';
 import { fakeServices, renderScreen } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
@@ -30,35 +29,28 @@ test('the retention slider only saves, and updates its review estimate, when it�
   await waitFor(() => expect(getLeadingNumber(/reviews a day/)).toBeGreaterThan(reviewsPerDay));
 });
 
-test('the review limit says how long a whole day takes, unless a deadline has its own estimate', async () => {
-  await renderSettings();
-  const readDayMinutes = () => Number(/\d+/.exec(screen.getByText(/a full day takes about/).textContent)?.[0]);
-  const minutes = readDayMinutes();
-  expect(minutes).toBeGreaterThan(15);
-  fireEvent.change(screen.getByLabelText('Daily review limit'), { target: { value: '5' } });
-  await waitFor(() => expect(readDayMinutes()).toBe(minutes - 10));
-  chooseDate('2026-12-31');
-  await waitFor(() => expect(screen.queryByText(/a full day takes about/)).toBeNull());
+test('the new cards follow the minutes a day, until the learner sets them', async () => {
+  const { progress } = await renderSettings();
+  const newCardsField = screen.getByLabelText<HTMLInputElement>('New cards per day');
+  fireEvent.change(screen.getByLabelText('Minutes a day'), { target: { value: '30' } });
+  await waitFor(() => expect(newCardsField.value).toBe('20'));
+  fireEvent.change(newCardsField, { target: { value: '7' } });
+  fireEvent.change(screen.getByLabelText('Minutes a day'), { target: { value: '45' } });
+  await waitFor(async () =>
+    expect(await readSettings(progress)).toMatchObject({ minutesPerDay: 45, newCardsPerDay: 7 }),
+  );
 });
 
-test('a deadline spreads out the new cards, and once it has passed the usual daily number applies again', async () => {
+test('a deadline says what’s left to do, and can be cleared once it has passed', async () => {
   const services = await renderSettings();
-  // There are 40 days up to the deadline, including today. New cards get 30 of them, and 200 / 30 rounds up to 7.
   chooseDate('2026-12-31');
-  await screen.findByText(/200 cards not started yet. Starting 7 a day takes about 3 minutes of the review/);
+  await screen.findByText(/^1 section and 1 check left\. 200 cards not started yet/);
   cleanup();
   services.advanceTime({ days: 40 });
   await renderSettings(services);
-  screen.getByText(/Your date was yesterday, so you’re back to 10 new cards a day/);
+  screen.getByText(/^Your date was yesterday/);
   fireEvent.click(screen.getByRole('button', { name: 'Clear' }));
-  await screen.findByText(/If you have a deadline/);
-});
-
-test('if a deadline’s new cards don’t fit in the daily minutes, the page says so', async () => {
-  await renderSettings();
-  // There are 3 days up to the deadline, including today, and new cards get 2 of them.
-  chooseDate('2026-11-24');
-  await screen.findByText(/Starting 100 a day takes about 34 minutes, which is over your review limit/);
+  await screen.findByText(/^Set a date/);
 });
 
 test('setting a deadline asks for study days, with none selected, and says how many there are', async () => {
@@ -67,39 +59,11 @@ test('setting a deadline asks for study days, with none selected, and says how m
   chooseDate('2026-12-20');
   const daysGroup = within(await screen.findByRole('group', { name: 'Which days will you study?' }));
   expect(daysGroup.getAllByRole('checkbox', { checked: false })).toHaveLength(7);
-  // The 200 cards are spread over 22 of the 29 days, and then over 7 of the 9 that fall on a weekend.
-  await screen.findByText(/Starting 10 a day/);
+  await screen.findByText(/\b29 study days/);
   for (const name of ['Saturday', 'Sunday']) fireEvent.click(daysGroup.getByRole('checkbox', { name }));
-  await screen.findByText(/Starting 29 a day/);
+  await screen.findByText(/\b9 study days/);
   // The weekdays are a bitmask, with Monday as the lowest bit.
   expect((await readSettings(progress)).readyByWeekdays).toBe(0b110_0000);
-  screen.getByText(/^9 study days/);
-});
-
-test('Today gives the same study days and minutes as the settings', async () => {
-  const services = await renderSettings();
-  chooseDate('2026-12-20');
-  const { textContent } = await screen.findByText(/^29 study days .* minutes a day/);
-  cleanup();
-  await renderScreen(todayScreen, {}, services);
-  await screen.findByText(textContent.trim());
-});
-
-test('on a day off, Today says that its tasks can wait, and doesn’t urge the learner to start', async () => {
-  const services = await renderSettings();
-  chooseDate('2026-12-20');
-  await screen.findByText(/^29 study days/);
-  await appendTestEvents(services, { kind: 'settingChanged', name: 'readyByWeekdays', value: 0b000_0011 });
-  cleanup();
-  await renderScreen(todayScreen, {}, services);
-  await screen.findByRole('heading', { name: 'Sunday is a day off' });
-  screen.getByText(/^This can wait until Monday\. 8 study days/);
-  expect(document.querySelector('[data-primary]')).toBeNull();
-  cleanup();
-  services.advanceTime({ days: 1 });
-  await renderScreen(todayScreen, {}, services);
-  await screen.findByRole('heading', { name: /^About \d+ minutes$/ });
-  expect(document.querySelector('[data-primary]')).not.toBeNull();
 });
 
 test('a date in the past is rejected with an explanation', async () => {
@@ -133,11 +97,10 @@ test.each([
 ])('a number that’s still being typed is saved if the learner %s', async (_, leave) => {
   const { progress } = await renderSettings();
   fireEvent.input(screen.getByLabelText('New cards per day'), { target: { value: '25' } });
-  fireEvent.input(screen.getByLabelText('Daily review limit'), { target: { value: '999' } });
-  const { reviewMinutesPerDay } = await readSettings(progress);
+  fireEvent.input(screen.getByLabelText('Minutes a day'), { target: { value: '999' } });
   leave();
   await waitFor(async () => expect(await readSettings(progress)).toMatchObject({ newCardsPerDay: 25 }));
-  expect(await readSettings(progress)).toMatchObject({ reviewMinutesPerDay });
+  expect(await readSettings(progress)).toMatchObject({ minutesPerDay: 20 });
 });
 
 test('the reminder names a deadline’s days, and its next file cancels them once the deadline is cleared', async () => {

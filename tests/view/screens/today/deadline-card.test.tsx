@@ -1,7 +1,6 @@
 import { cleanup, render, screen } from '@testing-library/preact';
 import { beforeEach, expect, test } from 'vitest';
-import { changeSetting, learner, resetLearner, studyFor } from '#tests/support/planned-day.ts';
-import { describeDayOutlook } from '#view/screens/today/day-text.ts';
+import { changeSetting, learner, resetLearner } from '#tests/support/planned-day.ts';
 import { DeadlineCard } from '#view/screens/today/deadline-card.tsx';
 
 beforeEach(resetLearner);
@@ -32,21 +31,6 @@ test('the weekdays are only asked for on the day that the date is set', async ()
   expect(await readCard()).toMatch(/Choose your days$/);
   learner.wait(1);
   expect(await readCard()).toBe('');
-});
-
-test('a deadline that asks for a very long day suggests moving the date, even on its last day', async () => {
-  await changeSetting('readyByWeekdays', 0b111_1111);
-  await changeSetting('readyBy', learner.today() + 30);
-  expect(await readCard()).toBe('');
-  learner.wait(30);
-  expect(await readCard()).toMatch(/Too much for one day\? Change the date$/);
-});
-
-test('after a break, a learner with a deadline isn’t told that they can stop whenever they like', async () => {
-  await studyFor(6);
-  await changeSetting('readyBy', learner.today() + 40);
-  learner.wait(20);
-  expect(describeDayOutlook(await learner.day())).toMatch(/^It will come back to you quickly\. 21 study days /);
 });
 
 test('a missed deadline is mentioned until the end of the next day of study', async () => {

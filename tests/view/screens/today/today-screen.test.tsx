@@ -120,7 +120,7 @@ test('a learner who comes back sees the section that they left, and not the firs
   await renderToday();
   expect(await screen.findByRole('link', { name: /^Two harbours/ })).toBeTruthy();
   expect(screen.getByRole('link', { name: 'Continue' }).getAttribute('href')).toBe('/learn/9.1/two-harbours/');
-  expect(screen.getByText('Part 2 of 2')).toBeTruthy();
+  expect(screen.getByText('Part 2 of 2 · then 1 more lesson')).toBeTruthy();
   expect(screen.queryByText('Today’s review')).toBeNull();
   await waitFor(() => expect(queryFirstQuestion()).toBeNull());
 });
@@ -133,7 +133,7 @@ test.each([
   services = fakeServices(fixtureContent(convertToSteps));
   await appendEvents({ ...reachedEvent, ...savedPosition });
   await renderToday();
-  expect(await screen.findByText(expectedText)).toBeTruthy();
+  expect(await screen.findByText(new RegExp(`^${expectedText} · `))).toBeTruthy();
 });
 
 test('Today lists the tasks with their minutes, the button opens the first unfinished one, and then the day is done', async () => {
@@ -142,7 +142,7 @@ test('Today lists the tasks with their minutes, the button opens the first unfin
   await appendEvents(sectionReadEvent);
   services.advanceTime({ days: 1 });
   await renderToday();
-  await screen.findByRole('heading', { name: 'About 9 minutes' });
+  expect(await findLinkPath('About 9 minutes')).toBe('/minutes/');
   expect(await findLinkPath('Today’s review 3 cards 1 min')).toBe('/review/');
   expect(await findLinkPath('Take check 9.1 10 questions 5 min')).toBe('/check/9.1/');
   expect(await findLinkPath('Review 3 cards')).toBe('/review/');
@@ -151,12 +151,12 @@ test('Today lists the tasks with their minutes, the button opens the first unfin
   }
   await screen.findByRole('link', { name: 'Today’s review 3 cards · 1 card to retry (done)' });
   screen.getByRole('heading', { name: '8 minutes left' });
-  expect(await findLinkPath('Start check')).toBe('/check/9.1/');
-  await appendEvents(...buildCheckEvents(true));
   expect(await findLinkPath(/^Take the .* quiz$/)).toBe('/quiz/crossing/#start');
   await appendEvents(...buildFinishedQuiz('quiz-crossing', 4));
+  expect(await findLinkPath('Start check')).toBe('/check/9.1/');
+  await appendEvents(...buildCheckEvents(true));
   await screen.findByRole('heading', { name: 'Done for today' });
-  screen.getByText('Tomorrow: 1 card.');
+  screen.getByText('Tomorrow takes about 1 minute.');
   expect(await findLinkPath('See where you stand')).toBe('/you/finished/');
 });
 
@@ -250,7 +250,7 @@ test('if the answer to the first question can’t be saved, it’s saved later',
 });
 
 test('a day is never called done or empty while the cards can’t be loaded', async () => {
-  await appendEvents(sectionReadEvent);
+  await appendEvents(sectionReadEvent, ...buildCheckEvents(true));
   const { ContentUnavailable } = await import('#device/services/content/content-service.ts');
   await renderToday({
     ...services,
@@ -260,7 +260,7 @@ test('a day is never called done or empty while the cards can’t be loaded', as
 });
 
 test('a check that hasn’t been passed yet shows its last score', async () => {
-  await appendEvents(sectionReadEvent, ...buildCheckEvents(false));
+  await appendEvents(sectionReadEvent, ...buildCheckEvents(false), ...buildFinishedQuiz('quiz-crossing', 5));
   services.advanceTime({ days: 1 });
   await renderToday();
   await screen.findByRole('link', { name: /^Try check 9.1 again Last time 3 of 10/ });
@@ -273,7 +273,7 @@ test.each([
   [
     'the first of two steps',
     [sectionReadEvent, ...buildCheckEvents(true)],
-    /^Two harbours\sFinished · plus 1 check\s/,
+    /^Two harbours\sFinished · plus 1 more\s/,
     'true',
   ],
   ['a passed check', buildCheckEvents(true), /^Check 9.1\sPassed · 9 of 10\s\(done\)/, 'true'],
@@ -284,39 +284,23 @@ test.each([
     'false',
   ],
 ])('the finished task keeps the name of %s, and only a success is ticked', async (_what, events, name, isTicked) => {
-  await appendEvents(...events);
+  await appendEvents({ kind: 'settingChanged', name: 'minutesPerDay', value: 5 }, ...events);
   await renderToday();
   const row = (await screen.findByRole('link', { name })).closest('li');
   expect([row?.dataset['done'], String(row?.querySelector('svg') !== null)]).toEqual([isTicked, isTicked]);
 });
 
-test('after a long break, Today welcomes the learner back and offers five cards, without counting the rest', async () => {
-  services = fakeServices(fixtureContent(withManyCards(40)));
-  await appendEvents(sectionReadEvent);
-  services.advanceTime({ days: 20 });
-  await renderToday();
-  expect((await screen.findByRole('link', { name: 'Just five cards' })).getAttribute('href')).toBe('/review/#5');
-  expect(screen.getByRole('heading', { name: 'Welcome back' })).toBeTruthy();
-  expect(screen.getByText(/\d+ cards/).textContent).toBe('5 cards ');
-});
-
-test('a long review offers "Just five cards" as an alternative', async () => {
+test.each([
+  [1, ''],
+  [20, 'Welcome back.'],
+])('after %d days, only the greeting differs, and a long review offers "Just five cards"', async (days, greeting) => {
   services = fakeServices(fixtureContent(withManyCards(40)));
   await appendEvents(sectionReadEvent, { kind: 'settingChanged', name: 'newCardsPerDay', value: 40 });
-  services.advanceTime({ days: 1 });
+  services.advanceTime({ days });
   await renderToday();
-  await screen.findByRole('link', { name: 'Review up to 40 cards' });
+  await screen.findByRole('link', { name: 'Review up to 36 cards' });
+  expect(screen.getByRole('heading', { name: 'About 20 minutes' }).nextSibling?.textContent ?? '').toBe(greeting);
   expect(screen.getByRole('link', { name: 'Just five cards' }).getAttribute('href')).toBe('/review/#5');
-});
-
-test('a card to retry counts as one of the "Just five cards"', async () => {
-  services = fakeServices(fixtureContent(withManyCards(40)));
-  await appendEvents(sectionReadEvent, { kind: 'settingChanged', name: 'newCardsPerDay', value: 40 });
-  services.advanceTime({ days: 1 });
-  await appendGrade(services, 'watch-1', 'again');
-  await renderToday();
-  // The link asks for four more cards, because the retry makes five.
-  expect((await screen.findByRole('link', { name: 'Just five cards' })).getAttribute('href')).toBe('/review/#4');
 });
 
 test('a finished review with nothing to retry isn’t a link', async () => {
@@ -348,15 +332,8 @@ const buildDeadlineEvents = (days: number): EventBody[] => [
 test('with a deadline, Today names the date, counts the study days, and leads to what is unread', async () => {
   await appendEvents(...buildDeadlineEvents(4));
   await renderToday();
-  await screen.findByText(/^5 study days until your module 9.1 deadline on 26 November/);
+  await screen.findByText(/on track for your module 9.1 deadline on 26 November, with 5 study days left/);
   expect(screen.getByRole('link', { name: 'Start section' }).getAttribute('href')).toBe('/learn/9.1/two-harbours/');
-});
-
-test('a review that has no cards until a section is read says so, and isn’t a link', async () => {
-  services = fakeServices(fixtureContent(withManyCards(60)));
-  await appendEvents(...buildDeadlineEvents(2));
-  await renderToday();
-  expect((await screen.findByText(/Opens after the next section/)).closest('a')).toBeNull();
 });
 
 test('after midnight, Today names a deadline’s date instead of saying “today”', async () => {

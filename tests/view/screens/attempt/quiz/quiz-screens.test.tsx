@@ -75,7 +75,11 @@ test('a result leads to Today’s next task, or else ends the day and offers the
     waitFor(() => expect(document.querySelector('[data-primary]')?.getAttribute('href')).toBe(path));
   const [{ modules }, { masteryGoals }] = await Promise.all([content.track(), content.deck()]);
   const section = modules[0]!.sections[0]!.id;
-  await appendTestEvents(services, { kind: 'sectionRead', module: '5.1', section });
+  await appendTestEvents(
+    services,
+    { kind: 'settingChanged', name: 'minutesPerDay', value: 10 },
+    { kind: 'sectionRead', module: '5.1', section },
+  );
   const { attempt } = await takeAttempt(services, quizzes.get('raft')!, (_, index) => index > 1);
   await openQuiz(attempt);
   await expectMainPath('/');
@@ -93,7 +97,7 @@ test('the exam’s result doesn’t suggest a quiz that was taken today', async 
   await takeAttempt(services, quizzes.get('raft')!, () => true);
   const { attempt } = await takeAttempt(services, exam, ({ id }) => findAssessedConcept(id, exam)?.id !== 'raft');
   await openPage(examScreen, attempt);
-  await screen.findByText(/^A miss .*due again the next day/);
+  await screen.findByText(/^A miss .*due again on your next study day/);
   expect(document.querySelector('a[href^="/quiz/"]')).toBeNull();
 });
 
