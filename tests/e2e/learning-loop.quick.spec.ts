@@ -10,6 +10,7 @@ import { takeCheckMissingOne } from './support/check-taker.ts';
 import { readShippedDeck, readModuleContent } from './support/course.ts';
 import {
   answerOpeningQuestion,
+  chooseMinutes,
   waitForStep,
   reviewCounter,
   gradeCard,
@@ -27,6 +28,7 @@ import { dumpDatabase } from './support/database.ts';
 
 const firstSectionPath = 'learn/5.1/two-machines-is-enough/';
 const secondSectionPath = 'learn/5.1/how-far-is-a-network-call/';
+const thirdSectionPath = 'learn/5.1/slow-or-dead/';
 
 test('a learner guesses, reads, reviews and takes a check, and finds everything again offline', async ({
   contextOptions,
@@ -38,7 +40,7 @@ test('a learner guesses, reads, reviews and takes a check, and finds everything 
   await fixCheckSeed(context);
   try {
     let page = await getFirstPage(context);
-    await test.step('day 1: the learner answers the first question and reads the first section', () =>
+    await test.step('day 1: the learner answers the first question, chooses ten minutes and reads the two sections that fit', () =>
       studyOnFirstDay(page));
     await test.step('day 2: the cards come back for review', () => studyOnSecondDay(context, page));
     const missedCard = await test.step('day 2: the learner takes the check', () => takeFirstCheck(page));
@@ -71,8 +73,13 @@ async function studyOnFirstDay(page: Page): Promise<void> {
   await page.getByRole('link', { name: 'Start the first lesson' }).click();
   await expect(page).toHaveURL(new RegExp(`${firstSectionPath}$`));
   await readSection(page, firstSectionPath);
+  await page.getByRole('link', { name: 'Next: Plan your days' }).click();
+  await chooseMinutes(page, 10);
+  await page.getByRole('link', { name: 'Start section' }).click();
+  await expect(page).toHaveURL(new RegExp(`${secondSectionPath}$`));
+  await readSection(page, secondSectionPath);
   await page.getByRole('link', { name: 'Done for today' }).click();
-  await expect(page.getByRole('link', { name: readModuleContent('5.1').sections[1]!.title })).toBeVisible();
+  await expect(page.getByRole('link', { name: readModuleContent('5.1').sections[2]!.title })).toBeVisible();
   await expect(page.getByText('Your first day', { exact: true })).toBeVisible();
 }
 
@@ -121,20 +128,17 @@ async function studyOnThirdDay(context: BrowserContext, page: Page, missedCard: 
   expect(gradeEvent).toMatchObject({ kind: 'cardGraded', card: missedCard });
   expect(readShippedDeck().cards.map(({ id }) => id)).toContain(missedCard);
   // The app also remembers how far the learner got in the next section.
-  await open(page, secondSectionPath);
+  await open(page, thirdSectionPath);
   await waitForSection(page);
   await advanceStep(page);
   await waitForStep(page, 2);
   await advanceStep(page);
   await waitForStep(page, 3);
-  const { id: step, screen } = readModuleContent('5.1').sections.find(({ id }) =>
-    secondSectionPath.endsWith(`/${id}/`),
-  )!.steps[2]!;
+  const { id: step, screen } = readModuleContent('5.1').sections.find(({ id }) => thirdSectionPath.endsWith(`/${id}/`))!
+    .steps[2]!;
   await expect
     .poll(async () => (await dumpDatabase(page)).events)
-    .toContainEqual(
-      expect.objectContaining({ kind: 'sectionReached', section: 'how-far-is-a-network-call', screen, step }),
-    );
+    .toContainEqual(expect.objectContaining({ kind: 'sectionReached', section: 'slow-or-dead', screen, step }));
   expect((await dumpDatabase(page)).events.filter(({ kind }) => kind === 'sectionReached').length).toBeGreaterThan(5);
 }
 
@@ -156,6 +160,6 @@ async function continueOffline(page: Page): Promise<void> {
   await page.reload();
   await waitForAppStart(page);
   await expect(reviewCounter(page)).not.toHaveText(counterBefore ?? '');
-  await open(page, secondSectionPath);
+  await open(page, thirdSectionPath);
   await expect(stepIndicator(page)).toHaveAccessibleName(/^Step 3 of /);
 }

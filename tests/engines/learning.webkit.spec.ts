@@ -15,7 +15,9 @@ test('a learner reads a section, reviews its cards without a server after a rest
   await readSection(screen);
   await expect.poll(async () => (await readStoredLog(screen)).map(({ kind }) => kind)).toContain('sectionRead');
 
-  await screen.tap('link', 'Done for today');
+  await screen.tap('link', 'Next: Plan your days');
+  await screen.tap('button', 'Save');
+  await screen.waitFor('heading', 'Today');
   await expect.poll(() => isInstalled(screen)).toBe(true);
 
   await site.close();
@@ -27,7 +29,7 @@ test('a learner reads a section, reviews its cards without a server after a rest
     await gradeCard(screen);
     gradedCount++;
   } while (await screen.has('button', 'Show answer'));
-  await screen.waitForText('Done for today');
+  await screen.waitForText('Today’s cards are done');
 
   await device.restartBrowser();
   await screen.open(site.url);

@@ -31,7 +31,9 @@ const focusedStepStart = (page: Page) => page.locator('main :is(h2, [data-opens-
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name });
 const link = (page: Page, name: string | RegExp) => page.getByRole('link', { name });
 
-test('a learner can answer the first question, read a section and get to its cards', async ({ page }) => {
+test('a learner can answer the first question, read a section, choose their minutes and get to its cards', async ({
+  page,
+}) => {
   await open(page, '');
   await pressWithKeyboard(page, firstQuestionOption(page, false));
   await expectFocusOn(page, /^Not quite\./);
@@ -52,7 +54,11 @@ test('a learner can answer the first question, read a section and get to its car
   await completeSectionByKeyboard(page, steps.slice(0, mainSteps));
   await expect(sectionSavedIndicator(page)).toBeVisible();
   await expect(pageHeading(page)).toBeFocused();
-  await pressWithKeyboard(page, link(page, 'Done for today'));
+  await pressWithKeyboard(page, link(page, 'Next: Plan your days'));
+  await tabTo(page, page.getByRole('radio', { checked: true }));
+  await page.keyboard.press('ArrowUp');
+  await expect(page.getByRole('radio', { name: /^10 minutes/ })).toBeChecked();
+  await pressWithKeyboard(page, button(page, 'Save'));
   await expect(page.getByRole('heading', { level: 1, name: 'Today' })).toBeFocused();
   await pressWithKeyboard(page, link(page, 'Study more'));
   await expect(currentReviewCard(page).and(page.locator(':focus-within'))).toBeVisible();

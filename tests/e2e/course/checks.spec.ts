@@ -92,18 +92,17 @@ test('an expert tests out of two modules, skips a section, takes a note, finishe
   await open(page, 'learn/5.2/');
   await expect(page.getByText(/^You passed this module with 10 of 10/)).toBeVisible();
   await tap(page, 'See what’s next');
-  await expect(page.getByRole('link', { name: /^Check 5.1 Passed · 10 of 10 · plus 1 more check/ })).toBeVisible();
-  await expect(page.getByRole('link', { name: /^Next section/ })).toHaveAttribute('href', /learn\/5\.3\//);
+  await expect(page.getByRole('link', { name: 'Start section' })).toHaveAttribute('href', /learn\/5\.3\//);
   await tap(page, /new cards/);
   await expect(currentReviewCard(page)).toBeVisible();
 
   await open(page, '');
-  await tap(page, /^Next section/);
+  await tap(page, 'Start section');
   await waitForSection(page);
   await tap(page, 'Skip section');
   await page.locator('[data-summary] summary', { hasText: 'Go deeper' }).tap();
   await page.getByRole('textbox', { name: /Your answer/ }).fill('Our price cache lives for a minute.');
-  await tap(page, 'Next section');
+  await tap(page, /^Next: /);
   await expect(page).toHaveURL(new RegExp(`/${readModuleContent('5.3').sections[1]!.id}/$`));
   await tap(page, /^Go to step 2/);
   await tap(page, 'Bookmark this step');
@@ -140,6 +139,7 @@ test('an expert tests out of two modules, skips a section, takes a note, finishe
   await expect(heading(page, 'Passed: 9 of 10')).toBeVisible();
   await open(page, '');
   await expect(heading(page, 'Done for today')).toBeVisible();
+  await expect(page.getByRole('link', { name: /^Check 5.1 Passed · 10 of 10 · plus 2 more/ })).toBeVisible();
   await expect(page.locator(`main a[href*="/${hook!.goesDeeperIn}/"]`)).toHaveCount(0);
   await tap(page, 'See where you stand');
   await page.getByLabel(/^Name on the record/).fill('Ada Example');
@@ -175,7 +175,7 @@ test('a learner fails a check, works through the mistakes, reviews them the next
   }
   for (const item of missedItems) await answerCorrectly(page, item);
   await expect(heading(page, '3 of 3 right this time')).toBeFocused();
-  await tap(page, 'Done for today');
+  await tap(page, 'Stop here');
   await expect(heading(page, 'Today').first()).toBeVisible();
 
   await context.clock.setFixedTime(morningAfter(1));
@@ -193,8 +193,8 @@ test('a learner fails a check, works through the mistakes, reviews them the next
   await open(page, 'check/5.1/');
   await takeCheck(page, '5.1');
   await open(page, '');
-  await expect(page.getByRole('link', { name: /^Check 5.1 Passed · 10 of 10 \(done/ })).toBeVisible();
-  await expect(page.getByRole('link', { name: /^Next section/ })).toHaveAttribute('href', /learn\/5\.2\//);
+  await expect(page.getByRole('list', { name: 'Your day' }).locator('a[href*="/learn/5.2/"]')).toBeVisible();
+  await expect(page.locator('main a[href*="/check/5.1/"]')).toHaveCount(0);
 });
 
 test('the list of missed questions keeps its scroll position, names a twin’s idea, and links to the step that teaches it', async ({

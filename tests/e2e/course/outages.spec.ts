@@ -35,7 +35,7 @@ test('after the course, Today offers an outage, and doesn’t offer another unti
   const firstOutageUrl = await openTodayInWeek(page, 0);
   await weeklyOutageLink(page).click();
   await playOutage(page);
-  await expect(page.getByRole('link', { name: /^Review \d+ cards/ })).toBeVisible();
+  await expect(page.getByRole('link', { name: /^Review (up to )?\d+ cards/ })).toBeVisible();
   await page.getByRole('link', { name: 'All outages' }).click();
   await expect(page.getByRole('link', { name: /✓ finished/ })).toBeVisible();
   await open(page, 'practise/');

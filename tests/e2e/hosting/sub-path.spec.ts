@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { serve, type ServedSite } from '#build/hosting/serve.mjs';
 import { expect, waitForInstall, open, waitForAppStart, test } from '../support/app-test.ts';
 import { thisVersionInSubfolder } from '../support/builds.ts';
-import { answerOpeningQuestion, gradeCard, currentReviewCard, readSection } from '../support/learner.ts';
+import { answerOpeningQuestion, chooseMinutes, gradeCard, currentReviewCard, readSection } from '../support/learner.ts';
 import { listCachedFiles } from '../support/replaceable-site.ts';
 import { collectPageErrors } from '#tests/e2e/support/page-errors.ts';
 
@@ -33,7 +33,9 @@ test('a learner gets from the first question to a review, within the folder and 
   await page.getByRole('link', { name: 'Start the first lesson' }).click();
   await expect(page).toHaveURL(`${site.url}learn/5.1/two-machines-is-enough/`);
   await readSection(page);
-  await page.getByRole('link', { name: 'Done for today' }).click();
+  await page.getByRole('link', { name: 'Next: Plan your days' }).click();
+  await expect(page).toHaveURL(`${site.url}minutes/`);
+  await chooseMinutes(page, 10);
   await expect(page).toHaveURL(site.url);
   await page.getByRole('link', { name: 'Study more' }).click();
   await expect(page).toHaveURL(`${site.url}review/`);

@@ -4,13 +4,13 @@ import { DAY_MS } from '#study/scheduling/study-day.ts';
 import { isLastReleaseMissing } from '#tests/support/other-commits.ts';
 import { expect, open, waitForInstall } from '../support/app-test.ts';
 import { lastRelease, thisVersion } from '../support/builds.ts';
-import { dumpDatabase } from '../support/database.ts';
+import { dumpDatabase, readStoredRow, readStoredRows } from '../support/database.ts';
 import { test } from '../support/devices-test.ts';
 import { fixCheckSeed } from '../support/fixed-seed.ts';
 import { takeCheck } from '../support/follow-main-button.ts';
 import { importFile } from '../support/import-file.ts';
-import { gradeCard } from '../support/learner.ts';
-import { openOwnCard } from '../support/own-cards.ts';
+import { chooseMinutes, gradeCard, readSection } from '../support/learner.ts';
+import { buttonNamed, openOwnCard } from '../support/own-cards.ts';
 import { takeExam, takeQuiz } from '../support/quiz-taker.ts';
 import {
   checkForNewVersion,
@@ -53,7 +53,19 @@ async function readPassedModules(page: Page): Promise<readonly boolean[]> {
   return (await links.allTextContents()).map((text) => /(?<!not )passed/i.test(text));
 }
 
-test('two synced devices keep a deck, a deadline, a quiz, a failed check and an exam through their updates', async ({
+const readSettings = (page: Page) => readStoredRow(page, 'settings', 'all');
+
+const listReadSections = async (page: Page): Promise<readonly string[]> =>
+  (await readStoredRows(page, 'section')).filter(({ isRead }) => isRead).map(({ section }) => section);
+
+async function setReviewLimit(page: Page, minutes: number): Promise<void> {
+  await open(page, 'you/settings/');
+  await page.getByLabel('Daily review limit').fill(String(minutes));
+  await page.keyboard.press('Enter');
+  await expect.poll(() => readSettings(page)).toMatchObject({ reviewMinutesPerDay: minutes });
+}
+
+test('two synced devices keep a deck, a deadline, their time settings, a quiz, a failed check and an exam through their updates', async ({
   browser,
   code,
 }) => {
@@ -75,10 +87,11 @@ test('two synced devices keep a deck, a deadline, a quiz, a failed check and an 
     await syncBothDevices(phone, laptop);
   };
   try {
-    await test.step('on the last release, the phone imports a deck and sets a deadline', async () => {
+    await test.step('on the last release, the phone imports a deck, and sets a review limit and a deadline', async () => {
       await goToDay(0);
       await restoreStudiedWeeks(phone, '');
       await importFile(phone, 'units.md', 'Q: Seconds in a day?\nA: 86400\n\nQ: What is a WAL?\nA: A log');
+      await setReviewLimit(phone, 10);
       await open(phone, 'you/settings/#deadline');
       await phone.getByLabel('Ready by').fill('2026-04-08');
       await expect(phone.getByText(/8 April/).first()).toBeVisible();
@@ -100,6 +113,26 @@ test('two synced devices keep a deck, a deadline, a quiz, a failed check and an 
       for (const { page } of devices) expect(await readPassedModules(page)).toEqual([false, false, false]);
     });
 
+    await test.step('the phone’s minutes and the laptop’s review limit leave each other alone', async () => {
+      await open(phone, 'minutes/');
+      await expect(phone.getByRole('radio', { checked: true })).toHaveAccessibleName(/^15 minutes/);
+      await chooseMinutes(phone, 5);
+      await buttonNamed(phone, 'Keep 5').tap();
+      await expect(phone.getByRole('link', { name: 'Change the date' })).toBeVisible();
+      await readSection(phone, 'learn/5.1/when-the-network-splits/');
+      const laptopSettings = await readSettings(laptop);
+      await syncAll();
+      expect(await readSettings(laptop)).toEqual(laptopSettings);
+      expect(await listReadSections(laptop)).toContain('when-the-network-splits');
+      expect(await listReadSections(laptop)).toEqual(await listReadSections(phone));
+      await open(laptop, 'you/settings/');
+      await expect(laptop.getByLabel('Daily review limit')).toHaveValue('10');
+
+      await setReviewLimit(laptop, 40);
+      await syncAll();
+      expect(await readSettings(phone)).toMatchObject({ reviewMinutesPerDay: 40, minutesPerDay: 5 });
+    });
+
     await test.step('the laptop reviews what the phone missed, and the phone passes the check and takes the exam', async () => {
       await goToDay(2);
       await gradeOneCard(laptop);
@@ -119,6 +152,8 @@ test('two synced devices keep a deck, a deadline, a quiz, a failed check and an 
         await page.context().setOffline(true);
         await open(page, '');
         await expect(page.getByText(/8 April/).first()).toBeVisible();
+        await expect(page.getByRole('link', { name: 'Change the date' })).toBeVisible();
+        expect(await readSettings(page)).toMatchObject({ minutesPerDay: 5 });
         await open(page, 'you/');
         await expect(page.getByText('17 of 20').first()).toBeVisible();
         await expect(await openOwnCard(page, 'What is a WAL?')).toContainText('A log');

@@ -60,7 +60,7 @@ test('a section can be completed with the keyboard alone, and its primary button
     await waitForReadingTime(page);
     await pressEnter('Got it');
   }
-  await pressEnter('Done for today');
+  await pressEnter('Next: Plan your days');
   await expect(page).not.toHaveURL(/slow-or-dead/);
   expect(positions.size).toBe(1);
 });

@@ -5,6 +5,8 @@
 import { join } from 'node:path';
 import type { Locator, Page } from '@playwright/test';
 import { createClassNameGenerator } from '#build/bundle/css-names.ts';
+import { sumMinutes } from '#study/planner/fit-work.ts';
+import { defaultSettings } from '#study/progress/log/settings.ts';
 import { MIN_READING_MS } from '#view/features/cards/double-tap.ts';
 import { repositoryRoot } from '#tests/support/built-site.ts';
 import { expect, open } from './app-test.ts';
@@ -22,6 +24,7 @@ const MAX_PRESSES_PER_PAGE = 150;
 type Journey = Record<'pages' | 'practice' | 'puzzles' | 'questions' | 'concepts', string[]>;
 
 export const mainButton = (page: Page): Locator => page.locator(MAIN_BUTTON_SELECTOR);
+const doneHeading = (page: Page): Locator => page.getByRole('heading', { name: 'Done for today' });
 const getPath = (page: Page): string => new URL(page.url()).pathname;
 const readHrefs = (links: Locator): Promise<string[]> =>
   links.evaluateAll((elements) => elements.map((link) => link.getAttribute('href') ?? ''));
@@ -93,39 +96,56 @@ export async function takeCheck(page: Page, module: string, mistakeCount: number
 const advanceOneMinute = async (page: Page): Promise<void> =>
   page.clock.setFixedTime((await page.evaluate(() => Date.now())) + 60_000);
 
-/** The main button can't solve a puzzle, so this learner puts all practice off, which has to end the day. */
+/** The main button can't solve a puzzle, so this learner puts all practice off. */
 async function putOffPractice(page: Page, journey: Journey): Promise<void> {
   journey.practice.push(getPath(page));
   await open(page, '');
   await page.getByRole('button', { name: 'Not today' }).click();
-  await expect(page.getByRole('heading', { name: 'Done for today' })).toBeVisible();
+  await expect(page.getByRole('heading', { name: /^Done for today$|minutes? left$/ })).toBeFocused();
+}
+
+/** Does the review, section or check that's open. */
+async function finishTask(page: Page, journey: Journey): Promise<void> {
+  const path = getPath(page);
+  const [, kind, module = ''] = path.split('/');
+  const isFirstAttempt = !journey.pages.includes(path);
+  journey.pages.push(path);
+  if (kind === 'learn') return playSection(page, journey);
+  if (kind === 'review') return pressUntilFinished(page);
+  await expect(mainButton(page)).toHaveText(isFirstAttempt ? 'Start' : 'New attempt');
+  await takeCheck(page, module, isFirstAttempt && path === FAILED_CHECK_PATH ? 3 : 0);
 }
 
 /**
- * Starts from Today and follows the main button until it ends the day. A day has at most one review and one section or
- * check, and then one quiz or puzzle.
+ * Starts from Today and follows the main button until it ends the day. It never leads to a page twice in a day, or to
+ * another one when the day's sections have used up the minutes.
  */
 export async function studyForADay(page: Page, journey: Journey): Promise<void> {
-  const tasks: string[] = [];
-  for (;;) {
+  const paths: string[] = [];
+  do {
     await advanceOneMinute(page);
     await followMainButton(page);
-    const [, kind, module = ''] = getPath(page).split('/');
-    if (kind === '') return expect(page.getByRole('heading', { name: 'Done for today' })).toBeVisible();
-    if (kind === 'quiz' || kind === 'puzzles') return putOffPractice(page, journey);
-    const task = kind === 'review' ? 'review' : 'course';
-    expect(tasks, `the main button leads past the plan, to ${getPath(page)}`).not.toContain(task);
-    tasks.push(task);
-    journey.pages.push(getPath(page));
-    if (kind === 'learn') await playSection(page, journey);
-    else if (kind === 'review') await pressUntilFinished(page);
-    else {
-      const isFirstAttempt = journey.pages.filter((path) => path === getPath(page)).length === 1;
-      await expect(mainButton(page)).toHaveText(isFirstAttempt ? 'Start' : 'New attempt');
-      await takeCheck(page, module, isFirstAttempt && getPath(page) === FAILED_CHECK_PATH ? 3 : 0);
-    }
-  }
+    const path = getPath(page);
+    if (path === '/') return expect(doneHeading(page)).toBeVisible();
+    const message = `the main button leads past the plan, to ${path}`;
+    expect(paths, message).not.toContain(path);
+    expect(sumSectionMinutes(paths), message).toBeLessThan(defaultSettings.minutesPerDay);
+    paths.push(path);
+    if (path === '/minutes/') {
+      journey.pages.push(path);
+      await followMainButton(page);
+      await page.locator('[data-visitor=returning]').waitFor();
+    } else if (/^\/(quiz|puzzles|exam)\//.test(path)) await putOffPractice(page, journey);
+    else await finishTask(page, journey);
+  } while (!(await doneHeading(page).isVisible()) || getPath(page) !== '/');
 }
+
+const sumSectionMinutes = (paths: readonly string[]): number =>
+  sumMinutes(
+    readCourseModules().flatMap(({ id: module, sections }) =>
+      sections.filter(({ id }) => paths.includes(`/learn/${module}/${id}/`)),
+    ),
+  );
 
 export async function studyFirstDay(page: Page): Promise<Journey> {
   const journey: Journey = { pages: [], practice: [], puzzles: [], questions: [], concepts: [] };

@@ -115,6 +115,13 @@ export async function readSection(page: Page, path: string = firstSectionPath): 
   await recallAll(page);
 }
 
+/** Answers "How long do you have each day?", which leads to Today. */
+export async function chooseMinutes(page: Page, minutes: number): Promise<void> {
+  await page.getByRole('radio', { name: new RegExp(`^${minutes} minutes`) }).check();
+  await page.getByRole('button', { name: 'Save' }).click();
+  await expect(page.getByRole('heading', { level: 1, name: 'Today' })).toBeVisible();
+}
+
 type GradeName = 'Again' | 'Hard' | 'Good' | 'Easy';
 
 /** The review's counter, such as "3 of 6". It advances when a grade is saved. */

@@ -28,6 +28,7 @@ export const routePaths = [
   'outages/twilio-2013/',
   'outages/',
   'outages/zalando-2019/',
+  'minutes/',
   'review/',
   'concepts/',
   'concepts/raft/',

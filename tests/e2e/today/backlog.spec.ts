@@ -1,4 +1,4 @@
-/** Tests a backlog, where more cards are due than fit in the daily time limit. */
+/** Tests a backlog, where more cards are due than fit in the day's minutes. */
 import { DAY_MS } from '#study/scheduling/study-day.ts';
 import { buildAnkiPackage, ANKI_CREATION_DAY } from '#tests/optional/card-files/support/anki-packages.ts';
 import { expect, firstMorning, open, test } from '../support/app-test.ts';
@@ -30,9 +30,9 @@ test('the review and Today show how many more cards are due, and the learner can
   await page.evaluate(() =>
     document.querySelectorAll('details').forEach((details) => details.setAttribute('open', '')),
   );
-  await page.getByLabel('Daily review limit').fill('5');
+  await page.getByLabel('Minutes a day').fill('5');
   await page.keyboard.press('Enter');
-  await expect.poll(async () => (await readStoredRows(page, 'settings'))[0]?.reviewMinutesPerDay).toBe(5);
+  await expect.poll(async () => (await readStoredRows(page, 'settings'))[0]?.minutesPerDay).toBe(5);
   const gradeAll = async (count: number) => {
     await expect(reviewCounter(page)).toHaveText(`1 of ${count}`);
     for (let gradedCount = 0; gradedCount < count; gradedCount++) await gradeCard(page, 'Good');

@@ -67,12 +67,12 @@ test('a learner with an interview tomorrow crams a module, adds cards and review
     await open(page, 'you/settings/');
     await page.getByText('Deadline', { exact: true }).tap();
     await page.getByLabel('What to learn by then').selectOption('5.1');
-    await expect(page.getByText(`the remaining ${coreCardCount} cards of 5.1`)).toBeVisible();
     await page.getByLabel('Ready by').fill('2026-03-03');
     await expect(page.getByText('Deadline: 3 March')).toBeVisible();
     await expect(page.getByText('not started yet')).toContainText(
       `${readModuleContent('5.1').sections.length} sections and 1 check left`,
     );
+    await expect(page.getByText(`${coreCardCount} cards not started yet`)).toBeVisible();
     await page.getByRole('link', { name: 'See or cram the remaining cards' }).tap();
     await expect(page.getByRole('heading', { name: `${coreCardCount} cards` })).toBeVisible();
   });

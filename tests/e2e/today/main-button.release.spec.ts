@@ -19,7 +19,8 @@ test('the main button ends every day of the course and the month after, skips op
 }) => {
   test.slow();
   const journey = await studyFirstDay(page);
-  const expectedPages = [...listCoursePages().toSpliced(-1, 0, CLOSING_SECTION_PATH), FAILED_CHECK_PATH];
+  const coursePages = listCoursePages().toSpliced(-1, 0, CLOSING_SECTION_PATH);
+  const expectedPages = [...coursePages.toSpliced(1, 0, '/minutes/'), FAILED_CHECK_PATH];
   for (let day = 1, daysAfterCourse = 0; daysAfterCourse < DAYS_AFTER_COURSE; day++) {
     if (journey.pages.filter((path) => path === FAILED_CHECK_PATH).length > 1) daysAfterCourse++;
     expect(day - daysAfterCourse).toBeLessThan(expectedPages.length);
@@ -31,7 +32,7 @@ test('the main button ends every day of the course and the month after, skips op
     } else await studyForADay(page, journey);
   }
   expect(journey.pages).toContain('/review/');
-  expect(new Set(journey.practice.map((path) => path.split('/')[1]))).toEqual(new Set(['quiz', 'puzzles']));
+  expect(new Set(journey.practice.map((path) => path.split('/')[1]))).toEqual(new Set(['quiz', 'puzzles', 'exam']));
   expect(journey.pages.filter((path) => path !== '/review/')).toEqual(expectedPages);
   const sectionsWithPuzzle = readCourseModules()
     .map(({ id }) => readModuleContent(id))

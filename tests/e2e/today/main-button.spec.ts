@@ -4,11 +4,11 @@ import { mainButton, studyFirstDay, listCoursePages } from '#tests/e2e/support/f
 
 test.use({ viewport: { width: 360, height: 740 }, contextOptions: { reducedMotion: 'reduce' } });
 
-test('on the first day, the main button leads past the install offer, through one section and back to Today', async ({
+test('on the first day, the main button leads past the install offer, through the minutes question and the sections that fit', async ({
   page,
 }) => {
   const journey = await studyFirstDay(page);
-  expect(journey.pages).toEqual(listCoursePages().slice(0, 1));
-  await expect(page.getByRole('link', { name: /^Next section/ })).toHaveAttribute('href', listCoursePages()[1]!);
+  expect(journey.pages).toEqual(listCoursePages().slice(0, 4).toSpliced(1, 0, '/minutes/'));
+  await expect(page.getByRole('link', { name: /^Next section/ })).toHaveAttribute('href', listCoursePages()[4]!);
   await expect(mainButton(page)).toHaveCount(0);
 });

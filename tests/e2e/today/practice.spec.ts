@@ -1,4 +1,4 @@
-/** Today's third task. The learner has read the lesson on latency, but hasn't taken its quiz or solved its puzzle. */
+/** Today's practice. The learner has read the lesson on latency, but hasn't taken its quiz or solved its puzzle. */
 import type { Page } from '@playwright/test';
 import { waitForRememberedDays } from '#tests/support/browser.ts';
 import { expectFocusOn } from '../support/announcements.ts';
@@ -9,7 +9,11 @@ import { seedStudiedWeeks, studiedMorning } from '../support/studied-weeks.ts';
 
 test.use({ viewport: { width: 360, height: 640 } });
 
-const practiceRow = (page: Page) => page.getByRole('list', { name: 'Your day' }).getByRole('listitem').last();
+const practiceRow = (page: Page) =>
+  page
+    .getByRole('list', { name: 'Your day' })
+    .getByRole('listitem')
+    .filter({ hasText: /Practi[sc]e|Put off/ });
 const notTodayButton = (page: Page) => practiceRow(page).getByRole('button', { name: 'Not today' });
 
 test.beforeEach(async ({ page, site }) => {
@@ -28,6 +32,8 @@ test('three tasks and the main button fit a small phone, and the practice row le
   await answerQuiz(page, await planOpenQuiz(page, 2));
   await expect(page.locator('main [data-primary]')).toHaveAttribute('href', /\/review\//);
   await open(page, '');
+  await expect(practiceRow(page).getByRole('link')).toHaveAttribute('href', /\/puzzles\//);
+  await notTodayButton(page).tap();
   await expect(practiceRow(page)).toContainText('3 of 5');
   await expect(page.locator('main a[href*="/quiz/"]')).toHaveCount(0);
 });
