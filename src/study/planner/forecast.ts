@@ -61,8 +61,9 @@ export function* forecastDays(collection: Collection, minutes: number, days: rea
     const reviewMinutes = Math.min(slots, reviewedCount + ownCardCount) * cards.minutesPerCard;
     const done = [...sureWork, ...fitWork(queue.slice(sureWork.length), freeMinutes - reviewMinutes)];
 
-    for (const work of done)
+    for (const work of done) {
       if (work.kind === 'lesson' && work.step.kind === 'section') known.add(work.step.section.id);
+    }
     lessons = lessons.filter((lesson) => !done.includes(lesson));
     practice = listPracticeAfter(done, practice, known, day);
     const doneLessonCount = done.filter(({ kind }) => kind === 'lesson').length;

@@ -52,8 +52,9 @@ describe('the review', () => {
       [{ card: missedCard, isNew: false }],
       [],
     ]);
-    for (let minute = 0; minute < 20; minute++)
+    for (let minute = 0; minute < 20; minute++) {
       await learner.grade(missedCard, 'review', 'again', { elapsedMs: 60_000 });
+    }
     expect([await readReviewCards(), (await learner.day()).remainingCounts.toRetry]).toEqual([[], 1]);
     await learner.grade(missedCard, 'review');
     await learner.check('5.1', 2);

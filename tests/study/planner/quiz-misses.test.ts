@@ -12,16 +12,7 @@ import { answerOpenItem, takeAttempt } from '#tests/support/attempt-taker.ts';
 import { loadAssessments } from '#tests/support/load-assessments.ts';
 import { fakeServices } from '#tests/support/fake-services.tsx';
 import { createMemoryStore } from '#tests/support/memory-store.ts';
-import {
-  changeSetting,
-  content,
-  learner,
-  modules,
-  postponeCard,
-  readPlan,
-  replaceLearner,
-  resetLearner,
-} from '#tests/support/planned-day.ts';
+import { content, learner, modules, readPlan, resetLearner } from '#tests/support/planned-day.ts';
 import { unwrapValue } from '#tests/support/stores.ts';
 
 const { quizzes, exam } = await loadAssessments(content);

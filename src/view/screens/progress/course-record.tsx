@@ -1,4 +1,4 @@
-import type { ComponentChildren, VNode } from 'preact';
+import type { ComponentChildren } from 'preact';
 import { formatCount } from '#base/plural.ts';
 import { MIN_CORRECT_TO_PASS } from '#study/assessment/check-result.ts';
 import { countExamItems } from '#study/assessment/quiz-size.ts';
@@ -15,9 +15,7 @@ import { href } from '#device/services/browser/navigation-service.ts';
 import { LinkRow } from '#view/ui/controls/link-row.tsx';
 import { confidenceLabels } from '#view/features/item/confidence-labels.ts';
 import { CheckRing } from '#view/features/modules/check-ring.tsx';
-import { ExamTile } from '#view/features/modules/exam-tile.tsx';
 import { EXAM_PATH } from '#view/features/modules/quiz-paths.ts';
-import { useQuizStatuses } from '#view/features/modules/quiz-status.tsx';
 import { CollapsibleRow, RowList } from '#view/features/page/collapsible-row.tsx';
 import { formatFullDate } from '#view/features/formatting/format-date.ts';
 import styles from './course-record.module.css';

@@ -45,8 +45,9 @@ export function describeStep(step: CourseStep, standing: Standing): SuggestionTe
 function describeOpenTask(task: OpenTask, day: DayOverview, masteries: readonly ConceptMastery[]): SuggestionText {
   if (task.kind === 'course') return describeStep(task.step, day.rows);
   const { label, path, minutes } = getNextDayAction(day);
-  if (task.kind === 'review' && day.plan.isBackFromBreak)
+  if (task.kind === 'review' && day.plan.isBackFromBreak) {
     return { label, path, minutes, reason: describeMemory(masteries) };
+  }
   const practice = task.kind === 'practice' && task.practice.kind !== 'exam' ? task.practice : undefined;
   const mastery = masteries.find(({ concept }) => concept.id === practice?.concept.id);
   const part = mastery?.parts.find(({ kind }) => kind === practice?.kind);

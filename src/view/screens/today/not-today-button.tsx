@@ -27,7 +27,7 @@ export function NotTodayButton({ task, isLastDay, onTap }: NotTodayButtonProps):
   };
   return (
     <>
-      {/* The second tap of a double tap could put off practice that has moved up. */}
+      {/* The second tap of a double tap would log it all again. */}
       <button type="button" class={styles.notToday} onClick={({ detail }) => detail < 2 && void postpone()}>
         {isLastDay ? 'Skip this' : 'Not today'}
       </button>
