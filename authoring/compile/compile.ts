@@ -153,7 +153,6 @@ function buildModuleSummary(module: CourseModule, course: Course, sectionIdByCar
     cards: module.cards.filter(
       ({ value }) => sectionIdByCard.get(value.id) === section.id && !refersToExtraStep(section, value.paragraph),
     ).length,
-    endCards: section.recall.length,
   });
   return {
     ...pick(module.module.value, 'id', 'title', 'hue', 'status', 'topics', 'cover'),

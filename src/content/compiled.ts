@@ -48,8 +48,6 @@ export interface SectionSummary {
   readonly isClosing?: true;
   /** The number of cards that become available once the main steps are finished. */
   readonly cards: number;
-  /** How many of those cards are asked at the end of the section. */
-  readonly endCards: number;
 }
 
 export interface ModuleSummary extends Pick<Module, 'id' | 'title' | 'hue' | 'status' | 'topics' | 'cover'> {

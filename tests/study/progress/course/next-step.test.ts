@@ -16,7 +16,7 @@ const buildModule = (
   status: 'complete',
   topics: [],
   minutes: 10,
-  sections: sections.map((section) => ({ id: section, title: section, minutes: 4, steps: 3, cards: 2, endCards: 0 })),
+  sections: sections.map((section) => ({ id: section, title: section, minutes: 4, steps: 3, cards: 2 })),
   deeper: [],
   keyConcepts: [`${id}-concept`],
   checkItemCount: 20,

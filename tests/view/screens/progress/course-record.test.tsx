@@ -118,7 +118,7 @@ test('the section on the first-visit question’s topic must exist, and is marke
 
 /** Builds a text section, or a section of steps if `overrides` is the `stepLesson` object itself. */
 const buildSection = (id: string, overrides: Partial<SectionSummary> = {}): SectionSummary => ({
-  ...{ id, title: id, minutes: 4, steps: 3, cards: 2, endCards: 0 },
+  ...{ id, title: id, minutes: 4, steps: 3, cards: 2 },
   ...(overrides !== stepLesson && { isText: true }),
   ...overrides,
 });
