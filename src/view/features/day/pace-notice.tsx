@@ -32,6 +32,7 @@ export function PaceNotice({ collection }: { readonly collection: Collection }):
   if (pace.kind === 'noDeadline') return null;
   const minutes = 'minutes' in pace ? pace.minutes : undefined;
   const isAsking = minutes !== undefined && minutesKeptFor !== readyBy;
+  const needsMoreTime = minutes !== undefined && minutes > minutesPerDay;
   const choose = async (choice: Choice): Promise<void> => {
     hasChosen.current = true;
     const change =
@@ -52,9 +53,9 @@ export function PaceNotice({ collection }: { readonly collection: Collection }):
       </p>
       {isAsking && (
         <div class={styles.choices}>
-          {minutes > minutesPerDay && <Button onClick={() => void choose('use')}>Use {minutes}</Button>}
+          {needsMoreTime && <Button onClick={() => void choose('use')}>Use {minutes}</Button>}
           <Button href={settingsUrl}>Move the date</Button>
-          <Button onClick={() => void choose('keep')}>Keep {minutesPerDay}</Button>
+          <Button onClick={() => void choose('keep')}>Keep {needsMoreTime ? minutesPerDay : 'the date'}</Button>
         </div>
       )}
       {failure && <StorageNotice error={failure.error} onRetry={() => void choose(failure.choice)} />}

@@ -87,6 +87,8 @@ test('if no setting can meet a deadline, Today says what the time covers', async
   await setDeadline(0);
   await showScreen(todayScreen);
   expect((await findNotice()).textContent).toMatch(/^At 60 minutes a day, expect to finish \d+ of the \d+ sections/);
+  fireEvent.click(screen.getByRole('button', { name: 'Use 60' }));
+  await screen.findByRole('button', { name: 'Keep the date' });
 });
 
 test('on a day off, neither Today nor Progress has a primary button', async () => {
