@@ -21,7 +21,7 @@ import type { Services } from '#device/services/services.ts';
 import type { StorageError } from '#device/storage/progress-store.ts';
 import { readCollection } from '#device/services/study/read-collection.ts';
 import { mapInSlices } from './time-slicing.ts';
-import { writingToOwnCards, type StudyCard, getCardWording } from '#study/cards/study-card.ts';
+import { writingToOwnCards, getCardWording } from '#study/cards/study-card.ts';
 
 /**
  * Reads the full card list. If the own cards haven't changed since an earlier list was read, pass that list's `own` to
