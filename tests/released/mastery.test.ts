@@ -4,13 +4,12 @@ import { findExam } from '#study/planner/practice-queue.ts';
 import type { LogEvent } from '#study/progress/log/event.ts';
 import { computeMastery } from '#study/progress/mastery/mastery.ts';
 import { toStudyDay } from '#study/scheduling/study-day.ts';
-import { repositoryRoot } from '#tests/support/built-site.ts';
 import { createDailyLearner } from '#tests/support/daily-learner.ts';
+import { createPinnedContent } from '#tests/support/pinned-course.ts';
 import { unwrapValue } from '#tests/support/stores.ts';
-import { readSceneCourse } from '#tools/screenshots/studied-weeks.ts';
 import { linesOf, releases, sample } from './samples.ts';
 
-const { content } = await readSceneCourse(repositoryRoot);
+const content = createPinnedContent();
 
 /** Returns the day after the last event in a release's backup, for a learner without a deadline. */
 async function openNextDay(release: string) {
