@@ -91,7 +91,7 @@ function limitToTimeBudget(collection: Collection, { time, due, newCards }: Gath
   const candidates = {
     due: [...due.course, ...dueOwnCards],
     newCards: newCards.filter((id) => !excessOwnCards.includes(id)),
-    earlyNewCards: selectEarlyCards(collection, newCourseCards),
+    earlyNewCards: selectEarlyCards(collection, due, newCourseCards),
   };
   return fillSlots(candidates, time.slots, collection.today);
 }

@@ -212,7 +212,7 @@ test('the decks’ counts add up to the card total and to Today’s review, and 
 test('a review that’s reopened after any answer has the cards and the time that the running one had left', async () => {
   let answerCount = 0;
   const random = createRandom(1);
-  await forAnyLearner(chooseSweepSize(4, 100), async () => {
+  await forAnyLearner(chooseSweepSize(15, 100), async () => {
     const { plan, collection } = await learner.day();
     if (plan.open[0]?.kind !== 'review') return;
     const { entries, leftMs } = buildReview(collection!);
