@@ -22,12 +22,12 @@ export function PaceNotice({ collection }: { readonly collection: Collection }):
   const [failure, setFailure] = useState<{ readonly choice: Choice; readonly error: StorageError } | null>(null);
   const status = useRef<HTMLParagraphElement>(null);
   const hasChosen = useRef(false);
+  const { minutesPerDay, readyBy, minutesKeptFor } = collection.settings;
   // A choice removes its own button, so the new status takes the focus.
   useLayoutEffect(() => {
     if (hasChosen.current) moveFocus(status.current);
     hasChosen.current = false;
-  }, [collection]);
-  const { minutesPerDay, readyBy, minutesKeptFor } = collection.settings;
+  }, [minutesPerDay, minutesKeptFor]);
   const pace = getDeadlinePace(collection);
   if (pace.kind === 'noDeadline') return null;
   const minutes = 'minutes' in pace ? pace.minutes : undefined;

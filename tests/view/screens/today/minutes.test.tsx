@@ -1,6 +1,6 @@
 /** The minutes a day on the real course: choosing them, what a deadline needs, and what Today makes of them. */
 import { cleanup, fireEvent, screen, waitFor, within } from '@testing-library/preact';
-import { beforeEach, expect, test } from 'vitest';
+import { beforeEach, expect, test, vi } from 'vitest';
 import type { SettingName } from '#study/progress/log/settings.ts';
 import { toStudyDay } from '#study/scheduling/study-day.ts';
 import { readSettings } from '#device/services/study/read-settings.ts';
@@ -119,8 +119,19 @@ test('one tap on Not today puts off all of the day’s practice', async () => {
   services.advanceTime({ days: 1 });
   await showScreen(todayScreen);
   await screen.findByRole('link', { name: /^Practise .* then \d+ more/ });
+  const headline = screen.getByRole('heading', { name: /minutes/ });
+  // Another change reaches the screen while the tap is being saved.
+  const { append } = services.progress;
+  vi.spyOn(services.progress, 'append').mockImplementationOnce(async (...args) => {
+    const { textContent } = headline;
+    await changeSetting('minutesPerDay', 60);
+    await waitFor(() => expect(headline.textContent).not.toBe(textContent));
+    expect(document.activeElement).not.toBe(headline);
+    return append(...args);
+  });
   fireEvent.click(screen.getByRole('button', { name: 'Not today' }));
   await screen.findByText('Put off for today');
+  expect(document.activeElement).toBe(headline);
   expect(screen.queryByRole('button', { name: 'Not today' })).toBeNull();
 });
 
