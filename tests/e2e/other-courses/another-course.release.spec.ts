@@ -181,6 +181,6 @@ test('a learner sees the course’s own counts and colour, reads a section, then
   await passCheck(page);
   await open(page, 'you/finished/');
   await expect(page.getByRole('heading', { name: 'You’ve finished the course' })).toBeVisible();
-  await expect(page.getByText(/read every section.*every check/, { exact: true })).toBeVisible();
+  await expect(page.locator('main').getByText(/read every section.*every check/)).toBeVisible();
   expect(await findEmptyHeadings(page)).toEqual([]);
 });
