@@ -12,6 +12,7 @@ import { waitForStep, reviewCounter, gradeButton, currentReviewCard, waitForRead
 import { readStepSections } from '../support/open-step.ts';
 import { seedStudiedWeeks } from '../support/studied-weeks.ts';
 import { waitForStepReady } from '../support/steps.ts';
+import { keepAppFromStarting } from '../support/without-app.ts';
 
 test.use({
   viewport: LAPTOP_VIEWPORT,
@@ -224,7 +225,7 @@ test('a module’s card on the first screen opens the module', async ({ page }) 
 test('a puzzle’s goal is already in its final position before the app has loaded', async ({ page, context, site }) => {
   const getGoalBox = (tab: Page) => tab.getByRole('region', { name: 'Goal' }).boundingBox();
   const tabWithoutScripts = await context.newPage();
-  await tabWithoutScripts.route('**/assets/*.js', (route) => route.abort());
+  await keepAppFromStarting(tabWithoutScripts);
   await tabWithoutScripts.goto(`${site.url}puzzles/charged-twice/`);
   await open(page, 'puzzles/charged-twice/');
   await expect(page.locator('[data-table]')).toBeVisible();

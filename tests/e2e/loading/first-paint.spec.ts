@@ -1,14 +1,14 @@
 /** Before the app starts, a page only has its inline styles, and it must already look right. */
 import { expect, open, test } from '../support/app-test.ts';
 import { captureElementStyles } from '#tests/e2e/support/element-styles.ts';
+import { keepAppFromStarting } from '../support/without-app.ts';
 import { routePaths } from '../support/routes.ts';
 import { firstQuestionOption } from '../support/first-question.ts';
 
 test.use({ serviceWorkers: 'block' });
 
 test('no page changes when the complete stylesheet is loaded', async ({ page }) => {
-  // Without its scripts, a page stays as the server sent it.
-  await page.route('**/assets/*.js', (route) => route.abort());
+  await keepAppFromStarting(page);
   for (const path of routePaths) {
     await page.goto(path);
     await expect(page.locator('html')).toHaveAttribute('data-keeps-taps');
