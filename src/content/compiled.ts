@@ -6,6 +6,7 @@
  * recorded on real servers, and a *design* is a model of a system that the solver tests for *harms*, such as lost data.
  */
 import type { AnswerFigure, Card } from './questions/card.ts';
+import type { CaseItem, CaseMetadata } from './questions/case.ts';
 import type { DesignText } from './simulations/design.ts';
 import type { CoverDrawing } from './figures/drawing.ts';
 import type { Item } from './questions/item.ts';
@@ -158,6 +159,8 @@ export interface TrackIndex extends Pick<Track, 'id' | 'title' | 'subtitle' | 'h
   readonly modules: readonly ModuleSummary[];
   /** The number of entries in the course's "Questions to ask". */
   readonly questions: number;
+  /** Set if the course has cases. */
+  readonly hasCases?: true;
   /** Set if nothing in the course needs the simulator, so the site has no lab. */
   readonly isWithoutLab?: true;
   /** The key concepts, with names but no definitions. The full list of concepts is in `concepts.json`. */
@@ -302,6 +305,17 @@ export interface Deck {
   /** The course's outages. */
   readonly incidents: readonly OutageSummary[];
   readonly extraSteps: readonly ExtraSteps[];
+  /** The designs in `cases.json`, in the same order, so that the planner doesn't need their text. */
+  readonly cases: readonly CaseMetadata[];
+}
+
+/** `cases.json`, which only exists if the course has cases. */
+export interface CaseBank {
+  /** Sorted by the last section that they need, with each design next to its twin. */
+  readonly cases: readonly CaseItem[];
+  readonly questions: readonly Pick<Question, 'id' | 'text'>[];
+  /** The assumptions that every case shares, as markup. */
+  readonly whatCanFail: readonly string[];
 }
 
 /** `check-<id>.json`: the question bank of one module. */
