@@ -1,4 +1,5 @@
 import type { Card } from '#content/questions/card.ts';
+import type { SourceCase } from '#content/questions/case.ts';
 import type { DrillFamilySummary } from '#content/compiled.ts';
 import type { DesignText } from '#content/simulations/design.ts';
 import type { Item } from '#content/questions/item.ts';
@@ -39,6 +40,8 @@ export interface Course {
   readonly concepts: readonly Located<Concept>[];
   /** The "Questions to ask" about a design. The questions in checks are each module's `items`. */
   readonly questions: readonly Located<SourceQuestion>[];
+  /** One entry for each pair of cases. `cases.ts` expands a pair into its two designs. */
+  readonly cases: readonly Located<SourceCase>[];
   readonly workedExamples: readonly Located<WorkedExample>[];
   /** Prediction questions that are played in the lab. */
   readonly whatIfs: readonly Located<WhatIf>[];

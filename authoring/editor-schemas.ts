@@ -1,5 +1,6 @@
 import * as z from 'zod';
 import { cardsFile } from '#content/questions/card.ts';
+import { caseFile } from '#content/questions/case.ts';
 import { checkFile } from '#content/questions/check-file.ts';
 import { designText } from '#content/simulations/design.ts';
 import { drillsFile } from '#content/questions/drills.ts';
@@ -27,6 +28,7 @@ const fileSchemas = {
   section,
   cards: cardsFile,
   check: checkFile,
+  case: caseFile,
   concepts: conceptsFile,
   questions: questionsFile,
   design: designText,

@@ -20,8 +20,10 @@ import type {
   WhatIfs,
 } from '#content/compiled.ts';
 import { collectCardFigures, toCompiledCard } from './card-figures.ts';
+import { buildCaseBank, listCaseMetadata } from './case-bank.ts';
 import { buildCheckBank, buildQuestionLinks, buildDrillSummaries, listKeyConceptIds } from './check-bank.ts';
 import { buildQuizQuestions } from './quiz-questions.ts';
+import { allCaseDesigns } from '../cases.ts';
 import { allCards, allItems, allSections, type Course, type CourseModule } from '../course.ts';
 import { buildDesignLinks, buildDesignPages } from './design-pages.ts';
 import { collectDrawings } from './drawings.ts';
@@ -51,9 +53,9 @@ import type { Block, Section } from '#content/lessons/section.ts';
 
 /**
  * Maps each file's name to its content. The names are `track`, `front`, `module-<id>`, `cards`, `check-<id>`,
- * `card-figures`, `concepts`, `questions`, `what-ifs`, `reference`, `puzzles`, `puzzles-<id>`, `drawings`, `search`,
- * `stored-ids` and `update-notes`, plus the optional files `optional/records`, `optional/designs`, `optional/outages`
- * and `optional/deeper-<id>`.
+ * `card-figures`, `concepts`, `questions`, `cases`, `what-ifs`, `reference`, `puzzles`, `puzzles-<id>`, `drawings`,
+ * `search`, `stored-ids` and `update-notes`, plus the optional files `optional/records`, `optional/designs`,
+ * `optional/outages` and `optional/deeper-<id>`.
  */
 export type CompiledFiles = ReadonlyMap<string, object>;
 
@@ -68,14 +70,15 @@ export function compileFiles(sourceCourse: Course): CompiledFiles {
   const quizzes = buildQuizQuestions(course, paragraphs);
   const puzzles = listProvenPuzzles(course);
   const puzzleIndex = buildPuzzleIndex(puzzles);
-  const cards = buildDeck(course, paragraphs, sectionIdByCard);
+  const caseBank = buildCaseBank(course);
+  const cards = { ...buildDeck(course, paragraphs, sectionIdByCard), cases: listCaseMetadata(caseBank) };
   const masteryGoals = buildMasteryGoals(course, { deck: cards, paragraphs, quizzes, puzzles: puzzleIndex.puzzles });
   const deck: Deck = { ...cards, masteryGoals };
   const files = new Map<string, object>();
   const trackIndex = buildTrackIndex(course, moduleSummaries, quizzes);
   files.set('track', trackIndex);
   files.set('quizzes', quizzes);
-  const { updateNotes = [], ...track } = stripSchemaKey(course.track);
+  const { updateNotes = [], whatCanFail: _inCaseBank, ...track } = stripSchemaKey(course.track);
   if (updateNotes.length > 0) files.set('update-notes', { notes: updateNotes } satisfies UpdateNotes);
   files.set('front', {
     track,
@@ -100,6 +103,7 @@ export function compileFiles(sourceCourse: Course): CompiledFiles {
   }
   files.set('concepts', buildConceptPages(course, deck, paragraphs));
   files.set('questions', buildQuestionPages(course));
+  if (course.cases.length > 0) files.set('cases', caseBank);
   files.set('what-ifs', { whatIfs: course.whatIfs.map(stripSchemaKey) } satisfies WhatIfs);
   files.set('reference', buildReferencePages(course));
   if (puzzles.length > 0) files.set('puzzles', puzzleIndex);
@@ -118,7 +122,8 @@ export function compileFiles(sourceCourse: Course): CompiledFiles {
 /** Returns every content ID that learners' logs can refer to, including removed ones. */
 function listStoredIds(course: Course): readonly string[] {
   const { concepts, puzzles, drills, tombstones } = course;
-  return [allSections(course), allItems(course), allCards(course), concepts, puzzles, drills, tombstones]
+  const cases = allCaseDesigns(course);
+  return [allSections(course), allItems(course), allCards(course), cases, concepts, puzzles, drills, tombstones]
     .flat()
     .map(({ value }) => value.id)
     .sort();
@@ -175,6 +180,7 @@ function buildTrackIndex(course: Course, modules: readonly ModuleSummary[], quiz
     minutes: modules.reduce((sum, module) => sum + module.minutes, 0),
     modules,
     questions: course.questions.length,
+    ...(course.cases.length > 0 && { hasCases: true }),
     ...(!usesLab(course) && { isWithoutLab: true }),
     keyConcepts: listKeyConceptsInOrder(course).map((concept) => ({
       ...pick(concept, 'id', 'name', 'module'),
@@ -278,7 +284,7 @@ function buildDeck(
   course: Course,
   paragraphs: ParagraphIndex,
   sectionIdByCard: SectionIdByCard,
-): Omit<Deck, 'masteryGoals'> {
+): Omit<Deck, 'masteryGoals' | 'cases'> {
   const paragraphOrder = [...paragraphs.keys()];
   const getParagraphPosition = (card: DeckCard) =>
     paragraphs.has(card.paragraph) ? paragraphOrder.indexOf(card.paragraph) : paragraphOrder.length;

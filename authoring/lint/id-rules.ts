@@ -1,3 +1,4 @@
+import { allCaseDesigns } from '../cases.ts';
 import { allCards, allItems, allSections, type Course } from '../course.ts';
 import { type ContentIssue, type Located, issueAt, locateChild, markAsStyle } from '../issue.ts';
 import { getSectionBlocks } from '#content/lessons/blocks.ts';
@@ -6,7 +7,7 @@ import { findItemPartLists } from './item-parts.ts';
 import type { LintRule } from './lint-index.ts';
 
 /** Matches IDs that are only a number with an optional generic prefix, such as `3`, `q1` and `card-2`. */
-const POSITIONAL_ID_PATTERN = /^(a|p|q|b|card|item|question|section|screen|block|paragraph|figure|concept)?-?\d+$/;
+const POSITIONAL_ID_PATTERN = /^(a|p|q|b|card|case|item|question|section|screen|block|paragraph|figure|concept)?-?\d+$/;
 
 /**
  * Checks that IDs are unique within their parent, and that the IDs of cards, steps and other linkable content aren't
@@ -55,6 +56,7 @@ function checkPositionalIds(course: Course): readonly ContentIssue[] {
     ...allItems(course),
     ...course.concepts,
     ...course.questions,
+    ...allCaseDesigns(course),
     ...course.puzzles,
     ...course.workedExamples,
   ];

@@ -8,6 +8,7 @@ import { withSeverity, type ContentIssue, type Severity } from '../issue.ts';
 import { checkRevisions, checkRemovedIds } from '../release/releases.ts';
 import { checkBankFairness, checkKeyConceptQuestions, checkBankSizes } from './bank.ts';
 import { checkCards, checkCardFigures, checkCardStepPictures } from './card-rules.ts';
+import { checkCaseReferences, checkCases, checkWhatCanFail } from './case-rules.ts';
 import { checkCitations } from './citation-rules.ts';
 import { checkCodeBlocks } from './code-rules.ts';
 import { checkConcepts, checkConceptOrder } from './concept-rules.ts';
@@ -22,7 +23,12 @@ import { checkCourseEssentials, checkModules, checkSplitSections } from './modul
 import { checkIds } from './id-rules.ts';
 import { checkOptions } from './options.ts';
 import { checkOutages } from './outage-rules.ts';
-import { findInheritedParseGaps, checkSectionPictures, checkQuestionPictures } from './picture-rules.ts';
+import {
+  findInheritedParseGaps,
+  checkCasePictures,
+  checkSectionPictures,
+  checkQuestionPictures,
+} from './picture-rules.ts';
 import { checkGuessableClaims } from './guessable-claims.ts';
 import { checkPuzzleOpenings } from './puzzle-openings.ts';
 import { checkPuzzles } from './puzzle-rules.ts';
@@ -74,6 +80,10 @@ const LINT_RULES: readonly (readonly [LintRule, RuleScope, Severity])[] = [
   [checkSplitSections, 'entry and names', 'progress'],
   [checkSectionPictures, 'picture', 'broken'],
   [checkQuestionPictures, 'picture', 'broken'],
+  [checkCasePictures, 'picture', 'broken'],
+  [checkCases, 'entry', 'broken'],
+  [checkCaseReferences, 'value and names', 'broken'],
+  [checkWhatCanFail, 'value', 'broken'],
   [checkPuzzles, 'entry and names', 'broken'],
   [checkPuzzleOpenings, 'entry', 'style'],
   [checkGuessableClaims, 'course', 'style'],

@@ -2,12 +2,14 @@
  * Lint rules for pictures. `findPictureProblems` reports `errors` (the picture is inconsistent), `flaws` (its layout is
  * poor) and `shortRows` (rows with missing cells). `markAsFlaw` is separate from these: it sets an issue's severity.
  */
+import type { StructuredPicture } from '#content/figures/picture.ts';
+import type { SourceCase } from '#content/questions/case.ts';
 import type { Item } from '#content/questions/item.ts';
 import type { Section } from '#content/lessons/section.ts';
 import type { Step } from '#content/lessons/step.ts';
 import { allItems, allSections, type Course } from '../course.ts';
 import { preventsPictureLayout, type FileParseGap } from '../parse-gaps.ts';
-import { markAsFlaw, type ContentIssue, issueAt, type Located } from '../issue.ts';
+import { markAsFlaw, type ContentIssue, issueAt, locateChild, type Located } from '../issue.ts';
 import { isWithinPath } from '../json-path.ts';
 import { findPictureProblems } from '#authoring/pictures/picture-problems.ts';
 import { memoiseByObject } from '../memoise.ts';
@@ -23,16 +25,34 @@ export const checkSectionPictures: LintRule = (course) =>
 export const checkQuestionPictures: LintRule = (course) => allItems(course).flatMap(checkItemPictures);
 
 const checkItemPictures = memoiseByObject((item: Located<Item>): readonly ContentIssue[] => {
-  const { id, picture, solution, twin } = item.value;
+  const { picture, solution, twin } = item.value;
   // A twin without its own picture inherits the original question's picture, which is checked there.
   const isInherited = item.path.endsWith('.twin') && !twin?.picture;
-  const picturesByPath = { picture: isInherited ? undefined : picture, 'solution.picture': solution?.picture };
-  return Object.entries(picturesByPath).flatMap(([path, pictureAtPath]) => {
-    const { errors, shortRows, flaws } = findPictureProblems([], { id, picture: pictureAtPath });
-    const toIssue = (reason: string): ContentIssue => issueAt(item, path, `in “${id}”: ${reason}`);
+  return checkPictures(item, { picture: isInherited ? undefined : picture, 'solution.picture': solution?.picture });
+});
+
+/** Checks the picture that each pair of cases shares, and that of each design's story. */
+export const checkCasePictures: LintRule = (course) => course.cases.flatMap(checkPairPictures);
+
+const checkPairPictures = memoiseByObject((pair: Located<SourceCase>): readonly ContentIssue[] => {
+  const { picture, story, twin } = pair.value;
+  return [
+    ...checkPictures(pair, { picture, 'story.picture': story.picture }),
+    ...checkPictures(locateChild(pair, 'twin', twin), { 'story.picture': twin.story.picture }),
+  ];
+});
+
+function checkPictures(
+  owner: Located<{ readonly id: string }>,
+  picturesByPath: Readonly<Record<string, StructuredPicture | undefined>>,
+): readonly ContentIssue[] {
+  const { id } = owner.value;
+  return Object.entries(picturesByPath).flatMap(([path, picture]) => {
+    const { errors, shortRows, flaws } = findPictureProblems([], { id, picture });
+    const toIssue = (reason: string): ContentIssue => issueAt(owner, path, `in “${id}”: ${reason}`);
     return [...errors.map(toIssue), ...markAsFlaw([...shortRows, ...flaws].map(toIssue))];
   });
-});
+}
 
 /** Returns the `tolerated` issues as warnings. In a strict course, `checkSectionPictures` reports them instead. */
 export const findPictureWarnings = (course: Course): readonly ContentIssue[] =>

@@ -1,6 +1,7 @@
 /** Finds the text and the objects in a course by walking its values together with their zod schemas. */
 import * as z from 'zod';
 import { card } from '#content/questions/card.ts';
+import { caseFile } from '#content/questions/case.ts';
 import { allCards, allItems, allSections, type Course } from '../course.ts';
 import { outage } from '#content/outages/outage.ts';
 import type { Located } from '../issue.ts';
@@ -67,6 +68,7 @@ const walkCourse = (course: Course): readonly WalkResult[] => [
   })),
   ...course.concepts.map(createCollector(concept)),
   ...course.questions.map(createCollector(question)),
+  ...course.cases.map(createCollector(caseFile)),
   ...course.puzzles.map(createCollector(puzzle)),
   ...course.workedExamples.map(createCollector(workedExample)),
   ...course.referencePages.map(createCollector(referencePage)),

@@ -4,6 +4,7 @@
  */
 import type * as z from 'zod';
 import { cardsFile } from '#content/questions/card.ts';
+import { caseFile } from '#content/questions/case.ts';
 import { checkFile } from '#content/questions/check-file.ts';
 import { designText } from '#content/simulations/design.ts';
 import { drillsFile } from '#content/questions/drills.ts';
@@ -52,6 +53,7 @@ export const contentFileFormats = {
     issues: checkModuleFolder(file, file.value.module),
   })),
   check: defineFormat(/^modules\/[^/]+\/check\/[^/]+\.json$/, checkFile, extractItems),
+  case: defineFormat(/^cases\/[^/]+\.json$/, caseFile, toSingleEntry),
   concepts: defineFormat(/^concepts(\/[^/]+)?\.json$/, conceptsFile, (file) => extractList(file, 'concepts')),
   questions: defineFormat(/^questions\.json$/, questionsFile, (file) => extractList(file, 'questions')),
   design: defineFormat(/^designs\/[^/]+\.json$/, designText, toSingleEntry),

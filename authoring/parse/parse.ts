@@ -8,6 +8,7 @@ import type { DrillFamilySummary } from '#content/compiled.ts';
 import type { Item } from '#content/questions/item.ts';
 import type { Section } from '#content/lessons/section.ts';
 import type { Module, Track } from '#content/track.ts';
+import { allCaseDesigns } from '../cases.ts';
 import { listModuleItems, listModuleSections, type Course, type CourseModule } from '../course.ts';
 import { findReliableIssues, type FileParseGap } from '../parse-gaps.ts';
 import { type ContentIssue, type Located, issueAt, issueIf, withRemedy } from '../issue.ts';
@@ -72,6 +73,7 @@ function readCourse(reader: CourseReader, drillTitles: ReadonlyMap<string, strin
   const otherContent = {
     concepts: reader.read(contentFileFormats.concepts),
     questions: reader.read(contentFileFormats.questions),
+    cases: reader.read(contentFileFormats.case),
     workedExamples: reader.read(contentFileFormats.workedExamples),
     whatIfs: reader.read(contentFileFormats.whatIfs),
     drills: reader
@@ -153,7 +155,7 @@ type EntryWithId = Located<{ readonly id: string }>;
 type Duplicate = Readonly<Record<'first' | 'second', EntryWithId>>;
 
 /**
- * Sections, cards, items, concepts, questions, puzzles, worked examples and what-ifs share one namespace of IDs.
+ * Sections, cards, items, concepts, questions, cases, puzzles, worked examples and what-ifs share one namespace of IDs.
  * Drills, outages, recorded runs, sources, tombstones and modules each have their own.
  */
 function findDuplicateIds(course: Course): readonly Duplicate[] {
@@ -165,6 +167,7 @@ function findDuplicateIds(course: Course): readonly Duplicate[] {
     ]),
     ...course.concepts,
     ...course.questions,
+    ...allCaseDesigns(course),
     ...course.puzzles,
     ...course.workedExamples,
     ...course.whatIfs,

@@ -134,6 +134,13 @@ export const track = z.strictObject({
   questionsIntro: markup
     .optional()
     .describe('The paragraph that opens the page of the questions to ask. The default is a general sentence.'),
+  whatCanFail: z
+    .array(markup)
+    .min(1)
+    .optional()
+    .describe(
+      'The assumptions that all cases share, one to a line. Every case shows them behind “What can fail?” It’s required if the course has cases.',
+    ),
   synonyms: z
     .array(z.array(z.string().min(1)).min(2))
     .optional()
