@@ -159,8 +159,8 @@ export interface TrackIndex extends Pick<Track, 'id' | 'title' | 'subtitle' | 'h
   readonly modules: readonly ModuleSummary[];
   /** The number of entries in the course's "Questions to ask". */
   readonly questions: number;
-  /** Set if the course has cases. */
-  readonly hasCases?: true;
+  /** The number of designs in its cases, if it has any. */
+  readonly cases?: number;
   /** Set if nothing in the course needs the simulator, so the site has no lab. */
   readonly isWithoutLab?: true;
   /** The key concepts, with names but no definitions. The full list of concepts is in `concepts.json`. */

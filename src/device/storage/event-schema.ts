@@ -155,7 +155,7 @@ const schemas = assertAcceptsEveryEvent({
   checkStarted: eventSchema('checkStarted', { ...attemptFields, items: shortTexts }),
   checkAnswered: eventSchema('checkAnswered', { ...attemptFields, ...answerFields, confidence }),
   checkFinished: eventSchema('checkFinished', { ...attemptFields, ...scoreFields }),
-  quizStarted: eventSchema('quizStarted', { ...quizFields, items: shortTexts }),
+  quizStarted: eventSchema('quizStarted', { ...quizFields, items: shortTexts, cases: z.exactOptional(shortTexts) }),
   quizAnswered: eventSchema('quizAnswered', {
     ...quizFields,
     ...sectionFields,
@@ -163,6 +163,13 @@ const schemas = assertAcceptsEveryEvent({
     keyConcept: z.optional(shortText),
   }),
   quizFinished: eventSchema('quizFinished', { ...quizFields, ...scoreFields, missedConcepts: shortTexts }),
+  caseStarted: eventSchema('caseStarted', { attempt: shortText, case: shortText }),
+  caseAnswered: eventSchema('caseAnswered', {
+    ...quizFields,
+    case: shortText,
+    response: z.looseObject({ kind: z.literal('case'), filled: shortTextMap }),
+    isRight: z.boolean(),
+  }),
   practicePostponed: eventSchema('practicePostponed', { topic: shortText }),
   questionSeen: eventSchema('questionSeen', { item: shortText }),
   questionAnswered: eventSchema('questionAnswered', {

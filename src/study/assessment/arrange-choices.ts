@@ -1,5 +1,6 @@
 import { hashText, createRandom } from '#base/random.ts';
 import type { Item } from '#content/questions/item.ts';
+import type { AttemptItem } from './assessment.ts';
 import type { ItemChoice, ArrangedChoices } from './item-rules.ts';
 import { getItemRules } from './item-kinds.ts';
 import { toItemChoice } from './kinds/options.ts';
@@ -7,9 +8,10 @@ import { toItemChoice } from './kinds/options.ts';
 /**
  * Returns an item's choices in display order. Most kinds are shuffled, but the same seed and item always give the same
  * order, so a check looks the same when a learner resumes it. Options that match rows of the item's picture follow the
- * rows' order instead.
+ * rows' order instead. A case's sentences are numbered, so they keep their order.
  */
-export function arrangeItemChoices(item: Item, seed: number): ArrangedChoices {
+export function arrangeItemChoices(item: AttemptItem, seed: number): ArrangedChoices {
+  if (item.kind === 'case') return { parts: item.sentences.map(toItemChoice), blanks: {} };
   const random = createRandom(hashText(`${seed} ${item.id}`));
   const choicesInRowOrder = orderOptionsByPictureRows(item);
   if (choicesInRowOrder) return { parts: choicesInRowOrder, blanks: {} };

@@ -1,8 +1,9 @@
 /**
- * An *assessment* is something that the learner can attempt: a module's check, a concept's quiz, the final exam or the
- * mixed quiz. This file says what each one can ask, and how their rules differ.
+ * An *assessment* is something that the learner can attempt: a module's check, a concept's quiz, the final exam, the
+ * mixed quiz or a case. This file says what each one can ask, and how their rules differ.
  */
-import type { CheckBank, DrillFamilySummary, KeyConceptSummary } from '#content/compiled.ts';
+import type { CaseBank, CheckBank, DrillFamilySummary, KeyConceptSummary } from '#content/compiled.ts';
+import type { CaseItem } from '#content/questions/case.ts';
 import type { Item, ItemMetadata } from '#content/questions/item.ts';
 import { hasAnswerTo, type Attempt } from './attempt.ts';
 import { MIN_CORRECT_TO_PASS } from './check-result.ts';
@@ -10,7 +11,10 @@ import { buildDrillMetadata, parseDrillId } from './drill-metadata.ts';
 import { selectMainStepItems } from './main-items.ts';
 import { MIN_CORRECT_TO_PASS_QUIZ } from './quiz-size.ts';
 
-export type AssessmentKind = 'check' | 'quiz' | 'exam' | 'mixed';
+export type AssessmentKind = 'check' | 'quiz' | 'exam' | 'mixed' | 'case';
+
+/** What an attempt can ask. A case is apart from `Item`, because it has no card and belongs to no module's bank. */
+export type AttemptItem = Item | CaseItem;
 
 export interface Assessment {
   readonly kind: AssessmentKind;
@@ -23,6 +27,8 @@ export interface Assessment {
   readonly drills: readonly DrillFamilySummary[];
   /** The key concepts of a concept's quiz or the exam, in course order. */
   readonly concepts: readonly AssessedConcept[];
+  /** Only the exam and the cases' own assessment have one. */
+  readonly caseBank?: CaseBank | undefined;
 }
 
 export interface AssessedConcept extends KeyConceptSummary {
@@ -63,6 +69,7 @@ export const assessmentRules: Readonly<Record<AssessmentKind, AssessmentRules>> 
   },
   exam: { passMark: null, asksConfidence: false, hasInstantFeedback: false, offersFollowUp: false, canRestart: true },
   mixed: { passMark: null, asksConfidence: false, hasInstantFeedback: true, offersFollowUp: true, canRestart: false },
+  case: { passMark: null, asksConfidence: false, hasInstantFeedback: true, offersFollowUp: false, canRestart: false },
 };
 
 export const buildCheck = (bank: CheckBank): Assessment => ({
@@ -74,12 +81,15 @@ export const buildCheck = (bank: CheckBank): Assessment => ({
   concepts: [],
 });
 
-type Banks = Pick<Assessment, 'banks'>;
+type Banks = Pick<Assessment, 'banks' | 'caseBank'>;
 
 /** Finds a written item or a drill by ID. Returns `undefined` if the item or drill family has left the course. */
 export function findItemMetadata(id: string, { banks }: Banks): ItemMetadata | undefined {
   return banks.map((bank) => findInBank(id, bank)).find((item) => item !== undefined);
 }
+
+export const findCase = (id: string, { caseBank }: Banks): CaseItem | undefined =>
+  caseBank?.cases.find((item) => item.id === id);
 
 export const findItemBank = (id: string, { banks }: Banks): CheckBank | undefined =>
   banks.find((bank) => findInBank(id, bank));
@@ -88,9 +98,11 @@ export const findAssessedConcept = (itemId: string, { concepts }: Assessment): A
   concepts.find(({ questions }) => questions.includes(itemId));
 
 /** Returns the first unanswered item, skipping any that have left the course since the attempt started. */
-export function findNextItem(attempt: Attempt, assessment: Banks): ItemMetadata | undefined {
+export function findNextItem(attempt: Attempt, assessment: Banks): ItemMetadata | CaseItem | undefined {
   const unansweredIds = attempt.items.filter((id) => !hasAnswerTo(attempt, id));
-  return unansweredIds.map((id) => findItemMetadata(id, assessment)).find((item) => item !== undefined);
+  return unansweredIds
+    .map((id) => findItemMetadata(id, assessment) ?? findCase(id, assessment))
+    .find((item) => item !== undefined);
 }
 
 function findInBank(id: string, { items, drills }: CheckBank): ItemMetadata | undefined {

@@ -1,4 +1,4 @@
-/** One attempt at a check, a quiz or the exam: its questions, its answers so far and its result. */
+/** One attempt at a check, a quiz, the exam or a case: its questions, its answers so far and its result. */
 import type { StudyDay } from '#study/scheduling/study-day.ts';
 import type { ItemResponse } from './item-kinds.ts';
 import type { Confidence } from './response.ts';
@@ -6,7 +6,8 @@ import type { Confidence } from './response.ts';
 export interface AttemptAnswer {
   /** The item's ID. */
   readonly item: string;
-  readonly objective: string;
+  /** A case has none. */
+  readonly objective?: string;
   /** In a concept's quiz or the exam, the key concept that the question was drawn for. */
   readonly keyConcept?: string | undefined;
   readonly response: ItemResponse;
@@ -30,6 +31,8 @@ export interface Attempt {
   readonly attempt: string;
   /** The IDs of the questions, in the order in which they're asked. */
   readonly items: readonly string[];
+  /** Those of `items` that are cases. They come last, and aren't part of an exam's score. */
+  readonly cases?: readonly string[] | undefined;
   /** The answers that count, one for each item. */
   readonly answers: readonly AttemptAnswer[];
   readonly startedAt: number;
@@ -68,6 +71,10 @@ export function findPreviousAttempt(
   const earlierAttempts = attempts.slice(attempts.findIndex((row) => row.attempt === attempt.attempt) + 1);
   return earlierAttempts.find(({ result, isOutscored }) => result && !isOutscored);
 }
+
+/** Lists the IDs of the items that aren't cases. */
+export const listQuestionIds = ({ items, cases = [] }: Attempt): readonly string[] =>
+  items.filter((id) => !cases.includes(id));
 
 export const hasAnswerTo = ({ answers }: Attempt, itemId: string): boolean =>
   answers.some(({ item }) => item === itemId);

@@ -1,5 +1,6 @@
 /** The registry of item kinds that a check can ask. To add one, see docs/how-to/add-a-kind-of-question.md. */
 import type { Item, ItemOf } from '#content/questions/item.ts';
+import type { CaseResponse } from './cases/case-answer.ts';
 import type { ItemAuthoring, ItemKind, ItemRules } from './item-rules.ts';
 import { clozeItemAuthoring, clozeRules } from './kinds/cloze.ts';
 import { hotSpotItemAuthoring, hotSpotRules } from './kinds/hot-spot.ts';
@@ -37,7 +38,7 @@ export const itemAuthoring: { readonly [Kind in ItemKind]: ItemAuthoring<ItemOf<
 export type ItemAnswer<Kind extends ItemKind> = Parameters<(typeof itemRules)[Kind]['score']>[1];
 
 /** An answer in the form that the log stores. */
-export type ItemResponse = { [Kind in ItemKind]: { readonly kind: Kind } & ItemAnswer<Kind> }[ItemKind];
+export type ItemResponse = { [Kind in ItemKind]: { readonly kind: Kind } & ItemAnswer<Kind> }[ItemKind] | CaseResponse;
 
 /**
  * Returns the rules for the item's kind. Only call them with that same item and a response of its kind, because the

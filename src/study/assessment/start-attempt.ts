@@ -1,26 +1,30 @@
 /** Starts an attempt, by running the draw for its kind of assessment. */
 import type { ItemMetadata } from '#content/questions/item.ts';
 import { getFullQuestionText } from '#content/questions/question-text.ts';
-import { toStudyDay, type Instant } from '#study/scheduling/study-day.ts';
+import { toStudyDay, type Instant, type StudyDay } from '#study/scheduling/study-day.ts';
 import type { Assessment } from './assessment.ts';
 import type { DatedAttempt } from './attempt.ts';
+import { drawExamCases, drawPracticeCase, type CaseHistory } from './cases/case-draw.ts';
 import { drawCheckItems } from './check-draw.ts';
 import { buildDrillMetadata, type DrillFactory } from './drill-metadata.ts';
 import { drawMixedItems } from './mixed-draw.ts';
 import { separateSameOpenings } from './openings.ts';
 import { drawConceptItems } from './quiz-draw.ts';
-import { EXAM_ITEMS_PER_CONCEPT, ITEMS_PER_QUIZ } from './quiz-size.ts';
-import type { SeenIds } from './seen-rank.ts';
+import { EXAM_ITEMS_PER_CONCEPT, ITEMS_PER_QUIZ, countExamCases } from './quiz-size.ts';
 import { excludeTwinsOf } from './twins.ts';
 
 /** What a draw knows about the learner. */
-export interface QuestionHistory {
-  readonly seenIds: SeenIds;
+export interface QuestionHistory extends CaseHistory {
   /** The questions that are waiting to be answered correctly. Their twins aren't drawn. */
   readonly missedIds: readonly string[];
 }
 
-export const emptyQuestionHistory: QuestionHistory = { seenIds: new Set(), missedIds: [] };
+export const emptyQuestionHistory: QuestionHistory = {
+  seenIds: new Set(),
+  missedIds: [],
+  caseRecords: [],
+  knownSections: new Set(),
+};
 
 /** All attempts use drills of the same level, so that their scores are comparable. */
 const DRILL_LEVEL = 2;
@@ -49,10 +53,12 @@ export function startAttempt(
     return prompt;
   };
   const drawnItems = drawItems(assessment, history, unsignedSeed, getPrompt);
+  const cases = drawCaseIds(assessment, history, toStudyDay(now), unsignedSeed);
   return {
     attempt: `${assessment.topic}-${now.at.toString(36)}-${unsignedSeed.toString(36)}`,
     // Store the resolved item's ID, because a drill gets a later seed if its first one was withdrawn.
-    items: drawnItems.map((metadata) => (resolveItem(metadata) ?? metadata).id),
+    items: [...drawnItems.map((metadata) => (resolveItem(metadata) ?? metadata).id), ...cases],
+    ...(cases.length > 0 && { cases }),
     answers: [],
     startedAt: now.at,
     result: null,
@@ -84,5 +90,21 @@ function drawItems(
       return drawConceptItems(items, concepts, EXAM_ITEMS_PER_CONCEPT, seed, seenIds);
     case 'mixed':
       return drawMixedItems(items, seed, seenIds, drills, getPrompt);
+    case 'case':
+      return [];
   }
+}
+
+function drawCaseIds(
+  { kind, caseBank }: Assessment,
+  history: CaseHistory,
+  today: StudyDay,
+  seed: number,
+): readonly string[] {
+  const cases = caseBank?.cases ?? [];
+  const drawn =
+    kind === 'exam'
+      ? drawExamCases(cases, countExamCases(cases.length), history, today, seed)
+      : [drawPracticeCase(cases, history, today, seed)];
+  return drawn.flatMap((item) => item?.id ?? []);
 }

@@ -1,7 +1,8 @@
 import { createRandom, hashText, shuffle } from '#base/random.ts';
 import type { ItemMetadata } from '#content/questions/item.ts';
-import { findAssessedConcept, findItemMetadata, type Assessment } from './assessment.ts';
-import type { Attempt } from './attempt.ts';
+import { findAssessedConcept, findCase, findItemMetadata, type Assessment } from './assessment.ts';
+import { hasAnswerTo, listQuestionIds, type Attempt } from './attempt.ts';
+import { isCaseAnswer } from './cases/case-answer.ts';
 import { addTwinIds, pickOnePerTwinPair } from './twins.ts';
 
 /**
@@ -11,20 +12,23 @@ import { addTwinIds, pickOnePerTwinPair } from './twins.ts';
  * So the groups with the fewest items are the ones that lost some, and they're filled first.
  *
  * A substitute isn't logged until it's answered, so the choice has to be reproducible from the attempt alone.
+ * A removed case is just dropped, because the score doesn't depend on it.
  */
 export function replaceRemovedItems<Row extends Attempt>(attempt: Row, assessment: Assessment): Row {
   if (attempt.result !== null) return attempt;
-  const answeredIds = attempt.answers.map(({ item }) => item);
-  const remainingItems = attempt.items
+  const questionIds = listQuestionIds(attempt);
+  const answers = attempt.answers.filter((answer) => !isCaseAnswer(answer));
+  const answeredIds = answers.map(({ item }) => item);
+  const remainingItems = questionIds
     .filter((id) => !answeredIds.includes(id))
     .flatMap((id) => findItemMetadata(id, assessment) ?? [])
     // Another device, on a release that lacks some of these items, may already have asked substitutes for them. Trim
     // the list so that the attempt doesn't grow.
-    .slice(0, Math.max(0, attempt.items.length - answeredIds.length));
+    .slice(0, Math.max(0, questionIds.length - answeredIds.length));
   const keptIds = [...answeredIds, ...remainingItems.map(({ id }) => id)];
   const getGroup = ({ id, objective }: ItemMetadata): string => findAssessedConcept(id, assessment)?.id ?? objective;
   const askedGroups = [
-    ...attempt.answers.map(({ keyConcept, objective }) => keyConcept ?? objective),
+    ...answers.flatMap(({ keyConcept, objective }) => keyConcept ?? objective ?? []),
     ...remainingItems.map(getGroup),
   ];
   const random = createRandom(hashText(attempt.attempt));
@@ -32,8 +36,9 @@ export function replaceRemovedItems<Row extends Attempt>(attempt: Row, assessmen
   const candidates = shuffle(pickOnePerTwinPair(assessment.items, random), random)
     .filter(({ id }) => !excludedIds.has(id))
     .map((item) => ({ id: item.id, group: getGroup(item) }));
-  const substituteIds = pickSubstitutes(askedGroups, candidates, attempt.items.length - keptIds.length);
-  return { ...attempt, items: [...keptIds, ...substituteIds] };
+  const substituteIds = pickSubstitutes(askedGroups, candidates, questionIds.length - keptIds.length);
+  const caseIds = (attempt.cases ?? []).filter((id) => hasAnswerTo(attempt, id) || findCase(id, assessment));
+  return { ...attempt, items: [...keptIds, ...substituteIds, ...caseIds] };
 }
 
 interface Candidate {

@@ -64,6 +64,7 @@ const emptyDeck: Deck = {
   designs: [],
   incidents: [],
   extraSteps: [],
+  cases: [],
 };
 
 export function buildDayOverview(input: DayOverviewInput): DayOverview {
@@ -115,7 +116,7 @@ const listDayPractice = ({ tasks }: DayPlan): readonly Practice[] =>
     return task.kind === 'practiceDone' ? task.handled : [];
   });
 
-/** Finds an attempt that's half done or, once no practice is planned, the next quiz or exam that's due. */
+/** Finds an attempt that's half done or, once no practice is planned, the next quiz, case or exam that's due. */
 function findPracticeOffer(collection: Collection, plan: DayPlan): Practice | undefined {
   const topics = listDayPractice(plan).map(({ topic }) => topic);
   const entries = listPractice(collection)
@@ -123,7 +124,7 @@ function findPracticeOffer(collection: Collection, plan: DayPlan): Practice | un
     .filter(({ topic, isFinishedToday }) => !isFinishedToday && !topics.includes(topic));
   const hasPlannedPractice = plan.open.some(({ kind }) => kind === 'practice');
   return (
-    entries.find(({ answered }) => answered > 0) ??
+    entries.find((entry) => 'answered' in entry && entry.answered > 0) ??
     entries.find(({ dueDay }) => dueDay <= collection.today && !hasPlannedPractice)
   );
 }

@@ -91,7 +91,7 @@ function forecastShortfall(
   let shortfall: Shortfall = { steps: 0, concepts: 0, hasExam: false };
   for (const { steps, practice, unlearnedConcepts } of forecastDays(collection, minutes, days)) {
     const isUnmastered = ({ id }: MasteryGoal): boolean =>
-      unlearnedConcepts.includes(id) || practice.some((entry) => entry.kind !== 'exam' && entry.concept.id === id);
+      unlearnedConcepts.includes(id) || practice.some((entry) => 'concept' in entry && entry.concept.id === id);
     shortfall = {
       steps: steps.filter((step) => paths.has(getCourseStepPath(step))).length,
       concepts: concepts.filter(isUnmastered).length,

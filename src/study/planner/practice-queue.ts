@@ -1,9 +1,11 @@
 /**
- * Lists the practice: each concept's quiz and puzzle, and the exam. The list is the one from the start of the day, so
+ * Lists the practice: each concept's quiz and puzzle, the cases and the exam. The list is the one from the start of the day, so
  * that nothing the learner does today can add to it and reopen a finished day.
  */
 import type { MasteryGoal, MasteryPuzzle } from '#content/compiled.ts';
-import { QUIZ_MINUTES, countExamItems, estimateExamMinutes } from '#study/assessment/quiz-size.ts';
+import type { CaseMetadata } from '#content/questions/case.ts';
+import { CASE_MINUTES, findCaseRecord, isPairWaiting, isWaitingToReturn } from '#study/assessment/cases/case-record.ts';
+import { QUIZ_MINUTES, countExamCases, countExamItems, estimateExamMinutes } from '#study/assessment/quiz-size.ts';
 import { findSolvedDay } from '#study/progress/course/puzzle-progress.ts';
 import { EXAM_TOPIC, countOpenAnswers, getConceptTopic, isTakenToday } from '#study/progress/course/quiz-history.ts';
 import { findSectionDoneDay } from '#study/progress/course/section-done-day.ts';
@@ -27,7 +29,8 @@ export type Practice = {
   (
     | { readonly kind: 'quiz'; readonly concept: MasteryGoal; readonly part: QuizPart; readonly answered: number }
     | { readonly kind: 'puzzle'; readonly concept: MasteryGoal; readonly puzzle: MasteryPuzzle }
-    | { readonly kind: 'exam'; readonly itemCount: number; readonly answered: number }
+    | { readonly kind: 'case'; readonly isReturn: boolean }
+    | { readonly kind: 'exam'; readonly itemCount: number; readonly caseCount: number; readonly answered: number }
   );
 
 /**
@@ -44,6 +47,7 @@ export function listPractice(collection: Collection): readonly Practice[] {
   };
   return [
     ...deck.masteryGoals.flatMap((concept) => [findQuiz(concept, collection), findPuzzle(concept, collection)]),
+    ...deck.cases.map((item) => findCaseEntry(item, collection)),
     findExam(collection),
   ]
     .filter((entry) => entry !== undefined)
@@ -87,6 +91,27 @@ function findPuzzle(concept: MasteryGoal, collection: Collection): Practice | un
   return { kind: 'puzzle', concept, puzzle, topic, minutes: PUZZLE_MINUTES, lesson, dueDay, isFinishedToday };
 }
 
+/**
+ * After its lesson, a pair is due until either design is answered, and a missed design is due again the next day. Any
+ * case that's answered today is listed as finished, so that it counts towards the day's minutes.
+ */
+function findCaseEntry(item: CaseMetadata, collection: Collection): Practice | undefined {
+  const { studyRows, today } = collection;
+  const records = studyRows.practice?.cases ?? [];
+  const record = findCaseRecord(records, item.id);
+  const { id, lesson, twin } = item;
+  const entry = { kind: 'case', topic: `case-${id}`, minutes: CASE_MINUTES, lesson, isFinishedToday: false } as const;
+  if (!record) {
+    // Comparing the IDs lists each pair only once.
+    const isListed = id < twin.id && isPairWaiting(item, records);
+    return isListed ? { ...entry, isReturn: false, dueDay: findDayAfter(lesson, collection) } : undefined;
+  }
+  const { day, isInExam } = record.latest;
+  const dueDay = endOfWait(day, 1, today);
+  if (day === today && !isInExam) return { ...entry, isReturn: false, dueDay, isFinishedToday: true };
+  return isWaitingToReturn(record) ? { ...entry, isReturn: true, dueDay } : undefined;
+}
+
 /** The exam is due from the day after the course's last section, until there's been one that wasn't an early try. */
 export function findExam(collection: Collection): Practice | undefined {
   const { deck, studyRows, today } = collection;
@@ -97,9 +122,10 @@ export function findExam(collection: Collection): Practice | undefined {
   const isFinishedToday = examDays.includes(today);
   const wasTaken = examDays.some((day) => !isEarlyExam(day, dueDay));
   if (itemCount === 0 || (wasTaken && !isFinishedToday)) return undefined;
-  const minutes = estimateExamMinutes(itemCount);
+  const caseCount = countExamCases(deck.cases.length);
+  const minutes = estimateExamMinutes(itemCount, caseCount);
   const answered = countOpenAnswers(studyRows.quizHistory, EXAM_TOPIC, today);
-  return { kind: 'exam', itemCount, answered, topic: EXAM_TOPIC, minutes, lesson, dueDay, isFinishedToday };
+  return { kind: 'exam', itemCount, caseCount, answered, topic: EXAM_TOPIC, minutes, lesson, dueDay, isFinishedToday };
 }
 
 /** An exam on the day of the last section isn't early, because that's when many learners go straight on to it. */

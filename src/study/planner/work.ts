@@ -65,13 +65,16 @@ export const getDayWork = memoisePerCollection((collection): DayWork => {
   };
 });
 
-/** Keeps the longest wait first, except that a module's deadline puts its own concepts ahead. */
+/** Keeps the longest wait first, except that what a deadline needs goes ahead. No deadline needs a case. */
 export function selectDuePractice(
   practice: readonly Practice[],
   day: StudyDay,
   deadline: Deadline | null,
 ): readonly Practice[] {
-  const isAhead = (entry: Practice): boolean => entry.kind !== 'exam' && entry.concept.module === deadline?.module?.id;
+  const isAhead = (entry: Practice): boolean => {
+    if (!deadline || entry.kind === 'case') return false;
+    return !deadline.module || (entry.kind !== 'exam' && entry.concept.module === deadline.module.id);
+  };
   return practice.filter(({ dueDay }) => dueDay <= day).sort((a, b) => Number(isAhead(b)) - Number(isAhead(a)));
 }
 
@@ -112,6 +115,7 @@ function findLastWorkDays({ deck, studyRows, today }: Collection): Record<'lesso
     lessonDay: findLast(days.filter((row) => row.sectionsRead + row.checksFinished > 0).map(({ day }) => day)),
     practiceDay: findLast([
       ...[...quizHistory.results, ...(practice?.postponed ?? [])].map(({ day }) => day),
+      ...(practice?.cases ?? []).flatMap(({ first, latest }) => [first.day, latest.day]),
       ...corePuzzles.flatMap((puzzle) => findSolvedDay(puzzle, puzzles) ?? []),
     ]),
   };

@@ -1,5 +1,6 @@
 import type {
   CardFigures,
+  CaseBank,
   CheckBank,
   ConceptPages,
   Deck,
@@ -57,6 +58,8 @@ export function createContentService(fileNames: ReadonlySet<string>, read: (name
     cardFigures: () => readRequired<CardFigures>('card-figures'),
     /** `undefined` if the module has no check. */
     check: (module: string) => readOptional<CheckBank>(`check-${module}`),
+    /** `undefined` if the course has no cases. */
+    cases: () => readOptional<CaseBank>('cases'),
     quizzes: () => readRequired<QuizQuestions>('quizzes'),
     concepts: () => readRequired<ConceptPages>('concepts'),
     /** The "Questions to ask", which learners apply to their own systems. They aren't check questions. */

@@ -3,6 +3,7 @@
  * happens when the answer is written to the log.
  */
 import { acceptsAnswerTo } from '#study/assessment/attempt.ts';
+import { findCaseRecord } from '#study/assessment/cases/case-record.ts';
 import { getGradeForCheckAnswer } from '#study/assessment/check-result.ts';
 import type { Confidence } from '#study/assessment/response.ts';
 import { ok, type Result } from '#base/result.ts';
@@ -41,11 +42,27 @@ export async function completePendingEvents(
       if (!attempt.ok) return attempt;
       if (attempt.value && !acceptsAnswerTo(attempt.value, event.item)) return ok([]);
     }
+    if (event.kind === 'caseAnswered') {
+      const isRefused = await isCaseAnswered(event, services);
+      if (!isRefused.ok) return isRefused;
+      if (isRefused.value) return ok([]);
+    }
     const body = isUnscheduled(event) ? await completeEvent(event, entry, services) : ok(event);
     if (!body.ok) return body;
     bodies.push(body.value);
   }
   return ok(bodies);
+}
+
+async function isCaseAnswered(
+  answer: Extract<EventBody, { readonly kind: 'caseAnswered' }>,
+  { progress }: Dependencies,
+): Promise<Result<boolean, StorageError>> {
+  const [exam, practice] = await Promise.all([progress.row('quiz', answer.attempt), progress.row('practice', 'all')]);
+  if (!exam.ok) return exam;
+  if (!practice.ok) return practice;
+  if (exam.value) return ok(!acceptsAnswerTo(exam.value, answer.case));
+  return ok(findCaseRecord(practice.value?.cases ?? [], answer.case)?.latest.attempt === answer.attempt);
 }
 
 /** `time` is when the learner answered, which may be days before the answer is written. */

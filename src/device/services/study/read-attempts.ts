@@ -1,9 +1,10 @@
-/** Reads attempts at checks, quizzes and the exam, and what a draw needs to know about them. */
+/** Reads attempts at checks, quizzes, the exam and cases, and what a draw needs to know about them. */
 import { ok, type Result } from '#base/result.ts';
 import type { Assessment } from '#study/assessment/assessment.ts';
 import type { DatedAttempt } from '#study/assessment/attempt.ts';
 import { markAsSeen } from '#study/assessment/seen-rank.ts';
 import type { QuestionHistory } from '#study/assessment/start-attempt.ts';
+import { listCaseAttempts } from '#study/progress/course/case-attempts.ts';
 import { applyQuizResults, listFinishes, listQuizAttemptIds } from '#study/progress/course/list-attempts.ts';
 import { listResults } from '#study/progress/course/quiz-history.ts';
 import type { Standing } from '#study/progress/course/standing.ts';
@@ -59,10 +60,15 @@ export async function readAttempts(
   const stored = {
     rows: new Map(storedRows.value.map((row) => [row.attempt, row])),
     quizHistory: quizzes.value.history,
+    practice: practice.value,
   };
   // If this code can't be downloaded, the screen still says that some answers aren't saved.
   const unsaved = unsavedEntries.length > 0 ? await import('./unsaved-attempts.ts').catch(() => null) : null;
-  const { rows, quizHistory } = unsaved?.addUnsavedEvents(stored, unsavedEntries, assessment) ?? stored;
+  const {
+    rows,
+    quizHistory,
+    practice: practiceRow,
+  } = unsaved?.addUnsavedEvents(stored, unsavedEntries, assessment) ?? stored;
   const results = listResults(quizHistory, topic, today);
   const attempts = (kind === 'check' ? [...rows.keys()].reverse() : listQuizIds(quizHistory))
     .flatMap((id) => rows.get(id) ?? [])
@@ -71,9 +77,17 @@ export async function readAttempts(
   const reservedIds = [...standing.value.openAttempts.values(), ...quizzes.value.openAttempts.values()].flatMap(
     ({ items }) => items,
   );
+  if (practiceRow?.openCase) reservedIds.push(practiceRow.openCase.case);
   const questionHistory = {
     seenIds: markAsSeen(seen.value?.items ?? [], reservedIds),
-    missedIds: (practice.value?.missed ?? []).map(({ item }) => item),
+    missedIds: (practiceRow?.missed ?? []).map(({ item }) => item),
+    caseRecords: practiceRow?.cases ?? [],
+    knownSections: standing.value.known,
   };
-  return ok({ attempts, standing: standing.value, quizHistory, questionHistory });
+  return ok({
+    attempts: kind === 'case' ? listCaseAttempts(practiceRow) : attempts,
+    standing: standing.value,
+    quizHistory,
+    questionHistory,
+  });
 }

@@ -4,9 +4,10 @@
  */
 import { acceptsAnswerTo } from '#study/assessment/attempt.ts';
 import type { Assessment } from '#study/assessment/assessment.ts';
+import { CASE_TOPIC } from '#study/progress/course/quiz-history.ts';
 import type { ProgressEvent } from '#study/progress/log/event.ts';
 import { applyEventToRow } from '#study/progress/projections/projections.ts';
-import type { AttemptRow, QuizHistoryRow } from '#study/progress/projections/rows.ts';
+import type { AttemptRow, PracticeRow, QuizHistoryRow } from '#study/progress/projections/rows.ts';
 import { getEventSubjects } from '#study/progress/projections/subjects.ts';
 import { fsrs } from '#study/scheduling/fsrs.ts';
 import type { JournalEntry } from '#device/services/journal/journal.ts';
@@ -15,6 +16,7 @@ export interface AttemptRows {
   /** One assessment's attempts, by ID. */
   readonly rows: ReadonlyMap<string, AttemptRow>;
   readonly quizHistory: QuizHistoryRow;
+  readonly practice: PracticeRow | undefined;
 }
 
 type AttemptEvent = Extract<ProgressEvent, { readonly attempt: string }>;
@@ -25,18 +27,28 @@ export function addUnsavedEvents(
   { kind, topic }: Pick<Assessment, 'kind' | 'topic'>,
 ): AttemptRows {
   const rows = new Map(stored.rows);
-  let { quizHistory } = stored;
+  let { quizHistory, practice } = stored;
   for (const event of entries.flatMap(toAttemptEvents)) {
-    if (('topic' in event ? event.topic : event.module) !== topic) continue;
+    if (getTopic(event) !== topic) continue;
+    if (kind === 'case') {
+      practice = applyEventToRow('practice', 'all', practice, event, fsrs);
+      continue;
+    }
     const row = rows.get(event.attempt);
     // Skip what the log would refuse. That includes an entry that reached the log after the journal was read.
-    if (row && ('item' in event ? !acceptsAnswerTo(row, event.item) : row.result !== null)) continue;
+    const itemId = 'item' in event ? event.item : 'case' in event && event.case;
+    if (row && (itemId ? !acceptsAnswerTo(row, itemId) : row.result !== null)) continue;
     rows.set(event.attempt, applyEventToRow(kind === 'check' ? 'check' : 'quiz', event.attempt, row, event, fsrs));
     if (getEventSubjects(event).includes('quizHistory:all')) {
       quizHistory = applyEventToRow('quizHistory', 'all', quizHistory, event, fsrs);
     }
   }
-  return { rows, quizHistory };
+  return { rows, quizHistory, practice };
+}
+
+function getTopic(event: AttemptEvent): string {
+  if (event.kind === 'caseStarted') return CASE_TOPIC;
+  return 'topic' in event ? event.topic : event.module;
 }
 
 const loggedKinds: Readonly<Record<string, AttemptEvent['kind']>> = {

@@ -1,4 +1,5 @@
 /** What the learner can do in an attempt. Each step returns the new attempt, followed by the events that record it. */
+import { assert } from '#base/assert.ts';
 import type { Item } from '#content/questions/item.ts';
 import type { EventBody } from '#study/progress/log/event.ts';
 import { toStudyDay, type Instant } from '#study/scheduling/study-day.ts';
@@ -8,8 +9,10 @@ import {
   findItemBank,
   findNextItem,
   type Assessment,
+  type AttemptItem,
 } from '#study/assessment/assessment.ts';
-import { computeScore, type AttemptAnswer, type DatedAttempt } from '#study/assessment/attempt.ts';
+import { computeScore, listQuestionIds, type AttemptAnswer, type DatedAttempt } from '#study/assessment/attempt.ts';
+import { isCaseAnswer } from '#study/assessment/cases/case-answer.ts';
 import type { ItemResponse } from '#study/assessment/item-kinds.ts';
 import { getItemSectionId } from '#study/assessment/item-section.ts';
 import { markResponse } from '#study/assessment/mark.ts';
@@ -30,39 +33,44 @@ export interface AttemptContext {
   readonly knownSections: ReadonlySet<string>;
 }
 
-export const buildStartEvent = ({ kind, topic }: Assessment, { attempt, items }: DatedAttempt): EventBody =>
-  kind === 'check'
-    ? { kind: 'checkStarted', attempt, module: topic, items }
-    : { kind: 'quizStarted', attempt, topic, items };
+export function buildStartEvent({ kind, topic }: Assessment, started: DatedAttempt): EventBody {
+  const { attempt, items, cases } = started;
+  if (kind === 'check') return { kind: 'checkStarted', attempt, module: topic, items };
+  if (kind === 'case') return { kind: 'caseStarted', attempt, case: items[0] ?? '' };
+  return { kind: 'quizStarted', attempt, topic, items: listQuestionIds(started), ...(cases && { cases }) };
+}
 
 /** Marks the answer. The last one also finishes the attempt, so the log never has every answer but no result. */
 export function answerItem(
   context: AttemptContext,
   attempt: DatedAttempt,
-  { item, response, confidence }: { item: Item; response: ItemResponse; confidence: Confidence | null },
+  { item, response, confidence }: { item: AttemptItem; response: ItemResponse; confidence: Confidence | null },
   now: Instant,
 ): AttemptStep {
   const keyConcept = findAssessedConcept(item.id, context.assessment)?.id;
   const answer: AttemptAnswer = {
     item: item.id,
-    objective: item.objective,
+    ...(item.kind !== 'case' && { objective: item.objective }),
     ...(keyConcept !== undefined && { keyConcept }),
     response,
     ...markResponse(item, response),
     confidence,
   };
-  const event = buildAnswerEvent(context, attempt, item, answer);
+  const event =
+    item.kind === 'case' ? buildCaseEvent(context, attempt, answer) : buildAnswerEvent(context, attempt, item, answer);
   const updatedAttempt = { ...attempt, answers: [...attempt.answers, answer] };
   if (findNextItem(updatedAttempt, context.assessment)) return [updatedAttempt, event];
   const [finishedAttempt, ...finishEvents] = finishAttempt(context, updatedAttempt, now);
   return [finishedAttempt, event, ...finishEvents];
 }
 
-/** Scores the answers so far. */
+/** Scores the answers so far, leaving out an exam's cases. */
 export function finishAttempt(context: AttemptContext, attempt: DatedAttempt, now: Instant): AttemptStep {
   const { kind, topic } = context.assessment;
-  const score = computeScore(attempt.answers, assessmentRules[kind].passMark);
+  const scoredAnswers = attempt.answers.filter((answer) => kind === 'case' || !isCaseAnswer(answer));
+  const score = computeScore(scoredAnswers, assessmentRules[kind].passMark);
   const finishedAttempt = { ...attempt, result: { ...score, at: now.at }, day: toStudyDay(now) };
+  if (kind === 'case') return [finishedAttempt];
   if (kind === 'check') {
     return [finishedAttempt, { kind: 'checkFinished', attempt: attempt.attempt, module: topic, ...score }];
   }
@@ -70,6 +78,12 @@ export function finishAttempt(context: AttemptContext, attempt: DatedAttempt, no
     ...new Set(attempt.answers.flatMap(({ isRight, keyConcept }) => (isRight ? [] : (keyConcept ?? [])))),
   ];
   return [finishedAttempt, { kind: 'quizFinished', attempt: attempt.attempt, topic, ...score, missedConcepts }];
+}
+
+function buildCaseEvent({ assessment }: AttemptContext, { attempt }: DatedAttempt, answer: AttemptAnswer): EventBody {
+  const { item, response, isRight } = answer;
+  assert(response.kind === 'case', 'a case needs a case’s response');
+  return { kind: 'caseAnswered', attempt, topic: assessment.topic, case: item, response, isRight };
 }
 
 function buildAnswerEvent(
@@ -84,6 +98,7 @@ function buildAnswerEvent(
     attempt,
     module: bank?.module.id ?? topic,
     ...answer,
+    objective: item.objective,
     card: item.card,
     major: bank?.cardMajors[item.card] ?? 1,
   };

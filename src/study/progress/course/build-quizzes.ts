@@ -1,10 +1,10 @@
-/** Says what a concept's quiz, the exam and the mixed quiz can ask. */
-import type { CheckBank, KeyConceptSummary, QuizQuestions } from '#content/compiled.ts';
+/** Says what a concept's quiz, the exam, the mixed quiz and the cases can ask. */
+import type { CaseBank, CheckBank, KeyConceptSummary, QuizQuestions } from '#content/compiled.ts';
 import type { Item } from '#content/questions/item.ts';
 import type { Assessment } from '#study/assessment/assessment.ts';
 import { getItemSectionId } from '#study/assessment/item-section.ts';
 import { isTaught } from './played-steps.ts';
-import { EXAM_TOPIC, MIXED_TOPIC, getConceptTopic } from './quiz-history.ts';
+import { CASE_TOPIC, EXAM_TOPIC, MIXED_TOPIC, getConceptTopic } from './quiz-history.ts';
 import type { Standing } from './standing.ts';
 
 export const buildConceptQuiz = (
@@ -18,14 +18,26 @@ export function buildExam(
   keyConcepts: readonly KeyConceptSummary[],
   questions: QuizQuestions,
   banks: readonly CheckBank[],
+  caseBank?: CaseBank,
 ): Assessment {
   const concepts = keyConcepts
     .filter(({ hasQuiz }) => hasQuiz)
     .map((concept) => ({ ...concept, questions: Object.values(questions[concept.id] ?? {}).flat() }));
   const itemIds = new Set(concepts.flatMap((concept) => concept.questions));
   const items = banks.flatMap((bank) => bank.items).filter(({ id }) => itemIds.has(id));
-  return { kind: 'exam', topic: EXAM_TOPIC, banks, items, drills: [], concepts };
+  return { kind: 'exam', topic: EXAM_TOPIC, banks, items, drills: [], concepts, caseBank };
 }
+
+/** Each attempt asks one case. */
+export const buildCasePractice = (caseBank: CaseBank): Assessment => ({
+  kind: 'case',
+  topic: CASE_TOPIC,
+  banks: [],
+  items: [],
+  drills: [],
+  concepts: [],
+  caseBank,
+});
 
 /** The mixed quiz only asks about what the learner has been taught. */
 export function buildMixedQuiz(

@@ -8,6 +8,8 @@ import type { QuizHistoryRow, QuizResult } from '#study/progress/projections/row
 
 export const EXAM_TOPIC = 'exam';
 export const MIXED_TOPIC = 'mixed';
+/** A case outside the exam has a topic too, but no place in the quizzes' history. */
+export const CASE_TOPIC = 'case';
 const CONCEPT_TOPIC_PREFIX = 'quiz-';
 
 export const getConceptTopic = (conceptId: string): string => CONCEPT_TOPIC_PREFIX + conceptId;

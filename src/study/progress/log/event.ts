@@ -3,6 +3,7 @@
  * a replay doesn't need the course content or the simulator. To add a kind of event, add a member to `EventBody` and
  * handle it in a reducer.
  */
+import type { CaseResponse } from '#study/assessment/cases/case-answer.ts';
 import type { ItemResponse } from '#study/assessment/item-kinds.ts';
 import type { Confidence } from '#study/assessment/response.ts';
 import type { ImportedMemory } from '#study/scheduling/imported-memory.ts';
@@ -203,7 +204,12 @@ export type EventBody =
       readonly passed: boolean;
     }
   /** Starts a concept's quiz, the exam or the mixed quiz. `quiz-history.ts` defines the topics. */
-  | ({ readonly kind: 'quizStarted'; readonly items: readonly string[] } & QuizAttemptFields)
+  | ({
+      readonly kind: 'quizStarted';
+      readonly items: readonly string[];
+      /** The cases that end an exam. They aren't in `items`, or a release without cases would ask substitutes for them. */
+      readonly cases?: readonly string[];
+    } & QuizAttemptFields)
   | ({
       readonly kind: 'quizAnswered';
       readonly item: string;
@@ -225,8 +231,18 @@ export type EventBody =
       /** The key concepts with a wrong answer. */
       readonly missedConcepts: readonly string[];
     } & QuizAttemptFields)
+  /** Starts a case outside the exam. `case` is the ID of the design. */
+  | { readonly kind: 'caseStarted'; readonly attempt: string; readonly case: string }
+  /** An answer to a case. Unless its topic is the exam's, it also finishes the attempt. */
+  | ({
+      readonly kind: 'caseAnswered';
+      readonly case: string;
+      readonly response: CaseResponse;
+      readonly isRight: boolean;
+    } & QuizAttemptFields)
   /**
-   * The learner put off a quiz, a puzzle or the exam that Today asked for. A puzzle's topic is `puzzle-<concept ID>`.
+   * The learner put off a quiz, a puzzle, a case or the exam that Today asked for. A puzzle's topic is
+   * `puzzle-<concept ID>`, and a case's is `case-<design ID>`.
    */
   | { readonly kind: 'practicePostponed'; readonly topic: string }
   /** The learner opened an unscored follow-up question. It only affects later draws. */

@@ -1,5 +1,6 @@
 /** The rules that the rows of checks, quizzes and the exam share. */
 import { isBetterScore } from '#study/assessment/attempt.ts';
+import { isCaseAnswer } from '#study/assessment/cases/case-answer.ts';
 import type { EventOf } from '#study/progress/log/event.ts';
 import { toStudyDay } from '#study/scheduling/study-day.ts';
 import { selectFinishingAnswers, selectFirstAnswers, toAttemptAnswer } from './finishing-answers.ts';
@@ -27,8 +28,13 @@ export function withAnswer<Row extends AttemptRow>(row: Row, answer: LoggedAnswe
 /** The best finish counts, or the first of equally good ones. The others are kept, because the learner has seen them. */
 export function withFinish<Row extends AttemptRow>(row: Row, event: EventOf<'checkFinished' | 'quizFinished'>): Row {
   const { right, of, passed, at } = event;
+  const { logged = [] } = row;
+  const scoredAnswers = selectFinishingAnswers(
+    logged.filter((answer) => !isCaseAnswer(answer)),
+    event,
+  );
   const finish: AttemptFinish = {
-    answers: selectFinishingAnswers(row.logged ?? [], event).map(toAttemptAnswer),
+    answers: [...scoredAnswers, ...selectFirstAnswers(logged.filter(isCaseAnswer))].map(toAttemptAnswer),
     result: { right, of, passed, at },
     day: toStudyDay(event),
   };

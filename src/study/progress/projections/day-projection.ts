@@ -36,6 +36,7 @@ export const dayProjection: Projection<'day'> = {
     puzzleSolved: createCountReducer('puzzlesSolved'),
     questionAnswered: countQuestion,
     drillAnswered: countQuestion,
+    caseAnswered: countQuestion,
     sectionRead: createCountReducer('sectionsRead'),
     checkFinished: createCountReducer('checksFinished'),
   },

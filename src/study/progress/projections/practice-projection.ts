@@ -1,6 +1,7 @@
 import { toStudyDay } from '#study/scheduling/study-day.ts';
 import { EXAM_TOPIC } from '#study/progress/course/quiz-history.ts';
 import type { EventOf } from '#study/progress/log/event.ts';
+import { releaseExamCases, withAnsweredCase, withStartedCase } from './case-reducers.ts';
 import type { Projection } from './projection.ts';
 import type { MissedQuestion, PracticeRow } from './rows.ts';
 
@@ -11,13 +12,15 @@ const MAX_HELD_EXAM_MISSES = 100;
 /** A drill's next level depends on this many recent answers. */
 const MAX_ANSWERS_PER_FAMILY = 2;
 
-/** Tracks the questions that the learner has missed, the practice they've put off, and their latest drill answers. */
+/** Tracks the questions that the learner has missed, their cases, the practice they've put off, and their latest drill answers. */
 export const practiceProjection: Projection<'practice'> = {
   initial: () => ({ missed: [], drills: [] }),
   on: {
     checkAnswered: (row, event) => withAnswer(row, event),
     quizAnswered: withQuizAnswer,
-    quizFinished: releaseExamMisses,
+    quizFinished: (row, finish) => releaseExamCases(releaseExamMisses(row, finish), finish),
+    caseStarted: withStartedCase,
+    caseAnswered: withAnsweredCase,
     questionAnswered: (row, event) => withAnswer(row, event),
     practicePostponed: (row, event) => {
       const others = (row.postponed ?? []).filter(({ topic }) => topic !== event.topic);

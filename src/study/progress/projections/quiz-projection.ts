@@ -1,8 +1,9 @@
 /** The rows for quizzes and exams. */
 import { ITEMS_PER_QUIZ, canStillPassQuiz } from '#study/assessment/quiz-size.ts';
+import { toCaseAttemptAnswer } from '#study/progress/course/case-attempts.ts';
 import { MIXED_TOPIC, emptyQuizHistory, isConceptTopic } from '#study/progress/course/quiz-history.ts';
 import type { EventOf } from '#study/progress/log/event.ts';
-import { toStudyDay } from '#study/scheduling/study-day.ts';
+import { toStudyDay, type Instant } from '#study/scheduling/study-day.ts';
 import { createAttemptRow, withAnswer, withFinish, withStart } from './attempt-reducers.ts';
 import type { Projection } from './projection.ts';
 import type { QuizHistoryRow, QuizResult } from './rows.ts';
@@ -15,11 +16,13 @@ const MAX_OPEN_ANSWERS = 200;
 export const quizProjection: Projection<'quiz'> = {
   initial: createAttemptRow,
   on: {
-    quizStarted: withStart,
+    quizStarted: (row, { cases, ...start }) =>
+      cases ? { ...withStart(row, start), items: [...start.items, ...cases], cases } : withStart(row, start),
     quizAnswered: (row, { device, card, item, objective, keyConcept, response, isRight, score }) => {
       const answer = { item, objective, ...(keyConcept !== undefined && { keyConcept }), response, isRight, score };
       return withAnswer(row, { ...answer, confidence: null, device, card });
     },
+    caseAnswered: (row, event) => withAnswer(row, { ...toCaseAttemptAnswer(event), device: event.device }),
     quizFinished: withFinish,
   },
 };
@@ -33,6 +36,7 @@ export const quizHistoryProjection: Projection<'quizHistory'> = {
       started: [...row.started.filter((entry) => entry.topic !== topic), { topic, attempt }],
     }),
     quizAnswered: withOpenAnswer,
+    caseAnswered: (row, event) => withOpenAnswer(row, { ...event, item: event.case }),
     quizFinished: (row, finish) => {
       const { topic, attempt, right, of, passed, missedConcepts } = finish;
       const openAnswers = (row.openAnswers ?? []).filter((answer) => answer.attempt !== attempt);
@@ -42,8 +46,10 @@ export const quizHistoryProjection: Projection<'quizHistory'> = {
   },
 };
 
+type OpenAnswer = Instant & Pick<EventOf<'quizAnswered'>, 'topic' | 'attempt' | 'item' | 'isRight' | 'keyConcept'>;
+
 /** Once a concept's quiz can't be passed, each answer records the fail that will count if the learner stops there. */
-function withOpenAnswer(row: QuizHistoryRow, event: EventOf<'quizAnswered'>): QuizHistoryRow {
+function withOpenAnswer(row: QuizHistoryRow, event: OpenAnswer): QuizHistoryRow {
   const { topic, attempt, item, isRight } = event;
   const { results, openAnswers = [] } = row;
   const isFinished = results.some((result) => result.attempt === attempt && !result.isUnfinished);

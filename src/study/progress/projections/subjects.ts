@@ -4,7 +4,7 @@
  */
 import { answerForms } from '#study/assessment/response.ts';
 import { toStudyDay, type Instant } from '#study/scheduling/study-day.ts';
-import { MIXED_TOPIC } from '#study/progress/course/quiz-history.ts';
+import { EXAM_TOPIC, MIXED_TOPIC } from '#study/progress/course/quiz-history.ts';
 import type { EventKind, EventOf, LogEvent, ProgressEvent } from '#study/progress/log/event.ts';
 import type { Subject, SubjectKind } from './rows.ts';
 import { writingKinds } from '#study/progress/writing/writing.ts';
@@ -50,6 +50,12 @@ const subjectGetters: SubjectGetters = {
     ...getAnswerSubjects(event),
   ],
   quizFinished: ({ attempt }) => [`quiz:${attempt}`, 'quizHistory:all', 'practice:all'],
+  caseStarted: () => ['practice:all'],
+  caseAnswered: (event) => [
+    ...(event.topic === EXAM_TOPIC ? ([`quiz:${event.attempt}`, 'quizHistory:all'] as const) : []),
+    'practice:all',
+    getDaySubject(event),
+  ],
   practicePostponed: () => ['practice:all'],
   questionSeen: () => ['seenQuestions:all'],
   questionAnswered: (event) => ['practice:all', 'seenQuestions:all', getDaySubject(event)],

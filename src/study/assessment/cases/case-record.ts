@@ -1,0 +1,50 @@
+/** What the log says about each case, and which cases that leaves waiting. The planner and the draw share it. */
+import type { CaseMetadata } from '#content/questions/case.ts';
+import type { StudyDay } from '#study/scheduling/study-day.ts';
+import type { CaseResponse } from './case-answer.ts';
+
+export const CASE_MINUTES = 4;
+
+export interface CaseAnswer {
+  /** The ID of the design. */
+  readonly case: string;
+  readonly attempt: string;
+  readonly response: CaseResponse;
+  readonly isRight: boolean;
+  readonly day: StudyDay;
+  readonly isInExam: boolean;
+}
+
+export interface CaseRecord {
+  /** Only the first answer is a result, because a later one mostly tests memory. */
+  readonly first: Pick<CaseAnswer, 'isRight' | 'day'>;
+  readonly latest: CaseAnswer;
+}
+
+/** Adds an answer, and keeps the records in the order of their latest answers. */
+export function withCaseAnswer(records: readonly CaseRecord[], answer: CaseAnswer): readonly CaseRecord[] {
+  const earlier = findCaseRecord(records, answer.case);
+  const first = earlier?.first ?? { isRight: answer.isRight, day: answer.day };
+  return [...records.filter((record) => record !== earlier), { first, latest: answer }];
+}
+
+export const findCaseRecord = (records: readonly CaseRecord[], id: string): CaseRecord | undefined =>
+  records.find(({ latest }) => latest.case === id);
+
+/** A missed case comes back until it has been answered on another day, rightly or not. */
+export const isWaitingToReturn = ({ first, latest }: CaseRecord): boolean => !first.isRight && first.day === latest.day;
+
+/** Today asks for one design of each pair that isn't extra. */
+export const isPairWaiting = ({ id, twin, isExtra }: CaseMetadata, records: readonly CaseRecord[]): boolean =>
+  !isExtra && !findCaseRecord(records, id) && !findCaseRecord(records, twin.id);
+
+/** Lists the first answers to these cases, in the same order. */
+export function listCaseResults<Case extends CaseMetadata>(
+  cases: readonly Case[],
+  records: readonly CaseRecord[],
+): readonly { readonly item: Case; readonly isRight: boolean }[] {
+  return cases.flatMap((item) => {
+    const record = findCaseRecord(records, item.id);
+    return record ? { item, isRight: record.first.isRight } : [];
+  });
+}
