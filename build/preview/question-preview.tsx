@@ -7,6 +7,7 @@ import { createAttemptModel } from '#view/screens/attempt/attempt-model.ts';
 import { responseToDraft } from '#view/features/item/answer-draft.ts';
 import type { Services } from '#device/services/services.ts';
 import { buildItemResponse } from '#tests/support/responses.ts';
+import { isOpenQuestion } from '#view/screens/attempt/attempt-item.ts';
 
 interface QuestionPreviewProps {
   readonly services: Services;
@@ -33,7 +34,8 @@ export function QuestionPreview({ services, bank, item, isRight }: QuestionPrevi
   }, []);
   const { open: openItem } = model.state.value;
   return (
-    openItem && (
+    openItem &&
+    isOpenQuestion(openItem) && (
       // A check moves focus to each verdict, which would scroll this page, so pre-answered questions are inert.
       <div data-hue={bank.module.hue} inert={isRight !== undefined}>
         <AttemptQuestion model={model} openItem={openItem} onNext={model.next} />

@@ -9,6 +9,7 @@ import { App } from './app.tsx';
 import { openPage } from './page.ts';
 import { countExamItems } from '#study/assessment/quiz-size.ts';
 import { EXAM_PATH, getQuizPath } from '#view/features/modules/quiz-paths.ts';
+import { CASES_PATH } from '#view/features/cases/case-links.ts';
 import { createPrerenderServices } from './services/prerender-services.ts';
 import { routes } from './routes.ts';
 
@@ -32,7 +33,7 @@ export interface RenderedPage {
 
 /** Returns the path of every page to prerender, with a trailing slash. */
 export async function pagePaths(content: ContentService): Promise<string[]> {
-  const { modules, questions, keyConcepts } = await content.track();
+  const { modules, questions, keyConcepts, cases } = await content.track();
   const [{ concepts }, { puzzles }, { records }, { pages }, { drills, incidents }, { designs }] = await Promise.all([
     content.concepts(),
     content.puzzles(),
@@ -43,10 +44,12 @@ export async function pagePaths(content: ContentService): Promise<string[]> {
   ]);
   return [
     // Routes with no required parameters. An optional parameter, such as `:record?`, is dropped from the path. The
-    // `/questions/` pages only exist if the course has questions, and the exam if it has enough quizzes.
+    // `/questions/` pages only exist if the course has questions, the cases' if it has cases, and the exam if it has
+    // enough quizzes.
     ...routes
       .map(({ path }) => path.replace(/:\w+\?\/$/, ''))
       .filter((path) => !path.includes(':') && (questions > 0 || !path.startsWith('/questions/')))
+      .filter((path) => path !== CASES_PATH || cases !== undefined)
       .filter((path) => path !== EXAM_PATH || countExamItems(keyConcepts) > 0),
     ...keyConcepts.filter(({ hasQuiz }) => hasQuiz).map(({ id }) => getQuizPath(id)),
     ...modules.map(({ id }) => `/learn/${id}/`),

@@ -67,6 +67,9 @@ export const routes: readonly Route[] = [
   route('/questions/', 'practise', () =>
     import('#view/screens/questions/questions-screen.tsx').then((file) => file.questionsScreen),
   ),
+  route('/questions/cases/', 'practise', () =>
+    import('#view/screens/attempt/case/case-screen.tsx').then((file) => file.caseScreen),
+  ),
   route('/questions/review/', 'practise', () =>
     import('#optional/design/screens/review/design-review-screen.tsx').then((file) => file.designReviewScreen),
   ),

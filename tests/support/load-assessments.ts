@@ -10,6 +10,6 @@ export async function loadAssessments(content: ContentService) {
   return {
     checks: new Map(banks.map((bank) => [bank.module.id, buildCheck(bank)])),
     quizzes: new Map(keyConcepts.map((concept) => [concept.id, buildConceptQuiz(concept, questions, banks)])),
-    exam: buildExam(keyConcepts, questions, banks),
+    exam: buildExam(keyConcepts, questions, banks, await content.cases()),
   };
 }

@@ -7,6 +7,7 @@ import { labScenes } from './lab-scenes.ts';
 import { learnerScenes } from './learner-scenes.ts';
 import { otherScenes } from './other-scenes.ts';
 import { practiceScenes } from './practice-scenes.ts';
+import { caseScenes } from './case-scenes.ts';
 import { quizScenes } from './quiz-scenes.ts';
 import { readingScenes } from './reading-scenes.ts';
 import { syncScenes } from './sync-scenes.ts';
@@ -17,6 +18,7 @@ export const allScenes: readonly ScreenshotScene[] = [
   ...readingScenes,
   ...practiceScenes,
   ...quizScenes,
+  ...caseScenes,
   ...labScenes,
   ...boardScenes,
   ...designScenes,

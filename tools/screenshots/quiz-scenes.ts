@@ -1,5 +1,5 @@
 import { assert } from '#base/assert.ts';
-import type { Assessment } from '#study/assessment/assessment.ts';
+import { findCase, type Assessment } from '#study/assessment/assessment.ts';
 import { emptyQuestionHistory, startAttempt } from '#study/assessment/start-attempt.ts';
 import { answerItem, buildStartEvent } from '#study/progress/course/attempt-steps.ts';
 import { buildConceptQuiz, buildExam, buildMixedQuiz } from '#study/progress/course/build-quizzes.ts';
@@ -23,8 +23,8 @@ interface QuizPlan {
 const CONCEPT_ID = 'partial-failure';
 export const sceneQuizPath = `quiz/${CONCEPT_ID}/`;
 
-/** Takes all or part of a quiz or the exam, by the app's own rules. Returns the URL hash of its result. */
-async function takeQuiz(learner: ScriptedLearner, assessment: Assessment, plan: QuizPlan): Promise<string> {
+/** Takes all or part of a quiz, the exam or a case, by the app's own rules. Returns the URL hash of its result. */
+export async function takeQuiz(learner: ScriptedLearner, assessment: Assessment, plan: QuizPlan): Promise<string> {
   const { answered, missed = [], seed = 1 } = plan;
   const { services } = learner;
   const standing = await readStanding(services);
@@ -33,7 +33,7 @@ async function takeQuiz(learner: ScriptedLearner, assessment: Assessment, plan: 
   let attempt = startAttempt(assessment, emptyQuestionHistory, seed, services.clock.now());
   await learner.append(buildStartEvent(assessment, attempt));
   for (const [index, itemId] of attempt.items.slice(0, answered).entries()) {
-    const item = assessment.items.find(({ id }) => id === itemId);
+    const item = assessment.items.find(({ id }) => id === itemId) ?? findCase(itemId, assessment);
     assert(item !== undefined, `${itemId} isn’t a written question`);
     const answer = { item, response: buildItemResponse(item, !missed.includes(index)), confidence: null };
     const now = services.clock.now();
@@ -53,9 +53,10 @@ async function loadConceptQuiz({ content }: SceneCourse): Promise<Assessment> {
   return buildConceptQuiz(concept, questions, await loadConceptBanks([concept], questions, content));
 }
 
-async function loadExam({ content }: SceneCourse): Promise<Assessment> {
+export async function loadExam({ content }: SceneCourse): Promise<Assessment> {
   const [{ keyConcepts }, questions] = await Promise.all([content.track(), content.quizzes()]);
-  return buildExam(keyConcepts, questions, await loadConceptBanks(keyConcepts, questions, content));
+  const banks = await loadConceptBanks(keyConcepts, questions, content);
+  return buildExam(keyConcepts, questions, banks, await content.cases());
 }
 
 /** The mixed quiz without its drills, which `takeQuiz` can't answer. */
@@ -90,7 +91,7 @@ const passQuizLongAgo: Study = async (learner, course) => {
 };
 
 const takeFirstExam: Study = async (learner, course) =>
-  takeQuiz(learner, await loadExam(course), { missed: [0, 3, 4, 7, 9, 12, 13, 18] });
+  takeQuiz(learner, await loadExam(course), { missed: [0, 3, 4, 7, 9, 12, 13, 18, 21] });
 
 export const takeExamLastWeek: Study = async (learner, course) => {
   learner.goTo(7);

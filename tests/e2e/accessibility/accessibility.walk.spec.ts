@@ -9,6 +9,7 @@ import { displayVariants, type DisplayVariant } from '#tools/screenshots/display
 import { learnerScenes } from '#tools/screenshots/learner-scenes.ts';
 import { otherScenes } from '#tools/screenshots/other-scenes.ts';
 import { practiceScenes } from '#tools/screenshots/practice-scenes.ts';
+import { caseScenes } from '#tools/screenshots/case-scenes.ts';
 import { quizScenes } from '#tools/screenshots/quiz-scenes.ts';
 import { readingScenes } from '#tools/screenshots/reading-scenes.ts';
 import type { SceneCourse, ScreenshotScene } from '#tools/screenshots/scene.ts';
@@ -42,6 +43,7 @@ const scenes = [
   ...readingScenes,
   ...practiceScenes,
   ...quizScenes,
+  ...caseScenes,
   ...labScenes,
   ...boardScenes,
   ...designScenes,

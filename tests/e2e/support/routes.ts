@@ -35,6 +35,7 @@ export const routePaths = [
   'concepts/uncertainty/',
   'reference/raft/',
   'questions/',
+  'questions/cases/',
   'questions/review/',
   'search/',
   'search/?q=clock',

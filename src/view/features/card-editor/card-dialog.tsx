@@ -37,7 +37,7 @@ export type CardDialogRequest =
       readonly paragraph: string;
     }
   | { readonly kind: 'edit'; readonly card: StudyCard; readonly row: CardRow | undefined }
-  | { readonly kind: 'report'; readonly what: 'card' | 'question'; readonly reported: ReportSubject };
+  | { readonly kind: 'report'; readonly what: 'card' | 'question' | 'case'; readonly reported: ReportSubject };
 
 export interface CardDialogProps {
   readonly request: CardDialogRequest;

@@ -10,7 +10,7 @@ export interface AnswerDraft {
   readonly order: readonly string[];
   /**
    * For a matching item, maps each pair's ID to the ID of the right-hand side chosen for it. For a cloze item, maps
-   * each blank's ID to the chosen option's ID.
+   * each blank's ID to the chosen option's ID. For a case, has the chosen `sentence` and `question`.
    */
   readonly pairs: Readonly<Record<string, string>>;
   /** The number, exactly as the learner typed it. */

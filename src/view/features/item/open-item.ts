@@ -16,8 +16,8 @@ export interface SubmittedAnswer extends MarkResult {
 }
 
 /** The item that's on screen, with the learner's answer so far. */
-export interface OpenItem {
-  readonly item: Item;
+export interface OpenItem<Asked = Item> {
+  readonly item: Asked;
   /** The item's choices, in the order in which they're displayed. */
   readonly shown: ArrangedChoices;
   readonly draft: AnswerDraft;

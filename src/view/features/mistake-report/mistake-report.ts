@@ -34,8 +34,8 @@ export interface ReportSubject {
   readonly prompt: string;
 }
 
-/** Identifies a card or a question, so that an author can find it. */
-export const formatReportSubject = (kind: 'card' | 'question', subject: ReportSubject): string =>
+/** Identifies a card, a question or a case, so that an author can find it. */
+export const formatReportSubject = (kind: 'card' | 'question' | 'case', subject: ReportSubject): string =>
   `${kind} ${subject.id}, revision ${getRevision(subject)}: “${markupToPlainText(subject.prompt)}”`;
 
 /**

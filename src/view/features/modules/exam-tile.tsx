@@ -5,23 +5,25 @@ import { toStudyDay, type StudyDay } from '#study/scheduling/study-day.ts';
 import { href } from '#device/services/browser/navigation-service.ts';
 import { useServices } from '#device/services/services.ts';
 import { Tile } from '#view/ui/drawing/tile.tsx';
+import { formatExamSize } from '#view/features/day/practice-labels.ts';
 import { formatDate } from '#view/features/formatting/format-date.ts';
 import { EXAM_PATH } from './quiz-paths.ts';
 import { QuizRing, formatUnfinishedStatus } from './quiz-status.tsx';
 
 interface ExamTileProps {
   readonly itemCount: number;
+  readonly caseCount: number;
   readonly status: QuizStatus | undefined;
 }
 
 /** Leads to the final exam, and shows its latest result or how much of it is answered. */
-export function ExamTile({ itemCount, status }: ExamTileProps): VNode {
+export function ExamTile({ itemCount, caseCount, status }: ExamTileProps): VNode {
   const { clock } = useServices();
   return (
     <Tile
       href={href(EXAM_PATH)}
       picture={<QuizRing status={status} itemCount={itemCount} />}
-      kicker={`${itemCount} questions · ${estimateExamMinutes(itemCount)} min`}
+      kicker={`${formatExamSize(itemCount, caseCount)} · ${estimateExamMinutes(itemCount, caseCount)} min`}
       title="Final exam"
       note={status ? formatExamStatus(status, toStudyDay(clock.now())) : 'Covers the key concepts'}
     />

@@ -15,7 +15,7 @@ const MAX_ROWS = 12;
  * Sets a note's text and the details of its target. A `null` target clears those details, so with empty text, the note
  * disappears from the lists.
  */
-export function updateNoteFields(editor: WritingEditor, target: NoteTarget | null, text: string): void {
+export function updateNoteFields(editor: WritingEditor, target: Omit<NoteTarget, 'key'> | null, text: string): void {
   const { module = '', title = '', quote = '' } = target ?? {};
   const fields = { module, title, quote: quote.slice(0, MAX_QUOTE_CHARACTERS), text };
   for (const [field, value] of Object.entries(fields)) if (editor.text(field) !== value) editor.type(field, value);

@@ -1,9 +1,10 @@
 /**
- * A note is either attached to a paragraph, or answers the question at the end of a section. It stores a copy of the
- * text that it's about, so it still makes sense after the course changes, and can be listed without loading any
+ * A note is attached to a paragraph, answers the question at the end of a section, or explains a case. It stores a copy
+ * of the text that it's about, so it still makes sense after the course changes, and can be listed without loading any
  * section.
  */
 import { hasWritingContent, getFieldText, type WritingRow } from '#study/progress/writing/writing.ts';
+import { getCasePath } from '#view/features/cases/case-links.ts';
 import { getParagraphPath } from '#view/features/reading/paragraph-path.ts';
 
 /** The paragraph or question that a note is about. Its key is `section#block`. */
@@ -29,6 +30,11 @@ export function rowsToNotes(rows: readonly WritingRow[]): readonly LearnerNote[]
     const [module = '', title = '', quote = '', text = ''] = ['module', 'title', 'quote', 'text'].map((field) =>
       getFieldText(row, field),
     );
-    return { key: row.key, module, title, quote, text, path: getParagraphPath(row.key, module), row };
+    const [, caseId] = /^case:([^:]+):/.exec(row.key) ?? [];
+    const path = caseId ? getCasePath(caseId) : getParagraphPath(row.key, module);
+    return { key: row.key, module, title, quote, text, path, row };
   });
 }
+
+/** Each answer to a case has its own note, so that a case that comes back doesn't show the learner's earlier words. */
+export const getCaseNoteKey = (caseId: string, attemptId: string): string => `case:${caseId}:${attemptId}`;

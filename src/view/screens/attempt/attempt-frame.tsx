@@ -1,7 +1,7 @@
 /** The screen that every kind of attempt shares. Each kind supplies its own start page and result. */
-import type { ComponentChildren, VNode } from 'preact';
+import type { ComponentChildren, ComponentType, VNode } from 'preact';
 import { useEffect } from 'preact/hooks';
-import { assessmentRules, findItemBank } from '#study/assessment/assessment.ts';
+import { assessmentRules, findCase, findItemBank } from '#study/assessment/assessment.ts';
 import type { DatedAttempt } from '#study/assessment/attempt.ts';
 import { useServices } from '#device/services/services.ts';
 import { StudyFrame } from '#view/ui/layout/study-frame.tsx';
@@ -10,10 +10,11 @@ import { QuestionProgressDots } from '#view/features/item/question-round.tsx';
 import { PageHeader } from '#view/features/page/page-header.tsx';
 import { useUrlSync } from '#view/features/page/use-url-sync.ts';
 import { StorageNotice } from '#view/features/saving/storage-notice.tsx';
-import type { OpenAttemptItem } from './attempt-item.ts';
+import { isOpenCase, isOpenQuestion, type OpenAttemptItem } from './attempt-item.ts';
 import type { AttemptModel } from './attempt-model.ts';
 import { AttemptQuestion } from './attempt-question.tsx';
 import type { AttemptState } from './attempt-state.ts';
+import type { CaseProps } from './case/case-props.ts';
 import { InterruptionNotice } from './interruption-notice.tsx';
 import { NewAttemptDialog } from './new-attempt-dialog.tsx';
 import { PastAnswer } from './past-answer.tsx';
@@ -30,19 +31,22 @@ interface AttemptFrameProps {
   readonly defaultFragment?: string;
   /** Replaces what happens when the learner continues after an answer. */
   readonly onNext?: (() => void) | undefined;
-  /** Renders a finished attempt's result, or its retry page. */
-  readonly renderResult: (attempt: DatedAttempt) => ComponentChildren;
+  /** Renders a finished attempt's result, or its retry page. Without it, the result is the attempt's first answer. */
+  readonly renderResult?: (attempt: DatedAttempt) => ComponentChildren;
+  /** Shows a case, if the attempt can have one. */
+  readonly Case?: ComponentType<CaseProps>;
   /** The start page. */
   readonly children: ComponentChildren;
 }
 
 export function AttemptFrame(props: AttemptFrameProps): VNode {
-  const { model, title, back, hue, note, defaultFragment = '', onNext, renderResult, children } = props;
+  const { model, title, back, hue, note, defaultFragment = '', onNext, renderResult, Case, children } = props;
   const { navigation } = useServices();
-  const { open: openItem, attempt, unsavedCount, page, error } = model.state.value;
+  const { assessment, open: openItem, attempt, unsavedCount, page, error } = model.state.value;
   const isSaving = !openItem && unsavedCount > 0 && error === null;
   const finishedAttempt = !openItem && !isSaving ? attempt : null;
-  const showsQuestion = openItem !== null || (finishedAttempt !== null && page !== 'result');
+  const showsQuestion = openItem !== null || (finishedAttempt !== null && (page !== 'result' || !renderResult));
+  const itemKey = `${attempt?.attempt} ${openItem?.item.id ?? page}`;
   useFragmentSync(model, defaultFragment);
   // Don't prompt the learner to update the app while a question is on screen.
   useEffect(() => (showsQuestion ? navigation.suppressUpdatePrompt() : undefined), [showsQuestion]);
@@ -54,28 +58,27 @@ export function AttemptFrame(props: AttemptFrameProps): VNode {
       header={
         <PageHeader title={title} isHeading={!showsQuestion} back={back} end={finishedAttempt ? undefined : note} />
       }
-      progress={openItem && <AttemptProgress model={model} openItem={openItem} />}
+      progress={openItem && assessment.kind !== 'case' && <AttemptProgress model={model} openItem={openItem} />}
     >
       <InterruptionNotice model={model} />
       {/* A result or a start page can be several screens long, so the warning goes above it. */}
       {!openItem && storageNotice}
-      {openItem && (
-        <AttemptQuestion
-          key={`${attempt?.attempt} ${openItem.item.id}`}
-          model={model}
-          openItem={openItem}
-          onNext={onNext ?? model.next}
-        />
+      {openItem && isOpenCase(openItem) && attempt && Case && (
+        <Case key={itemKey} {...{ model, attempt }} openCase={openItem} />
+      )}
+      {openItem && isOpenQuestion(openItem) && (
+        <AttemptQuestion key={itemKey} model={model} openItem={openItem} onNext={onNext ?? model.next} />
       )}
       {/* The result appears once it's been saved. If saving fails, it appears with a notice that says so. */}
       {isSaving && <p class="quiet">Saving your answers.</p>}
       {finishedAttempt &&
-        (typeof page === 'number' ? (
+        (typeof page === 'number' || !renderResult ? (
           <PastAnswer
-            key={`${finishedAttempt.attempt} ${page}`}
+            key={itemKey}
             model={model}
             attempt={finishedAttempt}
-            number={page}
+            number={typeof page === 'number' ? page : 1}
+            Case={Case}
           />
         ) : (
           renderResult(finishedAttempt)
@@ -99,7 +102,10 @@ function useFragmentSync(model: AttemptModel, defaultFragment: string): void {
 
 function findQuestionHue({ assessment, attempt, open, page }: AttemptState): Hue | undefined {
   const reopenedItemId = typeof page === 'number' ? attempt?.answers[page - 1]?.item : undefined;
-  return findItemBank(open?.item.id ?? reopenedItemId ?? '', assessment)?.module.hue;
+  const itemId = open?.item.id ?? reopenedItemId ?? '';
+  // All cases have the same colour, because their module's would be a hint.
+  const bank = findCase(itemId, assessment) ? assessment.banks.at(-1) : findItemBank(itemId, assessment);
+  return bank?.module.hue;
 }
 
 /** Shows the attempt's progress. The dots only count answers that have been saved. */

@@ -1,8 +1,9 @@
-/** The model that checks, quizzes and the exam share. It runs the transitions in `attempt-state.ts`, and saves them. */
+/** The model that every kind of attempt shares. It runs the transitions in `attempt-state.ts`, and saves them. */
 import { computed, signal } from '@preact/signals';
 import type { Item } from '#content/questions/item.ts';
 import type { Assessment } from '#study/assessment/assessment.ts';
 import { findOpenAttempt, type Attempt, type DatedAttempt } from '#study/assessment/attempt.ts';
+import { findUntaughtCase } from '#study/assessment/cases/case-draw.ts';
 import { canStillPass } from '#study/assessment/check-result.ts';
 import { canStillPassQuiz } from '#study/assessment/quiz-size.ts';
 import type { Confidence } from '#study/assessment/response.ts';
@@ -27,7 +28,7 @@ import {
   closeAttempt,
   createInitialAttemptState,
   enterAttempt,
-  findAttemptItem,
+  findAttemptQuestion,
   findOfferedVariant,
   getDraftResponse,
   getUsableAssessment,
@@ -99,10 +100,21 @@ export function createAttemptModel(
     else begin();
   };
 
-  /** Skips the start page, unless it has to explain that the quiz has been taken today or can't be passed any more. */
+  /** The first case needs its rules, and a case that's ahead of the learner's reading needs a warning. */
+  const needsIntroduction = (): boolean => {
+    if (kind !== 'case' || findUnfinished()) return false;
+    const { attempts, questionHistory } = state.value;
+    const cases = assessment.caseBank?.cases ?? [];
+    return !attempts?.length || findUntaughtCase(cases, questionHistory, toStudyDay(clock.now())) !== undefined;
+  };
+
+  /**
+   * Skips the start page, unless it has to introduce a case, or explain that the quiz has been taken today or can't be
+   * passed any more.
+   */
   const followStartLink = (): void => {
     const isLostQuiz = kind === 'quiz' && !canStillPassQuiz(findUnfinished()?.answers ?? []);
-    if (isLocked() || isLostQuiz) set(closeAttempt(state.value, null));
+    if (isLocked() || isLostQuiz || needsIntroduction()) set(closeAttempt(state.value, null));
     else resumeOrBegin();
   };
 
@@ -152,14 +164,15 @@ export function createAttemptModel(
       if (fragment === START_FRAGMENT && !state.value.open) followStartLink();
       else set(openAttemptFragment(state.value, fragment));
     },
-    findItem: (id: string) => findAttemptItem(state.value, id),
+    findItem: (id: string) => findAttemptQuestion(state.value, id),
     listMissedItems: ({ answers }: Attempt): readonly Item[] =>
-      answers.flatMap(({ item: itemId, isRight }) => (isRight ? [] : (findAttemptItem(state.value, itemId) ?? []))),
+      answers.flatMap(({ item: itemId, isRight }) => (isRight ? [] : (findAttemptQuestion(state.value, itemId) ?? []))),
     /** Logs events that aren't part of the attempt. */
     write: (events: readonly PendingEvent[]) => void saver.write(events),
     begin,
     resume,
     resumeOrBegin,
+    followStartLink,
     canResume: (attempt: DatedAttempt) => canResumeAttempt(state.value, attempt),
     attemptToAbandon,
     /** Starts a new attempt. If that would throw away useful answers, the learner is asked first. */

@@ -1,5 +1,6 @@
 import type { VNode } from 'preact';
 import { useMemo } from 'preact/hooks';
+import type { Item } from '#content/questions/item.ts';
 import { assessmentRules, findItemBank, findNextItem } from '#study/assessment/assessment.ts';
 import { testsSameFact } from '#study/assessment/follow-up.ts';
 import { getItemSectionId } from '#study/assessment/item-section.ts';
@@ -17,7 +18,7 @@ import type { AttemptModel } from './attempt-model.ts';
 
 interface AttemptQuestionProps {
   readonly model: AttemptModel;
-  readonly openItem: OpenAttemptItem;
+  readonly openItem: OpenAttemptItem<Item>;
   /** Called when the learner continues after answering. */
   readonly onNext: () => void;
 }

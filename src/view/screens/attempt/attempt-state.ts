@@ -5,7 +5,14 @@
  * A variant is an extra, unscored question that the learner can ask for after a wrong answer.
  */
 import type { Item, ItemMetadata } from '#content/questions/item.ts';
-import { assessmentRules, findItemMetadata, findNextItem, type Assessment } from '#study/assessment/assessment.ts';
+import {
+  assessmentRules,
+  findCase,
+  findItemMetadata,
+  findNextItem,
+  type Assessment,
+  type AttemptItem,
+} from '#study/assessment/assessment.ts';
 import {
   answerItem,
   buildStartEvent,
@@ -14,6 +21,7 @@ import {
   type AttemptStep,
 } from '#study/progress/course/attempt-steps.ts';
 import { hasAnswerTo, type DatedAttempt } from '#study/assessment/attempt.ts';
+import { buildCaseResponse } from '#study/assessment/cases/case-answer.ts';
 import type { DrillFactory, DrillOptions } from '#study/assessment/drill-metadata.ts';
 import { findFollowUpItem } from '#study/assessment/follow-up.ts';
 import type { ItemResponse } from '#study/assessment/item-kinds.ts';
@@ -97,27 +105,33 @@ function resolveItem(
   return writtenItem ?? drillFactory?.(metadata, options);
 }
 
-export const findAttemptItem = (state: AttemptState, id: string): Item | undefined =>
+export const findAttemptQuestion = (state: AttemptState, id: string): Item | undefined =>
   resolveItem(state, findItemMetadata(id, state.assessment));
 
-/** False if the attempt's next item is a drill and the drills failed to load. */
+export const findAttemptItem = (state: AttemptState, id: string): AttemptItem | undefined =>
+  findAttemptQuestion(state, id) ?? findCase(id, state.assessment);
+
+/** False if the attempt's next item is a drill and the drills failed to load, or if its only case has been removed. */
 export function canResumeAttempt({ assessment, drillFactory }: AttemptState, attempt: DatedAttempt): boolean {
   const nextItem = findNextItem(attempt, assessment);
+  if (!nextItem) return assessment.kind !== 'case';
   return (
     drillFactory !== null ||
-    !nextItem ||
+    findCase(nextItem.id, assessment) !== undefined ||
     assessment.banks.some(({ items }) => items.some(({ id }) => id === nextItem.id))
   );
 }
 
 /** Returns the response that the learner is about to submit, or `undefined` if it's incomplete or already submitted. */
-export const getDraftResponse = ({ open }: AttemptState): ItemResponse | undefined =>
-  open && !open.given ? draftToResponse(open.item, open.draft) : undefined;
+export function getDraftResponse({ open }: AttemptState): ItemResponse | undefined {
+  if (!open || open.given) return undefined;
+  return open.item.kind === 'case' ? buildCaseResponse(open.draft.pairs) : draftToResponse(open.item, open.draft);
+}
 
 /** Returns a variant of the item that the learner has just missed, or `null` if there's no miss or no variant. */
 export function findOfferedVariant(state: AttemptState): Item | null {
   const { open, attempt, variantsSeen, questionHistory } = state;
-  if (!open || !attempt || open.given?.isRight !== false) return null;
+  if (!open || !attempt || open.given?.isRight !== false || open.item.kind === 'case') return null;
   const assessment = getUsableAssessment(state);
   const metadata = findFollowUpItem(open.item, attempt, assessment, variantsSeen, questionHistory.seenIds);
   return resolveItem(state, metadata, { isFresh: true }) ?? null;
@@ -135,7 +149,7 @@ export function askNextItem(state: AttemptState, now: Instant): AttemptTransitio
   if (!attempt) return [state];
   if (attempt.result) return [{ ...state, open: null }];
   const metadata = findNextItem(attempt, assessment);
-  const item = resolveItem(state, metadata);
+  const item = metadata && findAttemptItem(state, metadata.id);
   if (item) return [{ ...state, open: createOpenAttemptItem(attempt, item, false) }];
   // The next item is a drill that failed to load. The attempt stays open, and the start page explains the problem.
   if (metadata) return [{ ...state, attempt: null, open: null }];

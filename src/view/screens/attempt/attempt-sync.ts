@@ -70,7 +70,7 @@ export function createAttemptSync(services: Services, { state, set, apply }: Att
     if (transition) apply(transition);
   };
   const { reload, watch } = createProgressReader(services.progress, {
-    kinds: ['check', 'quiz', 'seenQuestions'],
+    kinds: ['check', 'quiz', 'seenQuestions', 'practice'],
     read,
     show,
   });

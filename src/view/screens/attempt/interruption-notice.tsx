@@ -18,7 +18,13 @@ export function InterruptionNotice({ model }: { readonly model: AttemptModel }):
   return message ? <Notice>{message}</Notice> : null;
 }
 
-const nouns: Readonly<Record<AssessmentKind, string>> = { check: 'check', quiz: 'quiz', exam: 'exam', mixed: 'quiz' };
+const nouns: Readonly<Record<AssessmentKind, string>> = {
+  check: 'check',
+  quiz: 'quiz',
+  exam: 'exam',
+  mixed: 'quiz',
+  case: 'case',
+};
 
 function describeInterruption({ assessment, interruption, attempt, page }: AttemptState): string | null {
   if (interruption === 'replaced') {

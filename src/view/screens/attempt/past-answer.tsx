@@ -1,21 +1,25 @@
-import type { Attempt } from '#study/assessment/attempt.ts';
+import type { ComponentType } from 'preact';
+import { findCase } from '#study/assessment/assessment.ts';
+import type { Attempt, DatedAttempt } from '#study/assessment/attempt.ts';
 import { ItemQuestion } from '#view/features/item/item-question.tsx';
 import { href } from '#device/services/browser/navigation-service.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { FooterAction, StudyFooter } from '#view/ui/layout/study-footer.tsx';
 import { getLessonPath, restoreAnsweredItem } from './attempt-item.ts';
 import type { AttemptModel } from './attempt-model.ts';
+import type { CaseProps } from './case/case-props.ts';
 import { describeMissingQuestion } from './missing-question.ts';
 
 interface PastAnswerProps {
   readonly model: AttemptModel;
-  readonly attempt: Attempt;
+  readonly attempt: DatedAttempt;
   /** The question's 1-based number. */
   readonly number: number;
+  readonly Case: ComponentType<CaseProps> | undefined;
 }
 
 /** Shows one question from a finished attempt, with the learner's answer, the correct answer and the explanation. */
-export function PastAnswer({ model, attempt, number: questionNumber }: PastAnswerProps) {
+export function PastAnswer({ model, attempt, number: questionNumber, Case }: PastAnswerProps) {
   const { assessment } = model.state.value;
   const answer = attempt.answers[questionNumber - 1];
   const item = answer && model.findItem(answer.item);
@@ -23,6 +27,25 @@ export function PastAnswer({ model, attempt, number: questionNumber }: PastAnswe
   // Only a check has a retry page.
   const retryCount = assessment.kind === 'check' ? model.listMissedItems(attempt).length : 0;
   const [nextLabel, nextSuffix] = getNextLink(attempt, questionNumber, retryCount);
+  const backButton = nextSuffix !== '' && <Button href={`#${attempt.attempt}`}>Back to results</Button>;
+  const nextButton = (
+    <Button variant="go" href={`#${attempt.attempt}${nextSuffix}`}>
+      {nextLabel}
+    </Button>
+  );
+  const caseItem = answer && findCase(answer.item, assessment);
+  const openCase = caseItem && restoreAnsweredItem(attempt, caseItem, answer);
+  if (openCase && Case) {
+    const renderEnd: CaseProps['renderEnd'] = (onBack) => (
+      <>
+        {backButton}
+        <StudyFooter canScroll onBack={onBack}>
+          {nextButton}
+        </StudyFooter>
+      </>
+    );
+    return <Case {...{ model, attempt, openCase, renderEnd }} />;
+  }
   return (
     <>
       {answeredItem ? (
@@ -38,14 +61,12 @@ export function PastAnswer({ model, attempt, number: questionNumber }: PastAnswe
           <p>Your score is unchanged.</p>
         </>
       )}
-      {nextSuffix !== '' && <Button href={`#${attempt.attempt}`}>Back to results</Button>}
+      {backButton}
       <StudyFooter
         canScroll
         secondary={item && <FooterAction href={href(getLessonPath(item, assessment))}>See the lesson</FooterAction>}
       >
-        <Button variant="go" href={`#${attempt.attempt}${nextSuffix}`}>
-          {nextLabel}
-        </Button>
+        {nextButton}
       </StudyFooter>
     </>
   );

@@ -1,5 +1,5 @@
 import type { DrillFamilySummary, KeyConceptSummary, ModuleSummary } from '#content/compiled.ts';
-import { countExamItems } from '#study/assessment/quiz-size.ts';
+import { countExamCases, countExamItems } from '#study/assessment/quiz-size.ts';
 import { EXAM_TOPIC } from '#study/progress/course/quiz-history.ts';
 import { computeModuleState } from '#study/progress/course/module-state.ts';
 import { nullIfUnavailable } from '#device/services/content/null-if-unavailable.ts';
@@ -24,12 +24,13 @@ interface ChecksData {
   /** The key concepts that have a quiz. */
   readonly quizConcepts: readonly KeyConceptSummary[];
   readonly drills: readonly DrillFamilySummary[];
+  readonly examCaseCount: number;
 }
 
 /** Lists the ways to practise with questions: the mixed quiz, the exam, the concepts' quizzes, checks and drills. */
 export const checksScreen: Screen<ChecksData> = {
   load: async (_params, content) => {
-    const [{ modules, keyConcepts }, deck] = await Promise.all([
+    const [{ modules, keyConcepts, cases }, deck] = await Promise.all([
       content.track(),
       content.deck().catch(nullIfUnavailable),
     ]);
@@ -37,13 +38,14 @@ export const checksScreen: Screen<ChecksData> = {
       modules: modules.filter(({ checkItemCount }) => checkItemCount > 0),
       quizConcepts: keyConcepts.filter(({ hasQuiz }) => hasQuiz),
       drills: deck?.drills ?? [],
+      examCaseCount: countExamCases(cases),
     };
   },
   title: () => 'Quiz and checks',
   View: ChecksView,
 };
 
-function ChecksView({ data: { modules, quizConcepts, drills } }: { readonly data: ChecksData }) {
+function ChecksView({ data: { modules, quizConcepts, drills, examCaseCount } }: { readonly data: ChecksData }) {
   const { value: standing = emptyStanding } = useProgress(readStanding, { kinds: ['check'] });
   const getQuizStatus = useQuizStatuses();
   const examItemCount = countExamItems(quizConcepts);
@@ -62,7 +64,9 @@ function ChecksView({ data: { modules, quizConcepts, drills } }: { readonly data
           title="Mixed quiz"
           note="Five questions on what you’ve read."
         />
-        {examItemCount > 0 && <ExamTile itemCount={examItemCount} status={getQuizStatus(EXAM_TOPIC)} />}
+        {examItemCount > 0 && (
+          <ExamTile itemCount={examItemCount} caseCount={examCaseCount} status={getQuizStatus(EXAM_TOPIC)} />
+        )}
       </div>
       {quizConcepts.length > 0 && (
         <ConceptQuizzes concepts={quizConcepts} modules={modules} getStatus={getQuizStatus} />

@@ -18,6 +18,7 @@ import { CheckRing } from '#view/features/modules/check-ring.tsx';
 import { EXAM_PATH } from '#view/features/modules/quiz-paths.ts';
 import { CollapsibleRow, RowList } from '#view/features/page/collapsible-row.tsx';
 import { formatFullDate } from '#view/features/formatting/format-date.ts';
+import { CaseResultsRow } from '#view/features/cases/case-results-row.tsx';
 import styles from './course-record.module.css';
 import { MasteryLegend, listPartKinds } from './mastery-legend.tsx';
 import { ModuleCards } from './module-cards.tsx';
@@ -101,7 +102,7 @@ export function CourseRecord({ index, track, state, name, children }: CourseReco
   );
 }
 
-/** Lists the latest exam, every check attempt, newest first, and the learner's accuracy at each confidence level. */
+/** Lists the latest exam, the cases, every check attempt, newest first, and the learner's accuracy at each confidence level. */
 function AttemptHistory({
   state,
   modules,
@@ -124,6 +125,7 @@ function AttemptHistory({
           Final exam
         </LinkRow>
       )}
+      <CaseResultsRow collection={state.collection} />
       {attempts.length > 0 && (
         <CollapsibleRow title="Checks" end={formatCount(attempts.length, 'attempt')}>
           <div class={`lines ${styles.attempts}`}>

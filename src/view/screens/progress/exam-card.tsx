@@ -1,6 +1,12 @@
 import type { VNode } from 'preact';
+import { formatCount } from '#base/plural.ts';
 import type { TrackIndex } from '#content/compiled.ts';
-import { EXAM_ITEMS_PER_CONCEPT, countExamItems, estimateExamMinutes } from '#study/assessment/quiz-size.ts';
+import {
+  EXAM_ITEMS_PER_CONCEPT,
+  countExamCases,
+  countExamItems,
+  estimateExamMinutes,
+} from '#study/assessment/quiz-size.ts';
 import { findExam, isEarlyExam } from '#study/planner/practice-queue.ts';
 import { EXAM_TOPIC } from '#study/progress/course/quiz-history.ts';
 import { type QuizStatus, computeQuizStatus } from '#study/progress/course/quiz-status.ts';
@@ -20,9 +26,10 @@ interface ExamCardProps {
 }
 
 /** The final exam, if the course has one. When it's the next thing to do, the screen's main button leads there too. */
-export function ExamCard({ index: { modules, keyConcepts }, state }: ExamCardProps): VNode | null {
+export function ExamCard({ index: { modules, keyConcepts, cases }, state }: ExamCardProps): VNode | null {
   const itemCount = countExamItems(keyConcepts);
   if (itemCount === 0) return null;
+  const caseCount = countExamCases(cases);
   const status = computeQuizStatus(state.quizzes, EXAM_TOPIC, state.today);
   const isEarly = modules.some(({ sections }) => sections.some(({ id }) => !state.known.has(id)));
   const finalExam = state.collection && findExam(state.collection);
@@ -43,13 +50,14 @@ export function ExamCard({ index: { modules, keyConcepts }, state }: ExamCardPro
       <div>
         <h2>Final exam</h2>
         <p class="quiet">
-          {itemCount} questions, {EXAM_ITEMS_PER_CONCEPT} per concept.
+          {itemCount} questions, {EXAM_ITEMS_PER_CONCEPT} per concept
+          {caseCount > 0 && `, and ${formatCount(caseCount, 'case')}`}.
         </p>
         <p class="quiet">{note}</p>
       </div>
       <Button href={href(EXAM_PATH)}>
         {label}
-        {status.kind === 'notTaken' && ` · ${estimateExamMinutes(itemCount)} min`}
+        {status.kind === 'notTaken' && ` · ${estimateExamMinutes(itemCount, caseCount)} min`}
       </Button>
     </section>
   );

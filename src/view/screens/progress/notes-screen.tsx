@@ -74,7 +74,7 @@ function NotesView({ data: { title, modules } }: { readonly data: TrackIndex }) 
   );
 }
 
-/** Sorts by section, and then oldest first. Notes on a section that has been removed from the course come first. */
+/** Sorts by section, and then oldest first. Notes on cases, or on a section that has been removed, come first. */
 function sortInCourseOrder(notes: readonly LearnerNote[], modules: readonly ModuleSummary[]): readonly LearnerNote[] {
   const sectionIds = modules.flatMap((module) => [...module.sections, ...module.deeper].map(({ id }) => id));
   // A note's key starts with its section ID, followed by `#`.
@@ -85,7 +85,7 @@ function sortInCourseOrder(notes: readonly LearnerNote[], modules: readonly Modu
 /** Groups the notes under their section titles, with each note below the passage that it refers to. */
 function notesToMarkdown(courseTitle: string, notes: readonly LearnerNote[]): string {
   const blocks = notes.flatMap(({ module, title, quote, row }, index) => [
-    ...(notes[index - 1]?.title === title ? [] : [`## ${sanitiseInlineMarkdown(`${module} ${title}`)}`]),
+    ...(notes[index - 1]?.title === title ? [] : [`## ${sanitiseInlineMarkdown(`${module} ${title}`.trim())}`]),
     `> ${sanitiseInlineMarkdown(quote)}`,
     listConflictingVersions(row, 'text')
       .map(({ text }) => sanitiseMarkdown(text))

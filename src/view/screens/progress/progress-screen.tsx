@@ -19,6 +19,7 @@ import { chooseSuggestion } from '#study/planner/suggestion.ts';
 import { listCourseSteps } from '#study/progress/course/next-step.ts';
 import { emptyStanding } from '#study/progress/course/standing.ts';
 import { type MasteryPart, countConcepts } from '#study/progress/mastery/mastery.ts';
+import { CaseResultsRow } from '#view/features/cases/case-results-row.tsx';
 import { CourseRing } from './course-ring.tsx';
 import { ExamCard } from './exam-card.tsx';
 import { describeProgress } from './headline.ts';
@@ -118,6 +119,7 @@ function ProgressOverview({
       </div>
       <RowList>
         <RevisitRow revisitLinks={state.revisitLinks} difficultCards={state.difficultCards} />
+        {!ownCardsCollection && <CaseResultsRow collection={collection} />}
         <LinkRow href={href('/you/record/')} end={isCoursePassed ? 'finished' : undefined}>
           Course record
         </LinkRow>

@@ -48,7 +48,7 @@ function describeOpenTask(task: OpenTask, day: DayOverview, masteries: readonly 
   if (task.kind === 'review' && day.plan.isBackFromBreak) {
     return { label, path, minutes, reason: describeMemory(masteries) };
   }
-  const practice = task.kind === 'practice' && task.practice.kind !== 'exam' ? task.practice : undefined;
+  const practice = task.kind === 'practice' && 'concept' in task.practice ? task.practice : undefined;
   const mastery = masteries.find(({ concept }) => concept.id === practice?.concept.id);
   const part = mastery?.parts.find(({ kind }) => kind === practice?.kind);
   const reason =

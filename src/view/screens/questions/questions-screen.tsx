@@ -1,4 +1,4 @@
-import type { Drawings, ModuleSummary, QuestionPages } from '#content/compiled.ts';
+import type { CaseBank, Drawings, ModuleSummary, QuestionPages } from '#content/compiled.ts';
 import { markupToPlainText } from '#content/text/markup.ts';
 import type { Question } from '#content/track.ts';
 import { Prose } from '#view/figures/prose.tsx';
@@ -17,6 +17,7 @@ import { PageHeader } from '#view/features/page/page-header.tsx';
 import { ReferencesProvider } from '#view/features/reading/references-provider.tsx';
 import type { Screen } from '#view/features/page/screen.ts';
 import { getParagraphPath } from '#view/features/reading/paragraph-path.ts';
+import { CaseLinks, CaseMarks, CaseTile, useCaseResults, type CaseResults } from './case-results.tsx';
 import { DesignReviewTile } from './design-review-tile.tsx';
 import styles from './questions-screen.module.css';
 
@@ -26,18 +27,25 @@ interface QuestionsData {
   readonly pages: QuestionPages;
   readonly modules: readonly ModuleSummary[];
   readonly drawings: Drawings;
+  readonly caseBank: CaseBank | undefined;
 }
 
 export const questionsScreen: Screen<QuestionsData> = {
   load: async (_params, content) => {
-    const [pages, { modules }, drawings] = await Promise.all([
+    const [pages, { modules }, drawings, caseBank] = await Promise.all([
       content.questions(),
       content.track(),
       content.drawings(),
+      content.cases(),
     ]);
     if (pages.questions.length === 0) return undefined;
     const texts = pages.questions.map(({ why, examples, traps }) => [why, examples, traps]);
-    return { pages: { ...pages, sources: listCitedSources([pages.intro, texts], pages.sources) }, modules, drawings };
+    return {
+      pages: { ...pages, sources: listCitedSources([pages.intro, texts], pages.sources) },
+      modules,
+      drawings,
+      caseBank,
+    };
   },
   title: () => 'Questions to ask',
   View: QuestionsView,
@@ -46,6 +54,7 @@ export const questionsScreen: Screen<QuestionsData> = {
 /** The table of questions, followed by links to ways of using them. */
 function QuestionsView({ data }: { readonly data: QuestionsData }) {
   const { intro, questions, workedExamples, sources, models } = data.pages;
+  const caseResults = useCaseResults(data.caseBank);
   return (
     <ReferencesProvider sources={sources}>
       <div class={classNames('page', styles.page)} data-columns data-hue={data.modules.at(-1)?.hue}>
@@ -58,12 +67,17 @@ function QuestionsView({ data }: { readonly data: QuestionsData }) {
             </Button>
           }
         />
+        {data.caseBank && (
+          <div class={styles.start} data-print="no">
+            <CaseTile results={caseResults} />
+          </div>
+        )}
         <div class={`box lines ${styles.table}`} id="table">
           <p class={`quiet ${styles.columns}`} aria-hidden>
             <span>Question</span> <span>Why it matters</span>
           </p>
           {questions.map((question) => (
-            <QuestionRow key={question.id} question={question} data={data} />
+            <QuestionRow key={question.id} {...{ question, data, caseResults }} />
           ))}
         </div>
         <div class="stack loose">
@@ -115,23 +129,33 @@ function ExampleLinks({ examples }: { readonly examples: QuestionPages['workedEx
   );
 }
 
-/** A question and why it matters. If it has examples, traps or links, it expands to show them. */
-function QuestionRow({ question, data }: { readonly question: Question; readonly data: QuestionsData }) {
+interface QuestionRowProps {
+  readonly question: Question;
+  readonly data: QuestionsData;
+  readonly caseResults: CaseResults | undefined;
+}
+
+/** A question, why it matters and how its cases went. It expands to show any examples, traps and links. */
+function QuestionRow({ question, data, caseResults }: QuestionRowProps) {
   const { id, text, why, section, examples, traps, links, concepts } = question;
   const { titles } = data.pages;
   const furtherReading = [...new Set([...links.map(({ to }) => to), ...concepts])].filter(
     (target) => target !== section,
   );
+  const hasCases = data.caseBank?.cases.some((item) => item.question === id) ?? false;
+  const results = caseResults?.filter(({ item }) => item.question === id);
   const summary = (
     <div class={styles.row}>
-      <h2 id={id}>{text}</h2> <span class="quiet">{markupToPlainText(why)}</span>
+      <h2 id={id}>{text}</h2> <span class="quiet">{markupToPlainText(why)}</span>{' '}
+      {hasCases && <CaseMarks results={results} />}
     </div>
   );
-  if (!section && examples.length + traps.length + furtherReading.length === 0) {
+  if (!section && !hasCases && examples.length + traps.length + furtherReading.length === 0) {
     return <div class={styles.plain}>{summary}</div>;
   }
   return (
     <Disclosure summary={summary}>
+      <CaseLinks results={results} />
       <BulletList title="For example" texts={examples} />
       <BulletList title="Traps" texts={traps.map((trap) => trap.text)} />
       {section && <Button href={href(resolveQuestionLink(section, data.modules))}>Read “{titles[section]}”</Button>}

@@ -65,7 +65,7 @@ function buildOfferTile(offer: DayOffer, day: DayOverview): OfferTile {
       const { practice } = offer;
       const { title, note, path } = describePractice(practice);
       const tile = { illustration: getPracticeIllustration(practice), kicker: `Practice · ${practice.minutes} min` };
-      return { ...tile, title, note, path, ...(practice.kind !== 'exam' && { module: practice.concept.module }) };
+      return { ...tile, title, note, path, ...('concept' in practice && { module: practice.concept.module }) };
     }
     case 'step': {
       const { step } = offer;

@@ -23,13 +23,15 @@ export function buildPracticeDoneRow(handled: readonly Practice[], { rows, plan,
   const score = result ? `${result.right} of ${result.of}` : '';
   const notes = {
     puzzle: 'Puzzle solved',
+    case: 'Case answered',
     exam: `You got ${score}`,
     quiz: `Quiz ${result?.passed ? 'passed' : 'not passed'} · ${score}`,
   };
+  const resultPath = practice.kind === 'case' ? '/questions/' : path;
   return {
     title,
     note: notes[practice.kind] + moreText,
-    path: practice.kind === 'exam' ? path : `/concepts/${practice.concept.id}/`,
+    path: 'concept' in practice ? `/concepts/${practice.concept.id}/` : resultPath,
     minutes: 0,
     isDone: true,
     ...(result && isFailedQuiz(practice) && { failedScore: result.right }),

@@ -11,6 +11,8 @@ import type { Practice } from '#study/planner/practice-queue.ts';
 import type { CourseStep } from '#study/progress/course/next-step.ts';
 import { type Standing, findLastCheckResult } from '#study/progress/course/standing.ts';
 
+const SENTENCES_PER_CASE = 5;
+
 /** A progress ring that's computed from the day, or the name of one of the course's drawings. */
 export type TaskIllustration = ProgressRingProps | string;
 
@@ -62,9 +64,15 @@ export function buildCardsRing(
   };
 }
 
-/** A puzzle uses its drawing. A quiz or the exam uses a ring with a node for each question. */
+/**
+ * A puzzle uses its drawing. A quiz or the exam uses a ring with a node for each question, and a case has one
+ * for each sentence.
+ */
 export function getPracticeIllustration(practice: Practice): TaskIllustration {
   if (practice.kind === 'puzzle') return `puzzle:${practice.puzzle.id}`;
+  if (practice.kind === 'case') {
+    return { nodes: Array.from({ length: SENTENCES_PER_CASE }, () => ({ isLit: false })), centre: { count: '?' } };
+  }
   const count = practice.kind === 'exam' ? practice.itemCount : ITEMS_PER_QUIZ;
   return {
     nodes: Array.from({ length: count }, () => ({ isLit: false })),

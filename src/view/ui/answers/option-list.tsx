@@ -1,4 +1,4 @@
-import type { VNode } from 'preact';
+import type { ComponentChildren, VNode } from 'preact';
 import { useId } from 'preact/hooks';
 import { createDigitShortcuts, useShortcuts } from '#view/ui/controls/shortcuts.ts';
 import rowStyles from './option-row.module.css';
@@ -9,7 +9,8 @@ import { QuestionGroup, type QuestionGroupProps } from './question-group.tsx';
 
 /** The props that single-choice and multiple-choice lists share. */
 export interface ChoiceGroupProps extends QuestionGroupProps {
-  readonly options: readonly AnswerOption[];
+  /** An option's `followUp` is shown inside its row, below the text, until the question is answered. */
+  readonly options: readonly (AnswerOption & { readonly followUp?: ComponentChildren })[];
   /** The IDs of the correct options, once the question is answered. Each option then shows its explanation. */
   readonly right?: readonly string[] | undefined;
   /** Whether the digit keys select options. They do in questions, but not in forms. */
@@ -61,8 +62,8 @@ export function ChoiceGroup({
         />
       ) : (
         <div class={rowStyles.rows}>
-          {options.map(({ id, text, isRight }, index) => (
-            <OptionRow key={id} isRight={isRight}>
+          {options.map(({ id, text, isRight, followUp }, index) => (
+            <OptionRow key={id} isRight={isRight} why={followUp}>
               <label class={`${rowStyles.head} ${styles.choice}`}>
                 <input type={type} name={name} value={id} checked={chosen.includes(id)} onChange={() => onChoose(id)} />
                 <OptionText text={text} isRight={isRight} digit={hasDigitShortcuts ? index + 1 : undefined} />

@@ -63,19 +63,19 @@ export function ExamResult({ model, attempt, modules }: ExamResultProps): VNode 
       {suggestions.length > 0 && <Suggestions suggestions={suggestions} />}
       <ExamTable {...{ attempt, previous, results, modules, today }} />
       <OtherResults model={model} />
-      <ExamFooter attempt={attempt} missCount={missCount} hasSeenAnswers={typeof state.previousPage === 'number'} />
+      <ExamFooter attempt={attempt} hasSeenAnswers={typeof state.previousPage === 'number'} />
     </>
   );
 }
 
 interface ExamFooterProps {
   readonly attempt: DatedAttempt;
-  readonly missCount: number;
   readonly hasSeenAnswers: boolean;
 }
 
 /** The main button leads through the mistakes once, and then on to the day's next task. */
-function ExamFooter({ attempt, missCount, hasSeenAnswers }: ExamFooterProps): VNode {
+function ExamFooter({ attempt, hasSeenAnswers }: ExamFooterProps): VNode {
+  const missCount = attempt.answers.filter(({ isRight }) => !isRight).length;
   const day = useTodayOverview();
   const answersPath = `#${attempt.attempt}/answers`;
   const mistakes = missCount === 1 ? 'mistake' : `${missCount} mistakes`;

@@ -1,9 +1,11 @@
 import type { VNode } from 'preact';
+import { useEffect } from 'preact/hooks';
+import { formatCount } from '#base/plural.ts';
 import type { ModuleSummary } from '#content/compiled.ts';
 import type { Assessment } from '#study/assessment/assessment.ts';
 import { buildExam } from '#study/progress/course/build-quizzes.ts';
 import { findOpenAttempt } from '#study/assessment/attempt.ts';
-import { countExamItems, estimateExamMinutes } from '#study/assessment/quiz-size.ts';
+import { countExamCases, countExamItems, estimateExamMinutes } from '#study/assessment/quiz-size.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { FooterAction, StudyFooter } from '#view/ui/layout/study-footer.tsx';
 import { QUIZZES_LINK } from '#view/features/modules/quiz-paths.ts';
@@ -12,6 +14,7 @@ import type { Screen } from '#view/features/page/screen.ts';
 import { AttemptFrame } from '../attempt-frame.tsx';
 import { AttemptHistory } from '../attempt-history.tsx';
 import { createAttemptModel, type AttemptModel } from '../attempt-model.ts';
+import { ExamCase, preloadExamCase } from './exam-case.tsx';
 import { ExamResult } from './exam-result.tsx';
 import { loadConceptBanks } from './load-assessment.ts';
 import { StartHeader } from './start-header.tsx';
@@ -27,8 +30,8 @@ export const examScreen: Screen<ExamData> = {
   load: async (_params, content) => {
     const [{ keyConcepts, modules }, questions] = await Promise.all([content.track(), content.quizzes()]);
     if (countExamItems(keyConcepts) === 0) return undefined;
-    const banks = await loadConceptBanks(keyConcepts, questions, content);
-    return { modules, assessment: buildExam(keyConcepts, questions, banks) };
+    const [banks, caseBank] = await Promise.all([loadConceptBanks(keyConcepts, questions, content), content.cases()]);
+    return { modules, assessment: buildExam(keyConcepts, questions, banks, caseBank) };
   },
   title: () => 'Final exam',
   View: ExamView,
@@ -37,12 +40,15 @@ export const examScreen: Screen<ExamData> = {
 function ExamView({ data: { assessment, modules } }: { readonly data: ExamData }): VNode {
   const model = useScreenModel((services) => createAttemptModel(services, assessment));
   const { attempt, open } = model.state.value;
+  const isCaseNext = open !== null && attempt?.cases?.includes(attempt.items[attempt.answers.length + 1] ?? '');
+  useEffect(() => (isCaseNext ? preloadExamCase() : undefined), [isCaseNext]);
   return (
     <AttemptFrame
       model={model}
       title="Final exam"
       back={QUIZZES_LINK}
       note={attempt && open ? `${attempt.answers.length + 1} of ${attempt.items.length}` : undefined}
+      Case={ExamCase}
       renderResult={(finished) => <ExamResult key={finished.attempt} attempt={finished} {...{ model, modules }} />}
     >
       <ExamStart model={model} />
@@ -53,6 +59,8 @@ function ExamView({ data: { assessment, modules } }: { readonly data: ExamData }
 function ExamStart({ model }: { readonly model: AttemptModel }): VNode {
   const { assessment, attempts } = model.state.value;
   const itemCount = countExamItems(assessment.concepts);
+  const caseCount = countExamCases(assessment.caseBank?.cases.length);
+  const ending = caseCount > 0 ? `, and then ${formatCount(caseCount, 'design')} to review` : '';
   const openAttempt = findOpenAttempt(attempts ?? []);
   const answeredCount = openAttempt?.answers.length ?? 0;
   const startLabel = attempts?.some(({ result }) => result) ? 'New attempt' : 'Start';
@@ -61,7 +69,7 @@ function ExamStart({ model }: { readonly model: AttemptModel }): VNode {
       <StartHeader count={itemCount} attempt={openAttempt} title="See what you know">
         {answeredCount > 0
           ? `You’ve answered ${answeredCount} of ${openAttempt?.items.length}. You’ll see the answers at the end.`
-          : `There are two questions on each key concept, which take about ${estimateExamMinutes(itemCount)} minutes. You can’t change an answer, and you see the results at the end. There’s no pass mark or time limit.`}
+          : `There are two questions on each key concept${ending}, which take about ${estimateExamMinutes(itemCount, caseCount)} minutes. You can’t change an answer, and you see the results at the end. There’s no pass mark or time limit.`}
       </StartHeader>
       <AttemptHistory model={model} />
       <StudyFooter

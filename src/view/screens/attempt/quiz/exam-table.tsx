@@ -1,9 +1,11 @@
 import type { VNode } from 'preact';
 import type { ModuleSummary } from '#content/compiled.ts';
-import type { DatedAttempt } from '#study/assessment/attempt.ts';
-import type { ConceptResult } from '#study/assessment/exam-result.ts';
+import { computeScore, type DatedAttempt, type Score } from '#study/assessment/attempt.ts';
+import { isCaseAnswer } from '#study/assessment/cases/case-answer.ts';
+import { countMisses, type ConceptResult } from '#study/assessment/exam-result.ts';
 import { toLocalDate, type StudyDay } from '#study/scheduling/study-day.ts';
 import { Icon } from '#view/ui/styles/icon.tsx';
+import { CASES_TITLE } from '#view/features/cases/case-links.ts';
 import { formatMonth } from '#view/features/formatting/format-date.ts';
 import styles from './exam-table.module.css';
 
@@ -15,8 +17,10 @@ interface ExamTableProps {
   readonly today: StudyDay;
 }
 
-/** Each concept's answers, which link to their questions. The first attempt has no comparison columns. */
+/** Each concept's answers and then the cases', which link to their questions. A first attempt has no comparisons. */
 export function ExamTable({ attempt, previous, results, modules, today }: ExamTableProps): VNode {
+  const cases = listCaseAnswers(attempt);
+  const previousCases = previous ? listCaseAnswers(previous) : [];
   return (
     <div class={`box ${styles.box}`}>
       <table class={styles.table}>
@@ -33,7 +37,7 @@ export function ExamTable({ attempt, previous, results, modules, today }: ExamTa
           {results.map((result) => (
             <tr key={result.concept.id} data-hue={modules.find(({ id }) => id === result.concept.module)?.hue}>
               <th scope="row">{result.concept.name}</th>
-              {previous && <td>{result.previous && `${result.previous.right} of ${result.previous.of}`}</td>}
+              {previous && <td>{result.previous && formatScore(result.previous)}</td>}
               <td class={styles.marks}>
                 <AnswerLinks attemptId={attempt.attempt} {...result} />
               </td>
@@ -44,9 +48,21 @@ export function ExamTable({ attempt, previous, results, modules, today }: ExamTa
               )}
             </tr>
           ))}
+          {cases.length > 0 && (
+            <tr>
+              <th scope="row">
+                {CASES_TITLE} <span class={`quiet ${styles.aside}`}>Not part of the score</span>
+              </th>
+              {previous && <td>{previousCases.length > 0 && formatScore(computeScore(previousCases, null))}</td>}
+              <td class={styles.marks}>
+                <AnswerLinks attemptId={attempt.attempt} answers={cases} />
+              </td>
+              {previous && <td />}
+            </tr>
+          )}
         </tbody>
       </table>
-      {!attempt.isOutscored && attempt.answers.some(({ isRight }) => !isRight) && (
+      {!attempt.isOutscored && results.some((result) => countMisses(result) > 0) && (
         <p class="quiet">
           A miss makes that concept’s quiz due again on your next study day. Your reviews bring back your mistakes, once
           you’ve read their lessons.
@@ -56,7 +72,15 @@ export function ExamTable({ attempt, previous, results, modules, today }: ExamTa
   );
 }
 
-const AnswerLinks = ({ attemptId, answers }: ConceptResult & { readonly attemptId: string }): VNode => (
+const listCaseAnswers = ({ answers }: DatedAttempt): ConceptResult['answers'] =>
+  answers.flatMap((answer, index) => (isCaseAnswer(answer) ? { number: index + 1, isRight: answer.isRight } : []));
+
+const formatScore = ({ right, of }: Pick<Score, 'right' | 'of'>): string => `${right} of ${of}`;
+
+const AnswerLinks = ({
+  attemptId,
+  answers,
+}: Pick<ConceptResult, 'answers'> & { readonly attemptId: string }): VNode => (
   <>
     {answers.map(({ number, isRight }) => (
       <a

@@ -96,7 +96,7 @@ const CorrectParts = ({ item }: { readonly item: Item }): VNode => (
 );
 
 /** Says what the learner chose, and why it's wrong. */
-function Mistakes({ item, draft, given }: OpenAttemptItem): VNode {
+function Mistakes({ item, draft, given }: OpenAttemptItem<Item>): VNode {
   if (given?.countsAs) return <p>This question was corrected after you answered it, so it still counts as wrong.</p>;
   const { mistakes = [], corrections = [] } = getItemRenderer(item).reasons?.(item, draft) ?? {};
   const sentences = mistakes.map(({ text, why = '' }) => `You answered “${stripFinalPunctuation(text)}”. ${why}`);

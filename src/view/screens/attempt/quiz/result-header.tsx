@@ -1,6 +1,7 @@
 import type { VNode } from 'preact';
 import { findItemBank } from '#study/assessment/assessment.ts';
 import type { Attempt, AttemptAnswer } from '#study/assessment/attempt.ts';
+import { isCaseAnswer } from '#study/assessment/cases/case-answer.ts';
 import { Milestone } from '#view/ui/layout/milestone.tsx';
 import type { AttemptModel } from '../attempt-model.ts';
 import type { AttemptState } from '../attempt-state.ts';
@@ -20,7 +21,8 @@ export function ResultHeader({ model, attempt, title, summary }: ResultHeaderPro
   const getConceptIndex = ({ keyConcept }: AttemptAnswer): number =>
     assessment.concepts.findIndex(({ id }) => id === keyConcept);
   const nodes = attempt.answers
-    .toSorted((a, b) => getConceptIndex(a) - getConceptIndex(b))
+    .filter((answer) => !isCaseAnswer(answer))
+    .sort((a, b) => getConceptIndex(a) - getConceptIndex(b))
     .map((answer) => ({ isLit: answer.isRight, hue: findModuleOfAnswer(answer, model.state.value)?.hue }));
   return (
     <div class={styles.header}>

@@ -1,0 +1,14 @@
+import type { VNode } from 'preact';
+import type { CaseItem } from '#content/questions/case.ts';
+import type { DatedAttempt } from '#study/assessment/attempt.ts';
+import type { OpenItem } from '#view/features/item/open-item.ts';
+import type { AttemptModel } from '../attempt-model.ts';
+
+/** What the frame gives a case. It's apart from the case's code, which a check or a quiz never loads. */
+export interface CaseProps {
+  readonly model: AttemptModel;
+  readonly attempt: DatedAttempt;
+  readonly openCase: OpenItem<CaseItem>;
+  /** Renders the footer of the last step. `onBack` returns to the verdict, if that was a step of its own. */
+  readonly renderEnd?: (onBack: (() => void) | undefined) => VNode;
+}

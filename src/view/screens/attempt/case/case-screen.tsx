@@ -1,0 +1,132 @@
+import type { VNode } from 'preact';
+import type { CaseBank, ModuleSummary } from '#content/compiled.ts';
+import { findOpenAttempt } from '#study/assessment/attempt.ts';
+import { findUntaughtCase } from '#study/assessment/cases/case-draw.ts';
+import { CASE_MINUTES } from '#study/assessment/cases/case-record.ts';
+import { buildCasePractice } from '#study/progress/course/build-quizzes.ts';
+import { toStudyDay } from '#study/scheduling/study-day.ts';
+import { href } from '#device/services/browser/navigation-service.ts';
+import { useServices } from '#device/services/services.ts';
+import { Button } from '#view/ui/controls/button.tsx';
+import { FooterAction, StudyFooter } from '#view/ui/layout/study-footer.tsx';
+import { CaseIllustration } from '#view/features/cases/case-illustration.tsx';
+import { CASES_PATH, CASES_TITLE } from '#view/features/cases/case-links.ts';
+import { NextActionButton, getNextDayAction, getShortActionLabel } from '#view/features/day/next-action.tsx';
+import { useTodayOverview } from '#view/features/day/use-day.ts';
+import { useScreenModel } from '#view/features/page/screen-model.ts';
+import type { Screen } from '#view/features/page/screen.ts';
+import { AttemptFrame } from '../attempt-frame.tsx';
+import { createAttemptModel, type AttemptModel } from '../attempt-model.ts';
+import { CaseFlow } from './case-flow.tsx';
+import { Assumptions } from './case-parts.tsx';
+import type { CaseProps } from './case-props.ts';
+import styles from './case.module.css';
+
+interface CaseData {
+  readonly bank: CaseBank;
+  readonly modules: readonly ModuleSummary[];
+}
+
+/** Asks one case after another. They all have the same colour, because a module's would be a hint. */
+export const caseScreen: Screen<CaseData> = {
+  isFocused: true,
+  activity: 'case',
+  load: async (_params, content) => {
+    const [bank, { modules }] = await Promise.all([content.cases(), content.track()]);
+    return bank && { bank, modules };
+  },
+  title: () => CASES_TITLE,
+  View: CaseView,
+};
+
+function CaseView({ data }: { readonly data: CaseData }): VNode {
+  const model = useScreenModel((services) => createAttemptModel(services, buildCasePractice(data.bank)));
+  const item = model.state.value.open?.item;
+  return (
+    <AttemptFrame
+      model={model}
+      title={item?.kind === 'case' ? item.title : CASES_TITLE}
+      back={{ path: '/questions/', name: 'Questions to ask' }}
+      hue={data.modules.at(-1)?.hue}
+      Case={PracticeCase}
+    >
+      <CaseStart model={model} {...data} />
+    </AttemptFrame>
+  );
+}
+
+const PracticeCase = (props: CaseProps): VNode => (
+  <CaseFlow {...props} renderEnd={(onBack) => <CaseEnd model={props.model} onBack={onBack} />} />
+);
+
+/** The main button follows the day's plan, and another case is always on offer. */
+function CaseEnd({
+  model,
+  onBack,
+}: {
+  readonly model: AttemptModel;
+  readonly onBack: (() => void) | undefined;
+}): VNode {
+  const day = useTodayOverview();
+  const action = day === undefined ? undefined : getNextDayAction(day);
+  const isCaseNext = action?.path.startsWith(CASES_PATH);
+  const secondary = isCaseNext ? (
+    <FooterAction href={href('/')}>Stop here</FooterAction>
+  ) : (
+    <FooterAction onClick={model.followStartLink}>Another case</FooterAction>
+  );
+  return (
+    <StudyFooter canScroll onBack={onBack} secondary={action && secondary}>
+      {action && (
+        <NextActionButton
+          action={{ ...action, label: isCaseNext ? 'Next case' : getShortActionLabel(action) }}
+          onClick={isCaseNext ? model.followStartLink : undefined}
+        />
+      )}
+    </StudyFooter>
+  );
+}
+
+/** Explains the rules, and says so if the next case needs a section that the learner hasn't done. */
+function CaseStart({ model, bank, modules }: CaseData & { readonly model: AttemptModel }): VNode {
+  const today = toStudyDay(useServices().clock.now());
+  const { attempts, questionHistory } = model.state.value;
+  const isOpen = findOpenAttempt(attempts ?? []) !== undefined;
+  const untaughtCase = attempts && !isOpen ? findUntaughtCase(bank.cases, questionHistory, today) : undefined;
+  const unread = modules
+    .flatMap(({ id, sections }) => sections.map((section) => ({ ...section, path: `/learn/${id}/${section.id}/` })))
+    .find(({ id }) => untaughtCase?.lesson.includes(id) && !questionHistory.knownSections.has(id));
+  return (
+    <>
+      <div class="stack loose">
+        <div class={styles.illustration} aria-hidden>
+          <CaseIllustration />
+        </div>
+        <p class="read">
+          Read a design in five sentences, and find the one that breaks a requirement. Some designs are sound, so you
+          can also approve. A case takes about {CASE_MINUTES} minutes.
+        </p>
+        {unread && (
+          <p class="read">
+            <b>The next case needs “{unread.title}”, which you haven’t finished.</b>
+          </p>
+        )}
+        <h2 class={styles.heading}>What can fail?</h2>
+        <Assumptions lines={bank.whatCanFail} />
+      </div>
+      {unread ? (
+        <StudyFooter secondary={<FooterAction onClick={model.resumeOrBegin}>Try it anyway</FooterAction>}>
+          <Button variant="go" href={href(unread.path)}>
+            Read the section
+          </Button>
+        </StudyFooter>
+      ) : (
+        <StudyFooter isCentred>
+          <Button variant="go" isDisabled={attempts === null} onClick={model.resumeOrBegin}>
+            {isOpen ? 'Continue' : 'Start'}
+          </Button>
+        </StudyFooter>
+      )}
+    </>
+  );
+}

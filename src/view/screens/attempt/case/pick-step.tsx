@@ -1,0 +1,123 @@
+import type { VNode } from 'preact';
+import { useEffect, useId, useRef, useState } from 'preact/hooks';
+import type { CaseBank } from '#content/compiled.ts';
+import { APPROVAL } from '#study/assessment/cases/case-answer.ts';
+import { OptionList } from '#view/ui/answers/option-list.tsx';
+import { Button } from '#view/ui/controls/button.tsx';
+import { Dialog } from '#view/ui/controls/dialog.tsx';
+import { createDigitShortcuts, useShortcuts } from '#view/ui/controls/shortcuts.ts';
+import { bringIntoView } from '#view/ui/layout/bring-into-view.ts';
+import { FooterAction, StudyFooter } from '#view/ui/layout/study-footer.tsx';
+import { useScrollAnchor } from '#view/ui/layout/use-scroll-anchor.ts';
+import { CASES_TITLE } from '#view/features/cases/case-links.ts';
+import { Assumptions, Brief, Choice, StepHeading, StepLayout } from './case-parts.tsx';
+import type { CaseProps } from './case-props.ts';
+import styles from './case.module.css';
+
+/** Shows the design. The learner picks a sentence and the question that they'd ask about it, or approves. */
+export function PickStep({ model, openCase, onContinue }: CaseProps & { readonly onContinue: () => void }): VNode {
+  const { item, draft } = openCase;
+  const { kind, caseBank } = model.state.value.assessment;
+  const { sentence, question } = draft.pairs;
+  const id = useId();
+  const listRef = useRef<HTMLDivElement>(null);
+  const holdInPlace = useScrollAnchor();
+  const findInput = (value: string) => listRef.current?.querySelector<HTMLElement>(`input[value="${value}"]`);
+  const pickSentence = (choice: string): void => {
+    // The questions move from the last sentence to this one, which mustn't slip from under the finger.
+    holdInPlace(findInput(choice));
+    model.updateDraft({ pairs: { ...draft.pairs, sentence: choice } });
+  };
+  const choices = [...item.sentences.map((entry) => entry.id), APPROVAL];
+  // The sentences' numbers are their keys, so the list doesn't show any others.
+  useShortcuts(
+    createDigitShortcuts(choices, (choice) => {
+      findInput(choice)?.focus();
+      pickSentence(choice);
+    }),
+  );
+  const questionList = (
+    <QuestionList
+      questions={caseBank?.questions ?? []}
+      chosen={question}
+      onChoose={(choice) => model.updateDraft({ pairs: { ...draft.pairs, question: choice } })}
+    />
+  );
+  const options = choices.map((choice) => ({
+    id: choice,
+    text: <Choice item={item} id={choice} />,
+    followUp: choice === sentence && choice !== APPROVAL && questionList,
+  }));
+  const focusQuestions = (): void => listRef.current?.querySelector<HTMLElement>('fieldset fieldset input')?.focus();
+  return (
+    <>
+      <StepLayout step="pick" picture={item.picture}>
+        {kind === 'exam' && (
+          <p class="kicker" id={`${id}-title`}>
+            {CASES_TITLE}: {item.title}
+          </p>
+        )}
+        <Brief item={item} id={`${id}-brief`} />
+        <StepHeading describedBy={`${id}-title ${id}-picture ${id}-brief`}>
+          Does a sentence break a requirement?
+        </StepHeading>
+        <span hidden id={`${id}-picture`}>
+          {kind !== 'exam' && `${item.title}. `}
+          {item.picture.meaning}
+        </span>
+        <div ref={listRef}>
+          <OptionList label="Your answer" options={options} chosen={sentence ?? null} onChoose={pickSentence} />
+        </div>
+      </StepLayout>
+      <StudyFooter canScroll secondary={<WhatCanFail lines={caseBank?.whatCanFail ?? []} />}>
+        <Button variant="go" isDisabled={!sentence} onClick={model.response.value ? onContinue : focusQuestions}>
+          {sentence && !model.response.value ? 'Pick a question' : 'Continue'}
+        </Button>
+      </StudyFooter>
+    </>
+  );
+}
+
+interface QuestionListProps {
+  readonly questions: CaseBank['questions'];
+  readonly chosen: string | undefined;
+  readonly onChoose: (id: string) => void;
+}
+
+/** Scrolling waits this long, so that the second tap of a double tap can't land on a question. */
+const SCROLL_DELAY_MS = 500;
+
+function QuestionList({ questions, chosen, onChoose }: QuestionListProps): VNode {
+  const name = useId();
+  const ref = useRef<HTMLFieldSetElement>(null);
+  useEffect(() => {
+    if (chosen !== undefined) return undefined;
+    const timer = setTimeout(() => bringIntoView(ref.current, 'nearest'), SCROLL_DELAY_MS);
+    return () => clearTimeout(timer);
+  }, [chosen]);
+  return (
+    <fieldset class={styles.questions} ref={ref}>
+      <legend>Which question would you ask?</legend>
+      {questions.map(({ id, text }) => (
+        <label key={id}>
+          <input type="radio" name={name} checked={id === chosen} onChange={() => onChoose(id)} />
+          {text}
+        </label>
+      ))}
+    </fieldset>
+  );
+}
+
+function WhatCanFail({ lines }: { readonly lines: readonly string[] }): VNode {
+  const [isOpen, setOpen] = useState(false);
+  return (
+    <>
+      <FooterAction onClick={() => setOpen(true)}>What can fail?</FooterAction>
+      {isOpen && (
+        <Dialog title="What can fail?" isOpen onClose={() => setOpen(false)} closesOnBackdropClick>
+          <Assumptions lines={lines} />
+        </Dialog>
+      )}
+    </>
+  );
+}

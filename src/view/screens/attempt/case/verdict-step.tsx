@@ -1,0 +1,167 @@
+import type { VNode } from 'preact';
+import { useId } from 'preact/hooks';
+import type { CaseBank } from '#content/compiled.ts';
+import type { CaseFlaw, CaseItem } from '#content/questions/case.ts';
+import { APPROVAL, getCaseKey } from '#study/assessment/cases/case-answer.ts';
+import { findCaseRecord, isWaitingToReturn } from '#study/assessment/cases/case-record.ts';
+import { href } from '#device/services/browser/navigation-service.ts';
+import { Prose } from '#view/figures/prose.tsx';
+import { AnsweredRow } from '#view/ui/answers/answered-options.tsx';
+import { Button } from '#view/ui/controls/button.tsx';
+import { Disclosure } from '#view/ui/controls/disclosure.tsx';
+import { FooterAction, StudyFooter } from '#view/ui/layout/study-footer.tsx';
+import { Icon } from '#view/ui/styles/icon.tsx';
+import { useCardDialog } from '#view/features/card-editor/use-card-dialog.tsx';
+import { getParagraphPath } from '#view/features/reading/paragraph-path.ts';
+import { Choice, DesignDisclosure, ReviewComment, StepHeading, StepLayout } from './case-parts.tsx';
+import type { CaseProps } from './case-props.ts';
+import styles from './case.module.css';
+
+interface VerdictStepProps extends CaseProps {
+  /** What the learner typed, which may be nothing. */
+  readonly words: string;
+  readonly onContinue: () => void;
+}
+
+/** Plays out the failure beside the learner's words. A sound design has no fixes, so this is its last step. */
+export function VerdictStep({ model, attempt, openCase, words, renderEnd, onContinue }: VerdictStepProps): VNode {
+  const id = useId();
+  const { item, draft } = openCase;
+  const { assessment, questionHistory } = model.state.value;
+  const { sentence: pick = APPROVAL, question } = draft.pairs;
+  const key = getCaseKey(item);
+  const isRight = pick === key;
+  // The record is missing until a first answer has been saved.
+  const record = findCaseRecord(questionHistory.caseRecords, item.id);
+  const comesBack = !isRight && (!record || (isWaitingToReturn(record) && record.first.day === attempt.day));
+  const wrongSentence = isRight ? undefined : item.sentences.find((sentence) => sentence.id === pick);
+  const lessonUrl = href(getParagraphPath(item.teaches, item.module));
+  return (
+    <>
+      <StepLayout step="verdict" picture={item.story.picture}>
+        <div class={styles.verdict} data-right={isRight}>
+          <Icon name={isRight ? 'check' : 'cross'} />
+          <StepHeading describedBy={`${id}-answer ${id}-lesson`}>{describeVerdict(item, isRight)}</StepHeading>
+        </div>
+        <ul class="stack" id={`${id}-answer`}>
+          {wrongSentence && (
+            <AnsweredRow
+              text={<Choice item={item} id={pick} />}
+              isRight={false}
+              note="This one is fine."
+              why={<Prose text={wrongSentence.why ?? ''} />}
+            />
+          )}
+          <AnsweredRow
+            text={<Choice item={item} id={key} />}
+            isRight
+            note={!item.flaw && 'The closest call:'}
+            why={<Prose text={item.story.text} />}
+          />
+        </ul>
+        {words.trim() !== '' && (
+          <section class={`stack tight ${styles.quote}`}>
+            <h2 class="kicker">What you said</h2>
+            <p class={styles.words} dir="auto">
+              {words}
+            </p>
+          </section>
+        )}
+        {item.flaw ? (
+          <QuestionFeedback
+            id={`${id}-lesson`}
+            {...{ item, flaw: item.flaw, askedId: isRight ? question : undefined }}
+            questions={assessment.caseBank?.questions ?? []}
+          />
+        ) : (
+          <ReviewComment item={item} id={`${id}-lesson`} />
+        )}
+        {comesBack && <p class="quiet">Today will ask you this case once more, on a later day.</p>}
+        <Folds item={item} shownIds={[pick, key]} lessonUrl={item.flaw ? undefined : lessonUrl} />
+      </StepLayout>
+      {item.flaw ? (
+        <StudyFooter canScroll secondary={<FooterAction href={lessonUrl}>See the lesson</FooterAction>}>
+          <Button variant="go" onClick={onContinue}>
+            Choose a fix
+          </Button>
+        </StudyFooter>
+      ) : (
+        renderEnd?.(undefined)
+      )}
+    </>
+  );
+}
+
+function describeVerdict({ flaw, sentences }: CaseItem, isRight: boolean): string {
+  if (!flaw) return `${isRight ? 'Correct.' : 'Not quite.'} This design is sound.`;
+  const number = sentences.findIndex(({ id }) => id === flaw.sentence) + 1;
+  return isRight ? 'You found it.' : `Not quite. The flaw is in sentence ${number}.`;
+}
+
+interface QuestionFeedbackProps {
+  readonly id: string;
+  readonly item: CaseItem;
+  readonly flaw: CaseFlaw;
+  readonly questions: CaseBank['questions'];
+  /** The learner's question, if they asked it about the right sentence. */
+  readonly askedId: string | undefined;
+}
+
+function QuestionFeedback({ id, item, flaw, questions, askedId }: QuestionFeedbackProps): VNode {
+  const findText = (questionId: string | undefined) => questions.find((entry) => entry.id === questionId)?.text;
+  const describeAskedQuestion = (): string => {
+    if (askedId === item.question) return 'Your question exposes it.';
+    if (!askedId || !findText(askedId)) return 'This question exposes it.';
+    return flaw.otherQuestions.includes(askedId)
+      ? `This question exposes it, and “${findText(askedId)}” works too.`
+      : `This question gets there sooner than “${findText(askedId)}”`;
+  };
+  return (
+    <section class={`stack tight ${styles.picked}`} id={id}>
+      <h2>{findText(item.question)}</h2>
+      <p>
+        {describeAskedQuestion()} <Prose text={flaw.why} />
+      </p>
+    </section>
+  );
+}
+
+interface FoldsProps {
+  readonly item: CaseItem;
+  /** The sentences that the verdict has already explained. */
+  readonly shownIds: readonly string[];
+  /** Set if the footer has no room for the link. */
+  readonly lessonUrl: string | undefined;
+}
+
+function Folds({ item, shownIds, lessonUrl }: FoldsProps): VNode {
+  const { open, dialog } = useCardDialog();
+  const report = (): void => open({ kind: 'report', what: 'case', reported: { ...item, prompt: item.title } });
+  return (
+    <div class={styles.folds}>
+      <Disclosure
+        summary={shownIds.every((id) => id === APPROVAL) ? 'Why is each sentence fine?' : 'Why are the others fine?'}
+      >
+        <ul class="stack">
+          {item.sentences
+            .filter(({ id }) => !shownIds.includes(id))
+            .map(({ id, why = '' }) => (
+              <AnsweredRow key={id} text={<Choice item={item} id={id} />} note={null} why={<Prose text={why} />} />
+            ))}
+        </ul>
+      </Disclosure>
+      <DesignDisclosure item={item} />
+      <div class="buttons">
+        {lessonUrl && (
+          <Button variant="quiet" href={lessonUrl}>
+            See the lesson
+          </Button>
+        )}
+        <Button variant="quiet" onClick={report}>
+          Report a mistake
+        </Button>
+      </div>
+      {dialog}
+    </div>
+  );
+}
