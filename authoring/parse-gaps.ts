@@ -13,9 +13,9 @@ export interface FileParseGap extends ParseGap {
 
 /**
  * How much a rule has to read to produce one issue: a single `value`, a `picture`, an `entry` such as a step or a card,
- * or the whole `course`. `and names` means that it also looks up IDs in other entries and files.
+ * a `file`, or the whole `course`. `and names` means that it also looks up IDs in other entries and files.
  */
-export type RuleScope = 'value' | 'value and names' | 'picture' | 'entry' | 'entry and names' | 'course';
+export type RuleScope = 'value' | 'value and names' | 'picture' | 'entry' | 'entry and names' | 'file' | 'course';
 
 /**
  * Runs `findIssues`, and drops any issue that a gap might have caused. If the gaps could affect all of a rule's issues,
@@ -50,6 +50,7 @@ export function tryDespiteParseGaps<Value>(compute: () => Value): Value | undefi
 function couldAffect(gap: ParseGap, issuePath: string, scope: RuleScope): boolean {
   if (isWithinPath(issuePath, gap.path)) return true;
   if (scope === 'picture') return preventsPictureLayout(gap) && isWithinPath(issuePath, getEntryPath(gap));
+  if (scope === 'file') return !isInPicture(gap) && !isProse(gap);
   // A gap elsewhere in the entry only affects rules that read the whole entry, and only if it isn't in a picture or
   // prose.
   if (!scope.startsWith('entry') || isInPicture(gap) || isProse(gap)) return false;
@@ -60,7 +61,7 @@ function couldAffect(gap: ParseGap, issuePath: string, scope: RuleScope): boolea
 const getEntryPath = ({ path }: ParseGap): string => /^\w*(\[\d+\])?/.exec(path)?.[0] ?? '';
 
 /** A step's `after` counts too, because it's a change to the picture. */
-const isInPicture = ({ path }: ParseGap): boolean => /\.(picture|after)\b/.test(path);
+const isInPicture = ({ path }: ParseGap): boolean => /(^|\.)(picture|after)\b/.test(path);
 
 /**
  * Matches the paths of text that's only displayed. Rules do depend on IDs, option text, and the prompts of cards and

@@ -54,6 +54,22 @@ export const WORD_GUESS_SCORE_LIMIT = 0.5;
  */
 export const SMALL_BANK_LIMITS = { least: 5, most: 15, guessScoreLimit: 0.7 } as const;
 
+/** The word count of a sentence in a case's design. */
+export const CASE_SENTENCE_WORD_RANGE = { least: 12, most: 17 } as const;
+/** A whole procedure needs more room, so `count` sentences of a design may have up to this many `words`. */
+export const LONG_CASE_SENTENCE_LIMITS = { count: 2, words: 24 } as const;
+/** The limits on a course's cases taken together. A design has six possible answers, so chance scores a sixth. */
+export const CASE_BANK_LIMITS = {
+  /** With fewer pairs, luck decides most of these shares, so they aren't checked. */
+  minPairs: 10,
+  /** The share of all designs that are sound. */
+  soundShare: { least: 1 / 6, most: 1 / 3 },
+  /** The share of all flaws that are in each of the five positions. */
+  positionShare: { least: 0.1, most: 1 / 3 },
+  /** The share of all designs that a guesser may get right by their wording. */
+  maxGuessShare: 0.3,
+} as const;
+
 export const isInAmountRange = (value: number, range: AmountRange): boolean =>
   range.least <= value && value <= (range.most ?? Infinity);
 export const formatAmountRange = ({ least, most }: AmountRange): string =>

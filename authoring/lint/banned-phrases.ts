@@ -29,6 +29,15 @@ export const bannedOptionPhrases: readonly BannedPhrase[] = [
   { pattern: /\bnever\b/i, reason: 'no “never” in an option' },
 ];
 
+/**
+ * Phrases to avoid in the sentences of a case's design, because a hint of doubt points at the flaw. `bannedPhrases`
+ * already has "simply".
+ */
+export const bannedDesignPhrases: readonly BannedPhrase[] = [
+  { pattern: /\bassum(e|es|ed|ing)\b/i, reason: 'no “assumes” in a design; say what the system does' },
+  { pattern: /\bshould(n[’']t)?\b/i, reason: 'no “should” in a design; say what the system does' },
+];
+
 /** Regex alternatives for words that are already negative, so putting "not" before one makes a double negative. */
 const NEGATIVE_WORDS =
   'unlikely|unsafe|unable|unavailable|unreachable|unrelated|uncommon|unreliable|unaware|unknown|unusual|impossible|improbable|incorrect|invalid|inconsistent|without|nothing|never|none|no';

@@ -8,7 +8,9 @@ import { getItemOptions } from './item-parts.ts';
  * Ranks an option as a learner who knows nothing about the subject might. This guesser picks the highest-ranked option,
  * and breaks ties at random.
  */
-export type GuessingStrategy = (option: ItemOption, item: Item) => number;
+export type GuessingStrategy<Question = Item> = (option: GuessedOption, question: Question) => number;
+
+type GuessedOption = Pick<ItemOption, 'text' | 'isRight'>;
 
 /**
  * Returns the proportion of items that a guesser is expected to answer correctly, from 0 to 1. Only items with exactly
@@ -17,27 +19,35 @@ export type GuessingStrategy = (option: ItemOption, item: Item) => number;
 export function computeGuesserScore(items: readonly Item[], strategy: GuessingStrategy): number | null {
   const scores = items.flatMap((item) => {
     const options = getSingleChoiceOptions(item);
-    if (options.length === 0) return [];
-    const ranks = options.map((option) => strategy(option, item));
-    const topOptions = options.filter((_, index) => ranks[index] === Math.max(...ranks));
-    return [topOptions.filter((option) => option.isRight === true).length / topOptions.length];
+    return options.length === 0 ? [] : [computeGuessChance(options, item, strategy)];
   });
   return scores.length === 0 ? null : scores.reduce((sum, score) => sum + score, 0) / scores.length;
 }
 
+/** Returns the chance that a guesser picks a correct one of a question's options, from 0 to 1. */
+export function computeGuessChance<Question>(
+  options: readonly GuessedOption[],
+  question: Question,
+  strategy: GuessingStrategy<Question>,
+): number {
+  const ranks = options.map((option) => strategy(option, question));
+  const topOptions = options.filter((_, index) => ranks[index] === Math.max(...ranks));
+  return topOptions.filter((option) => option.isRight === true).length / topOptions.length;
+}
+
 /** Reverses a strategy, to model a learner who notices that the questions were written to defeat the original one. */
 export const invertStrategy =
-  (strategy: GuessingStrategy): GuessingStrategy =>
-  (option, item) =>
-    -strategy(option, item);
+  <Question>(strategy: GuessingStrategy<Question>): GuessingStrategy<Question> =>
+  (option, question) =>
+    -strategy(option, question);
 
-export const rankByLength: GuessingStrategy = (option) => markupToPlainText(option.text).length;
+export const rankByLength: GuessingStrategy<unknown> = (option) => markupToPlainText(option.text).length;
 
-/** Ranks an option by the number of words that it shares with the text that teaches the item. */
+/** Ranks an option by the number of words that it shares with some other text, such as its lesson. */
 export const createFamiliarWordsStrategy =
-  (getTaughtWords: (item: Item) => ReadonlySet<string>): GuessingStrategy =>
-  (option, item) =>
-    [...extractMeaningfulWords([option.text])].filter((word) => getTaughtWords(item).has(word)).length;
+  <Question = Item>(getFamiliarWords: (question: Question) => ReadonlySet<string>): GuessingStrategy<Question> =>
+  (option, question) =>
+    [...extractMeaningfulWords([option.text])].filter((word) => getFamiliarWords(question).has(word)).length;
 
 /**
  * Returns the proportion of items whose correct option is the longest (or joint longest), or `null` if no item has

@@ -9,6 +9,7 @@ import { checkRevisions, checkRemovedIds } from '../release/releases.ts';
 import { checkBankFairness, checkKeyConceptQuestions, checkBankSizes } from './bank.ts';
 import { checkCards, checkCardFigures, checkCardStepPictures } from './card-rules.ts';
 import { checkCaseReferences, checkCases, checkWhatCanFail } from './case-rules.ts';
+import { checkCaseStyle } from './case-style.ts';
 import { checkCitations } from './citation-rules.ts';
 import { checkCodeBlocks } from './code-rules.ts';
 import { checkConcepts, checkConceptOrder } from './concept-rules.ts';
@@ -29,6 +30,7 @@ import {
   checkSectionPictures,
   checkQuestionPictures,
 } from './picture-rules.ts';
+import { checkGuessableCases } from './guessable-cases.ts';
 import { checkGuessableClaims } from './guessable-claims.ts';
 import { checkPuzzleOpenings } from './puzzle-openings.ts';
 import { checkPuzzles } from './puzzle-rules.ts';
@@ -81,9 +83,11 @@ const LINT_RULES: readonly (readonly [LintRule, RuleScope, Severity])[] = [
   [checkSectionPictures, 'picture', 'broken'],
   [checkQuestionPictures, 'picture', 'broken'],
   [checkCasePictures, 'picture', 'broken'],
-  [checkCases, 'entry', 'broken'],
+  [checkCases, 'file', 'broken'],
   [checkCaseReferences, 'value and names', 'broken'],
   [checkWhatCanFail, 'value', 'broken'],
+  [checkCaseStyle, 'file', 'style'],
+  [checkGuessableCases, 'course', 'style'],
   [checkPuzzles, 'entry and names', 'broken'],
   [checkPuzzleOpenings, 'entry', 'style'],
   [checkGuessableClaims, 'course', 'style'],

@@ -1,5 +1,5 @@
 import { allItems, type Course } from '../course.ts';
-import { issueAt, withRemedy, type ContentIssue } from '../issue.ts';
+import { issueAt, withRemedy, type ContentIssue, type Located } from '../issue.ts';
 import { listMarkupNodes, type MarkupNode } from '#content/text/markup.ts';
 import { parseParagraphs } from '#content/text/paragraph-breaks.ts';
 import { getItemOptions } from './item-parts.ts';
@@ -14,9 +14,11 @@ import {
 } from './banned-phrases.ts';
 import { allTexts, type LocatedText } from './texts.ts';
 
+const REWORDING_REMEDY = 'Reword the text without that.';
+
 /** Reports banned phrases in any text, and double negatives in the items' text, prompts and options. */
 export const checkWording: LintRule = (course) =>
-  withRemedy('Reword the text without that.', [
+  withRemedy(REWORDING_REMEDY, [
     ...allTexts(course).flatMap((text) =>
       findPhraseViolations(extractProse(text.nodes), bannedPhrases).map((reason) => issueAt(text, '', reason)),
     ),
@@ -41,6 +43,15 @@ export const checkWording: LintRule = (course) =>
       ];
     }),
   ]);
+
+/** Reports each of these phrases that appears in a piece of markup. */
+export function checkPhrases(text: Located<string>, phrases: readonly BannedPhrase[]): readonly ContentIssue[] {
+  const reasons = findPhraseViolations(extractProse(listMarkupNodes(text.value)), phrases);
+  return withRemedy(
+    REWORDING_REMEDY,
+    reasons.map((reason) => issueAt(text, '', reason)),
+  );
+}
 
 const findPhraseViolations = (prose: string, phrases: readonly BannedPhrase[]): readonly string[] =>
   phrases.filter(({ pattern }) => pattern.test(prose)).map(({ reason }) => reason);

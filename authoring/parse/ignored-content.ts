@@ -12,7 +12,7 @@ import type { ContentFile } from './parse-json.ts';
 const JSON_LIKE_EXTENSION = /\.(h?json[c5l]?|jsn|josn|jsno)(\.(txt|rtf|md|docx?|js))?[ .]*$/i;
 /** Matches a data file in another format, or without an extension, in a location that's reserved for content. */
 const OTHER_FORMAT_PATH =
-  /^((?:modules\/[^/]+\/(?:sections|cards|check)\/[\w -]+)|concepts|questions)(\.(txt|ya?ml|[ct]sv))?$/i;
+  /^((?:(?:modules\/[^/]+\/(?:sections|cards|check)|cases)\/[\w -]+)|concepts|questions)(\.(txt|ya?ml|[ct]sv))?$/i;
 
 /** Whether a file seems to be intended as content. Both `name` and `allNames` are paths within the course's folder. */
 export function looksLikeContent(name: string, allNames: readonly string[]): boolean {

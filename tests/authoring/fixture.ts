@@ -1,6 +1,7 @@
 import { failed } from '#base/result.ts';
 import { lintCourse } from '#authoring/lint/lint-course.ts';
 import type { Card } from '#content/questions/card.ts';
+import type { SourceCase } from '#content/questions/case.ts';
 import type { DrillFamilySummary } from '#content/compiled.ts';
 import type { Course } from '#authoring/course.ts';
 import { formatIssue } from '#authoring/issue.ts';
@@ -34,6 +35,7 @@ export interface CourseFixture {
   drills: DrillFamilySummary[];
   concepts: Concept[];
   questions: SourceQuestion[];
+  cases: SourceCase[];
   puzzles: Puzzle[];
   records: RecordedRun[];
   referencePages: ReferencePage[];
@@ -46,6 +48,7 @@ export interface CourseFixture {
 
 export const fixtureFolder = 'content/ferries/';
 export const puzzlePath = (name: string): string => `${fixtureFolder}puzzles/${name}.json`;
+export const casePath = (name: string): string => `${fixtureFolder}cases/${name}.json`;
 export const deeperPath = (name: string): string => `${fixtureFolder}modules/9.1/sections/${name}.json`;
 export const referencePath = (name: string): string => `${fixtureFolder}reference/${name}.json`;
 export const designPath = (name: string): string => `${fixtureFolder}designs/${name}.json`;
@@ -83,6 +86,7 @@ export function toContentFiles(fixture: CourseFixture): ContentFile[] {
     released: fixture.released,
   };
   const puzzleFiles = fixture.puzzles.map((puzzle) => [puzzlePath(puzzle.id), puzzle] as const);
+  const caseFiles = fixture.cases.map((pair) => [casePath(pair.id), pair] as const);
   const deeperFiles = fixture.deeper.map((section) => [deeperPath(section.id), section] as const);
   const fixedFiles = Object.entries(contents).map(
     ([name, content]) => [fixturePaths[name as keyof typeof fixturePaths].replace('9.1', moduleId), content] as const,
@@ -98,6 +102,7 @@ export function toContentFiles(fixture: CourseFixture): ContentFile[] {
     ...fixedFiles,
     ...drillFiles,
     ...deeperFiles,
+    ...caseFiles,
     ...puzzleFiles,
     ...recordFiles,
     ...referenceFiles,
@@ -291,6 +296,7 @@ export function validFixture(): CourseFixture {
     ],
     questions: buildQuestions(),
     drills: [],
+    cases: [],
     puzzles: [],
     records: [],
     referencePages: [],
