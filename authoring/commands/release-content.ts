@@ -30,7 +30,7 @@ export function main(root: string): number {
   }
   if (edits.length > 0) {
     console.log(
-      "That's right for a wording change. A check question with a new answer needs a new id, and a card with a new fact needs a major revision.",
+      "That's right for a wording change. A check question or case with a new answer needs a new id, and a card with a new fact needs a major revision.",
     );
   }
   const ledger = buildNextLedger(course);

@@ -2,6 +2,7 @@
  * Learners' progress is stored under the IDs of sections, cards and other content. The ledger (`released.json`) records
  * which IDs have been released, so that a later edit can't silently change what one of them means.
  */
+import { allCaseDesigns } from '../cases.ts';
 import { allCards, allItems, allSections, type Course } from '../course.ts';
 import { type ContentIssue, type Located, issueAt } from '../issue.ts';
 import type { Ledger, ReleasedKind } from '#content/ledger.ts';
@@ -23,6 +24,7 @@ interface ReleasableEntry extends Located<VersionedContent> {
 }
 
 interface ItemJson extends VersionedContent {
+  readonly $schema?: string;
   readonly twin?: object;
 }
 
@@ -134,14 +136,17 @@ function listReleasableEntries(course: Course): readonly ReleasableEntry[] {
   // A twin has its own revision, but it inherits the fields that it doesn't set from the original question. So the
   // twin's digest covers both, while the original's digest excludes the twin.
   const getItemSource = (item: Located<VersionedContent>): object => {
-    const path = item.path.replace(/\.twin$/, '');
-    const { twin, rev: _rev, revReason: _reason, ...question } = getSource({ ...item, path }) as ItemJson;
+    const path = item.path.replace(/(^|\.)twin$/, '');
+    const source = getSource({ ...item, path }) as ItemJson;
+    const { $schema: _schema, twin, rev: _rev, revReason: _reason, ...question } = source;
     return path === item.path ? question : { ...twin, question };
   };
   return [
     ...toEntries('section', allSections(course)),
     ...toEntries('card', allCards(course)),
     ...toEntries('item', allItems(course), getItemSource),
+    // A case is stored in attempts like any other item, so the same rules protect its ID.
+    ...toEntries('item', allCaseDesigns(course), getItemSource),
     ...toEntries('concept', course.concepts),
     ...toEntries('question', course.questions),
     ...toEntries('puzzle', course.puzzles),

@@ -22,7 +22,7 @@ export const tombstonesFile = z.strictObject({
     .array(
       z.strictObject({
         id: sharedKeys.id,
-        kind: releasedKind.describe('What the id referred to.'),
+        kind: releasedKind.describe('What the id referred to. A check question or a case is an item.'),
         reason: z.string().describe('Why it was removed.'),
         prompt: z
           .string()

@@ -1,11 +1,22 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { formatIssue } from '#authoring/issue.ts';
+import { bumpMinorRevision } from '#authoring/release/bump-revision.ts';
 import { computeReleaseDigest } from '#authoring/release/digests.ts';
-import { buildNextLedger, checkRevisions, checkRemovedIds } from '#authoring/release/releases.ts';
+import { buildNextLedger, checkRevisions, checkRemovedIds, findUnversionedEdits } from '#authoring/release/releases.ts';
+import type { SourceCase } from '#content/questions/case.ts';
 import type { Round } from '#content/puzzles/puzzle.ts';
 import { compareRevisions } from '#content/revision.ts';
-import { parseFixture, fixturePaths, puzzlePath, validFixture, validPuzzle, type CourseFixture } from '../fixture.ts';
+import { addCase } from '../case-fixture.ts';
+import {
+  casePath,
+  parseFixture,
+  fixturePaths,
+  puzzlePath,
+  validFixture,
+  validPuzzle,
+  type CourseFixture,
+} from '../fixture.ts';
 
 /** Releases the fixture course, applies `editFixture`, and returns the issues about revisions and removed IDs. */
 function findIssuesAfterRelease(editFixture: (fixture: CourseFixture) => void): string[] {
@@ -144,4 +155,40 @@ test('revisions are compared as numbers, not as strings', async () => {
       },
     ),
   );
+});
+
+describe('a released pair of cases', () => {
+  function editReleasedCase(editPair: (pair: SourceCase, fixture: CourseFixture) => unknown): CourseFixture {
+    const fixture = validFixture();
+    const pair = addCase(fixture);
+    fixture.released = buildNextLedger(parseFixture(fixture));
+    editPair(pair, fixture);
+    return fixture;
+  }
+  const findIssues = (fixture: CourseFixture): string[] =>
+    [checkRevisions, checkRemovedIds].flatMap((check) => check(parseFixture(fixture))).map(formatIssue);
+
+  test('needs a new ID for a design whose answer changes, but not for the other design', () => {
+    const fixture = editReleasedCase(({ twin, flaw }) => (twin.flaw = { ...flaw!, sentence: 'board' }));
+    expect(findIssues(fixture)).toEqual([expect.stringMatching(/: twin\.rev: .*new id.*tombstone/)]);
+  });
+
+  test('gets a new revision for both designs when their shared text is reworded', () => {
+    const fixture = editReleasedCase((pair) => (pair.title = 'Tickets for the ferry'));
+    const edits = findUnversionedEdits(parseFixture(fixture));
+    expect(edits.map(({ file }) => file)).toEqual([casePath('ferry-tickets'), casePath('ferry-tickets')]);
+    const bumped: SourceCase = JSON.parse(edits.reduce(bumpMinorRevision, JSON.stringify(fixture.cases[0])));
+    expect(bumped).toMatchObject({ rev: '1.1', twin: { rev: '1.1' } });
+    expect(findIssues({ ...fixture, cases: [bumped] })).toEqual([]);
+  });
+
+  test('needs a tombstone for each design once it’s removed', () => {
+    const fixture = editReleasedCase((_, { cases, tombstones }) => {
+      cases.pop();
+      tombstones.push({ id: 'ferry-tickets', kind: 'item', reason: 'It had a second answer.' });
+    });
+    expect(findIssues(fixture)).toEqual([
+      `${fixturePaths.released}: the item ferry-tickets-with-keys was released and is gone; it needs a tombstone`,
+    ]);
+  });
 });
