@@ -26,7 +26,7 @@ export function buildConceptCoverage(
     items: selectQuestions(items.map(({ value }) => value)),
   }));
   const mainSectionIds = new Set([
-    ...cards.flatMap(({ section, isDeeper }) => (isDeeper ? [] : section)),
+    ...cards.flatMap(({ section, isDeeper, isOutsideMastery }) => (isDeeper || isOutsideMastery ? [] : section)),
     ...checks.flatMap(({ items }) => items.map(({ teaches }) => paragraphs.get(teaches)?.section)),
   ]);
   const lesson = course.modules

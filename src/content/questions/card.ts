@@ -36,6 +36,12 @@ export const card = z.strictObject({
     .enum(['definition', 'case', 'contrast', 'why'])
     .default('definition')
     .describe('A note for authors on how the card tests its idea. The app doesn’t use it.'),
+  isOutsideMastery: z
+    .literal(true)
+    .optional()
+    .describe(
+      'The card joins the reviews like any other, but doesn’t count towards mastering its key concept, so adding it never reopens that concept.',
+    ),
   prompt: markup.describe('The front of the card. A cloze contains its answer once, as {{hidden words}}.'),
   answer: markup.optional().describe('The back of the card, in at most 20 words. A cloze has none.'),
   note: markup.optional().describe('A sentence that is shown below the answer.'),
