@@ -145,8 +145,10 @@ function QuestionRow({ question, data, caseResults }: QuestionRowProps) {
   const hasCases = data.caseBank?.cases.some((item) => item.question === id) ?? false;
   const results = caseResults?.filter(({ item }) => item.question === id);
   const summary = (
-    <div class={styles.row}>
-      <h2 id={id}>{text}</h2> <span class="quiet">{markupToPlainText(why)}</span>{' '}
+    <div class={styles.summary}>
+      <div class={styles.row}>
+        <h2 id={id}>{text}</h2> <span class="quiet">{markupToPlainText(why)}</span>
+      </div>{' '}
       {hasCases && <CaseMarks results={results} />}
     </div>
   );

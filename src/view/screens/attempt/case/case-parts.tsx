@@ -9,21 +9,23 @@ import { Prose } from '#view/figures/prose.tsx';
 import { Disclosure } from '#view/ui/controls/disclosure.tsx';
 import { useFocus } from '#view/ui/layout/focus.ts';
 import { Icon } from '#view/ui/styles/icon.tsx';
-import { WORD_SEPARATOR } from '#view/ui/text/word-separator.ts';
 import styles from './case.module.css';
 
 interface StepLayoutProps {
-  readonly step: 'pick' | 'explain' | 'verdict' | 'fix';
+  readonly step: 'read' | 'pick' | 'explain' | 'verdict' | 'fix';
   readonly picture: StructuredPicture;
+  /** Goes below the picture. On a laptop, both stay in view while the sentences scroll. */
+  readonly brief?: ComponentChildren;
   readonly children: ComponentChildren;
 }
 
-export function StepLayout({ step, picture, children }: StepLayoutProps): VNode {
+export function StepLayout({ step, picture, brief, children }: StepLayoutProps): VNode {
   useLayoutEffect(() => void window.scrollTo(0, 0), []);
   return (
     <article class={styles.case} data-case={step}>
       <div class={styles.picture} data-diagram="picture">
         <PictureView picture={picture} />
+        {brief}
       </div>
       <div class="stack roomy">{children}</div>
     </article>
@@ -45,12 +47,10 @@ export const StepHeading = ({ describedBy, children }: StepHeadingProps): VNode 
 export const Brief = ({ item, id }: { readonly item: CaseItem; readonly id?: string }): VNode => (
   <div class={`stack tight ${styles.brief}`} id={id}>
     <p>
-      <b>Required</b>
-      {WORD_SEPARATOR} <Prose text={item.requirements} />
+      <b>Required:</b> <Prose text={item.requirements} />
     </p>
     <p>
-      <b>Facts</b>
-      {WORD_SEPARATOR} <Prose text={item.facts} />
+      <b>Facts:</b> <Prose text={item.facts} />
     </p>
   </div>
 );
@@ -60,8 +60,7 @@ export function Choice({ item, id }: { readonly item: CaseItem; readonly id: str
   const index = item.sentences.findIndex((sentence) => sentence.id === id);
   return (
     <span class={styles.choice}>
-      <span class={styles.number}>{id === APPROVAL ? <Icon name="check" /> : index + 1}</span>
-      {id !== APPROVAL && WORD_SEPARATOR}
+      <span class={styles.number}>{id === APPROVAL ? <Icon name="check" /> : index + 1}</span>{' '}
       <Prose as="span" text={item.sentences[index]?.text ?? 'None. I’d approve this design.'} />
     </span>
   );

@@ -32,8 +32,7 @@ export function ExplainStep({ model, attempt, openCase: { item, draft }, note, o
   const endsExam = model.state.value.assessment.kind === 'exam' && attempt.items.at(-1) === item.id;
   return (
     <>
-      <StepLayout step="explain" picture={item.picture}>
-        <Brief item={item} />
+      <StepLayout step="explain" picture={item.picture} brief={<Brief item={item} />}>
         <p class={styles.picked} id={`${id}-pick`}>
           <Choice item={item} id={sentence} />
         </p>

@@ -49,15 +49,19 @@ export function PickStep({ model, openCase, onContinue }: CaseProps & { readonly
     followUp: choice === sentence && choice !== APPROVAL && questionList,
   }));
   const focusQuestions = (): void => listRef.current?.querySelector<HTMLElement>('fieldset fieldset input')?.focus();
+  const brief = (
+    <>
+      {kind === 'exam' && (
+        <p class="kicker" id={`${id}-title`}>
+          {CASES_TITLE}: {item.title}
+        </p>
+      )}
+      <Brief item={item} id={`${id}-brief`} />
+    </>
+  );
   return (
     <>
-      <StepLayout step="pick" picture={item.picture}>
-        {kind === 'exam' && (
-          <p class="kicker" id={`${id}-title`}>
-            {CASES_TITLE}: {item.title}
-          </p>
-        )}
-        <Brief item={item} id={`${id}-brief`} />
+      <StepLayout step={sentence ? 'pick' : 'read'} picture={item.picture} brief={brief}>
         <StepHeading describedBy={`${id}-title ${id}-picture ${id}-brief`}>
           Does a sentence break a requirement?
         </StepHeading>

@@ -151,7 +151,7 @@ function Folds({ item, shownIds, lessonUrl }: FoldsProps): VNode {
         </ul>
       </Disclosure>
       <DesignDisclosure item={item} />
-      <div class="buttons">
+      <div class={styles.links}>
         {lessonUrl && (
           <Button variant="quiet" href={lessonUrl}>
             See the lesson

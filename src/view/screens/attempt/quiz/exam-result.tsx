@@ -2,6 +2,7 @@ import type { VNode } from 'preact';
 import { formatCount } from '#base/plural.ts';
 import type { ModuleSummary } from '#content/compiled.ts';
 import { findPreviousAttempt, type DatedAttempt } from '#study/assessment/attempt.ts';
+import { isCaseAnswer } from '#study/assessment/cases/case-answer.ts';
 import {
   countMisses,
   listConceptResults,
@@ -75,10 +76,13 @@ interface ExamFooterProps {
 
 /** The main button leads through the mistakes once, and then on to the day's next task. */
 function ExamFooter({ attempt, hasSeenAnswers }: ExamFooterProps): VNode {
-  const missCount = attempt.answers.filter(({ isRight }) => !isRight).length;
+  const misses = attempt.answers.filter(({ isRight }) => !isRight);
+  const missCount = misses.length;
   const day = useTodayOverview();
   const answersPath = `#${attempt.attempt}/answers`;
-  const mistakes = missCount === 1 ? 'mistake' : `${missCount} mistakes`;
+  // A count that includes cases wouldn't match the score.
+  const manyMistakes = misses.some(isCaseAnswer) ? 'mistakes' : `${missCount} mistakes`;
+  const mistakes = missCount === 1 ? 'mistake' : manyMistakes;
   const answersLabel = `See your ${missCount === 0 ? 'answers' : mistakes}`;
   if (missCount > 0 && !hasSeenAnswers) {
     return (
