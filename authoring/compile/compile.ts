@@ -180,7 +180,7 @@ function buildTrackIndex(course: Course, modules: readonly ModuleSummary[], quiz
     minutes: modules.reduce((sum, module) => sum + module.minutes, 0),
     modules,
     questions: course.questions.length,
-    ...(course.cases.length > 0 && { hasCases: true }),
+    ...(course.cases.length > 0 && { cases: allCaseDesigns(course).length }),
     ...(!usesLab(course) && { isWithoutLab: true }),
     keyConcepts: listKeyConceptsInOrder(course).map((concept) => ({
       ...pick(concept, 'id', 'name', 'module'),

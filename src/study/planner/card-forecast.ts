@@ -29,7 +29,10 @@ export function startCardForecast(collection: Collection, newCardLimit: number):
   const cards = listCards(collection);
   const missRate = USUAL_MISS_RATE * Math.max(1, computeForgettingRatio(collection.studyRows.cardRows));
   const concepts = Array.from(
-    groupBy(cards, ({ concept }) => concept),
+    groupBy(
+      cards.filter(({ isMeasured }) => isMeasured),
+      ({ concept }) => concept,
+    ),
     ([id, conceptCards]) => {
       const getShare = (): number => conceptCards.filter((card) => card.isRemembered).length / conceptCards.length;
       const doneShare = REMEMBERED_SHARE.count / REMEMBERED_SHARE.outOf;
@@ -64,6 +67,8 @@ export function startCardForecast(collection: Collection, newCardLimit: number):
 interface ForecastCard {
   readonly concept: string;
   readonly section: string;
+  /** Whether it counts towards its concept's mastery. */
+  readonly isMeasured: boolean;
   readonly isForDeadline: boolean;
   isNew: boolean;
   isRemembered: boolean;
@@ -81,6 +86,7 @@ function listCards(collection: Collection): readonly ForecastCard[] {
     return {
       concept: card.keyConcept,
       section: card.section ?? '',
+      isMeasured: !card.isOutsideMastery,
       isForDeadline: isDeadlineCard(collection, card),
       isNew: recall === 'new',
       isRemembered: recall === 'remembered',
