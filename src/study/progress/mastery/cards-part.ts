@@ -44,7 +44,7 @@ export function computeCardsPart(
   rows: ReadonlyMap<string, CardRow>,
   today: StudyDay,
 ): CardsPart | undefined {
-  const recalls = selectMeasuredCards(conceptCards.filter(({ isOutsideMastery }) => !isOutsideMastery))
+  const recalls = selectMeasuredCards(conceptCards)
     .filter(({ id }) => !rows.get(id)?.isSuspended)
     .map((card) => getCardRecall(card, rows.get(card.id), today));
   if (recalls.length === 0) return undefined;
