@@ -5,6 +5,7 @@ import { failQuiz, sceneQuizPath, takeExamLastWeek, takeSecondExam } from '#tool
 import { expectFocusOn } from '../support/announcements.ts';
 import { expect, open, test, waitForAppStart, waitForInstall } from '../support/app-test.ts';
 import { findAxeViolations } from '../support/axe.ts';
+import { expectDesign, pickCaseAnswer, submitCase } from '../support/case-taker.ts';
 import { enterResponse } from '../support/check-taker.ts';
 import { readShippedContent } from '../support/course.ts';
 import { readStoredRows } from '../support/database.ts';
@@ -12,7 +13,14 @@ import { doubleTap } from '../support/double-tap.ts';
 import { fixCheckSeed } from '../support/fixed-seed.ts';
 import { keyboard, pressWithKeyboard } from '../support/keyboard.ts';
 import { findHorizontalOverflow, resizeViewport } from '../support/overflow.ts';
-import { expectQuestion, startQuiz, submitAnswer, submitButton, takeQuiz } from '../support/quiz-taker.ts';
+import {
+  expectQuestion,
+  planExamCases,
+  startQuiz,
+  submitAnswer,
+  submitButton,
+  takeQuiz,
+} from '../support/quiz-taker.ts';
 import { restoreSceneStudy } from '../support/studied-weeks.ts';
 
 const LANDSCAPE = { width: 740, height: 360 };
@@ -62,6 +70,7 @@ test('an exam survives a reload, gives no feedback until the end, and compares e
     await expect(page.getByRole('status').filter({ hasText: /Correct\.|Not quite\./ })).toHaveCount(0);
     await submitAnswer(page, answer);
   }
+  for (const answer of await planExamCases(page, 0)) await submitCase(page, answer);
   await expectFocusOn(page, 'You got 17 of 20');
   await expect(page.locator(':focus')).toHaveAccessibleDescription(/^That’s 5 more than on 11 March\./);
   expect(await findAxeViolations(page, { resultTypes: ['violations'] })).toEqual([]);
@@ -96,13 +105,17 @@ test('in the exam, a double tap on Submit never answers the next question, choos
   await open(page, 'exam/');
   // With a mistake to see, the result has its main link straight away, without waiting for the day's plan.
   const answers = await startQuiz(page, 1);
+  const items = [...answers, ...(await planExamCases(page, 0))];
   const secondTapTargets = new Set<string | undefined>();
-  for (const [index, answer] of answers.entries()) {
+  for (const [index, answer] of items.entries()) {
     // In landscape the footer scrolls away, which puts an option under the finger. In portrait it's the next Submit.
     if (index === answers.length / 2) await resizeViewport(page, NARROW.width, NARROW.height);
-    const nextAnswer = answers[index + 1];
-    const expectNextPage = () => (nextAnswer ? expectQuestion(page, nextAnswer) : expectFocusOn(page, '19 of 20'));
-    await enterResponse(page, answer.item, answer.isCorrect);
+    const next = items[index + 1];
+    const expectNextPage = () => {
+      if (!next) return expectFocusOn(page, '19 of 20');
+      return 'number' in next ? expectQuestion(page, next) : expectDesign(page, next.item);
+    };
+    await ('number' in answer ? enterResponse(page, answer.item, answer.isCorrect) : pickCaseAnswer(page, answer));
     await doubleTap(submitButton(page), async (point) => {
       await expectNextPage();
       secondTapTargets.add(

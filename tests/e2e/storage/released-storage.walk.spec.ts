@@ -1,5 +1,6 @@
 /** Opens this version in a browser whose storage is exactly as each release left it, with work still unfinished. */
 import type { Page } from '@playwright/test';
+import { assert } from '#base/assert.ts';
 import { buildCheck, findNextItem } from '#study/assessment/assessment.ts';
 import { findOpenAttempt } from '#study/assessment/attempt.ts';
 import { replaceRemovedItems } from '#study/assessment/substitutes.ts';
@@ -80,6 +81,7 @@ async function finishCheck(page: Page, module: string): Promise<void> {
     const attempt = findOpenAttempt((await readStoredRows(page, 'check')).filter((row) => row.module === module));
     const nextItem = attempt && findNextItem(replaceRemovedItems(attempt, check), check);
     if (!nextItem) return;
+    assert('objective' in nextItem, 'a check has no cases');
     await answerItem(
       page,
       bank.items.find(({ id }) => id === nextItem.id) ?? buildDrillFromMetadata(nextItem),

@@ -2,7 +2,9 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import type { Item } from '#content/questions/item.ts';
 import { markupToPlainText } from '#content/text/markup.ts';
+import { listQuestionIds, type Attempt } from '#study/assessment/attempt.ts';
 import { expectFocusOn } from './announcements.ts';
+import { readCase, submitCase, type PlannedCase } from './case-taker.ts';
 import { canBeMissed, enterResponse, pointer, type InputDevice } from './check-taker.ts';
 import { readCheckBank, readCourseModules } from './course.ts';
 import { readStoredRows } from './database.ts';
@@ -27,16 +29,26 @@ export async function startQuiz(
   return planOpenQuiz(page, missCount);
 }
 
+async function readOpenAttempt(page: Page): Promise<Attempt> {
+  const findAttempt = async () => (await readStoredRows(page, 'quiz')).find(({ result }) => result === null);
+  await expect.poll(findAttempt).toBeDefined();
+  return (await findAttempt())!;
+}
+
 /** Waits for an attempt to start, and plans to miss the first `missCount` questions that can be missed. */
 export async function planOpenQuiz(page: Page, missCount: number): Promise<readonly PlannedAnswer[]> {
-  const readOpenItemIds = async (): Promise<readonly string[]> =>
-    (await readStoredRows(page, 'quiz')).find(({ result }) => result === null)?.items ?? [];
-  await expect.poll(readOpenItemIds).not.toEqual([]);
+  const questionIds = listQuestionIds(await readOpenAttempt(page));
   const courseItems = readCourseModules().flatMap(({ id }) => readCheckBank(id).items);
-  const items = (await readOpenItemIds()).map((itemId) => courseItems.find(({ id }) => id === itemId)!);
+  const items = questionIds.map((itemId) => courseItems.find(({ id }) => id === itemId)!);
   const missedItems = items.filter(canBeMissed).slice(0, missCount);
   expect(missedItems, 'the draw has enough questions that can be missed').toHaveLength(missCount);
   return items.map((item, index) => ({ item, number: index + 1, isCorrect: !missedItems.includes(item) }));
+}
+
+/** Plans to miss the first `missCount` cases of the open attempt. Only an exam that this version started has any. */
+export async function planExamCases(page: Page, missCount: number): Promise<readonly PlannedCase[]> {
+  const { cases = [] } = await readOpenAttempt(page);
+  return cases.map((id, index) => ({ item: readCase(id), isCorrect: index >= missCount }));
 }
 
 /** Waits until the question has the focus, and a screen reader would announce its text and its number. */
@@ -78,9 +90,11 @@ export async function answerQuiz(
   await expectFocusOn(page, `: ${answers.filter(({ isCorrect }) => isCorrect).length} of ${answers.length}`);
 }
 
-/** Takes the exam from its start page to its result. */
+/** Takes the exam from its start page to its result. It also misses a case, which mustn't change the score. */
 export async function takeExam(page: Page, missCount: number): Promise<void> {
   const answers = await startQuiz(page, missCount);
+  const cases = await planExamCases(page, 1);
   for (const answer of answers) await submitAnswer(page, answer);
+  for (const answer of cases) await submitCase(page, answer);
   await expectFocusOn(page, `You got ${answers.length - missCount} of ${answers.length}`);
 }
