@@ -135,7 +135,7 @@ export async function studyForADay(page: Page, journey: Journey): Promise<void> 
       journey.pages.push(path);
       await followMainButton(page);
       await page.locator('[data-visitor=returning]').waitFor();
-    } else if (/^\/(quiz|puzzles|exam)\//.test(path)) await putOffPractice(page, journey);
+    } else if (/^\/(quiz|puzzles|questions\/cases|exam)\//.test(path)) await putOffPractice(page, journey);
     else await finishTask(page, journey);
   } while (!(await doneHeading(page).isVisible()) || getPath(page) !== '/');
 }

@@ -32,7 +32,9 @@ test('the main button ends every day of the course and the month after, skips op
     } else await studyForADay(page, journey);
   }
   expect(journey.pages).toContain('/review/');
-  expect(new Set(journey.practice.map((path) => path.split('/')[1]))).toEqual(new Set(['quiz', 'puzzles', 'exam']));
+  expect(new Set(journey.practice.map((path) => path.split('/')[1]))).toEqual(
+    new Set(['quiz', 'puzzles', 'questions', 'exam']),
+  );
   expect(journey.pages.filter((path) => path !== '/review/')).toEqual(expectedPages);
   const sectionsWithPuzzle = readCourseModules()
     .map(({ id }) => readModuleContent(id))
