@@ -1,7 +1,9 @@
 import type { ComponentChild } from 'preact';
-import type { CheckBank, ModuleContent } from '#content/compiled.ts';
+import type { CaseBank, CheckBank, ModuleContent } from '#content/compiled.ts';
 import { getLessonBlocks } from '#content/lessons/lesson.ts';
 import { isInteractiveBlock, type InteractiveBlock } from '#content/lessons/blocks.ts';
+import { buildCheck } from '#study/assessment/assessment.ts';
+import { buildCasePractice } from '#study/progress/course/build-quizzes.ts';
 import { buildDrillFromMetadata } from '#study/drills/build-drill.ts';
 import { buildDrillMetadata, drillLevels } from '#study/assessment/drill-metadata.ts';
 import { CardFace } from '#view/features/cards/card-face.tsx';
@@ -11,11 +13,12 @@ import type { LessonData } from '#view/screens/lesson/lesson-positions.ts';
 import type { StepAnswer } from '#view/screens/lesson/lesson-state.ts';
 import type { Services } from '#device/services/services.ts';
 import { Sheet } from '#view/ui/layout/sheet.tsx';
+import type { Hue } from '#view/ui/styles/hue.ts';
 import { QuestionPreview } from './question-preview.tsx';
 import { renderStepStates } from './step-preview.tsx';
 import styles from './preview.module.css';
 
-export const previewKinds = ['Questions', 'Drills', 'Cards', 'Steps', 'Figures', 'Puzzles'] as const;
+export const previewKinds = ['Questions', 'Drills', 'Cases', 'Cards', 'Steps', 'Figures', 'Puzzles'] as const;
 
 export interface ContentPreview {
   readonly kind: (typeof previewKinds)[number];
@@ -32,6 +35,7 @@ export async function listPreviews(services: Services, requestedId: string): Pro
   const banks = await Promise.all(modules.map(({ id }) => content.check(id)));
   const moduleContents = await Promise.all(modules.map(({ id }) => content.module(id)));
   const deeperContents = await Promise.all(modules.map(({ id }) => content.deeper(id)));
+  const caseBank = await content.cases();
   // Each module appears twice: once with its core sections, and once with its deeper sections.
   const lessonGroups = moduleContents.flatMap((coreContent, index) =>
     coreContent ? [coreContent, { ...coreContent, sections: [], ...deeperContents[index] }] : [],
@@ -43,6 +47,7 @@ export async function listPreviews(services: Services, requestedId: string): Pro
     ...banks.flatMap((bank) =>
       bank ? listQuestionPreviews({ ...bank, items: buildSampleDrills(bank, requestedId) }, services, 'Drills') : [],
     ),
+    ...(caseBank ? listCasePreviews(caseBank, services, modules.at(-1)?.hue) : []),
     ...cards.map((card): ContentPreview => ({
       kind: 'Cards',
       id: card.id,
@@ -89,8 +94,18 @@ const listQuestionPreviews = (
   kind: ContentPreview['kind'] = 'Questions',
 ): readonly ContentPreview[] =>
   bank.items.map((item) => {
-    const renderState = (isRight?: boolean) => <QuestionPreview {...{ services, bank, item, isRight }} />;
+    const assessment = { ...buildCheck({ ...bank, items: [item], drills: [] }), items: [item] };
+    const renderState = (isRight?: boolean) => (
+      <QuestionPreview {...{ services, assessment, isRight }} hue={bank.module.hue} />
+    );
     return { kind, id: item.id, states: () => renderAnswerStates(renderState) };
+  });
+
+const listCasePreviews = (bank: CaseBank, services: Services, hue: Hue | undefined): readonly ContentPreview[] =>
+  bank.cases.map((item) => {
+    const assessment = buildCasePractice({ ...bank, cases: [item] });
+    const renderState = (isRight?: boolean) => <QuestionPreview {...{ services, assessment, hue, isRight }} />;
+    return { kind: 'Cases', id: item.id, states: () => renderAnswerStates(renderState) };
   });
 
 const listStepPreviews = (content: ModuleContent, services: Services): readonly ContentPreview[] =>

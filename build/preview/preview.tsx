@@ -1,6 +1,6 @@
 /**
- * The `/dev/` page of `npm run dev`. It lists every question, card, step, figure and puzzle by ID, and `/dev/<id>`
- * shows one of them in each state that matters to its author. This page only exists on the dev server.
+ * The `/dev/` page of `npm run dev`. It lists every question, case, card, step, figure and puzzle by ID, and
+ * `/dev/<id>` shows one of them in each state that matters to its author. This page only exists on the dev server.
  */
 import '#app/styles.ts';
 import { contentFiles } from 'virtual:content';

@@ -1,44 +1,43 @@
 import { useMemo } from 'preact/hooks';
-import type { CheckBank } from '#content/compiled.ts';
-import type { Item } from '#content/questions/item.ts';
-import { buildCheck } from '#study/assessment/assessment.ts';
+import type { Assessment } from '#study/assessment/assessment.ts';
 import { AttemptQuestion } from '#view/screens/attempt/attempt-question.tsx';
+import { isOpenCase, isOpenQuestion } from '#view/screens/attempt/attempt-item.ts';
 import { createAttemptModel } from '#view/screens/attempt/attempt-model.ts';
+import { CaseFlow } from '#view/screens/attempt/case/case-flow.tsx';
 import { responseToDraft } from '#view/features/item/answer-draft.ts';
+import type { Hue } from '#view/ui/styles/hue.ts';
 import type { Services } from '#device/services/services.ts';
 import { buildItemResponse } from '#tests/support/responses.ts';
-import { isOpenQuestion } from '#view/screens/attempt/attempt-item.ts';
 
 interface QuestionPreviewProps {
   readonly services: Services;
-  readonly bank: CheckBank;
-  readonly item: Item;
+  /** An assessment that has nothing else to ask. */
+  readonly assessment: Assessment;
+  readonly hue: Hue | undefined;
   /** Whether to show the question answered correctly or incorrectly. If it's omitted, the author can answer. */
   readonly isRight?: boolean | undefined;
 }
 
-/** Shows a question as it would appear in a check that has no other questions. */
-export function QuestionPreview({ services, bank, item, isRight }: QuestionPreviewProps) {
+/** Shows a question or a case as it would appear in an attempt. */
+export function QuestionPreview({ services, assessment, hue, isRight }: QuestionPreviewProps) {
   const model = useMemo(() => {
-    const checkModel = createAttemptModel(services, {
-      ...buildCheck({ ...bank, items: [item], drills: [] }),
-      items: [item],
+    const attemptModel = createAttemptModel(services, assessment);
+    void attemptModel.load('').then(() => {
+      attemptModel.begin();
+      const { open } = attemptModel.state.value;
+      if (isRight === undefined || !open) return;
+      attemptModel.updateDraft(responseToDraft(buildItemResponse(open.item, isRight)));
+      attemptModel.answer('sure');
     });
-    void checkModel.load('').then(() => {
-      checkModel.begin();
-      if (isRight === undefined) return;
-      checkModel.updateDraft(responseToDraft(buildItemResponse(item, isRight)));
-      checkModel.answer('sure');
-    });
-    return checkModel;
+    return attemptModel;
   }, []);
-  const { open: openItem } = model.state.value;
+  const { open: openItem, attempt } = model.state.value;
   return (
-    openItem &&
-    isOpenQuestion(openItem) && (
-      // A check moves focus to each verdict, which would scroll this page, so pre-answered questions are inert.
-      <div data-hue={bank.module.hue} inert={isRight !== undefined}>
-        <AttemptQuestion model={model} openItem={openItem} onNext={model.next} />
+    openItem && (
+      // An attempt moves focus to each verdict, which would scroll this page, so pre-answered questions are inert.
+      <div data-hue={hue} inert={isRight !== undefined}>
+        {isOpenQuestion(openItem) && <AttemptQuestion model={model} openItem={openItem} onNext={model.next} />}
+        {isOpenCase(openItem) && attempt && <CaseFlow model={model} attempt={attempt} openCase={openItem} />}
       </div>
     )
   );

@@ -6,6 +6,7 @@ import { listPreviews } from '#build/preview/list-previews.tsx';
 import { ServicesContext } from '#device/services/services.ts';
 import { convertToSteps, getFixtureStep, stepsFixture } from '#tests/authoring/steps-fixture.ts';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
+import { createPinnedContent } from '#tests/support/pinned-course.ts';
 
 afterEach(cleanup);
 
@@ -38,4 +39,15 @@ test('the preview page reports problems with a diagram', async () => {
     (await listPreviews(brokenServices, '')).find(({ id }) => id === 'two-harbours/how-deep')?.states() ?? [];
   render(<ServicesContext.Provider value={brokenServices}>{states.map(([, view]) => view)}</ServicesContext.Provider>);
   expect(screen.getByRole('alert').textContent).toContain('the log “1” leaves the picture');
+});
+
+test.each(['Questions', 'Cases'])('the preview page shows one of the %s open, right and wrong', async (kind) => {
+  const { services: courseServices } = createPrerenderServices(createPinnedContent());
+  const states = (await listPreviews(courseServices, '')).find((preview) => preview.kind === kind)?.states() ?? [];
+  render(<ServicesContext.Provider value={courseServices}>{states.map(([, view]) => view)}</ServicesContext.Provider>);
+  const readVerdicts = () =>
+    [...document.querySelectorAll('article')].map(
+      (state) => state.querySelector<HTMLElement>('div[data-right]')?.dataset['right'],
+    );
+  await waitFor(() => expect(readVerdicts()).toEqual([undefined, 'true', 'false']));
 });
