@@ -101,6 +101,12 @@ function checkFlaw(design: Located<CaseDesign>): readonly ContentIssue[] {
     ...checkReference(design, 'flaw.sentence', flaw.sentence, new Set(sentences.map(({ id }) => id)), 'sentence'),
     ...checkDuplicateIds(design, 'flaw.fixes', flaw.fixes),
     ...issueIf(workingFixCount !== WORKING_FIX_COUNT, design, 'flaw.fixes', fixesReason),
+    ...issueIf(
+      workingFixCount === WORKING_FIX_COUNT && !flaw.fixes[0]?.isRight,
+      design,
+      'flaw.fixes[0]',
+      'the first fix is shown as the best one, so it has to work',
+    ),
     ...flaw.otherQuestions.flatMap((id, index) =>
       issueIf(
         questionIds.indexOf(id) <= index,

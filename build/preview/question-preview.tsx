@@ -1,12 +1,14 @@
 import { useMemo } from 'preact/hooks';
 import type { Assessment } from '#study/assessment/assessment.ts';
-import { AttemptQuestion } from '#view/screens/attempt/attempt-question.tsx';
-import { isOpenCase, isOpenQuestion } from '#view/screens/attempt/attempt-item.ts';
+import { OpenItemView } from '#view/screens/attempt/attempt-frame.tsx';
 import { createAttemptModel } from '#view/screens/attempt/attempt-model.ts';
 import { CaseFlow } from '#view/screens/attempt/case/case-flow.tsx';
 import { responseToDraft } from '#view/features/item/answer-draft.ts';
 import type { Hue } from '#view/ui/styles/hue.ts';
-import type { Services } from '#device/services/services.ts';
+import { createJournal } from '#device/services/journal/journal.ts';
+import { ServicesContext, type Services } from '#device/services/services.ts';
+import { fakeRecords } from '#tests/support/fake-records.ts';
+import { createMemoryStore } from '#tests/support/memory-store.ts';
 import { buildItemResponse } from '#tests/support/responses.ts';
 
 interface QuestionPreviewProps {
@@ -19,7 +21,12 @@ interface QuestionPreviewProps {
 }
 
 /** Shows a question or a case as it would appear in an attempt. */
-export function QuestionPreview({ services, assessment, hue, isRight }: QuestionPreviewProps) {
+export function QuestionPreview({ services: pageServices, assessment, hue, isRight }: QuestionPreviewProps) {
+  // Each state has its own log in memory, so that the answers go nowhere and don't affect each other.
+  const services = useMemo(() => {
+    const newToken = (): string => crypto.randomUUID();
+    return { ...pageServices, progress: createMemoryStore(newToken), journal: createJournal(fakeRecords(), newToken) };
+  }, []);
   const model = useMemo(() => {
     const attemptModel = createAttemptModel(services, assessment);
     void attemptModel.load('').then(() => {
@@ -31,13 +38,14 @@ export function QuestionPreview({ services, assessment, hue, isRight }: Question
     });
     return attemptModel;
   }, []);
-  const { open: openItem, attempt } = model.state.value;
+  const { open: openItem } = model.state.value;
   return (
     openItem && (
       // An attempt moves focus to each verdict, which would scroll this page, so pre-answered questions are inert.
       <div data-hue={hue} inert={isRight !== undefined}>
-        {isOpenQuestion(openItem) && <AttemptQuestion model={model} openItem={openItem} onNext={model.next} />}
-        {isOpenCase(openItem) && attempt && <CaseFlow model={model} attempt={attempt} openCase={openItem} />}
+        <ServicesContext.Provider value={services}>
+          <OpenItemView {...{ model, openItem }} Case={CaseFlow} onNext={model.next} />
+        </ServicesContext.Provider>
       </div>
     )
   );

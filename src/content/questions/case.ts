@@ -21,7 +21,9 @@ const flaw = z.strictObject({
       }),
     )
     .length(3)
-    .describe('Two fixes that work, at different costs, and a tempting one that doesn’t. The screen shuffles them.'),
+    .describe(
+      'First the fix that you’d ship and that the comment proposes, then another that works at a different cost, and a tempting one that doesn’t. The screen shuffles them.',
+    ),
 });
 
 /** The keys that each design of a pair has for itself. */

@@ -70,6 +70,7 @@ describe('any course gets one issue for', () => {
       'twin.instead: it changes nothing',
     ],
     ['three fixes that work', ({ flaw }) => (flaw!.fixes[2]!.isRight = true), 'exactly 2 fixes, not 3'],
+    ['a best fix that fails', ({ flaw }) => flaw!.fixes.reverse(), 'flaw.fixes[0]: the first fix is shown as the best'],
     ['an unknown question', (pair) => (pair.question = 'what-if-mist'), 'question: there is no question'],
     ['an unknown other question', ({ flaw }) => flaw!.otherQuestions.push('why'), 'otherQuestions[1]: there is no'],
     [

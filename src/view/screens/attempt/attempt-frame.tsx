@@ -63,12 +63,7 @@ export function AttemptFrame(props: AttemptFrameProps): VNode {
       <InterruptionNotice model={model} />
       {/* A result or a start page can be several screens long, so the warning goes above it. */}
       {!openItem && storageNotice}
-      {openItem && isOpenCase(openItem) && attempt && Case && (
-        <Case key={itemKey} {...{ model, attempt }} openCase={openItem} />
-      )}
-      {openItem && isOpenQuestion(openItem) && (
-        <AttemptQuestion key={itemKey} model={model} openItem={openItem} onNext={onNext ?? model.next} />
-      )}
+      {openItem && <OpenItemView key={itemKey} {...{ model, openItem, Case }} onNext={onNext ?? model.next} />}
       {/* The result appears once it's been saved. If saving fails, it appears with a notice that says so. */}
       {isSaving && <p class="quiet">Saving your answers.</p>}
       {finishedAttempt &&
@@ -88,6 +83,19 @@ export function AttemptFrame(props: AttemptFrameProps): VNode {
       {openItem && storageNotice}
     </StudyFrame>
   );
+}
+
+interface OpenItemViewProps {
+  readonly model: AttemptModel;
+  readonly openItem: OpenAttemptItem;
+  readonly Case: ComponentType<CaseProps> | undefined;
+  readonly onNext: () => void;
+}
+
+export function OpenItemView({ model, openItem, Case, onNext }: OpenItemViewProps): VNode | null {
+  const { attempt } = model.state.value;
+  if (isOpenQuestion(openItem)) return <AttemptQuestion {...{ model, openItem, onNext }} />;
+  return isOpenCase(openItem) && attempt && Case ? <Case {...{ model, attempt }} openCase={openItem} /> : null;
 }
 
 /** Opens the URL's fragment, and from then on keeps it in step with the screen. */

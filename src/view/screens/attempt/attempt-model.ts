@@ -1,7 +1,7 @@
 /** The model that every kind of attempt shares. It runs the transitions in `attempt-state.ts`, and saves them. */
 import { computed, signal } from '@preact/signals';
 import type { Item } from '#content/questions/item.ts';
-import type { Assessment } from '#study/assessment/assessment.ts';
+import { findCase, type Assessment } from '#study/assessment/assessment.ts';
 import { findOpenAttempt, type Attempt, type DatedAttempt } from '#study/assessment/attempt.ts';
 import { findUntaughtCase } from '#study/assessment/cases/case-draw.ts';
 import { canStillPass } from '#study/assessment/check-result.ts';
@@ -100,12 +100,15 @@ export function createAttemptModel(
     else begin();
   };
 
-  /** The first case needs its rules, and a case that's ahead of the learner's reading needs a warning. */
+  /** The first case needs its rules, and the first one in a row that's ahead of the learner's reading needs a warning. */
   const needsIntroduction = (): boolean => {
     if (kind !== 'case' || findUnfinished()) return false;
     const { attempts, questionHistory } = state.value;
     const cases = assessment.caseBank?.cases ?? [];
-    return !attempts?.length || findUntaughtCase(cases, questionHistory, toStudyDay(clock.now())) !== undefined;
+    const lastCase = findCase(attempts?.[0]?.items[0] ?? '', assessment);
+    if (!lastCase) return true;
+    const wasTaught = lastCase.lesson.every((section) => questionHistory.knownSections.has(section));
+    return wasTaught && findUntaughtCase(cases, questionHistory, toStudyDay(clock.now())) !== undefined;
   };
 
   /**

@@ -36,15 +36,13 @@ export function PastAnswer({ model, attempt, number: questionNumber, Case }: Pas
   const caseItem = answer && findCase(answer.item, assessment);
   const openCase = caseItem && restoreAnsweredItem(attempt, caseItem, answer);
   if (openCase && Case) {
-    const renderEnd: CaseProps['renderEnd'] = (onBack) => (
+    const end = (
       <>
         {backButton}
-        <StudyFooter canScroll onBack={onBack}>
-          {nextButton}
-        </StudyFooter>
+        <StudyFooter canScroll>{nextButton}</StudyFooter>
       </>
     );
-    return <Case {...{ model, attempt, openCase, renderEnd }} />;
+    return <Case {...{ model, attempt, openCase, end }} />;
   }
   return (
     <>

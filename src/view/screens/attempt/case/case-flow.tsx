@@ -25,7 +25,7 @@ interface CasePlace {
 const CASE_PLACE: HistoryStateKey<CasePlace> = { name: 'casePlace' };
 
 export function CaseFlow(props: CaseProps): VNode {
-  const { model, attempt, openCase, renderEnd } = props;
+  const { model, attempt, openCase, end } = props;
   const { item, given } = openCase;
   const noteKey = getCaseNoteKey(item.id, attempt.attempt);
   const note = useWriting('note', noteKey);
@@ -46,7 +46,7 @@ export function CaseFlow(props: CaseProps): VNode {
       onChoose={(fix) => changePlace({ fix })}
       onBack={showVerdict}
     >
-      {renderEnd?.(showVerdict)}
+      {end}
     </FixStep>
   ) : (
     <VerdictStep {...props} words={note.text('text')} onContinue={() => changePlace({ isFixing: true })} />

@@ -8,7 +8,6 @@ import { PictureView } from '#view/figures/pictures/picture-view.tsx';
 import { Prose } from '#view/figures/prose.tsx';
 import { Disclosure } from '#view/ui/controls/disclosure.tsx';
 import { useFocus } from '#view/ui/layout/focus.ts';
-import { Icon } from '#view/ui/styles/icon.tsx';
 import styles from './case.module.css';
 
 interface StepLayoutProps {
@@ -20,12 +19,14 @@ interface StepLayoutProps {
 }
 
 export function StepLayout({ step, picture, brief, children }: StepLayoutProps): VNode {
-  useLayoutEffect(() => void window.scrollTo(0, 0), []);
+  useLayoutEffect(() => {
+    window.scrollTo(0, 0);
+  }, []);
   return (
     <article class={styles.case} data-case={step}>
       <div class={styles.picture} data-diagram="picture">
         <PictureView picture={picture} />
-        {brief}
+        {brief && <div class={`stack ${styles.briefs}`}>{brief}</div>}
       </div>
       <div class="stack roomy">{children}</div>
     </article>
@@ -44,15 +45,19 @@ export const StepHeading = ({ describedBy, children }: StepHeadingProps): VNode 
   </h1>
 );
 
-export const Brief = ({ item, id }: { readonly item: CaseItem; readonly id?: string }): VNode => (
-  <div class={`stack tight ${styles.brief}`} id={id}>
-    <p>
-      <b>Required:</b> <Prose text={item.requirements} />
-    </p>
-    <p>
+export const Requirements = ({ item }: { readonly item: CaseItem }): VNode => (
+  <p class={styles.brief}>
+    <b>Required:</b> <Prose text={item.requirements} />
+  </p>
+);
+
+export const Brief = ({ item }: { readonly item: CaseItem }): VNode => (
+  <>
+    <Requirements item={item} />
+    <p class={styles.brief}>
       <b>Facts:</b> <Prose text={item.facts} />
     </p>
-  </div>
+  </>
 );
 
 /** One of the sentences with its number, or the choice to approve them all. */
@@ -60,7 +65,7 @@ export function Choice({ item, id }: { readonly item: CaseItem; readonly id: str
   const index = item.sentences.findIndex((sentence) => sentence.id === id);
   return (
     <span class={styles.choice}>
-      <span class={styles.number}>{id === APPROVAL ? <Icon name="check" /> : index + 1}</span>{' '}
+      <span class={styles.number}>{id === APPROVAL ? <span aria-hidden>–</span> : index + 1}</span>{' '}
       <Prose as="span" text={item.sentences[index]?.text ?? 'None. I’d approve this design.'} />
     </span>
   );

@@ -1,4 +1,4 @@
-import type { VNode } from 'preact';
+import type { ComponentChildren } from 'preact';
 import type { CaseItem } from '#content/questions/case.ts';
 import type { DatedAttempt } from '#study/assessment/attempt.ts';
 import type { OpenItem } from '#view/features/item/open-item.ts';
@@ -9,6 +9,6 @@ export interface CaseProps {
   readonly model: AttemptModel;
   readonly attempt: DatedAttempt;
   readonly openCase: OpenItem<CaseItem>;
-  /** Renders the footer of the last step. `onBack` returns to the verdict, if that was a step of its own. */
-  readonly renderEnd?: (onBack: (() => void) | undefined) => VNode;
+  /** The footer of the last step. */
+  readonly end?: ComponentChildren;
 }

@@ -3,6 +3,7 @@ import type { CaseBank, ModuleSummary } from '#content/compiled.ts';
 import { findOpenAttempt } from '#study/assessment/attempt.ts';
 import { findUntaughtCase } from '#study/assessment/cases/case-draw.ts';
 import { CASE_MINUTES } from '#study/assessment/cases/case-record.ts';
+import type { OpenTask } from '#study/planner/tasks.ts';
 import { buildCasePractice } from '#study/progress/course/build-quizzes.ts';
 import { toStudyDay } from '#study/scheduling/study-day.ts';
 import { href } from '#device/services/browser/navigation-service.ts';
@@ -11,7 +12,13 @@ import { Button } from '#view/ui/controls/button.tsx';
 import { FooterAction, StudyFooter } from '#view/ui/layout/study-footer.tsx';
 import { CaseIllustration } from '#view/features/cases/case-illustration.tsx';
 import { CASES_PATH, CASES_TITLE } from '#view/features/cases/case-links.ts';
-import { NextActionButton, getNextDayAction, getShortActionLabel } from '#view/features/day/next-action.tsx';
+import {
+  NextActionButton,
+  StopStudyingButton,
+  getNextDayAction,
+  getShortActionLabel,
+  type NextAction,
+} from '#view/features/day/next-action.tsx';
 import { useTodayOverview } from '#view/features/day/use-day.ts';
 import { useScreenModel } from '#view/features/page/screen-model.ts';
 import type { Screen } from '#view/features/page/screen.ts';
@@ -55,37 +62,30 @@ function CaseView({ data }: { readonly data: CaseData }): VNode {
   );
 }
 
-const PracticeCase = (props: CaseProps): VNode => (
-  <CaseFlow {...props} renderEnd={(onBack) => <CaseEnd model={props.model} onBack={onBack} />} />
-);
+const PracticeCase = (props: CaseProps): VNode => <CaseFlow {...props} end={<CaseEnd model={props.model} />} />;
 
 /** The main button follows the day's plan, and another case is always on offer. */
-function CaseEnd({
-  model,
-  onBack,
-}: {
-  readonly model: AttemptModel;
-  readonly onBack: (() => void) | undefined;
-}): VNode {
+function CaseEnd({ model }: { readonly model: AttemptModel }): VNode | null {
   const day = useTodayOverview();
-  const action = day === undefined ? undefined : getNextDayAction(day);
-  const isCaseNext = action?.path.startsWith(CASES_PATH);
-  const secondary = isCaseNext ? (
-    <FooterAction href={href('/')}>Stop here</FooterAction>
+  if (day === undefined) return null;
+  const action = getNextDayAction(day);
+  return action.path.startsWith(CASES_PATH) ? (
+    <StudyFooter canScroll secondary={<StopStudyingButton day={day} />}>
+      <NextActionButton action={{ ...action, label: 'Next case' }} onClick={model.followStartLink} />
+    </StudyFooter>
   ) : (
-    <FooterAction onClick={model.followStartLink}>Another case</FooterAction>
-  );
-  return (
-    <StudyFooter canScroll onBack={onBack} secondary={action && secondary}>
-      {action && (
-        <NextActionButton
-          action={{ ...action, label: isCaseNext ? 'Next case' : getShortActionLabel(action) }}
-          onClick={isCaseNext ? model.followStartLink : undefined}
-        />
-      )}
+    <StudyFooter canScroll>
+      <Button onClick={model.followStartLink}>Another case</Button>
+      <Button variant="go" href={href(action.path)}>
+        {describeNextTask(action, day?.plan.open[0])}
+      </Button>
     </StudyFooter>
   );
 }
+
+/** The button shares a row, which has no room for the name of a section or a concept. */
+const describeNextTask = (action: NextAction, task: OpenTask | undefined): string =>
+  task?.kind === 'practice' ? `Today’s ${task.practice.kind}` : getShortActionLabel(action);
 
 /** Explains the rules, and says so if the next case needs a section that the learner hasn't done. */
 function CaseStart({ model, bank, modules }: CaseData & { readonly model: AttemptModel }): VNode {

@@ -8,7 +8,7 @@ import { AnsweredRow } from '#view/ui/answers/answered-options.tsx';
 import { Button } from '#view/ui/controls/button.tsx';
 import { useFocus } from '#view/ui/layout/focus.ts';
 import { StudyFooter } from '#view/ui/layout/study-footer.tsx';
-import { Choice, DesignDisclosure, ReviewComment, StepHeading, StepLayout } from './case-parts.tsx';
+import { Choice, DesignDisclosure, Requirements, ReviewComment, StepHeading, StepLayout } from './case-parts.tsx';
 import styles from './case.module.css';
 
 interface FixStepProps {
@@ -28,7 +28,7 @@ export function FixStep({ item, flaw, chosenId, onChoose, onBack, children }: Fi
   const fixes = shuffle(flaw.fixes, createRandom(hashText(item.id)));
   return (
     <>
-      <StepLayout step="fix" picture={item.story.picture}>
+      <StepLayout step="fix" picture={item.story.picture} brief={<Requirements item={item} />}>
         <p class={styles.picked} id={id}>
           <Choice item={item} id={flaw.sentence} />
         </p>
@@ -39,14 +39,19 @@ export function FixStep({ item, flaw, chosenId, onChoose, onBack, children }: Fi
             onTap={onChoose}
           />
         ) : (
-          <FixFeedback {...{ item, fixes, chosenId }} />
+          <FixFeedback {...{ item, flaw, chosenId }} />
         )}
         <div class={styles.folds}>
           <DesignDisclosure item={item} />
+          <div class={styles.links}>
+            <Button variant="quiet" onClick={onBack}>
+              Back to the failure
+            </Button>
+          </div>
         </div>
       </StepLayout>
       {chosenId === undefined ? (
-        <StudyFooter canScroll onBack={onBack}>
+        <StudyFooter canScroll>
           <Button onClick={() => onChoose(null)}>Skip</Button>
         </StudyFooter>
       ) : (
@@ -56,40 +61,35 @@ export function FixStep({ item, flaw, chosenId, onChoose, onBack, children }: Fi
   );
 }
 
-/** The chosen fix comes first, and has the focus. */
-function FixFeedback({
-  item,
-  fixes,
-  chosenId,
-}: Pick<FixStepProps, 'item' | 'chosenId'> & Pick<CaseFlaw, 'fixes'>): VNode {
+/** Shows the chosen fix, or the best one after a skip, and then the review comment and the other two. */
+function FixFeedback({ item, flaw: { fixes }, chosenId }: Pick<FixStepProps, 'item' | 'flaw' | 'chosenId'>): VNode {
   const id = useId();
-  const listRef = useFocus<HTMLDivElement>();
-  const [first, ...others] = fixes.toSorted((a, b) => Number(b.id === chosenId) - Number(a.id === chosenId));
-  useLayoutEffect(() => listRef.current?.scrollIntoView({ block: 'start' }), []);
-  return (
-    <>
-      <div class={styles.chosenFix} ref={listRef} aria-describedby={id}>
-        <ul class="stack">{first && <FixRow fix={first} isChosen={first.id === chosenId} />}</ul>
-      </div>
-      <ul class="stack" aria-label="The other fixes">
-        {others.map((fix) => (
-          <FixRow key={fix.id} fix={fix} isChosen={false} />
-        ))}
-      </ul>
-      <ReviewComment item={item} id={id} />
-    </>
-  );
-}
-
-/** Only the learner's own choice is marked as right or wrong, because two of the fixes work. */
-function FixRow({ fix, isChosen }: { readonly fix: CaseFlaw['fixes'][number]; readonly isChosen: boolean }): VNode {
-  const { text, why, isRight = false } = fix;
-  return (
+  const firstRef = useFocus<HTMLDivElement>();
+  useLayoutEffect(() => {
+    firstRef.current?.scrollIntoView({ block: 'start' });
+  }, []);
+  const rows = fixes.map(({ id: fixId, text, why, isRight = false }, index) => (
     <AnsweredRow
+      key={fixId}
       text={<Prose text={text} />}
-      isRight={isChosen ? isRight : undefined}
-      note={isRight ? 'Works, at a cost.' : 'Doesn’t work.'}
+      // Only the learner's own choice gets a tick or a cross, because two of the fixes work.
+      isRight={fixId === chosenId ? isRight : undefined}
+      note={index === 0 ? 'The best fit here.' : isRight ? 'Works too.' : 'Doesn’t work.'}
       why={<Prose text={why} />}
     />
+  ));
+  const firstIndex = Math.max(
+    0,
+    fixes.findIndex((fix) => fix.id === chosenId),
+  );
+  return (
+    <>
+      <div class={styles.chosenFix} ref={firstRef} aria-describedby={id}>
+        <ul class="stack">{rows[firstIndex]}</ul>
+      </div>
+      <ReviewComment item={item} id={id} />
+      <h2 class="kicker">The other fixes</h2>
+      <ul class="stack">{rows.toSpliced(firstIndex, 1)}</ul>
+    </>
   );
 }

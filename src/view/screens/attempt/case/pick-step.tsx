@@ -1,7 +1,9 @@
 import type { VNode } from 'preact';
 import { useEffect, useId, useRef, useState } from 'preact/hooks';
 import type { CaseBank } from '#content/compiled.ts';
+import type { CaseItem } from '#content/questions/case.ts';
 import { APPROVAL } from '#study/assessment/cases/case-answer.ts';
+import { findCaseRecord } from '#study/assessment/cases/case-record.ts';
 import { OptionList } from '#view/ui/answers/option-list.tsx';
 import { Button } from '#view/ui/controls/button.tsx';
 import { Dialog } from '#view/ui/controls/dialog.tsx';
@@ -49,22 +51,14 @@ export function PickStep({ model, openCase, onContinue }: CaseProps & { readonly
     followUp: choice === sentence && choice !== APPROVAL && questionList,
   }));
   const focusQuestions = (): void => listRef.current?.querySelector<HTMLElement>('fieldset fieldset input')?.focus();
-  const brief = (
-    <>
-      {kind === 'exam' && (
-        <p class="kicker" id={`${id}-title`}>
-          {CASES_TITLE}: {item.title}
-        </p>
-      )}
-      <Brief item={item} id={`${id}-brief`} />
-    </>
-  );
   return (
     <>
-      <StepLayout step={sentence ? 'pick' : 'read'} picture={item.picture} brief={brief}>
-        <StepHeading describedBy={`${id}-title ${id}-picture ${id}-brief`}>
-          Does a sentence break a requirement?
-        </StepHeading>
+      <StepLayout
+        step={sentence ? 'pick' : 'read'}
+        picture={item.picture}
+        brief={<Introduction {...{ model, item, id }} />}
+      >
+        <StepHeading describedBy={`${id}-picture ${id}`}>Does a sentence break a requirement?</StepHeading>
         <span hidden id={`${id}-picture`}>
           {kind !== 'exam' && `${item.title}. `}
           {item.picture.meaning}
@@ -79,6 +73,29 @@ export function PickStep({ model, openCase, onContinue }: CaseProps & { readonly
         </Button>
       </StudyFooter>
     </>
+  );
+}
+
+interface IntroductionProps extends Pick<CaseProps, 'model'> {
+  readonly item: CaseItem;
+  readonly id: string;
+}
+
+/** The exam's header doesn't name the case, so its title goes here. */
+function Introduction({ model, item, id }: IntroductionProps): VNode {
+  const { assessment, questionHistory } = model.state.value;
+  const isInExam = assessment.kind === 'exam';
+  const hasSeenTwin = findCaseRecord(questionHistory.caseRecords, item.twin.id) !== undefined;
+  return (
+    <div class="stack" id={id}>
+      {isInExam && (
+        <p class="kicker">
+          {CASES_TITLE}: {item.title}
+        </p>
+      )}
+      {hasSeenTwin && <p class="quiet">You’ve seen this design, but one requirement or fact has changed.</p>}
+      <Brief item={item} />
+    </div>
   );
 }
 

@@ -24,7 +24,7 @@ interface VerdictStepProps extends CaseProps {
 }
 
 /** Plays out the failure beside the learner's words. A sound design has no fixes, so this is its last step. */
-export function VerdictStep({ model, attempt, openCase, words, renderEnd, onContinue }: VerdictStepProps): VNode {
+export function VerdictStep({ model, attempt, openCase, words, end, onContinue }: VerdictStepProps): VNode {
   const id = useId();
   const { item, draft } = openCase;
   const { assessment, questionHistory } = model.state.value;
@@ -34,7 +34,7 @@ export function VerdictStep({ model, attempt, openCase, words, renderEnd, onCont
   // The record is missing until a first answer has been saved.
   const record = findCaseRecord(questionHistory.caseRecords, item.id);
   const comesBack = !isRight && (!record || (isWaitingToReturn(record) && record.first.day === attempt.day));
-  const wrongSentence = isRight ? undefined : item.sentences.find((sentence) => sentence.id === pick);
+  const whyFine = item.sentences.find((sentence) => sentence.id === pick)?.why;
   const lessonUrl = href(getParagraphPath(item.teaches, item.module));
   return (
     <>
@@ -44,12 +44,12 @@ export function VerdictStep({ model, attempt, openCase, words, renderEnd, onCont
           <StepHeading describedBy={`${id}-answer ${id}-lesson`}>{describeVerdict(item, isRight)}</StepHeading>
         </div>
         <ul class="stack" id={`${id}-answer`}>
-          {wrongSentence && (
+          {!isRight && (
             <AnsweredRow
               text={<Choice item={item} id={pick} />}
               isRight={false}
-              note="This one is fine."
-              why={<Prose text={wrongSentence.why ?? ''} />}
+              note={whyFine && 'This one is fine.'}
+              why={whyFine && <Prose text={whyFine} />}
             />
           )}
           <AnsweredRow
@@ -70,13 +70,13 @@ export function VerdictStep({ model, attempt, openCase, words, renderEnd, onCont
         {item.flaw ? (
           <QuestionFeedback
             id={`${id}-lesson`}
-            {...{ item, flaw: item.flaw, askedId: isRight ? question : undefined }}
+            {...{ item, flaw: item.flaw, isRight, askedId: pick === APPROVAL ? undefined : question }}
             questions={assessment.caseBank?.questions ?? []}
           />
         ) : (
           <ReviewComment item={item} id={`${id}-lesson`} />
         )}
-        {comesBack && <p class="quiet">Today will ask you this case once more, on a later day.</p>}
+        {comesBack && <p class="quiet">This case will come back once, on a later day.</p>}
         <Folds item={item} shownIds={[pick, key]} lessonUrl={item.flaw ? undefined : lessonUrl} />
       </StepLayout>
       {item.flaw ? (
@@ -86,7 +86,7 @@ export function VerdictStep({ model, attempt, openCase, words, renderEnd, onCont
           </Button>
         </StudyFooter>
       ) : (
-        renderEnd?.(undefined)
+        end
       )}
     </>
   );
@@ -103,18 +103,22 @@ interface QuestionFeedbackProps {
   readonly item: CaseItem;
   readonly flaw: CaseFlaw;
   readonly questions: CaseBank['questions'];
-  /** The learner's question, if they asked it about the right sentence. */
+  readonly isRight: boolean;
+  /** The learner's question, unless they approved the design. */
   readonly askedId: string | undefined;
 }
 
-function QuestionFeedback({ id, item, flaw, questions, askedId }: QuestionFeedbackProps): VNode {
+function QuestionFeedback({ id, item, flaw, questions, isRight, askedId }: QuestionFeedbackProps): VNode {
   const findText = (questionId: string | undefined) => questions.find((entry) => entry.id === questionId)?.text;
   const describeAskedQuestion = (): string => {
-    if (askedId === item.question) return 'Your question exposes it.';
-    if (!askedId || !findText(askedId)) return 'This question exposes it.';
+    const askedText = findText(askedId);
+    if (askedId === item.question) {
+      return isRight ? 'Your question exposes it.' : 'You asked the right question, but about another sentence.';
+    }
+    if (!isRight || !askedId || !askedText) return 'This question exposes it.';
     return flaw.otherQuestions.includes(askedId)
-      ? `This question exposes it, and “${findText(askedId)}” works too.`
-      : `This question gets there sooner than “${findText(askedId)}”`;
+      ? `This question exposes it, and “${askedText}” works too.`
+      : `“${askedText}” doesn’t lead to this failure, but this question does.`;
   };
   return (
     <section class={`stack tight ${styles.picked}`} id={id}>

@@ -1,9 +1,9 @@
 import type { VNode } from 'preact';
 import { Deferred, preloadComponent } from '#view/ui/layout/deferred.tsx';
 import { DownloadFailureText } from '#view/features/page/download-failure.tsx';
-import type { CaseProps } from '../case/case-props.ts';
+import type { CaseProps } from '#view/screens/attempt/case/case-props.ts';
 
-const loadCaseFlow = async () => (await import('../case/case-flow.tsx')).CaseFlow;
+const loadCaseFlow = async () => (await import('#view/screens/attempt/case/case-flow.tsx')).CaseFlow;
 
 /** Call this while the question before a case is open. If it fails, showing the case tries again. */
 export const preloadExamCase = (): void => void preloadComponent(loadCaseFlow).catch(() => {});
