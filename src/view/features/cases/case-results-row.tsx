@@ -10,7 +10,7 @@ export function CaseResultsRow({ collection }: { readonly collection: Collection
   if (!collection?.deck.cases.length) return null;
   const results = listCaseResults(collection.deck.cases, collection.studyRows.practice?.cases ?? []);
   return (
-    <LinkRow href={href('/questions/')} end={results.length > 0 ? formatCaseResults(results) : 'not tried yet'}>
+    <LinkRow href={href('/questions/')} end={results.length > 0 ? formatCaseResults(results) : 'not tried'}>
       {CASES_TITLE}
     </LinkRow>
   );
