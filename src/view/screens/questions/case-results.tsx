@@ -43,7 +43,7 @@ export const CaseMarks = ({ results }: ResultsProps): VNode => (
         <Icon name={isRight ? 'check' : 'cross'} />
       </span>
     ))}
-    {results && (results.length > 0 ? formatCaseResults(results) : 'No cases yet')}
+    {results && (results.length > 0 ? formatCaseResults(results) : 'No cases tried yet')}
   </span>
 );
 

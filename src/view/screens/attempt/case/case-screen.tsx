@@ -9,7 +9,7 @@ import { toStudyDay } from '#study/scheduling/study-day.ts';
 import { href } from '#device/services/browser/navigation-service.ts';
 import { useServices } from '#device/services/services.ts';
 import { Button } from '#view/ui/controls/button.tsx';
-import { FooterAction, StudyFooter } from '#view/ui/layout/study-footer.tsx';
+import { StudyFooter } from '#view/ui/layout/study-footer.tsx';
 import { CaseIllustration } from '#view/features/cases/case-illustration.tsx';
 import { CASES_PATH, CASES_TITLE } from '#view/features/cases/case-links.ts';
 import {
@@ -106,16 +106,12 @@ function CaseStart({ model, bank, modules }: CaseData & { readonly model: Attemp
           Read a design in five sentences, and find the one that breaks a requirement. Some designs are sound, so you
           can also approve. A case takes about {CASE_MINUTES} minutes.
         </p>
-        {unread && (
-          <p class="read">
-            <b>The next case needs “{unread.title}”, which you haven’t finished.</b>
-          </p>
-        )}
         <h2 class={styles.heading}>What can fail?</h2>
         <Assumptions lines={bank.whatCanFail} />
       </div>
       {unread ? (
-        <StudyFooter secondary={<FooterAction onClick={model.resumeOrBegin}>Try it anyway</FooterAction>}>
+        <StudyFooter hint={`This case needs “${unread.title}”, which you haven’t read`}>
+          <Button onClick={model.resumeOrBegin}>Try it anyway</Button>
           <Button variant="go" href={href(unread.path)}>
             Read the section
           </Button>

@@ -19,7 +19,9 @@ interface ExplainStepProps extends CaseProps {
 /** Asks for the failure in the learner's own words, and then submits their picks. */
 export function ExplainStep({ model, attempt, openCase: { item, draft }, note, onBack }: ExplainStepProps): VNode {
   const id = useId();
-  const { sentence = APPROVAL } = draft.pairs;
+  const { sentence = APPROVAL, question } = draft.pairs;
+  const { kind, caseBank } = model.state.value.assessment;
+  const askedText = sentence !== APPROVAL && caseBank?.questions.find((entry) => entry.id === question)?.text;
   const quotedText = item.sentences.find((entry) => entry.id === sentence)?.text ?? item.requirements;
   const target = { module: '', title: `${CASES_TITLE}: ${item.title}`, quote: markupToPlainText(quotedText) };
   const type = (text: string): void => updateNoteFields(note, text === '' ? null : target, text);
@@ -29,13 +31,16 @@ export function ExplainStep({ model, attempt, openCase: { item, draft }, note, o
     void note.save();
     model.answer(null);
   };
-  const endsExam = model.state.value.assessment.kind === 'exam' && attempt.items.at(-1) === item.id;
+  const endsExam = kind === 'exam' && attempt.items.at(-1) === item.id;
   return (
     <>
       <StepLayout step="explain" picture={item.picture} brief={<Brief item={item} />}>
-        <p class={styles.picked} id={`${id}-pick`}>
-          <Choice item={item} id={sentence} />
-        </p>
+        <div class={`stack tight ${styles.picked}`} id={`${id}-pick`}>
+          <p>
+            <Choice item={item} id={sentence} />
+          </p>
+          {askedText && <p class="quiet">You’d ask: {askedText}</p>}
+        </div>
         <StepHeading describedBy={`${id}-pick ${id}-hint`}>
           {sentence === APPROVAL ? 'What comes closest to going wrong?' : 'How does it fail?'}
         </StepHeading>

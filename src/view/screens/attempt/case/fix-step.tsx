@@ -61,7 +61,7 @@ export function FixStep({ item, flaw, chosenId, onChoose, onBack, children }: Fi
   );
 }
 
-/** Shows the chosen fix, or the best one after a skip, and then the review comment and the other two. */
+/** Shows the chosen fix and the best one before the review comment, which proposes the best one. */
 function FixFeedback({ item, flaw: { fixes }, chosenId }: Pick<FixStepProps, 'item' | 'flaw' | 'chosenId'>): VNode {
   const id = useId();
   const firstRef = useFocus<HTMLDivElement>();
@@ -82,14 +82,18 @@ function FixFeedback({ item, flaw: { fixes }, chosenId }: Pick<FixStepProps, 'it
     0,
     fixes.findIndex((fix) => fix.id === chosenId),
   );
+  const otherRows = rows.filter((_, index) => index !== 0 && index !== firstIndex);
   return (
     <>
       <div class={styles.chosenFix} ref={firstRef} aria-describedby={id}>
-        <ul class="stack">{rows[firstIndex]}</ul>
+        <ul class="stack">
+          {rows[firstIndex]}
+          {firstIndex !== 0 && rows[0]}
+        </ul>
       </div>
       <ReviewComment item={item} id={id} />
-      <h2 class="kicker">The other fixes</h2>
-      <ul class="stack">{rows.toSpliced(firstIndex, 1)}</ul>
+      <h2 class="kicker">{otherRows.length === 1 ? 'The other fix' : 'The other fixes'}</h2>
+      <ul class="stack">{otherRows}</ul>
     </>
   );
 }

@@ -1,5 +1,5 @@
 import type { VNode } from 'preact';
-import { useEffect, useId, useRef, useState } from 'preact/hooks';
+import { useId, useRef, useState } from 'preact/hooks';
 import type { CaseBank } from '#content/compiled.ts';
 import type { CaseItem } from '#content/questions/case.ts';
 import { APPROVAL } from '#study/assessment/cases/case-answer.ts';
@@ -50,7 +50,12 @@ export function PickStep({ model, openCase, onContinue }: CaseProps & { readonly
     text: <Choice item={item} id={choice} />,
     followUp: choice === sentence && choice !== APPROVAL && questionList,
   }));
-  const focusQuestions = (): void => listRef.current?.querySelector<HTMLElement>('fieldset fieldset input')?.focus();
+  // The questions never scroll into view by themselves, because they'd move under a finger that's about to tap one.
+  const focusQuestions = (): void => {
+    const group = listRef.current?.querySelector('fieldset fieldset') ?? null;
+    group?.querySelector('input')?.focus({ preventScroll: true });
+    bringIntoView(group, 'nearest');
+  };
   return (
     <>
       <StepLayout
@@ -105,19 +110,10 @@ interface QuestionListProps {
   readonly onChoose: (id: string) => void;
 }
 
-/** Scrolling waits this long, so that the second tap of a double tap can't land on a question. */
-const SCROLL_DELAY_MS = 500;
-
 function QuestionList({ questions, chosen, onChoose }: QuestionListProps): VNode {
   const name = useId();
-  const ref = useRef<HTMLFieldSetElement>(null);
-  useEffect(() => {
-    if (chosen !== undefined) return undefined;
-    const timer = setTimeout(() => bringIntoView(ref.current, 'nearest'), SCROLL_DELAY_MS);
-    return () => clearTimeout(timer);
-  }, [chosen]);
   return (
-    <fieldset class={styles.questions} ref={ref}>
+    <fieldset class={styles.questions}>
       <legend>Which question would you ask?</legend>
       {questions.map(({ id, text }) => (
         <label key={id}>

@@ -48,7 +48,7 @@ export function VerdictStep({ model, attempt, openCase, words, end, onContinue }
             <AnsweredRow
               text={<Choice item={item} id={pick} />}
               isRight={false}
-              note={whyFine && 'This one is fine.'}
+              note={whyFine && 'This breaks no requirement.'}
               why={whyFine && <Prose text={whyFine} />}
             />
           )}
@@ -110,19 +110,17 @@ interface QuestionFeedbackProps {
 
 function QuestionFeedback({ id, item, flaw, questions, isRight, askedId }: QuestionFeedbackProps): VNode {
   const findText = (questionId: string | undefined) => questions.find((entry) => entry.id === questionId)?.text;
+  const isOtherQuestion = flaw.otherQuestions.includes(askedId ?? '');
   const describeAskedQuestion = (): string => {
-    const askedText = findText(askedId);
-    if (askedId === item.question) {
-      return isRight ? 'Your question exposes it.' : 'You asked the right question, but about another sentence.';
-    }
-    if (!isRight || !askedId || !askedText) return 'This question exposes it.';
-    return flaw.otherQuestions.includes(askedId)
-      ? `This question exposes it, and “${askedText}” works too.`
-      : `“${askedText}” doesn’t lead to this failure, but this question does.`;
+    const isAccepted = askedId === item.question || isOtherQuestion;
+    if (!isRight)
+      return isAccepted ? 'You asked the right question, but about another sentence.' : 'This question exposes it.';
+    if (isOtherQuestion) return `Your question exposes it, and so does “${findText(item.question)}”`;
+    return isAccepted ? 'Your question exposes it.' : 'Your question doesn’t lead to this failure, but this one does.';
   };
   return (
     <section class={`stack tight ${styles.picked}`} id={id}>
-      <h2>{findText(item.question)}</h2>
+      <h2>{findText(isOtherQuestion ? askedId : item.question)}</h2>
       <p>
         {describeAskedQuestion()} <Prose text={flaw.why} />
       </p>
