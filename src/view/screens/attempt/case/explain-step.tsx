@@ -1,5 +1,5 @@
 import type { VNode } from 'preact';
-import { useId } from 'preact/hooks';
+import { useId, useLayoutEffect, useRef } from 'preact/hooks';
 import { markupToPlainText } from '#content/text/markup.ts';
 import { APPROVAL } from '#study/assessment/cases/case-answer.ts';
 import { Button } from '#view/ui/controls/button.tsx';
@@ -31,6 +31,11 @@ export function ExplainStep({ model, attempt, openCase: { item, draft }, note, o
     void note.save();
     model.answer(null);
   };
+  const fieldRef = useRef<HTMLTextAreaElement>(null);
+  // On a small phone, the requirements can fill the screen and leave the question behind the Submit button.
+  useLayoutEffect(() => {
+    fieldRef.current?.scrollIntoView({ block: 'nearest' });
+  }, []);
   const endsExam = kind === 'exam' && attempt.items.at(-1) === item.id;
   return (
     <>
@@ -47,7 +52,7 @@ export function ExplainStep({ model, attempt, openCase: { item, draft }, note, o
         <span hidden id={`${id}-hint`}>
           {HINT}
         </span>
-        <NoteField editor={note} label={HINT} onInput={type} />
+        <NoteField editor={note} label={HINT} onInput={type} fieldRef={fieldRef} />
         <div class={styles.folds}>
           <DesignDisclosure item={item} hasBrief={false} />
         </div>
