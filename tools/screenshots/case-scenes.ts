@@ -11,7 +11,12 @@ const FLAW_INDEX = 3;
 const path = 'questions/cases/';
 
 /** Starts a case and, unless `isRight` is undefined, answers it. Returns the URL hash that opens it. */
-async function takeCase(learner: ScriptedLearner, course: SceneCourse, id: string, isRight?: boolean): Promise<string> {
+export async function takeCase(
+  learner: ScriptedLearner,
+  course: SceneCourse,
+  id: string,
+  isRight?: boolean,
+): Promise<string> {
   const bank = await course.content.cases();
   const index = bank?.cases.findIndex((item) => item.id === id) ?? -1;
   assert(bank !== undefined && index >= 0, `there is no case ${id}`);

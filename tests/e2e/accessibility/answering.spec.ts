@@ -6,6 +6,7 @@ import type { Item } from '#content/questions/item.ts';
 import { listAskOptions } from '#tests/support/step-options.ts';
 import { expect, open, test } from '../support/app-test.ts';
 import { boardAction } from '../support/board.ts';
+import { FLAWED_CASE_ID, caseStep, offerSingleCase, readCase } from '../support/case-taker.ts';
 import { enterResponse } from '../support/check-taker.ts';
 import { readCheckBank } from '../support/course.ts';
 import { LAPTOP_VIEWPORT } from '#tests/e2e/support/wide-layout.ts';
@@ -72,6 +73,12 @@ async function expectOneMiss(page: Page): Promise<void> {
 const expectGuessSaved = (page: Page) =>
   expect(page.getByRole('dialog').or(buttonNamed(page, /^Guess first/))).toHaveCount(0);
 
+async function startCase(page: Page): Promise<void> {
+  await offerSingleCase(page, readCase(FLAWED_CASE_ID));
+  await buttonNamed(page, 'Start').click();
+  await caseStep(page, 'read').waitFor();
+}
+
 const controls: Record<string, AnswerControl> = {
   'a lesson’s option': {
     open: (page) => openStep(page, (step) => hasThreeOptions(step) && !listAskOptions(step.ask!)[1]?.isRight),
@@ -134,6 +141,13 @@ const controls: Record<string, AnswerControl> = {
     keys: ['2', 'Enter'],
     clicks: (page) => [optionRow(page, 2)],
     expectAnswered: expectMarked,
+  },
+  'a case’s sentence and question': {
+    open: startCase,
+    // Enter must not continue without a sentence, and then leads to the questions until one is picked.
+    keys: ['Enter', '2', 'Enter', 'Space', 'Enter'],
+    clicks: (page) => [optionRow(page, 2), optionRow(page, 2).getByRole('group').getByRole('radio').first()],
+    expectAnswered: (page) => expect(caseStep(page, 'explain').locator('h1:focus')).toHaveAccessibleDescription(/^2 /),
   },
   'an outage’s option': {
     open: async (page) => {

@@ -25,6 +25,10 @@ export function readCase(id: string): CaseItem {
   return item;
 }
 
+/** Lists one design of each pair that Today asks for. */
+export const listDailyCases = (): readonly CaseItem[] =>
+  readCaseBank().cases.filter(({ id, twin, isExtra }) => id < twin.id && !isExtra);
+
 /** Waits until the log has a case that was started outside the exam, and returns it. */
 export async function readOpenCase(page: Page): Promise<CaseItem> {
   const readId = async () => (await readStoredRows(page, 'practice'))[0]?.openCase?.case;
@@ -59,9 +63,11 @@ export const findFineSentence = (item: CaseItem): CaseItem['sentences'][number] 
 
 /** Waits until the focused element is described by this text from the course, which is announced after its own. */
 export async function expectFocusDescribedBy(page: Page, markup: string): Promise<void> {
-  await expect(page.locator(':focus')).toHaveAccessibleDescription(
-    new RegExp(RegExp.escape(markupToPlainText(markup).replaceAll(/\s+/g, ' '))),
-  );
+  // The screen makes some spaces non-breaking.
+  const pattern = markupToPlainText(markup)
+    .replaceAll(/[\\^$.*+?()[\]{}|]/g, String.raw`\$&`)
+    .replaceAll(/\s+/g, String.raw`\s+`);
+  await expect(page.locator(':focus')).toHaveAccessibleDescription(new RegExp(pattern));
 }
 
 /** Waits until the design has the focus, and a screen reader would announce its title, requirements and facts. */
