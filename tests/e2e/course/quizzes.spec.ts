@@ -57,7 +57,11 @@ test('an exam survives a reload, gives no feedback until the end, and compares e
   page,
   site,
 }) => {
-  await restoreSceneStudy(page, site.url, takeExamLastWeek);
+  await restoreSceneStudy(page, site.url, async (learner, course) => {
+    await takeExamLastWeek(learner, course);
+    // The exam would use up the default minutes, and leave no task to go on with.
+    await learner.append({ kind: 'settingChanged', name: 'minutesPerDay', value: 30 });
+  });
   await open(page, 'exam/');
   const answers = await startQuiz(page, 3);
   for (const answer of answers) {

@@ -1,11 +1,13 @@
 /** Today's practice. The learner has read the lesson on latency, but hasn't taken its quiz or solved its puzzle. */
 import type { Page } from '@playwright/test';
 import { waitForRememberedDays } from '#tests/support/browser.ts';
+import { takeCase } from '#tools/screenshots/case-scenes.ts';
 import { expectFocusOn } from '../support/announcements.ts';
 import { expect, open, test } from '../support/app-test.ts';
+import { listDailyCases } from '../support/case-taker.ts';
 import { holdRequests } from '../support/hold-requests.ts';
 import { answerQuiz, planOpenQuiz } from '../support/quiz-taker.ts';
-import { seedStudiedWeeks, studiedMorning } from '../support/studied-weeks.ts';
+import { restoreSceneStudy, seedStudiedWeeks, studiedMorning } from '../support/studied-weeks.ts';
 
 test.use({ viewport: { width: 360, height: 640 } });
 
@@ -16,15 +18,17 @@ const practiceRow = (page: Page) =>
     .filter({ hasText: /Practi[sc]e|Put off/ });
 const notTodayButton = (page: Page) => practiceRow(page).getByRole('button', { name: 'Not today' });
 
-test.beforeEach(async ({ page, site }) => {
-  await seedStudiedWeeks(page, site.url);
+async function openToday(page: Page): Promise<void> {
   await open(page, '');
   await page.locator('[data-visitor=returning]').waitFor();
-});
+}
 
 test('three tasks and the main button fit a small phone, and the practice row leads through its quiz', async ({
   page,
+  site,
 }) => {
+  await seedStudiedWeeks(page, site.url);
+  await openToday(page);
   await expect(page.getByRole('list', { name: 'Your day' }).getByRole('listitem')).toHaveCount(3);
   await expect(page.locator('main [data-primary]')).toBeInViewport({ ratio: 1 });
   await practiceRow(page).getByRole('link').click();
@@ -38,7 +42,13 @@ test('three tasks and the main button fit a small phone, and the practice row le
   await expect(page.locator('main a[href*="/quiz/"]')).toHaveCount(0);
 });
 
-test('Not today says what’s left, outlasts a reload, and lets the puzzle go first tomorrow', async ({ page }) => {
+test('Not today says what’s left, outlasts a reload, and lets the puzzle go first tomorrow', async ({ page, site }) => {
+  // A case that's waiting would go ahead of both the quiz and the puzzle that are put off.
+  await restoreSceneStudy(page, site.url, async (learner, course) => {
+    learner.goTo(4);
+    for (const { id } of listDailyCases()) await takeCase(learner, course, id, true);
+  });
+  await openToday(page);
   await notTodayButton(page).press('Enter');
   await expectFocusOn(page, /\d+ minutes/);
   await page.reload();
@@ -48,7 +58,9 @@ test('Not today says what’s left, outlasts a reload, and lets the puzzle go fi
   await expect(practiceRow(page).getByRole('link')).toHaveAttribute('href', /\/puzzles\//);
 });
 
-test('Not today works if it’s tapped before the app has started', async ({ page }) => {
+test('Not today works if it’s tapped before the app has started', async ({ page, site }) => {
+  await seedStudiedWeeks(page, site.url);
+  await openToday(page);
   await waitForRememberedDays(page);
   await page.goto('about:blank');
   const startApp = await holdRequests(page, /\/assets\//);
