@@ -4,9 +4,18 @@ import { writeFileSync } from 'node:fs';
 import type { Locator } from '@playwright/test';
 import { markupToPlainText } from '#content/text/markup.ts';
 import { expect, open, test } from '#tests/e2e/support/app-test.ts';
+import {
+  FLAWED_CASE_ID,
+  getQuestionText,
+  offerSingleCase,
+  pickCaseAnswer,
+  questionRadio,
+  readCase,
+  sentenceRadio,
+} from '#tests/e2e/support/case-taker.ts';
 import { readCurrentItem, enterResponse } from '#tests/e2e/support/check-taker.ts';
 import { readCheckBank, readModuleContent, readTrackFront } from '#tests/e2e/support/course.ts';
-import { expectQuestion, startQuiz, submitAnswer, submitButton } from '#tests/e2e/support/quiz-taker.ts';
+import { expectQuestion, planExamCases, startQuiz, submitAnswer, submitButton } from '#tests/e2e/support/quiz-taker.ts';
 import { fixCheckSeed } from '#tests/e2e/support/fixed-seed.ts';
 import { reviewCounter, gradeButton, currentReviewCard, waitForReadingTime } from '#tests/e2e/support/learner.ts';
 import { enableMarkdown, buttonNamed, createImageFile, cardSideField } from '#tests/e2e/support/own-cards.ts';
@@ -99,6 +108,35 @@ test('Orca speaks the explanations after a missed twin', async ({ site }) => {
   await tabToControl(page.getByRole('button', { name: 'Sure', exact: true }));
   await orca.press('Return');
   for (const text of ['Your answer', 'The correct answer is']) await expectSpoken(text);
+});
+
+test('Orca speaks a case’s design, the picks, the failure and what a fix costs', async ({ site }) => {
+  test.setTimeout(240_000);
+  orca = await startOrca();
+  const { page } = orca;
+  const item = readCase(FLAWED_CASE_ID);
+  const flaw = item.flaw!;
+  const expectAllSpoken = async (...texts: readonly string[]) => {
+    for (const text of texts) await expectSpoken(markupToPlainText(text));
+  };
+  await offerSingleCase(page, item, site.url);
+  await orcaKeyboard.press(buttonNamed(page, 'Start'));
+  await expectAllSpoken(item.picture.meaning, item.requirements, item.facts);
+  const flawIndex = item.sentences.findIndex(({ id }) => id === flaw.sentence);
+  await orcaKeyboard.selectRadio(page.getByRole('radio'), 0, flawIndex);
+  await expect(sentenceRadio(page, flaw.sentence)).toBeChecked();
+  await orca.press('Tab');
+  await expectSpoken('Which question would you ask?');
+  await questionRadio(page, item).check();
+  await orcaKeyboard.press(buttonNamed(page, 'Continue'));
+  await expectAllSpoken('How does it fail?', item.sentences[flawIndex]!.text);
+  await orcaKeyboard.press(submitButton(page));
+  await expectAllSpoken('You found it.', item.story.text, getQuestionText(item));
+  await orcaKeyboard.press(buttonNamed(page, 'Choose a fix'));
+  await expectSpoken('How would you fix it?');
+  const fix = flaw.fixes.find(({ isRight }) => isRight)!;
+  await orcaKeyboard.press(page.getByRole('button', { name: markupToPlainText(fix.text) }));
+  await expectAllSpoken(fix.why, item.comment);
 });
 
 test('Orca speaks the verdicts of the first question, and of a step with moves', async ({ site }) => {
@@ -331,11 +369,12 @@ async function checkQuestionSpeech(url: string): Promise<void> {
   await expectSpoken(await page.locator('main h1').innerText());
 }
 
-/** The exam has no verdicts, so submitting has to announce the next question, and finally the result. */
+/** The exam has no verdicts, so submitting has to announce the next question or case, and finally the result. */
 async function checkExamSpeech(url: string): Promise<void> {
   const { page } = orca;
   await open(page, `${url}exam/`);
   const answers = await startQuiz(page, 1);
+  const cases = await planExamCases(page, 0);
   for (const answer of answers) {
     if (answer.number > 1 && answer.number < answers.length) {
       await submitAnswer(page, answer);
@@ -345,7 +384,12 @@ async function checkExamSpeech(url: string): Promise<void> {
     await enterResponse(page, answer.item, answer.isCorrect);
     await tabToControl(submitButton(page));
     await orca.press('Return');
-    await expectSpoken(answer.number === 1 ? 'Question 2 of 20' : 'You got 19 of 20');
+    await expectSpoken(answer.number === 1 ? 'Question 2 of 22' : markupToPlainText(cases[0]!.item.requirements));
+  }
+  for (const [index, answer] of cases.entries()) {
+    await pickCaseAnswer(page, answer);
+    await orcaKeyboard.press(submitButton(page));
+    await expectSpoken(markupToPlainText(cases[index + 1]?.item.requirements ?? 'You got 19 of 20'));
   }
 }
 
