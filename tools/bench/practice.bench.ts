@@ -1,10 +1,12 @@
-/** Times Today, Progress, a quiz and the exam in the installed app, for a beginner and after ten years of study. */
+/** Times Today, Progress, a quiz, the exam and a case in the installed app, for a beginner and after ten years. */
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
 import type { TrackIndex } from '#content/compiled.ts';
 import { readShippedContent } from '#tests/e2e/support/course.ts';
 import { fixCheckSeed } from '#tests/e2e/support/fixed-seed.ts';
 import type { BenchContext } from './bench-run.ts';
+import { type CaseTimes, timeCase } from './case-times.ts';
 import { timeDailyStart } from './daily-start.ts';
 import { installOnDevices, withProfilePage } from './installed-app.ts';
 import type { BenchResult } from './measure.ts';
@@ -18,6 +20,15 @@ import { createYearLearnerBackup, parseBackupEvents } from './year-learner.ts';
 
 const YEARS = 10;
 const MAX_TURNS = 5;
+
+const caseTapNames: Readonly<Record<keyof CaseTimes, string>> = {
+  start: 'starting a case',
+  open: 'opening it from Questions to ask',
+  pick: 'picking a sentence',
+  verdict: 'the verdict on a case',
+  fixes: 'showing the fixes',
+  fix: 'choosing a fix',
+};
 
 interface PageTimes {
   readonly today: number;
@@ -41,7 +52,8 @@ async function* measureLog(bench: BenchContext, backup: string): AsyncIterable<B
   const what = `${eventCount.toLocaleString('en')} events, 4× CPU`;
   const turns = Math.min(bench.effort.loads, MAX_TURNS);
   const folder = join(bench.tempFolder, `practice-${eventCount}`);
-  const devices = await installOnDevices(folder, prepareBenchSites(bench), backup);
+  const sites = prepareBenchSites(bench);
+  const devices = await installOnDevices(folder, sites, backup);
   const pageSeries = await measureInTurns(devices, turns, ({ profile, url }) =>
     withProfilePage(profile, (page) => timePages(page, url)),
   );
@@ -65,6 +77,21 @@ async function* measureLog(bench: BenchContext, backup: string): AsyncIterable<B
   ] as const) {
     yield* buildComparisonRows(`${what}: starting ${name}`, quizSeries, (times) => times[kind].start);
     yield* buildComparisonRows(`${what}: the result of ${name}`, quizSeries, (times) => times[kind].result);
+  }
+
+  // A version from before the cases has nothing to compare with.
+  const caseDevices = devices.filter(({ name }) =>
+    sites.some((site) => site.name === name && existsSync(join(site.root, 'questions/cases'))),
+  );
+  const caseSeries = await measureInTurns(caseDevices, turns, ({ profile, url }) =>
+    withProfilePage(profile, async (page) => {
+      await page.context().setOffline(true);
+      await fixCheckSeed(page.context());
+      return timeCase(page, url);
+    }),
+  );
+  for (const [tap, name] of Object.entries(caseTapNames) as [keyof CaseTimes, string][]) {
+    yield* buildComparisonRows(`${what}: ${name}`, caseSeries, (times) => times[tap]);
   }
 }
 

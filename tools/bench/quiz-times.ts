@@ -1,9 +1,10 @@
 /** Times the start and the result of a quiz or the exam. The CPU is only throttled for the taps that are timed. */
 import type { Page } from '@playwright/test';
+import { pickCaseAnswer } from '#tests/e2e/support/case-taker.ts';
 import { enterResponse } from '#tests/e2e/support/check-taker.ts';
-import { planOpenQuiz, submitButton } from '#tests/e2e/support/quiz-taker.ts';
+import { planExamCases, planOpenQuiz, submitButton } from '#tests/e2e/support/quiz-taker.ts';
 import { openApp } from '#tests/support/browser.ts';
-import { throttleCpu } from './throttle.ts';
+import { timeButtonTap } from './time-tap.ts';
 
 /** Each time is in ms, from the tap until its effect is painted. */
 export interface QuizTimes {
@@ -15,35 +16,21 @@ export interface QuizTimes {
 /** Takes the quiz or the exam at this URL, and answers every question correctly. */
 export async function timeQuiz(page: Page, url: string, kind: 'quiz' | 'exam'): Promise<QuizTimes> {
   await openApp(page, url);
-  const start = await timeTap(page, ['Start', 'New attempt', 'Retake'], '[data-answered=false]');
+  const start = await timeButtonTap(page, ['Start', 'New attempt', 'Retake'], '[data-answered=false]');
   const answers = await planOpenQuiz(page, 0);
+  const cases = await planExamCases(page, 0);
   for (const { item, number } of answers) {
     await page.getByRole('img', { name: `${number - 1} answered` }).waitFor();
     await enterResponse(page, item, true);
-    const isLast = number === answers.length;
+    const isLast = number === answers.length + cases.length;
     // The exam has no verdicts, so submitting its last answer is the tap that opens its result.
     if (kind === 'quiz' || !isLast) await submitButton(page).click();
     if (kind === 'quiz' && !isLast) await page.getByRole('button', { name: 'Next' }).click();
   }
-  const result = await timeTap(page, [kind === 'quiz' ? 'See results' : 'Submit'], 'a[data-primary]');
+  for (const answer of cases) {
+    await pickCaseAnswer(page, answer);
+    if (answer !== cases.at(-1)) await submitButton(page).click();
+  }
+  const result = await timeButtonTap(page, [kind === 'quiz' ? 'See results' : 'Submit'], 'a[data-primary]');
   return { start, result };
-}
-
-/** Taps the button whose text starts with one of `labels`, and times it until an element matches `selector`. */
-async function timeTap(page: Page, labels: readonly string[], selector: string): Promise<number> {
-  const button = await page.evaluateHandle(
-    (names) => stopwatch.until(() => names.map(stopwatch.findEnabledButton).find(Boolean)),
-    labels,
-  );
-  const restoreSpeed = await throttleCpu(page);
-  const time = await button.evaluate(
-    (element, target) =>
-      stopwatch.timed(
-        () => element.click(),
-        () => document.querySelector(target),
-      ),
-    selector,
-  );
-  await restoreSpeed();
-  return time;
 }
