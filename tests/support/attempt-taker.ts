@@ -1,7 +1,6 @@
-/** Takes checks, quizzes and the exam through the model that their screens use. */
+/** Takes checks, quizzes, the exam and cases through the model that their screens use. */
 import { setImmediate } from 'node:timers/promises';
-import type { Item } from '#content/questions/item.ts';
-import type { Assessment } from '#study/assessment/assessment.ts';
+import type { Assessment, AttemptItem } from '#study/assessment/assessment.ts';
 import type { DatedAttempt } from '#study/assessment/attempt.ts';
 import type { Services } from '#device/services/services.ts';
 import { responseToDraft } from '#view/features/item/answer-draft.ts';
@@ -25,7 +24,7 @@ export async function answerOpenItem(model: AttemptModel, isRight: boolean): Pro
 export async function takeAttempt(
   services: Services,
   assessment: Assessment,
-  isRight: (item: Item, index: number) => boolean,
+  isRight: (item: AttemptItem, index: number) => boolean,
 ): Promise<DatedAttempt> {
   const model = createAttemptModel(services, assessment);
   await model.load('');

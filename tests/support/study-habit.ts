@@ -1,5 +1,6 @@
 /** A simulated learner who follows Today's main button, and takes exactly as long as each estimate. */
 import { createRandom } from '#base/random.ts';
+import { isPairWaiting } from '#study/assessment/cases/case-record.ts';
 import { getDeadlinePace } from '#study/planner/pace.ts';
 import { estimateStepMinutes } from '#study/planner/work.ts';
 import { findPendingCheckStep } from '#study/progress/course/next-step.ts';
@@ -12,10 +13,10 @@ import { createDailyLearner } from './daily-learner.ts';
 export interface StudyHabit {
   /**
    * A weaker learner knows 60% of new cards instead of 80%, forgets three times as fast, fails each check once, and gets
-   * 70% of quiz questions right instead of 90%.
+   * 70% of quiz questions right instead of 90%, and 40% of cases instead of 60%.
    */
   readonly isWeaker?: boolean;
-  /** The fraction of answers that are wrong, regardless of how often a card has been asked. */
+  /** The fraction of cards and questions that are missed, regardless of how often a card has been asked. */
   readonly missRate?: number;
   /** Whether the learner studies on this day. Day 0 is a Monday, and the default is every day. */
   readonly studiesOnDay?: (day: number) => boolean;
@@ -31,6 +32,7 @@ export interface StudyHabit {
 export async function startHabit(content: ContentService, habit: StudyHabit, minutes: number, seed: number) {
   const random = createRandom(seed);
   const [newCardRecall, forgettingSpeed, quizAccuracy] = habit.isWeaker ? [0.6, 3, 0.7] : [0.8, 1, 0.9];
+  const caseAccuracy = habit.isWeaker ? 0.4 : 0.6;
   const isRight = (chance: number) => random() < (habit.missRate ? 1 - habit.missRate : chance);
   const learner = await createDailyLearner(content, (row, today) => {
     const days = forgettingSpeed * (today - (row?.lastDay ?? today));
@@ -49,15 +51,18 @@ export async function startHabit(content: ContentService, habit: StudyHabit, min
 
   /** Returns the minutes that Today's tasks took, without any steps that the learner took beyond them. */
   const studyTasks = async () => {
-    const result = { minutes: 0, hasExam: false };
+    const result = { minutes: 0, cases: 0, hasExam: false };
     for (let stepCount = 0; ;) {
       const { plan, rows } = await learner.day();
       const [task] = plan.open;
       if (task?.kind === 'review') {
         result.minutes += ((await learner.review()) * SECONDS_PER_CARD) / 60;
       } else if (task?.kind === 'practice') {
-        await learner.practise(task.practice, () => isRight(quizAccuracy));
+        await learner.practise(task.practice, (_, { kind }) =>
+          kind === 'case' ? random() < caseAccuracy : isRight(quizAccuracy),
+        );
         result.minutes += task.practice.minutes;
+        result.cases += Number(task.practice.kind === 'case');
         result.hasExam ||= task.practice.kind === 'exam';
       } else if (plan.step && (task || stepCount < (habit.stepsADay ?? 0))) {
         const step = (habit.takesChecksFirst && findPendingCheckStep(plan.step.module, rows)) || plan.step;
@@ -91,8 +96,9 @@ export async function startHabit(content: ContentService, habit: StudyHabit, min
       const { collection, rows } = await learner.day();
       const masteries = computeMastery(collection!);
       const isMastered = masteries.every(({ status }) => status === 'mastered');
+      const hasDoneCases = !collection!.deck.cases.some((item) => isPairWaiting(item, rows.practice?.cases ?? []));
       learner.wait(1);
-      return { visit, masteries, isMastered, isCoursePassed: rows.isCoursePassed };
+      return { visit, masteries, isMastered, hasDoneCases, isCoursePassed: rows.isCoursePassed };
     },
   };
 }

@@ -90,6 +90,7 @@ const actions: readonly ((seed: number) => Promise<unknown>)[] = [
   takeRedo,
   (seed) => learner.quiz(pick(keyConcepts, seed).id, (index) => index < pick([2, 4, 5], seed)),
   (seed) => learner.quiz(undefined, (index) => index % pick([2, 7], seed) > 0),
+  (seed) => learner.answerCase(() => seed % 2 === 0),
   (seed) => learner.solve(pick(puzzles, seed)),
   async () => {
     const task = (await learner.day()).plan.open.find((openTask) => openTask.kind === 'practice');
