@@ -16,7 +16,7 @@ import { gatherDueCards } from './due-cards.ts';
 import { WORK_SHARE, fitWork, sumMinutes, takeTurns } from './fit-work.ts';
 import { listUnstartedOwnCards } from './new-cards.ts';
 import { listPractice, type Practice } from './practice-queue.ts';
-import { type Lesson, type Work, getDayWork, selectDuePractice, toLesson } from './work.ts';
+import { type Lesson, type Work, getDayWork, selectDuePractice, toLesson, yieldToLessons } from './work.ts';
 
 /** What's left to do at the end of a day. */
 interface WorkLeft {
@@ -34,7 +34,7 @@ export function* forecastDays(collection: Collection, minutes: number, days: rea
   const { studyRows, settings, today } = collection;
   const { newCardsPerDay } = minutes === settings.minutesPerDay ? settings : withChosenMinutes(settings, minutes);
   const { steps, deadline, ...start } = getDayWork(collection);
-  let { isPracticeNext, isWorkOverdue } = start;
+  let { isPracticeNext, isWorkOverdue, caseDay } = start;
   let lessons: readonly Lesson[] = steps.map(toLesson);
   // Tomorrow's list includes today's results.
   let practice = listPractice({ ...collection, today: today + 1 });
@@ -51,7 +51,7 @@ export function* forecastDays(collection: Collection, minutes: number, days: rea
   yield getWorkLeft(today);
   for (const day of days) {
     const dayMinutes = day === today ? minutes - countMinutesSpent(collection) : minutes;
-    const due = selectDuePractice(practice, day, deadline);
+    const due = yieldToLessons(selectDuePractice(practice, day, deadline), lessons, day - caseDay);
     const queue = isPracticeNext ? takeTurns<Work>(due, lessons) : takeTurns<Work>(lessons, due);
     const sureWork = fitWork(queue, WORK_SHARE * dayMinutes, isWorkOverdue);
     const freeMinutes = dayMinutes - sumMinutes(sureWork);
@@ -68,6 +68,7 @@ export function* forecastDays(collection: Collection, minutes: number, days: rea
     practice = listPracticeAfter(done, practice, known, day);
     const doneLessonCount = done.filter(({ kind }) => kind === 'lesson').length;
     if (done.length > 0) isPracticeNext = doneLessonCount === done.length;
+    if (done.some(({ kind }) => kind === 'case')) caseDay = day;
     isWorkOverdue = done.length === 0;
     yield getWorkLeft(day);
   }

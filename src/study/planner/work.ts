@@ -29,6 +29,8 @@ export interface DayWork {
   /** What the learner has finished or put off today. */
   readonly handledPractice: readonly Practice[];
   readonly isPracticeNext: boolean;
+  /** The last day before today on which a case was answered, or 0. */
+  readonly caseDay: StudyDay;
   /** Whether neither today nor the last visit has had any work. */
   readonly isWorkOverdue: boolean;
 }
@@ -49,7 +51,8 @@ export const getDayWork = memoisePerCollection((collection): DayWork => {
   const allPractice = listPractice(collection);
   const handledPractice = allPractice.filter(isHandled);
 
-  const { lessonDay, practiceDay } = findLastWorkDays(collection);
+  const { lessonDay, practiceDay, caseDay } = findLastWorkDays(collection);
+  const waiting = selectDuePractice(allPractice, today, deadline).filter((entry) => !isHandled(entry));
   const lessonLead = finishedLessons.length - handledPractice.length;
   const hasWorkedToday = finishedLessons.length + handledPractice.length > 0;
   return {
@@ -57,10 +60,10 @@ export const getDayWork = memoisePerCollection((collection): DayWork => {
     steps,
     lessons,
     finishedLessons,
-    practice:
-      postponed.length > 0 ? [] : selectDuePractice(allPractice, today, deadline).filter((entry) => !isHandled(entry)),
+    practice: postponed.length > 0 ? [] : yieldToLessons(waiting, lessons, today - caseDay),
     handledPractice,
     isPracticeNext: lessonLead === 0 ? practiceDay < lessonDay : lessonLead > 0,
+    caseDay,
     isWorkOverdue: !hasWorkedToday && Math.max(lessonDay, practiceDay) < getLastVisit(studyRows.days, today),
   };
 });
@@ -76,6 +79,19 @@ export function selectDuePractice(
     return !deadline.module || (entry.kind !== 'exam' && entry.concept.module === deadline.module.id);
   };
   return practice.filter(({ dueDay }) => dueDay <= day).sort((a, b) => Number(isAhead(b)) - Number(isAhead(a)));
+}
+
+/**
+ * On the day after a case, the queue stops at the next case, and the lessons get its turns. Otherwise there would be
+ * practice for every turn, and the course would take several days longer.
+ */
+export function yieldToLessons(
+  queue: readonly Practice[],
+  lessons: readonly Lesson[],
+  daysSinceCase: number,
+): readonly Practice[] {
+  const caseIndex = queue.findIndex(({ kind }) => kind === 'case');
+  return daysSinceCase === 1 && lessons.length > 0 && caseIndex >= 0 ? queue.slice(0, caseIndex) : queue;
 }
 
 type TimedStep = { readonly kind: 'check' } | { readonly kind: 'section'; readonly section: SectionSummary };
@@ -106,16 +122,20 @@ function hasStartedCourse({ studyRows: { days, sections, begun, openAttempts }, 
   ].some((day) => day < today);
 }
 
-/** Finds the last days before today that had a lesson and that had practice. Each is 0 if there was none. */
-function findLastWorkDays({ deck, studyRows, today }: Collection): Record<'lessonDay' | 'practiceDay', StudyDay> {
+type LastWorkDays = Record<'lessonDay' | 'practiceDay' | 'caseDay', StudyDay>;
+
+/** Finds the last days before today that had a lesson, any practice and a case. Each is 0 if there was none. */
+function findLastWorkDays({ deck, studyRows, today }: Collection): LastWorkDays {
   const { days, quizHistory, practice, puzzles } = studyRows;
   const findLast = (list: readonly StudyDay[]): StudyDay => Math.max(0, ...list.filter((day) => day < today));
   const corePuzzles = deck.masteryGoals.flatMap((concept) => concept.puzzles);
+  const caseDay = findLast((practice?.cases ?? []).flatMap(({ first, latest }) => [first.day, latest.day]));
   return {
+    caseDay,
     lessonDay: findLast(days.filter((row) => row.sectionsRead + row.checksFinished > 0).map(({ day }) => day)),
     practiceDay: findLast([
       ...[...quizHistory.results, ...(practice?.postponed ?? [])].map(({ day }) => day),
-      ...(practice?.cases ?? []).flatMap(({ first, latest }) => [first.day, latest.day]),
+      caseDay,
       ...corePuzzles.flatMap((puzzle) => findSolvedDay(puzzle, puzzles) ?? []),
     ]),
   };
