@@ -13,7 +13,8 @@ export interface CaseHistory {
 }
 
 /**
- * - `owed`: Today asks for it.
+ * - `back`: it was missed on an earlier day. It goes first, because Today says so when it asks for a return.
+ * - `owed`: Today asks for its pair.
  * - `retest`: its twin was missed, and has come back.
  * - `new`: neither design of its pair has been answered.
  * - `untaught`: the same, but the learner hasn't done its sections.
@@ -21,10 +22,19 @@ export interface CaseHistory {
  * - `tooSoon`: its twin was answered today or has yet to come back, or its pair is in use.
  * - `repeat`: it has been answered.
  */
-type CaseStatus = 'owed' | 'retest' | 'new' | 'untaught' | 'twin' | 'tooSoon' | 'repeat';
+type CaseStatus = 'back' | 'owed' | 'retest' | 'new' | 'untaught' | 'twin' | 'tooSoon' | 'repeat';
 
-const PRACTICE_ORDER: readonly CaseStatus[] = ['owed', 'retest', 'new', 'twin', 'untaught', 'tooSoon', 'repeat'];
-const EXAM_ORDER: readonly CaseStatus[] = ['retest', 'new', 'twin', 'owed', 'tooSoon', 'repeat'];
+const PRACTICE_ORDER: readonly CaseStatus[] = [
+  'back',
+  'owed',
+  'retest',
+  'new',
+  'twin',
+  'untaught',
+  'tooSoon',
+  'repeat',
+];
+const EXAM_ORDER: readonly CaseStatus[] = ['retest', 'new', 'twin', 'owed', 'tooSoon', 'back', 'repeat'];
 
 /** Cases of the same status come in course order, and the seed only picks between twins. */
 export function drawPracticeCase<Case extends CaseMetadata>(
@@ -70,7 +80,7 @@ function getCaseStatus(item: CaseMetadata, history: CaseHistory, today: StudyDay
   const record = findCaseRecord(caseRecords, item.id);
   const twinRecord = findCaseRecord(caseRecords, item.twin.id);
   if (seenIds.has(item.id)) return 'repeat';
-  if (record) return isWaitingToReturn(record) && record.latest.day !== today ? 'owed' : 'repeat';
+  if (record) return isWaitingToReturn(record) && record.latest.day !== today ? 'back' : 'repeat';
   if (seenIds.has(item.twin.id)) return 'tooSoon';
   if (twinRecord) {
     if (twinRecord.latest.day === today || isWaitingToReturn(twinRecord)) return 'tooSoon';
