@@ -21,9 +21,13 @@ export interface CaseRecord {
   readonly latest: CaseAnswer;
 }
 
-/** Adds an answer, and keeps the records in the order of their latest answers. */
+/**
+ * Adds an answer, and keeps the records in the order of their latest answers. If two devices answer a case in the same
+ * attempt, only the first answer counts, as it does for a question.
+ */
 export function withCaseAnswer(records: readonly CaseRecord[], answer: CaseAnswer): readonly CaseRecord[] {
   const earlier = findCaseRecord(records, answer.case);
+  if (earlier?.latest.attempt === answer.attempt) return records;
   const first = earlier?.first ?? { isRight: answer.isRight, day: answer.day };
   return [...records.filter((record) => record !== earlier), { first, latest: answer }];
 }
