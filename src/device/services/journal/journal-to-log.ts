@@ -15,7 +15,8 @@ export async function moveEntryToLog(
   services: Dependencies,
   entry: JournalEntry,
 ): Promise<Result<readonly ProgressEvent[], StorageError>> {
-  const bodies = entry.events.some(isUnscheduled)
+  // A case's answer grades no card, but the log may have to refuse it.
+  const bodies = entry.events.some((event) => isUnscheduled(event) || event.kind === 'caseAnswered')
     ? await (await import('./complete-event.ts')).completePendingEvents(entry, services)
     : ok(entry.events as readonly EventBody[]);
   if (!bodies.ok) return bodies;
