@@ -102,6 +102,9 @@ function updateShownAttempt(
 ): AttemptTransition | null {
   const attempts = state.attempts ?? [];
   const stored = attempts.find(({ attempt }) => attempt === shown.attempt);
+  // Only the newest open case and each case's latest answer are listed, so a case from elsewhere can hide this one.
+  const isHiddenCase = !stored && state.assessment.kind === 'case' && attempts.length > 0;
+  if (isHiddenCase) return [{ ...state, attempts: [shown, ...attempts] }];
   // The attempt has been deleted, as by "Delete everything" in another tab.
   if (!stored) return [closeAttempt(state, null)];
   if (!shown.result && hasLapsed(state.quizHistory, shown, toStudyDay(now))) return [closeAttempt(state, 'lapsed')];
