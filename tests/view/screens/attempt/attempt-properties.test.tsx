@@ -2,8 +2,9 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { assessmentRules, buildCheck, type Assessment } from '#study/assessment/assessment.ts';
-import { buildMixedQuiz } from '#study/progress/course/build-quizzes.ts';
+import { buildCasePractice, buildMixedQuiz } from '#study/progress/course/build-quizzes.ts';
 import type { Attempt } from '#study/assessment/attempt.ts';
+import { isCaseAnswer } from '#study/assessment/cases/case-answer.ts';
 import { isKnownEvent } from '#study/progress/projections/subjects.ts';
 import { toStudyDay } from '#study/scheduling/study-day.ts';
 import { createJournal } from '#device/services/journal/journal.ts';
@@ -27,20 +28,24 @@ const { quizzes, exam } = await loadAssessments(content);
 const bank = { ...(await content.check('5.2'))!, drills: [] };
 const known = new Set((await content.module('5.2'))!.sections.map(({ id }) => id));
 const quiz = quizzes.get('raft')!;
+// With only two pairs, the attempts often meet the same case.
+const caseBank = { ...exam.caseBank!, cases: exam.caseBank!.cases.slice(0, 4) };
 const assessments = {
   check: buildCheck(bank),
   quiz,
-  exam: { ...exam, concepts: exam.concepts.slice(0, 5) },
+  exam: { ...exam, concepts: exam.concepts.slice(0, 4), caseBank },
   mixed: buildMixedQuiz([bank], { known, played: new Set() }),
+  case: buildCasePractice(caseBank),
 };
-const lengths = { check: 10, quiz: 5, exam: 10, mixed: 5 };
-const twinIds = new Map(exam.banks.flatMap(({ items }) => items.map(({ id, twin }) => [id, twin?.id])));
+const lengths = { check: 10, quiz: 5, exam: 10, mixed: 5, case: 1 };
+const allItems = [...exam.banks.flatMap(({ items }) => items), ...caseBank.cases];
+const twinIds = new Map(allItems.map(({ id, twin }) => [id, twin?.id]));
 
 const tabKey = {
   device: fc.nat(1),
   tab: fc.nat(1),
   /** An index into the run's `kinds`. Most actions go to the first kind, so that its tabs and devices conflict. */
-  kindIndex: fc.constantFrom(0, 0, 0, 0, 0, 0, 1, 1, 2, 3),
+  kindIndex: fc.constantFrom(0, 0, 0, 0, 0, 0, 1, 1, 2, 3, 4),
 };
 const mark = fc.constantFrom(true, true, true, false);
 const tabAction = fc.constantFrom('next', 'reload', 'freeze', 'wake', 'start again');
@@ -128,14 +133,19 @@ const readAttempts = async ({ progress }: Services): Promise<readonly Attempt[]>
     a.attempt.localeCompare(b.attempt),
   );
 
+/** An exam's score leaves out its cases. */
+const selectScored = ({ answers, items }: Pick<Attempt, 'answers' | 'items'>) =>
+  answers.filter((answer) => items.length === 1 || !isCaseAnswer(answer));
+
 function expectConsistent({ attempt, items, answers, result }: Attempt): void {
   const { kind } = Object.values(assessments).find(({ topic }) => attempt.startsWith(topic))!;
+  const scored = selectScored({ answers, items });
   expect([items.length, new Set(items).size]).toEqual([lengths[kind], lengths[kind]]);
   expect(items.filter((id) => items.includes(twinIds.get(id) ?? ''))).toEqual([]);
   expect(answers.map(({ item }) => item)).toEqual(items.slice(0, answers.length));
-  const right = answers.filter(({ isRight }) => isRight).length;
+  const right = scored.filter(({ isRight }) => isRight).length;
   const passed = right >= (assessmentRules[kind].passMark ?? Infinity);
-  const score = answers.length === items.length ? { right, of: items.length, passed } : null;
+  const score = answers.length === items.length ? { right, of: scored.length, passed } : null;
   expect(result && { right: result.right, of: result.of, passed: result.passed }).toEqual(score);
 }
 
@@ -149,19 +159,33 @@ async function expectEveryResult(device: Services): Promise<void> {
     expect(new Set(ownFinishes.map((finish) => finish.device)).size).toBe(ownFinishes.length);
     expect(result?.right ?? -Infinity).toBe(Math.max(...ownFinishes.map(({ right }) => right)));
   }
-  for (const assessment of Object.values(assessments)) {
+  for (const assessment of Object.values(assessments).filter(({ kind }) => kind !== 'case')) {
     const { attempts } = await unwrapValue(readListedAttempts(device, assessment));
     const listed = attempts
       .filter(({ answers, items }) => answers.length === items.length)
       .map(
-        ({ attempt, day, answers }) =>
-          `${attempt.split('~')[0]} ${day} ${answers.filter(({ isRight }) => isRight).length}`,
+        (row) => `${row.attempt.split('~')[0]} ${row.day} ${selectScored(row).filter(({ isRight }) => isRight).length}`,
       );
     const finished = finishes
       .filter(({ attempt }) => attempt.startsWith(assessment.topic))
       .map((finish) => `${finish.attempt} ${toStudyDay(finish)} ${finish.right}`);
     expect(listed.toSorted()).toEqual(finished.toSorted());
   }
+}
+
+/** A case's result is its first answer in the log. One in an exam only takes its place there when the exam is finished. */
+async function expectCaseResults(device: Services): Promise<void> {
+  const log = await readLog(device);
+  const answers = log.filter((event) => event.kind === 'caseAnswered');
+  const counted = log.flatMap((event, index) => {
+    if (event.kind === 'caseAnswered') return event.topic === assessments.case.topic ? event : [];
+    if (event.kind !== 'quizFinished') return [];
+    return answers.filter((answer) => answer.attempt === event.attempt && log.indexOf(answer) < index);
+  });
+  const { caseRecords } = (await unwrapValue(readListedAttempts(device, assessments.case))).questionHistory;
+  expect(new Map(caseRecords.map(({ first, latest }) => [latest.case, first.isRight]))).toEqual(
+    new Map(counted.toReversed().map((answer) => [answer.case, answer.isRight])),
+  );
 }
 
 function expectNoExamFeedback(model: AttemptModel): void {
@@ -180,6 +204,8 @@ async function expectTabIsCurrent({ model, services, stopWatching }: Tab): Promi
   const { attempt: shown, error, unsavedCount } = model.state.value;
   expect({ error, unsavedCount }).toEqual({ error: null, unsavedCount: 0 });
   if (!shown) return;
+  if (model.state.value.assessment.kind === 'case')
+    return expectCaseIsCurrent(shown, { model, services, stopWatching });
   if (shown.result && shown.answers.length < shown.items.length) {
     // Only a quiz that has lapsed ends before its last question.
     const right = shown.answers.filter(({ isRight }) => isRight).length;
@@ -197,8 +223,19 @@ async function expectTabIsCurrent({ model, services, stopWatching }: Tab): Promi
   if (!shown.result && attempts[0]?.result === null) expect(shown.attempt).toBe(attempts[0].attempt);
 }
 
+/** A tab that hears about the log shows its case as answered exactly when the log has an answer in that attempt. */
+async function expectCaseIsCurrent(shown: Attempt, { services, stopWatching }: Tab): Promise<void> {
+  // A link to one of the exam's cases shows that exam's cases as an attempt.
+  if (!shown.attempt.startsWith(assessments.case.topic)) return;
+  expectConsistent(shown);
+  const answers = (await readLog(services)).filter((event) => event.kind === 'caseAnswered');
+  const verdicts = answers.filter(({ attempt }) => attempt === shown.attempt).map(({ isRight }) => isRight);
+  if (shown.result) expect(verdicts).toContain(shown.answers[0]?.isRight);
+  else if (stopWatching) expect(verdicts).toEqual([]);
+}
+
 test('an attempt of any kind keeps the right score through reloads, other tabs, syncs and the day’s end', async () => {
-  const allKinds = fc.shuffledSubarray(['check', 'quiz', 'exam', 'mixed'] as const, { minLength: 4 });
+  const allKinds = fc.shuffledSubarray(['check', 'quiz', 'exam', 'mixed', 'case'] as const, { minLength: 5 });
   const actions = fc.array(action, { minLength: 5, maxLength: 40, size: 'max' });
   await fc.assert(
     fc.property(fc.nat(), allKinds, actions, fc.nat(1), async (seed, kinds, steps, firstToReceive) => {
@@ -210,6 +247,7 @@ test('an attempt of any kind keeps the right score through reloads, other tabs, 
           for (const device of 'device' in step ? [devices[step.device]!] : []) {
             (await readAttempts(device)).forEach(expectConsistent);
             await expectEveryResult(device);
+            await expectCaseResults(device);
           }
           for (const tab of tabs.values()) {
             expectNoExamFeedback(tab.model);
@@ -218,10 +256,12 @@ test('an attempt of any kind keeps the right score through reloads, other tabs, 
         }
         expect(await readAttempts(devices[0]!)).toEqual(await readAttempts(devices[1]!));
         expect(await readQuizzes(devices[0]!)).toEqual(await readQuizzes(devices[1]!));
+        const [practice, otherPractice] = devices.map(({ progress }) => progress.row('practice', 'all'));
+        expect(await practice).toEqual(await otherPractice);
       } finally {
         for (const { stopWatching } of tabs.values()) stopWatching?.();
       }
     }),
-    { seed: 1, numRuns: chooseSweepSize(20, 2000) },
+    { seed: 1, numRuns: chooseSweepSize(25, 2000) },
   );
 });
