@@ -11,7 +11,7 @@ import { listOutages } from '#study/progress/course/outages.ts';
 import { replayLog } from '#study/progress/projections/replay.ts';
 import type { CheckRow, PromptRow, SectionRow } from '#study/progress/projections/rows.ts';
 import { fsrs } from '#study/scheduling/fsrs.ts';
-import { buildCheck, findNextItem } from '#study/assessment/assessment.ts';
+import { buildCheck, findItemMetadata, findNextItem } from '#study/assessment/assessment.ts';
 import { replaceRemovedItems } from '#study/assessment/substitutes.ts';
 import { scoreCheck } from '#tests/support/attempts.ts';
 import { createContentService, type ContentService } from '#device/services/content/content-service.ts';
@@ -80,9 +80,10 @@ function finishAttempt(openAttempt: CheckRow): CheckRow {
   const check = buildCheck(getCheckBank(openAttempt.module));
   let attempt = openAttempt;
   for (let item; (item = findNextItem(replaceRemovedItems(attempt, check), check));) {
+    const { objective } = findItemMetadata(item.id, check)!;
     attempt = {
       ...attempt,
-      answers: [...attempt.answers, { ...correctAnswer, item: item.id, objective: item.objective }],
+      answers: [...attempt.answers, { ...correctAnswer, item: item.id, objective }],
     };
   }
   return attempt;

@@ -4,8 +4,10 @@ import { markResponse } from '#study/assessment/mark.ts';
 import type { ItemResponse } from '#study/assessment/item-kinds.ts';
 import { sampleItems } from './sample-items.ts';
 
+type QuestionResponse = Exclude<ItemResponse, { kind: 'case' }>;
+
 /** Marks the response against the sample item of its kind, and expects this score. Only a score of 1 is correct. */
-function expectScore(response: ItemResponse, score: number): void {
+function expectScore(response: QuestionResponse, score: number): void {
   expect(markResponse(sampleItems[response.kind], response)).toEqual({ isRight: score === 1, score });
 }
 
@@ -93,7 +95,7 @@ test('a cloze scores the share of blanks that are filled correctly', () => {
 test('every score is between 0 and 1, and only a score of 1 is correct', async () => {
   const ids = ['right', 'right-1', 'right-2', 'right-3', 'wrong-1', 'wrong-2', 'a', 'b', 'crash', 'cut', 'other'];
   const id = fc.constantFrom(...ids);
-  const responses: fc.Arbitrary<ItemResponse> = fc.oneof(
+  const responses: fc.Arbitrary<QuestionResponse> = fc.oneof(
     fc.record({ kind: fc.constantFrom('single' as const, 'predict' as const, 'hot-spot' as const), chosen: id }),
     fc.record({ kind: fc.constant('multiple' as const), chosen: fc.array(id) }),
     fc.record({ kind: fc.constant('ordering' as const), order: fc.array(id) }),

@@ -27,7 +27,7 @@ const bank: CheckBank = {
 function answerItems(storedAttempt: Attempt, currentBank: CheckBank, count: number): Attempt {
   const check = buildCheck(currentBank);
   const item = count > 0 ? findNextItem(replaceRemovedItems(storedAttempt, check), check) : undefined;
-  if (item === undefined) return storedAttempt;
+  if (item === undefined || !('objective' in item)) return storedAttempt;
   const correctAnswer = {
     response: { kind: 'single', chosen: 'a' },
     isRight: true,

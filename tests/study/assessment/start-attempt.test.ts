@@ -3,7 +3,7 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { buildCheck, findAssessedConcept, type Assessment } from '#study/assessment/assessment.ts';
 import { buildConceptQuiz, buildExam, buildMixedQuiz } from '#study/progress/course/build-quizzes.ts';
-import { startAttempt } from '#study/assessment/start-attempt.ts';
+import { emptyQuestionHistory, startAttempt } from '#study/assessment/start-attempt.ts';
 import { buildSingleChoiceItem, emptyBank } from './sample-items.ts';
 
 const concepts = ['a', 'b', 'c', 'd', 'e'].map((id) => ({ id, name: id, module: '5.2', hasQuiz: true }) as const);
@@ -23,7 +23,7 @@ const exam = buildExam(concepts, questions, [bank]);
 const eachConcept = concepts.map(({ id }) => id);
 
 const draw = (assessment: Assessment, seed: number, seenIds: readonly string[] = []): readonly string[] =>
-  startAttempt(assessment, { seenIds: new Set(seenIds), missedIds: [] }, seed, { at: 0, offset: 0 }).items;
+  startAttempt(assessment, { ...emptyQuestionHistory, seenIds: new Set(seenIds) }, seed, { at: 0, offset: 0 }).items;
 
 // Each prefix selects a pool of questions, and `count` is how many are drawn from each pool.
 test.each([

@@ -83,7 +83,7 @@ describe('a deadline', () => {
     await studyFor(2);
     expect(await readPace()).toEqual({ kind: 'onTrack' });
     learner.wait(7);
-    expect(await readPace()).toEqual({ kind: 'needsMore', minutes: 40 });
+    expect(await readPace()).toEqual({ kind: 'needsMore', minutes: 45 });
   });
 
   test('says what the time covers if no setting is enough, which is about what the learner then gets through', async () => {

@@ -29,6 +29,8 @@ const failQuiz = (conceptId: string) => learner.quiz(conceptId, (index) => index
 const putOff = (...topics: string[]) =>
   learner.log(...topics.map((topic) => ({ kind: 'practicePostponed', topic }) as const));
 const allTopics = deck.masteryGoals.flatMap(({ id }) => [`quiz-${id}`, `puzzle-${id}`]);
+/** One design of each pair that Today asks for. */
+const todaysCases = deck.cases.filter(({ id, twin, isExtra }) => !isExtra && id < twin.id);
 
 beforeEach(async () => {
   await resetLearner();
@@ -95,6 +97,7 @@ describe('with every concept due', () => {
     learner.wait(1);
     expect(listPractice((await learner.day()).collection!).map(({ topic }) => topic)).toEqual([
       ...allTopics.slice(topics.length),
+      ...todaysCases.map(() => expect.stringMatching(/^case-/)),
       'exam',
       ...topics.toReversed(),
     ]);
@@ -123,7 +126,9 @@ describe('the exam', () => {
     await learner.quiz(undefined);
     learner.wait(1);
     await finishPractice();
-    await passCourse();
+    for (const { id } of modules) await learner.check(id, 10);
+    for (const _ of todaysCases) await learner.answerCase();
+    learner.wait(1);
     expect(await readTopics()).toEqual(['exam']);
     await putOff('exam');
     learner.wait(1);

@@ -77,7 +77,7 @@ test('an open check and a missed question keep the drill that they stored', asyn
   model.resume();
   for (const drill of [model.state.value.open?.item, await loadQuestion(services.content, '9.1', id)]) {
     expect(drill?.id).toBe(id);
-    expect(approvesKeyInMemory(drill!)).toBe(true);
+    expect(approvesKeyInMemory(drill as Item)).toBe(true);
   }
 });
 

@@ -5,6 +5,7 @@ import { getMajorRevision } from '#content/revision.ts';
 import { toStudyDay } from '#study/scheduling/study-day.ts';
 import { createCardGradedEvent, previewGrades } from '#device/services/study/grading.ts';
 import { buildCheck } from '#study/assessment/assessment.ts';
+import { isOpenQuestion } from '#view/screens/attempt/attempt-item.ts';
 import { createAttemptModel, type AttemptModel } from '#view/screens/attempt/attempt-model.ts';
 import { responseToDraft } from '#view/features/item/answer-draft.ts';
 import { buildReadingList } from '#study/assessment/reading-list.ts';
@@ -35,7 +36,7 @@ beforeEach(async () => {
 
 const getOpenItem = () => {
   const { open } = model.state.value;
-  if (!open) throw new Error('No item is open.');
+  if (!open || !isOpenQuestion(open)) throw new Error('No question is open.');
   return open.item;
 };
 /** Waits until everything is saved, or until saving has failed. */

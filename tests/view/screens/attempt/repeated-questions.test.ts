@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import { createRandom, shuffle } from '#base/random.ts';
 import type { Assessment } from '#study/assessment/assessment.ts';
+import { listQuestionIds } from '#study/assessment/attempt.ts';
 import { createAttemptModel } from '#view/screens/attempt/attempt-model.ts';
 import { answerOpenItem, takeAttempt } from '#tests/support/attempt-taker.ts';
 import { loadAssessments } from '#tests/support/load-assessments.ts';
@@ -28,7 +29,7 @@ async function takeAll(assessments: readonly Assessment[], random: () => number)
   const services = { ...fakeServices(content), newSeed: () => Math.floor(random() * 2 ** 32) };
   const askedIds: string[] = [];
   for (const assessment of assessments) {
-    askedIds.push(...(await takeAttempt(services, assessment, () => random() >= 0.15)).items);
+    askedIds.push(...listQuestionIds(await takeAttempt(services, assessment, () => random() >= 0.15)));
     services.advanceTime({ days: 1 });
   }
   return askedIds;

@@ -11,7 +11,7 @@ test('there are six questions, and each has its own anchor', async () => {
   await renderQuestions();
   expect(screen.getByRole('heading', { level: 1, name: 'Questions to ask' })).toBeTruthy();
   expect(screen.getAllByRole('heading', { level: 2, name: /what-if-/ })).toHaveLength(6);
-  expect(getQuestionDetails().querySelector('summary')?.textContent).toBe('what-if-fog? It may be so.');
+  expect(getQuestionDetails().querySelector('summary')?.textContent.trim()).toBe('what-if-fog? It may be so.');
 });
 
 test('each question has a reason to ask it, examples and common mistakes', async () => {

@@ -2,6 +2,7 @@
 import { cleanup, fireEvent, screen } from '@testing-library/preact';
 import { beforeEach, expect, test } from 'vitest';
 import type { Assessment } from '#study/assessment/assessment.ts';
+import { listQuestionIds } from '#study/assessment/attempt.ts';
 import { computeMastery, findPart } from '#study/progress/mastery/mastery.ts';
 import { failed } from '#base/result.ts';
 import type { Services } from '#device/services/services.ts';
@@ -89,7 +90,9 @@ test.each(['check', 'exam'] as const)(
   'if two devices finish one %s, each result opens its own answers',
   async (kind) => {
     const [assessment] = pages[kind];
-    const { items } = (await answer(services, assessment, [true])).state.value.attempt!;
+    const started = (await answer(services, assessment, [true])).state.value.attempt!;
+    const { items } = started;
+    const scoredCount = listQuestionIds(started).length;
     const laptop = createLaptop();
     await copyLog(services, laptop);
     await answer(
@@ -108,9 +111,9 @@ test.each(['check', 'exam'] as const)(
     await copyLog(laptop, services);
 
     await openPage(kind, attempt);
-    await screen.findByRole('heading', { name: new RegExp(`${items.length} of ${items.length}$`) });
+    await screen.findByRole('heading', { name: new RegExp(`${scoredCount} of ${scoredCount}$`) });
     fireEvent.click(screen.getByText('1 other attempt'));
-    const otherFragment = getFragment(screen.getByRole('link', { name: new RegExp(`^${items.length - 1} of `) }));
+    const otherFragment = getFragment(screen.getByRole('link', { name: new RegExp(`^${scoredCount - 1} of `) }));
     await openPage(kind, otherFragment);
     await screen.findByText(/so that result counts/);
     await openPage(kind, `${otherFragment}/2`);
@@ -215,13 +218,13 @@ test('on a full disk, a reopened quiz shows its result, an exam continues, and b
   await screen.findByText(/^You got 4 of 5 today/);
   await screen.findByRole('button', { name: 'Try again' });
   await openPage('exam');
-  await screen.findByText(/^You’ve answered 3 of 20/);
+  await screen.findByText(/^You’ve answered 3 of 22/);
   await screen.findByRole('button', { name: 'Try again' });
   await answer(services, exam, [true]);
 
   services = { ...services, progress };
   await openPage('exam');
-  await screen.findByText(/^You’ve answered 4 of 20/);
+  await screen.findByText(/^You’ve answered 4 of 22/);
   expect(services.journal.entries()).toEqual([]);
   expect(await readQuizPart()).toMatchObject({ isDone: true });
 });

@@ -109,11 +109,12 @@ test('the exam’s result is by concept, and a second one is shown beside the fi
     await screen.findByRole('heading', { name: title });
   };
   const listColumns = () => screen.getAllByRole('columnheader').map(({ textContent }) => textContent);
-  const getRow = (name: string) => screen.getByRole('rowheader', { name }).parentElement!;
+  const getRow = (name: string | RegExp) => screen.getByRole('rowheader', { name }).parentElement!;
 
   await missConcept('raft', 'You got 18 of 20');
   expect(listColumns()).toEqual(['By concept', 'Today']);
-  expect(screen.getAllByRole('rowheader')).toHaveLength(10);
+  expect(screen.getAllByRole('rowheader')).toHaveLength(11);
+  expect(within(getRow(/^Spot the flaw/)).getAllByRole('link', { name: /: correct$/ })).toHaveLength(2);
   expect(within(getRow('Raft')).getAllByRole('link', { name: /: wrong$/ })).toHaveLength(2);
   expect(screen.getByRole('link', { name: /^Take the quiz/ }).getAttribute('href')).toMatch(/^\/quiz\/raft\//);
 
