@@ -86,5 +86,5 @@ test('whatever has been answered, the exam has two cases that aren’t twins', (
     const drawn = drawExamCases(cases, 2, buildHistory(answers, seenIds), 3, seed);
     expect(new Set(drawn.map(({ id }) => getPairName(id))).size).toBe(2);
   });
-  fc.assert(property, { seed: 1 });
+  return fc.assert(property, { seed: 1 });
 });

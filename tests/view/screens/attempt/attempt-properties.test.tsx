@@ -204,8 +204,9 @@ async function expectTabIsCurrent({ model, services, stopWatching }: Tab): Promi
   const { attempt: shown, error, unsavedCount } = model.state.value;
   expect({ error, unsavedCount }).toEqual({ error: null, unsavedCount: 0 });
   if (!shown) return;
-  if (model.state.value.assessment.kind === 'case')
+  if (model.state.value.assessment.kind === 'case') {
     return expectCaseIsCurrent(shown, { model, services, stopWatching });
+  }
   if (shown.result && shown.answers.length < shown.items.length) {
     // Only a quiz that has lapsed ends before its last question.
     const right = shown.answers.filter(({ isRight }) => isRight).length;
