@@ -2,7 +2,7 @@ import type { VNode } from 'preact';
 import { svgCanvasClass } from '#view/ui/drawing/canvas.ts';
 import { NodeShape } from '#view/ui/drawing/shapes.tsx';
 
-const LINE_ENDS = [116, 100, 126, 108];
+const LINE_ENDS = [116, 92, 126, 96];
 const SUSPECT_LINE = 2;
 
 /** A design's sentences as lines, one of which is questioned. */
@@ -15,7 +15,11 @@ export const CaseIllustration = (): VNode => (
         <g key={index}>
           <path d={`M32 ${y}H${end}`} stroke={isSuspect ? 'var(--bright)' : 'var(--field-line)'} />
           <NodeShape at={[32, y]} size="small" state={isSuspect ? 'filled' : undefined} />
-          {isSuspect && <NodeShape at={[end, y]} state="filled" label="?" />}
+          {isSuspect && (
+            <g transform={`translate(${end} ${y}) scale(1.5)`}>
+              <NodeShape at={[0, 0]} state="filled" label="?" />
+            </g>
+          )}
         </g>
       );
     })}

@@ -25,7 +25,9 @@ export function StepLayout({ step, picture, brief, children }: StepLayoutProps):
   return (
     <article class={styles.case} data-case={step}>
       <div class={styles.picture} data-diagram="picture">
-        <PictureView picture={picture} />
+        <div class={styles.scene}>
+          <PictureView picture={picture} />
+        </div>
         {brief && <div class={`stack ${styles.briefs}`}>{brief}</div>}
       </div>
       <div class="stack roomy">{children}</div>

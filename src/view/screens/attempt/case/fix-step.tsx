@@ -66,7 +66,7 @@ function FixFeedback({ item, flaw: { fixes }, chosenId }: Pick<FixStepProps, 'it
   const id = useId();
   const firstRef = useFocus<HTMLDivElement>();
   useLayoutEffect(() => {
-    firstRef.current?.scrollIntoView({ block: 'start' });
+    firstRef.current?.scrollIntoView({ block: 'nearest' });
   }, []);
   const rows = fixes.map(({ id: fixId, text, why, isRight = false }, index) => (
     <AnsweredRow
@@ -74,7 +74,7 @@ function FixFeedback({ item, flaw: { fixes }, chosenId }: Pick<FixStepProps, 'it
       text={<Prose text={text} />}
       // Only the learner's own choice gets a tick or a cross, because two of the fixes work.
       isRight={fixId === chosenId ? isRight : undefined}
-      note={index === 0 ? 'The best fit here.' : isRight ? 'Works too.' : 'Doesn’t work.'}
+      note={describeFix(isRight, index)}
       why={<Prose text={why} />}
     />
   ));
@@ -96,4 +96,10 @@ function FixFeedback({ item, flaw: { fixes }, chosenId }: Pick<FixStepProps, 'it
       <ul class="stack">{otherRows}</ul>
     </>
   );
+}
+
+/** Authors list the best fix first. */
+function describeFix(isRight: boolean, index: number): string {
+  if (!isRight) return 'Doesn’t work.';
+  return index === 0 ? 'The best fit here.' : 'Works too.';
 }

@@ -17,7 +17,12 @@ import type { CaseProps } from './case-props.ts';
 import styles from './case.module.css';
 
 /** Shows the design. The learner picks a sentence and the question that they'd ask about it, or approves. */
-export function PickStep({ model, openCase, onContinue }: CaseProps & { readonly onContinue: () => void }): VNode {
+export function PickStep({
+  model,
+  attempt,
+  openCase,
+  onContinue,
+}: CaseProps & { readonly onContinue: () => void }): VNode {
   const { item, draft } = openCase;
   const { kind, caseBank } = model.state.value.assessment;
   const { sentence, question } = draft.pairs;
@@ -65,7 +70,7 @@ export function PickStep({ model, openCase, onContinue }: CaseProps & { readonly
       >
         <StepHeading describedBy={`${id}-picture ${id}`}>Does a sentence break a requirement?</StepHeading>
         <span hidden id={`${id}-picture`}>
-          {kind !== 'exam' && `${item.title}. `}
+          {kind === 'exam' ? `Question ${attempt.answers.length + 1} of ${attempt.items.length}. ` : `${item.title}. `}
           {item.picture.meaning}
         </span>
         <div ref={listRef}>

@@ -43,6 +43,14 @@ export function VerdictStep({ model, attempt, openCase, words, end, onContinue }
           <Icon name={isRight ? 'check' : 'cross'} />
           <StepHeading describedBy={`${id}-answer ${id}-lesson`}>{describeVerdict(item, isRight)}</StepHeading>
         </div>
+        {words.trim() !== '' && (
+          <section class={`stack tight ${styles.quote}`}>
+            <h2 class="kicker">What you said</h2>
+            <p class={styles.words} dir="auto">
+              {words}
+            </p>
+          </section>
+        )}
         <ul class="stack" id={`${id}-answer`}>
           {!isRight && (
             <AnsweredRow
@@ -59,14 +67,6 @@ export function VerdictStep({ model, attempt, openCase, words, end, onContinue }
             why={<Prose text={item.story.text} />}
           />
         </ul>
-        {words.trim() !== '' && (
-          <section class={`stack tight ${styles.quote}`}>
-            <h2 class="kicker">What you said</h2>
-            <p class={styles.words} dir="auto">
-              {words}
-            </p>
-          </section>
-        )}
         {item.flaw ? (
           <QuestionFeedback
             id={`${id}-lesson`}
@@ -113,8 +113,8 @@ function QuestionFeedback({ id, item, flaw, questions, isRight, askedId }: Quest
   const isOtherQuestion = flaw.otherQuestions.includes(askedId ?? '');
   const describeAskedQuestion = (): string => {
     const isAccepted = askedId === item.question || isOtherQuestion;
-    if (!isRight)
-      return isAccepted ? 'You asked the right question, but about another sentence.' : 'This question exposes it.';
+    if (!isRight && isAccepted) return 'You asked the right question, but about another sentence.';
+    if (!isRight) return 'This question exposes it.';
     if (isOtherQuestion) return `Your question exposes it, and so does “${findText(item.question)}”`;
     return isAccepted ? 'Your question exposes it.' : 'Your question doesn’t lead to this failure, but this one does.';
   };
