@@ -1,6 +1,5 @@
 import type { VNode } from 'preact';
 import { useEffect } from 'preact/hooks';
-import { formatCount } from '#base/plural.ts';
 import type { ModuleSummary } from '#content/compiled.ts';
 import type { Assessment } from '#study/assessment/assessment.ts';
 import { buildExam } from '#study/progress/course/build-quizzes.ts';
@@ -60,7 +59,7 @@ function ExamStart({ model }: { readonly model: AttemptModel }): VNode {
   const { assessment, attempts } = model.state.value;
   const itemCount = countExamItems(assessment.concepts);
   const caseCount = countExamCases(assessment.caseBank?.cases.length);
-  const ending = caseCount > 0 ? `, and then ${formatCount(caseCount, 'design')} to review` : '';
+  const ending = ['', ', and then a case', ', and then two cases'][caseCount];
   const openAttempt = findOpenAttempt(attempts ?? []);
   const answeredCount = openAttempt?.answers.length ?? 0;
   const startLabel = attempts?.some(({ result }) => result) ? 'New attempt' : 'Start';
@@ -69,7 +68,7 @@ function ExamStart({ model }: { readonly model: AttemptModel }): VNode {
       <StartHeader count={itemCount} attempt={openAttempt} title="See what you know">
         {answeredCount > 0
           ? `You’ve answered ${answeredCount} of ${openAttempt?.items.length}. You’ll see the answers at the end.`
-          : `There are two questions on each key concept${ending}, which take about ${estimateExamMinutes(itemCount, caseCount)} minutes. You can’t change an answer, and you see the results at the end. There’s no pass mark or time limit.`}
+          : `There are two questions on each key concept${ending}. The exam takes about ${estimateExamMinutes(itemCount, caseCount)} minutes. You can’t change an answer, and you see the results at the end. There’s no pass mark or time limit.`}
       </StartHeader>
       <AttemptHistory model={model} />
       <StudyFooter
