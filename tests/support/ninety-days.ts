@@ -37,9 +37,11 @@ export async function studyWithQuorum(learner: SimulatedLearner, settings: Parti
   let day = FIRST_SIMULATED_DAY;
   const clock = { now: () => ({ at: (day + 0.5) * 86_400_000, offset: 0 }) };
   const progress = createMemoryStore(() => `token${++tokenCount}`);
-  const services = { clock, progress, content: fixtureContent(withManyCards(SIMULATED_CARD_COUNT)) };
+  const content = fixtureContent(withManyCards(SIMULATED_CARD_COUNT));
+  const deck = { ...(await content.deck()), masteryGoals: [] };
+  const services = { clock, progress, content: { ...content, deck: async () => deck } };
   const append = (body: EventBody) => unwrapValue(progress.append([body], clock.now()));
-  // With the course passed, the review has the whole day.
+  // With the course passed and no practice to do, the review has the whole day.
   await append({ kind: 'checkFinished', attempt: 'one', module: '9.1', right: 10, of: 10, passed: true });
   for (const [name, value] of Object.entries(settings)) {
     await append({ kind: 'settingChanged', name: name as SettingName, value });
