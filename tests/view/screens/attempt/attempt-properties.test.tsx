@@ -224,7 +224,10 @@ async function expectTabIsCurrent({ model, services, stopWatching }: Tab): Promi
   if (!shown.result && attempts[0]?.result === null) expect(shown.attempt).toBe(attempts[0].attempt);
 }
 
-/** A tab that hears about the log shows its case as answered exactly when the log has an answer in that attempt. */
+/**
+ * A verdict on screen is in the log, and a tab that hears about the log doesn't ask a case that its attempt has answered.
+ * Once the case has been answered again, the rows no longer say so, and a late answer is just another repeat.
+ */
 async function expectCaseIsCurrent(shown: Attempt, { services, stopWatching }: Tab): Promise<void> {
   // A link to one of the exam's cases shows that exam's cases as an attempt.
   if (!shown.attempt.startsWith(assessments.case.topic)) return;
@@ -232,7 +235,9 @@ async function expectCaseIsCurrent(shown: Attempt, { services, stopWatching }: T
   const answers = (await readLog(services)).filter((event) => event.kind === 'caseAnswered');
   const verdicts = answers.filter(({ attempt }) => attempt === shown.attempt).map(({ isRight }) => isRight);
   if (shown.result) expect(verdicts).toContain(shown.answers[0]?.isRight);
-  else if (stopWatching) expect(verdicts).toEqual([]);
+  if (shown.result || !stopWatching) return;
+  const records = (await unwrapValue(services.progress.row('practice', 'all')))?.cases ?? [];
+  expect(records.map(({ latest }) => latest.attempt)).not.toContain(shown.attempt);
 }
 
 test('an attempt of any kind keeps the right score through reloads, other tabs, syncs and the day’s end', async () => {
