@@ -75,7 +75,9 @@ describe('the review', () => {
   test('gets exactly the cards that are listed on the page of a key concept that the learner has kept', async () => {
     await changeSetting('minutesPerDay', 60);
     await learner.log({ kind: 'conceptKept', concept: 'consensus' });
-    const listedCards = deck.cards.filter(({ keyConcept, isDeeper }) => keyConcept === 'consensus' && !isDeeper);
+    const listedCards = deck.cards.filter(
+      ({ keyConcept, isDeeper, isOutsideMastery }) => keyConcept === 'consensus' && !isDeeper && !isOutsideMastery,
+    );
     expect(new Set(await readReviewCards())).toEqual(new Set(listedCards.map(({ id }) => id)));
   });
 

@@ -13,7 +13,7 @@ import { StorageNotice } from '#view/features/saving/storage-notice.tsx';
 import { isOpenCase, isOpenQuestion, type OpenAttemptItem } from './attempt-item.ts';
 import type { AttemptModel } from './attempt-model.ts';
 import { AttemptQuestion } from './attempt-question.tsx';
-import type { AttemptState } from './attempt-state.ts';
+import type { AttemptPage, AttemptState } from './attempt-state.ts';
 import type { CaseProps } from './case/case-props.ts';
 import { InterruptionNotice } from './interruption-notice.tsx';
 import { NewAttemptDialog } from './new-attempt-dialog.tsx';
@@ -31,7 +31,7 @@ interface AttemptFrameProps {
   readonly defaultFragment?: string;
   /** Replaces what happens when the learner continues after an answer. */
   readonly onNext?: (() => void) | undefined;
-  /** Renders a finished attempt's result, or its retry page. Without it, the result is the attempt's first answer. */
+  /** Renders a finished attempt's result, or its retry page. A case has neither. */
   readonly renderResult?: (attempt: DatedAttempt) => ComponentChildren;
   /** Shows a case, if the attempt can have one. */
   readonly Case?: ComponentType<CaseProps>;
@@ -42,10 +42,12 @@ interface AttemptFrameProps {
 export function AttemptFrame(props: AttemptFrameProps): VNode {
   const { model, title, back, hue, note, defaultFragment = '', onNext, renderResult, Case, children } = props;
   const { navigation } = useServices();
-  const { assessment, open: openItem, attempt, unsavedCount, page, error } = model.state.value;
+  const { open: openItem, attempt, unsavedCount, error } = model.state.value;
+  const page = getShownPage(model.state.value);
   const isSaving = !openItem && unsavedCount > 0 && error === null;
   const finishedAttempt = !openItem && !isSaving ? attempt : null;
-  const showsQuestion = openItem !== null || (finishedAttempt !== null && (page !== 'result' || !renderResult));
+  const pastNumber = typeof page === 'number' ? page : undefined;
+  const showsQuestion = openItem !== null || (finishedAttempt !== null && page !== 'result');
   const itemKey = `${attempt?.attempt} ${openItem?.item.id ?? page}`;
   useFragmentSync(model, defaultFragment);
   // Don't prompt the learner to update the app while a question is on screen.
@@ -58,7 +60,7 @@ export function AttemptFrame(props: AttemptFrameProps): VNode {
       header={
         <PageHeader title={title} isHeading={!showsQuestion} back={back} end={finishedAttempt ? undefined : note} />
       }
-      progress={openItem && assessment.kind !== 'case' && <AttemptProgress model={model} openItem={openItem} />}
+      progress={openItem && <AttemptProgress model={model} openItem={openItem} />}
     >
       <InterruptionNotice model={model} />
       {/* A result or a start page can be several screens long, so the warning goes above it. */}
@@ -67,16 +69,10 @@ export function AttemptFrame(props: AttemptFrameProps): VNode {
       {/* The result appears once it's been saved. If saving fails, it appears with a notice that says so. */}
       {isSaving && <p class="quiet">Saving your answers.</p>}
       {finishedAttempt &&
-        (typeof page === 'number' || !renderResult ? (
-          <PastAnswer
-            key={itemKey}
-            model={model}
-            attempt={finishedAttempt}
-            number={typeof page === 'number' ? page : 1}
-            Case={Case}
-          />
+        (pastNumber === undefined ? (
+          renderResult?.(finishedAttempt)
         ) : (
-          renderResult(finishedAttempt)
+          <PastAnswer key={itemKey} {...{ model, Case }} attempt={finishedAttempt} number={pastNumber} />
         ))}
       {!openItem && !attempt && children}
       <NewAttemptDialog model={model} />
@@ -97,6 +93,10 @@ export function OpenItemView({ model, openItem, Case, onNext }: OpenItemViewProp
   if (isOpenQuestion(openItem)) return <AttemptQuestion {...{ model, openItem, onNext }} />;
   return isOpenCase(openItem) && attempt && Case ? <Case {...{ model, attempt }} openCase={openItem} /> : null;
 }
+
+/** A case has no result page, because its verdict is its result. */
+const getShownPage = ({ assessment, page }: AttemptState): AttemptPage =>
+  assessment.kind === 'case' && page === 'result' ? 1 : page;
 
 /** Opens the URL's fragment, and from then on keeps it in step with the screen. */
 function useFragmentSync(model: AttemptModel, defaultFragment: string): void {
@@ -125,7 +125,7 @@ function AttemptProgress({
   readonly openItem: OpenAttemptItem;
 }): VNode | null {
   const { assessment, attempt, unsavedCount } = model.state.value;
-  if (!attempt) return null;
+  if (!attempt || assessment.kind === 'case') return null;
   const { hasInstantFeedback } = assessmentRules[assessment.kind];
   const index = attempt.items.indexOf(openItem.item.id);
   // An extra question isn't one of the attempt's items, so it keeps the number of the last answered question.
