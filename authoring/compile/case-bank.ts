@@ -24,7 +24,7 @@ export const listCaseMetadata = ({ cases }: CaseBank): readonly CaseMetadata[] =
 
 function buildCaseItems(pair: Located<SourceCase>, course: Course): readonly CaseItem[] {
   const lesson = listCaseSections(course, pair.value);
-  return expandCasePair(pair).map(({ value: { rev: _rev, revReason: _reason, ...design } }) => {
+  return expandCasePair(pair).map(({ value: { revReason: _reason, ...design } }) => {
     const section = allSections(course).find(({ value }) => value.id === getSectionId(design.teaches));
     return { ...design, lesson, module: section?.value.module ?? '' };
   });

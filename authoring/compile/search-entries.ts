@@ -47,6 +47,7 @@ const appPageEntries: readonly SearchEntry[] = [
   createPageEntry('/practise/questions/', 'Quiz and checks', 'Questions on what you’ve read.', 'mixed drill topic'),
   createPageEntry('/concepts/', 'Key concepts', 'The main ideas and the glossary.', 'glossary terms words definitions'),
   createPageEntry('/questions/', 'Questions to ask', 'The table of questions for any design.', 'your system design'),
+  createPageEntry('/questions/cases/', 'Spot the flaw', 'Find what breaks a design.', 'cases practise'),
   createPageEntry(
     '/questions/review/',
     'Design review',
@@ -93,9 +94,10 @@ export function buildSearchFile(course: Course, keyConcepts: readonly KeyConcept
   return { entries, synonyms: course.track.value.synonyms ?? [] };
 }
 
-/** The two "Questions to ask" pages only exist in some courses. Every other app page is always available. */
+/** The three "Questions to ask" pages only exist in some courses. Every other app page is always available. */
 function isPageAvailable(path: string, course: Course): boolean {
   if (path === '/questions/review/') return offersDesignReviews(course);
+  if (path === '/questions/cases/') return course.cases.length > 0;
   return path !== '/questions/' || course.questions.length > 0;
 }
 

@@ -103,7 +103,8 @@ export interface CaseMetadata {
 }
 
 /** One design, as the build ships it. */
-export interface CaseItem extends CaseMetadata, Pick<SourceCase, 'title' | 'teaches' | 'requirements' | 'facts'> {
+export interface CaseItem
+  extends CaseMetadata, Pick<SourceCase, 'rev' | 'title' | 'teaches' | 'requirements' | 'facts'> {
   readonly kind: 'case';
   /** The module of the step in `teaches`. */
   readonly module: string;

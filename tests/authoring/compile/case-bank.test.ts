@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { CaseBank, Deck, TrackIndex } from '#content/compiled.ts';
+import type { CaseBank, Deck, SearchFile, TrackIndex } from '#content/compiled.ts';
 import { addCase, buildCaseFlaw } from '../case-fixture.ts';
 import { compileFixture } from '../compiled-fixture.ts';
 import { validFixture, type CourseFixture } from '../fixture.ts';
@@ -19,6 +19,7 @@ test('a twin has the original’s design with one changed fact, and its own answ
   expect(twin).toEqual({
     ...original,
     id: source.id,
+    rev: '1.1',
     twin: { id: 'ferry-tickets' },
     question: 'what-if-ice',
     facts: 'The office charges once for each key. It opens at six.',
@@ -63,7 +64,7 @@ test('both twins wait for the sections of either, and the deck lists the pairs i
   expect(compileBank(fixture).cases).toMatchObject(cases);
 });
 
-test('cases stay out of search, lessons and every other file that could give away their answers', () => {
+test('search only gains the cases’ page, and no other file gives away their answers', () => {
   const filesWithoutCases = compileFixture(validFixture());
   expect(filesWithoutCases.get('track')).not.toHaveProperty('cases');
   expect((filesWithoutCases.get('cards') as Deck).cases).toEqual([]);
@@ -74,7 +75,11 @@ test('cases stay out of search, lessons and every other file that could give awa
   const changedNames = [...files.keys()].filter(
     (name) => JSON.stringify(files.get(name)) !== JSON.stringify(filesWithoutCases.get(name)),
   );
-  expect(changedNames).toEqual(['track', 'cards', 'cases', 'stored-ids']);
+  expect(changedNames).toEqual(['track', 'cards', 'cases', 'search', 'stored-ids']);
+  const [entries = [], earlierEntries] = [files, filesWithoutCases].map(
+    (each) => (each.get('search') as SearchFile).entries,
+  );
+  expect(entries.filter(({ path }) => path !== '/questions/cases/')).toEqual(earlierEntries);
   expect((files.get('track') as TrackIndex).cases).toBeGreaterThan(0);
   expect(files.get('stored-ids')).toEqual({
     ids: expect.arrayContaining(['ferry-tickets', 'ferry-tickets-with-keys']),

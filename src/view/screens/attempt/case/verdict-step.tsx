@@ -52,7 +52,8 @@ export function VerdictStep({ model, attempt, openCase, words, end, onContinue }
           </section>
         )}
         <ul class="stack" id={`${id}-answer`}>
-          {!isRight && (
+          {/* An update may have replaced the sentence that was picked. */}
+          {!isRight && (pick === APPROVAL || whyFine) && (
             <AnsweredRow
               text={<Choice item={item} id={pick} />}
               isRight={false}
