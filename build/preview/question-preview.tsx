@@ -24,7 +24,8 @@ interface QuestionPreviewProps {
 export function QuestionPreview({ services: pageServices, assessment, hue, isRight }: QuestionPreviewProps) {
   // Each state has its own log in memory, so that the answers go nowhere and don't affect each other.
   const services = useMemo(() => {
-    const newToken = (): string => crypto.randomUUID();
+    let tokenCount = 0;
+    const newToken = (): string => `preview${++tokenCount}`;
     return { ...pageServices, progress: createMemoryStore(newToken), journal: createJournal(fakeRecords(), newToken) };
   }, []);
   const model = useMemo(() => {

@@ -20,6 +20,7 @@ test('the README’s counts match the course', () => {
     `${course.outages.length} real outages`,
     `${course.concepts.filter(({ value }) => value.isKey).length} key concepts`,
     `${course.questions.length} questions to ask`,
+    `${2 * course.cases.length} cases`,
   ]);
 });
 

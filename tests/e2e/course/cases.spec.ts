@@ -53,7 +53,8 @@ const listOtherCases = () => listDailyCases().filter(({ id, twin }) => ![id, twi
 
 /** The learner has done all the practice that Today asks for, except for one pair. */
 const leaveOneCase: NonNullable<ScreenshotScene['study']> = async (learner, course) => {
-  learner.goTo(1);
+  // Today doesn't ask for a case on the day after another.
+  learner.goTo(2);
   for (const section of readCase(WAITING_CASE_ID).lesson) await learner.read(course.module, section);
   for (const { id } of listOtherCases()) await takeCase(learner, course, id, true);
   for (const { id, puzzles } of (await course.content.deck()).masteryGoals) {
@@ -110,13 +111,13 @@ test('a case from Today survives a reload at each step, keeps the learner’s wo
     await expectVerdict();
   });
 
-  await test.step('the miss comes back on the next day, and a second miss doesn’t', async () => {
-    for (const day of [0, 1, 2]) {
+  await test.step('the miss comes back after a day of lessons, and a second miss doesn’t', async () => {
+    for (const day of [0, 1, 2, 4]) {
       await page.clock.setFixedTime(studiedMorning.getTime() + day * DAY_MS);
       await open(page, '');
       await dayList(page).waitFor();
-      await expect(dayCaseLink(page), `on day ${day}`).toHaveCount(day === 1 ? 1 : 0);
-      if (day !== 1) continue;
+      await expect(dayCaseLink(page), `on day ${day}`).toHaveCount(day === 2 ? 1 : 0);
+      if (day !== 2) continue;
       await dayCaseLink(page).tap();
       await pickCaseAnswer(page, { item, isCorrect: false });
       await expect(page.getByRole('textbox')).toBeEditable();
