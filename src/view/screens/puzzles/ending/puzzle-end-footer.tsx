@@ -26,13 +26,11 @@ export function PuzzleEndFooter({ nextAction, extraAction }: PuzzleEndFooterProp
       </StudyFooter>
     );
   }
-  // A phone fits three actions, so drop Stop when both the study-ahead button and the extra action are shown. There's
-  // no Stop without a day overview either.
+  // A phone fits three actions, so drop Stop when both the study-ahead button and the extra action are shown. Stop
+  // shows even without an overview. A first solve creates one, and Stop would then move in under the player's finger.
   const secondary = (
     <>
-      {dayOverview && !(plannedAction && extraAction) && (
-        <StopStudyingButton day={dayOverview} action={plannedAction} />
-      )}
+      {!(plannedAction && extraAction) && <StopStudyingButton day={dayOverview} action={plannedAction} />}
       {extraAction}
     </>
   );
