@@ -1,6 +1,6 @@
 /**
- * Lists the practice: each concept's quiz and puzzle, the cases and the exam. The list is the one from the start of the day, so
- * that nothing the learner does today can add to it and reopen a finished day.
+ * Lists the practice: each concept's quiz and puzzle, the cases and the exam. The list is the one from the start
+ * of the day, so that nothing the learner does today can add to it and reopen a finished day.
  */
 import type { MasteryGoal, MasteryPuzzle } from '#content/compiled.ts';
 import type { CaseMetadata } from '#content/questions/case.ts';

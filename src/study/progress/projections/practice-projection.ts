@@ -12,7 +12,7 @@ const MAX_HELD_EXAM_MISSES = 100;
 /** A drill's next level depends on this many recent answers. */
 const MAX_ANSWERS_PER_FAMILY = 2;
 
-/** Tracks the questions that the learner has missed, their cases, the practice they've put off, and their latest drill answers. */
+/** Tracks the learner's missed questions, cases, postponed practice and latest drill answers. */
 export const practiceProjection: Projection<'practice'> = {
   initial: () => ({ missed: [], drills: [] }),
   on: {

@@ -102,7 +102,7 @@ export function CourseRecord({ index, track, state, name, children }: CourseReco
   );
 }
 
-/** Lists the latest exam, the cases, every check attempt, newest first, and the learner's accuracy at each confidence level. */
+/** Lists the latest exam, the cases, the check attempts (newest first) and the accuracy at each confidence level. */
 function AttemptHistory({
   state,
   modules,
