@@ -57,7 +57,7 @@ function measureImport(
 }
 
 export async function benchRestore(context: BenchContext): Promise<readonly BenchResult[]> {
-  const backup = Buffer.from(await createYearLearnerBackup(context));
+  const backup = Buffer.from(await createYearLearnerBackup(context.root, context.effort.scale));
   const restore = async (page: Page, url: string): Promise<{ readonly writeMs: number }> => {
     await openApp(page, `${url}you/settings/`);
     await chooseFile(page, 'quorum.jsonl', backup);

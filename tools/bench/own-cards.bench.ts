@@ -9,7 +9,11 @@ import { createYearLearnerBackup } from './year-learner.ts';
 
 export const benchOwnCards = (bench: BenchContext): AsyncIterable<BenchResult> =>
   measureInChromium(distFolder, async function* (browser, url) {
-    const page = await openDeviceWithBackup(browser, url, await createYearLearnerBackup(bench));
+    const page = await openDeviceWithBackup(
+      browser,
+      url,
+      await createYearLearnerBackup(bench.root, bench.effort.scale),
+    );
     await page.goto(`${url}cards/?all`);
     await page.getByRole('button', { name: 'Select', exact: true }).waitFor();
     await throttleCpu(page);

@@ -49,12 +49,8 @@ interface PageTimes {
 }
 
 export async function* benchPractice(bench: BenchContext): AsyncIterable<BenchResult> {
-  const { effort } = bench;
   yield* measureLog(bench, await createReturningLearnerBackup(bench.root));
-  yield* measureLog(
-    bench,
-    await createYearLearnerBackup({ ...bench, effort: { ...effort, scale: effort.scale * YEARS } }),
-  );
+  yield* measureLog(bench, await createYearLearnerBackup(bench.root, bench.effort.scale * YEARS));
 }
 
 async function* measureLog(bench: BenchContext, backup: string): AsyncIterable<BenchResult> {

@@ -54,7 +54,7 @@ export async function* benchLongLog(bench: BenchContext): AsyncIterable<BenchRes
   const devices = await installOnDevices(
     join(bench.tempFolder, 'year'),
     prepareBenchSites(bench),
-    await createYearLearnerBackup(bench),
+    await createYearLearnerBackup(bench.root, bench.effort.scale),
   );
   // The warm-up start isn't counted here either.
   if (turns > 1) await measureInTurns(devices, 1, timeRelaunch);

@@ -27,7 +27,7 @@ export async function* benchSize(bench: BenchContext): AsyncIterable<BenchResult
     yield* measureInChromium(distFolder, async function* (browser, url) {
       const yearDevice = {
         name: 'a year',
-        page: await openDeviceWithBackup(browser, url, await createYearLearnerBackup(bench)),
+        page: await openDeviceWithBackup(browser, url, await createYearLearnerBackup(bench.root, bench.effort.scale)),
       };
       const beginnerDevice = {
         name: BEGINNER_NAME,

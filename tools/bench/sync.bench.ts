@@ -25,7 +25,7 @@ const REVIEWS_PER_DAY = 100;
  */
 export async function* benchSync(bench: BenchContext): AsyncIterable<BenchResult> {
   const siteFolder = await buildBenchPage(bench.root, bench.tempFolder, 'page');
-  const history = parseBackupEvents(await createYearLearnerBackup(bench));
+  const history = parseBackupEvents(await createYearLearnerBackup(bench.root, bench.effort.scale));
   const github = await startFakeGitHub();
   try {
     const pairing = await createRepositoryWithHistory(github, history);

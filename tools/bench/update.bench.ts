@@ -20,7 +20,7 @@ import { createYearLearnerBackup } from './year-learner.ts';
 const MAX_TURNS = 9;
 
 export async function* benchUpdate(bench: BenchContext): AsyncIterable<BenchResult> {
-  const backup = await createYearLearnerBackup(bench);
+  const backup = await createYearLearnerBackup(bench.root, bench.effort.scale);
   // Each device has downloaded the site in its `root`, and will switch to it the next time it starts.
   const devices: BenchDevice[] = [];
   if (resolveCommit(LAST_RELEASE) === undefined) return console.log(`  The history does not have ${LAST_RELEASE}.`);

@@ -13,7 +13,6 @@ import { buildTextsWrittenEvents } from '#study/progress/writing/writing-edits.t
 import type { Grade } from '#study/scheduling/memory.ts';
 import { DAY_MS } from '#study/scheduling/study-day.ts';
 import { serialiseBackup } from '#device/storage/backup-text.ts';
-import type { BenchContext } from './bench-run.ts';
 import { createReturningLearnerBackup } from './returning-learner.ts';
 
 export const OWN_CARD_COUNT = 1000;
@@ -25,11 +24,11 @@ const STARTED_FRACTION = 0.05;
 const REVIEWS_PER_DAY = 22;
 
 /** Resolves with the learner's backup: the returning learner's log, plus a year of reviews and the imported cards. */
-export async function createYearLearnerBackup({ root, effort: { scale } }: BenchContext): Promise<string> {
+export async function createYearLearnerBackup(root: string, years: number): Promise<string> {
   const { cards } = await loadContentFromDisk(root).visit().content.deck();
   return withOwnCards(
-    withReviews(await createReturningLearnerBackup(root), Math.ceil(365 * scale), cards),
-    OWN_CARD_COUNT * scale,
+    withReviews(await createReturningLearnerBackup(root), Math.ceil(365 * years), cards),
+    OWN_CARD_COUNT * years,
   );
 }
 

@@ -8,9 +8,7 @@
 import type { Page } from '@playwright/test';
 import { createRandom } from '#base/random.ts';
 import type { ProgressEvent } from '#study/progress/log/event.ts';
-import { replayLog } from '#study/progress/projections/replay.ts';
 import { isKnownEvent } from '#study/progress/projections/subjects.ts';
-import { fsrs } from '#study/scheduling/fsrs.ts';
 import { createProfileFolder, removeProfiles } from '#tests/support/browser-profile.ts';
 import { chooseSweepSize } from '#tests/support/sweep.ts';
 import { expect, waitForAppStart, test } from '#tests/e2e/support/app-test.ts';
@@ -18,6 +16,7 @@ import { nextVersion, thisVersion } from '#tests/e2e/support/builds.ts';
 import { startKillableBrowser } from '#tests/e2e/support/killable-browser.ts';
 import { runningScript, serveReplaceable } from '#tests/e2e/support/replaceable-site.ts';
 import { dumpDatabase, type DatabaseDump } from '#tests/e2e/support/database.ts';
+import { expectRowsMatchLog } from '#tests/e2e/support/rows-match-log.ts';
 import { restoreStudiedWeeks, studiedMorning } from '#tests/e2e/support/studied-weeks.ts';
 import { killTestActivities, type KillTestActivity, type ActivityContext } from './killed/activities.ts';
 import { watchElementText } from './killed/random-input.ts';
@@ -26,14 +25,6 @@ const TOTAL_KILLS = Number(process.env['KILLS'] ?? chooseSweepSize(10, 30));
 /** With many more kills than this in one profile, the learner would run out of sections to read. */
 const KILLS_PER_PROFILE = Math.min(TOTAL_KILLS, 15);
 const seeds = Array.from({ length: Math.ceil(TOTAL_KILLS / KILLS_PER_PROFILE) }, (_, index) => index + 1);
-
-/** Checks that the stored rows equal the result of replaying the log, and that the counters in `head` match the log. */
-function expectRowsMatchLog({ events, rows, head }: DatabaseDump): void {
-  const storedRows = rows.map(({ subject, row }) => [subject, row] as const);
-  expect(Object.fromEntries(storedRows)).toEqual(Object.fromEntries(replayLog(events, fsrs)));
-  expect(head.events).toBe(events.length);
-  for (const { device, seq } of events) if (device === head.device) expect(seq).toBeLessThan(head.nextSeq);
-}
 
 /**
  * Returns the answers that this device saved twice. A grade contains a digest of the card's memory state, which changes
