@@ -9,7 +9,7 @@ const newerProjectionPlugin: Plugin = {
   name: 'newer-projection',
   enforce: 'pre',
   transform(code, id) {
-    if (!id.endsWith('/src/study/progress/projections/projection-version.ts')) return undefined;
+    if (!id.includes('/src/study/progress/projections/projection-version.ts')) return undefined;
     const bumpedCode = code.replace(
       /projectionVersion = (\d+)/,
       (_match, version) => `projectionVersion = ${Number(version) + 1}`,
@@ -19,5 +19,8 @@ const newerProjectionPlugin: Plugin = {
   },
 };
 
+// Workers are bundled separately, and one of them runs the upgrade.
+const newerConfig = { plugins: [newerProjectionPlugin], worker: { plugins: () => [newerProjectionPlugin] } };
+
 // oxlint-disable-next-line no-default-export -- Vite asks for one
-export default (environment: ConfigEnv) => mergeConfig(appConfig(environment), { plugins: [newerProjectionPlugin] });
+export default (environment: ConfigEnv) => mergeConfig(appConfig(environment), newerConfig);
