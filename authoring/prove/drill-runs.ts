@@ -64,7 +64,10 @@ export const searchDrillRuns = (): Readonly<Record<string, StoredRuns>> => ({
 export function assertDrillRunsAreFresh(root: string): void {
   const stored: unknown = JSON.parse(readFileSync(join(root, drillRunsPath), 'utf8'));
   if (!isDeepStrictEqual(stored, searchDrillRuns())) {
-    throw new Error(`The design models no longer agree with ${drillRunsPath}. Run "npm run content:drills".`);
+    throw new Error(
+      `The design models no longer agree with ${drillRunsPath}. If a setting has changed, pin its old value in the ` +
+        'drill subject’s "fixed". Only run "npm run content:drills" for a new drill, or if the old answer was wrong.',
+    );
   }
 }
 
