@@ -52,7 +52,7 @@ export function findStep(isMatch: StepPredicate): StepLocation {
  */
 export async function goToStep(page: Page, { mainSteps }: Lesson, index: number): Promise<void> {
   const isExtra = index >= mainSteps;
-  const switchRowButton = page.getByRole('button', { name: `Go to ${isExtra ? 'optional' : 'main'} steps` });
+  const switchRowButton = page.getByRole('button', { name: isExtra ? /^Go to \d+ optional/ : /^Go to \d+ main/ });
   if ((await switchRowButton.count()) > 0) await switchRowButton.dispatchEvent('click');
   const name = isExtra ? `Go to optional step ${index - mainSteps + 1}` : `Go to step ${index + 1}`;
   await page.getByRole('button', { name, exact: true }).dispatchEvent('click');

@@ -1,4 +1,5 @@
 import { useId } from 'preact/hooks';
+import { formatCount } from '#base/plural.ts';
 import { ProgressDots, type ProgressDot } from '#view/ui/drawing/progress-dots.tsx';
 import type { LessonModel } from './lesson-model.ts';
 import { listMissedSteps } from './lesson-navigation.ts';
@@ -64,7 +65,7 @@ export function StepBar({ model, turnPage: clearFragmentThen }: StepBarProps) {
       type="button"
       class={styles.dots}
       title={`Go to ${group} steps`}
-      aria-label={`Go to ${group} steps`}
+      aria-label={`Go to ${formatCount(count, `${group} step`)}`}
       onClick={() => clearFragmentThen(navigate)}
     >
       <span>

@@ -78,7 +78,7 @@ test('a learner who stops at an extra step resumes there, and can go to the main
   await press('South', 'Next');
   await openInNewHistoryEntry(services);
   await findExtraStepIndicator(2);
-  await press('Go to main steps');
+  await press(/^Go to \d+ main steps$/);
   await findStepIndicator(1);
 });
 
