@@ -73,8 +73,8 @@ test('on a laptop, an envelope carries its button’s number, and pointing at on
   await page.setViewportSize({ width: 1366, height: 650 });
   await openPuzzle(page, 'puzzles/one-vote-each/');
   await page.keyboard.press('1');
-  const button = buttonNamed(page, 'A’s request for a vote in term 1 reaches C');
-  const badge = page.locator(`[data-badge="${await button.locator('kbd').innerText()}"]`);
+  const button = buttonNamed(page, /^A’s request for a vote in term 1 reaches C/);
+  const badge = page.locator(`[data-badge="${await button.locator('kbd').getAttribute('data-digit')}"]`);
   await button.hover();
   await expect(badge).toHaveAttribute('data-pointed', 'true');
   await badge.hover();
@@ -88,7 +88,7 @@ test('a tap on an envelope with two receivers asks which one it’s for', async 
   await boardAction(page, 'A times out').click();
   await page.locator('[data-drawn="2"]').click();
   await dialog(page)
-    .getByRole('button', { name: /reaches C$/ })
+    .getByRole('button', { name: /reaches C\./ })
     .click();
   await expect(boardMachine(page, 'C')).toContainText('voted for A');
 });
@@ -185,7 +185,7 @@ for (const [width, height] of [
   test(`at ${width} × ${height}, a dead end’s explanation and buttons are all in view`, async ({ page }) => {
     await page.setViewportSize({ width, height });
     await openRound(page, 'puzzles/two-primaries/', 1);
-    await buttonNamed(page, /accept request.* reaches B$/).click();
+    await buttonNamed(page, /accept request.* reaches B\./).click();
     await expect(page.locator('[data-lost]')).toBeInViewport({ ratio: 1 });
     expect((await measureTapTarget(page.locator('[data-lost]'))).isInView).toBe(true);
     expect(await findCoveredControls(page)).toEqual([]);

@@ -33,7 +33,7 @@ test('the table of facts stays in place from move to move, and its text grows wi
   const measureTable = async () => [await table.boundingBox(), await measureFactsTable(page)];
   const layoutBefore = await measureTable();
   await boardAction(page, 'A’s election timer').click();
-  await buttonNamed(page, /reaches B$/).click();
+  await buttonNamed(page, /reaches B\./).click();
   const vote = table.locator('[data-cell="voted for of B"] [data-tag]');
   await expect(vote).toContainText('A');
   expect(await measureTable()).toEqual(layoutBefore);
@@ -130,7 +130,7 @@ test('a move suggested by a hint gets the focus, by touch and by keyboard', asyn
   await pressWithKeyboard(page, buttonNamed(page, 'Show me one move'));
   await expect(focusedMove).toHaveCount(1);
   expect((await measureTapTarget(focusedMove)).isInView).toBe(true);
-  await expectAnnounced(page, `A good next move: ${await focusedMove.evaluate(({ ariaLabel }) => ariaLabel)}.`);
+  await expectAnnounced(page, `A good next move: ${await focusedMove.evaluate(({ dataset }) => dataset['sentence'])}.`);
   await page.keyboard.press('Enter');
   await expectMoves(page, 1);
 });
@@ -150,7 +150,7 @@ test('a lesson announces what each move did and which move is selected next, and
     if (index === solution.length - 1) break;
     const selectedMove = await moveList(page)
       .locator(':focus')
-      .evaluate(({ ariaLabel }) => ariaLabel);
+      .evaluate(({ dataset }) => dataset['sentence']);
     await expectAnnounced(page, `. Now selected: ${selectedMove}.`);
   }
   await expect(stepVerdict(page)).toBeFocused();

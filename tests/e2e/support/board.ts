@@ -63,7 +63,7 @@ export async function revealMove(
 }
 
 /** Selects the button of the move with this sentence. */
-export const moveNamed = (sentence: string): string => `[data-makes][aria-label=${JSON.stringify(sentence)}]`;
+export const moveNamed = (sentence: string): string => `[data-makes][data-sentence=${JSON.stringify(sentence)}]`;
 
 /** Returns the name of each of the screen's buttons and links that's partly or wholly out of view. */
 export const findCoveredControls = (page: Page): Promise<readonly string[]> =>

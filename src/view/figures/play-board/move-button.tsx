@@ -11,22 +11,21 @@ interface MoveButtonProps extends ButtonHTMLAttributes {
   readonly controls: BoardControls;
 }
 
-/**
- * The button for an action, a message or a fault's target. Its label is short, so screen readers get the move's whole
- * sentence instead. `children` come before the label.
- */
+/** The button for an action, a message or a fault's target. `children` come before the label. */
 export function MoveButton({ button, controls, children, ...attributes }: MoveButtonProps): VNode {
   const { key, label, detail, move, fault, refusal, isDisabled = !move } = button;
   const digit = controls.inFlight.digits.get(key);
   const fullLabel = detail ? `${label}, ${detail}` : label;
+  const sentence = move?.sentence ?? fullLabel;
   return (
     <button
       type="button"
       class={styles.move}
-      aria-label={isDisabled ? `Not allowed: ${fullLabel}. ${refusal}` : (move?.sentence ?? fullLabel)}
+      aria-label={isDisabled ? `Not allowed: ${fullLabel}. ${refusal}` : nameMove(sentence, fullLabel)}
       aria-disabled={isDisabled || undefined}
       aria-pressed={fault && fault === controls.fault}
       aria-keyshortcuts={digit}
+      data-sentence={sentence}
       data-fault={fault}
       data-makes={toMoveAttribute(move)}
       data-shown={controls.isHinted(button)}
@@ -39,7 +38,14 @@ export function MoveButton({ button, controls, children, ...attributes }: MoveBu
       <span>
         {preventNameBreaks(label)} {detail && <small>{preventNameBreaks(detail)}</small>}
       </span>
-      {digit !== undefined && !isDisabled && <kbd>{digit}</kbd>}
+      {digit !== undefined && !isDisabled && <kbd data-digit={digit} />}
     </button>
   );
 }
+
+/**
+ * A label is too short to be understood without the picture, so screen readers get the move's whole sentence first.
+ * The name still has to contain the label, because that's what someone who uses voice control will say.
+ */
+const nameMove = (sentence: string, label: string): string =>
+  sentence.toLowerCase() === label.toLowerCase() ? sentence : `${sentence}. ${label}`;

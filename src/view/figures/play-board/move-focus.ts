@@ -25,8 +25,8 @@ export function useKeptFocus(boardRef: RefObject<HTMLElement | null>): void {
  * button's name changes, so they wouldn't say which move Enter now makes.
  */
 export function appendFocusedMove(announcement: string): string {
-  const moveName = document.activeElement?.closest(ENABLED_MOVE)?.getAttribute('aria-label');
-  return moveName ? `${announcement} Now selected: ${moveName}.` : announcement;
+  const sentence = document.activeElement?.closest(ENABLED_MOVE)?.getAttribute('data-sentence');
+  return sentence ? `${announcement} Now selected: ${sentence}.` : announcement;
 }
 
 /** Returns a function that announces the result of a move, once the board has rendered the next set of moves. */

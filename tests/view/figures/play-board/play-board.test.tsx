@@ -12,7 +12,7 @@ import type { PlayProps } from '#view/figures/play-board/play-board-props.ts';
 import { lastState } from '#simulation/simulator/replay.ts';
 import type { BoardNode, BoardState } from '#simulation/simulator/board.ts';
 import { loadGameOrThrow } from '#tests/support/loaded-game.ts';
-import { press } from '#tests/support/press.ts';
+import { type ButtonName, moveName, press } from '#tests/support/press.ts';
 
 /** Renders the election game, just as the timers can run out. */
 async function renderElection(): Promise<void> {
@@ -55,17 +55,18 @@ function buildBoard(keys: readonly string[], overrides: Partial<PlayProps> = {})
 }
 
 const listButtons = () => within(screen.getByRole('group', { name: 'Possible moves' })).queryAllByRole('button');
-const getButton = (name: string | RegExp) => screen.getByRole('button', { name });
-const getDigit = (name: string | RegExp) => getButton(name).getAttribute('aria-keyshortcuts') ?? '';
+const getButton = (name: ButtonName) => screen.getByRole('button', { name });
+const getDigit = (name: ButtonName) => getButton(name).getAttribute('aria-keyshortcuts') ?? '';
 const getCaption = () => document.querySelector('[data-caption]')?.textContent;
 const pressKey = (key: string) => fireEvent.keyDown(document.activeElement ?? document.body, { key });
-const REQUEST_TO_B = 'A’s request for a vote in term 1 reaches B';
-const REQUEST_TO_C = 'A’s request for a vote in term 1 reaches C';
+const REQUEST_TO_B = moveName('A’s request for a vote in term 1 reaches B');
+const REQUEST_TO_C = moveName('A’s request for a vote in term 1 reaches C');
 
-test('a message’s button has a short label, the move’s sentence as its name, and delivers it', async () => {
+test('a message’s button has a short label, is named by the move’s sentence and that label, and delivers it', async () => {
   await renderElection();
   await press(/^A’s election timer/);
   expect(getButton(REQUEST_TO_B).textContent).toMatch(/^vote\? A\sto\sB/);
+  expect(getButton(REQUEST_TO_B).getAttribute('aria-label')).toMatch(/\. vote\?, A to B$/);
   await press(REQUEST_TO_B);
   expect(screen.getByText(/^B is up: term 1/)).toBeTruthy();
 });
@@ -78,7 +79,7 @@ test('a number key keeps its meaning for as long as its move is available', asyn
   pressKey(getDigit(REQUEST_TO_B));
   pressKey(getDigit('1 tick passes'));
   expect([getDigit(/^C’s election timer/), getDigit(REQUEST_TO_C)]).toEqual([timerDigit, requestDigit]);
-  expect(getButton(REQUEST_TO_C).querySelector('kbd')?.textContent).toBe(requestDigit);
+  expect(getButton(REQUEST_TO_C).querySelector('kbd')?.dataset['digit']).toBe(requestDigit);
 });
 
 test('a fault is chosen before its target, Escape cancels it, and it says why if it has no target', async () => {
@@ -89,7 +90,7 @@ test('a fault is chosen before its target, Escape cancels it, and it says why if
   expect(getButton('Drop a message').getAttribute('aria-pressed')).toBe('true');
   pressKey('Escape');
   expect(getButton(REQUEST_TO_B)).toBeTruthy();
-  await press('Drop a message', /to B is lost$/);
+  await press('Drop a message', /to B is lost\./);
   expect(screen.queryByRole('button', { name: REQUEST_TO_B })).toBeNull();
   expect(getButton(REQUEST_TO_C)).toBeTruthy();
 });
@@ -114,27 +115,27 @@ test('a forbidden move is shown with its rule, and cannot be made', async () => 
 test('messages that don’t fit in the row are listed in a dialog', async () => {
   const onMove = vi.fn();
   render(buildBoard('a b c d e f g h i j'.split(' '), { onMove }));
-  expect(screen.queryByRole('button', { name: 'a reaches B' })).toBeNull();
-  await press(/^\+\d more$/, 'a reaches B');
+  expect(screen.queryByRole('button', { name: moveName('a reaches B') })).toBeNull();
+  await press(/^\+\d more$/, moveName('a reaches B'));
   expect(onMove).toHaveBeenCalledWith(expect.objectContaining({ index: 0 }));
   expect(screen.queryByRole('dialog')).toBeNull();
 });
 
 test('a tap on a move doesn’t take the focus', () => {
   render(buildBoard(['a']));
-  const mouseDownEvent = createEvent.mouseDown(getButton('a reaches B'));
-  fireEvent(getButton('a reaches B'), mouseDownEvent);
+  const mouseDownEvent = createEvent.mouseDown(getButton(moveName('a reaches B')));
+  fireEvent(getButton(moveName('a reaches B')), mouseDownEvent);
   expect(mouseDownEvent.defaultPrevented).toBe(true);
 });
 
 test('the focus keeps its button after a move, or else goes to another move, or else to the caption', () => {
   const { rerender } = render(buildBoard(['a', 'b']));
-  const secondButton = getButton('b reaches B');
+  const secondButton = getButton(moveName('b reaches B'));
   secondButton.focus();
   rerender(buildBoard(['a', 'c']));
-  expect([document.activeElement, getButton('c reaches B')]).toEqual([secondButton, secondButton]);
+  expect([document.activeElement, getButton(moveName('c reaches B'))]).toEqual([secondButton, secondButton]);
   rerender(buildBoard(['a']));
-  expect(document.activeElement).toBe(getButton('a reaches B'));
+  expect(document.activeElement).toBe(getButton(moveName('a reaches B')));
   rerender(buildBoard([]));
   expect(document.activeElement?.textContent).toBe('Your move.');
 });

@@ -211,7 +211,7 @@ test('moves are counted, and a learner who misses the goal can see the solution'
   await openAtStep('lose-the-receipt');
   await makeMoves(solution[0]!);
   expect(screen.getByText(/^1 move left\./)).toBeTruthy();
-  await press(/reaches Customer$/);
+  await press(/reaches Customer\./);
   await waitForVerdict(/^Not quite.*last move .*out of reach/);
   await press('Show answer');
   await waitFor(() => expect(queryVerdict()?.textContent).toContain(solution.join('. ')));

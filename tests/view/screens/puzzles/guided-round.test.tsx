@@ -5,7 +5,7 @@ import type { ProvenRound } from '#content/compiled.ts';
 import { puzzleScreen } from '#view/screens/puzzles/puzzle-screen.tsx';
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
 import { contentWithPuzzle, guidedPuzzle } from '#tests/support/fixture-puzzle.ts';
-import { press } from '#tests/support/press.ts';
+import { moveName, press } from '#tests/support/press.ts';
 import { unwrapValue } from '#tests/support/stores.ts';
 import { appendTestEvents } from '#tests/support/studying.ts';
 
@@ -183,7 +183,9 @@ test('an attempt saved before the round had a guide keeps its position, and gets
   await openRound(withKeyRound, [0, 0, 1]);
   await waitFor(() => expect(getCaption()).toBe('Dead end. The shop already knew k1.'));
   await press('Keep playing');
-  expect(listMoveLabels()).toContain('Customer’s request to pay 20 (try 2) reaches Shop');
+  expect(
+    screen.getByRole('button', { name: moveName('Customer’s request to pay 20 (try 2) reaches Shop') }),
+  ).toBeTruthy();
 });
 
 test('Undo stops at the opening, and an older attempt that deviates from the opening gets individual moves', async () => {
@@ -195,7 +197,7 @@ test('Undo stops at the opening, and an older attempt that deviates from the ope
   expect(screen.getByRole('button', { name: 'Undo' }).getAttribute('aria-disabled')).toBe('true');
   cleanup();
   await openRound(roundWithOpening, [0]);
-  expect(listMoveLabels()).toContain('Customer’s request times out');
+  expect(screen.getByRole('button', { name: moveName('Customer’s request times out') })).toBeTruthy();
 });
 
 test('an ending highlights the events that its round names, below the lesson', async () => {
