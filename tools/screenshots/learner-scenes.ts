@@ -70,7 +70,7 @@ export const learnerScenes: readonly ScreenshotScene[] = [
       await passAllChecks(learner, course);
       await setDeadlineIn(0)(learner, course);
     },
-    readyText: 'Your weakest cards come first',
+    readyText: 'The cards you often miss come first',
   },
   { name: 'today-deadline-passed', path: '', study: setDeadlineIn(-1), readyText: 'Your deadline was' },
   { name: 'today-passed', path: '', study: passAllChecks, readyText: 'See where you stand' },
