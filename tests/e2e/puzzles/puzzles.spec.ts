@@ -88,7 +88,7 @@ test('a tap on an envelope with two receivers asks which one it’s for', async 
   await boardAction(page, 'A times out').click();
   await page.locator('[data-drawn="2"]').click();
   await dialog(page)
-    .getByRole('button', { name: /reaches C\./ })
+    .getByRole('button', { name: /reaches C$/ })
     .click();
   await expect(boardMachine(page, 'C')).toContainText('voted for A');
 });
