@@ -74,7 +74,9 @@ test('on a laptop, an envelope carries its button’s number, and pointing at on
   await openPuzzle(page, 'puzzles/one-vote-each/');
   await page.keyboard.press('1');
   const button = buttonNamed(page, /^A’s request for a vote in term 1 reaches C/);
-  const badge = page.locator(`[data-badge="${await button.locator('kbd').getAttribute('data-digit')}"]`);
+  // The digit is generated content, which the browser returns in quotation marks.
+  const quotedDigit = await button.locator('kbd').evaluate((key) => getComputedStyle(key, '::before').content);
+  const badge = page.locator(`[data-badge=${quotedDigit}]`);
   await button.hover();
   await expect(badge).toHaveAttribute('data-pointed', 'true');
   await badge.hover();
