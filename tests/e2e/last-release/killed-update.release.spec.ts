@@ -63,6 +63,7 @@ test(`a year’s log survives each of ${KILLS} kills during an update`, async ()
       const profile = copyOldProfile(`kill-${kill}`);
       await useAndKill(profile, async (page) => {
         await page.goto(site.url, { waitUntil: 'commit' });
+        // This isn't waiting for anything. It chooses the moment of the kill.
         await delay((startMs * kill) / KILLS);
       });
       const after = await useAndKill(profile, async (page) => {
