@@ -10,7 +10,7 @@ import { repositoryRoot } from '#tests/support/built-site.ts';
 import { isLastReleaseMissing } from '#tests/support/other-commits.ts';
 import { chooseSweepSize } from '#tests/support/sweep.ts';
 import { expect, test } from '#tests/e2e/support/app-test.ts';
-import { lastRelease, thisVersion } from '#tests/e2e/support/builds.ts';
+import { lastRelease, newerDatabaseVersion } from '#tests/e2e/support/builds.ts';
 import { dumpDatabase } from '#tests/e2e/support/database.ts';
 import { startKillableBrowser } from '#tests/e2e/support/killable-browser.ts';
 import { serveReplaceable } from '#tests/e2e/support/replaceable-site.ts';
@@ -51,8 +51,8 @@ test(`a year’s log survives each of ${KILLS} kills during an update`, async ()
       await restoreBackup(page, site.url, await createYearLearnerBackup(repositoryRoot, 1));
       return dumpDatabase(page);
     });
-    expect(before.version).toBeLessThan(databaseVersion);
-    await site.replace(thisVersion);
+    // This build always has to upgrade the database, even if nothing has changed since the last release.
+    await site.replace(newerDatabaseVersion);
     const startMs = await useAndKill(copyOldProfile('whole'), async (page) => {
       await page.goto(site.url, { waitUntil: 'commit' });
       await waitForReview(page);
@@ -71,7 +71,7 @@ test(`a year’s log survives each of ${KILLS} kills during an update`, async ()
         await waitForReview(page);
         return dumpDatabase(page);
       });
-      expect(after.version).toBe(databaseVersion);
+      expect(after.version).toBe(databaseVersion + 1);
       expect(after.events).toEqual(before.events);
       expectRowsMatchLog(after);
     }
