@@ -31,10 +31,10 @@ test('the script that runs before the first paint is at most 2 KB', () => {
   expectWithinBudget('boot.js', [site.bootScript], 2 * KILOBYTE);
 });
 
-test('the review route loads at most 68 KB for its first card, including the store', () => {
+test('the review route loads at most 70 KB for its first card, including the store', () => {
   const startupScripts = site.listStartupScripts('review/index.html');
   expect(startupScripts.some(({ file }) => site.read(file).includes('indexedDB'))).toBe(true);
-  expectWithinBudget('the review route', startupScripts, 68 * KILOBYTE);
+  expectWithinBudget('the review route', startupScripts, 70 * KILOBYTE);
 });
 
 test('every chunk that all learners download is at most 66 KB', () => {

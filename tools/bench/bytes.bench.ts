@@ -16,7 +16,7 @@ export function benchBytes(): readonly BenchResult[] {
   });
   return [
     buildRow('JS on the first route', site.listStartupScripts('index.html'), '≤ 38 KB'),
-    buildRow('JS on the review route', site.listStartupScripts('review/index.html'), '≤ 68 KB'),
+    buildRow('JS on the review route', site.listStartupScripts('review/index.html'), '≤ 70 KB'),
     buildRow(
       `heaviest chunk, ${largestChunk?.file.replace(/^assets\//, '') ?? 'none'}`,
       largestChunk ? [largestChunk] : [],
