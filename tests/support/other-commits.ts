@@ -8,9 +8,9 @@ import { join } from 'node:path';
 import { repositoryRoot } from './built-site.ts';
 
 /** The release that learners' devices run until they update. The benchmarks use it as their baseline. */
-export const LAST_RELEASE = '09e7db29';
+export const LAST_RELEASE = 'eb527198';
 /** The `update` benchmark installs the last release over this one. */
-export const RELEASE_BEFORE_LAST = '8318d0c6';
+export const RELEASE_BEFORE_LAST = '09e7db29';
 
 /** Returns the full hash, or `undefined` if the commit is missing (as in a shallow clone) or there's no repository. */
 export function resolveCommit(commit: string): string | undefined {
