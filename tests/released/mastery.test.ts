@@ -26,12 +26,12 @@ async function openNextDay(release: string) {
   return learner.day();
 }
 
-test.each(releases.slice(0, releases.indexOf('09e7db29')))(
+test.each(releases.filter((release) => release !== '09e7db29'))(
   'the study in the backup from %s counts towards mastery, and its practice fits in the day',
   async (release) => {
     const { collection, plan, rows } = await openNextDay(release);
     const concepts = computeMastery(collection!);
-    // These releases didn't have quizzes, so nothing can be mastered yet.
+    // None of these learners has taken a concept's quiz, so nothing can be mastered yet.
     const studied = concepts.filter(({ parts }) => parts.some(({ isStarted }) => isStarted));
     expect(studied).not.toEqual([]);
     expect(studied.map(({ status }) => status)).toEqual(

@@ -26,7 +26,7 @@ const retiredIds = new Set(course.tombstones.map(({ value }) => value.id));
 const files = getPinnedFiles();
 const content = createContentService(new Set(files.keys()), async (name) => files.get(name));
 const now = { at: Date.UTC(2026, 11, 31, 12), offset: 0 };
-const releases = ['5a639497', '7d2b3e56', 'c0e35a39', '9f7f3759', '8318d0c6', '09e7db29'];
+const releases = ['5a639497', '7d2b3e56', 'c0e35a39', '9f7f3759', '8318d0c6', '09e7db29', 'eb527198'];
 const readSampleRows = (name: string, release: string) =>
   linesOf(sample(`${name}-${release}.txt`)).map((line) => line.split(' '));
 

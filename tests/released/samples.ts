@@ -16,6 +16,7 @@ export const releases = [
   '9f7f3759',
   '8318d0c6',
   '09e7db29',
+  'eb527198',
 ] as const;
 
 export const releasesWithSync = releases.slice(releases.indexOf('3c1a735d'));

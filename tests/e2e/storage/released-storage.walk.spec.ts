@@ -11,6 +11,7 @@ import { releasesWithSync, sample } from '#tests/released/samples.ts';
 import { buildRestoreScript, listDumpEvents, readStorageDump } from '#tests/released/storage-dump.ts';
 import { restoreBackup } from '#tests/support/browser.ts';
 import { expect, open, test } from '#tests/e2e/support/app-test.ts';
+import { sentenceRadio } from '#tests/e2e/support/case-taker.ts';
 import { answerItem } from '#tests/e2e/support/check-taker.ts';
 import { readCheckBank, readCourseModules, readShippedContent, readShippedDeck } from '#tests/e2e/support/course.ts';
 import { dumpDatabase, readStoredRows } from '#tests/e2e/support/database.ts';
@@ -20,9 +21,11 @@ import { submitAnswer } from '#tests/e2e/support/quiz-taker.ts';
 import { studiedMorning } from '#tests/e2e/support/studied-weeks.ts';
 import { tagWalkCases } from '#tests/e2e/support/walk.ts';
 
+const recordingDays: Readonly<Record<string, string>> = { '09e7db29': '2027-02-22', eb527198: '2027-01-11' };
+
 /** Returns the morning on which a release's sample was recorded. */
 const getRecordingTime = (release: string): Date =>
-  new Date(release === '09e7db29' ? '2027-02-22T09:00:00+01:00' : '2027-01-07T09:00:00+01:00');
+  new Date(`${recordingDays[release] ?? '2027-01-07'}T09:00:00+01:00`);
 
 async function restoreReleaseStorage(page: Page, release: string): Promise<void> {
   await page.context().clock.setFixedTime(getRecordingTime(release));
@@ -45,7 +48,11 @@ for (const [release, details] of tagWalkCases(releasesWithSync, (candidate) => [
     await restoreReleaseStorage(page, release);
     await open(page, '');
     await expect(page.locator('[data-visitor=returning]')).toBeVisible();
-    expect(new Set((await dumpDatabase(page)).events)).toEqual(new Set(listDumpEvents(readStorageDump(release))));
+    const dump = readStorageDump(release);
+    // The app also logs whatever the release left in its journal, under an ID that ends with the entry's token.
+    const isFromJournal = (id: string) => `quorum.journal.${id.split('-').at(-1)}` in dump.localStorage;
+    const { events } = await dumpDatabase(page);
+    expect(new Set(events.filter(({ id }) => !isFromJournal(id)))).toEqual(new Set(listDumpEvents(dump)));
     const card = await openOwnCard(page, 'Which diagram?');
     await expect(card).toContainText('This one:');
     if (index >= releasesWithSync.indexOf('37c2a1b7')) {
@@ -58,7 +65,7 @@ for (const [release, details] of tagWalkCases(releasesWithSync, (candidate) => [
     await expect(cardSideField(page, 'Answer')).toHaveValue('Not saved yet');
     await open(page, 'cards/cram/?module=5.1');
     // Each release crammed one card, which no longer counts if it has since been retired.
-    const cramRounds = readStorageDump(release).localStorage['quorum.cram-rounds'] ?? '';
+    const cramRounds = dump.localStorage['quorum.cram-rounds'] ?? '';
     const isRetired = readShippedDeck().tombstones.some(({ id }) => cramRounds.includes(`"${id}"`));
     await expect(reviewCounter(page)).toHaveText(isRetired ? /^0 of \d+ known$/ : /^1 of \d+ known$/);
     if (index < releasesWithSync.indexOf('ac334263')) return;
@@ -84,6 +91,27 @@ test('an exam that 09e7db29 left after three answers can be finished', async ({ 
   }
   // One of the first three answers was wrong.
   await expect(page.getByRole('heading', { name: 'You got 19 of 20' })).toBeVisible();
+});
+
+test('an explanation, a case, a review and a lab run that eb527198 left halfway carry on', async ({ page }) => {
+  await restoreReleaseStorage(page, 'eb527198');
+  await open(page, 'concepts/raft/explain/#follow-one-write');
+  await expect(page.getByRole('textbox')).toHaveValue('One leader per term, because majorities overlap.');
+
+  await open(page, 'questions/cases/');
+  await buttonNamed(page, 'Continue').tap();
+  await expect(sentenceRadio(page, 'find-rows')).toBeChecked();
+  await buttonNamed(page, 'Continue').tap();
+  await expect(page.getByRole('textbox')).toHaveValue('Nobody checks the first attempt.');
+
+  await open(page, 'review/');
+  await expect(reviewCounter(page)).toHaveText(/^3 of /);
+
+  await open(page, 'lab/#protocol=paxos');
+  await buttonNamed(page, 'Configure').tap();
+  await page.getByText('Saved configurations', { exact: true }).tap();
+  await page.getByRole('link', { name: 'B is down' }).tap();
+  await expect(page.locator('[data-moment]')).toHaveText('161 ms · move 2');
 });
 
 async function finishCheck(page: Page, module: string): Promise<void> {
