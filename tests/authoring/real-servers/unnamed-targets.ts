@@ -24,7 +24,7 @@ const targetRules: readonly (readonly [command: RegExp, target: RegExp])[] = [
   // Signal 0 only checks that a process exists. `$!` is safe once the same line has started a job.
   [/\bkill(?= )(?! -0 )(?<!&.*)/g, /^ -\w+ \$\(cat \/tmp\/quorum\.scratch\/\S+\.pid\)/],
   [/\bkill(?= )(?! -0 )(?<=&.*)/g, /^ (\$!|-\w+ \$\(cat \/tmp\/quorum\.scratch\/\S+\.pid\))/],
-  [/\b(rm -rf|mkfifo|touch|cp \S+)(?= )/g, /^ \/tmp\/quorum\.scratch\b/],
+  [/\b(rm -rf|mkfifo|touch|cp \S+|find|snapshot restore)(?= )/g, /^ \/tmp\/quorum\.scratch\b/],
   // This is a redirection, unless a quoted number follows, as in an etcd transaction's comparison.
   [/ \d?>>?(?!>| "\d)/g, /^(&1| \/dev\/null| \/tmp\/quorum\.scratch\/)/],
   // A command that's stored in a variable could be anything.

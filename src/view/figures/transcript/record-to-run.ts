@@ -6,6 +6,7 @@ import { capitalise } from '#base/capitalise.ts';
 import type { Run, RunEvent } from '#content/figures/figure.ts';
 import type { RecordedMessage, RecordedRun, RecordedStep } from '#content/figures/record.ts';
 import { describeRecordedEvent } from './describe-event.ts';
+import { addScratchTargets } from './scratch-targets.ts';
 
 /** Both are in the diagram's own time units. */
 const MESSAGE_DURATION = 5;
@@ -23,7 +24,7 @@ export function recordToRun({ steps, messages = [] }: Pick<RecordedRun, 'steps' 
   const entries = [
     ...steps
       .filter(({ who, at = '' }) => servers.includes(who) || servers.includes(at))
-      .map((step) => ({ atMs: step.atMs, draw: (at: number) => stepToRunEvent(step, at) })),
+      .map((step) => ({ atMs: step.atMs, draw: (at: number) => stepToRunEvent(step, steps, at) })),
     ...messages.map((message) => ({ atMs: message.atMs, draw: (at: number) => messageToRunEvent(message, at) })),
   ].toSorted((a, b) => a.atMs - b.atMs);
   return {
@@ -39,11 +40,13 @@ const EVENT_KIND_BY_SIGNAL: Readonly<Record<string, 'crash' | 'pause' | 'resume'
 };
 
 /** Converts a step, which is either a client's command to a server or something that happened to a server. */
-function stepToRunEvent({ who, at: server = who, command, event = '' }: RecordedStep, at: number): RunEvent {
+function stepToRunEvent(step: RecordedStep, steps: readonly RecordedStep[], at: number): RunEvent {
+  const { who, at: server = who, command, event = '' } = step;
   if (command !== undefined) {
     // Shorten the label by removing the program's name and two common options.
     const label = command.replace(/^etcdctl /, '').replaceAll(/ --(command-timeout|print-value-only)\S*/g, '');
-    return { kind: 'local', at, node: server, label, text: `${capitalise(who)} sends \`${command}\` to ${server}.` };
+    const text = `${capitalise(who)} sends \`${addScratchTargets(step, steps)}\` to ${server}.`;
+    return { kind: 'local', at, node: server, label, text };
   }
   const kind = EVENT_KIND_BY_SIGNAL[event];
   const text = `${describeRecordedEvent({ who, event })}.`;

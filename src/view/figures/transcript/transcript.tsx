@@ -1,5 +1,6 @@
 import type { VNode } from 'preact';
 import type { RecordedStep } from '#content/figures/record.ts';
+import { addScratchTargets } from './scratch-targets.ts';
 import styles from './transcript.module.css';
 import { TranscriptStep } from './transcript-step.tsx';
 
@@ -15,7 +16,12 @@ interface TranscriptProps {
 export const Transcript = ({ steps, from = 0, until }: TranscriptProps): VNode => (
   <ol class={`terminal ${styles.steps}`}>
     {steps.slice(from, until).map((step, index) => (
-      <TranscriptStep key={index} step={step} isSilent={isSilentCommand(steps, from + index)} />
+      <TranscriptStep
+        key={index}
+        step={step}
+        shownCommand={addScratchTargets(step, steps)}
+        isSilent={isSilentCommand(steps, from + index)}
+      />
     ))}
   </ol>
 );

@@ -17,7 +17,7 @@ test('the diagram has a column for each server that sent something, and keeps th
   expect(run?.events.map(({ at, text }) => [at, text])).toEqual([
     [0, 'New leader asks third server for its vote in term 3.'],
     [6, 'Third server votes for new leader in term 3.'],
-    [12, 'Client sends `etcdctl get x` to new leader.'],
+    [12, 'Client sends `etcdctl --endpoints=127.0.0.1:27411 get x` to new leader.'],
   ]);
 });
 
