@@ -79,8 +79,6 @@ export function AccessForm({ existingPairing, ...props }: SyncConnectProps & { r
   const [kind, setKind] = useState<StorageKind>(existingPairing?.access.kind ?? 'github');
   const [fields, setFields] = useState(existingPairing ? toAccessFields(existingPairing.access) : emptyFields);
   const [errors, setErrors] = useState<readonly AccessFieldError[]>([]);
-  // A connection test whose response was lost may still have written a file, so a retry has to use the same key.
-  const [encryptionKey] = useState(() => existingPairing?.key ?? generateSyncKey());
   const { isBusy, failure, connect, confirmDialog, clearFailure } = useSyncConnect(props);
   const submit = (event: Event) => {
     event.preventDefault();
@@ -93,7 +91,8 @@ export function AccessForm({ existingPairing, ...props }: SyncConnectProps & { r
       existingPairing !== undefined &&
       getRemoteWebUrl(accessResult.value) === getRemoteWebUrl(existingPairing.access);
     if (accessResult.ok) {
-      void connect({ access: accessResult.value, key: encryptionKey }, { isCodeKept: false, hasWorked });
+      const key = existingPairing?.key ?? generateSyncKey();
+      void connect({ access: accessResult.value, key }, { isCodeKept: false, hasWorked });
     }
     // Otherwise, focus the first invalid field. Wait until its error has rendered, so that screen readers announce
     // both.

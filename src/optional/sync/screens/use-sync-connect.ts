@@ -44,8 +44,8 @@ export function useSyncConnect({ sync, onConnected }: SyncConnectProps): SyncCon
     setBusy(true);
     setFailure(null);
     announce('Testing the connection.');
-    // Closing the form cancels a change of storage. Turning sync on continues, because the test may already have written
-    // a file with a new key, and the storage would be unusable without that key.
+    // Closing the form cancels a change of storage. Turning sync on continues, because leaving the page doesn't mean
+    // that the learner has changed their mind.
     const abortSignal = sync.state.value.pairing === null ? undefined : formLifetime.signal;
     const result = await sync.connect(pairing, isCodeKept, abortSignal).finally(() => setBusy(false));
     if (result.ok) return onConnected();

@@ -21,7 +21,7 @@ export function parseSyncFileName(name: string): SyncFileName | null {
 
 /**
  * Splits the log files into those for this key (`ours`) and those for other keys (`others`), and ignores all other
- * files. Fails with `wrong-key` if there are log files, but none for this key.
+ * files, including those of an abandoned setup. Fails with `wrong-key` if only other keys have log files.
  */
 export function partitionFilesByKey(
   remoteFiles: readonly RemoteFile[],
@@ -32,6 +32,21 @@ export function partitionFilesByKey(
 > {
   const getKeyId = ({ name }: RemoteFile): string | undefined => parseSyncFileName(name)?.keyId;
   const ours = remoteFiles.filter((file) => getKeyId(file) === keyId);
-  const others = remoteFiles.filter((file) => (getKeyId(file) ?? keyId) !== keyId);
+  // Log files, course markers and image bundles all start with their key's ID.
+  const usedKeyIds = new Set(
+    remoteFiles.filter((file) => !isEmptyFirstFile(file)).map(({ name }) => name.split('-')[0]),
+  );
+  const others = remoteFiles.filter((file) => (getKeyId(file) ?? keyId) !== keyId && usedKeyIds.has(getKeyId(file)));
   return ours.length === 0 && others.length > 0 ? failed({ kind: 'wrong-key' }) : ok({ ours, others });
 }
+
+/** An empty text is sealed into 53 bytes, or a few more with another gzip encoder. No event fits in that. */
+const MIN_EMPTY_FILE_BYTES = 53;
+const MAX_EMPTY_FILE_BYTES = 64;
+
+/**
+ * Up to version 2.1.0, the connection test wrote such a file before its key was saved. If a key has no other file, not
+ * even a course marker, then it has never finished a sync and has no data.
+ */
+const isEmptyFirstFile = ({ name, bytes }: RemoteFile): boolean =>
+  parseSyncFileName(name)?.number === 1 && bytes >= MIN_EMPTY_FILE_BYTES && bytes <= MAX_EMPTY_FILE_BYTES;

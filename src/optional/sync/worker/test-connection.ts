@@ -1,6 +1,6 @@
 import { failed, ok, type Result } from '#base/result.ts';
 import { checkCourseBeforeJoining } from './course-marker.ts';
-import { formatSyncFileName, partitionFilesByKey } from './file-names.ts';
+import { parseSyncFileName, partitionFilesByKey } from './file-names.ts';
 import type { RemoteAccess } from './pairing.ts';
 import { withRetries } from './retries.ts';
 import { seal } from './sealing.ts';
@@ -10,6 +10,12 @@ export interface ConnectionTestResult {
   /** The access details with the server's corrections, such as a bucket's region, if the remote supports `locate`. */
   readonly correctedAccess: RemoteAccess | undefined;
 }
+
+/**
+ * The test writes this instead of a log file. A new key isn't saved until the test has passed, and a log file would tie
+ * the remote to that key even if the page is closed first.
+ */
+const TEST_FILE_NAME = 'connection.test';
 
 /** Before sync is turned on, checks that this device can list the remote, has the right key and course, and can write to it. */
 export const testConnection = (dependencies: SyncDependencies): Promise<Result<ConnectionTestResult, SyncError>> =>
@@ -39,11 +45,10 @@ async function testOnce(dependencies: SyncDependencies): Promise<Result<Connecti
   if (!summary.ok) return failed(toDeviceSyncError(summary.error));
   const courseCheck = await checkCourseBeforeJoining(dependencies, summary.value.device, remoteFiles.value);
   if (!courseCheck.ok) return courseCheck;
-  // Test writing by creating the device's first file, with no events. If it exists, the device has connected before, so
-  // leave it alone.
-  const name = formatSyncFileName({ keyId: key.id, device: summary.value.device, number: 1 });
-  if (remoteFiles.value.some((file) => file.name === name)) return success;
-  // `null` means that this creates a file instead of replacing a version of one.
-  const writeResult = await remote.write(name, await seal(key, name, ''), null);
+  // A device that has a log file has written here before.
+  if (keyCheck.value.ours.some(({ name }) => parseSyncFileName(name)?.device === summary.value.device)) return success;
+  const replacedVersion = remoteFiles.value.find(({ name }) => name === TEST_FILE_NAME)?.version ?? null;
+  // Sealing adds a random nonce, so the content always differs from the version that it replaces.
+  const writeResult = await remote.write(TEST_FILE_NAME, await seal(key, TEST_FILE_NAME, ''), replacedVersion);
   return writeResult.ok ? success : writeResult;
 }

@@ -93,15 +93,15 @@ test('setting up the same storage a second time is rejected, and leaves sync off
   await typeInto('Token', 'good');
   await press('Test and enable');
   await waitForAnnouncement(/another key.*Join/);
-  // The first device has written its log file and the course's marker.
-  expect([secondDevice.sync.isOn(), firstDevice.remote.files.size]).toEqual([false, 2]);
+  // The first device has written the test file, its log file and the course's marker.
+  expect([secondDevice.sync.isOn(), firstDevice.remote.files.size]).toEqual([false, 3]);
 });
 
 test('a corrupt file is reported by name, and everything else is synced', async () => {
   const { connect, remote, renderSync } = createDevice();
   await connect();
   // Derive a second file name from the existing one, and store three junk bytes under it.
-  const name = [...remote.files.keys()][0]?.replace(/-\w+-/, '-other-') ?? '';
+  const name = [...remote.files.keys()].find((key) => key.endsWith('.bin'))?.replace(/-\w+-/, '-other-') ?? '';
   remote.put(name, Uint8Array.of(1, 2, 3));
   await renderSync();
   await press('Sync now');
@@ -376,12 +376,21 @@ test.each([
   expect(sync.service.state.value.pairing).toEqual(pairing);
 });
 
+const setUpFields = { Repository: 'you/progress', Token: 'good' };
+const joinFields = { 'Or paste the code': encodeSyncCode(pairing) };
+
 test.each([
-  ['Test and enable', { Repository: 'you/progress', Token: 'good' }],
-  ['Join', { 'Or paste the code': encodeSyncCode(pairing) }],
-])('under a base path, “%s” asks before anything is sent or stored', async (submit, fields) => {
-  vi.stubEnv('BASE_URL', '/quorum/');
-  onTestFinished(() => void vi.unstubAllEnvs());
+  ['https://example.org/quorum/', 'Test and enable', setUpFields],
+  ['https://example.org/quorum/', 'Join', joinFields],
+  ['https://you.github.io/', 'Test and enable', setUpFields],
+  ['https://you.codeberg.page/', 'Join', joinFields],
+])('at %s, “%s” asks before anything is sent or stored', async (url, submit, fields) => {
+  vi.stubEnv('BASE_URL', new URL(url).pathname);
+  const originSpy = vi.spyOn(location, 'origin', 'get').mockReturnValue(new URL(url).origin);
+  onTestFinished(() => {
+    vi.unstubAllEnvs();
+    originSpy.mockRestore();
+  });
   const { renderSync, storage, sync } = createDevice();
   await renderSync();
   for (const [label, text] of Object.entries(fields)) await typeInto(label, text);

@@ -8,7 +8,7 @@ import { MAX_SYNC_DOWNLOAD_BYTES } from '#optional/sync/worker/sync-limits.ts';
 import { openRemote } from '#optional/sync/worker/open-remote.ts';
 import type { RemoteAccess } from '#optional/sync/worker/pairing.ts';
 import type { Remote, RemoteFile } from '#optional/sync/worker/remote.ts';
-import { importSyncKey } from '#optional/sync/worker/sealing.ts';
+import { importSyncKey, seal } from '#optional/sync/worker/sealing.ts';
 import { testConnection } from '#optional/sync/worker/test-connection.ts';
 import { testImage } from '#tests/support/images.ts';
 import { unwrapError, unwrapValue } from '#tests/support/stores.ts';
@@ -87,9 +87,15 @@ export function testRemoteContract(startServer: () => Promise<StorageServer>): v
       ? { ...access, address: `${access.address}x` }
       : { ...access, repository: 'learner/none' };
     expect(await getConnectionErrorKind(missingAccess)).toBe('not-found');
-    const { dependencies } = await createDevice(access);
+    const { dependencies, sync } = await createDevice(access);
+    const otherKey = await importSyncKey(buildSyncKey(2));
+    // Neither an earlier test nor an abandoned setup's empty log file ties the storage to a key, but a sync does.
+    await unwrapValue(testConnection({ ...dependencies, key: otherKey }));
+    const abandonedName = `${otherKey.id}-old-1.bin`;
+    await unwrapValue(dependencies.remote.write(abandonedName, await seal(otherKey, abandonedName, ''), null));
     await unwrapValue(testConnection(dependencies));
-    expect(await unwrapError(testConnection({ ...dependencies, key: await importSyncKey(buildSyncKey(2)) }))).toEqual({
+    await unwrapValue(sync());
+    expect(await unwrapError(testConnection({ ...dependencies, key: await importSyncKey(buildSyncKey(3)) }))).toEqual({
       kind: 'wrong-key',
     });
   });
