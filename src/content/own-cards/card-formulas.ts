@@ -7,5 +7,5 @@ export const hasFormula = ({ prompt, answer }: CardText): boolean =>
     (text) => text.includes('$') && parseCardMarkdown([{ text, isCloze: false }], true).some(containsFormula),
   );
 
-const containsFormula = (node: CardNode): boolean =>
+export const containsFormula = (node: CardNode): boolean =>
   node.kind === 'formula' || (node.kind === 'element' && node.children.some(containsFormula));

@@ -1,7 +1,7 @@
 /** Renders a card side that's written in Markdown. This file and the parser load with the first such card. */
 import { type ComponentChildren, h } from 'preact';
 import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
-import { hasFormula } from '#content/own-cards/card-formulas.ts';
+import { containsFormula, hasFormula } from '#content/own-cards/card-formulas.ts';
 import { looksLikeCode } from '#content/own-cards/looks-like-code.ts';
 import { type CardElement, type CardNode, parseCardMarkdown } from '#content/own-cards/markdown-nodes.ts';
 import type { TextRun } from '#content/own-cards/own-card-sides.ts';
@@ -12,7 +12,7 @@ import { detectTextDirection } from '#view/ui/text/direction.ts';
 import faceStyles from './card-face.module.css';
 import { CardImageView } from './card-image.tsx';
 import styles from './formatted-text.module.css';
-import { Formula, loadFormulas } from '#view/features/formulas/formula.tsx';
+import { Formula, loadFormulas, MissingRendererNote } from '#view/features/formulas/formula.tsx';
 
 interface FormattedTextProps {
   readonly runs: readonly TextRun[];
@@ -36,7 +36,7 @@ export function FormattedText({ runs, isShown, renderRun, size }: FormattedTextP
       if (node.kind === 'formula') return <Formula runs={node.runs} isBlock={node.isBlock} isShown={isShown} />;
       return renderElement(node, node.children.map(renderNode));
     };
-    return nodes.map(renderNode);
+    return [...nodes.map(renderNode), nodes.some(containsFormula) && <MissingRendererNote />];
   }, [contentKey]);
   useLayoutEffect(() => {
     // If this file loaded after the side was focused, the screen reader found the side empty, so announce its text.

@@ -1,6 +1,9 @@
 import { signal } from '@preact/signals';
+import type { VNode } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { TextRun } from '#content/own-cards/own-card-sides.ts';
+import { DownloadFailureText } from '#view/features/page/download-failure.tsx';
+import { onWindowEvents } from '#view/ui/layout/window-event.ts';
 import { classNames } from '#view/ui/styles/class-names.ts';
 import styles from '#view/features/cards/formatted-text.module.css';
 import { texToSpeech } from './formula-speech.ts';
@@ -19,12 +22,26 @@ const texRenderer = signal<{
   readonly CLOZE_MARKER_COLOUR: typeof CLOZE_MARKER_COLOUR;
 } | null>(null);
 
+const hasDownloadFailed = signal(false);
+
 /** Loads the TeX renderer on demand. Until it loads, or if the download fails, a formula shows its TeX source. */
 export const loadFormulas = (): Promise<unknown> =>
   import('./formulas.ts').then(
     (file) => (texRenderer.value = file),
-    () => null,
+    () => (hasDownloadFailed.value = true),
   );
+
+/** Explains why formulas are shown as TeX after a failed download, and tries again when the device is back online. */
+export function MissingRendererNote(): VNode | null {
+  const isMissing = texRenderer.value === null && hasDownloadFailed.value;
+  useLayoutEffect(() => (isMissing ? onWindowEvents({ online: () => void loadFormulas() }) : undefined), [isMissing]);
+  if (!isMissing) return null;
+  return (
+    <p role="note" class={styles.missingRenderer}>
+      <DownloadFailureText offlineMessage="Formulas are shown as TeX, because their renderer hasn’t been downloaded yet. Go online and reload the page." />
+    </p>
+  );
+}
 
 /** Renders a formula, along with a spoken version for screen readers. */
 export function Formula({ runs, isBlock, isShown }: FormulaProps) {
