@@ -105,8 +105,8 @@ test('files with the same name from different exports stay separate decks', asyn
   expect(model.step.value).toMatchObject({ preview: { plan: { deckName: 'Birds (2)', exportDeckName: undefined } } });
 });
 
-test('an export by release 09e7db29 gives one deck, whether its files are imported together or in turn', async () => {
-  const files = linesOf(sample('export-09e7db29.jsonl')).map((line) => {
+test.each(['09e7db29', 'eb527198'])('an export by %s gives one deck, imported together or in turn', async (release) => {
+  const files = linesOf(sample(`export-${release}.jsonl`)).map((line) => {
     const { name, text } = JSON.parse(line) as { name: string; text: string };
     return new File([text], name);
   });
