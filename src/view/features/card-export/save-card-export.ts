@@ -54,6 +54,7 @@ export async function saveCardExport(
     textFiles.length > 1
       ? 'In Anki, choose File, Import for each text file, with the note type that’s in its name.'
       : `In Anki, choose File, Import, with the note type “${textFiles[0]?.type}”.`,
+    'Anki keeps notes from an earlier export as they are. To overwrite them and their tags, set “Existing notes” to “Update”.',
     !canBeReimported && 'The file is too large for Quorum, so export fewer cards at a time for a colleague.',
   ];
   return {

@@ -69,11 +69,12 @@ export function getNoteType({ prompt, isReversed }: CardText): AnkiNote['type'] 
   return isReversed ? 'Basic (and reversed card)' : 'Basic';
 }
 
-/** There's no `#if matches`, because it would override the learner's choice in Anki to preserve existing notes. */
+/** Without `#if matches`, Anki defaults to updating existing notes, which replaces any edits and tags made there. */
 export const listHeaders = (noteTypeHeader: string, fileList: string, guidColumn = 1): readonly string[] => [
   '#separator:tab',
   '#html:true',
   noteTypeHeader,
+  '#if matches:keep current',
   `#${FILES_HEADER}:${fileList}`,
   `#guid column:${guidColumn}`,
   `#deck column:${guidColumn + 1}`,

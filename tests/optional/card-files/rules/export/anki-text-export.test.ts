@@ -164,11 +164,11 @@ const exportDecks = (cardTexts: readonly CardText[], ...decks: string[]) =>
     new Map(decks.map((deck, index) => [ownCardId(`key${index}`, 'front'), deck])),
   );
 
-test('each note type has its own file, whose headers let Anki ask for the type and leave the choice about existing notes alone', () => {
+test('each note type has its own file, whose headers let Anki ask for the type and preset it to keep existing notes', () => {
   const buildFile = (type: string, row: string) => ({
     type,
     name: `Birds - ${type}.txt`,
-    text: `#separator:tab\n#html:true\n#notetype:${type}\n#quorum files:Basic=key0/Basic (and reversed card)=key1/Cloze=key2\n#guid column:1\n#deck column:2\n#tags column:5\n${row}\n`,
+    text: `#separator:tab\n#html:true\n#notetype:${type}\n#if matches:keep current\n#quorum files:Basic=key0/Basic (and reversed card)=key1/Cloze=key2\n#guid column:1\n#deck column:2\n#tags column:5\n${row}\n`,
   });
   expect(exportDecks([basicCard, reversedCard, clozeCard], 'Birds', 'Birds', 'Birds').buildFiles(new Map())).toEqual([
     buildFile('Basic', 'quorum-own.key0\tBirds\tIs <code>a&lt;b</code>?\t&#61;1<br>yes\t'),
