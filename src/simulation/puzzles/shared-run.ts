@@ -16,8 +16,8 @@ export interface SharedRun {
   readonly end: string;
 }
 
-/** No real attempt has more moves than this, so a longer list is rejected. */
-const MAX_SHARED_MOVES = 500;
+/** Some rounds can go on for ever, so a link may have as many moves as a stored attempt. A longer list is rejected. */
+const MAX_SHARED_MOVES = 10_000;
 
 /** Returns the last part of a link, such as `charged-or-not.keep-it-uncertain.0-3-1.9f86d081`. */
 export const encodeSharedRun = ({ puzzle, round, moves, end }: SharedRun): string =>

@@ -58,7 +58,8 @@ test('text that is not a valid link is rejected', () => {
   for (const text of ['', 'a.b', 'a.b.1-2.12345', 'a.b.1--2.12345678', 'a.b.-1.12345678', 'A.b.1.12345678']) {
     expect(parseSharedRun(text), text).toBeUndefined();
   }
-  // A link can have at most 500 moves.
-  expect(parseSharedRun(`a.b.${Array.from({ length: 501 }, () => 0).join('-')}.12345678`)).toBeUndefined();
+  // A link can have as many moves as a stored attempt, but no more.
+  expect(parseSharedRun(`a.b.${'0-'.repeat(9_999)}0.12345678`)?.moves).toHaveLength(10_000);
+  expect(parseSharedRun(`a.b.${'0-'.repeat(10_000)}0.12345678`)).toBeUndefined();
   expect(parseSharedRun('a.b..12345678')).toEqual({ puzzle: 'a', round: 'b', moves: [], end: '12345678' });
 });
