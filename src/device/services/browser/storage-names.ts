@@ -59,7 +59,7 @@ const plainNames = {
   /** Written answers outside the log, which `legacy-texts.ts` moves into it. */
   ownWords: 'quorum.own-words',
   cramRounds: 'quorum.cram-rounds',
-  /** The run that's open in the lab, saved per tab. */
+  /** The lab's run in each history entry, saved per tab. */
   labRun: 'quorum.lab-run',
   /** The reminder's hour outside the log, which `legacy-texts.ts` moves into it. */
   reminderHour: 'quorum.reminder-hour',

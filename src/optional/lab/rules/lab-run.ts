@@ -13,7 +13,7 @@ import type { LabConfig } from './lab-config.ts';
 import { isFaultMove } from './narration/fault-events.ts';
 import type { LabEvent } from './narration/lab-event.ts';
 import { createLabNarrator } from './narration/narrator.ts';
-import type { RunPath, NumericRange } from './lab-settings.ts';
+import type { Intervention, RunPath, NumericRange } from './lab-settings.ts';
 import { findLabViolation, type LabViolation } from './violations.ts';
 
 /** How many recent moves are guaranteed to stay in the history. It's trimmed back to this size whenever it doubles. */
@@ -83,12 +83,14 @@ const MAX_IDLE_TICKS = 5_000;
 const MOVES_PER_CONTINUE_CHECK = 2;
 
 /**
- * Starts a run and replays `initialPath`. `onMove` is called for every move, even those that the history doesn't keep.
+ * Starts a run and replays `initialPath`, for as long as `shouldReplay` returns true. `onMove` is called for every move,
+ * even those that the history doesn't keep.
  */
 export function createLabRun(
   labConfig: LabConfig,
   initialPath: RunPath = emptyRunPath,
   onMove?: (timedMove: RunHistoryEntry, isManual: boolean) => void,
+  shouldReplay = (): boolean => true,
 ): LabRun {
   const { config, settings, timed, start, invariants } = labConfig;
   const timeSpans = new WeakMap<object, NumericRange>();
@@ -108,12 +110,24 @@ export function createLabRun(
   let world = start;
   /** The number of scheduled moves made, including clock ticks. */
   let steps = 0;
-  let interventions: RunPath['made'] = [];
+  const interventions: Intervention[] = [];
+  const repairedFaults = new Set<NetworkFault>();
   let moveCount = 0;
   let now = 0;
   let lastMoveTime = 0;
   let isIdle = false;
   let violation = findLabViolation(invariants, start, 0, 0);
+
+  /** Paths share one list of interventions, because a copy in every history entry would need quadratic memory. */
+  const currentPath = (): RunPath => {
+    const count = interventions.length;
+    return {
+      steps,
+      get made() {
+        return interventions.slice(0, count);
+      },
+    };
+  };
 
   /** Returns true if this move caused the run's first invariant violation. */
   const recordMove = (timedMove: TimedMove<AnyProtocol>, isManual = false): boolean => {
@@ -122,7 +136,7 @@ export function createLabRun(
     world = timedMove.world;
     // Clock ticks aren't added to the history, because they'd crowd out other moves. The next world shows their effect.
     if (timedMove.move.kind === 'tick') {
-      onMove?.({ ...timedMove, path: { steps, made: interventions }, event: null }, isManual);
+      onMove?.({ ...timedMove, path: currentPath(), event: null }, isManual);
     } else {
       moveCount++;
       const { event, replacesLast } = narrate(previousWorld, timedMove, isManual);
@@ -131,7 +145,7 @@ export function createLabRun(
       else if (event) {
         for (const kind of [event.kind, undefined]) eventCounts.set(kind, (eventCounts.get(kind) ?? 0) + 1);
       }
-      const historyEntry = { ...timedMove, path: { steps, made: interventions }, event };
+      const historyEntry = { ...timedMove, path: currentPath(), event };
       history.push(historyEntry);
       onMove?.(historyEntry, isManual);
       if (history.length >= 2 * RUN_HISTORY_SIZE) {
@@ -152,20 +166,22 @@ export function createLabRun(
   const makeManualMove = (index: number): void => {
     const move = listPossibleMoves(config, world)[index];
     if (move === undefined) return;
-    interventions = [...interventions, { after: steps, index }];
+    interventions.push({ after: steps, index });
     isIdle = false;
     recordMove(timedRun.injectMove(move), true);
   };
 
   const repairNetwork = (fault: NetworkFault): void => {
-    if (interventions.some((intervention) => 'repaired' in intervention && intervention.repaired === fault)) return;
-    interventions = [...interventions, { after: steps, repaired: fault }];
+    if (repairedFaults.has(fault)) return;
+    repairedFaults.add(fault);
+    interventions.push({ after: steps, repaired: fault });
     timedRun.repairNetwork(fault);
   };
 
   // Replay `initialPath`, making each intervention after the same number of scheduled moves as before.
   for (const intervention of initialPath.made) {
     replayScheduledMoves(intervention.after);
+    if (!shouldReplay()) break;
     if ('index' in intervention) makeManualMove(intervention.index);
     else repairNetwork(intervention.repaired);
   }
@@ -173,7 +189,7 @@ export function createLabRun(
 
   /** Makes scheduled moves until there have been `targetSteps` in total, or until none are left. */
   function replayScheduledMoves(targetSteps: number): void {
-    for (let remainingSteps = targetSteps - steps; remainingSteps > 0; remainingSteps--) {
+    for (let remainingSteps = targetSteps - steps; remainingSteps > 0 && shouldReplay(); remainingSteps--) {
       const timedMove = makeScheduledMove(Infinity);
       if (timedMove === undefined) return;
       recordMove(timedMove);
@@ -187,7 +203,7 @@ export function createLabRun(
     history: () => history,
     getStateAt: (index) => history[index] ?? stateBeforeHistory,
     world: () => world,
-    currentPath: () => ({ steps, made: interventions }),
+    currentPath,
     countEvents: (kind) => eventCounts.get(kind) ?? 0,
     getTimeSpan: (packetOrTimer) => timeSpans.get(packetOrTimer),
     isDue: timedRun.isDue,

@@ -117,7 +117,7 @@ export const labLimits = {
   at: [0, 1_000_000],
 } as const satisfies Readonly<Record<string, NumericRange>>;
 
-/** The maximum number of scheduled faults in a configuration. */
+/** The learner can't add scheduled faults beyond this number. A figure or a question may bring more. */
 export const MAX_LAB_FAULTS = 60;
 
 /**

@@ -28,9 +28,7 @@ export function matchesStateDigest<State>(
 
 /** Parses text such as `lab.raft.0-14.f3aca335`, which only lists manual moves, all made from the start of the run. */
 function parseHandPosition(text: string): SharedPosition {
-  // The list has at most 500 moves: the first, and 499 more.
-  const { list, end = '' } =
-    /^lab\.[a-z0-9-]+\.(?<list>\d{1,4}(?:-\d{1,4}){0,499})\.(?<end>[0-9a-f]{8})$/.exec(text)?.groups ?? {};
+  const { list, end = '' } = /^lab\.[a-z0-9-]+\.(?<list>\d[\d-]*)\.(?<end>[0-9a-f]{8})$/.exec(text)?.groups ?? {};
   return list === undefined
     ? INVALID_POSITION
     : { steps: 0, end, made: list.split('-').map((index) => ({ after: 0, index: Number(index) })) };

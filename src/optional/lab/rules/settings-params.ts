@@ -4,7 +4,6 @@ import {
   INVALID_POSITION,
   labFaultKinds,
   labLimits,
-  MAX_LAB_FAULTS,
   type Intervention,
   type LabFault,
   type LabSettings,
@@ -13,10 +12,13 @@ import {
 } from './lab-settings.ts';
 import { applyHandParam } from './old-links.ts';
 
-/** The maximum length of a JSON list or a list of interventions in a link. No script has more moves than this. */
+/**
+ * The most faults, names or lists of requests in a link, which is far more than the lab or a figure sets up. Moves aren't
+ * limited, because a run can have any number. Instead, `restoreLabRun` can give up on a replay that takes too long.
+ */
 const MAX_LIST_LENGTH = 300;
-/** The range of a time that comes with a position, which a long run can take past `labLimits.at`. */
-const ANY_TIME: NumericRange = [0, Number.MAX_SAFE_INTEGER];
+/** For values that can get past `labLimits`, such as the time in a long run, or a seed that a search has counted up. */
+const ANY_NUMBER: NumericRange = [0, Number.MAX_SAFE_INTEGER];
 
 /**
  * Returns the query string. `script` and `told` are never written, and `time` is only written along with a `position`.
@@ -71,21 +73,21 @@ export function parseLabSettings(params: { get(name: string): string | null }): 
     broken: readParam('without', (value) => value || undefined),
     size: readParam('size', integerParser([1, 99])),
     options: readParam('options', parseJsonObject),
-    seed: readParam('seed', integerParser(labLimits.seed)) ?? 1,
+    seed: readParam('seed', integerParser(ANY_NUMBER)) ?? 1,
     latency: readParam('latency', rangeParser(labLimits.latency)),
     loss: readParam('loss', numberParser(labLimits.share)),
     duplication: readParam('copies', numberParser(labLimits.share)),
     thinkTime: readParam('think', rangeParser(labLimits.thinkTime)),
     clients: readParam('clients', integerParser(labLimits.clients)),
-    rounds: readParam('rounds', integerParser(labLimits.rounds)),
+    rounds: readParam('rounds', integerParser([1, Number.MAX_SAFE_INTEGER])),
     clockRates: readParam('clocks', (value) => parseAll(value.split('-'), numberParser(labLimits.clockRate))),
     faults: readParam('faults', (value) =>
-      value === '' ? [] : parseAll(value.split('_').slice(0, MAX_LAB_FAULTS), (faultText) => parseFault(faultText)),
+      value === '' ? [] : parseAll(value.split('_').slice(0, MAX_LIST_LENGTH), (faultText) => parseFault(faultText)),
     ),
     requests: readParam('requests', jsonListParser(Array.isArray)),
     names: readParam('names', jsonListParser(isString)),
     ask: params.get('ask') ?? undefined,
-    time: readParam('time', numberParser(params.get('at') === null ? labLimits.at : ANY_TIME)),
+    time: readParam('time', numberParser(params.get('at') === null ? labLimits.at : ANY_NUMBER)),
     position: readParam('at', (value) => parsePosition(value) ?? INVALID_POSITION),
     change: readParam('change', (id) => ({
       id,
@@ -93,11 +95,11 @@ export function parseLabSettings(params: { get(name: string): string | null }): 
     })),
     changed: readParam('changed-at', (value) => ({
       position: parsePosition(value) ?? INVALID_POSITION,
-      time: readParam('changed-time', numberParser(ANY_TIME)),
+      time: readParam('changed-time', numberParser(ANY_NUMBER)),
     })),
     viewed: readParam('viewed', (value) => (/^(-1|\d{1,4})$/.test(value) ? Number(value) : undefined)),
     guess: params.get('guess') ?? undefined,
-    script: readParam('script', jsonListParser(isString)),
+    script: readParam('script', jsonListParser(isString, Infinity)),
     told: readParam('told', jsonListParser(isScriptedFault)),
   };
   const definedSettings = Object.fromEntries(
@@ -122,15 +124,15 @@ function parsePosition(text: string): SharedPosition | undefined {
     steps,
     end = '',
     list,
-  } = /^(?<steps>\d{1,7})\.(?<end>[0-9a-f]{8})(?:\.(?<list>[\w~]+))?$/.exec(text)?.groups ?? {};
+  } = /^(?<steps>\d{1,15})\.(?<end>[0-9a-f]{8})(?:\.(?<list>[\w~]+))?$/.exec(text)?.groups ?? {};
   if (steps === undefined) return undefined;
-  const made = parseAll((list?.split('_') ?? []).slice(0, MAX_LIST_LENGTH), parseIntervention);
+  const made = parseAll(list?.split('_') ?? [], parseIntervention);
   return made && { steps: Number(steps), end, made };
 }
 
 function parseIntervention(text: string): Intervention | undefined {
   const { after, index, repaired } =
-    /^(?<after>\d{1,7})~(?:(?<index>\d{1,4})|(?<repaired>loss|duplication))$/.exec(text)?.groups ?? {};
+    /^(?<after>\d{1,15})~(?:(?<index>\d{1,15})|(?<repaired>loss|duplication))$/.exec(text)?.groups ?? {};
   if (after === undefined) return undefined;
   return { after: Number(after), ...(repaired ? { repaired: repaired as NetworkFault } : { index: Number(index) }) };
 }
@@ -150,11 +152,11 @@ function parseFault(text: string): LabFault | undefined {
   return other === undefined || other === node ? undefined : { at, kind, node, other };
 }
 
-/** Returns a parser for a decimal number within an inclusive range. */
+/** Returns a parser for a decimal number within an inclusive range. JavaScript writes a tiny one as `1e-7`. */
 const numberParser =
   ([min, max]: NumericRange) =>
   (text: string): number | undefined => {
-    const value = /^\d+(\.\d+)?$/.test(text) ? Number(text) : Number.NaN;
+    const value = /^\d+(\.\d+)?(e-\d+)?$/.test(text) ? Number(text) : Number.NaN;
     return value >= min && value <= max ? value : undefined;
   };
 
@@ -169,7 +171,8 @@ const integerParser =
 const rangeParser =
   (limits: NumericRange) =>
   (text: string): NumericRange | undefined => {
-    const [min, max, ...rest] = text.split('-').map(numberParser(limits));
+    // Only split after a digit, because an exponent has a hyphen too.
+    const [min, max, ...rest] = text.replaceAll(/(\d)-/g, '$1 ').split(' ').map(numberParser(limits));
     return min === undefined || max === undefined || rest.length > 0 || min > max ? undefined : [min, max];
   };
 
@@ -189,10 +192,10 @@ function parseJsonObject(text: string): Readonly<Record<string, unknown>> | unde
 
 /** Returns a parser for a JSON array that isn't too long and only contains valid items. */
 const jsonListParser =
-  (isValidItem: (value: unknown) => boolean) =>
+  (isValidItem: (value: unknown) => boolean, maxLength = MAX_LIST_LENGTH) =>
   (text: string): readonly unknown[] | undefined => {
     const value = parseJson(text);
-    return Array.isArray(value) && value.length <= MAX_LIST_LENGTH && value.every(isValidItem) ? value : undefined;
+    return Array.isArray(value) && value.length <= maxLength && value.every(isValidItem) ? value : undefined;
   };
 
 const isString = (value: unknown): boolean => typeof value === 'string';

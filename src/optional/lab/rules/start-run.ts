@@ -25,8 +25,15 @@ export interface LabStartResult {
   readonly error: string | null;
 }
 
-/** Starts a run from the settings, and advances it to the position that they specify. */
-export function startLabRun(entries: readonly CatalogEntry[], requestedSettings: LabSettings): LabStartResult {
+/** The error for a replay that was given up on. */
+export const SLOW_REPLAY_MESSAGE = 'This link takes too long to replay, so the lab couldn’t open its moment.';
+
+/** Starts a run from the settings, and advances it to the position that they specify, as `restoreLabRun` does. */
+export function startLabRun(
+  entries: readonly CatalogEntry[],
+  requestedSettings: LabSettings,
+  hasTime?: () => boolean,
+): LabStartResult {
   const {
     position: _position,
     script: _script,
@@ -46,16 +53,22 @@ export function startLabRun(entries: readonly CatalogEntry[], requestedSettings:
   if (!configResult.ok) return { settings, started: null, error: configResult.error };
 
   const setUp = configResult.value;
-  const { run, error } = restoreLabRun(setUp, requestedSettings);
+  const { run, error } = restoreLabRun(setUp, requestedSettings, hasTime);
   return { settings: told ? { ...settings, faults: setUp.faults } : settings, started: { setUp, run }, error };
 }
 
-/** Replays a run up to the location in a link. If it can't get there, `error` explains why. */
+/**
+ * Replays a run up to the location in a link. If it can't get there, `error` explains why. It gives up once `hasTime`
+ * returns false, because a short link can ask for any amount of work.
+ */
 export function restoreLabRun(
   labConfig: LabConfig,
   { position, script, time }: RunLocation & Pick<LabSettings, 'script'>,
+  hasTime = (): boolean => true,
 ): { readonly run: LabRun; readonly error: string | null } {
-  let run = createLabRun(labConfig, position);
+  const giveUp = () => ({ run: createLabRun(labConfig), error: SLOW_REPLAY_MESSAGE });
+  let run = createLabRun(labConfig, position, undefined, hasTime);
+  if (position && !hasTime()) return giveUp();
   let error: string | null = null;
   if (position && !matchesStateDigest(systemOf(labConfig.config), run.world(), position.end)) {
     // A link that was cut off in its list of moves can still be parsed, so a wrong digest has two possible causes.
@@ -66,15 +79,15 @@ export function restoreLabRun(
     error = `${cause}, so the run starts from the beginning.`;
     run = createLabRun(labConfig);
   }
-  if (script && !playScript(labConfig, run, script)) {
+  if (script && !playScript(labConfig, run, script, hasTime)) {
     error = 'The lab has changed since this link was made, so some of its moves couldn’t be replayed.';
   }
   // After a failed replay of a position, its time no longer applies.
   if (time !== undefined && !(position && error)) {
-    // A position can be at any time, but playing on from there is limited, so that a link can't freeze the page.
-    advanceRunTo(run, Math.min(time, run.now() + labLimits.at[1]));
+    // A position can be at any time, but playing on from there is limited.
+    advanceRunTo(run, Math.min(time, run.now() + labLimits.at[1]), hasTime);
   }
-  return { run, error };
+  return (script ?? time) === undefined || hasTime() ? { run, error } : giveUp();
 }
 
 /**
@@ -89,17 +102,17 @@ export function getRunLocation({ setUp, run }: StartedRun, index: number | null)
 }
 
 /** Advances the run to `time`. `advance` stops at the first violation, so a second call may be needed. */
-export function advanceRunTo(run: LabRun, time: number): void {
-  if (!run.advance(time, () => true)) run.advance(time, () => true);
+export function advanceRunTo(run: LabRun, time: number, hasTime = (): boolean => true): void {
+  if (!run.advance(time, hasTime)) run.advance(time, hasTime);
 }
 
-/** Plays a script's moves, and returns whether they were all possible. */
-function playScript({ config }: LabConfig, run: LabRun, script: readonly string[]): boolean {
+/** Plays a script's moves, and returns whether it made them all. */
+function playScript({ config }: LabConfig, run: LabRun, script: readonly string[], hasTime: () => boolean): boolean {
   return script.every((line) => {
     const move = listPossibleMoves(config, run.world()).find(
       (candidate) => formatScriptLine(config, run.world(), candidate) === line,
     );
     if (move) run.makeMove(move);
-    return move !== undefined;
+    return move !== undefined && hasTime();
   });
 }

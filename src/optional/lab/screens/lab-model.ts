@@ -47,6 +47,7 @@ export function createLabModel(entries: readonly CatalogEntry[], initialSettings
     time,
     isQuiet,
     ownRunSettings,
+    slowLinkSettings: state.slowLinkSettings,
     isIntro: state.isIntro,
     comparison: state.comparison,
     isComparisonLinked: state.isComparisonLinked,
@@ -59,6 +60,8 @@ export function createLabModel(entries: readonly CatalogEntry[], initialSettings
     ...createHarmSearch({ ...state, startRun }),
     /** Starts a new run with the given settings. */
     startRun,
+    /** Like `startRun`, for settings that anyone could have written. */
+    openLink: makeUndoable((linkedSettings: LabSettings) => openLink(state, linkedSettings)),
     chooseProtocol: makeUndoable((protocol: string) => chooseProtocol(state, protocol)),
     getPathToMoment: () => getPathToMoment(state),
     getSettingsForMoment: () => getSettingsForMoment(state, state.viewedIndex.peek()),
@@ -71,6 +74,14 @@ export function createLabModel(entries: readonly CatalogEntry[], initialSettings
     closeComparison: () => closeComparison(state),
     submitGuess: (option: string, hasMotion: boolean) => submitGuess(state, option, hasMotion),
   };
+}
+
+/** How long a link may block the page without the learner's consent. */
+const MAX_LINK_REPLAY_MS = 2000;
+
+function openLink(state: LabState, settings: LabSettings): void {
+  const deadlineMs = performance.now() + MAX_LINK_REPLAY_MS;
+  state.startRun(settings, () => performance.now() < deadlineMs);
 }
 
 /** Switches protocol. If the introduction is showing, it stays and lists the new protocol's questions. */

@@ -10,7 +10,7 @@ import type { RunComparison } from '#optional/lab/rules/comparison/compare.ts';
 import { startRunWithComparison } from '#optional/lab/rules/comparison/comparison-link.ts';
 import type { LabSettings } from '#optional/lab/rules/lab-settings.ts';
 import { getLabMoment, type LabMoment } from '#optional/lab/rules/moment.ts';
-import type { StartedRun } from '#optional/lab/rules/start-run.ts';
+import { SLOW_REPLAY_MESSAGE, type StartedRun } from '#optional/lab/rules/start-run.ts';
 import type { CatalogEntry } from '#simulation/protocols/kit/catalog-entry.ts';
 
 /** A run and how far it has got, for components that don't render on every frame. */
@@ -36,6 +36,8 @@ export function createLabState(catalog: readonly CatalogEntry[], initialSettings
    * A message for the learner, such as why the settings are invalid or why a link no longer leads to the same moment.
    */
   const error = signal<string | null>(null);
+  /** The settings of a link that took too long to replay, which the learner may still want to wait for. */
+  const slowLinkSettings = signal<LabSettings | null>(null);
   /** The run on the board, or `null` if the settings don't produce a valid cluster. */
   const progress = signal<RunProgress | null>(null);
   const isPlaying = signal(false);
@@ -98,17 +100,18 @@ export function createLabState(catalog: readonly CatalogEntry[], initialSettings
   };
 
   /** Starts a new, paused run with the given settings, and leaves the introduction or any what-if question. */
-  const startRun = (nextSettings: LabSettings): void => {
+  const startRun = (nextSettings: LabSettings, hasTime?: () => boolean): void => {
     isPlaying.value = false;
     activeWhatIf.value = null;
     ownRunSettings.value = null;
     isIntro.value = false;
     viewedIndex.value = null;
-    const startResult = startRunWithComparison(catalog, nextSettings);
+    const startResult = startRunWithComparison(catalog, nextSettings, hasTime);
     comparison.value = startResult.comparison;
     // `changed` is a location in the changed run. A link that has one opens that run instead of the dialog.
     isComparisonLinked.value = startResult.comparison !== null && nextSettings.changed === undefined;
     error.value = startResult.error;
+    slowLinkSettings.value = startResult.error === SLOW_REPLAY_MESSAGE ? nextSettings : null;
     settings.value = startResult.settings;
     publishRun(startResult.started);
     const { position, time: linkedTime, script } = nextSettings;
@@ -122,6 +125,7 @@ export function createLabState(catalog: readonly CatalogEntry[], initialSettings
     entries: catalog,
     settings,
     error,
+    slowLinkSettings,
     progress,
     isPlaying,
     activeWhatIf,

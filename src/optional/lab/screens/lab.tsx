@@ -1,16 +1,13 @@
 import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
 import type { VNode } from 'preact';
-import type { WhatIf } from '#content/simulations/what-if.ts';
-import { useUrlSync } from '#view/features/page/use-url-sync.ts';
 import { protocolCatalog } from '#simulation/protocols/catalog.ts';
 import { useServices } from '#device/services/services.ts';
 import { useMediaQuery } from '#view/ui/layout/use-media-query.ts';
 import { LabWorkspace } from './workspace.tsx';
-import { readInitialRun, useSaveRunOnLeave } from './saved-run.ts';
+import { enterHistoryEntry } from './saved-run.ts';
 import { createLabModel, type LabModel } from './lab-model.ts';
-import { parseLabFragment } from './settings-link.ts';
+import { openEntryRun, useHistoryEntry, type LoadedLab } from './use-history-entry.ts';
 import { getLabGuide } from '#optional/lab/rules/guides/guides.ts';
-import { serialiseLabSettings } from '#optional/lab/rules/settings-params.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { Dialog } from '#view/ui/controls/dialog.tsx';
 import styles from './lab-screen.module.css';
@@ -27,9 +24,7 @@ interface LabProps {
 /** Loads all the protocols, and then renders the lab. */
 export function Lab({ onProtocolNameChange, isProtocolDialogOpen, onCloseProtocolDialog }: LabProps) {
   const { content, navigation } = useServices();
-  const [loadedLab, setLoadedLab] = useState<{ readonly model: LabModel; readonly whatIfs: readonly WhatIf[] } | null>(
-    null,
-  );
+  const [loadedLab, setLoadedLab] = useState<LoadedLab | null>(null);
   const [isUnavailable, setUnavailable] = useState(false);
   const hasMotion = !useMediaQuery('(prefers-reduced-motion: reduce)');
   useEffect(() => {
@@ -38,21 +33,16 @@ export function Lab({ onProtocolNameChange, isProtocolDialogOpen, onCloseProtoco
         Promise.all(Object.values(protocolCatalog).map((loadEntry) => loadEntry())),
         content.whatIfs(),
       ]);
-      const { settings: linkedSettings, ownRunSettings } = readInitialRun(navigation);
-      const model = createLabModel(entries, linkedSettings);
-      const linkedWhatIf = whatIfs.find(({ id }) => id === linkedSettings?.ask);
-      if (linkedWhatIf) model.ask(linkedWhatIf);
-      const guess = linkedWhatIf?.options.find(({ id }) => id === linkedSettings?.guess);
-      if (guess) model.submitGuess(guess.id, false);
-      if (ownRunSettings) model.ownRunSettings.value = ownRunSettings;
+      const entryRun = enterHistoryEntry(navigation);
+      const lab = { model: createLabModel(entries), whatIfs, firstRunId: entryRun.id };
+      openEntryRun(lab, entryRun);
       // Only the introduction plays automatically. Someone who follows a link wants to see the moment that it leads to.
-      if (linkedSettings === undefined && hasMotion) model.play();
-      setLoadedLab({ model, whatIfs });
+      if (entryRun.settings === undefined && hasMotion) lab.model.play();
+      setLoadedLab(lab);
     };
     load().catch(() => setUnavailable(true));
   }, []);
-  useSettingsInUrl(loadedLab?.model, loadedLab?.whatIfs ?? []);
-  useSaveRunOnLeave(loadedLab?.model);
+  useHistoryEntry(loadedLab);
   const protocolName = loadedLab ? formatProtocolName(loadedLab.model) : undefined;
   useEffect(() => onProtocolNameChange(protocolName), [protocolName]);
   if (isUnavailable) {
@@ -61,7 +51,7 @@ export function Lab({ onProtocolNameChange, isProtocolDialogOpen, onCloseProtoco
   return (
     loadedLab && (
       <>
-        <LabWorkspace {...loadedLab} hasMotion={hasMotion} />
+        <LabWorkspace model={loadedLab.model} whatIfs={loadedLab.whatIfs} hasMotion={hasMotion} />
         {isProtocolDialogOpen && <ProtocolDialog model={loadedLab.model} onClose={onCloseProtocolDialog} />}
       </>
     )
@@ -79,23 +69,6 @@ function formatProtocolName({ entries, settings }: LabModel): string {
   );
   if (entry === undefined) return 'Choose one';
   return [entry.name, ...enabledOptions.map((option) => entry.optionFields?.[option]?.label)].join(' + ');
-}
-
-/**
- * Keeps the settings in the URL's fragment, so that Back and bookmarks restore them. Also pauses the run on unmount.
- */
-function useSettingsInUrl(model: LabModel | undefined, whatIfs: readonly WhatIf[]): void {
-  useUrlSync({
-    fragment: model?.urlFragment.value,
-    onChange: ({ fragment }) => {
-      const linkedSettings = parseLabFragment(fragment);
-      if (!model || !linkedSettings || serialiseLabSettings(linkedSettings) === model.urlFragment.peek()) return;
-      const linkedWhatIf = whatIfs.find(({ id }) => id === linkedSettings.ask);
-      if (linkedWhatIf) model.ask(linkedWhatIf);
-      else model.startRun(linkedSettings);
-    },
-  });
-  useLayoutEffect(() => () => model?.pause(), [model]);
 }
 
 interface ProtocolDialogProps {

@@ -1,6 +1,6 @@
 import { useId, useState } from 'preact/hooks';
 import type { WritingEdit } from '#study/progress/log/event.ts';
-import { MAX_IDENTIFIER_CHARACTERS } from '#study/progress/log/log-limits.ts';
+import { checkEventLimits, MAX_IDENTIFIER_CHARACTERS } from '#study/progress/log/log-limits.ts';
 import { buildDeleteEdit, buildWritingEdit, buildTextsWrittenEvents } from '#study/progress/writing/writing-edits.ts';
 import { hasWritingContent, getFieldText, type WritingRow } from '#study/progress/writing/writing.ts';
 import { createVersionId } from '#device/services/study/version-id.ts';
@@ -18,16 +18,23 @@ import { Button } from '#view/ui/controls/button.tsx';
 import { useConfirmDialog } from '#view/ui/controls/confirm-dialog.tsx';
 import { IconButton } from '#view/ui/controls/icon-button.tsx';
 import { announce } from '#view/ui/layout/live-region.tsx';
+import { Notice } from '#view/ui/layout/notice.tsx';
 import type { LabModel } from './lab-model.ts';
 import styles from './lab-fields.module.css';
 import { labHref, parseLabFragment } from './settings-link.ts';
+
+const TOO_LONG_MESSAGE = 'This run is too long to save. To keep it, choose Share and copy its link.';
 
 /**
  * Each saved configuration is stored as a writing (a versioned record of text that the learner typed). The row's key is
  * the configuration's name, and its only field, `link`, holds the settings as a URL fragment.
  */
 function createSavedConfigsModel(services: Services) {
-  const { state, set } = createModelState({ rows: [] as readonly WritingRow[], error: null as StorageError | null });
+  const { state, set } = createModelState({
+    rows: [] as readonly WritingRow[],
+    error: null as StorageError | null,
+    isTooLong: false,
+  });
   const queue = createWriteQueue(services, (error) => set({ error }));
   const { watch } = createProgressReader(services.progress, {
     kinds: ['labSetUp'],
@@ -35,8 +42,13 @@ function createSavedConfigsModel(services: Services) {
     show: (rows) => rows.ok && set({ rows: rows.value.toSorted((a, b) => a.key.localeCompare(b.key)) }),
   });
   /** Resolves to whether the edit was saved. A `null` edit means that nothing changed, which counts as saved. */
-  const write = async (edit: WritingEdit | null) =>
-    edit === null || queue.write(buildTextsWrittenEvents('labSetUp', [edit], createVersionId(services)));
+  const write = async (edit: WritingEdit | null): Promise<boolean> => {
+    const events = edit === null ? [] : buildTextsWrittenEvents('labSetUp', [edit], createVersionId(services));
+    const isTooLong = events.some((event) => checkEventLimits(event) !== null);
+    set({ isTooLong });
+    if (isTooLong) announce(TOO_LONG_MESSAGE);
+    return !isTooLong && (edit === null || queue.write(events));
+  };
   return {
     state,
     watch,
@@ -57,16 +69,16 @@ function createSavedConfigsModel(services: Services) {
 /** A form that saves the lab's current settings under a name, and a list of the configurations saved so far. */
 export function SavedLabConfigs({ model }: { readonly model: LabModel }) {
   const savedConfigs = useScreenModel(createSavedConfigsModel);
-  const { rows, error } = savedConfigs.state.value;
+  const { rows, error, isTooLong } = savedConfigs.state.value;
   const [name, setName] = useState('');
   const [confirmDialog, askToConfirm] = useConfirmDialog();
   const nameFieldId = useId();
   const canSave = name.trim() !== '' && checkTextLength(name.trim(), MAX_IDENTIFIER_CHARACTERS) === null;
   const save = async () => {
-    setName('');
-    if (await savedConfigs.save(name.trim(), serialiseLabSettings(model.getSettingsForSaving()))) {
-      announce(`Saved “${name.trim()}”.`);
-    }
+    const saving = savedConfigs.save(name.trim(), serialiseLabSettings(model.getSettingsForSaving()));
+    // Any other failed write is queued for a retry, so the name isn't needed again.
+    if (!savedConfigs.state.value.isTooLong) setName('');
+    if (await saving) announce(`Saved “${name.trim()}”.`);
   };
   const saveOrAsk = (): void => {
     if (!hasWritingContent(rows.find(({ key }) => key === name.trim()))) return void save();
@@ -118,6 +130,7 @@ export function SavedLabConfigs({ model }: { readonly model: LabModel }) {
       </form>
       <p class="quiet">If you’ve made any moves by hand, they’re saved too, and the run reopens at this moment.</p>
       <LengthNotice text={name.trim()} limit={MAX_IDENTIFIER_CHARACTERS} />
+      {isTooLong && <Notice tone="bad">{TOO_LONG_MESSAGE}</Notice>}
       <StorageNotice error={error} onRetry={() => void savedConfigs.retry()} />
       <ul class={styles.faults} aria-label="Saved configurations">
         {rows.filter(hasWritingContent).map((row) => (

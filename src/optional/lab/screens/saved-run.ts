@@ -1,60 +1,65 @@
 /**
- * The lab's URL doesn't follow a run as it plays. When the learner leaves, a link to the whole run is saved in
- * `sessionStorage`, so that Back, Forward or a reload can restore it.
+ * The lab's URL doesn't follow a run as it plays. When the learner leaves a history entry, a link to its whole run is
+ * saved in `sessionStorage`, so that Back, Forward or a reload can restore it.
  */
-import { useLayoutEffect } from 'preact/hooks';
 import type { LabSettings } from '#optional/lab/rules/lab-settings.ts';
 import { serialiseLabSettings } from '#optional/lab/rules/settings-params.ts';
 import { writeWebStorage, readWebStorage } from '#device/services/browser/web-storage.ts';
 import type { HistoryStateKey, NavigationService } from '#device/services/browser/navigation-service.ts';
-import { useServices } from '#device/services/services.ts';
-import { onPageLeave } from '#view/features/saving/on-page-leave.ts';
 import type { LabModel } from './lab-model.ts';
 import { parseLabFragment } from './settings-link.ts';
 
-/**
- * Marks a history entry that the lab has been open in. Following a link creates a new, unmarked entry, so a link always
- * opens the run that it describes rather than the saved one.
- */
-const HAS_RUN_KEY: HistoryStateKey<boolean> = { name: 'hasLabRun' };
-
-interface InitialRun {
+/** What a history entry opens with. */
+export interface EntryRun {
+  /** The ID to save the entry's run under. */
+  readonly id: string;
+  /** Whether these are the runs that the learner left here, rather than the one in the URL. */
+  readonly isRestored: boolean;
   readonly settings: LabSettings | undefined;
   /** The learner's own run, if a what-if question had replaced it. */
   readonly ownRunSettings: LabSettings | undefined;
 }
 
-/** Returns the run that the learner left in this history entry, or else the run in the URL. */
-export function readInitialRun(navigation: NavigationService): InitialRun {
+/**
+ * Holds the ID of a history entry's run. Following a link creates an entry without one, so a link always opens the run
+ * that it describes. Up to version 2.1.0, the value was `true`, and all entries shared one run.
+ */
+const RUN_ID_KEY: HistoryStateKey<string | true> = { name: 'hasLabRun' };
+
+/** The oldest runs are dropped beyond this number, which is as many history entries as Chromium and Firefox keep. */
+const MAX_SAVED_RUNS = 50;
+
+/** The ID, and then URL fragments: the entry's own, its run's and, during a what-if question, the learner's own run's. */
+type SavedRun = readonly string[];
+
+/** Returns the run that the learner left in the current history entry, or else gives the entry an ID for a new one. */
+export function enterHistoryEntry(navigation: NavigationService): EntryRun {
   const { fragment } = navigation.currentUrl();
-  // The saved value is a list of URL fragments, separated by spaces.
-  const savedText = readWebStorage('sessionStorage', 'labRun') ?? '';
-  const [savedUrl, savedRun = '', savedOwnRun = ''] = savedText.split(' ');
-  const isReturning = navigation.entryState(HAS_RUN_KEY) === true && savedUrl === fragment;
+  const entryId = String(navigation.entryState(RUN_ID_KEY));
+  // The URL has to match too, because an entry inherits the previous one's ID if only the fragment has changed.
+  const savedRun = readSavedRuns().find(([id, url]) => id === entryId && url === fragment);
+  const [id = String(Math.random()), , run = fragment, ownRun = ''] = savedRun ?? [];
+  if (!savedRun) navigation.setEntryState(RUN_ID_KEY, id);
   return {
-    settings: parseLabFragment(isReturning ? savedRun : fragment),
-    ownRunSettings: isReturning ? parseLabFragment(savedOwnRun) : undefined,
+    id,
+    isRestored: savedRun !== undefined,
+    settings: parseLabFragment(run),
+    ownRunSettings: parseLabFragment(ownRun),
   };
 }
 
-/** Saves the run whenever the learner might be leaving. */
-export function useSaveRunOnLeave(model: LabModel | undefined): void {
-  const { navigation } = useServices();
-  const settings = model?.settings.value;
-  useLayoutEffect(() => {
-    if (settings && !navigation.entryState(HAS_RUN_KEY)) navigation.setEntryState(HAS_RUN_KEY, true);
-  }, [settings]);
-  useLayoutEffect(() => {
-    if (!model) return undefined;
-    const saveRun = (): void => {
-      const runs = [model.getSettingsForResuming(), model.ownRunSettings.peek()].filter((run) => run !== null);
-      const url = model.urlFragment.peek() ?? serialiseLabSettings(model.settings.peek());
-      writeWebStorage('sessionStorage', 'labRun', [url, ...runs.map(serialiseLabSettings)].join(' '));
-    };
-    const stopListening = onPageLeave(saveRun);
-    return () => {
-      stopListening();
-      saveRun();
-    };
-  }, [model]);
+export function saveEntryRun(id: string, model: LabModel): void {
+  const url = model.urlFragment.peek();
+  // The introduction has no URL, and starts afresh each time.
+  if (url === undefined) return;
+  const runs = [model.getSettingsForResuming(), model.ownRunSettings.peek()].filter((run) => run !== null);
+  const otherRuns = readSavedRuns().filter(([otherId]) => otherId !== id);
+  const savedRuns = [[id, url, ...runs.map(serialiseLabSettings)], ...otherRuns].slice(0, MAX_SAVED_RUNS);
+  writeWebStorage('sessionStorage', 'labRun', savedRuns.map((savedRun) => savedRun.join(' ')).join('\n'));
+}
+
+/** Each run is a line of space-separated values, newest first. The line from version 2.1.0 has no ID. */
+function readSavedRuns(): readonly SavedRun[] {
+  const lines = readWebStorage('sessionStorage', 'labRun')?.split('\n') ?? [];
+  return lines.map((line) => (line.startsWith('protocol=') ? `true ${line}` : line).split(' '));
 }

@@ -14,6 +14,7 @@ import { ActiveFaultList } from './active-fault-list.tsx';
 import { RecentLabEvents, HistoryDialog } from './history-dialog.tsx';
 import type { LabModel } from './lab-model.ts';
 import styles from './lab-screen.module.css';
+import { LabError } from './lab-error.tsx';
 import { LabNarration, getLabNarration } from './narration.tsx';
 import { NodeStatePicture } from './pictures/node-state-picture.tsx';
 import { LabConfigDialog } from './config-dialog.tsx';
@@ -96,7 +97,7 @@ export function LabWorkspace({ model, whatIfs, hasMotion }: WorkspaceProps) {
           {model.isPlaying.value ? 'Pause the cluster' : 'Resume the cluster'}
         </button>
       )}
-      {model.error.value !== null && <p class={layoutStyles.error}>{model.error.value}</p>}
+      <LabError model={model} onReplayed={() => moveFocus(narrationRef.current)} />
       {progress && moment && (
         <>
           <div

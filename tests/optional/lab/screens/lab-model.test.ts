@@ -43,6 +43,12 @@ function playUntilPaused(model: LabModel, isOverBudget = never): void {
   }
 }
 
+test('a link reopens a run with hundreds of manual moves', async () => {
+  const model = await openLabModel({ ...initialLabSettings, size: 7 });
+  for (let tap = 0; tap < 100; tap++) actOnNode(model, 'A', tap % 2 === 0 ? 'Cut off' : 'Reconnect');
+  expect(serialiseRunPosition(getRun(await openOnOtherDevice(model)))).toBe(serialiseRunPosition(getRun(model)));
+});
+
 test.each(['raft', 'quorum-register', 'lease-lock'])(
   'a run of %s can be reproduced from its path, whatever the learner did and however often it was stopped',
   async (protocol) => {

@@ -424,6 +424,86 @@ test('a link to a question stays in the address bar', async () => {
   expect(parseLabFragment(location.hash)?.ask).toBe(sampleWhatIf.id);
 });
 
+/** Remembers the current history entry, and returns a function that makes it current again. */
+function rememberEntry(): () => void {
+  const [state, url] = [history.state as unknown, location.href];
+  return () => history.replaceState(state, '', url);
+}
+
+test.each([
+  ['the introduction', '#'],
+  ['the same configuration', undefined],
+])('going back restores a run after a later history entry has shown %s', async (_, link) => {
+  await openLab();
+  tapNode('B', 'Crash');
+  const goBack = rememberEntry();
+  cleanup();
+  await openLab(link);
+  expect(getNodeButton('B').textContent).not.toContain('down');
+  cleanup();
+  goBack();
+  await openLab(null);
+  expect(getNodeButton('B').textContent).toContain('down');
+});
+
+test('going back restores a run after a link has replaced it without leaving the lab', async () => {
+  await openLab();
+  tapNode('B', 'Crash');
+  const goBack = rememberEntry();
+  const notify = () => act(() => void dispatchEvent(new Event('hashchange')));
+  pushLinkFragment('#protocol=gossip&seed=1');
+  await notify();
+  await screen.findByRole('button', { name: /^Protocol: Gossip/ });
+  goBack();
+  await notify();
+  expect(getNodeButton('B').textContent).toContain('down');
+});
+
+test('a run that version 2.1.0 saved in this tab still opens', async () => {
+  await openLab();
+  tapNode('B', 'Crash');
+  clickButton('Share');
+  const [, run] = screen.getByText(/\/lab\/#/).textContent.split('#');
+  cleanup();
+  sessionStorage.setItem('quorum.lab-run', `${location.hash.slice(1)} ${run}`);
+  history.replaceState({ hasLabRun: true }, '');
+  await openLab(null);
+  expect(getNodeButton('B').textContent).toContain('down');
+});
+
+test.each([
+  ['steps', `at=${'9'.repeat(12)}.00000000`],
+  ['manual moves', `at=0.00000000.${'0~0_'.repeat(100_000)}0~0`],
+  ['time', 'time=1000000'],
+  ['comparison', 'faults=1000000~crash~0&change=size~6&joins=0'],
+])('a link is given up on with a reason if its %s would freeze the page', async (_, param) => {
+  let nowMs = 0;
+  vi.spyOn(performance, 'now').mockImplementation(() => (nowMs += 10));
+  await openLab(`#protocol=raft&size=5&seed=1&${param}`);
+  screen.getByText(/too long to replay/);
+  expect(getMomentText()).toMatch(/move 0$/);
+});
+
+test('a link that was given up on can still be replayed in full', async () => {
+  let nowMs = 0;
+  vi.spyOn(performance, 'now').mockImplementation(() => (nowMs += 1000));
+  await openLab('#protocol=raft&seed=1&time=900');
+  clickButton('Replay it anyway');
+  expect(getMomentText()).toContain('900');
+  expect(screen.queryByText(/too long to replay/)).toBeNull();
+});
+
+test('a run that doesn’t fit in an event isn’t saved, and keeps its typed name', async () => {
+  const names = encodeURIComponent(JSON.stringify(['A', 'B', 'é'.repeat(20_000)]));
+  const { progress } = await openLab(`#protocol=raft&size=3&seed=1&names=${names}`);
+  clickButton('Configure');
+  const nameField = screen.getByLabelText<HTMLInputElement>('Configuration name');
+  fireEvent.input(nameField, { target: { value: 'Long' } });
+  clickButton('Save');
+  await within(screen.getByRole('dialog')).findAllByText(/too long to save/);
+  expect([nameField.value, await unwrapValue(progress.rows('labSetUp'))]).toEqual(['Long', []]);
+});
+
 test('the learner’s own run survives a reload during a question', async () => {
   await openLab();
   tapNode('B', 'Crash');

@@ -5,9 +5,11 @@ import { serialiseLabSettings } from '#optional/lab/rules/settings-params.ts';
 import { labFaultKinds, type LabSettings } from '#optional/lab/rules/lab-settings.ts';
 
 // Generators (fast-check arbitraries) for the settings that a link can hold.
-const time = fc.integer({ min: 0, max: 1000 }).map((tenths) => tenths / 10);
+// JavaScript writes a number as small as `TINY` with an exponent.
+const TINY = 0.000_000_15;
+const time = fc.integer({ min: -99, max: 1000 }).map((tenths) => (tenths < 0 ? TINY : tenths / 10));
 const timeRange = fc.tuple(time, time).map(([a, b]) => [Math.min(a, b), Math.max(a, b)] as const);
-const probability = fc.integer({ min: 0, max: 90 }).map((hundredths) => hundredths / 100);
+const probability = fc.integer({ min: -9, max: 90 }).map((hundredths) => (hundredths < 0 ? TINY : hundredths / 100));
 const node = fc.integer({ min: 0, max: 3 });
 const fault = fc
   .record(
@@ -17,12 +19,12 @@ const fault = fc
   .filter((candidate) => candidate.other !== candidate.node);
 
 const position = fc.record({
-  steps: fc.nat(9_999_999),
+  steps: fc.nat(),
   end: fc.integer({ min: 0, max: 0xffffffff }).map((digest) => digest.toString(16).padStart(8, '0')),
   made: fc.array(
     fc.oneof(
-      fc.record({ after: fc.nat(9_999_999), index: fc.nat(9_999) }),
-      fc.record({ after: fc.nat(9_999_999), repaired: fc.constantFrom('loss', 'duplication') }),
+      fc.record({ after: fc.nat(), index: fc.nat() }),
+      fc.record({ after: fc.nat(), repaired: fc.constantFrom('loss', 'duplication') }),
     ),
     { maxLength: 9 },
   ),
@@ -34,15 +36,15 @@ const labSettings = fc.record(
     broken: fc.constant('noWriteBack'),
     size: fc.integer({ min: 1, max: 9 }),
     options: fc.constantFrom({ r: 2 }, { r: 1, writesBack: false }),
-    seed: fc.integer({ min: 0, max: 4_294_967_295 }),
+    seed: fc.maxSafeNat(),
     latency: timeRange,
     loss: probability,
     duplication: probability,
     thinkTime: timeRange,
     clients: fc.integer({ min: 0, max: 8 }),
-    rounds: fc.integer({ min: 1, max: 50 }),
+    rounds: fc.integer({ min: 1, max: 99 }),
     clockRates: fc.array(fc.constantFrom(0.5, 1, 2), { minLength: 1, maxLength: 5 }),
-    faults: fc.array(fault, { maxLength: 6 }),
+    faults: fc.array(fault, { maxLength: 100, size: 'max' }),
     requests: fc.array(fc.array(fc.constantFrom('x', 7, { kind: 'write', value: 'ü & é' }), { maxLength: 3 }), {
       maxLength: 3,
     }),

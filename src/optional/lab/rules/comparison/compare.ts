@@ -39,9 +39,15 @@ export interface RunComparison {
 
 /**
  * Replays `original` with and without `change`, which must come from `listLabChanges(original)`. For each node that the
- * change adds, `joins` names the original node whose side it takes in a partition.
+ * change adds, `joins` names the original node whose side it takes in a partition. Once `hasTime` returns false, the
+ * runs are cut short, and the result must be discarded.
  */
-export function compareRuns(original: OriginalRun, change: LabChange, joins: readonly NodeId[] = []): RunComparison {
+export function compareRuns(
+  original: OriginalRun,
+  change: LabChange,
+  joins: readonly NodeId[] = [],
+  hasTime = (): boolean => true,
+): RunComparison {
   const { setUp: originalConfig, path, until } = original;
   const recordedDraws: RecordedDraw[] = [];
   const createRandomDraw = createRecordingChance(originalConfig.names, recordedDraws);
@@ -50,14 +56,16 @@ export function compareRuns(original: OriginalRun, change: LabChange, joins: rea
     { ...originalConfig, timed: { ...originalConfig.timed, createRandomDraw } },
     path,
     until,
+    hasTime,
   );
-  const { setUp, roleMismatch } = findConfigWithSameRoles({ original, recordedDraws, joins }, change);
+  const { setUp, roleMismatch } = findConfigWithSameRoles({ original, recordedDraws, joins }, change, hasTime);
   // Keep hold of the run that `recordLabTimeline` starts, to ask it afterwards which manual moves it missed.
   let changedRun: RunWithManualMoves | undefined;
   const changed = recordLabTimeline(
     { ...setUp, follow: (...args) => (changedRun = setUp.follow(...args)) },
     emptyRunPath,
     until,
+    hasTime,
   );
   const divergence = findRunDivergence(own, changed, until);
   const span = computeVisibleSpan(until, [own, changed], divergence);
@@ -76,6 +84,7 @@ const MAX_SAME_ROLES_ATTEMPTS = 30;
 function findConfigWithSameRoles(
   replayContext: ReplayContext,
   change: LabChange,
+  hasTime: () => boolean,
 ): Pick<RunComparison, 'roleMismatch'> & { readonly setUp: ChangedLabConfig } {
   const { original } = replayContext;
   const firstConfig = buildChangedLabConfig(replayContext, change, 0);
@@ -85,26 +94,31 @@ function findConfigWithSameRoles(
   const originalInCharge = findNamesInChargeAtFault(
     buildChangedLabConfig(replayContext, emptyChange, 0),
     firstFaultTime,
+    hasTime,
   );
   for (let attempt = 0; attempt < MAX_SAME_ROLES_ATTEMPTS; attempt++) {
     const candidateConfig = buildChangedLabConfig(replayContext, change, attempt);
-    if (findNamesInChargeAtFault(candidateConfig, firstFaultTime).join() === originalInCharge.join()) {
+    if (findNamesInChargeAtFault(candidateConfig, firstFaultTime, hasTime).join() === originalInCharge.join()) {
       return { setUp: candidateConfig, roleMismatch: null };
     }
   }
   return {
     setUp: firstConfig,
-    roleMismatch: { own: originalInCharge, changed: findNamesInChargeAtFault(firstConfig, firstFaultTime) },
+    roleMismatch: { own: originalInCharge, changed: findNamesInChargeAtFault(firstConfig, firstFaultTime, hasTime) },
   };
 }
 
 /** Plays the run until just before its first fault, and returns the names of the nodes that are then in charge. */
-function findNamesInChargeAtFault(labConfig: ChangedLabConfig, faultTime: number): readonly string[] {
+function findNamesInChargeAtFault(
+  labConfig: ChangedLabConfig,
+  faultTime: number,
+  hasTime: () => boolean,
+): readonly string[] {
   const run = labConfig.follow(labConfig.timed, (fault) => run.repairNetwork(fault));
   let world = labConfig.start;
   for (
     let timedMove = run.next(faultTime);
-    timedMove && !isFaultMove(timedMove.move);
+    timedMove && !isFaultMove(timedMove.move) && hasTime();
     timedMove = run.next(faultTime)
   ) {
     world = timedMove.world;

@@ -1,7 +1,7 @@
 /** Converts a comparison to and from link settings. The link contains the original run and the change. */
 import type { CatalogEntry } from '#simulation/protocols/kit/catalog-entry.ts';
 import type { LabSettings } from '../lab-settings.ts';
-import { restoreLabRun, startLabRun, type LabStartResult } from '../start-run.ts';
+import { restoreLabRun, SLOW_REPLAY_MESSAGE, startLabRun, type LabStartResult } from '../start-run.ts';
 import { listLabChanges, getBaseLabSettings } from './lab-changes.ts';
 import { compareRuns, type RunComparison } from './compare.ts';
 import { captureOriginalRun } from './original-run.ts';
@@ -19,8 +19,9 @@ export const toComparisonSettings = ({ original, change, joins }: RunComparison)
 export function startRunWithComparison(
   entries: readonly CatalogEntry[],
   settings: LabSettings,
+  hasTime = (): boolean => true,
 ): LabStartResult & { readonly comparison: RunComparison | null } {
-  const startResult = startLabRun(entries, settings);
+  const startResult = startLabRun(entries, settings, hasTime);
   if (settings.change === undefined || startResult.started === null || startResult.error !== null) {
     return { ...startResult, comparison: null };
   }
@@ -35,9 +36,10 @@ export function startRunWithComparison(
       error: 'The change in this link can’t be applied, so this is the run without it.',
     };
   }
-  const comparison = compareRuns(original, change, joins);
+  const comparison = compareRuns(original, change, joins, hasTime);
+  if (!hasTime()) return { ...startResult, comparison: null, error: SLOW_REPLAY_MESSAGE };
   if (settings.changed === undefined) return { ...startResult, comparison };
   const { setUp } = comparison;
-  const { run, error } = restoreLabRun(setUp, settings.changed);
+  const { run, error } = restoreLabRun(setUp, settings.changed, hasTime);
   return { settings: setUp.settings, started: { setUp, run }, error, comparison };
 }

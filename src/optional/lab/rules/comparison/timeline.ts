@@ -60,7 +60,12 @@ const FAILURE_RESPONSES: ReadonlySet<unknown> = new Set([
 ]);
 
 /** Replays `path`, lets the run continue until the time `until`, and returns its timeline. */
-export function recordLabTimeline(labConfig: LabConfig, path: RunPath, until: number): LabTimeline {
+export function recordLabTimeline(
+  labConfig: LabConfig,
+  path: RunPath,
+  until: number,
+  hasTime?: () => boolean,
+): LabTimeline {
   const { names, start } = labConfig;
   const lanes = getTimelineTopic(labConfig).lanes.map((lane) => ({
     ...lane,
@@ -97,8 +102,8 @@ export function recordLabTimeline(labConfig: LabConfig, path: RunPath, until: nu
     if (move.kind === 'drop') lostMessageCount++;
     previousWorld = world;
   };
-  const run = createLabRun(labConfig, path, recordMove);
-  advanceRunTo(run, until);
+  const run = createLabRun(labConfig, path, recordMove, hasTime);
+  advanceRunTo(run, until, hasTime);
   const violation = run.violation();
   return {
     lanes: lanes.map(({ name, segments }) => ({ name, segments })),
