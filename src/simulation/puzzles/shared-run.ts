@@ -4,7 +4,7 @@
  */
 import { failed, ok, type Result } from '#base/result.ts';
 import { shortDigest } from '#simulation/simulator/digest.ts';
-import { replayAll, lastState, type Replay } from '#simulation/simulator/replay.ts';
+import { replayAll, lastState, truncateReplay, type Replay } from '#simulation/simulator/replay.ts';
 import type { System } from '#simulation/simulator/system.ts';
 
 export interface SharedRun {
@@ -16,8 +16,10 @@ export interface SharedRun {
   readonly end: string;
 }
 
-/** Some rounds can go on for ever, so a link may have as many moves as a stored attempt. A longer list is rejected. */
-const MAX_SHARED_MOVES = 10_000;
+/** A link with more moves is rejected, because a much longer run freezes the puzzle's screen. */
+const MAX_SHARED_MOVES = 500;
+
+export const canFitInLink = ({ indexes }: Replay<unknown, unknown>): boolean => indexes.length <= MAX_SHARED_MOVES;
 
 /** Returns the last part of a link, such as `charged-or-not.keep-it-uncertain.0-3-1.9f86d081`. */
 export const encodeSharedRun = ({ puzzle, round, moves, end }: SharedRun): string =>
@@ -34,12 +36,14 @@ export function parseSharedRun(text: string): SharedRun | undefined {
   return moves.length > MAX_SHARED_MOVES ? undefined : { puzzle, round, moves, end };
 }
 
+/** If the run doesn't fit in a link, this shares the start of its round instead. */
 export function createSharedRun<State, GameMove>(
   system: System<State, GameMove>,
   roundIds: Pick<SharedRun, 'puzzle' | 'round'>,
   replay: Replay<State, GameMove>,
 ): SharedRun {
-  return { ...roundIds, moves: replay.indexes, end: computeEndDigest(system, replay) };
+  const sharedReplay = canFitInLink(replay) ? replay : truncateReplay(replay, 0);
+  return { ...roundIds, moves: sharedReplay.indexes, end: computeEndDigest(system, sharedReplay) };
 }
 
 /** The puzzle has changed since the link was made. `at` is how many of the link's moves can still be made. */

@@ -1,6 +1,8 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { replaySharedRun, parseSharedRun, encodeSharedRun, createSharedRun } from '#simulation/puzzles/shared-run.ts';
+import { replayAll } from '#simulation/simulator/replay.ts';
+import type { System } from '#simulation/simulator/system.ts';
 import { createShopGame, playSentences, playChoices } from './shop-game.ts';
 
 const roundRef = { puzzle: 'charged-or-not', round: 'one-silence' };
@@ -54,12 +56,25 @@ describe('an outdated link is detected', () => {
   });
 });
 
+test.each([
+  [500, 500],
+  [501, 0],
+])('the link to a run of %i moves opens, and has %i of them', (moveCount, sharedCount) => {
+  const counter: System<number, number> = { init: () => 0, moves: () => [1], apply: (sum) => sum + 1, key: String };
+  const { replay } = replayAll(
+    counter,
+    Array.from({ length: moveCount }, () => 0),
+  );
+  const sharedRun = parseSharedRun(encodeSharedRun(createSharedRun(counter, roundRef, replay)));
+  expect(sharedRun?.moves).toHaveLength(sharedCount);
+  expect(sharedRun && replaySharedRun(counter, sharedRun).ok).toBe(true);
+});
+
 test('text that is not a valid link is rejected', () => {
   for (const text of ['', 'a.b', 'a.b.1-2.12345', 'a.b.1--2.12345678', 'a.b.-1.12345678', 'A.b.1.12345678']) {
     expect(parseSharedRun(text), text).toBeUndefined();
   }
-  // A link can have as many moves as a stored attempt, but no more.
-  expect(parseSharedRun(`a.b.${'0-'.repeat(9_999)}0.12345678`)?.moves).toHaveLength(10_000);
-  expect(parseSharedRun(`a.b.${'0-'.repeat(10_000)}0.12345678`)).toBeUndefined();
+  // A link can have at most 500 moves.
+  expect(parseSharedRun(`a.b.${Array.from({ length: 501 }, () => 0).join('-')}.12345678`)).toBeUndefined();
   expect(parseSharedRun('a.b..12345678')).toEqual({ puzzle: 'a', round: 'b', moves: [], end: '12345678' });
 });

@@ -26,7 +26,7 @@ export interface LabStartResult {
 }
 
 /** The error for a replay that was given up on. */
-export const SLOW_REPLAY_MESSAGE = 'This link takes too long to replay, so the lab couldn’t open its moment.';
+export const SLOW_REPLAY_MESSAGE = 'This link takes too long to replay, so the lab stopped.';
 
 /** Starts a run from the settings, and advances it to the position that they specify, as `restoreLabRun` does. */
 export function startLabRun(

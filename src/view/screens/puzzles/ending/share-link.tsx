@@ -1,4 +1,4 @@
-import { encodeSharedRun, createSharedRun } from '#simulation/puzzles/shared-run.ts';
+import { canFitInLink, encodeSharedRun, createSharedRun } from '#simulation/puzzles/shared-run.ts';
 import { fullHref } from '#device/services/browser/navigation-service.ts';
 import { truncateReplay } from '#simulation/simulator/replay.ts';
 import { CopyLink } from '#view/features/page/copy-link.tsx';
@@ -17,7 +17,9 @@ export function PuzzleShareLink({ model, roundInPlay: { round, game }, attempt }
   };
   return (
     <CopyLink variant="quiet" makeLink={makeLink}>
-      {attempt.isSolved ? 'Copy a link to this round' : 'Copy a link to this position'}
+      {attempt.isSolved || !canFitInLink(attempt.play.replay)
+        ? 'Copy a link to this round'
+        : 'Copy a link to this position'}
     </CopyLink>
   );
 }
