@@ -16,6 +16,11 @@ const measureLayout = (page: Page): Promise<string[]> =>
     .locator('main :is(h1, h2, section)')
     .evaluateAll((elements) => elements.map((element) => JSON.stringify(element.getBoundingClientRect())));
 
+function isUncovered(element: Element): boolean {
+  const { left, top, bottom, width } = element.getBoundingClientRect();
+  return [top + 2, bottom - 2].every((y) => element.contains(document.elementFromPoint(left + width / 2, y)));
+}
+
 function offerToInstall(page: Page, outcome: 'accepted' | 'dismissed'): Promise<boolean> {
   return page.evaluate(
     (userChoice) => dispatchEvent(Object.assign(new Event('beforeinstallprompt'), { prompt: async () => userChoice })),
@@ -35,7 +40,7 @@ test('a first visit keeps an install offer that arrives before the app loads, an
   await expect(installBanner(page)).toContainText('Saving for offline use');
   await waitForInstall(page);
   await expect(installBanner(page)).toContainText('Ready for offline use');
-  await expect(installBanner(page)).toBeInViewport({ ratio: 1 });
+  await expect.poll(() => installBanner(page).evaluate(isUncovered)).toBe(true);
   expect(await measureLayout(page)).toEqual(initialLayout);
   await buttonNamed(page, 'Install').tap();
   await expect(installBanner(page)).toBeHidden();
@@ -98,10 +103,6 @@ for (const viewport of [
   }) => {
     await page.addInitScript(() => Object.defineProperty(navigator, 'userAgent', { value: 'iPhone' }));
     await page.setViewportSize(viewport);
-    const isUncovered = (element: Element) => {
-      const { left, top, bottom, width } = element.getBoundingClientRect();
-      return [top + 2, bottom - 2].every((y) => element.contains(document.elementFromPoint(left + width / 2, y)));
-    };
     await open(page, '');
     await expect(installBanner(page)).toContainText('offline');
     await expect.poll(() => installBanner(page).evaluate(isUncovered)).toBe(true);

@@ -30,8 +30,8 @@ export function StickyBanner({ label, isWarning, children }: StickyBannerProps):
 
 /**
  * Makes the banner non-sticky, so that it sits at the end of the page, if it would cover a button while the page is
- * scrolled to the top. A warning may still cover buttons marked `data-secondary`, because it matters more and the
- * learner can scroll to them. Returns a cleanup function.
+ * scrolled to the top. It may still cover buttons marked `data-secondary`, because the learner can scroll to them,
+ * whereas the end of a page can be behind the tabs. Returns a cleanup function.
  */
 function keepClearOfButtons(banner: HTMLElement | null): (() => void) | undefined {
   const main = banner?.closest('main');
@@ -40,7 +40,7 @@ function keepClearOfButtons(banner: HTMLElement | null): (() => void) | undefine
     // The y position of the banner's bottom edge while it's stuck to the bottom of the viewport.
     const stickyBottom = innerHeight - (Number.parseFloat(getComputedStyle(banner).bottom) || 0);
     const isCovered = (button: Element): boolean => {
-      if (banner.dataset['installLine'] === 'warning' && button.closest('[data-secondary]')) return false;
+      if (button.closest('[data-secondary]')) return false;
       const rect = button.getBoundingClientRect();
       return (
         rect.top + scrollY < stickyBottom &&

@@ -44,7 +44,7 @@ export function FirstVisit({
         )}
       </section>
       <section class={`stack loose ${styles.about}`}>
-        <p>Quorum is a course on {subject} that works offline on a phone or a laptop, and needs no account.</p>
+        <p>Quorum is a course on {subject}. It works offline and needs no account.</p>
         {firstModule && firstModule.checkItemCount > 0 && (
           <p>
             Know some of it already? <a href={href(`/check/${firstModule.id}/`)}>Take the check first</a>, and skip what
