@@ -1,6 +1,6 @@
 /**
  * A question can be written as one paragraph, and a drill has a grid in place of a picture. This file converts both to
- * the only layout that screens support, which is the one that steps use: picture, facts and question.
+ * the only layout that screens support: facts, question and picture.
  */
 import type { Item } from './item.ts';
 import type { PictureOf } from '#content/figures/picture.ts';

@@ -36,13 +36,14 @@ test('after a miss, the verdict, the correct option and the chosen one are in vi
   }
 });
 
-test('after a miss, the solution’s picture stays above the question and in view', async ({ page }) => {
+test('a picture is below the facts that explain it, and after a miss, the solution’s picture is in view', async ({
+  page,
+}) => {
   const drill = sampleDrill(linearizableReads, 1, 0);
   await startSingleItemCheck(page, readCheckBank('5.1'), drill);
-  await answerItem(page, drill, false, 'Sure');
   const picture = page.locator('[data-diagram]');
+  expect((await picture.boundingBox())!.y).toBeGreaterThan((await page.locator('main h1').boundingBox())!.y);
+  await answerItem(page, drill, false, 'Sure');
   await expect(picture).toContainText('acknowledged');
   await expect(picture).toBeInViewport({ ratio: 0.9 });
-  await page.evaluate(() => scrollTo(0, 0));
-  expect((await picture.boundingBox())!.y).toBeLessThan((await page.locator('main h1').boundingBox())!.y);
 });

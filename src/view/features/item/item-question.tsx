@@ -97,7 +97,7 @@ export function ItemQuestion({
     <article class={`stack roomy ${styles.item}`} data-answered={isAnswered} data-kind={item.kind}>
       <div class={`stack ${styles.prompt}`}>
         {kicker !== undefined && (
-          <p class={`kicker ${styles.above}`} id={`${id}-position`}>
+          <p class="kicker" id={`${id}-position`}>
             {kicker}
           </p>
         )}
@@ -114,11 +114,7 @@ export function ItemQuestion({
             <separatePrompt.Prompt {...answerProps} />
           </p>
         )}
-        <div
-          class={`stack ${styles.above}`}
-          data-diagram={getDiagramAttribute(item)}
-          data-explains={isMissed && item.solution?.picture !== undefined}
-        >
+        <div class={`stack ${styles.diagram}`} data-diagram={getDiagramAttribute(item)}>
           <QuestionPicture {...answerProps} />
         </div>
       </div>

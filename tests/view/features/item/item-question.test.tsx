@@ -47,6 +47,13 @@ test('a grid is a table with headings, and the solution stays hidden until the q
   expect(screen.queryByText('Compare the terms.')).toBeNull();
 });
 
+test.each(Object.values(sampleItems))('a $kind item’s story comes before its picture', (item) => {
+  ask({ ...item, text: 'Four servers keep a log.', picture: itemWithGrid.picture });
+  const story = screen.getByText('Four servers keep a log.');
+  const picture = screen.getByRole('table', { name: 'Their logs' });
+  expect(story.compareDocumentPosition(picture)).toBe(Node.DOCUMENT_POSITION_FOLLOWING);
+});
+
 test('the solution is read out with the verdict, and its grid replaces the question’s grid', () => {
   ask(itemWithGrid, true);
   expect(document.activeElement?.textContent).toBe('Correct. Compare the terms.');

@@ -13,7 +13,7 @@ import styles from './case.module.css';
 interface StepLayoutProps {
   readonly step: 'read' | 'pick' | 'explain' | 'verdict' | 'fix';
   readonly picture: StructuredPicture;
-  /** Goes below the picture. On a laptop, both stay in view while the sentences scroll. */
+  /** Goes above the picture, which it explains. On a laptop, both stay in view while the sentences scroll. */
   readonly brief?: ComponentChildren;
   readonly children: ComponentChildren;
 }
@@ -25,10 +25,10 @@ export function StepLayout({ step, picture, brief, children }: StepLayoutProps):
   return (
     <article class={styles.case} data-case={step}>
       <div class={styles.picture} data-diagram="picture">
+        {brief && <div class={`stack ${styles.briefs}`}>{brief}</div>}
         <div class={styles.scene}>
           <PictureView picture={picture} />
         </div>
-        {brief && <div class={`stack ${styles.briefs}`}>{brief}</div>}
       </div>
       <div class="stack roomy">{children}</div>
     </article>
