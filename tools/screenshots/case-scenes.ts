@@ -7,7 +7,7 @@ import { checkRadio, clickButton, type SceneCourse, type ScreenshotScene } from 
 
 const FLAWED_CASE = 'encoding-videos-new-source';
 const SOUND_CASE = 'encoding-videos-fixed-source';
-const FLAW_INDEX = 3;
+const FLAW_INDEX = 4;
 const path = 'questions/cases/';
 
 /** Starts a case and, unless `isRight` is undefined, answers it. Returns the URL hash that opens it. */

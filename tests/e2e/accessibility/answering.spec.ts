@@ -146,7 +146,8 @@ const controls: Record<string, AnswerControl> = {
     open: startCase,
     // Enter must not continue without a sentence, and then leads to the questions until one is picked.
     keys: ['Enter', '2', 'Enter', 'Space', 'Enter'],
-    clicks: (page) => [optionRow(page, 2), optionRow(page, 2).getByRole('group').getByRole('radio').first()],
+    // The first row approves the design.
+    clicks: (page) => [optionRow(page, 3), optionRow(page, 3).getByRole('group').getByRole('radio').first()],
     expectAnswered: (page) => expect(caseStep(page, 'explain').locator('h1:focus')).toHaveAccessibleDescription(/^2 /),
   },
   'an outage’s option': {

@@ -123,7 +123,8 @@ test('Orca speaks a case’s design, the picks, the failure and what a fix costs
   await orcaKeyboard.press(buttonNamed(page, 'Start'));
   await expectAllSpoken(item.picture.meaning, item.requirements, item.facts);
   const flawIndex = item.sentences.findIndex(({ id }) => id === flaw.sentence);
-  await orcaKeyboard.selectRadio(page.getByRole('radio'), 0, flawIndex);
+  // The first option approves the design.
+  await orcaKeyboard.selectRadio(page.getByRole('radio'), 0, flawIndex + 1);
   await expect(sentenceRadio(page, flaw.sentence)).toBeChecked();
   await orca.press('Tab');
   await expectSpoken('Which question would you ask?');

@@ -35,10 +35,10 @@ export function PickStep({
     holdInPlace(findInput(choice));
     model.updateDraft({ pairs: { ...draft.pairs, sentence: choice } });
   };
-  const choices = [...item.sentences.map((entry) => entry.id), APPROVAL];
+  const sentenceIds = item.sentences.map((entry) => entry.id);
   // The sentences' numbers are their keys, so the list doesn't show any others.
   useShortcuts(
-    createDigitShortcuts(choices, (choice) => {
+    createDigitShortcuts([...sentenceIds, APPROVAL], (choice) => {
       findInput(choice)?.focus();
       pickSentence(choice);
     }),
@@ -50,7 +50,8 @@ export function PickStep({
       onChoose={(choice) => model.updateDraft({ pairs: { ...draft.pairs, question: choice } })}
     />
   );
-  const options = choices.map((choice) => ({
+  // Approval comes first, because five sentences can fill a phone, and would hide that it's possible.
+  const options = [APPROVAL, ...sentenceIds].map((choice) => ({
     id: choice,
     text: <Choice item={item} id={choice} />,
     followUp: choice === sentence && choice !== APPROVAL && questionList,
