@@ -48,7 +48,7 @@ export async function openRound(page: Page, url: string, index: number): Promise
   await openApp(page, url);
   await pressWithKeyboard(page, buttonNamed(page, 'Story'));
   await pressWithKeyboard(page, page.getByRole('dialog').getByRole('button', { name: `Round ${index + 1}` }));
-  await page.getByText(`Round ${index + 1} of`).waitFor();
+  await page.locator('[data-bar] small', { hasText: `Round ${index + 1}` }).waitFor();
   if (index > 0) await page.locator('[data-goal] > p:focus').waitFor();
   await startRound(page);
 }

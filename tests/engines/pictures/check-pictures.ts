@@ -19,7 +19,7 @@ async function pressUntilPresent(
   const attemptScript = `(async () => {
     const frame = () => new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
     const isThere = () => document.querySelector(${JSON.stringify(selector)}) !== null;
-    const isNamed = (button) => ${JSON.stringify(buttonNames)}.includes(button.getAttribute('aria-label') ?? button.textContent);
+    const isNamed = (button) => ${JSON.stringify(buttonNames)}.includes(button.getAttribute('aria-label') ?? button.textContent.replace(/ optional$/, ''));
     if (!isThere()) [...document.querySelectorAll('button')].find(isNamed)?.click();
     await frame();
     if (!isThere()) return false;

@@ -6,6 +6,8 @@ import type { StudyDay } from '#study/scheduling/study-day.ts';
 export interface PuzzleProgress {
   /** Whether each round is solved. If the puzzle has a repair stage, it counts as the last round. */
   readonly rounds: readonly boolean[];
+  /** How many of `rounds` lead up to the puzzle's solution. See `countRoundsToSolve`. */
+  readonly roundCount: number;
   readonly isTried: boolean;
   /** Whether every required round is solved. */
   readonly isSolved: boolean;
@@ -22,8 +24,15 @@ export function computePuzzleProgress(puzzle: MasteryPuzzle, rows: readonly Puzz
   const allRounds = listRounds(puzzle);
   const solvedFlags = allRounds.map((round) => isRoundSolved(round, row));
   const isSolved = solvedFlags.every((isDone, index) => isDone || allRounds[index]?.isOptional === true);
-  return { rounds: solvedFlags, isTried: row !== undefined, isSolved };
+  return { rounds: solvedFlags, roundCount: countRoundsToSolve(allRounds), isTried: row !== undefined, isSolved };
 }
+
+/**
+ * Counts the rounds up to the last required one, so that "3 of 3" always solves a puzzle. That includes an optional
+ * round on the way there, because the puzzle leads through it.
+ */
+export const countRoundsToSolve = (rounds: readonly { readonly isOptional?: true | undefined }[]): number =>
+  rounds.findLastIndex(({ isOptional }) => !isOptional) + 1;
 
 /** Returns the day on which the last of the required rounds was first solved, or `undefined` if one is still open. */
 export function findSolvedDay(puzzle: MasteryPuzzle, rows: readonly PuzzleRow[]): StudyDay | undefined {

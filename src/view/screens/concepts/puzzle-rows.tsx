@@ -23,8 +23,8 @@ export function PuzzleRows({ concept, childConcepts }: ConceptData): VNode | nul
   const orderedPuzzles = [...listCorePuzzles(conceptPuzzles), ...listExtraPuzzles(conceptPuzzles)];
   const puzzles = orderedPuzzles.map((puzzle) => ({ ...puzzle, ...computePuzzleProgress(puzzle, rows) }));
   if (puzzles.length === 0) return null;
-  const links = puzzles.map(({ id, title, isExtra, rounds, isSolved }) => (
-    <LinkRow key={id} href={href(`/puzzles/${id}/`)} end={isSolved ? 'solved' : formatCount(rounds.length, 'round')}>
+  const links = puzzles.map(({ id, title, isExtra, roundCount, isSolved }) => (
+    <LinkRow key={id} href={href(`/puzzles/${id}/`)} end={isSolved ? 'solved' : formatCount(roundCount, 'round')}>
       {title}
       {isExtra && <span class="quiet"> (extra)</span>}
     </LinkRow>

@@ -1,6 +1,7 @@
 import type { VNode } from 'preact';
 import { useId, useState } from 'preact/hooks';
 import { protocolCatalog } from '#simulation/protocols/catalog.ts';
+import { countRoundsToSolve } from '#study/progress/course/puzzle-progress.ts';
 import { buildPuzzleLabLink } from '#view/figures/run-player/lab-link.ts';
 import { replayToScript } from '#view/figures/game-replay/game-to-run.ts';
 import { Prose } from '#view/figures/prose.tsx';
@@ -25,15 +26,10 @@ export function PuzzleStory({ model, bounds }: PuzzleStoryProps): VNode {
   const { round, roundInPlay, attempt, isAtSharedPosition, isRepairing, isTooLateToGuess } = model.state.value;
   // Start open after a link to a shared position, because the player won't have read what the round is about.
   const [openDialog, setOpenDialog] = useState<'story' | 'guess' | 'more' | null>(isAtSharedPosition ? 'story' : null);
-  const { rounds, story, repair } = model.puzzle;
+  const { story, repair } = model.puzzle;
   const rules = round.rules ?? round.change;
   const paragraphs = isRepairing && repair ? [repair.problem] : [...story, ...(rules === undefined ? [] : [rules])];
   const roundLabelId = useId();
-  const mainRounds = listMainRounds(rounds);
-  const roundCount = mainRounds.length + (repair ? 1 : 0);
-  // A round that has been replaced isn't listed, so it takes its replacement's label.
-  const listedRound = resolveReplacementRound(rounds, round);
-  const roundNumber = isRepairing ? roundCount : mainRounds.indexOf(listedRound) + 1;
   const stageProps = roundInPlay && attempt && !attempt.isSolved && !isRepairing && { model, roundInPlay, attempt };
   const close = () => setOpenDialog(null);
   return (
@@ -48,14 +44,7 @@ export function PuzzleStory({ model, bounds }: PuzzleStoryProps): VNode {
           Story
         </button>
         <small id={roundLabelId}>
-          {listedRound.isExtra && !isRepairing ? (
-            'Extra round'
-          ) : (
-            <>
-              <span>Round </span>
-              {roundNumber} of {roundCount}
-            </>
-          )}
+          <RoundCounter model={model} />
         </small>
       </span>
       <Dialog title={model.puzzle.title} isOpen={openDialog === 'story'} onClose={close}>
@@ -86,6 +75,29 @@ export function PuzzleStory({ model, bounds }: PuzzleStoryProps): VNode {
   );
 }
 
+/** Counts up to the round that solves the puzzle. A phone hides the words in a `span`. */
+function RoundCounter({ model }: { readonly model: PuzzleModel }): VNode {
+  const { round, isRepairing } = model.state.value;
+  const { rounds, repair } = model.puzzle;
+  // A round that has been replaced isn't listed, so it takes its replacement's label.
+  const listedRound = resolveReplacementRound(rounds, round);
+  if (listedRound.isExtra && !isRepairing) return <>Extra round</>;
+  const stages = [...listMainRounds(rounds), ...(repair ? [repair] : [])];
+  const roundNumber = isRepairing ? stages.length : stages.indexOf(listedRound) + 1;
+  const roundCount = countRoundsToSolve(stages);
+  return roundNumber > roundCount ? (
+    <>
+      <span>Round {roundNumber}: </span>
+      Optional
+    </>
+  ) : (
+    <>
+      <span>Round </span>
+      {roundNumber} of {roundCount}
+    </>
+  );
+}
+
 function RoundButtons({ model, onChoose }: { readonly model: PuzzleModel; readonly onChoose: () => void }): VNode {
   const { round, attempt, isRepairing } = model.state.value;
   const { rounds, repair } = model.puzzle;
@@ -107,18 +119,26 @@ function RoundButtons({ model, onChoose }: { readonly model: PuzzleModel; readon
             }}
           >
             {roundOption.isExtra ? 'Extra round' : `Round ${mainRounds.indexOf(roundOption) + 1}`}
-            {model.isSolved(roundOption) && <span class="quiet">solved</span>}
+            <RoundStatus isSolved={model.isSolved(roundOption)} isOptional={roundOption.isOptional} />
           </Button>
         ))}
       {repair && (
         <Button isPressed={isRepairing} onClick={() => (model.openRepair(), onChoose())}>
           Fix
-          {model.isRepaired() && <span class="quiet">solved</span>}
+          <RoundStatus isSolved={model.isRepaired()} isOptional={repair.isOptional} />
         </Button>
       )}
     </div>
   );
 }
+
+interface RoundStatusProps {
+  readonly isSolved: boolean;
+  readonly isOptional: true | undefined;
+}
+
+const RoundStatus = ({ isSolved, isOptional }: RoundStatusProps): VNode | null =>
+  isSolved || isOptional ? <span class="quiet"> {isSolved ? 'solved' : 'optional'}</span> : null;
 
 /** A component of its own, so that the link's script is only written while the dialog is open, not after every move. */
 function LabButton({ model }: { readonly model: PuzzleModel }): VNode | null {

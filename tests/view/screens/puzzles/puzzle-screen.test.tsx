@@ -733,7 +733,16 @@ test('the last required round says that the puzzle is solved, and only offers th
     expect(document.querySelector('[data-primary]')?.getAttribute('href')).toMatch(/^\/(learn|review)\//),
   );
   await press('Play another round');
-  await screen.findByText('2 of 2');
+  await screen.findByText('Optional', { selector: 'small' });
+});
+
+test('the round counter ends at the round that solves the puzzle', async () => {
+  const rounds = fixturePuzzle.rounds.map((round, index) =>
+    index === 2 ? { ...round, isOptional: true as const } : round,
+  );
+  resetServicesWithPuzzle({ ...fixturePuzzle, rounds });
+  await renderPuzzle();
+  await screen.findByText('1 of 2');
 });
 
 test('a player who solves the last round first is led to the required round that they skipped', async () => {

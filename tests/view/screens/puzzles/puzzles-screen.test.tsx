@@ -70,6 +70,20 @@ test('puzzles without a difficulty are listed by module, with their concept and 
   expect(await screen.findByText('solved')).toBeTruthy();
 });
 
+test('a puzzle’s count leaves out the optional rounds that follow its solution', async () => {
+  const rounds = fixturePuzzle.rounds.map(({ id, ask }, index) => ({
+    id,
+    ask,
+    ...(index === 2 && { isOptional: true as const }),
+  }));
+  const puzzles = [{ ...fixturePuzzle, rounds, hasRepair: true, isRepairOptional: true } as const];
+  const services = fakeServices({ ...contentWithPuzzle(), puzzles: async () => ({ puzzles }) });
+  await renderScreen(puzzlesScreen, {}, services);
+  expect((await findPuzzleRow()).textContent).toMatch(/2 rounds$/);
+  await appendTestEvents(services, buildSolvedEvent('silence'));
+  await screen.findByText('1 of 2 solved');
+});
+
 test('the easy puzzles come first until one puzzle is solved', async () => {
   const services = fakeServices(contentWithPuzzle({ ...fixturePuzzle, isEasy: true }));
   await renderScreen(puzzlesScreen, {}, services);

@@ -63,11 +63,16 @@ export function PuzzleTiles({ puzzles, modules, concepts, drawings, rows, layout
 
 function RoundProgress({
   puzzle,
-  rounds: solvedFlags,
+  rounds,
+  roundCount,
   isTried,
   isSolved,
 }: PuzzleProgress & { readonly puzzle: PuzzleSummary }): VNode {
-  const untriedText = `${formatCount(puzzle.rounds.length, 'round')}${puzzle.hasRepair ? ' and a fix' : ''}`;
+  const solvedFlags = rounds.slice(0, roundCount);
+  const needsFix = roundCount > puzzle.rounds.length;
+  const untriedText = needsFix
+    ? `${formatCount(puzzle.rounds.length, 'round')} and a fix`
+    : formatCount(roundCount, 'round');
   const solvedCount = solvedFlags.filter(Boolean).length;
   const triedText = solvedCount === 0 ? 'tried' : `${solvedCount} of ${solvedFlags.length} solved`;
   const unsolvedText = isTried ? triedText : untriedText;
