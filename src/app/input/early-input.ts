@@ -31,6 +31,7 @@ export async function mountAndReplayInput(root: HTMLElement, mount: () => void):
     control.isConnected || controlsAfter.length !== controlsBefore.length
       ? control
       : (controlsAfter[controlsBefore.indexOf(control)] ?? control);
+  const liveButton = tappedButton && findLiveControl(tappedButton);
   for (const { control, key, value } of changes) {
     const field = findLiveControl(control);
     if (field[key] !== value) field[key] = value;
@@ -41,7 +42,10 @@ export async function mountAndReplayInput(root: HTMLElement, mount: () => void):
     await Promise.resolve();
   }
   tappedButton?.removeAttribute('aria-busy');
-  if (tappedButton) findLiveControl(tappedButton).click();
+  // A screen may have restored the learner's place as it mounted. Let Preact render that, and drop the tap if its button
+  // belonged to another place.
+  await Promise.resolve();
+  if (liveButton?.isConnected) liveButton.click();
 }
 
 /**

@@ -16,6 +16,8 @@ import { holdRequests } from '../support/hold-requests.ts';
 
 test.use({ serviceWorkers: 'block' });
 
+const ARTICLE_PATH = 'learn/5.1/what-a-design-assumes/';
+
 /** Opens a page with its scripts held back, runs `action`, and then lets the app start. */
 async function actBeforeAppStarts(page: Page, path: string, action: () => Promise<unknown>): Promise<void> {
   const release = await holdRequests(page, '**/assets/*.js');
@@ -52,17 +54,26 @@ test('a search that was typed and submitted early gets its results, and typing c
   await expect(field).toHaveValue('vector clock');
 });
 
-test('the first step of a lesson keeps its answer, and the verdict keeps the focus', async ({ page }) => {
+test('a lesson’s first step keeps a new visitor’s answer, but waits for a returning learner’s place', async ({
+  page,
+}) => {
   const { path, step } = findStep(({ ask }, index) => index === 0 && ask?.kind === 'choose' && !ask.isSeveral);
   await actBeforeAppStarts(page, path, () => enterAnswer(page, step.ask!, buildStepAnswer(step.ask!, true)));
   await expect(page.locator('[data-verdict]')).toContainText('Correct.');
   await expect.poll(async () => (await readStoredRows(page, 'prompt')).length).toBe(1);
   await waitForLayout(page);
   await expect(page.locator('[data-verdict]')).toBeFocused();
+
+  await expect(page.locator('html')).toHaveAttribute('data-returning');
+  for (const studyPath of [path, ARTICLE_PATH, 'outages/gitlab-2017/', 'puzzles/one-vote-each/', 'check/5.1/']) {
+    const content = page.locator('[data-frame] > :not([data-bar], h1):visible');
+    await actBeforeAppStarts(page, studyPath, () => expect(content).toHaveCount(0));
+    await expect(content).not.toHaveCount(0);
+  }
 });
 
 test('an article keeps an early prediction, and stays where the learner has scrolled to', async ({ page }) => {
-  await actBeforeAppStarts(page, 'learn/5.1/what-a-design-assumes/', () =>
+  await actBeforeAppStarts(page, ARTICLE_PATH, () =>
     articleOptionButtons(page, 'retry-meets-a-restart').first().click(),
   );
   await expect

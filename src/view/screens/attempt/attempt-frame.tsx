@@ -57,6 +57,7 @@ export function AttemptFrame(props: AttemptFrameProps): VNode {
   return (
     <StudyFrame
       hue={hue ?? findQuestionHue(model.state.value)}
+      isRestoring={model.state.value.attempts === null}
       header={
         <PageHeader title={title} isHeading={!showsQuestion} back={back} end={finishedAttempt ? undefined : note} />
       }

@@ -45,6 +45,7 @@ import {
 } from './lesson-navigation.ts';
 import {
   openSection,
+  discardEarlyInput,
   followLessonFragment,
   applyLessonRows,
   mergeRemoteProgress,
@@ -88,6 +89,8 @@ export function createLessonModel(services: Services, content: LessonContent, se
     quizItems,
     recallCards,
   ]);
+  /** A link that was followed before the log had been read. */
+  let followedFragment: string | undefined;
   let savedVisit: LessonVisit | undefined;
   // Save the visit on the device whenever it changes.
   state.subscribe((currentState) => {
@@ -127,7 +130,11 @@ export function createLessonModel(services: Services, content: LessonContent, se
    * Builds the state from the log's rows, the URL fragment and the saved visit. `rows` is `null` if the log can't be
    * read.
    */
-  const openLesson = (baseState: LessonState, fragment: string, rows: LessonRows | null): void => {
+  const buildOpening = (
+    baseState: LessonState,
+    fragment: string,
+    rows: LessonRows | null,
+  ): ScreenTransition<LessonState> => {
     const [openedState, ...events] = openSection(
       baseState,
       fragment,
@@ -138,6 +145,11 @@ export function createLessonModel(services: Services, content: LessonContent, se
       isReturn: visitRecord.isReturn(),
       isLogReadable: rows !== null,
     });
+    return [restoredState, ...events];
+  };
+
+  const openLesson = (baseState: LessonState, fragment: string, rows: LessonRows | null): void => {
+    const [restoredState, ...events] = buildOpening(baseState, fragment, rows);
     // Just opening the section mustn't overwrite the saved visit, so treat this state as already saved.
     if (events.length === 0 && !baseState.hasNavigated) savedVisit = toLessonVisit(restoredState);
     void saveTransition([hideStaleAnswer(restoredState, getToday()), ...events]);
@@ -172,13 +184,16 @@ export function createLessonModel(services: Services, content: LessonContent, se
      * Reads the log and opens the section. If the section has been split and the learner had stopped in its second
      * half, this redirects there, unless the URL has a fragment.
      */
-    load: (fragment: string) =>
+    load: (initialFragment: string) =>
       queue.add(async () => {
         const rows = await readStanding(services);
+        const fragment = followedFragment ?? initialFragment;
         const secondHalf =
           rows.ok && fragment === '' && findHalfToResume(section, content.sections, rows.value.sections);
         if (secondHalf) navigation.replace(getLessonPath(secondHalf));
-        openLesson(state.value, fragment, rows.ok ? rows.value : null);
+        const loggedRows = rows.ok ? rows.value : null;
+        const [{ at: destination }] = buildOpening(initialState, fragment, loggedRows);
+        openLesson(destination === 0 ? state.value : discardEarlyInput(state.value), fragment, loggedRows);
         return rows;
       }),
     /** Watches the log for progress from other tabs and devices. Returns a function that unsubscribes. */
@@ -187,7 +202,10 @@ export function createLessonModel(services: Services, content: LessonContent, se
         if (state.value.unsavedCount === 0 && (kinds.has('section') || kinds.has('prompt'))) void catchUp();
       }),
     /** Follows a link to a fragment within this section. */
-    followFragment: (fragment: string) => set(followLessonFragment(state.value, fragment)),
+    followFragment: (fragment: string) => {
+      if (!state.value.isLoaded) followedFragment = fragment;
+      set(followLessonFragment(state.value, fragment));
+    },
     /** Expands or collapses a step's "At work" blocks, or "Go deeper" if `id` is the section's ID. */
     setExpanded: (id: string, isOpen: boolean) => set(setDisclosureExpanded(state.value, id, isOpen)),
     forward: () => void saveTransition(goToNextStep(state.value)),

@@ -46,6 +46,8 @@ export function saveLessonPosition(state: LessonState, ...events: PendingEvent[]
   const isSaved = position === savedAt && (state.hasNavigated || events.length === 0);
   const shouldSkipArticleSave = isInArticle(state) && (!state.isLoaded || state.isRead || position === savedAt);
   if (!isOnMainPath || isSaved || shouldSkipArticleSave) return [state, ...events];
+  // The log may hold a later position, which this one mustn't replace, so `openSection` saves it if it still applies.
+  if (!state.isLoaded) return [{ ...state, savedAt: position }, ...events];
   const positionFields = step
     ? { screen: step.screen, step: step.id, stepIndex: section.steps.indexOf(step) }
     : { screen: section.cardsScreen, stepIndex: section.mainSteps };

@@ -31,14 +31,29 @@ export interface LessonRows {
  */
 export function openSection(state: LessonState, fragment: string, rows: LessonRows): ScreenTransition<LessonState> {
   const loggedState = applyLessonRows(state, rows);
-  if (state.hasNavigated) return logEarlyAnswers(state, { ...loggedState, savedAt: state.savedAt });
+  if (state.hasNavigated) {
+    return state.isLoaded ? [{ ...loggedState, savedAt: state.savedAt }] : logEarlyInput(state, loggedState);
+  }
   const openedState = {
     ...revealBlock(loggedState, fragment),
     at: findFragmentPosition(loggedState, fragment) ?? loggedState.savedAt ?? 0,
   };
-  // A prerendered page always shows the first step. If the learner is headed for another step, discard any tap on it.
-  if (!state.isLoaded && openedState.at !== state.at && !isArticle(state.section)) return [openedState];
-  return logEarlyAnswers(state, openedState);
+  return state.isLoaded ? [openedState] : logEarlyInput(state, openedState);
+}
+
+/**
+ * A section shows its first step until the log has been read. If the learner turns out to be headed elsewhere, this
+ * discards what they did there. Skipping the section still counts, and so do an article's answers, which stay on screen.
+ */
+export function discardEarlyInput(state: LessonState): LessonState {
+  if (state.isLoaded || state.isRead) return state;
+  return {
+    ...state,
+    at: 0,
+    savedAt: null,
+    hasNavigated: false,
+    records: isArticle(state.section) ? state.records : {},
+  };
 }
 
 /** Returns the state with the progress from the log applied. */
@@ -103,18 +118,18 @@ function mergeVisitRecords(loggedRecords: StepRecords, visitRecords: StepRecords
 }
 
 /**
- * Logs the first tries that were given before the log had loaded, unless the log already has one for that step. They
- * had to wait, because only the log can show whether they really were first tries.
+ * Logs the position and the first tries from before the log had loaded, unless the log already has a first try for that
+ * step. They had to wait, because only the log can show whether they really were first tries.
  */
-function logEarlyAnswers(previousState: LessonState, openedState: LessonState): ScreenTransition<LessonState> {
-  if (previousState.isLoaded) return [openedState];
+function logEarlyInput(previousState: LessonState, openedState: LessonState): ScreenTransition<LessonState> {
   const firstTryEvents = Object.entries(previousState.records).flatMap(([id, { firstTry }]) =>
     firstTry && !getStepRecord(openedState, id).firstTry
       ? buildFirstTryEvents(previousState.section, { id }, firstTry)
       : [],
   );
   const state = { ...openedState, records: mergeVisitRecords(openedState.records, previousState.records) };
-  return firstTryEvents.length > 0 ? saveLessonPosition(state, ...firstTryEvents) : [state];
+  const hasUnsavedPosition = previousState.savedAt !== null;
+  return firstTryEvents.length > 0 || hasUnsavedPosition ? saveLessonPosition(state, ...firstTryEvents) : [state];
 }
 
 /**

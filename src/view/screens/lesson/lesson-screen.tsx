@@ -63,7 +63,7 @@ function LessonView({ data }: { readonly data: LessonData }) {
   const { navigation } = services;
   const { content, section } = data;
   const model = useMemo(() => createLessonModel(services, content, section), []);
-  const { at: position, error, onePageAt } = model.state.value;
+  const { at: position, error, onePageAt, isLoaded } = model.state.value;
   const step = model.step.value;
   const isOnePage = onePageAt !== null;
   const isReadingArticle = isInArticle(model.state.value);
@@ -98,6 +98,8 @@ function LessonView({ data }: { readonly data: LessonData }) {
         class={styles.lesson}
         hue={content.module.hue}
         isLong={isOnePage || isReadingArticle}
+        // An article's notes change its height, so it can't scroll to its place without them.
+        isRestoring={!isLoaded || (isReadingArticle && !bookmarks.isLoaded)}
         elementRef={pageRef}
         header={
           <PageHeader

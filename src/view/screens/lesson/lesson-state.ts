@@ -107,7 +107,7 @@ export interface LessonState extends SavingState {
   readonly previouslyReadSectionIds: readonly string[];
   /** Whether the log has been applied to this state. */
   readonly isLoaded: boolean;
-  /** Whether the learner has moved in this visit, not counting scrolling. If so, the saved position is ignored. */
+  /** Whether the learner has moved in this visit, not counting scrolling. If so, opening it doesn't move them. */
   readonly hasNavigated: boolean;
   /** Whether the learner has got past the recall prompts in this visit. */
   readonly isFinished: boolean;

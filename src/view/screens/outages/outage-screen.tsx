@@ -47,6 +47,7 @@ function OutageView({ outage, sources, meanings }: OutageData) {
       <StudyFrame
         class={styles.outage}
         hue={outage.hue}
+        isRestoring={!model.isRestored}
         header={<PageHeader title={outage.title} back={{ path: '/outages/', name: 'Real outages' }} />}
         progress={
           <ProgressDots

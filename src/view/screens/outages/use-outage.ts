@@ -14,6 +14,8 @@ export interface OutageModel {
   readonly outage: OutagePage;
   /** The learner's progress through the outage. */
   readonly play: OutagePlayState;
+  /** False on the prerendered page, which is at the first step for everyone. */
+  readonly isRestored: boolean;
   /**
    * Changes whenever the step's text should take the focus. It's `false` until the learner first changes step or
    * answers.
@@ -39,11 +41,12 @@ export function useOutage(outage: OutagePage): OutageModel {
   const { clock } = services;
   const [error, setError] = useState<StorageError | null>(null);
   const queue = useMemo(() => createWriteQueue(services, setError), []);
-  const [play, updatePlay] = useOutagePlayState(outage);
+  const [play, updatePlay, isRestored] = useOutagePlayState(outage);
   const [focusRequestCount, setFocusRequestCount] = useState(0);
   return {
     outage,
     play,
+    isRestored,
     focusKey: focusRequestCount > 0 && focusRequestCount,
     error,
     retry: () => void queue.flush(),

@@ -15,13 +15,17 @@ interface OutageVisit {
   readonly wasFinished: boolean | undefined;
 }
 
-/** Returns the learner's play state and a setter for it. The state is saved on the device as a visit record. */
+/**
+ * Returns the learner's play state, a setter for it, and whether it has been restored yet. The state is saved on the
+ * device as a visit record.
+ */
 export function useOutagePlayState(
   outage: OutagePage,
-): readonly [OutagePlayState, (nextPlay: OutagePlayState) => void] {
+): readonly [OutagePlayState, (nextPlay: OutagePlayState) => void, boolean] {
   const { navigation, progress } = useServices();
   const visitRecord = useMemo(() => openVisitRecord<OutageVisit>(navigation, `outage ${outage.id}`, outage), []);
   const [play, setPlay] = useState(initialPlayState);
+  const [isRestored, setRestored] = useState(false);
   const wasFinished = useRef<boolean | undefined>(undefined);
   useLayoutEffect(() => {
     // Use the first of these that exists: the state that this history entry had (after Back or a reload), the step that
@@ -32,6 +36,7 @@ export function useOutagePlayState(
     const initialPlay =
       restoredPlay ?? getPlayStateForFragment(outage, navigation.currentUrl().fragment) ?? resumablePlay;
     setPlay(initialPlay);
+    setRestored(true);
     // An outage has a prompt row in the log once it's been finished.
     void progress.row('prompt', outagePromptKey(outage.id)).then((row) => {
       if (!row.ok) return;
@@ -58,7 +63,7 @@ export function useOutagePlayState(
     }
     setPlay(nextPlay);
   };
-  return [play, update];
+  return [play, update, isRestored];
 }
 
 const isResumable = (outage: OutagePage, visit: OutageVisit | undefined): visit is OutageVisit =>

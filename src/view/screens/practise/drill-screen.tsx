@@ -58,6 +58,7 @@ function DrillView({ data: { family, bank } }: { readonly data: DrillData }) {
   return (
     <StudyFrame
       hue={bank.module.hue}
+      isRestoring={model.state.value.createDrill === undefined}
       header={
         <PageHeader title="Quiz" isHeading={false} back={{ path: '/practise/questions/', name: 'Quiz and checks' }} />
       }

@@ -51,7 +51,7 @@ function PuzzleView({ data }: { readonly data: PuzzleData }) {
   const { puzzle, module, pages } = data;
   const services = useServices();
   const model = useMemo(() => createPuzzleModel(services, puzzle), []);
-  const { roundInPlay, attempt, error, linkError, round, isRepairing } = model.state.value;
+  const { roundInPlay, attempt, error, linkError, round, isRepairing, arrival } = model.state.value;
   useLoadAndSavePuzzle(model);
   const backLink = useBackLink(puzzle);
   // Only the ending has room for the source list, so citations are only shown there.
@@ -72,6 +72,7 @@ function PuzzleView({ data }: { readonly data: PuzzleData }) {
           isRepairing || attempt?.isSolved ? styles.solved : styles.playing,
         )}
         hue={module?.hue}
+        isRestoring={arrival === null}
         header={
           <PageHeader
             title={puzzle.title}

@@ -14,6 +14,11 @@ interface StudyFrameProps {
    * Set this for a page that's several screens long, so that it uses a laptop's full height instead of being centred.
    */
   readonly isLong?: boolean;
+  /**
+   * Set this until the learner's saved place has been read. The screen shows its start until then, which a new visitor
+   * can use straight away, but which is hidden from a returning learner.
+   */
+  readonly isRestoring?: boolean;
   readonly role?: 'article';
   readonly elementRef?: Ref<HTMLDivElement>;
   readonly children: ComponentChildren;
@@ -25,12 +30,13 @@ interface StudyFrameProps {
  * fills its panel, or `card` for one with its own border. On a wide screen, the diagram takes the left half.
  */
 export function StudyFrame(props: StudyFrameProps): VNode {
-  const { hue, header, progress, class: className, isLong, role, elementRef, children } = props;
+  const { hue, header, progress, class: className, isLong, isRestoring, role, elementRef, children } = props;
   return (
     <div
       class={classNames('page', styles.frame, isLong && styles.long, className)}
       role={role}
       data-frame
+      data-restoring={isRestoring || undefined}
       data-hue={hue}
       ref={elementRef ?? null}
     >

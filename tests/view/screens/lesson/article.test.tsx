@@ -1,5 +1,5 @@
 import { fireEvent, screen, waitFor, within } from '@testing-library/preact';
-import { beforeEach, expect, test } from 'vitest';
+import { beforeEach, expect, onTestFinished, test } from 'vitest';
 import { saveReadingPart } from '#view/screens/lesson/lesson-navigation.ts';
 import { createInitialLessonState } from '#view/screens/lesson/lesson-state.ts';
 import { restoreLessonVisit, toLessonVisit } from '#view/screens/lesson/lesson-visit.ts';
@@ -97,6 +97,15 @@ test('the reading position is logged when it moves in either direction, unless t
   expect([0, 2, 2, 1, 1, 0].flatMap(readPart)).toEqual([waterStepId, quayStepId, 'guess']);
   state = { ...state, isRead: true };
   expect(readPart(1)).toEqual([]);
+});
+
+test('scrolling before the saved heading is read doesn’t abandon it', async () => {
+  const position = { section: section.id, module: '9.1', screen: section.steps[2]!.screen, stepIndex: 2 };
+  await appendTestEvents(services, { kind: 'sectionReached', ...position, step: waterStepId! });
+  scrollTo(0, 50);
+  onTestFinished(() => scrollTo(0, 0));
+  await openInNewHistoryEntry(services);
+  await expect.poll(() => document.activeElement?.id).toBe(waterStepId);
 });
 
 test('a visit to the one-page view that an earlier release saved resumes at the same heading', () => {

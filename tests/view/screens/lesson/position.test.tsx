@@ -35,6 +35,29 @@ test('opening a section, the progress dots and Back save nothing, but an answer,
   expect((await unwrapValue(services.progress.events()))[2]).toMatchObject({ screen: 3, stepIndex: 4 });
 });
 
+test.each([
+  ['the log', 'Next', ['at who-has-a-quay']],
+  ['the visit alone', 'Read as one page', []],
+])('an answer and Next before the place is read from %s don’t abandon it', async (_, button, lines) => {
+  await openInNewHistoryEntry(services, '#where-it-lands');
+  await press(button);
+  await waitForLog(...lines);
+  cleanup();
+  history.replaceState(null, '', location.pathname);
+  const undisturbedModel = createLessonModel(services, module, section);
+  await undisturbedModel.load('');
+  const { at, onePageAt } = undisturbedModel.state.value;
+
+  const model = createLessonModel(services, module, section);
+  const loading = model.load('');
+  model.answerStep(section.steps[0]!, { choice: 'one', isRight: false });
+  model.forward();
+  await loading;
+  await model.retry();
+  expect(model.state.value).toMatchObject({ at, onePageAt });
+  expect(await readLogLines(services)).toEqual(lines);
+});
+
 test('a learner who reads on from a link resumes where they stopped', async () => {
   await openInNewHistoryEntry(services, '#where-it-lands');
   await press('Next');

@@ -37,10 +37,10 @@ function scrollToInitialPosition({ at: savedPart, hasNavigated }: LessonState, n
   // True after Back or a reload, when this history entry has already shown the article.
   const isReturn = !hasNavigated && navigation.entryState(OPENED_ARTICLE_KEY) !== undefined;
   // Don't scroll if the router or the browser has already restored the exact position (on a return), or if the reader
-  // started scrolling or answering before the app loaded (on a first visit).
+  // started scrolling or answering before the app loaded, and has no saved heading to go to.
   const mayKeepPosition = isReturn
     ? linkTarget !== null || getVisiblePart() === savedPart
-    : !hasNavigated && !linkTarget;
+    : !hasNavigated && !linkTarget && savedPart === 0;
   if (mayKeepPosition && (scrollY > 0 || document.activeElement?.closest('[data-option]'))) return false;
   const target = linkTarget ?? findHeading(savedPart);
   if (target) target.scrollIntoView({ block: 'start' });
