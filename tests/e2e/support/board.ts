@@ -79,7 +79,7 @@ export const findCoveredControls = (page: Page): Promise<readonly string[]> =>
 
 /**
  * Returns one sentence for each layout issue on the board: clipped or split words, overlapping labels or tap targets,
- * and tap targets that are too small.
+ * and tap targets or their labels that are too small.
  */
 export const findBoardLayoutIssues = (page: Page): Promise<readonly string[]> =>
   page.locator('[data-board], [data-table] > *, [data-diagram] > [data-position]').evaluate((board) => {
@@ -119,6 +119,9 @@ export const findBoardLayoutIssues = (page: Page): Promise<readonly string[]> =>
     const labels = measureElements('[data-tag], [data-makes] > span, [data-opens], [data-notes] > *');
     for (const { name, box } of targets) {
       if (Math.min(box.width, box.height) < 43.5) issues.push(`“${name}” is smaller than 44 px`);
+    }
+    for (const move of board.querySelectorAll('button[data-sentence]')) {
+      if (Number.parseFloat(getComputedStyle(move).fontSize) < 12) issues.push(`“${move.textContent}” is below 12 px`);
     }
     for (const group of [targets, labels]) {
       for (const [index, { name, layer, box }] of group.entries()) {

@@ -1,4 +1,4 @@
-/** The buttons for the messages in flight: one row inside the picture on a phone, and a grid beside it on a laptop. */
+/** The buttons for the messages in flight: rows inside the picture on a phone, and a grid beside it on a laptop. */
 import type { VNode } from 'preact';
 import { useRef, useState } from 'preact/hooks';
 import { usePictureSpace } from '#view/figures/pictures/use-picture-space.ts';
@@ -9,8 +9,9 @@ import buttonStyles from './move-button.module.css';
 import { MoveButton } from './move-button.tsx';
 import styles from './play-board.module.css';
 import type { MessageRowConfig } from './play-board-props.ts';
-import { layOutRow, selectMessages, type RowLayout } from './row-layout.ts';
+import { layOutRows, MAX_CELLS, selectMessages, type PlacedButton } from './row-layout.ts';
 import type { BoardControls } from './use-board-controls.ts';
+import { useSpareRows } from './use-spare-rows.ts';
 
 interface MessagesProps extends MessageRowConfig {
   readonly controls: BoardControls;
@@ -18,17 +19,31 @@ interface MessagesProps extends MessageRowConfig {
 
 const NO_MESSAGES = 'No messages in flight';
 
-/** The row's height never changes, so new messages don't squeeze the picture. */
+/**
+ * The row's height never changes, so new messages don't squeeze the picture. Further rows lie over the empty part of the
+ * timeline.
+ */
 export function MessageRow({ lanes, hasArrows, controls }: MessagesProps): VNode {
   const rowRef = useRef<HTMLDivElement>(null);
   const space = usePictureSpace(rowRef, 'messageRow');
-  const { buttons, width } = layOutRow(controls.messages, lanes, space, controls.isHinted);
+  const maxRows = 1 + useSpareRows(rowRef);
+  const { buttons, width } = layOutRows(controls.messages, lanes, space, controls.isHinted, maxRows);
   return (
     <div class={styles.messages}>
-      <div class={styles.row} ref={rowRef} style={{ '--cell': `${100 * width}%` }}>
+      <div
+        class={styles.row}
+        ref={rowRef}
+        style={{ '--cell': `${100 * width}%` }}
+        data-crowded={width === 1 / MAX_CELLS}
+      >
         {hasArrows && (
           <svg class={styles.arrows} aria-hidden="true">
-            <path d={toArrowsPath(buttons, space.widthPx)} />
+            <path
+              d={toArrowsPath(
+                buttons.filter(({ row }) => row === 0),
+                space.widthPx,
+              )}
+            />
           </svg>
         )}
         {buttons.length === 0 && <p>{NO_MESSAGES}</p>}
@@ -57,7 +72,7 @@ export function MessageGrid({ controls }: MessagesProps): VNode {
 }
 
 interface MessageButtonsProps {
-  readonly buttons: readonly (MessageButton & { readonly x?: number })[];
+  readonly buttons: readonly (MessageButton & Partial<PlacedButton>)[];
   readonly controls: BoardControls;
 }
 
@@ -82,7 +97,7 @@ function MessageButtons({ buttons, controls }: MessageButtonsProps): VNode {
         <MoveButton
           key={`${tapCount} ${position}`}
           {...{ button, controls }}
-          style={{ '--x': `${100 * (button.x ?? 0)}%` }}
+          style={{ '--x': `${100 * (button.x ?? 0)}%`, '--row': `${button.row ?? 0}` }}
           data-kind={button.kind}
           data-lane={button.receiver}
           data-idle={button.isIdle}
@@ -117,7 +132,7 @@ const Envelope = (): VNode => (
 );
 
 /** Draws an arrow from each button to its receiver. Neighbouring receivers turn at different heights, to stay apart. */
-function toArrowsPath(buttons: RowLayout['buttons'], widthPx: number): string {
+function toArrowsPath(buttons: readonly PlacedButton[], widthPx: number): string {
   const laneXs = [...new Set(buttons.map(({ laneX }) => laneX))];
   return buttons
     .map(({ x, laneX }) => {

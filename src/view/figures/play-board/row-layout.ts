@@ -1,17 +1,25 @@
-/** Decides which messages get a button in the row, and where. Positions are fractions of the row's width. */
+/** Decides which messages get a button on a phone, and where. Positions are fractions of a row's width. */
 import { canWrapWithoutBreaking, wrapBalanced } from '#view/figures/pictures/text-width.ts';
 import type { PictureSpace } from '#view/figures/pictures/use-picture-space.ts';
 import type { MessageButton } from './message-buttons.ts';
 import { preventNameBreaks } from './name-breaks.ts';
 
 export interface RowLayout {
-  /** From left to right, with the centre of each button and of its receiver's lane. */
-  readonly buttons: readonly (MessageButton & { readonly x: number; readonly laneX: number })[];
+  /** In reading order. */
+  readonly buttons: readonly PlacedButton[];
   /** The width of every button, including the gap around it. */
   readonly width: number;
 }
 
-const MAX_CELLS = 5;
+export interface PlacedButton extends MessageButton {
+  /** The centre of the button, and that of its receiver's lane. */
+  readonly x: number;
+  readonly laneX: number;
+  /** Counts upwards from the bottom row, which is 0. */
+  readonly row: number;
+}
+
+export const MAX_CELLS = 5;
 const MIN_CELLS = 2;
 /** These have to match `play-board.module.css`. The inset is the gap, border and padding of a button. */
 const FONT_SIZE_PX = 12;
@@ -19,30 +27,40 @@ const CELL_INSET_PX = 7;
 const MAX_LINES = 3;
 
 /**
- * Fits as many buttons into the row as their labels allow. If some are left over, the last cell stays free for the
- * button that lists them. `isHinted` identifies a button that must be shown.
+ * Fits as many buttons into a row as their labels allow, and uses as few of `maxRows` rows as it can, with the oldest
+ * messages at the top. If some are left over, the last cell stays free for the button that lists them. `isHinted`
+ * identifies a button that must be shown.
  */
-export function layOutRow(
+export function layOutRows(
   messages: readonly MessageButton[],
   lanes: readonly number[],
   space: PictureSpace,
   isHinted: (button: MessageButton) => boolean,
+  maxRows: number,
 ): RowLayout {
-  const select = (cellCount: number): readonly MessageButton[] => selectMessages(messages, cellCount, isHinted);
+  const select = (columns: number): readonly MessageButton[] => selectMessages(messages, columns * maxRows, isHinted);
+  let maxCells = MAX_CELLS;
+  while (maxCells > MIN_CELLS && !select(maxCells).every((button) => fitsCell(button, space, maxCells))) maxCells--;
+  const rowCount = Math.min(maxRows, Math.max(1, Math.ceil(messages.length / maxCells)));
   // Fewer messages get wider buttons, but three cells are the minimum unless a label needs more space.
-  let cells = Math.min(MAX_CELLS, Math.max(3, messages.length));
-  while (cells > MIN_CELLS && !select(cells).every((button) => fitsCell(button, space, cells))) cells--;
+  const cells = Math.min(maxCells, Math.max(3, Math.ceil(messages.length / rowCount)));
   const width = 1 / cells;
-  const shown = select(cells)
-    .map((button) => ({ ...button, laneX: (lanes.indexOf(button.receiver) + 0.5) / lanes.length }))
-    .toSorted((a, b) => a.laneX - b.laneX);
-  const end = shown.length < messages.length ? 1 - width : 1;
-  const xs = spreadOut(
-    shown.map(({ laneX }) => laneX),
-    width,
-    end,
-  );
-  return { width, buttons: shown.map((button, index) => ({ ...button, x: xs[index] ?? 0 })) };
+  const shown = select(cells);
+  const buttons = Array.from({ length: rowCount }, (_, index) => {
+    const row = rowCount - 1 - index;
+    const rowButtons = shown
+      .slice(index * cells, (index + 1) * cells)
+      .map((button) => ({ ...button, row, laneX: (lanes.indexOf(button.receiver) + 0.5) / lanes.length }))
+      .toSorted((a, b) => a.laneX - b.laneX);
+    const end = row === 0 && shown.length < messages.length ? 1 - width : 1;
+    const xs = spreadOut(
+      rowButtons.map(({ laneX }) => laneX),
+      width,
+      end,
+    );
+    return rowButtons.map((button, column) => ({ ...button, x: xs[column] ?? 0 }));
+  });
+  return { width, buttons: buttons.flat() };
 }
 
 /**
