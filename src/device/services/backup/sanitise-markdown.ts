@@ -7,6 +7,7 @@
 export function sanitiseMarkdown(text: string): string {
   const lines = fenceLeadingCode(
     text
+      .replaceAll(HIDDEN_CONTROLS, '')
       .replaceAll(/\r\n?/g, '\n')
       .replace(/^\s*\n/, '')
       .trimEnd(),
@@ -34,7 +35,13 @@ export function sanitiseMarkdown(text: string): string {
  * Like `sanitiseMarkdown`, but for text that's inserted into one of the export's lines, such as a name in a heading.
  */
 export const sanitiseInlineMarkdown = (text: string): string =>
-  sanitiseLine(text.replaceAll(/\s+/g, ' ').trim(), false);
+  sanitiseLine(text.replaceAll(HIDDEN_CONTROLS, '').replaceAll(/\s+/g, ' ').trim(), false);
+
+/**
+ * Matches control characters other than whitespace, which a terminal would obey, and the bidirectional overrides,
+ * embeddings and isolates, which can make text read differently from how it's stored.
+ */
+const HIDDEN_CONTROLS = /(?!\s)\p{Cc}|[\u202a-\u202e\u2066-\u2069]/gu;
 
 /**
  * Converts an indented code block at the start of the text to a fenced one. Whether indented lines count as code

@@ -80,3 +80,12 @@ test('indented code at the start of the text becomes a fenced code block', () =>
 test('inline text is joined into one line, so HTML inside a code fence is escaped too', () => {
   expect(sanitiseInlineMarkdown('~~~\n<img src=x>\n~~~')).toBe('&#126;~~ &lt;img src=x> &#126;~~');
 });
+
+test.each([sanitiseMarkdown, sanitiseInlineMarkdown])(
+  'control characters and direction overrides are left out',
+  (sanitise) => {
+    expect(sanitise('a\0b\u001b[2J \u202egnp.exe <\0img src=x> \u200fשלום 👩\u200d💻')).toBe(
+      'ab[2J gnp.exe &lt;img src=x> \u200fשלום 👩\u200d💻',
+    );
+  },
+);
