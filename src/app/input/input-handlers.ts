@@ -2,6 +2,7 @@
 import { moveFocus } from '#view/ui/layout/focus.ts';
 import { ignoreDoubleTaps } from './double-taps.ts';
 import { startFocusRecovery } from './focus-recovery.ts';
+import { trackOnScreenKeyboard } from './on-screen-keyboard.ts';
 
 export function installInputHandlers(): void {
   startFocusRecovery();
@@ -46,29 +47,4 @@ function getFocusTarget(textElement: HTMLElement, details: HTMLElement): HTMLEle
   if (textElement.matches(`p, ${CONTROL_SELECTOR}`)) return textElement;
   const container = textElement.closest('div');
   return container && details.contains(container) ? container : textElement;
-}
-
-/**
- * Stops the on-screen keyboard from hiding content. The viewport meta tag asks the browser to shrink the page to make
- * room, but Safari overlays the keyboard instead, so `--keyboard` tells the CSS how much of the window is covered.
- */
-function trackOnScreenKeyboard(): void {
-  const viewport = window.visualViewport;
-  if (!viewport) return;
-  const { style } = document.documentElement;
-  const updateKeyboardHeight = (): void => {
-    // Pinch zoom also shrinks the visual viewport, but doesn't cover anything.
-    const coveredPx = viewport.scale > 1 ? 0 : Math.floor(innerHeight - viewport.height - viewport.offsetTop);
-    if (coveredPx > 0) style.setProperty('--keyboard', `${coveredPx}px`);
-    else style.removeProperty('--keyboard');
-  };
-  viewport.addEventListener('scroll', updateKeyboardHeight);
-  viewport.addEventListener('resize', () => {
-    updateKeyboardHeight();
-    // The buttons have moved up with the keyboard, and may now cover the field.
-    if (document.activeElement?.matches('input[type=text]')) {
-      document.activeElement.scrollIntoView({ block: 'nearest' });
-    }
-  });
-  updateKeyboardHeight();
 }

@@ -51,6 +51,17 @@ for (const [name, openKeyboard] of Object.entries(keyboards)) {
     await expectAboveKeyboard(page.getByRole('textbox'));
   });
 
+  test(`a keyboard that ${name} leaves the line that’s being typed above the footer`, async ({ page }) => {
+    await open(page, 'concepts/latency/explain/');
+    const field = page.getByRole('textbox');
+    await field.tap();
+    await openKeyboard(page);
+    for (const lineCount of [1, 6, 20]) {
+      await page.keyboard.type('\nA'.repeat(lineCount));
+      await expectAboveKeyboard(field);
+    }
+  });
+
   test(`a keyboard that ${name} doesn’t hide a card’s Save button`, async ({ page }) => {
     await fillNewCard(page, 'When is a hint handed off?', 'When the replica is back.');
     await openKeyboard(page);

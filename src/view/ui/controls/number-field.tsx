@@ -6,7 +6,6 @@ import fieldStyles from './number-field.module.css';
 import optionStyles from '#view/ui/answers/option.module.css';
 import { describeAmbiguousNumber } from './number-input.ts';
 import { enterKeyProps } from './enter-key.ts';
-import { scrollFieldIntoView } from './scroll-field-into-view.ts';
 
 interface NumberFieldProps {
   /** Whether digits typed anywhere on the page go into this field. */
@@ -50,7 +49,6 @@ export function NumberField(props: NumberFieldProps) {
         <input
           id={id}
           type="text"
-          onFocus={scrollFieldIntoView}
           inputMode="decimal"
           autoComplete="off"
           value={value}

@@ -17,7 +17,6 @@ import { OptionList } from '#view/ui/answers/option-list.tsx';
 import type { AnswerOption } from '#view/ui/answers/option-row.tsx';
 import { Disclosure } from '#view/ui/controls/disclosure.tsx';
 import { useScrollAnchor } from '#view/ui/layout/use-scroll-anchor.ts';
-import { scrollFieldIntoView } from '#view/ui/controls/scroll-field-into-view.ts';
 import styles from './design-review-screen.module.css';
 import { Bullets, DisclosureTitle, RelatedRisks } from './review-components.tsx';
 
@@ -97,7 +96,6 @@ function AnswerField({
         aria-describedby={`${fieldId}-help`}
         value={editor.text(id)}
         onInput={(event) => editor.type(id, event.currentTarget.value)}
-        onFocus={scrollFieldIntoView}
         onBlur={() => void editor.save()}
       />
       <LengthNotice text={editor.text(id)} />

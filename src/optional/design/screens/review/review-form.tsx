@@ -11,7 +11,6 @@ import { ProgressRing } from '#view/ui/drawing/progress-ring.tsx';
 import { Footer } from '#view/ui/layout/footer.tsx';
 import { Sheet } from '#view/ui/layout/sheet.tsx';
 import { focusNextTextarea, enterKeyProps } from '#view/ui/controls/enter-key.ts';
-import { scrollFieldIntoView } from '#view/ui/controls/scroll-field-into-view.ts';
 import { classNames } from '#view/ui/styles/class-names.ts';
 import type { DesignReviewModel } from './design-review-model.ts';
 import styles from './design-review-screen.module.css';
@@ -102,7 +101,6 @@ const NameField = ({ editor }: { readonly editor: WritingEditor }): VNode => (
         value={editor.text('system')}
         onInput={(event) => editor.type('system', event.currentTarget.value)}
         {...enterKeyProps('next', focusFirstAnswer)}
-        onFocus={scrollFieldIntoView}
         onBlur={() => void editor.save()}
       />
     </label>
@@ -119,5 +117,5 @@ function focusFirstAnswer(nameInput: HTMLElement): void {
 function formatSaveStatus({ isTooLong, isSaved, row }: WritingEditor): string {
   if (isTooLong) return 'Some text is too long to save';
   // A review that's still blank, or that another device has deleted, isn't stored.
-  return isSaved && hasWritingContent(row) ? 'Saved on this device' : 'Saves when you leave the field';
+  return isSaved && hasWritingContent(row) ? 'Saved on this device' : 'Saves as you type';
 }

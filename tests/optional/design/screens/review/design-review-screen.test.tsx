@@ -94,7 +94,7 @@ test('the screen says when a review will be saved and when it has been, and app 
   const { services } = await renderDesignReview();
   typeInto(await findSystemField(), 'Checkout');
   typeInto(getAnswerField(/what-if-fog/), 'We wait.');
-  expect(screen.getByText('Saves when you leave the field')).toBeTruthy();
+  expect(screen.getByText('Saves as you type')).toBeTruthy();
   expect(services.countUpdateHolds()).toBe(1);
   fireEvent.blur(getAnswerField(/what-if-fog/));
   expect(await screen.findByText('Saved on this device')).toBeTruthy();
