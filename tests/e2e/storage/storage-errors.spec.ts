@@ -123,6 +123,20 @@ async function gradeWhileFull(page: Page, origin: string): Promise<void> {
   await gradeCard(page, 'Good');
 }
 
+test('a save that fails at the bottom of a long screen is reported without scrolling', async ({ page }) => {
+  await page.setViewportSize({ width: 360, height: 480 });
+  await open(page, 'concepts/latency/explain/');
+  await page.getByRole('textbox').waitFor();
+  await page.evaluate(() => {
+    IDBObjectStore.prototype.add = () => {
+      throw new DOMException('The disk is full.', 'QuotaExceededError');
+    };
+  });
+  await page.keyboard.type('A\n'.repeat(10));
+  await expect(page.locator('main').getByText(/out of space/)).toBeInViewport({ ratio: 1 });
+  await buttonNamed(page, 'Try again').tap({ trial: true, scroll: 'none' });
+});
+
 /** Leaves the database as the previous projection version would have, but without rows, so that an update needs space. */
 async function downgradeDatabase(page: Page): Promise<void> {
   await page.goto('version.json');

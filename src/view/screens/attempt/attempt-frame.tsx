@@ -52,7 +52,6 @@ export function AttemptFrame(props: AttemptFrameProps): VNode {
   useFragmentSync(model, defaultFragment);
   // Don't prompt the learner to update the app while a question is on screen.
   useEffect(() => (showsQuestion ? navigation.suppressUpdatePrompt() : undefined), [showsQuestion]);
-  const storageNotice = <StorageNotice error={error} onRetry={() => void model.retry()} />;
 
   return (
     <StudyFrame
@@ -64,8 +63,7 @@ export function AttemptFrame(props: AttemptFrameProps): VNode {
       progress={openItem && <AttemptProgress model={model} openItem={openItem} />}
     >
       <InterruptionNotice model={model} />
-      {/* A result or a start page can be several screens long, so the warning goes above it. */}
-      {!openItem && storageNotice}
+      <StorageNotice error={error} onRetry={() => void model.retry()} />
       {openItem && <OpenItemView key={itemKey} {...{ model, openItem, Case }} onNext={onNext ?? model.next} />}
       {/* The result appears once it's been saved. If saving fails, it appears with a notice that says so. */}
       {isSaving && <p class="quiet">Saving your answers.</p>}
@@ -77,7 +75,6 @@ export function AttemptFrame(props: AttemptFrameProps): VNode {
         ))}
       {!openItem && !attempt && children}
       <NewAttemptDialog model={model} />
-      {openItem && storageNotice}
     </StudyFrame>
   );
 }
