@@ -76,7 +76,12 @@ export function compileFiles(sourceCourse: Course): CompiledFiles {
   const cards = { ...buildDeck(course, paragraphs, sectionIdByCard), cases: listCaseMetadata(caseBank) };
   const masteryGoals = buildMasteryGoals(course, { deck: cards, paragraphs, quizzes, puzzles: puzzleIndex.puzzles });
   const prompts = buildExplainPrompts(course);
-  const deck: Deck = { ...cards, masteryGoals, prompts: prompts.map((prompt) => pick(prompt, 'id', 'concept')) };
+  const promptSummaries = prompts.map(({ id, concept, points }) => ({
+    id,
+    concept,
+    pointIds: points.map((point) => point.id),
+  }));
+  const deck: Deck = { ...cards, masteryGoals, prompts: promptSummaries };
   const files = new Map<string, object>();
   const trackIndex = buildTrackIndex(course, moduleSummaries, quizzes);
   files.set('track', trackIndex);

@@ -21,9 +21,10 @@ export interface ExplainPromptSummary {
   /** The ID of the card row that has its schedule, in the form `explain:<concept>/<id>`. */
   readonly id: string;
   readonly concept: string;
+  readonly pointIds: readonly string[];
 }
 
-export interface ExplainPrompt extends ExplainPromptSummary, Pick<OwnWords, 'prompt' | 'points'> {
+export interface ExplainPrompt extends Omit<ExplainPromptSummary, 'pointIds'>, Pick<OwnWords, 'prompt' | 'points'> {
   /** The URL of the step that teaches the answer. */
   readonly lessonPath: string;
 }

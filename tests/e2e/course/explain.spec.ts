@@ -37,7 +37,8 @@ test('a review ends with a prompt, whose answer survives a reload, can be undone
   await page.getByRole('link', { name: 'Explain one idea', exact: true }).click();
   await expectFocusOn(page, markupToPlainText(prompt!.prompt));
   await expect(page.getByRole('checkbox')).toHaveCount(0);
-  await page.getByRole('textbox').fill(WORDS);
+  // The field doesn't have the focus yet.
+  await page.keyboard.type(WORDS);
   await waitForReadingTime(page);
   await buttonNamed(page, 'Show a model answer').dblclick();
   await expectFocusOn(page, /Which did you cover/);

@@ -12,7 +12,7 @@ import type { EventBody, GradeOutcome } from '#study/progress/log/event.ts';
 import { computeMemoryDigest } from '#study/scheduling/card-schedule.ts';
 import type { Grade } from '#study/scheduling/memory.ts';
 import { getEffectiveDueDay } from '#study/scheduling/next-day.ts';
-import type { Instant } from '#study/scheduling/study-day.ts';
+import { type Instant, toStudyDay } from '#study/scheduling/study-day.ts';
 import {
   createCardGradedEvent,
   getMemoryBeforeGrade,
@@ -29,7 +29,8 @@ type Dependencies = Pick<Services, 'progress' | 'content'>;
 
 /**
  * Returns the events to write for a journal entry. Returns none if the entry answers an item in an attempt, and another
- * tab or device has answered that item or finished the attempt in the meantime.
+ * tab or device has answered that item or finished the attempt in the meantime, or if it answers a prompt that already
+ * has that day's answer.
  */
 export async function completePendingEvents(
   entry: JournalEntry,
@@ -46,6 +47,11 @@ export async function completePendingEvents(
       const isRefused = await isCaseAnswered(event, services);
       if (!isRefused.ok) return isRefused;
       if (isRefused.value) return ok([]);
+    }
+    if (event.kind === 'explanationGraded') {
+      const prompt = await services.progress.row('card', event.card);
+      if (!prompt.ok) return prompt;
+      if (prompt.value?.lastDay === toStudyDay(entry)) return ok([]);
     }
     const body = isUnscheduled(event) ? await completeEvent(event, entry, services) : ok(event);
     if (!body.ok) return body;

@@ -4,8 +4,12 @@ import type { StorageError } from '#device/storage/progress-store.ts';
 import type { Services } from '../services.ts';
 import type { JournalEntry } from './journal.ts';
 import { isUnscheduled } from './pending-event.ts';
+import { isOutdatedKeystroke } from './typing-runs.ts';
 
 type Dependencies = Pick<Services, 'journal' | 'progress' | 'content'>;
+
+/** These answers are complete events, but the log refuses them if it already has an answer. */
+const REFUSABLE_KINDS: ReadonlySet<string> = new Set<EventBody['kind']>(['caseAnswered', 'explanationGraded']);
 
 /**
  * Writes one entry to the log, then removes it from the journal. Returns the events that were written. There are none
@@ -15,8 +19,7 @@ export async function moveEntryToLog(
   services: Dependencies,
   entry: JournalEntry,
 ): Promise<Result<readonly ProgressEvent[], StorageError>> {
-  // A case's answer grades no card, but the log may have to refuse it.
-  const bodies = entry.events.some((event) => isUnscheduled(event) || event.kind === 'caseAnswered')
+  const bodies = entry.events.some((event) => isUnscheduled(event) || REFUSABLE_KINDS.has(event.kind))
     ? await (await import('./complete-event.ts')).completePendingEvents(entry, services)
     : ok(entry.events as readonly EventBody[]);
   if (!bodies.ok) return bodies;
@@ -37,6 +40,8 @@ export async function moveJournalToLog(services: Dependencies): Promise<StorageE
   // learner keeps typing a design review. That's why the loop checks that each entry is still there.
   const summary = await progress.summary();
   if (!summary.ok) return summary.error;
+  // These go first, because on a full disk they'd stay in the journal, and be shown instead of the log's text.
+  for (const entry of journal.entries()) if (await isOutdatedKeystroke(progress, entry)) journal.remove(entry);
   for (const entry of journal.entries()) {
     if (!journal.entries().some(({ token }) => token === entry.token)) continue;
     const writeResult = await moveEntryToLog(services, entry).catch((error: unknown) =>

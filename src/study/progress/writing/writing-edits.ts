@@ -5,6 +5,7 @@ import {
   listFieldNames,
   isWritingDeleted,
   MARKUP_FIELD,
+  NOTE_TARGET_FIELDS,
   getFieldText,
   type FieldTexts,
   type WritingKind,
@@ -37,7 +38,7 @@ export function buildWritingEdit(key: string, shownRow: WritingRow | undefined, 
   const edit = buildReplacingEdit(
     shownRow,
     Object.fromEntries(changedFields),
-    (field, text) => text === getFieldText(shownRow, field),
+    (field, text) => NOTE_TARGET_FIELDS.has(field) || text === getFieldText(shownRow, field),
   );
   return shownRow.deletions.length > 0 ? { ...edit, ...buildUndeleteEdit(shownRow) } : edit;
 }

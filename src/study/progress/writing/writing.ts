@@ -79,6 +79,12 @@ export function getFieldText(row: WritingRow | undefined, field: string): string
   return row.versions.findLast((version) => version.field === field && version.text !== '')?.text ?? '';
 }
 
+/** Reorders the row's versions so that, in a conflict, `getFieldText` returns one of the preferred ones. */
+export const preferVersions = (row: WritingRow, preferred: ReadonlySet<string>): WritingRow => ({
+  ...row,
+  versions: row.versions.toSorted((a, b) => Number(preferred.has(a.version)) - Number(preferred.has(b.version))),
+});
+
 export const listFieldNames = (row: WritingRow): readonly string[] => [
   ...new Set(row.versions.map(({ field }) => field)),
 ];
@@ -110,8 +116,16 @@ export const IMPORT_FIELD = 'import';
  */
 export const MARKUP_FIELD = 'markup';
 
+/** The fields of a `note` that describe what it's about. */
+export const NOTE_TARGET_FIELDS: ReadonlySet<string> = new Set(['module', 'title', 'quote']);
+
 /** The app sets these fields itself, so the learner is never asked to resolve a conflict in them. */
-const metadataFields: ReadonlySet<string> = new Set([REVISION_FIELD, IMPORT_FIELD, MARKUP_FIELD]);
+const metadataFields: ReadonlySet<string> = new Set([
+  REVISION_FIELD,
+  IMPORT_FIELD,
+  MARKUP_FIELD,
+  ...NOTE_TARGET_FIELDS,
+]);
 
 /**
  * Returns the names of the fields that have more than one distinct text, apart from metadata fields. A deleted or blank

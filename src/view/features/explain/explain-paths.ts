@@ -2,9 +2,6 @@ export const EXPLAIN_TITLE = 'Explain it';
 
 export const getExplainPath = (conceptId: string): string => `/concepts/${conceptId}/explain/`;
 
-/** Each day's answer to a prompt has its own note, so that a prompt that comes back starts with an empty field. */
-export const getExplanationNoteKey = (promptId: string, day: number): string => `${promptId}:${day}`;
-
 /** Returns the page of the prompt that a note's key refers to, or `undefined` for any other note. */
 export function findExplanationPath(noteKey: string): string | undefined {
   const [, conceptId, promptName] = /^explain:([^/]+)\/([^:]+):/.exec(noteKey) ?? [];

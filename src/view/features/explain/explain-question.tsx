@@ -15,18 +15,19 @@ import type { Hue } from '#view/ui/styles/hue.ts';
 import { CardSurface } from '#view/features/cards/card-surface.tsx';
 import { isDoubleTap } from '#view/features/cards/double-tap.ts';
 import { NoteField, updateNoteFields } from '#view/features/notes/note-field.tsx';
+import { QuotedNote } from '#view/features/notes/quoted-note.tsx';
 import { useAnswerClock } from '#view/features/page/answer-clock.ts';
+import { StorageNotice } from '#view/features/saving/storage-notice.tsx';
 import { useWriting } from '#view/features/writing/use-writing.ts';
 import { PointsChecklist, REVEAL_LABEL, getFinishLabel } from './answer-points.tsx';
-import { EXPLAIN_TITLE, getExplanationNoteKey } from './explain-paths.ts';
+import { EXPLAIN_TITLE } from './explain-paths.ts';
+import type { PromptProgress } from './read-prompt-progress.ts';
 import styles from './explain.module.css';
 
-interface ExplainQuestionProps {
+interface ExplainQuestionProps extends PromptProgress {
   readonly prompt: ExplainPrompt;
   readonly conceptName: string;
   readonly hue?: Hue | undefined;
-  /** `undefined` until the log has been read. */
-  readonly preview: GradePreview | undefined;
   readonly onGraded: (event: EventBody) => void;
   /** Until the points are shown, `skip` is in the footer and `aside` is at the bottom of the card. */
   readonly skip?: ComponentChildren;
@@ -35,7 +36,7 @@ interface ExplainQuestionProps {
 
 /** Asks an own-words prompt, and then which points the answer covered. Give it a new `key` for each answer. */
 export function ExplainQuestion(props: ExplainQuestionProps): VNode {
-  const { prompt, conceptName, hue, preview, onGraded, skip, aside } = props;
+  const { prompt, conceptName, hue, preview, note, onGraded, skip, aside } = props;
   const { clock, navigation } = useServices();
   const [ticked, setTicked] = useTickedPoints(prompt, preview);
   const isRevealed = ticked !== null;
@@ -57,7 +58,7 @@ export function ExplainQuestion(props: ExplainQuestionProps): VNode {
     step();
   };
   const finish = (): void => {
-    if (preview && ticked) onGraded(createExplanationEvent(refreshGradePreview(preview, clock.now()), prompt, ticked));
+    if (ticked) onGraded(createExplanationEvent(refreshGradePreview(preview, clock.now()), prompt, ticked));
   };
   return (
     <>
@@ -65,12 +66,12 @@ export function ExplainQuestion(props: ExplainQuestionProps): VNode {
         <h2 class={styles.prompt} id={promptId} ref={promptRef} tabIndex={-1} data-answered={isRevealed || undefined}>
           <Prose text={prompt.prompt} />
         </h2>
-        {preview && <TypedAnswer {...{ prompt, conceptName, isRevealed }} day={preview.today} describedBy={promptId} />}
+        <ExplanationNote {...{ prompt, conceptName, note, isRevealed }} describedBy={promptId} />
         {isRevealed ? (
           <div class={styles.points} ref={pointsRef} tabIndex={-1}>
             <PointsChecklist
               points={prompt.points}
-              missed={preview?.row?.missedPoints}
+              missed={preview.row?.missedPoints}
               ticked={ticked}
               onChange={setTicked}
             />
@@ -80,7 +81,7 @@ export function ExplainQuestion(props: ExplainQuestionProps): VNode {
         )}
       </CardSurface>
       <StudyFooter canScroll onBack={isRevealed ? () => setTicked(null) : undefined} secondary={!isRevealed && skip}>
-        <Button variant="go" isDisabled={!preview} onClick={unlessDoubleTap(isRevealed ? finish : () => setTicked([]))}>
+        <Button variant="go" onClick={unlessDoubleTap(isRevealed ? finish : () => setTicked([]))}>
           {isRevealed ? getFinishLabel(ticked) : REVEAL_LABEL}
         </Button>
       </StudyFooter>
@@ -91,13 +92,13 @@ export function ExplainQuestion(props: ExplainQuestionProps): VNode {
 /** The IDs of the ticked points, or `null` until the points are shown. They survive a reload, but not the answer. */
 function useTickedPoints(
   prompt: ExplainPrompt,
-  preview: GradePreview | undefined,
+  preview: GradePreview,
 ): readonly [readonly string[] | null, (ticked: readonly string[] | null) => void] {
   const { navigation } = useServices();
-  const content = [prompt.id, preview?.today, preview?.row?.reps ?? 0];
+  const content = [prompt.id, preview.today, preview.row?.reps ?? 0];
   const record = useMemo(() => openVisitRecord<readonly string[] | null>(navigation, 'explain', content), content);
   const [changed, setChanged] = useState<readonly string[] | null>();
-  const saved = useMemo(() => (preview && record.read()) ?? null, [record]);
+  const saved = useMemo(() => record.read() ?? null, [record]);
   const setTicked = (ticked: readonly string[] | null): void => {
     record.save(ticked);
     setChanged(ticked);
@@ -105,31 +106,31 @@ function useTickedPoints(
   return [changed === undefined ? saved : changed, setTicked];
 }
 
-interface TypedAnswerProps extends Pick<ExplainQuestionProps, 'prompt' | 'conceptName'> {
-  readonly day: number;
+interface ExplanationNoteProps extends Pick<ExplainQuestionProps, 'prompt' | 'conceptName' | 'note'> {
   readonly isRevealed: boolean;
   readonly describedBy: string;
 }
 
-/** A typed answer is saved as a note. */
-function TypedAnswer({ prompt, conceptName, day, isRevealed, describedBy }: TypedAnswerProps): VNode | null {
-  const [key] = useState(getExplanationNoteKey(prompt.id, day));
-  const note = useWriting('note', key);
-  const text = note.text('text').trim();
+/** A typed answer is saved as a note, which stays the same one even if the day ends in the meantime. */
+function ExplanationNote({ prompt, conceptName, note, isRevealed, describedBy }: ExplanationNoteProps): VNode {
+  const [initialNote] = useState(note);
+  const editor = useWriting('note', initialNote.key, initialNote);
   if (isRevealed) {
-    return text === '' ? null : (
-      <blockquote class={`quiet ${styles.typed}`} dir="auto">
-        {text}
-      </blockquote>
+    return (
+      <>
+        <QuotedNote editor={editor} class="quiet" />
+        <StorageNotice error={editor.error} onRetry={() => void editor.retry()} />
+      </>
     );
   }
   const target = { module: '', title: `${EXPLAIN_TITLE}: ${conceptName}`, quote: markupToPlainText(prompt.prompt) };
   return (
     <NoteField
-      editor={note}
+      editor={editor}
       label="Say your answer aloud, or type it here."
       describedBy={describedBy}
-      onInput={(typed) => updateNoteFields(note, typed === '' ? null : target, typed)}
+      takesTyping
+      onInput={(typed) => updateNoteFields(editor, typed === '' ? null : target, typed)}
     />
   );
 }

@@ -28,6 +28,9 @@ const kindLabels: Readonly<Record<WritingKind, string>> = {
 const fieldLabels = {
   prompt: 'The question',
   answer: 'The answer',
+  tags: 'The list of tags',
+  concept: 'The concept',
+  reversed: 'Whether it’s reversed',
   text: 'The text',
   system: 'The name',
   link: 'The configuration',

@@ -9,7 +9,7 @@ export type WritingEditor = ReturnType<typeof useWriting>;
 
 /**
  * Edits a writing (text that the learner types, such as a note) whose fields autosave. Call `type` on each input event
- * and `save` when a field loses focus. It also saves when the page is hidden or the component unmounts.
+ * and `save` when a field loses focus. It also saves after a pause, and when the page is hidden or the component unmounts.
  *
  * `key` must not change while the component is mounted. Pass `initialRow` if the row has already been read.
  */
@@ -17,10 +17,11 @@ export function useWriting(kind: WritingKind, key: string, initialRow?: WritingR
   const { navigation } = useServices();
   const model = useScreenModel((services) => createWritingModel(services, kind, key, initialRow));
   const isSaved = model.isSaved.value;
-  // Don't prompt the learner to reload for an update while they have unsaved text.
-  useEffect(() => (isSaved ? undefined : navigation.suppressUpdatePrompt()), [isSaved]);
+  const { row, error, isEditing } = model.state.value;
+  // Don't prompt the learner to reload for an update while they're typing or have unsaved text.
+  const isBusy = isEditing || !isSaved;
+  useEffect(() => (isBusy ? navigation.suppressUpdatePrompt() : undefined), [isBusy]);
   useEffect(() => onPageLeave(() => void (model.isSaved.value || model.save())), []);
-  const { row, error } = model.state.value;
   const isTooLong = model.isTooLong.value;
   const { text, type, save, finish, remove, retry } = model;
   return {

@@ -1,10 +1,11 @@
 /**
  * The model for editing one writing, such as a note. Text is saved in two stages. Each keystroke goes into the journal
  * (a write-ahead buffer in `localStorage`), replacing the previous keystroke's entry. The log then gets a single event
- * when the learner leaves the field. Text that's too long for the log is stored as a draft instead.
+ * when the learner pauses or leaves the field. Text that's too long for the log is stored as a draft instead.
  */
 import { computed } from '@preact/signals';
 import type { WritingEdit } from '#study/progress/log/event.ts';
+import { getAutosaveTime, type TypingTimes } from '#study/progress/writing/autosave.ts';
 import {
   applyWritingEdit,
   buildDeleteEdit,
@@ -14,6 +15,7 @@ import {
 import {
   createEmptyWriting,
   getFieldText,
+  preferVersions,
   type FieldTexts,
   type WritingKind,
   type WritingRow,
@@ -21,6 +23,7 @@ import {
 import { openDraft } from '#device/services/browser/drafts.ts';
 import type { JournalEntry } from '#device/services/journal/journal.ts';
 import { moveEntryToLog } from '#device/services/journal/journal-to-log.ts';
+import { getKeystrokeVersion } from '#device/services/journal/typing-runs.ts';
 import { createVersionId } from '#device/services/study/version-id.ts';
 import type { StorageError } from '#device/storage/progress-store.ts';
 import type { Services } from '#device/services/services.ts';
@@ -37,6 +40,8 @@ interface WritingState {
   readonly tooLongTexts: FieldTexts;
   /** Whether the journal has edits to this writing, other than `typing`, that haven't been written to the log yet. */
   readonly hasPendingWrites: boolean;
+  /** True from a keystroke until the learner leaves the field, even if an autosave has stored their text. */
+  readonly isEditing: boolean;
   readonly error: StorageError | null;
 }
 
@@ -52,6 +57,8 @@ interface TypingState {
   /** The latest keystroke's version ID and journal entry. */
   readonly version: string;
   readonly entry: JournalEntry;
+  /** When the first of these edits was typed, on the `pageAgeMs` clock. */
+  readonly firstKeyMs: number;
 }
 
 /**
@@ -85,9 +92,16 @@ export function createWritingModel(services: Services, kind: WritingKind, key: s
     typing: null,
     tooLongTexts: draft.restored ?? {},
     hasPendingWrites: false,
+    isEditing: false,
     error: null,
   });
   const queue = createWriteQueue(services, (error) => set({ error }));
+  /** The versions that were typed here. They stay in the field if another tab or device writes a conflicting one. */
+  const ownVersions = new Set<string>();
+  let runId = createVersionId(services);
+  let keystrokeCount = 0;
+  let autosaveTimer: ReturnType<typeof setTimeout> | undefined;
+  let lastSave: TypingTimes['lastSave'] = null;
 
   const applyEntries = (row: WritingRow, entries: readonly JournalEntry[]) =>
     applyJournalEdits(kind, [row], entries).get(key) ?? row;
@@ -105,7 +119,7 @@ export function createWritingModel(services: Services, kind: WritingKind, key: s
       const pendingEntries = listPendingEntries();
       const row = (rowResult.ok ? rowResult.value : state.value.row) ?? createEmptyWriting(key);
       set({
-        row: applyEntries(row, pendingEntries),
+        row: preferVersions(applyEntries(row, pendingEntries), ownVersions),
         hasPendingWrites: pendingEntries.length > 0,
         ...(!rowResult.ok && { error: rowResult.error }),
       });
@@ -122,6 +136,22 @@ export function createWritingModel(services: Services, kind: WritingKind, key: s
     await queue.add(() => moveEntryToLog(services, entry));
     set({ hasPendingWrites: listPendingEntries().length > 0 });
     return !state.value.hasPendingWrites;
+  };
+
+  const endTypingRun = ({ version, entry }: TypingState): Promise<boolean> => {
+    clearTimeout(autosaveTimer);
+    ownVersions.add(version);
+    runId = createVersionId(services);
+    return commit(entry);
+  };
+
+  const scheduleAutosave = (typing: TypingState): void => {
+    const nowMs = services.pageAgeMs();
+    const atMs = getAutosaveTime({ firstKeyMs: typing.firstKeyMs, lastKeyMs: nowMs, lastSave });
+    autosaveTimer = setTimeout(() => {
+      lastSave = { atMs, textCharacters: JSON.stringify(typing.texts).length };
+      void endTypingRun(typing);
+    }, atMs - nowMs);
   };
 
   const addToJournal = (edit: WritingEdit, version = createVersionId(services)) =>
@@ -141,8 +171,9 @@ export function createWritingModel(services: Services, kind: WritingKind, key: s
     const previousTyping = state.value.typing;
     // Another tab or screen may have moved the entry to the log, in which case typing continues from that version.
     if (previousTyping && !journal.entries().some(({ token }) => token === previousTyping.entry.token)) {
-      void commit(previousTyping.entry);
+      void endTypingRun(previousTyping);
     }
+    clearTimeout(autosaveTimer);
     const { typing, row } = state.value;
     const baseRow = typing?.baseRow ?? row ?? createEmptyWriting(key);
     const texts = { ...typing?.texts, [field]: text };
@@ -154,9 +185,11 @@ export function createWritingModel(services: Services, kind: WritingKind, key: s
       const previousVersions = typing
         ? Object.keys(edit.texts ?? {}).map((name) => ({ field: name, version: typing.version }))
         : [];
-      const version = createVersionId(services);
+      const version = getKeystrokeVersion(runId, ++keystrokeCount);
       const entry = addToJournal({ ...edit, replaces: [...(edit.replaces ?? []), ...previousVersions] }, version);
-      set({ typing: { baseRow, texts, version, entry } });
+      const nextTyping = { baseRow, texts, version, entry, firstKeyMs: typing?.firstKeyMs ?? services.pageAgeMs() };
+      set({ typing: nextTyping, isEditing: true });
+      scheduleAutosave(nextTyping);
     }
     // Only remove the previous keystroke's entry now that its replacement, if any, is in the journal.
     if (typing) journal.remove(typing.entry);
@@ -167,7 +200,8 @@ export function createWritingModel(services: Services, kind: WritingKind, key: s
   /** Writes any edits to the log, and resolves to whether it now holds everything that was typed. */
   const save = async (): Promise<boolean> => {
     const { typing } = state.value;
-    if (typing) return (await commit(typing.entry)) && !isTooLong.value;
+    set({ isEditing: false });
+    if (typing) return (await endTypingRun(typing)) && !isTooLong.value;
     await queue.flush();
     set({ hasPendingWrites: listPendingEntries().length > 0 });
     return !state.value.hasPendingWrites && !isTooLong.value;

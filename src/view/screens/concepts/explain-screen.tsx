@@ -1,15 +1,13 @@
 import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import { formatCount } from '#base/plural.ts';
-import { ok, type Result } from '#base/result.ts';
 import type { KeyConceptSummary } from '#content/compiled.ts';
 import type { ExplainPrompt } from '#content/reference/explain-prompt.ts';
 import type { EventBody, ProgressEvent } from '#study/progress/log/event.ts';
 import { href } from '#device/services/browser/navigation-service.ts';
 import { createWriteQueue } from '#device/services/journal/write-queue.ts';
-import { type Services, useServices } from '#device/services/services.ts';
-import { PROMPT_REVISION } from '#device/services/study/explanation-event.ts';
-import { type GradePreview, previewGrades } from '#device/services/study/grading.ts';
+import { useServices } from '#device/services/services.ts';
+import { findTodaysExplanation } from '#device/services/study/todays-explanation.ts';
 import type { StorageError } from '#device/storage/progress-store.ts';
 import { Prose } from '#view/figures/prose.tsx';
 import { Button } from '#view/ui/controls/button.tsx';
@@ -24,6 +22,7 @@ import { buildGradeUndoEvents } from '#view/features/cards/grade-undo-events.ts'
 import { PointsList } from '#view/features/explain/answer-points.tsx';
 import { EXPLAIN_TITLE, getPromptFragment } from '#view/features/explain/explain-paths.ts';
 import { ExplainQuestion } from '#view/features/explain/explain-question.tsx';
+import { type PromptProgress, readPromptProgress } from '#view/features/explain/read-prompt-progress.ts';
 import { PageHeader } from '#view/features/page/page-header.tsx';
 import type { Screen } from '#view/features/page/screen.ts';
 import { useProgress } from '#view/features/page/use-progress.ts';
@@ -52,12 +51,15 @@ export const explainScreen: Screen<ExplainData> = {
 
 function ExplainView({ data: { concept, hue, prompts } }: { readonly data: ExplainData }): VNode {
   const services = useServices();
-  const { value: previews, error, retry } = useProgress(() => readPreviews(services, prompts), { kinds: ['card'] });
+  const [chosen, setChosen] = useState<string>();
+  const promptIds = prompts.map(({ id }) => id);
+  const { value, error, retry } = useProgress(() => readPromptProgress(services, promptIds), { kinds: ['card'] });
   const [writeError, setWriteError] = useState<StorageError | null>(null);
   const [queue] = useState(() => createWriteQueue(services, setWriteError));
-  const [chosen, setChosen] = useState<string>();
-  const prompt = previews && choosePrompt(prompts, previews, chosen ?? services.navigation.currentUrl().fragment);
-  const preview = previews?.find(({ card }) => card === prompt?.id);
+  const prompt = value && choosePrompt(prompts, value, chosen ?? services.navigation.currentUrl().fragment);
+  const progress = value?.find(({ preview }) => preview.card === prompt?.id);
+  const todaysAnswer =
+    progress && findTodaysExplanation(progress.preview, writeError ? services.journal.entries() : []);
   const [undoEvents, setUndoEvents] = useState<readonly EventBody[]>([]);
   useUrlSync({ fragment: prompt && getPromptFragment(prompt.id), onChange: ({ fragment }) => setChosen(fragment) });
   const nextPrompt = prompt && prompts.length > 1 && prompts.at(prompts.indexOf(prompt) + 1 - prompts.length);
@@ -73,7 +75,7 @@ function ExplainView({ data: { concept, hue, prompts } }: { readonly data: Expla
   };
   const conceptPath = `/concepts/${concept.id}/`;
   const skip = nextPrompt && <FooterAction onClick={showNext}>Next prompt</FooterAction>;
-  const isSuspended = preview?.row?.isSuspended === true;
+  const isSuspended = progress?.preview.row?.isSuspended === true;
   return (
     <StudyFrame
       hue={hue}
@@ -86,11 +88,11 @@ function ExplainView({ data: { concept, hue, prompts } }: { readonly data: Expla
       }
     >
       <StorageNotice error={writeError ?? error} onRetry={() => void queue.flush().then(retry)} />
-      {!preview && <p class="read">Answer in your own words, and then tick the points that you covered.</p>}
-      {prompt && preview && preview.row?.lastDay !== preview.today && (
+      {!progress && <p class="read">Answer in your own words, and then tick the points that you covered.</p>}
+      {prompt && progress && !todaysAnswer && (
         <ExplainQuestion
           key={prompt.id}
-          {...{ prompt, preview, skip }}
+          {...{ prompt, skip, ...progress }}
           conceptName={concept.name}
           onGraded={(event) => write([event])}
           aside={
@@ -100,9 +102,9 @@ function ExplainView({ data: { concept, hue, prompts } }: { readonly data: Expla
           }
         />
       )}
-      {prompt && preview && preview.row?.lastDay === preview.today && (
+      {prompt && todaysAnswer && (
         <>
-          <TodaysAnswer key={prompt.id} prompt={prompt} missed={preview.row.missedPoints ?? []} />
+          <TodaysAnswer key={prompt.id} prompt={prompt} missed={todaysAnswer.missedPoints} />
           <StudyFooter secondary={skip} isCentred={!skip}>
             <Button variant="go" href={href(conceptPath)} returns>
               Done
@@ -142,20 +144,13 @@ function TodaysAnswer({
 /** Unless the fragment names a prompt, the one that was answered longest ago goes first. */
 function choosePrompt(
   prompts: readonly ExplainPrompt[],
-  previews: readonly GradePreview[],
+  progress: readonly PromptProgress[],
   fragment: string,
 ): ExplainPrompt | undefined {
-  const getLastDay = ({ id }: ExplainPrompt): number => previews.find(({ card }) => card === id)?.row?.lastDay ?? 0;
+  const getLastDay = ({ id }: ExplainPrompt): number =>
+    progress.find(({ preview }) => preview.card === id)?.preview.row?.lastDay ?? 0;
   return (
     prompts.find(({ id }) => getPromptFragment(id) === fragment) ??
     prompts.toSorted((a, b) => getLastDay(a) - getLastDay(b))[0]
   );
-}
-
-async function readPreviews(
-  services: Services,
-  prompts: readonly ExplainPrompt[],
-): Promise<Result<readonly GradePreview[], StorageError>> {
-  const results = await Promise.all(prompts.map(({ id }) => previewGrades(services, id, PROMPT_REVISION)));
-  return results.find((result) => !result.ok) ?? ok(results.flatMap((result) => (result.ok ? result.value : [])));
 }

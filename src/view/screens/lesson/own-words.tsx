@@ -7,9 +7,11 @@ import { PointsChecklist, PointsList, REVEAL_LABEL, getFinishLabel } from '#view
 import { StorageNotice } from '#view/features/saving/storage-notice.tsx';
 import { LengthNotice } from '#view/features/writing/length-notice.tsx';
 import { ConflictResolver } from '#view/features/writing/conflict-resolver.tsx';
+import { TypedAnswer } from '#view/features/writing/typed-answer.tsx';
 import { useWriting } from '#view/features/writing/use-writing.ts';
 import { useAnswerClock } from '#view/features/page/answer-clock.ts';
 import { Button } from '#view/ui/controls/button.tsx';
+import { useTypeAhead } from '#view/ui/controls/type-ahead.ts';
 import { Sheet } from '#view/ui/layout/sheet.tsx';
 import type { LessonModel } from './lesson-model.ts';
 import type { OwnWordsProgress } from './lesson-state.ts';
@@ -32,6 +34,8 @@ export function OwnWordsQuestion({ block, model }: OwnWordsQuestionProps) {
   const coveredCountText = records[block.id]?.answer?.choice;
   const labelId = useId();
   const stageRef = useRef<HTMLDivElement>(null);
+  const fieldRef = useRef<HTMLTextAreaElement>(null);
+  useTypeAhead(fieldRef);
   const answerEditor = useWriting('answer', writingKey);
   const answerText = answerEditor.text('text');
   const [askedAtMs, setAskedAtMs] = useState(readClockMs);
@@ -69,21 +73,24 @@ export function OwnWordsQuestion({ block, model }: OwnWordsQuestionProps) {
       <StorageNotice error={answerEditor.error} onRetry={() => void answerEditor.retry()} />
       <ConflictResolver kind="answer" row={answerEditor.row} labels={{ text: 'Your answer' }} />
       {stage === 'write' ? (
-        <label class="field">
-          <span class="quiet">
-            Write it down, or just think it through. What you write is saved with your progress.
-          </span>
-          <textarea
-            rows={5}
-            value={answerText}
-            onInput={({ currentTarget }) => answerEditor.type('text', currentTarget.value)}
-            onBlur={() => void answerEditor.save()}
-          />
-        </label>
+        <>
+          <label class="field">
+            <span class="quiet">
+              Write it down, or just think it through. What you write is saved with your progress.
+            </span>
+            <textarea
+              ref={fieldRef}
+              rows={5}
+              value={answerText}
+              onInput={({ currentTarget }) => answerEditor.type('text', currentTarget.value)}
+              onBlur={() => void answerEditor.save()}
+            />
+          </label>
+          <LengthNotice text={answerText} />
+        </>
       ) : (
-        answerText.trim() !== '' && <blockquote class="quiet">{answerText}</blockquote>
+        <TypedAnswer text={answerText} class="quiet" />
       )}
-      <LengthNotice text={answerText} />
       <div class="stack roomy" ref={stageRef} tabIndex={-1}>
         {stage === 'write' && <Button onClick={() => goToStage('compare')}>{REVEAL_LABEL}</Button>}
         {stage === 'compare' && (

@@ -21,6 +21,7 @@ export function YourAnswerField({
         editor={editor}
         label="Your answer (optional)"
         describedBy={describedBy}
+        takesTyping
         onInput={(text) => updateNoteFields(editor, text === '' ? null : target, text)}
       />
       {editor.text('text') !== '' && (

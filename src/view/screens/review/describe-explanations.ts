@@ -9,7 +9,10 @@ export function describeExplanations({ deck, rows, today }: Collection): string 
   const names = deck.masteryGoals.flatMap(({ id, name }) =>
     prompts.some(({ concept }) => concept === id) ? name : [],
   );
-  const missedCount = prompts.flatMap(({ id }) => rows.get(id)?.missedPoints ?? []).length;
+  // An answer from another version of the course may have missed points that this one doesn't have.
+  const missedCount = prompts.flatMap(({ id, pointIds }) =>
+    pointIds.filter((pointId) => rows.get(id)?.missedPoints?.includes(pointId)),
+  ).length;
   const result = missedCount === 0 ? 'covered every point' : `left out ${formatCount(missedCount, 'point')}`;
   return `You explained ${formatList(names)}, and ${result}.`;
 }

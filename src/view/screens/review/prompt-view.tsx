@@ -5,11 +5,10 @@ import type { ExplainPromptSummary } from '#content/reference/explain-prompt.ts'
 import type { EventBody } from '#study/progress/log/event.ts';
 import { toStudyDay } from '#study/scheduling/study-day.ts';
 import { useServices } from '#device/services/services.ts';
-import { PROMPT_REVISION } from '#device/services/study/explanation-event.ts';
-import { previewGrades } from '#device/services/study/grading.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { FooterAction, StudyFooter } from '#view/ui/layout/study-footer.tsx';
 import { ExplainQuestion } from '#view/features/explain/explain-question.tsx';
+import { readPromptProgress } from '#view/features/explain/read-prompt-progress.ts';
 import { useProgress } from '#view/features/page/use-progress.ts';
 import { StorageNotice } from '#view/features/saving/storage-notice.tsx';
 import type { ReviewEndProps } from './review-end.tsx';
@@ -30,15 +29,19 @@ export function PromptView({
   const { clock } = useServices();
   const { value, isLoaded, error, retry } = useProgress(
     async (services) => {
-      const [prompts, preview] = await Promise.all([
-        services.content.prompts(),
-        previewGrades(services, id, PROMPT_REVISION),
-      ]);
+      const [prompts, result] = await Promise.all([services.content.prompts(), readPromptProgress(services, [id])]);
+      if (!result.ok) return result;
       const prompt = prompts.find((candidate) => candidate.id === id);
-      return preview.ok ? ok(prompt && { prompt, preview: preview.value }) : preview;
+      const [progress] = result.value;
+      return ok(prompt && progress && { prompt, ...progress });
     },
     { kinds: ['card'] },
   );
+  useLayoutEffect(model.holdPrompt, []);
+  const isAnsweredElsewhere = value !== undefined && value.preview.row?.lastDay === value.preview.today;
+  useLayoutEffect(() => {
+    if (isAnsweredElsewhere) void model.reloadSummary();
+  }, [isAnsweredElsewhere]);
   // The last card may have left the page scrolled down.
   useLayoutEffect(() => scrollTo(0, 0), []);
   const goal = review.collection.deck.masteryGoals.find((candidate) => candidate.id === concept);

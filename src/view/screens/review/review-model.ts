@@ -175,6 +175,19 @@ export function createReviewModel(services: Services) {
       return reviewResult;
     });
 
+  let isPromptOpen = false;
+
+  /**
+   * Updates the review when the learner returns or the log changes, removing any cards that were graded elsewhere. On a
+   * new study day, an open card or prompt stays but gets new due days, and a finished review is replaced by today's.
+   */
+  const catchUp = async (): Promise<void> => {
+    const { review, question, maxCards } = state.value;
+    if (!review || isBusy(state.value) || isPromptOpen) return;
+    if (openCard.peek() || question) await saver.add(dropGradedElsewhere);
+    else if (review.collection.today !== toStudyDay(clock.now())) await load(maxCards);
+  };
+
   return {
     state,
     openCard,
@@ -189,15 +202,12 @@ export function createReviewModel(services: Services) {
     /** Reviews more of the due cards, even if the day's time limit has been reached. */
     loadMore: () => load(undefined, buildStudyMoreReview, filterQuery ? 'all' : 'more'),
     reloadOwnCards,
-    /**
-     * Updates the review when the learner returns, removing any cards that were graded elsewhere. On a new study day,
-     * an open card stays but gets new due days, and a finished review is replaced by today's.
-     */
-    catchUp: async () => {
-      const { review, question, maxCards } = state.value;
-      if (!review || isBusy(state.value)) return;
-      if (openCard.peek() || question) await saver.add(dropGradedElsewhere);
-      else if (review.collection.today !== toStudyDay(clock.now())) await load(maxCards);
+    reloadSummary: () => saver.add(readNextStepData),
+    catchUp,
+    /** Keeps an own-words prompt on screen, until the returned function is called. */
+    holdPrompt: () => {
+      isPromptOpen = true;
+      return () => void (isPromptOpen = false);
     },
     revealAnswer: () => set(revealCardAnswer(state.value, answerClock.nowMs())),
     grade: async (grade: Grade) => {
@@ -210,11 +220,13 @@ export function createReviewModel(services: Services) {
     closeQuestion: () => set(closeQuestion(state.value, answerClock.nowMs())),
     /**
      * Clears the undo history whenever a card is created or edited. That can't be undone, and Undo mustn't skip over
-     * it. The card's time starts again, because editing isn't answering. Returns a function that stops watching.
+     * it. The card's time starts again, because editing isn't answering. It also follows the grades in another
+     * tab, which may be visible at the same time. Returns a function that stops watching.
      */
-    watchEdits: () =>
+    watchLog: () =>
       progress.subscribe((kinds) => {
         if (kinds.has('wording') || kinds.has('ownCard')) set({ undos: [], cardShownAtMs: answerClock.nowMs() });
+        else if (kinds.has('card')) void catchUp();
       }),
     undo: async () => {
       await saveAndReadNext(undoLastStep(state.value, answerClock.nowMs()));

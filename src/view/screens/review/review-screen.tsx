@@ -83,7 +83,7 @@ function ReviewView({ data: { modules } }: { readonly data: TrackIndex }) {
     else void model.load(Number(fragment) > 0 ? Number(fragment) : undefined);
   }, []);
   useEffect(() => onReturnOrDayChange(() => void model.catchUp()), []);
-  useLayoutEffect(model.watchEdits, []);
+  useLayoutEffect(model.watchLog, []);
   const { review, session, error, undos, question } = model.state.value;
   const card = question ? review?.collection.cards.get(question.card) : model.openCard.value;
   const isCardOpen = card !== undefined;

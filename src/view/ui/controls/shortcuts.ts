@@ -46,7 +46,7 @@ export const createDigitShortcuts = <Option>(options: readonly Option[], choose:
 const isAltGraph = (event: KeyboardEvent): boolean =>
   event.ctrlKey && event.altKey && event.getModifierState('AltGraph');
 
-function isShortcutCandidate(event: KeyboardEvent): boolean {
+export function isShortcutCandidate(event: KeyboardEvent): boolean {
   if (event.defaultPrevented || event.metaKey) return false;
   // Shift with an arrow key extends the text selection.
   if (event.shiftKey && event.key.startsWith('Arrow')) return false;

@@ -174,6 +174,7 @@ test('a setting accepts only valid values', () => {
       changeSetting('theme', 'mauve'),
       changeSetting('lines', 'wider'),
       changeSetting('retention', 7),
+      changeSetting('minutesPerDay', 7.123456),
       changeSetting('shortcuts', 'no'),
       changeSetting('__proto__', 1),
       changeSetting('voice', 'low'),

@@ -1,9 +1,11 @@
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { createWritingModel } from '#view/features/writing/writing-model.ts';
+import { updateNoteFields } from '#view/features/notes/note-field.tsx';
 import { buildWritingEdit, buildTextsWrittenEvents } from '#study/progress/writing/writing-edits.ts';
 import {
   hasWritingContent,
   hasWritingConflict,
+  listConflictingFields,
   listConflictingVersions,
   getFieldTexts,
 } from '#study/progress/writing/writing.ts';
@@ -32,6 +34,80 @@ test('three hundred keystrokes make one entry in the journal and one small event
   expect(model.isSaved.value).toBe(true);
   expect(await readEvents(services)).toHaveLength(1);
   expect(JSON.stringify(await readEvents(services)).length).toBeLessThan(700);
+});
+
+/** Types one character after each gap, and reports how old the oldest text that was missing from the log ever got. */
+async function typeWithGaps(gapsMs: readonly number[], startText = '') {
+  const { services, model } = await openNote();
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+  onTestFinished(() => void vi.useRealTimers());
+  const typedAtMs: number[] = [];
+  let longestUnsavedMs = 0;
+  const wait = async (ms: number) => {
+    for (let waitedMs = 0; waitedMs < ms; waitedMs += 250) {
+      services.advanceTime({ ms: 250 });
+      await vi.advanceTimersByTimeAsync(250);
+      const savedText = getFieldTexts(await readStoredNote(services))['text'] ?? startText;
+      const unsavedSinceMs = typedAtMs[savedText.length - startText.length] ?? services.pageAgeMs();
+      longestUnsavedMs = Math.max(longestUnsavedMs, services.pageAgeMs() - unsavedSinceMs);
+    }
+  };
+  for (const gapMs of gapsMs) {
+    typedAtMs.push(services.pageAgeMs());
+    model.type('text', startText + 'a'.repeat(typedAtMs.length));
+    await wait(gapMs);
+  }
+  return { services, longestUnsavedMs };
+}
+
+test('text reaches the log after a second’s pause, without leaving the field', async () => {
+  const { services } = await typeWithGaps([250, 250, 1000]);
+  expect(await readEvents(services)).toMatchObject([{ edits: [{ texts: { text: 'aaa' } }] }]);
+});
+
+test.each([
+  ['never pauses', 250],
+  ['pauses after every key', 1250],
+])('a kill loses at most 15 seconds of a 300-character answer from someone who %s', async (_, gapMs) => {
+  const { services, longestUnsavedMs } = await typeWithGaps(Array.from({ length: 300 }, () => gapMs));
+  expect(longestUnsavedMs).toBeLessThanOrEqual(15_000);
+  expect((await readStoredNote(services)).versions).toHaveLength(1);
+});
+
+test.each([0, 30_000])('autosaving a text of %i characters adds at most 3,000 a minute to the log', async (length) => {
+  const minutes = 20;
+  const gapsMs = Array.from({ length: minutes * 20 }, () => 3000);
+  const { services } = await typeWithGaps(gapsMs, 'b'.repeat(length));
+  const [, ...laterEvents] = await readEvents(services);
+  expect(laterEvents).not.toEqual([]);
+  expect(JSON.stringify(laterEvents).length).toBeLessThan(minutes * 3000);
+});
+
+test('an early keystroke that a killed browser left in the journal doesn’t displace the saved text', async () => {
+  const { services, model } = await openNote();
+  model.type('text', 'The leader');
+  const [earlyEntry] = services.journal.entries();
+  model.type('text', 'The leader appends');
+  model.type('text', 'The leader appends the entry');
+  await model.save();
+  services.journal.add(earlyEntry!.events, services.clock.now());
+  await openNote(services.reloaded());
+  expect((await readStoredNote(services)).versions).toMatchObject([{ text: 'The leader appends the entry' }]);
+  expect(services.journal.entries()).toEqual([]);
+});
+
+test('two tabs that type at once each keep showing their own text, and only that text is in conflict', async () => {
+  const { services, model: first } = await openNote();
+  const { model: second } = await openNote(services.reloaded());
+  const typeNote = (model: typeof first, text: string) =>
+    updateNoteFields(model, { module: '', title: 'A case', quote: `About ${text}` }, text);
+  typeNote(first, 'one');
+  typeNote(second, 'two');
+  await first.save();
+  await second.save();
+  await flushTasks();
+  expect([first.text('text'), second.text('text')]).toEqual(['one', 'two']);
+  expect(listConflictingFields(await readStoredNote(services))).toEqual(['text']);
 });
 
 test('text that’s typed and then deleted is never saved', async () => {

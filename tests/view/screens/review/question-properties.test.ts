@@ -107,7 +107,7 @@ async function settle({ model }: Learner) {
 
 async function reopenReview(learner: Learner) {
   learner.model = createReviewModel(learner.services);
-  learner.model.watchEdits();
+  learner.model.watchLog();
   await learner.model.load();
   await settle(learner);
 }

@@ -1,5 +1,5 @@
 import * as fc from 'fast-check';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { ok } from '#base/result.ts';
 import { getOwnCardKey } from '#content/own-cards/own-card-id.ts';
 import { EARLY_NEW_CARDS } from '#study/planner/new-cards.ts';
@@ -257,6 +257,15 @@ test('a retry stays when the learner returns, unless it was done in another tab'
     await tab.catchUp();
     expect(listWaitingCards(tab)).toEqual([]);
   }
+});
+
+test('a card that’s graded in another visible tab leaves this one, so that it isn’t graded twice', async () => {
+  const { services, model } = await setUpReview(2);
+  const [, secondCard] = listWaitingCards(model);
+  onTestFinished(model.watchLog());
+  model.revealAnswer();
+  await revealAndGrade(await openReview(services), 'good');
+  expect([listWaitingCards(model), model.state.value.isAnswerRevealed]).toEqual([[secondCard], false]);
 });
 
 /** Creates services with five own cards. Every read of a card's text goes through `interceptRead`. */

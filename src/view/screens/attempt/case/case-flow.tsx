@@ -49,7 +49,7 @@ export function CaseFlow(props: CaseProps): VNode {
       {end}
     </FixStep>
   ) : (
-    <VerdictStep {...props} words={note.text('text')} onContinue={() => changePlace({ isFixing: true })} />
+    <VerdictStep {...props} note={note} onContinue={() => changePlace({ isFixing: true })} />
   );
 }
 

@@ -52,7 +52,7 @@ export function ExplainStep({ model, attempt, openCase: { item, draft }, note, o
         <span hidden id={`${id}-hint`}>
           {HINT}
         </span>
-        <NoteField editor={note} label={HINT} onInput={type} fieldRef={fieldRef} />
+        <NoteField editor={note} label={HINT} onInput={type} fieldRef={fieldRef} takesTyping />
         <div class={styles.folds}>
           <DesignDisclosure item={item} hasBrief={false} />
         </div>

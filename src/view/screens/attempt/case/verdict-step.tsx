@@ -12,19 +12,21 @@ import { Disclosure } from '#view/ui/controls/disclosure.tsx';
 import { FooterAction, StudyFooter } from '#view/ui/layout/study-footer.tsx';
 import { Icon } from '#view/ui/styles/icon.tsx';
 import { useCardDialog } from '#view/features/card-editor/use-card-dialog.tsx';
+import { QuotedNote } from '#view/features/notes/quoted-note.tsx';
 import { getParagraphPath } from '#view/features/reading/paragraph-path.ts';
+import type { WritingEditor } from '#view/features/writing/use-writing.ts';
 import { Choice, DesignDisclosure, ReviewComment, StepHeading, StepLayout } from './case-parts.tsx';
 import type { CaseProps } from './case-props.ts';
 import styles from './case.module.css';
 
 interface VerdictStepProps extends CaseProps {
   /** What the learner typed, which may be nothing. */
-  readonly words: string;
+  readonly note: WritingEditor;
   readonly onContinue: () => void;
 }
 
 /** Plays out the failure beside the learner's words. A sound design has no fixes, so this is its last step. */
-export function VerdictStep({ model, attempt, openCase, words, end, onContinue }: VerdictStepProps): VNode {
+export function VerdictStep({ model, attempt, openCase, note, end, onContinue }: VerdictStepProps): VNode {
   const id = useId();
   const { item, draft } = openCase;
   const { assessment, questionHistory } = model.state.value;
@@ -43,12 +45,10 @@ export function VerdictStep({ model, attempt, openCase, words, end, onContinue }
           <Icon name={isRight ? 'check' : 'cross'} />
           <StepHeading describedBy={`${id}-answer ${id}-lesson`}>{describeVerdict(item, isRight)}</StepHeading>
         </div>
-        {words.trim() !== '' && (
+        {note.text('text').trim() !== '' && (
           <section class={`stack tight ${styles.quote}`}>
             <h2 class="kicker">What you said</h2>
-            <p class={styles.words} dir="auto">
-              {words}
-            </p>
+            <QuotedNote editor={note} />
           </section>
         )}
         <ul class="stack" id={`${id}-answer`}>

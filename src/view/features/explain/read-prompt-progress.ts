@@ -1,0 +1,36 @@
+import { ok, type Result } from '#base/result.ts';
+import { chooseExplanationNote } from '#study/progress/writing/explanation-notes.ts';
+import type { WritingRow } from '#study/progress/writing/writing.ts';
+import type { Services } from '#device/services/services.ts';
+import { PROMPT_REVISION } from '#device/services/study/explanation-event.ts';
+import { type GradePreview, previewGrades } from '#device/services/study/grading.ts';
+import type { StorageError } from '#device/storage/progress-store.ts';
+import { applyJournalEdits } from '#view/features/writing/writing-model.ts';
+
+export interface PromptProgress {
+  readonly preview: GradePreview;
+  /** The note that the next answer is typed into. */
+  readonly note: WritingRow;
+}
+
+/** Reads everything that `ExplainQuestion` needs, so that its field works from the moment it appears. */
+export async function readPromptProgress(
+  services: Services,
+  promptIds: readonly string[],
+): Promise<Result<readonly PromptProgress[], StorageError>> {
+  // The journal is read first, because an entry leaves it only after it has reached the log.
+  const entries = services.journal.entries();
+  const [rows, previews] = await Promise.all([
+    services.progress.rows('note'),
+    Promise.all(promptIds.map((id) => previewGrades(services, id, PROMPT_REVISION))),
+  ]);
+  if (!rows.ok) return rows;
+  const notes = applyJournalEdits('note', rows.value, entries);
+  const prompts: PromptProgress[] = [];
+  for (const result of previews) {
+    if (!result.ok) return result;
+    const { card, row, today } = result.value;
+    prompts.push({ preview: result.value, note: chooseExplanationNote(notes, card, row?.lastDay ?? null, today) });
+  }
+  return ok(prompts);
+}
