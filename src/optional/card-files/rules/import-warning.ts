@@ -73,6 +73,8 @@ export type AlteredRowKind =
   | 'formula'
   /** A line without a question mark was read as a question. */
   | 'readAsQuestion'
+  /** A heading became a card although, unlike most of the others, it isn't a question. */
+  | 'notQuestion'
   /** A line that could be a question was read as part of the answer above it. */
   | 'readAsAnswer'
   /** Collapsed content was moved from the question to the answer. */

@@ -5,7 +5,7 @@ import type { TableGuesses } from '#optional/card-files/rules/table/table-readin
 import { SelectField } from '#view/ui/fields/select-field.tsx';
 import type { ImportModel } from './import-model.ts';
 import { truncateWithEllipsis } from './import-messages.ts';
-import { HeaderRowChoice, HtmlChoice } from './reading-guesses.tsx';
+import { HeaderRowChoice, HtmlChoice, MarkdownChoice } from './reading-guesses.tsx';
 import { SeparatorFields } from './separator-choices.tsx';
 
 /** The roles that a column can have, each with its label. */
@@ -71,6 +71,7 @@ export function ColumnChoices({ model, guesses }: { readonly model: ImportModel;
       {table.separators.length > 0 && <SeparatorFields model={model} table={table} />}
       {table.headers.isAnki && <HeaderRowChoice model={model} table={table} />}
       {!table.isHtmlGuessed && <HtmlChoice model={model} table={table} />}
+      {!table.isMarkdownGuessed && !table.isMarkdown && !table.isHtml && <MarkdownChoice model={model} table={table} />}
     </>
   );
 }

@@ -10,6 +10,7 @@ import { type MarkdownStyle, markdownStyles } from '#optional/card-files/rules/m
 import { OptionList } from '#view/ui/answers/option-list.tsx';
 import { SelectField } from '#view/ui/fields/select-field.tsx';
 import type { CardsPreview } from '#optional/card-files/worker/import/cards-preview.ts';
+import { ColumnQuestions } from './column-questions.tsx';
 import type { ImportModel } from './import-model.ts';
 import { truncateWithEllipsis } from './import-messages.ts';
 import { LabelledCheckbox } from './labelled-checkbox.tsx';
@@ -43,7 +44,7 @@ export function ParsingChoices({ model, preview }: PreviewProps) {
       {tables.map(({ table }, index) => (
         <QuizChoice key={index} model={model} table={table} />
       ))}
-      <NotationChoice model={model} preview={preview} />
+      <ColumnQuestions model={model} tables={tables} />
       {tables[0] && <SeparatorChoice model={model} table={tables[0].table} />}
       <ReadingGuesses model={model} tables={tables} />
       {unansweredCount > 0 && (
@@ -119,10 +120,12 @@ function AmbiguousLinesChoice({ model, preview: { remarks: warnings } }: Preview
 /** Asks about a table that has the structure of a quiz. Unless we're certain, the learner has to answer to go on. */
 function QuizChoice({ model, table }: TableChoiceProps) {
   if (!table.quizLayout) return null;
-  const { key, isCertain } = table.quizLayout;
+  const { keys, isCertain } = table.quizLayout;
   const { isQuizByTable } = model.choices.value;
   const isQuiz = isQuizByTable?.get(table.id) ?? (isCertain || undefined);
-  const keyText = key < 0 ? '' : `, and column ${describeColumn(table, key)} says which option is correct`;
+  const keyNames = formatList(keys.map((key) => describeColumn(table, key)));
+  const keySubject = keys.length > 1 ? `columns ${keyNames} say` : `column ${keyNames} says`;
+  const keyText = keys.length === 0 ? '' : `, and ${keySubject} which option is correct`;
   return (
     <OptionList
       legend={`Are ${table.id ? `the rows under “${truncateWithEllipsis(table.id, 60)}”` : 'these'} multiple-choice questions?`}
@@ -135,30 +138,6 @@ function QuizChoice({ model, table }: TableChoiceProps) {
       onChoose={(id) =>
         void model.choose({ isQuizByTable: new Map(isQuizByTable).set(table.id, id === 'true'), columns: new Map() })
       }
-    />
-  );
-}
-
-/** The ways in which a multiple-choice file can identify the correct option. */
-const notations = [
-  { id: 'fromZero', text: 'An option, counting from 0' },
-  { id: 'fromOne', text: 'An option, counting from 1 or A' },
-  { id: 'text', text: 'The answer itself' },
-] as const;
-
-/**
- * Asks what a multiple-choice answer key means, if some key could refer to several options or the learner has already
- * chosen.
- */
-function NotationChoice({ model, preview: { remarks: warnings } }: PreviewProps) {
-  const { notation } = model.choices.value;
-  if (notation === undefined && !warnings.some(({ kind }) => kind === 'ambiguousOption')) return null;
-  return (
-    <OptionList
-      legend="What does an answer such as “1” mean in this file?"
-      options={notations}
-      chosen={notation ?? null}
-      onChoose={(chosenId) => void model.choose({ notation: notations.find(({ id }) => id === chosenId)?.id })}
     />
   );
 }

@@ -11,6 +11,8 @@ import {
 import type { ImportPlan } from '#optional/card-files/worker/import/plan-import.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { Footer } from '#view/ui/layout/footer.tsx';
+import { getQuestionId } from '#optional/card-files/rules/table/column-question.ts';
+import { describeQuestionColumn } from './column-questions.tsx';
 import type { ImportModel, PreviewStep } from './import-model.ts';
 import styles from './import-screen.module.css';
 import { ImportStatus } from './import-status.tsx';
@@ -49,11 +51,14 @@ export function PreviewFooter({ model, step, plan, typedName }: PreviewFooterPro
 
 /** Returns what the learner still has to tell us before the import can go ahead, or `null` if there's nothing. */
 function findOpenQuestion(model: ImportModel, { preview }: PreviewStep, plan: ImportPlan): string | null {
-  const { isQuizByTable, notation } = model.choices.value;
+  const { isQuizByTable, columnAnswers } = model.choices.value;
   if (preview.tables?.some(({ table }) => table.quizLayout?.isCertain === false && !isQuizByTable?.has(table.id))) {
     return 'whether these are multiple-choice questions';
   }
-  if (!notation && preview.remarks.some(({ kind }) => kind === 'ambiguousOption')) return 'what the answers mean';
+  const columnQuestion = preview.tables
+    ?.flatMap(({ questions }) => questions)
+    .find((question) => !columnAnswers?.has(getQuestionId(question)));
+  if (columnQuestion) return `what ${describeQuestionColumn(columnQuestion)} means`;
   return plan.doubt?.needsAnswer ? 'whether this is a newer version' : null;
 }
 

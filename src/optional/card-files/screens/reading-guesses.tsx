@@ -56,6 +56,7 @@ export function ReadingGuesses({ model, tables }: ReadingGuessesProps): VNode | 
         />
       )}
       {table.isHtmlGuessed && <HtmlChoice model={model} table={table} />}
+      {table.isMarkdownGuessed && <MarkdownChoice model={model} table={table} />}
     </div>
   );
 }
@@ -77,6 +78,16 @@ export function HtmlChoice({ model, table }: TableChoiceProps): VNode {
       label="Cells contain HTML"
       isChecked={model.choices.value.isHtml ?? table.isHtml}
       onChange={(isHtml) => void model.choose({ isHtml })}
+    />
+  );
+}
+
+export function MarkdownChoice({ model, table }: TableChoiceProps): VNode {
+  return (
+    <LabelledCheckbox
+      label="Cells contain Markdown"
+      isChecked={model.choices.value.hasMarkdownCells ?? table.hasMarkdownCells}
+      onChange={(hasMarkdownCells) => void model.choose({ hasMarkdownCells })}
     />
   );
 }

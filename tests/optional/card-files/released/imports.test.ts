@@ -27,9 +27,9 @@ interface Recording {
   readonly events: readonly LogEvent[];
 }
 
-const imports = linesOf(sample('imports-8318d0c6.jsonl') + sample('imports-09e7db29.jsonl')).map(
-  (line) => JSON.parse(line) as Recording & CardFile,
-);
+const imports = ['8318d0c6', '09e7db29', 'eb527198']
+  .flatMap((release) => linesOf(sample(`imports-${release}.jsonl`)))
+  .map((line) => JSON.parse(line) as Recording & CardFile);
 const fusions = linesOf(sample('fused-8318d0c6.jsonl')).map(
   (line) => JSON.parse(line) as Recording & { files: readonly CardFile[] },
 );
@@ -59,35 +59,62 @@ const readImportId = async (services: FakeServices) => (await unwrapValue(readCa
 const isReadDifferently = ({ about }: Recording): boolean =>
   /misread|options|quiz|true-or-false|wrong answers|repeats with|numbered tables/.test(about);
 
-describe.each(imports.filter((recording) => !isReadDifferently(recording)))('a file with $about', (recording) => {
-  test('changes nothing and asks nothing when it is imported again', async () => {
-    const services = await openLog(recording);
-    const rowsBefore = await readRows(services);
-    const plan = await importCards(services, await parseCards(recording), 'mine', recording.name);
-    expect([plan.added, plan.updated, plan.doubt, plan.unmatched]).toEqual([0, 0, undefined, []]);
-    expect(await readRows(services)).toEqual(rowsBefore);
-  });
+/** The files whose rows were each imported as a card, although they're the options of fewer questions. */
+const hasOptionRows = ({ about }: Recording): boolean => about.startsWith('a card for each option row');
 
-  test('keeps its keys, schedules and edits when a newer version changes an answer and the order', async () => {
+describe.each(imports.filter((recording) => !isReadDifferently(recording) && !hasOptionRows(recording)))(
+  'a file with $about',
+  (recording) => {
+    test('changes nothing and asks nothing when it is imported again', async () => {
+      const services = await openLog(recording);
+      const rowsBefore = await readRows(services);
+      const plan = await importCards(services, await parseCards(recording), 'mine', recording.name);
+      expect([plan.added, plan.updated, plan.doubt, plan.unmatched]).toEqual([0, 0, undefined, []]);
+      expect(await readRows(services)).toEqual(rowsBefore);
+    });
+
+    test('keeps its keys, schedules and edits when a newer version changes an answer and the order', async () => {
+      const services = await openLog(recording);
+      const [keys, schedules] = [await readKeys(services), await readSchedules(services)];
+      const cards = await parseCards(recording);
+      const questions = cards.map(({ text }) => text.prompt);
+      // A repeated question can only be told apart by its answer, and the learner has edited the first card.
+      const changedCard = cards
+        .slice(1)
+        .find(({ text }) => !text.isReversed && questions.indexOf(text.prompt) === questions.lastIndexOf(text.prompt));
+      const newerCards = cards
+        .map((card) => (card === changedCard ? { ...card, text: { ...card.text, answer: 'Corrected' } } : card))
+        .toReversed();
+      await importCards(services, newerCards, 'mine', recording.name, await readImportId(services));
+      expect([await readKeys(services), await readSchedules(services)]).toEqual([keys, schedules]);
+      const answers = (await readRows(services)).map((row) => getFieldTexts(row)['answer']);
+      expect(answers).toEqual(expect.arrayContaining(['My words', ...(changedCard ? ['Corrected'] : [])]));
+    });
+  },
+);
+
+const hasBold = ({ about }: Recording): boolean => about.startsWith('misread bold');
+
+test.each(imports.filter(hasBold))(
+  'importing a file with $about again only formats its unedited cards',
+  async (recording) => {
     const services = await openLog(recording);
-    const [keys, schedules] = [await readKeys(services), await readSchedules(services)];
+    const readState = async () => [
+      await readKeys(services),
+      await readSchedules(services),
+      await readCardLines(services),
+    ];
+    const stateBefore = await readState();
     const cards = await parseCards(recording);
-    const questions = cards.map(({ text }) => text.prompt);
-    // A repeated question can only be told apart by its answer, and the learner has edited the first card.
-    const changedCard = cards
-      .slice(1)
-      .find(({ text }) => !text.isReversed && questions.indexOf(text.prompt) === questions.lastIndexOf(text.prompt));
-    const newerCards = cards
-      .map((card) => (card === changedCard ? { ...card, text: { ...card.text, answer: 'Corrected' } } : card))
-      .toReversed();
-    await importCards(services, newerCards, 'mine', recording.name, await readImportId(services));
-    expect([await readKeys(services), await readSchedules(services)]).toEqual([keys, schedules]);
-    const answers = (await readRows(services)).map((row) => getFieldTexts(row)['answer']);
-    expect(answers).toEqual(expect.arrayContaining(['My words', ...(changedCard ? ['Corrected'] : [])]));
-  });
-});
+    const plan = await importCards(services, cards, 'mine', recording.name);
+    expect(plan).toMatchObject({ added: 0, updated: 3, kept: 1, unmatched: [] });
+    expect(await readState()).toEqual(stateBefore);
+    expect((await readRows(services)).filter((row) => getFieldTexts(row)['markup'] === 'markdown')).toHaveLength(3);
+    expect(await importCards(services, cards, 'mine', recording.name)).toMatchObject({ added: 0, updated: 0 });
+  },
+);
 
-test.each(imports.filter(isReadDifferently))(
+test.each(imports.filter((recording) => isReadDifferently(recording) && !hasBold(recording)))(
   'the cards from $about only change once the learner confirms, and keep their schedules and edits',
   async (recording) => {
     const services = await openLog(recording);
@@ -106,6 +133,29 @@ test.each(imports.filter(isReadDifferently))(
       schedules,
     ]);
     expect(await importCards(services, cards, 'mine', recording.name)).toMatchObject({ added: 0, updated: 0 });
+  },
+);
+
+test.each(imports.filter(hasOptionRows))(
+  'a deck with $about keeps a correct option’s card for each question, and offers to suspend the others',
+  async (recording) => {
+    const services = await openLog(recording);
+    const [keys, schedules] = [await readKeys(services), await readSchedules(services)];
+    const cards = await parseCards(recording);
+    const context = { name: recording.name, now: services.clock.now(), version: 'preview' };
+    const { doubt, texts } = await unwrapValue(planImport(services.progress, cards, context));
+    expect([doubt?.needsAnswer, countCardsByOutcome(texts).updated]).toEqual([true, 0]);
+    const plan = await importCards(services, cards, 'mine', recording.name, doubt?.id);
+    expect(plan).toMatchObject({ added: 0, updated: 2, unmatched: { length: 4 } });
+    for (const { mine, index } of plan.texts) {
+      expect([...cards[index]!.text.answer.split('\n'), 'My words']).toContain(mine?.['answer']);
+    }
+    expect([await readKeys(services), await readSchedules(services)]).toEqual([keys, schedules]);
+    expect(await readCardLines(services)).toContainEqual(expect.stringContaining('My words'));
+    expect(await importCards(services, cards, 'mine', recording.name, doubt?.id)).toMatchObject({
+      added: 0,
+      updated: 0,
+    });
   },
 );
 

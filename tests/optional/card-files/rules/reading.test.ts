@@ -4,7 +4,13 @@ import { expect, test } from 'vitest';
 import { readTable } from '#optional/card-files/rules/table/card-table.ts';
 import { MAX_ROW_CELLS } from '#optional/card-files/rules/limits.ts';
 import { listCardVariants } from '#content/own-cards/own-card.ts';
-import { readGuessedTableCards, summariseCardFile } from '#tests/optional/card-files/support/card-files.ts';
+import { unwrapValue } from '#tests/support/stores.ts';
+import {
+  readCardFileText,
+  readGuessedTableCards,
+  summariseAfterAnswering,
+  summariseCardFile,
+} from '#tests/optional/card-files/support/card-files.ts';
 
 const readCardSummaries = async (fileText: string) =>
   (await readGuessedTableCards(fileText)).cards.map(({ text }) => `${text.prompt} → ${text.answer}`);
@@ -144,6 +150,34 @@ test('an unquoted comma stays in its sentence, with a warning, instead of starti
     cards: ['Quorum? → Most, so over half', 'Who? → Me #ops'],
     remarks: ['joined 2'],
   });
+});
+
+test.each([
+  ['Question,Answer\nSum?,4,math\nH2O?,Water,science', [], 'Sum? → 4'],
+  ['cat,chat,animals\nred,rouge\nowl,hibou,animals\nblue,bleu\nbig,grand', [], 'cat → chat #animals'],
+  ['cat,chat,animals\nred,rouge\nblue,bleu', ['no'], 'cat → chat #animals'],
+  ['Question,Answer\nLight?,red,green,blue\nSky?,blue', ['yes'], 'Light? → red,green,blue'],
+  ['Question,Answer\nPi?,3,14\nE?,2,72', ['yes'], 'Pi? → 3,14'],
+])('the extra cells in %j only join the answer if the learner says so', async (text, answers, card) => {
+  const { asked, cards } = await summariseAfterAnswering(text, '', ...answers);
+  expect([asked, cards?.[0]]).toEqual([answers.map(() => 'extraCells 3'), card]);
+});
+
+test('bold in a sheet is Markdown, unless the learner says otherwise, and operators stay as they are', async () => {
+  const answers = [
+    'The **hub**',
+    '- **Chain**\n- `cog`',
+    '**Two spokes**.',
+    '**',
+    '2**3**2',
+    'f(**a, **b)',
+    '__init__',
+  ];
+  const text = ['Question,Answer', ...answers.map((answer, index) => `Q${index}?,"${answer}"`)].join('\n');
+  const readTexts = async (choices = {}) =>
+    (await unwrapValue(readCardFileText(text, '', choices))).cards.map((card) => [card.text.answer, card.text.markup]);
+  expect(await readTexts()).toEqual(answers.map((answer, index) => [answer, index < 3 ? 'markdown' : '']));
+  expect(await readTexts({ hasMarkdownCells: false })).toEqual(answers.map((answer) => [answer, '']));
 });
 
 test.each(['Why?,So, ops\nWho?,Me, ops', 'Why?, So, ops\nWho?, Me, ops', 'Why?,So,ops\nWho?,Me, ops\nHow?,Thus,ops'])(

@@ -116,7 +116,7 @@ test('the learner says whether a first row in any language is a card, and can im
 test('the learner says how a quiz numbers its options if the file doesn’t make that clear', async () => {
   await pasteRows('[{"question": "Who?", "options": ["Follower", "Leader"], "answer": 1}]');
   await screen.findByText(/1 item .* more than one option/);
-  screen.getByText(/^First say what the answers mean/);
+  screen.getByText(/^First say what column “answer”/i);
   fireEvent.click(screen.getByRole('radio', { name: 'An option, counting from 0' }));
   await vi.waitFor(() => expect(screen.queryByText(/more than one option/)).toBeNull());
   await press('Import 1 card');

@@ -7,10 +7,12 @@ import {
   readMarkdownCards,
 } from '#optional/card-files/rules/markdown/markdown-cards.ts';
 import { readTable } from '#optional/card-files/rules/table/card-table.ts';
+import { getColumnLabel, getQuestionId } from '#optional/card-files/rules/table/column-question.ts';
 import { joinExportFiles } from '#optional/card-files/rules/export/export-files.ts';
 import { exportCards } from '#optional/card-files/services/card-export.ts';
 import { openImportSource } from '#optional/card-files/services/import-source.ts';
 import { readTextCards } from '#optional/card-files/worker/import/text-cards.ts';
+import { unwrapValue } from '#tests/support/stores.ts';
 
 const ignoreProgress = () => {};
 
@@ -33,6 +35,31 @@ export async function summariseCardFile(text: string, name = '', choices: Markdo
     remarks: remarks.map(({ kind, row }) => `${kind} ${row.number}`),
     separators: tables?.[0]?.table.separators,
   };
+}
+
+/**
+ * Answers the preview's questions about the first table in turn, and then summarises the file. `asked` has each
+ * question's kind and column, and goes one beyond `answers` if a question is left open.
+ */
+export async function summariseAfterAnswering(text: string, name: string, ...answers: readonly string[]) {
+  const asked: string[] = [];
+  let choices: MarkdownChoices = {};
+  for (const answer of [...answers, undefined]) {
+    const [guesses] = (await unwrapValue(readCardFileText(text, name, choices))).tables ?? [];
+    const { id = '', names = [], quizLayout } = guesses?.table ?? {};
+    const question = guesses?.questions.find((other) => !choices.columnAnswers?.has(getQuestionId(other)));
+    if (quizLayout?.isCertain === false && !choices.isQuizByTable) {
+      asked.push(`quiz ${getColumnLabel(names, quizLayout.keys[0] ?? -1)}`);
+      if (answer !== undefined) choices = { ...choices, isQuizByTable: new Map([[id, answer === 'yes']]) };
+    } else if (question) {
+      asked.push(`${question.kind} ${question.column}`);
+      const columnAnswers = new Map(choices.columnAnswers);
+      if (answer !== undefined) {
+        choices = { ...choices, columnAnswers: columnAnswers.set(getQuestionId(question), answer) };
+      }
+    }
+  }
+  return { asked, ...(await summariseCardFile(text, name, choices)) };
 }
 
 /** Exports cards without images, and returns the text that the importer makes of the files. */

@@ -2,7 +2,7 @@
 import { groupBy } from '#base/group-by.ts';
 import { hasBothSideNames, findColumnRole } from '#optional/card-files/rules/table/column-names.ts';
 import { findQuizLayout } from '#optional/card-files/rules/quiz/quiz-layout.ts';
-import { parseQuizItem } from '#optional/card-files/rules/quiz/quiz-parser.ts';
+import { createJsonQuizParser } from '#optional/card-files/rules/quiz/quiz-parser.ts';
 import { containsCloze } from '#optional/card-files/rules/table/source-rows.ts';
 import { isJsonContainer, type JsonContainer, type JsonValue, getJsonValue } from './json-values.ts';
 import { type JsonField, flattenJsonFields } from './json-fields.ts';
@@ -125,7 +125,7 @@ function* findCandidates(
 }
 
 function isQuizQuestion(record: JsonContainer): boolean {
-  if (parseQuizItem(record)) return true;
+  if (createJsonQuizParser()(record)) return true;
   const fields = flattenJsonFields(record);
   const names = fields.map(([name]) => name);
   return findQuizLayout(names, [fields.map(([, text, value = text]) => value)]) !== undefined;

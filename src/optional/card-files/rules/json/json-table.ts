@@ -3,7 +3,7 @@ import { failed, ok, type Result } from '#base/result.ts';
 import { findColumnRole } from '#optional/card-files/rules/table/column-names.ts';
 import { findCommonDeckName } from '../file-origin.ts';
 import { MAX_IMPORT_COLUMNS, MAX_IMPORT_ROWS, type ReportProgress } from '../limits.ts';
-import { parseQuizItem } from '#optional/card-files/rules/quiz/quiz-parser.ts';
+import { createJsonQuizParser } from '#optional/card-files/rules/quiz/quiz-parser.ts';
 import type { ImportWarning } from '../import-warning.ts';
 import { dropBlankCells, type SourceRow } from '#optional/card-files/rules/table/source-rows.ts';
 import { type CardTable, type TableChoices, buildCardTable } from '#optional/card-files/rules/table/card-table.ts';
@@ -35,6 +35,7 @@ export function readJsonTable(
   const hasSeveralDecks = areCardsObjects && cardLists.length > 1;
   const columnNames: string[] = [];
   const allRows: SourceRow[] = [];
+  const parseQuizItem = createJsonQuizParser();
   const warnings: ImportWarning[] = otherLists.map(createOtherListWarning);
   for (const [index, { item, list }] of items.entries()) {
     onProgress(index / items.length);

@@ -13,6 +13,8 @@ export interface JsonContainer {
 
 export const isJsonContainer = (value: JsonValue | undefined): value is JsonContainer => typeof value === 'object';
 
+export const isJsonBoolean = (value: JsonValue): boolean => value === 'true' || value === 'false';
+
 export const getJsonValue = ({ keys, values }: JsonContainer, key: string): JsonValue | undefined =>
   values[keys?.indexOf(key) ?? -1];
 

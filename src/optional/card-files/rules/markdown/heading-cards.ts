@@ -1,12 +1,20 @@
 /** Treats the headings of one level as questions, and the text below each heading as its answer. */
+import { fractionWhere } from '#optional/card-files/rules/table/source-rows.ts';
 import { type MarkdownBlock, type RawCard, splitBlocksAt } from './block.ts';
 import { stripAnswerLabel } from './labels.ts';
 import { isMarkdownQuestion, findQuestionLines, splitQuestionLine } from './question-lines.ts';
 import { outlineToMarkdown, unnestBlocks, blocksToMarkdown } from './side-text.ts';
 import { mapAncestorHeadings, headingPathToTag } from './topics.ts';
 
-export const findHeadingCards = (blocks: readonly MarkdownBlock[]): readonly RawCard[] =>
-  buildSectionCards(blocks, guessQuestionLevel(blocks), new Set());
+/** Among questions, any other heading gets a warning, because it may be a section such as "Licence". */
+export function findHeadingCards(blocks: readonly MarkdownBlock[]): readonly RawCard[] {
+  const rawCards = buildSectionCards(blocks, guessQuestionLevel(blocks), new Set());
+  const isQuestion = ({ question }: RawCard): boolean => isMarkdownQuestion(question) || /[?？؟]\s/.test(question);
+  if (fractionWhere(rawCards, isQuestion) <= 0.5) return rawCards;
+  return rawCards.map((rawCard) =>
+    isQuestion(rawCard) ? rawCard : { ...rawCard, warnings: [{ kind: 'notQuestion' }] },
+  );
+}
 
 /** A question line is treated as a heading one level deeper than any real heading. */
 const QUESTION_LINE_LEVEL = 7;

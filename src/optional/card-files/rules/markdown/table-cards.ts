@@ -47,17 +47,23 @@ function readRows(id: string, rows: readonly TableRow[], choices: ReadingChoices
   const { guesses, quizRows } = interpretTable(table, choices);
   const { question = -1, answer = -1, remark = -1, tags = -1 } = guesses.columns.get('') ?? {};
   const extraColumns = [...table.names.keys()].filter((column) => column === remark || guesses.unused.includes(column));
-  return rows.map(({ block, topic, isJoined, cells: sourceCells }, index) => {
-    const quiz = quizRows.get(table.rows[index] as SourceRow);
+  // The table's rows are copies of ours, so they still have their blocks.
+  return (table.rows as readonly TableRow[]).map((row) => {
+    const { topic, isJoined, cells: sourceCells } = row;
+    const sourceRows = (row.mergedRows ?? [row]) as readonly TableRow[];
+    const quiz = quizRows.get(row);
     const cells = quiz?.cells ?? sourceCells;
     const extraLines = extraColumns.flatMap((column) =>
-      cells[column] && cells[column] !== cells[answer]
+      !quiz?.lacksCorrectOption && cells[column] && cells[column] !== cells[answer]
         ? `${table.names[column]?.slice(0, 60) || column + 1}: ${cells[column]}`
         : [],
     );
     return {
-      blocks: [block],
-      labels: [sourceCells[table.numberColumn] ?? '', ...(quiz ? sourceCells : [])],
+      blocks: sourceRows.map(({ block }) => block),
+      labels: [
+        sourceCells[table.numberColumn] ?? '',
+        ...(quiz ? sourceRows.flatMap((sourceRow) => sourceRow.cells) : []),
+      ],
       question: cells[question] ?? '',
       bareQuestion: sourceCells[question] ?? '',
       answer: [cells[answer] ?? '', ...extraLines].join('\n').trim(),

@@ -1,68 +1,121 @@
 /**
- * Works out which options an answer key refers to. A "2" could be an option's text, its label or its position counted
- * from 0 or 1, so we use the notation that fits the most questions in the file.
+ * Decides which options an answer key marks as correct, whatever the file's layout. A "2" could be an option's text,
+ * its label or its position counted from 0 or 1, and "0, 1" could be two positions or two flags, so we use the notation
+ * that fits the most questions in the file. Whatever that leaves open becomes a question for the learner.
  */
+import {
+  type ColumnAnswers,
+  type ColumnQuestion,
+  getQuestionId,
+} from '#optional/card-files/rules/table/column-question.ts';
 import { fractionWhere } from '#optional/card-files/rules/table/source-rows.ts';
-import { findLetterPosition, LABEL_PREFIX_PATTERN } from './option-labels.ts';
-import type { QuizOption, QuizItem } from './quiz-item.ts';
-import { parseOptionLabel } from './quiz-names.ts';
+import { isFlag, isTicked, listMarks, MAX_MARKS, normaliseMark } from './flags.ts';
+import { type AnswerKeyNotation, type KeyReading, listKeyReadings, type QuizSolution } from './key-readings.ts';
+import { hasOwnFlags, listKeyValues, type QuizItem } from './quiz-item.ts';
 
-const notations = ['label', 'text', 'fromZero', 'fromOne'] as const;
-/**
- * What an answer key's values are: option labels (such as "B"), option texts, or positions counted from 0 or from 1.
- */
-export type AnswerKeyNotation = (typeof notations)[number];
-
-/** The options that are correct if the answer key is read in this notation. */
-export interface QuizSolution {
-  readonly notation: AnswerKeyNotation;
-  readonly options: readonly QuizOption[];
+export interface SolvedQuiz {
+  /**
+   * An item has no solutions if its key matches no option or most of the file's keys don't, and several if its notation
+   * is ambiguous.
+   */
+  readonly getSolutions: (item: QuizItem) => readonly QuizSolution[];
+  /** These stay the same once they've been answered. */
+  readonly questions: readonly ColumnQuestion[];
 }
 
-/**
- * Returns a function that finds an item's correct options. That function returns no solutions if the key matches no
- * option or if most of the file's keys don't, and several if the file leaves the notation ambiguous.
- * `preferredNotation` is the learner's choice, which only breaks ties.
- */
-export function createQuizSolver(
-  items: readonly QuizItem[],
-  preferredNotation?: AnswerKeyNotation,
-): (item: QuizItem) => readonly QuizSolution[] {
-  const solutionsByItem = new Map(items.map((item) => [item, findSolutions(item)]));
-  const scores = scoreNotations([...solutionsByItem.values()]);
+export function solveQuiz(items: readonly QuizItem[], answers?: ColumnAnswers): SolvedQuiz {
+  const readings = listKeyReadings(items);
+  const { isCorrectMark, questions } = readMarks(readings, answers);
+  const candidates = new Map<QuizItem, readonly QuizSolution[]>(
+    readings.map(({ item, references, flags }) => {
+      if (!flags) return [item, references];
+      const options = item.options.filter(({ text }, index) => text !== '' && isCorrectMark(flags[index] ?? ''));
+      return [item, [...references, { notation: 'flags', options }]];
+    }),
+  );
+  const scores = scoreNotations([...candidates.values()]);
   // If most keys match no option, assume that the file lists only wrong options, and treat any match as a coincidence.
-  const itemsWithKey = items.filter(({ key }) => key.length > 0);
-  const optionsOmitCorrectAnswer = fractionWhere(itemsWithKey, (item) => solutionsByItem.get(item)?.length === 0) > 0.5;
-  return (item) => {
-    const candidates = optionsOmitCorrectAnswer && item.key.length > 0 ? [] : (solutionsByItem.get(item) ?? []);
-    const topScore = Math.max(...candidates.map(({ notation }) => scores[notation]));
-    const topSolutions = candidates.filter(({ notation }) => scores[notation] === topScore);
-    // On a tie, prefer a label match to a position, unless the key's field name says that it's an index.
-    const bestSolutions =
-      topSolutions[0]?.notation === 'label' && !item.keyIsPosition
-        ? topSolutions.filter((solution) => !isPositional(solution))
-        : topSolutions;
-    // The learner sees `fromOne` as "counting from 1 or A", so it covers labels too.
-    const preferredSolution = bestSolutions.find(
-      ({ notation }) => notation === preferredNotation || (notation === 'label' && preferredNotation === 'fromOne'),
-    );
-    if (preferredSolution) return [preferredSolution];
-    const joinOptionTexts = ({ options }: QuizSolution): string => options.map(({ text }) => text).join('\n');
-    // Drop duplicates: different notations can select the same options.
-    return bestSolutions.filter(
-      (solution, index) =>
-        !bestSolutions.slice(index + 1).some((later) => joinOptionTexts(later) === joinOptionTexts(solution)),
-    );
+  const itemsWithKey = items.filter((item) => !hasOwnFlags(item) && listKeyValues(item).length > 0);
+  const omitsCorrectOptions = fractionWhere(itemsWithKey, (item) => candidates.get(item)?.length === 0) > 0.5;
+  const solutions = new Map(
+    Array.from(candidates, ([item, itemCandidates]) => [
+      item,
+      omitsCorrectOptions && !hasOwnFlags(item) ? [] : selectBestSolutions(item, itemCandidates, scores),
+    ]),
+  );
+  const notationQuestion = askAboutNotation(solutions);
+  const chosenNotation = notationQuestion && answers?.get(getQuestionId(notationQuestion));
+  return {
+    questions: notationQuestion ? [...questions, notationQuestion] : questions,
+    getSolutions: (item) => {
+      const itemSolutions = solutions.get(item) ?? [];
+      const chosenSolution = itemSolutions.find((solution) => getOfferedNotation(solution) === chosenNotation);
+      return chosenSolution ? [chosenSolution] : dropDuplicateSolutions(itemSolutions);
+    },
   };
+}
+
+/** Asks which mark means correct, unless they're all well known. Until the learner has answered, none does. */
+function readMarks(
+  readings: readonly KeyReading[],
+  answers: ColumnAnswers | undefined,
+): { readonly isCorrectMark: (mark: string) => boolean; readonly questions: readonly ColumnQuestion[] } {
+  const marks = listMarks(readings.flatMap(({ flags = [] }) => flags));
+  // Beside a tick, an "x" may be a cross.
+  const isClear = (mark: string): boolean => isFlag(mark) && (mark !== 'x' || marks.filter(isTicked).length === 1);
+  const hasUnclearMark = !marks.every(isClear);
+  const unclear = readings.find(({ item, flags }) => flags && (hasUnclearMark || item.keyType === 'doubtfulFlags'));
+  if (!unclear) return { isCorrectMark: isTicked, questions: [] };
+  const example = unclear.flags?.filter(Boolean).join(', ') ?? '';
+  const values = marks.slice(0, 2 * MAX_MARKS);
+  const question = { kind: 'mark', column: unclear.item.keyName, example, values } as const;
+  const chosenMark = answers?.get(getQuestionId(question));
+  const isCorrectMark = (mark: string): boolean => mark !== '' && normaliseMark(mark) === chosenMark;
+  return { isCorrectMark, questions: [question] };
+}
+
+type NotationScores = Readonly<Record<AnswerKeyNotation, number>>;
+
+function selectBestSolutions(
+  { keyType }: QuizItem,
+  candidates: readonly QuizSolution[],
+  scores: NotationScores,
+): readonly QuizSolution[] {
+  if (candidates.length < 2) return candidates;
+  const topScore = Math.max(...candidates.map(({ notation }) => scores[notation]));
+  const topSolutions = candidates.filter(({ notation }) => scores[notation] === topScore);
+  // On a tie, prefer a label match to a position, unless the key's field name says that it's an index.
+  return topSolutions[0]?.notation === 'label' && keyType !== 'positions'
+    ? topSolutions.filter((solution) => !isPositional(solution))
+    : topSolutions;
+}
+
+/** Different notations can select the same options. */
+function dropDuplicateSolutions(solutions: readonly QuizSolution[]): readonly QuizSolution[] {
+  if (solutions.length < 2) return solutions;
+  const joinOptionTexts = ({ options }: QuizSolution): string => options.map(({ text }) => text).join('\n');
+  return solutions.filter(
+    (solution, index) =>
+      !solutions.slice(index + 1).some((later) => joinOptionTexts(later) === joinOptionTexts(solution)),
+  );
+}
+
+/** The learner sees `fromOne` as "counting from 1 or A", so it covers labels too. */
+const getOfferedNotation = ({ notation }: QuizSolution): AnswerKeyNotation =>
+  notation === 'label' ? 'fromOne' : notation;
+
+function askAboutNotation(solutions: ReadonlyMap<QuizItem, readonly QuizSolution[]>): ColumnQuestion | undefined {
+  const ambiguous = [...solutions].filter(([, itemSolutions]) => dropDuplicateSolutions(itemSolutions).length > 1);
+  const [item] = ambiguous[0] ?? [];
+  const values = [...new Set(ambiguous.flatMap(([, itemSolutions]) => itemSolutions.map(getOfferedNotation)))];
+  return item && { kind: 'notation', column: item.keyName, example: listKeyValues(item).join(', '), values };
 }
 
 const isPositional = ({ notation }: QuizSolution): boolean => notation === 'fromZero' || notation === 'fromOne';
 
 /** Counts how many questions each notation fits. */
-function scoreNotations(
-  solutionLists: readonly (readonly QuizSolution[])[],
-): Readonly<Record<AnswerKeyNotation, number>> {
-  const scores = { label: 0, text: 0, fromZero: 0, fromOne: 0 };
+function scoreNotations(solutionLists: readonly (readonly QuizSolution[])[]): NotationScores {
+  const scores = { label: 0, text: 0, fromZero: 0, fromOne: 0, flags: 0 };
   for (const { notation } of solutionLists.flat()) scores[notation]++;
   const isSoleMatchForSomeItem = (notation: AnswerKeyNotation): boolean =>
     solutionLists.some(([first, second]) => first?.notation === notation && !second);
@@ -73,56 +126,3 @@ function scoreNotations(
     ? { ...scores, fromZero: maxScore, fromOne: maxScore }
     : scores;
 }
-
-/** Returns a solution for each notation that fits this item, ignoring the rest of the file. */
-function findSolutions(item: QuizItem): readonly QuizSolution[] {
-  const flaggedOptions = item.options.filter(({ isCorrect }) => isCorrect);
-  // Options that the file flags as correct need no key. They're reported under `label`, although no label is involved.
-  if (flaggedOptions.length > 0) return [{ notation: 'label', options: flaggedOptions }];
-  const wholeKeySolutions = matchKeys(item.key, item);
-  if (wholeKeySolutions.length > 0) return wholeKeySolutions;
-  // The key may name several options, as in "AC" or "A, C".
-  const keyParts = item.key.flatMap((key) => key.split(/^[A-H]{2,4}$/.test(key) ? '' : /[,;|&\n]| and /));
-  return matchKeys(keyParts.map((part) => part.normalize('NFKC').trim()).filter(Boolean), item);
-}
-
-/** A notation only fits if it finds a non-empty option for every one of the keys. */
-const matchKeys = (keys: readonly string[], item: QuizItem): readonly QuizSolution[] =>
-  notations.flatMap((notation) => {
-    if (keys.length === 0 || keys.length > item.options.length) return [];
-    const options = keys
-      .flatMap((key) => optionFindersByNotation[notation](key, item) ?? [])
-      .filter(({ text }) => text !== '');
-    return options.length === keys.length ? { notation, options } : [];
-  });
-
-const normaliseOptionText = (text: string): string => text.replace(LABEL_PREFIX_PATTERN, '').toLowerCase();
-
-/** "B", "b)" and "Option B" are the same label, but "-1" isn't "1", and "C++" isn't "C". */
-const normaliseLabel = (text: string): string =>
-  /^\(?(\p{L})[.):]?$/u.exec(text)?.[1]?.toLowerCase() ??
-  ((/^\(?\w[\w ]*[.):]?$/.test(text) && parseOptionLabel(text)) || text);
-
-const optionFindersByNotation: Readonly<
-  Record<AnswerKeyNotation, (key: string, item: QuizItem) => QuizOption | undefined>
-> = {
-  label(key, { options }) {
-    const keyLabel = normaliseLabel(key);
-    const hasPrefixes = options.every(({ text }) => LABEL_PREFIX_PATTERN.test(text));
-    const labels = options.map(({ label, text }) =>
-      normaliseLabel(label ?? (hasPrefixes ? (LABEL_PREFIX_PATTERN.exec(text)?.[1] ?? '') : '')),
-    );
-    // If no option is labelled with a letter, "a" means the first option, "b" the second, and so on.
-    const position = labels.some((label) => findLetterPosition(label) >= 0) ? -1 : findLetterPosition(keyLabel);
-    return options[position >= 0 ? position : labels.indexOf(keyLabel)];
-  },
-  text: (key, { options, keyIsPosition }) =>
-    keyIsPosition
-      ? undefined
-      : (options.find(({ text }) => text === key) ??
-        options.find(({ text }) => normaliseOptionText(text) === normaliseOptionText(key))),
-  // Both kinds of position may be written as a decimal, such as "2.0".
-  fromZero: (key, { options }) => (/^\d+(?:\.0)?$/.test(key) ? options[Number(key)] : undefined),
-  fromOne: (key, { options }) =>
-    /^\d+(?:\.0)?$/.test(normaliseLabel(key)) ? options[Number(normaliseLabel(key)) - 1] : undefined,
-};

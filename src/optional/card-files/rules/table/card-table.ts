@@ -8,19 +8,19 @@
 import { failed, ok, type Result } from '#base/result.ts';
 import { stripCodeFence } from '#optional/card-files/rules/fenced-cards.ts';
 import { isHeaderRow, hasBothSideNames } from './column-names.ts';
+import type { ColumnAnswers, ColumnQuestion } from './column-question.ts';
 import { rankSeparators } from './custom-separator.ts';
+import { readExtraCells } from './extra-cells.ts';
+import { type CellMarkup, chooseMarkup, type MarkupChoices } from './cell-markup.ts';
 import {
   getDeclaredColumn,
-  getHeaderValue,
   listMetadataColumns,
   type FileHeaders,
   readHeaders,
   getDeclaredSeparator,
 } from './file-headers.ts';
-import { looksLikeHtml } from '#optional/card-files/rules/html/html-text.ts';
 import { MAX_HEADER_CHARACTERS, MAX_IMPORT_COLUMNS, MAX_IMPORT_ROWS, type ReportProgress } from '../limits.ts';
 import { splitAtSimilarSeparators } from './mixed-separators.ts';
-import type { AnswerKeyNotation } from '#optional/card-files/rules/quiz/correct-options.ts';
 import { hasQuizNames } from '#optional/card-files/rules/quiz/quiz-names.ts';
 import { attachQuizItems, type QuizTable, readQuizTable } from '#optional/card-files/rules/quiz/quiz-table.ts';
 import type { ImportWarning } from '../import-warning.ts';
@@ -31,7 +31,6 @@ import {
   parseMarkdownRows,
   type SourceRow,
   parseDelimitedRows,
-  fractionWhere,
   splitLines,
 } from './source-rows.ts';
 import { findRowNumberColumn } from './row-numbers.ts';
@@ -40,20 +39,18 @@ import { type SideColumns, findSideColumns } from './side-names.ts';
 import { joinUnquotedCells } from './unquoted-commas.ts';
 
 /** The learner's overrides for our guesses. */
-export interface TableChoices {
+export interface TableChoices extends MarkupChoices {
   readonly separator?: string;
   /** Whether the table has a header row with the column names. */
   readonly hasNames?: boolean;
-  readonly isHtml?: boolean;
   /** Whether a table that has the structure of a multiple-choice quiz really is one, by the table's `id`. */
   readonly isQuizByTable?: ReadonlyMap<string, boolean>;
-  /** How to interpret an answer key that could refer to several options. */
-  readonly notation?: AnswerKeyNotation | undefined;
+  readonly columnAnswers?: ColumnAnswers;
   /** Whether to leave a question's options off its card. */
   readonly hidesOptions?: boolean;
 }
 
-export interface CardTable extends Required<Pick<TableChoices, 'separator' | 'hasNames' | 'isHtml'>>, QuizTable {
+export interface CardTable extends Required<Pick<TableChoices, 'separator' | 'hasNames'>>, CellMarkup, QuizTable {
   /** Tells apart the tables of a Markdown file. It's '' in any other file. */
   readonly id: string;
   readonly headers: FileHeaders;
@@ -64,12 +61,6 @@ export interface CardTable extends Required<Pick<TableChoices, 'separator' | 'ha
   readonly separators: readonly string[];
   /** Whether the file's syntax gives the column names, as the keys of JSON objects do. */
   readonly hasKeys: boolean;
-  /** Whether this is a Markdown table, in which case its cells are Markdown too. */
-  readonly isMarkdown: boolean;
-  /** Whether the file looks like HTML without declaring it, regardless of the learner's choice. */
-  readonly isHtmlGuessed: boolean;
-  /** Whether the file or the learner says that there's no HTML. */
-  readonly isPlainText: boolean;
   /** The first row below any title, whether it's a card or the header row. */
   readonly firstRow: readonly string[];
   /** The column that only numbers the rows, or -1. */
@@ -83,8 +74,9 @@ export interface CardTable extends Required<Pick<TableChoices, 'separator' | 'ha
   readonly sideColumns: SideColumns | undefined;
   /** For a JSON file, the name of the deck that contains its cards. */
   readonly title?: string;
-  /** The number of column names or, if there are none to go by, the most common number of cells in a row. */
+  /** A row with more cells than this has an unquoted separator. */
   readonly typicalColumnCount: number;
+  readonly extraCellsQuestion: ColumnQuestion | undefined;
   /** Whether there's any text beyond the last column that we read. */
   readonly hasMoreColumns: boolean;
   readonly remarks: readonly ImportWarning[];
@@ -178,9 +170,9 @@ export function buildCardTable(file: ParsedRows, choices: TableChoices): CardTab
     separator,
     hasNames,
     sideColumns,
-    ...chooseMarkup({ rows, headers, isMarkdown }, mayBeAnkiExport, choices.isHtml),
+    ...chooseMarkup({ rows, headers, isMarkdown, mayBeAnkiExport }, choices),
     names,
-    typicalColumnCount: declaredWidth || (findTypicalWidth(rows.map(({ cells }) => cells)) ?? 1),
+    ...countColumns({ rows: quizTable.rows, names, separator, isMarkdown, headers }, declaredWidth, choices),
     ...quizTable,
     remarks: warnings,
     hasMoreColumns:
@@ -189,19 +181,22 @@ export function buildCardTable(file: ParsedRows, choices: TableChoices): CardTab
   };
 }
 
-function chooseMarkup(
-  { rows, headers, isMarkdown }: Pick<CardTable, 'rows' | 'headers' | 'isMarkdown'>,
-  mayBeAnkiExport: boolean,
-  isHtmlChoice: boolean | undefined,
-): Pick<CardTable, 'isMarkdown' | 'isHtml' | 'isHtmlGuessed' | 'isPlainText'> {
-  const htmlHeader = getHeaderValue(headers, 'html').toLowerCase();
-  const isHtmlGuessed = htmlHeader !== 'true' && htmlHeader !== 'false' && isProbablyHtml(rows, mayBeAnkiExport);
-  return {
-    isMarkdown: isMarkdown && isHtmlChoice !== true,
-    isHtml: isHtmlChoice ?? (htmlHeader === 'true' || isHtmlGuessed),
-    isHtmlGuessed: isHtmlGuessed && !isMarkdown,
-    isPlainText: !(isHtmlChoice ?? htmlHeader !== 'false'),
-  };
+/** Starts from the number of names or else the usual number of cells, and adds any columns without a name. */
+function countColumns(
+  {
+    rows,
+    names,
+    separator,
+    isMarkdown,
+    headers,
+  }: Pick<CardTable, 'rows' | 'names' | 'separator' | 'isMarkdown' | 'headers'>,
+  declaredWidth: number | undefined,
+  { columnAnswers }: TableChoices,
+): Pick<CardTable, 'typicalColumnCount' | 'extraCellsQuestion'> {
+  const width = declaredWidth || (findTypicalWidth(rows.map(({ cells }) => cells)) ?? 1);
+  const isSheet = /^[,;|]$/.test(separator) && !isMarkdown && !headers.isAnki;
+  const extraCells = isSheet ? readExtraCells(rows, names, width, columnAnswers) : undefined;
+  return { typicalColumnCount: extraCells?.columnCount ?? width, extraCellsQuestion: extraCells?.question };
 }
 
 /** Whether the header row shows that the file is from a spreadsheet, rather than Quizlet or an old version of Anki. */
@@ -296,15 +291,4 @@ function findTableStart(rows: readonly SourceRow[], headers: FileHeaders, hasNam
     firstRowIndex,
     hasNames: hasNamesChoice ?? (!cells.some(containsCloze) && isHeaderRow(cells, rowsBelow)),
   };
-}
-
-/**
- * Guesses whether the cells are HTML, from the first 1,000 rows. Old Anki exports don't declare their HTML, so one row
- * with a tag is enough for a possible export. In a spreadsheet, an occasional tag is more likely to be literal text, so
- * we require 30% of the rows, and at least three.
- */
-function isProbablyHtml(rows: readonly SourceRow[], mayBeAnkiExport: boolean): boolean {
-  const sample = rows.slice(0, 1000);
-  const htmlFraction = fractionWhere(sample, ({ cells }) => cells.some(looksLikeHtml));
-  return mayBeAnkiExport ? htmlFraction > 0 : htmlFraction >= 0.3 && htmlFraction * sample.length > 2;
 }

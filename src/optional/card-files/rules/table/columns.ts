@@ -2,7 +2,11 @@
 import { looksLikeQuestion, type ColumnRole, findColumnRole } from './column-names.ts';
 import { getDeclaredColumn, getHeaderValue, listMetadataColumns } from './file-headers.ts';
 import { listOptionColumns } from '#optional/card-files/rules/quiz/quiz-layout.ts';
-import { findAnswerKeyColumns, isOptionColumnName } from '#optional/card-files/rules/quiz/quiz-names.ts';
+import {
+  findAnswerKeyColumns,
+  findAnswerKeys,
+  isOptionColumnName,
+} from '#optional/card-files/rules/quiz/quiz-names.ts';
 import { dropBlankCells, type SourceRow, fractionWhere, isVaried } from './source-rows.ts';
 import { type CardTable, hasSheetHeader } from './card-table.ts';
 import { groupBy } from '#base/group-by.ts';
@@ -49,11 +53,11 @@ export function guessColumns(table: CardTable, sample: readonly SourceRow[], ign
   if (!sample.some(({ quiz }) => quiz)) return columns;
   const remark = table.names.findIndex((name) => findColumnRole(name) === 'remark');
   if (table.isQuiz && table.quizLayout) {
-    const { question, key } = table.quizLayout;
-    const quizColumns = [key, ...listOptionColumns(table.quizLayout)].filter((column) => column >= 0);
+    const { question, keys, list, hasOptionRows } = table.quizLayout;
+    const quizColumns = [...keys, ...listOptionColumns(table.quizLayout)];
     return {
       question,
-      answer: quizColumns[0] ?? -1,
+      answer: hasOptionRows ? list : (quizColumns[0] ?? -1),
       remark,
       tags: quizColumns.includes(columns.tags) ? -1 : columns.tags,
     };
@@ -156,12 +160,12 @@ export function findUnusedColumns(
   table: CardTable,
   columnsByType: ReadonlyMap<string, ColumnMapping>,
 ): readonly number[] {
-  const optionColumns = table.isQuiz && table.quizLayout ? listOptionColumns(table.quizLayout) : [];
-  const isOptionByColumn = table.names.map(
-    (name, column) => isOptionColumnName(name) || optionColumns.includes(column),
-  );
+  const layout = table.isQuiz ? table.quizLayout : undefined;
+  const [namedKey = []] = table.rows.some(({ quiz }) => quiz) ? findAnswerKeys(table.names) : [];
+  const quizColumns = layout ? [...listOptionColumns(layout), ...layout.keys] : namedKey;
+  const isQuizByColumn = table.names.map((name, column) => isOptionColumnName(name) || quizColumns.includes(column));
   const isUsed = (row: SourceRow, column: number) =>
-    (row.quiz !== undefined && isOptionByColumn[column] === true) ||
+    (row.quiz !== undefined && isQuizByColumn[column] === true) ||
     Object.values(columnsByType.get(getNoteTypeName(table, row)) ?? {}).some(
       (mappedColumn) => mappedColumn === column || mappedColumn === ALL_OTHER_COLUMNS,
     );

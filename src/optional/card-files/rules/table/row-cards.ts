@@ -20,6 +20,7 @@ import {
   moveCollapsedToAnswer,
   type CardSides,
 } from '#optional/card-files/rules/sides/collapsible-question.ts';
+import { hasInlineMarkdown } from './cell-markup.ts';
 import { getDeclaredColumn, getHeaderValue } from './file-headers.ts';
 import { parseField } from '#optional/card-files/rules/html/html-text.ts';
 import { MAX_IMPORT_CARDS, type ReportProgress } from '../limits.ts';
@@ -131,7 +132,8 @@ async function convertRow(
   const { cells, warning: extraCellsWarning } = handleExtraCells(table, row, columns);
   const quiz = context.quizRows.get(row);
   const resolvedCells = quiz ? handleExtraCells(table, { ...row, cells: quiz.cells }, columns).cells : cells;
-  const sides = await parseRowSides(resolvedCells, columns, isOwnCard, context);
+  const sideColumns = quiz?.lacksCorrectOption ? { ...columns, remark: -1 } : columns;
+  const sides = await parseRowSides(resolvedCells, sideColumns, isOwnCard, context);
   // The card as it would be with any collapsed `<details>` content still in the question.
   const expandedText = combineSides(sides, isOwnCard, table.isHtml);
   const getCell = (side: keyof ColumnMapping): string => resolvedCells[columns[side]] ?? '';
@@ -247,15 +249,17 @@ function buildCardWarnings(
 
 async function parseCell(cell: string, isOwnCard: boolean, { table, findImage }: TableContext): Promise<ParsedSide> {
   const { isHtml, isHtmlGuessed, isMarkdown } = table;
-  if (isMarkdown) return parseMarkdownSide(cell.trim(), findImage);
+  if (isMarkdown || (table.hasMarkdownCells && hasInlineMarkdown(cell))) {
+    return parseMarkdownSide(cell.trim(), findImage);
+  }
   if (!isHtml) return parsePlainSide(cell, false);
   if (isOwnCard) return parseExportedSide(cell, findImage);
   return isHtmlGuessed ? parseGuessedHtmlSide(cell, findImage) : parseHtmlSide(cell, findImage);
 }
 
 /**
- * Returns the row's cells, and a warning if it has too many. Extra cells come from an unquoted separator, most likely
- * in the answer. They're joined onto the last column if that's the answer or tags, and are otherwise ignored.
+ * Returns the row's cells, and a warning if it has too many. Extra cells that aren't a column (see `extra-cells.ts`) come
+ * from an unquoted separator. They're joined onto the last column if that's the answer or tags, or else ignored.
  */
 function handleExtraCells(
   table: CardTable,

@@ -26,6 +26,8 @@ export interface SourceRow {
   readonly values?: readonly JsonValue[];
   /** The options and answer key, if the row is a multiple-choice question. */
   readonly quiz?: QuizItem | undefined;
+  /** If each of the question's options has a row, all of those rows. */
+  readonly mergedRows?: readonly SourceRow[];
 }
 
 /**

@@ -3,7 +3,10 @@
  * reports every guess, so that the preview can offer to undo it.
  */
 import { findAnswerKeyColumns } from '#optional/card-files/rules/quiz/quiz-names.ts';
-import { type QuizRow, resolveQuizRows } from '#optional/card-files/rules/quiz/quiz-rows.ts';
+import { addMoreAnswers } from '#optional/card-files/rules/quiz/more-answers.ts';
+import type { QuizItem } from '#optional/card-files/rules/quiz/quiz-item.ts';
+import type { ColumnQuestion } from './column-question.ts';
+import { type QuizRow, type ResolvedRows, resolveQuizRows } from '#optional/card-files/rules/quiz/quiz-rows.ts';
 import type { CardTable, TableChoices } from './card-table.ts';
 import {
   type ColumnMapping,
@@ -35,6 +38,8 @@ export interface TableGuesses {
   readonly columns: ReadonlyMap<string, ColumnMapping>;
   /** The columns that have text but no role. */
   readonly unused: readonly number[];
+  /** What the learner has to tell us about the columns, including whatever they've already answered. */
+  readonly questions: readonly ColumnQuestion[];
   /** Whether any row is a multiple-choice or true-or-false question. */
   readonly hasOptions: boolean;
   /** Why the sides were swapped, if they were: the answers look like `questions`, or the cards reverse a `deck`. */
@@ -58,27 +63,31 @@ export function interpretTable(table: CardTable, choices: ReadingChoices): Table
     if (isSwapped) swapReason = choices.isReversed ? 'deck' : 'questions';
     columns.set(noteType, isSwapped ? { ...mapping, question: mapping.answer, answer: mapping.question } : mapping);
   }
-  const quizRows = findQuizRows(table, samples, columns, choices);
+  const spareColumns = findUnusedColumns(table, columns);
+  const moreAnswers = addMoreAnswers(table, spareColumns, choices.columnAnswers);
+  const { quizRows, questions: keyQuestions } = findQuizRows(table, moreAnswers.items, samples, columns, choices);
+  const questions = [table.extraCellsQuestion ?? [], keyQuestions, moreAnswers.questions].flat();
   const { rows: _rows, remarks: _remarks, ...format } = table;
   const hasOptions = [...quizRows.values()].some((row) => row.hasOptions);
-  const unused = findUnusedColumns(table, columns);
-  return { quizRows, guesses: { table: format, samples, columns, unused, hasOptions, swapReason } };
+  const unused = spareColumns.filter((column) => !moreAnswers.addedColumns.includes(column));
+  return { quizRows, guesses: { table: format, samples, columns, unused, questions, hasOptions, swapReason } };
 }
 
 /** A quiz has no note types, so this only uses the first mapping. */
 function findQuizRows(
   table: CardTable,
+  items: readonly (QuizItem | undefined)[],
   [firstSample]: TableGuesses['samples'],
   [firstMapping]: TableGuesses['columns'],
   choices: ReadingChoices,
-): TableReading['quizRows'] {
+): ResolvedRows {
   const sample = firstSample?.[1] ?? [];
   const { question = -1, answer = -1 } = firstMapping?.[1] ?? {};
-  if (answer < 0) return new Map();
+  if (answer < 0) return { quizRows: new Map(), questions: [] };
   const isAnswerChosen = choices.columns !== undefined && answer !== guessColumns(table, sample).answer;
   const hasOtherAnswers = !isAnswerChosen && table.rows.some(({ quiz }) => quiz);
   const otherAnswers = hasOtherAnswers
     ? [...findAnswerKeyColumns(table.names), guessPlainColumns(table, sample).answer]
     : [];
-  return resolveQuizRows(table, { question, answer, isAnswerChosen, otherAnswers }, choices);
+  return resolveQuizRows(table, items, { question, answer, isAnswerChosen, otherAnswers }, choices);
 }

@@ -34,7 +34,9 @@ export function mergeText(versions: MergeVersions): MergedText {
   const { file, mine } = versions;
   if ((file[MARKUP_FIELD] ?? '') === (mine[MARKUP_FIELD] ?? '')) return mergeFields(versions, file, mine);
   const fileAsMarkdown = toMarkdownFields(file);
-  const mineAsMarkdown = toMarkdownFields(mine);
+  const mineAsMarkdown = isNowReadAsMarkdown(versions)
+    ? { ...mine, [MARKUP_FIELD]: 'markdown' }
+    : toMarkdownFields(mine);
   const { texts, conflicts } = mergeFields(versions, fileAsMarkdown, mineAsMarkdown);
   const hasSameSidesAs = (version: FieldTexts): boolean => SIDES.every((side) => texts[side] === version[side]);
   const pickSidesAndMarkup = (version: FieldTexts): FieldTexts =>
@@ -65,6 +67,10 @@ export function mergeText(versions: MergeVersions): MergedText {
  */
 const isUneditedPlainCard = ({ lastRow, mine }: MergeVersions): boolean =>
   !mine[MARKUP_FIELD] && SIDES.every((side) => computeChecksum(mine[side] ?? '') === lastRow.checksums[side]);
+
+/** Whether an unedited card has the row's very characters, such as `**bold**`, but was imported as plain text. */
+const isNowReadAsMarkdown = (versions: MergeVersions): boolean =>
+  isUneditedPlainCard(versions) && SIDES.every((side) => versions.file[side] === versions.mine[side]);
 
 const toMarkdownFields = (texts: FieldTexts): FieldTexts =>
   texts[MARKUP_FIELD]

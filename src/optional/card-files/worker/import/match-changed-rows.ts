@@ -2,7 +2,13 @@
 import { groupBy } from '#base/group-by.ts';
 import type { FileRow } from './card-keys.ts';
 import type { CandidateGroup } from './candidate-groups.ts';
-import { type ComparableText, getComparisonKey, normaliseAnswer, normaliseQuestion } from './normalise-text.ts';
+import {
+  type ComparableText,
+  getComparisonKey,
+  hasOptions,
+  normaliseAnswer,
+  normaliseQuestion,
+} from './normalise-text.ts';
 import { getLastImportedText, sortByMatchPreference } from './stored-texts.ts';
 import type { ExistingCards } from './existing-cards.ts';
 
@@ -53,8 +59,9 @@ export function matchChangedRows(
 const MAX_COMPARISONS = 100_000;
 
 /**
- * Pairs a card text with each row that a better parser could have made of it: the row's answer has no new words, and
- * the card as a whole only gains words, such as its options, or only loses them.
+ * Pairs a card text with each row that a better parser could have made of it, because the card as a whole only gains
+ * words, such as its options, or only loses them. The best pairs come first: those whose answer has no new words, then
+ * those whose answer only gains some, and then those where another of the row's options has become the answer.
  */
 function findRearrangedCards(
   rows: readonly FileRow[],
@@ -71,14 +78,15 @@ function findRearrangedCards(
   });
   const isSubset = (a: ReadonlySet<string>, b: ReadonlySet<string>): boolean => [...a].every((word) => b.has(word));
   const rowWords = rows.map((row) => ({ row, ...toWords(row.card.text) })).filter(({ answer }) => answer.size > 0);
-  return keys.flatMap((key) => {
+  const pairs = keys.flatMap((key) => {
     const old = toWords(getLastText(key));
-    return rowWords
-      .filter(
-        ({ answer, card }) => isSubset(answer, old.answer) && (isSubset(card, old.card) || isSubset(old.card, card)),
-      )
-      .map(({ row }) => [row, key] as const);
+    return rowWords.flatMap(({ row, answer, card }) => {
+      if (!isSubset(card, old.card) && !isSubset(old.card, card)) return [];
+      const rank = [isSubset(answer, old.answer), isSubset(old.answer, answer), true].indexOf(true);
+      return rank === 0 || hasOptions(row.card.text) ? { row, key, rank } : [];
+    });
   });
+  return pairs.sort((a, b) => a.rank - b.rank).map(({ row, key }) => [row, key]);
 }
 
 /** Pairs a row with a card text if they have the same signature, and no other row or card text does. */

@@ -71,6 +71,8 @@ export const getComparisonKeyWithoutImages = (text: ComparableText): string =>
 /** Matches the lettered options at the end of a question. */
 const OPTIONS_PATTERN = /\n\n\(?\p{L}[.):] [^]*/u;
 
+export const hasOptions = ({ prompt }: ComparableText): boolean => OPTIONS_PATTERN.test(prompt);
+
 /** Sorts a question's options and removes their letters, because shuffling them doesn't make it another question. */
 export const sortOptions = (prompt: string): string =>
   prompt.replace(OPTIONS_PATTERN, (options) =>

@@ -442,3 +442,8 @@ test.each([
   const result = await readMarkdownText(`Q: Sign?\n${side}\n\nQ: Next?\nA: Yes`);
   expect(result?.cards.map(({ text }) => text.answer)).toEqual([answer, 'Yes']);
 });
+
+test('among headings that are questions, any other heading is worth checking', async () => {
+  const text = '## Hoots?\nOwl\n\n## Coos?\nDove\n\n## Caws? Name one.\nCrow\n\n## Licence\nMIT';
+  expect((await readMarkdownText(text))?.remarks).toMatchObject([{ kind: 'notQuestion', row: { number: 10 } }]);
+});

@@ -1,5 +1,9 @@
 import { expect, test } from 'vitest';
-import { readCardFileText, summariseCardFile } from '#tests/optional/card-files/support/card-files.ts';
+import {
+  readCardFileText,
+  summariseAfterAnswering,
+  summariseCardFile,
+} from '#tests/optional/card-files/support/card-files.ts';
 import { unwrapValue } from '#tests/support/stores.ts';
 
 const options = ['Follower', 'Leader', 'Client'];
@@ -95,13 +99,15 @@ test('the other questions determine whether an answer key is a position or the a
 });
 
 test.each([
-  [{ options, answer: 1 }, AMBIGUOUS_ANSWER, 'ambiguousOption'],
-  [{ options, answer: -1 }, '-1', 'unknownOption'],
-  [{ options, answer: 'C++' }, 'C++', 'unknownOption'],
-])('%j gets a warning instead of a guess', async (item, answer, kind) => {
+  [{ options, answer: 1 }, 'notation', 'ambiguousOption'],
+  [{ options, answer: -1 }, 'answerText', 'noCorrectOption'],
+  [{ options, answer: 'C++' }, 'answerText', 'noCorrectOption'],
+])('%j gets a question and a warning instead of a guess', async (item, question, kind) => {
   const text = buildQuizJson(item, { options, answer: 'Client' }, { options, answer: 'Client' });
-  expect((await readAnswers(text, '', {}))?.[0]).toBe(answer);
-  expect((await summariseCardFile(text)).remarks).toEqual([`${kind} 1`]);
+  expect(await summariseAfterAnswering(text, '')).toMatchObject({
+    asked: [`${question} answer`],
+    remarks: [`${kind} 1`],
+  });
 });
 
 test.each([{ options }, { answers: mapOptions((text) => ({ text, correct: false })) }])(
@@ -119,7 +125,7 @@ test.each([
     { correct_answer: '2', incorrect_answers: ['10', '1'] },
   ),
 ])('%j only lists the wrong options, so the correct one is sorted in among them', async (text) => {
-  expect((await summariseCardFile(text)).cards).toEqual([
+  expect((await summariseAfterAnswering(text, '', 'yes')).cards).toEqual([
     'Who?\n\nA. Client\nB. Leader\nC. Nobody → Leader',
     'Who?\n\nA. All\nB. One\nC. Two → All',
     'Who?\n\nA. 1\nB. 2\nC. 10 → 2',
@@ -127,7 +133,8 @@ test.each([
 });
 
 test('the learner can choose how options are numbered, and which column has the answer key', async () => {
-  expect(await readAnswers(buildQuizJson({ options, answer: 1 }), '', { notation: 'fromOne' })).toEqual(['Follower']);
+  const { cards } = await summariseAfterAnswering(buildQuizJson({ options, answer: 1 }), '', 'fromOne');
+  expect(cards).toEqual([expect.stringMatching(/→ Follower$/)]);
   const columns = new Map([['', { question: 0, answer: 2, remark: -1, tags: -1 }]]);
   expect(await readAnswers(buildQuizJson({ options, oikea: 'B' }), '', { columns })).toEqual(['Leader']);
 });

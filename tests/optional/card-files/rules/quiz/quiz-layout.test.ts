@@ -92,7 +92,7 @@ test.each(['; ', ', ', ' / ', '\n'])(
           `${index + 1},"${question}","${options.join(separator)}","${correct + 1}"`,
       )
       .join('\n');
-    expect(await readLayout(text)).toMatchObject({ list: 2, key: 3, isCertain: false });
+    expect(await readLayout(text)).toMatchObject({ list: 2, keys: [3], isCertain: false });
     expect((await summariseCardFile(text, 'quiz.csv', { isQuizByTable: new Map([['', true]]) })).cards).toEqual(
       quizCards,
     );
@@ -108,7 +108,7 @@ test('a sheet isn’t split at the semicolons between a cell’s options', async
 
 test('the learner decides whether a column of numbers is an answer key, and can overrule a certain guess', async () => {
   const text = buildSheet('', '123');
-  expect(await readLayout(text)).toMatchObject({ key: 4, isCertain: false });
+  expect(await readLayout(text)).toMatchObject({ keys: [4], isCertain: false });
   expect((await summariseCardFile(text, '', { isQuizByTable: new Map([['', true]]) })).cards).toEqual(quizCards);
   const { cards } = await summariseCardFile(buildSheet('', 'ABC'), '', { isQuizByTable: new Map([['', false]]) });
   expect(cards).toEqual(['Tree? → pine', 'Gas? → helium', 'Flower? → tulip']);
