@@ -1,9 +1,8 @@
 /** Recognises a table in which each option's column has a column of flags, whatever those are called. */
-import { groupBy } from '#base/group-by.ts';
 import { fractionWhere } from '#optional/card-files/rules/table/source-rows.ts';
 import { isFlag, listMarks, looksLikeMarks, normaliseMark } from './flags.ts';
 import type { QuizColumns } from './quiz-item.ts';
-import { getNameStem } from './quiz-names.ts';
+import { groupIntoSeries } from './quiz-names.ts';
 
 type Columns = readonly number[];
 
@@ -37,7 +36,7 @@ export function findFlagColumns(
 /** Pairs each series of names, such as "Richtig 1" and "Richtig 2", with another or with the columns beside it. Columns without names take turns, or come in two halves. */
 function listColumnPairs(names: readonly string[], columns: Columns): readonly (readonly [Columns, Columns])[] {
   if (columns.some((column) => names[column] !== '')) {
-    const series = [...groupBy(columns, (column) => getNameStem(names[column] ?? '')).values()];
+    const series = groupIntoSeries(names, columns);
     return series
       .filter(({ length }) => length > 1)
       .flatMap((first) => {

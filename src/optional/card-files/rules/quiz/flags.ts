@@ -3,8 +3,9 @@
 const TICKED_PATTERN = /^(?:true|t|1(?:\.0+)?|yes|y|x|[✓✔✅☑])$/u;
 const UNTICKED_PATTERN = /^(?:false|f|0(?:\.0+)?|no|n|[-–—✗✘❌☐]|)$/u;
 
-/** Removes the differences that don't make it another mark: case, spaces and an emoji's variation selector. */
-export const normaliseMark = (text: string): string => text.trim().toLowerCase().replace('\uFE0F', '');
+/** Removes the differences that don't make it another mark: width, case, spaces and an emoji's variation selector. */
+export const normaliseMark = (text: string): string =>
+  text.normalize('NFKC').trim().toLowerCase().replace('\uFE0F', '');
 
 export const isTicked = (text: string): boolean => TICKED_PATTERN.test(normaliseMark(text));
 

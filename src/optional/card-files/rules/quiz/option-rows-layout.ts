@@ -61,10 +61,10 @@ function listMarkColumns(
     const hasOtherRole = !isNamed && (findColumnRole(name) ?? 'other') !== 'other';
     if (marks.length === 0 || isOptionName(name) || hasOtherRole) return 0;
     // Three values in one question may be scores if another column is named as the options, or else just count its rows.
-    const areMarks =
+    const hasFewValues =
       (isNamed ? marks.length <= MAX_MARKS : looksLikeMarks(cells)) &&
-      isMixed(groups, column) &&
       (names.some(isOptionName) || fractionWhere(groups, (group) => listValues(group, column).length <= 2) > 0.5);
+    const areMarks = isMixed(groups, column) && (hasFewValues || /^(?:is)?correct$/.test(normaliseQuizName(name)));
     if (!areMarks) return Number(isNamed && names.some(isOptionName));
     return 2 + Number(marks.every(isFlag)) + 2 * Number(isFlagName(name));
   };

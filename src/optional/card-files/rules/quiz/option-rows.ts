@@ -24,7 +24,7 @@ export function groupByQuestion(
 ): ReadonlyMap<string, Group> {
   let id = '';
   return groupBy(rows, (row) => {
-    const text = getCell(row, question);
+    const text = getCell(row, question).replaceAll(/\s\s+|[^\S ]/g, ' ');
     if (text !== '') id = idColumns.reduce((prefix, column) => `${prefix}\n${getCell(row, column)}`, text);
     return id;
   });
@@ -65,6 +65,7 @@ export function mergeOptionRows(rows: Group, names: readonly string[], layout: Q
       keyType,
     };
     const cells = names.map((name, column) => {
+      if (column === question) return firstRow.cells[column] ?? '';
       if (column === key) return quiz.key.join('\n');
       if (column === list) return listValues(group, column).join('\n');
       return /^(?:tags|topic)$/.test(findColumnRole(name) ?? '')

@@ -61,7 +61,8 @@ export const getNameStem = (name: string): string =>
 /** Returns the column along with any others whose names only differ from its own in a number or letter. */
 export function findSiblingColumns(names: readonly string[], column: number): readonly number[] {
   const stem = getNameStem(names[column] ?? '');
-  return stem === '' ? [column] : names.flatMap((name, index) => (getNameStem(name) === stem ? index : []));
+  const columns = names.flatMap((name, index) => (stem !== '' && getNameStem(name) === stem ? index : []));
+  return groupIntoSeries(names, columns)[0] ?? [column];
 }
 
 /** Returns the indexes of the columns that may hold the answer key or a part of it, most likely first. */
@@ -101,6 +102,14 @@ export function findAnswerKeyColumns(names: readonly string[]): readonly number[
 
 /** Groups the answer key's possible columns, so that "Correct 1" and "Correct 2" are one key. */
 export function findAnswerKeys(names: readonly string[]): readonly (readonly number[])[] {
-  const groups = groupBy(findAnswerKeyColumns(names), (column) => getNameStem(names[column] ?? ''));
-  return [...groups.values()];
+  return groupIntoSeries(names, findAnswerKeyColumns(names));
 }
+
+/** Groups columns whose names only differ in a number or letter, and sorts each group by that. */
+export const groupIntoSeries = (names: readonly string[], columns: readonly number[]): readonly (readonly number[])[] =>
+  Array.from(groupBy(columns, (column) => getNameStem(names[column] ?? '')).values(), (series) =>
+    series.sort((a, b) => compareNames(names[a] ?? '', names[b] ?? '')),
+  );
+
+const compareNames = (a: string, b: string): number =>
+  normaliseQuizName(a).localeCompare(normaliseQuizName(b), 'en', { numeric: true });

@@ -22,7 +22,11 @@ export function findRowNumberColumn(rows: readonly SourceRow[], names: readonly 
     // A header row that's repeated, or a line between two tables, has no number.
     const numbers = rows.flatMap(({ cells }) => /^\s*(\d+)[.)]?\s*$/.exec(cells[column] ?? '')?.[1] ?? []).map(Number);
     const countsUp = numbers.every((number, index) => number <= 1 || number === (numbers[index - 1] ?? 0) + 1);
-    return numbers.length > 0.8 * rows.length && (isNamed || (countsUp && (numbers.at(1) ?? 2) > (numbers[0] ?? 0)));
+    const areFlags = numbers.length > 2 && numbers.every((number) => number <= 1);
+    return (
+      numbers.length > 0.8 * rows.length &&
+      (isNamed || (countsUp && !areFlags && (numbers.at(1) ?? 2) > (numbers[0] ?? 0)))
+    );
   };
   return candidates.find(isRowNumber) ?? -1;
 }

@@ -121,6 +121,8 @@ test.each([
   ['Question,Option,Correct\nQ?,Iron,no\nQ?,Neon,yes\nOpen?,Paris,yes\nWrong?,Rome,no\nQ?,Tin,no', ['Neon', 'Paris']],
   ['ID,Question,Option,Correct\n7,Pick.,Iron,N\n7,Pick.,Neon,Y\n8,Pick.,Oak,Y\n8,Pick.,Cat,N', ['Neon', 'Oak']],
   ['Question,Answer,Correct,Feedback\nPort?,80,no,\nPort?,443,yes,\nPort?,22,no,', ['443']],
+  ['Correct 2,Answer 1,Question,Answer 2,Correct 1\nyes,Iron,Q?,Neon,no', ['Neon']],
+  ['Correct,Option,Question\n0,Iron,Which gas?\n1,Neon,Which  gas?\n0,Tin,', ['Neon']],
   ['Question,Option,Correct answer\nQ?,Iron,Neon\nQ?,Neon,Neon', ['Neon']],
 ])('%j teaches %j, and skips any question without a correct option', async (text, answers) => {
   expect(await readAnswers(text)).toEqual([[], answers]);
@@ -136,6 +138,7 @@ test.each([
   ['Question,Option,Score\nQ?,Iron,0\nQ?,Neon,1', { 'quiz Score': 'yes' }],
   ['Question,Option,Wrong\nQ?,Iron,yes\nQ?,Neon,no', { 'quiz Wrong': 'yes', 'mark Wrong': 'no' }],
   ['Question,First,OK,Second,OK\nQ?,Iron,no,Neon,yes\nR?,Oak,yes,Cat,no', { 'quiz OK': 'yes' }],
+  ['Question,Answer,Correct\nQ?,Iron,n/a\n,Neon,1\n,Tin,0\nR?,Oak,1\n,Cat,0', { 'mark Correct': '1' }],
   ['Gas?,Iron,FALSE,Neon,TRUE,Tin,FALSE', { 'quiz 3': 'yes' }],
   [
     'Frage;Antwort 1;Stimmt 1;Antwort 2;Stimmt 2\nQ?;Iron;FALSCH;Neon;WAHR\nR?;Neon;WAHR;Tin;FALSCH',
