@@ -72,7 +72,8 @@ function readKey(item: QuizItem): KeyReading {
 const splitKey = (key: readonly string[]): readonly string[] =>
   key
     .map((value) => value.normalize('NFKC').replace(/^\[(.*)\]$/s, '$1'))
-    .flatMap((value) => value.split(/^[A-H]{2,4}$/.test(value) ? '' : /[,;|&\n]| and |(?<=^[\d ]*\d) (?=\d[\d ]*$)/))
+    .map((value) => (/^[\d ]+$/.test(value) ? value.replaceAll(/ +/g, ',') : value))
+    .flatMap((value) => value.split(/^[A-H]{2,4}$/.test(value) ? '' : /[,;|&\n]| and /))
     .map((value) => value.trim());
 
 /** A notation only fits if it finds a different, non-empty option for every one of the keys. */

@@ -52,8 +52,9 @@ export function mergeOptionRows(rows: Group, names: readonly string[], layout: Q
   const flagType = isWrongFlagName(keyName) ? 'doubtfulFlags' : 'flags';
   const keyCells = getCells(optionRows, key);
   // Otherwise the column may have the correct option's text or letter, in that option's row or in all of them.
-  const hasMarkInMostRows = !repeatsKey && looksLikeMarks(keyCells) && fractionWhere(keyCells, Boolean) > 0.5;
-  const keyType = hasMarkInMostRows || listMarks(keyCells).every(isFlag) ? flagType : undefined;
+  const hasMarkInMostRows = looksLikeMarks(keyCells) && fractionWhere(keyCells, Boolean) > 0.5;
+  const areMarks = hasMarkInMostRows || fractionWhere(dropBlankCells(keyCells), isFlag) > 0.5;
+  const keyType = (areMarks && !repeatsKey) || listMarks(keyCells).every(isFlag) ? flagType : undefined;
   const mergedRows = groups.flatMap((group): SourceRow | [] => {
     const [firstRow] = group;
     if (!firstRow) return [];

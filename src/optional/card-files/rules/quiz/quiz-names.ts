@@ -55,7 +55,7 @@ export const getNameStem = (name: string): string =>
     name
       .slice(0, 60)
       .replaceAll(/(\p{Ll})(\p{Lu})/gu, '$1 $2')
-      .replaceAll(/\d|(?<!\p{LC})\p{LC}(?!\p{LC})/gu, ''),
+      .replaceAll(/\d+|\p{LC}+/gu, (word) => (/^(?:\d+|.)$/.test(word) ? '' : word)),
   );
 
 /** Returns the column along with any others whose names only differ from its own in a number or letter. */

@@ -58,10 +58,10 @@ function isProbablyHtml(sample: readonly SourceRow[], mayBeAnkiExport: boolean):
 }
 
 /** Matches `**two words**`, but not `**`, `2**3**2` or `f(**a, **b)`. */
-const BOLD_PATTERN = /(?<![\p{LC}\d*/)])\*\*(?![\s*/.,)])[^*\n]{1,500}(?<![\s(/])\*\*(?![\p{LC}\d*])/u;
+const BOLD_PATTERN = /(?:^|[^\p{LC}\d*/)])\*\*(?![\s*/.,)])[^*\n]{0,500}[^\s*(/]\*\*(?![\p{LC}\d*])/u;
 const FENCE_PATTERN = /^```/m;
 /** Matches code, italics or bold italics, which are too easily something else to count as evidence. */
-const WEAKER_MARKUP_PATTERN = /`[^`\n]+`|(?<![^\s(*])\*\p{L}[^*\n]{0,500}(?<!\s)\*(?![\p{L}\d])/u;
+const WEAKER_MARKUP_PATTERN = /`[^`\n]+`|(?:^|[\s(*])\*(?=\p{L})[^*\n]{0,500}[^\s*]\*(?![\p{L}\d])/u;
 
 const hasClearMarkdown = (cell: string): boolean =>
   (cell.includes('**') && BOLD_PATTERN.test(cell)) || FENCE_PATTERN.test(cell);
