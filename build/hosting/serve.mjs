@@ -70,9 +70,10 @@ function respond(site, request, response) {
   if (request.method !== 'GET' && request.method !== 'HEAD') return void response.writeHead(405).end();
   const { pathname, search } = new URL(request.url ?? '/', 'http://localhost');
   const { file, status } = resolvePath(site, pathname);
+  const cacheControl = chooseCacheControl(site, pathname, status);
   // Two slashes at the beginning would name another host.
   const location = `${pathname.replace(/^\/+/, '/')}/${search}`;
-  if (status === 301) return void response.writeHead(301, { location }).end();
+  if (status === 301) return void response.writeHead(301, { location, 'cache-control': cacheControl }).end();
   if (!file) return void response.writeHead(404, { 'content-type': 'text/plain' }).end('Not found');
 
   const type = CONTENT_TYPES[extname(file)] ?? 'application/octet-stream';
@@ -80,7 +81,7 @@ function respond(site, request, response) {
   const { body, etag } = readBody(site, file, isZipped);
   const headers = {
     'content-type': type,
-    'cache-control': site.noStore ? 'no-store' : 'max-age=600',
+    'cache-control': cacheControl,
     vary: 'accept-encoding',
     ...siteHeaders,
     etag,
@@ -89,6 +90,17 @@ function respond(site, request, response) {
   if (status === 200 && request.headers['if-none-match'] === etag) return void response.writeHead(304, headers).end();
   response.writeHead(status, { ...headers, 'content-length': body.length });
   response.end(request.method === 'HEAD' ? undefined : body);
+}
+
+/**
+ * Another project may use this port next, so the browser may only reuse a response without asking if its URL can't be
+ * that project's. That's true of the files in `assets` and `content`, whose names contain a hash.
+ * @type {(site: Site, pathname: string, status: number) => string}
+ */
+function chooseCacheControl({ base, noStore }, pathname, status) {
+  if (noStore) return 'no-store';
+  const isHashed = ['assets/', 'content/'].some((folder) => pathname.startsWith(base + folder));
+  return isHashed && status === 200 ? 'max-age=600' : 'no-cache';
 }
 
 /**

@@ -12,6 +12,8 @@ let site: ServedSite;
 beforeAll(async () => {
   root = mkdtempSync(join(tmpdir(), 'quorum-serve-'));
   mkdirSync(join(root, 'site/learn/5.1'), { recursive: true });
+  mkdirSync(join(root, 'site/assets'));
+  writeFileSync(join(root, 'site/assets/start-AAAAAAAA.js'), 'start()');
   writeFileSync(join(root, 'secret.txt'), 'secret');
   writeFileSync(join(root, 'site/index.html'), 'home');
   writeFileSync(join(root, 'site/about.html'), 'about');
@@ -99,6 +101,14 @@ test('a script has the correct content type, and isn’t cached if noStore is se
   const { headers } = await ask('/quorum/boot.js');
   expect(headers['content-type']).toBe('text/javascript; charset=utf-8');
   expect(headers['cache-control']).toBe('no-store');
+});
+
+test('the browser has to ask again for any URL that another project on the port could have', async () => {
+  const cachedSite = await serve({ root: join(root, 'site') });
+  const paths = ['/', '/boot.js', '/learn/5.1', '/assets/missing-AAAAAAAA.js', '/assets/start-AAAAAAAA.js'];
+  const responses = await Promise.all(paths.map((path) => ask(path, cachedSite))).finally(cachedSite.close);
+  const reusablePaths = paths.filter((_, i) => responses[i]?.headers['cache-control'] !== 'no-cache');
+  expect(reusablePaths).toEqual(['/assets/start-AAAAAAAA.js']);
 });
 
 test('text is compressed for clients that accept it', async () => {

@@ -25,7 +25,7 @@ for (const [description, otherFiles] of [
   ['its page at every URL', { 'version.json': OTHER_PAGE }],
   ['a version file of its own', { 'version.json': '{"id":"1.2.3"}' }],
 ] as const) {
-  test(`a server with ${description} shows after one reload, and the progress is there when Quorum returns`, async ({
+  test(`a server with ${description} shows on the second visit, and the progress is there when Quorum returns`, async ({
     page,
   }, testInfo) => {
     const outDir = testInfo.outputPath('other');
@@ -33,7 +33,8 @@ for (const [description, otherFiles] of [
     for (const [name, text] of Object.entries({ 'index.html': OTHER_PAGE, ...otherFiles })) {
       writeFileSync(join(outDir, name), text);
     }
-    const site = await serveReplaceable(thisVersion);
+    // The responses have the same headers as those from `npm start`.
+    const site = await serveReplaceable(thisVersion, { noStore: false });
     try {
       await restoreStudiedWeeks(page, site.url);
       await waitForInstall(page);
@@ -44,7 +45,9 @@ for (const [description, otherFiles] of [
       await expect
         .poll(() => page.evaluate(async () => (await navigator.serviceWorker.getRegistrations()).length))
         .toBe(0);
-      await page.reload();
+      // A reload would bypass the HTTP cache, and so would opening the URL that's already shown.
+      await page.goto('about:blank');
+      await page.goto(site.url);
       await expect(page.getByRole('heading', { name: 'Another project' })).toBeVisible();
 
       await site.replace(thisVersion);

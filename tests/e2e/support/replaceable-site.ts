@@ -25,12 +25,13 @@ export interface ReplaceableSite {
   readonly close: () => Promise<void>;
 }
 
-/** Each build gets its own server, and the browser talks to a proxy in front of them. */
-export async function serveReplaceable(build: SiteBuild): Promise<ReplaceableSite> {
+/**
+ * Each build gets its own server, and the browser talks to a proxy in front of them. Without `noStore`, the browser's
+ * HTTP cache can serve the old version's files and hide that they've been deleted.
+ */
+export async function serveReplaceable(build: SiteBuild, { noStore = true } = {}): Promise<ReplaceableSite> {
   const serveBuild = (nextBuild: SiteBuild): Promise<ServedSite> =>
-    // Without `no-store`, the browser's HTTP cache could serve the old version's files and hide that they've been
-    // deleted.
-    serve({ root: nextBuild.outDir, base: nextBuild.base, noStore: true });
+    serve({ root: nextBuild.outDir, base: nextBuild.base, noStore });
   let site = await serveBuild(build);
   let stallRules: readonly { readonly paths: RegExp; readonly where: StallPoint }[] = [];
   const stalledPaths = new Map<ServerResponse, string>();
