@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { findOptionalParts } from '#device/services/updates/optional-parts.ts';
 import { measureSiteBytes } from '#tools/bench/site-bytes.ts';
 import { sampleItems } from '#tests/study/assessment/sample-items.ts';
 import { distFolder } from '#tests/support/built-site.ts';
@@ -114,4 +115,11 @@ test.each([
 
 test('the sources page links to the licences, and the router leaves that link to the browser', () => {
   expect(site.read('you/sources/index.html')).toContain('<a href="/licences.txt" target="_blank"');
+});
+
+test('Settings can name the part that each optional file belongs to, and never takes a core file for one', () => {
+  const namedFiles = site.files.filter((file) => findOptionalParts([file]) !== null);
+  // A browser that needs the polyfills can't start without them.
+  const optionalFiles = [...site.optional, ...site.onDemand].filter(({ file }) => file !== 'fallbacks.js');
+  expect(new Set(namedFiles)).toEqual(new Set(optionalFiles.map(({ file }) => file)));
 });

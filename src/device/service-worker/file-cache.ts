@@ -9,12 +9,25 @@
  */
 import { PrecacheController } from 'workbox-precaching/PrecacheController.js';
 import type { PrecacheEntry } from 'workbox-precaching/_types.js';
-import { makeAbortable, areDownloadsStopped } from './downloads.ts';
-import { isFallbackScript, isInCachedGroup, isOnDemandFile, isOptionalFile } from './file-groups.ts';
+import { makeAbortable, areDownloadsStopped, DOWNLOAD_TIMEOUT_MS } from './downloads.ts';
+import {
+  createSuccessorFilter,
+  isFallbackScript,
+  isInCachedGroup,
+  isOnDemandFile,
+  isOptionalFile,
+} from './file-groups.ts';
+import { diagnoseFailure, requireLastingAbsence } from './host-refusal.ts';
 import { requireThisVersion, makeBootScriptBlocking } from './page-version.ts';
 import { clearRefusedFile, recordRefusedFile } from './refused-file.ts';
 
 type WorkboxPlugin = PrecacheController['strategy']['plugins'][number];
+
+interface MissingFile {
+  readonly controller: PrecacheController;
+  readonly url: string;
+  readonly cacheKey: string;
+}
 
 declare const self: ServiceWorkerGlobalScope & {
   /** Every file of this version, which the build fills in. */
@@ -75,15 +88,38 @@ export async function installFiles(event: ExtendableEvent): Promise<void> {
   try {
     await precache.install(event);
     // An old browser can't start the app without the polyfills, so download them now instead of when a page is idle.
-    if (needsFallbacks) await downloadMissingFiles(optionalCache, event, isFallbackScript);
-    for (const cache of [optionalCache, onDemandCache]) {
-      await downloadMissingFiles(cache, event, await createInUseFilter(cache));
+    for (const file of await findMissingFiles(optionalCache, isFallbackScript)) {
+      await downloadFile(file, event);
     }
+    await replaceCachedFiles(event);
   } catch (error) {
     if (lastFailedRequest !== undefined) await recordRefusedFile(lastFailedRequest);
     throw error;
   }
   await clearRefusedFile();
+  // The other files in the same groups may have been split off from ones that the device had. They're worth a try, but
+  // the update goes ahead without them.
+  const otherFiles = await Promise.all([optionalCache, onDemandCache].map(findMissingFilesInUse));
+  const timeout = new Promise((resolve) => setTimeout(resolve, DOWNLOAD_TIMEOUT_MS));
+  await Promise.race([tryToDownload(otherFiles.flat(), event), timeout]);
+}
+
+/** Downloads this version of each optional or on-demand file that the device has, unless the host refuses it. */
+async function replaceCachedFiles(event: ExtendableEvent): Promise<void> {
+  const absentUrls: string[] = [];
+  for (const controller of [optionalCache, onDemandCache]) {
+    const isSuccessor = createSuccessorFilter(await listCachedUrls(controller), controller.getCachedURLs());
+    for (const file of await findMissingFiles(controller, isSuccessor)) {
+      try {
+        await downloadFile(file, event);
+      } catch (error) {
+        const failure = await diagnoseFailure(file.url);
+        if (failure === 'temporary') throw error;
+        if (failure === 'absent') absentUrls.push(file.url);
+      }
+    }
+  }
+  await requireLastingAbsence(absentUrls);
 }
 
 /**
@@ -104,14 +140,13 @@ export function deleteOutdatedFiles(event: ExtendableEvent, isOnlyOpenPage: () =
  * record that this learner uses them.
  */
 async function deleteOutdatedOnDemandFiles(event: ExtendableEvent): Promise<void> {
-  const missingFiles = await findMissingFiles(onDemandCache, await createInUseFilter(onDemandCache));
-  if (missingFiles.length === 0) await onDemandCache.activate(event);
+  if ((await findMissingFilesInUse(onDemandCache)).length === 0) await onDemandCache.activate(event);
 }
 
-/** Returns a filter for the files that this version needs in order to do what the controller's cached files do. */
-async function createInUseFilter(controller: PrecacheController): Promise<(url: string) => boolean> {
+/** Returns the files that this version still needs in order to do what the controller's cached files do. */
+async function findMissingFilesInUse(controller: PrecacheController): Promise<readonly MissingFile[]> {
   const cachedUrls = await listCachedUrls(controller);
-  return (url) => isNeededByBrowser(url) && isInCachedGroup(url, cachedUrls);
+  return findMissingFiles(controller, (url) => isInCachedGroup(url, cachedUrls));
 }
 
 const listCachedUrls = async (controller: PrecacheController): Promise<readonly string[]> =>
@@ -128,59 +163,56 @@ export function completeWaitingVersion(): void {
 /** Set while `downloadRemainingFiles` is running, so that concurrent calls share the same downloads. */
 let pendingDownloads: Promise<unknown> | undefined;
 
-/**
- * Downloads the optional content, the current version of each on-demand file that the learner has used, and any other
- * file of this version that's missing from the cache. If that fails, the next page load retries.
- */
+/** Downloads whatever `listMissingUrls` would return. If a file fails, the next page load retries it. */
 export async function downloadRemainingFiles(event: ExtendableEvent): Promise<void> {
-  pendingDownloads ??= Promise.allSettled([
-    downloadMissingFiles(precache, event),
-    downloadMissingFiles(optionalCache, event, isNeededByBrowser),
-    createInUseFilter(onDemandCache).then((isInUse) => downloadMissingFiles(onDemandCache, event, isInUse)),
-  ]);
+  pendingDownloads ??= Promise.allSettled(
+    findMissingFilesByCache().map(async (files) => tryToDownload(await files, event)),
+  );
   await pendingDownloads;
   pendingDownloads = undefined;
 }
 
-/** Whether every file that's needed for offline use is cached. On-demand files don't count. */
-export async function hasAllFiles(): Promise<boolean> {
-  const missingByCache = await Promise.all([
-    findMissingFiles(precache),
-    findMissingFiles(optionalCache, isNeededByBrowser),
-  ]);
-  return missingByCache.flat().length === 0;
-}
+/** Returns the files that offline use needs, but that aren't cached. On-demand files only count once they've been used. */
+export const listMissingUrls = async (): Promise<readonly string[]> =>
+  (await Promise.all(findMissingFilesByCache())).flat().map(({ url }) => url);
+
+const findMissingFilesByCache = (): readonly Promise<readonly MissingFile[]>[] => [
+  findMissingFiles(precache),
+  findMissingFiles(optionalCache),
+  findMissingFilesInUse(onDemandCache),
+];
 
 const isNeededByBrowser = (url: string): boolean => !isFallbackScript(url) || needsFallbacks;
 
-/** Returns this version's files that belong in the controller's cache, but aren't there yet. */
+/** Returns this version's files that belong in the controller's cache in this browser, but aren't there yet. */
 async function findMissingFiles(
   controller: PrecacheController,
   shouldInclude = (_url: string) => true,
-): Promise<readonly (readonly [url: string, cacheKey: string])[]> {
+): Promise<readonly MissingFile[]> {
   const storedKeys = new Set(await listCachedUrls(controller));
-  return [...controller.getURLsToCacheKeys()].filter(
-    ([url, cacheKey]) => !storedKeys.has(cacheKey) && shouldInclude(url),
-  );
+  return [...controller.getURLsToCacheKeys()]
+    .filter(([url, cacheKey]) => !storedKeys.has(cacheKey) && isNeededByBrowser(url) && shouldInclude(url))
+    .map(([url, cacheKey]) => ({ controller, url, cacheKey }));
 }
 
-async function downloadMissingFiles(
-  controller: PrecacheController,
-  event: ExtendableEvent,
-  shouldInclude?: (url: string) => boolean,
-): Promise<void> {
-  for (const [url, cacheKey] of await findMissingFiles(controller, shouldInclude)) {
+/** Skips any file that fails, so that it doesn't hold up the others. */
+async function tryToDownload(files: readonly MissingFile[], event: ExtendableEvent): Promise<void> {
+  for (const file of files) {
     if (areDownloadsStopped()) return;
-    const integrity = controller.getIntegrityForCacheKey(cacheKey);
-    // Workbox takes the hash from the request during the install, and from `params` afterwards.
-    const request = new Request(url, { integrity: integrity ?? '' });
-    const [response] = await Promise.all(
-      controller.strategy.handleAll({ event, request, params: { cacheKey, integrity } }),
-    );
-    // After the install, Workbox only caches files that have an integrity hash. HTML pages don't have one, but
-    // `requireThisVersion` has checked them.
-    if (!integrity && response.ok) await (await caches.open(controller.strategy.cacheName)).put(cacheKey, response);
+    await downloadFile(file, event).catch(() => {});
   }
+}
+
+async function downloadFile({ controller, url, cacheKey }: MissingFile, event: ExtendableEvent): Promise<void> {
+  const integrity = controller.getIntegrityForCacheKey(cacheKey);
+  // Workbox takes the hash from the request during the install, and from `params` afterwards.
+  const request = new Request(url, { integrity: integrity ?? '' });
+  const [response] = await Promise.all(
+    controller.strategy.handleAll({ event, request, params: { cacheKey, integrity } }),
+  );
+  // After the install, Workbox only caches files that have an integrity hash. HTML pages don't have one, but
+  // `requireThisVersion` has checked them.
+  if (!integrity && response.ok) await (await caches.open(controller.strategy.cacheName)).put(cacheKey, response);
 }
 
 /** Responds from the cache, and falls back to the network if the file isn't cached or the cache can't be read. */

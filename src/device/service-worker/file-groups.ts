@@ -33,5 +33,22 @@ export const isOnDemandFile = (url: string): boolean => onDemandGroups.some((gro
 export const isInCachedGroup = (url: string, cachedUrls: readonly string[]): boolean =>
   cachedUrls.map(findGroup).some((group) => group === undefined || group === findGroup(url));
 
+/**
+ * Returns a filter for this version's files that the device had in an earlier version. If one of the cached files has
+ * no namesake in `currentUrls`, any file in its group may have replaced it.
+ */
+export function createSuccessorFilter(
+  cachedUrls: readonly string[],
+  currentUrls: readonly string[],
+): (url: string) => boolean {
+  const cachedNames = new Set(cachedUrls.map(removeHash));
+  const currentNames = new Set(currentUrls.map(removeHash));
+  const renamedUrls = cachedUrls.filter((url) => !currentNames.has(removeHash(url)));
+  return (url) => cachedNames.has(removeHash(url)) || isInCachedGroup(url, renamedUrls);
+}
+
+/** A file's hash is at the end of its name, or else in the query of its cache key. */
+const removeHash = (url: string): string => url.replace(/-[\w-]{8}(?=\.\w+$)|\?.*/, '');
+
 const findGroup = (url: string): RegExp | undefined =>
   [...optionalGroups, ...onDemandGroups].find((group) => group.test(url));

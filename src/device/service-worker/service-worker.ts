@@ -6,9 +6,9 @@ import { countRequest, prepareHandover } from './handover.ts';
 import {
   completeWaitingVersion,
   downloadRemainingFiles,
-  hasAllFiles,
   installFiles,
   isPrecached,
+  listMissingUrls,
   serveCachedFile,
   deleteOutdatedFiles,
 } from './file-cache.ts';
@@ -37,11 +37,25 @@ self.addEventListener('activate', (event) => {
 // The sender may be running an older or newer version, so a message's meaning must never change.
 self.addEventListener('message', (event: ExtendableMessageEvent) => {
   const { type, startScript, database } = event.data ?? {};
-  const reply = (result: boolean): void => event.ports[0]?.postMessage(result);
+  const reply = (result: boolean | readonly string[]): void => event.ports[0]?.postMessage(result);
   if (type === 'PREPARE_HANDOVER') event.waitUntil(prepareHandover().then(() => reply(true)));
   if (type === 'SKIP_WAITING') void self.skipWaiting();
-  if (type === 'HAS_ALL_FILES') event.waitUntil(hasAllFiles().then(reply, () => reply(false)));
-  if (type === 'COMPLETE_FILES') event.waitUntil(downloadRemainingFiles(event).then(() => reply(true)));
+  if (type === 'HAS_ALL_FILES') {
+    event.waitUntil(
+      listMissingUrls().then(
+        (urls) => reply(urls.length === 0),
+        () => reply(false),
+      ),
+    );
+  }
+  // The reply lists the files that are still missing, unless the cache can't be read.
+  if (type === 'COMPLETE_FILES') {
+    event.waitUntil(
+      downloadRemainingFiles(event)
+        .then(listMissingUrls)
+        .then(reply, () => reply(true)),
+    );
+  }
   // A page reports that it's running. The reply says whether its version is the same as this worker's.
   if (type === 'PAGE_RUNS') {
     const isThisVersion = referencesThisVersion(String(startScript));

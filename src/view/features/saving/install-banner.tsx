@@ -73,7 +73,7 @@ const readinessLabels: Readonly<Record<OfflineReadiness, string>> = {
 };
 
 function ReadinessStatus(): VNode {
-  const reportedReadiness = useOfflineReadiness();
+  const reportedReadiness = useOfflineReadiness()?.readiness;
   // If saving the offline copy has failed, don't keep saying that it's in progress.
   const readiness = reportedReadiness === 'no-worker' && offlineError.value ? 'unsupported' : reportedReadiness;
   return (

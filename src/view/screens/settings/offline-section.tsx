@@ -1,9 +1,11 @@
 import { useEffect, useState } from 'preact/hooks';
+import { formatList } from '#base/format-list.ts';
 import { DownloadFailureText } from '#view/features/page/download-failure.tsx';
 import { PageSection } from '#view/features/page/progress-tab-page.tsx';
 import { useOfflineReadiness } from '#view/features/saving/use-offline-readiness.ts';
 import { offlineError } from '#device/services/updates/offline-error.ts';
 import type { OfflineReadiness } from '#device/services/updates/offline-readiness.ts';
+import type { OptionalPart } from '#device/services/updates/optional-parts.ts';
 import { findRefusedFile } from '#device/services/updates/refused-file.ts';
 import { Notice } from '#view/ui/layout/notice.tsx';
 
@@ -30,10 +32,33 @@ const notReadyReasons: Readonly<Record<Exclude<OfflineReadiness, 'ready'>, strin
   unsupported: ', because this browser doesn’t let Quorum save its files here.',
 };
 
+const partNames: Readonly<Record<OptionalPart, string>> = {
+  deeper: 'some “Go deeper” sections',
+  records: 'the recorded runs on real servers',
+  outages: 'the real outages',
+  design: 'the design tool',
+  sync: 'sync',
+  scanner: 'the QR code scanner',
+  formulas: 'the display of formulas',
+  ankiPackages: 'the import of Anki packages',
+};
+
+const RETRY_MESSAGE =
+  'Quorum tries again whenever you open it online. If that doesn’t help, this site or your network may be blocking the download.';
+
 /** Says whether the app would work offline, and if not, why. */
 function OfflineStatus() {
-  const readiness = useOfflineReadiness();
-  if (readiness === null) return null;
+  const status = useOfflineReadiness();
+  if (status === null) return null;
+  const { readiness, missingParts } = status;
+  if (missingParts) {
+    return (
+      <p>
+        <strong>Quorum couldn’t download {formatList(missingParts.map((part) => partNames[part]))}.</strong> The rest
+        works offline. <DownloadFailureText offlineMessage={RETRY_MESSAGE} />
+      </p>
+    );
+  }
   if (readiness === 'ready') return <p>This device is ready for offline use.</p>;
   const reason = offlineError.value?.kind === 'unsupported' ? 'unsupported' : readiness;
   return (
