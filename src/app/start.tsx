@@ -10,7 +10,7 @@ import { createServices } from './services/create-services.ts';
 import { moveJournalToLog } from '#device/services/journal/journal-to-log.ts';
 import { createHttpContentService } from '#device/services/content/http-content.ts';
 import { chooseStorageNames } from '#device/services/browser/choose-storage-names.ts';
-import { watchForDeletion } from '#device/services/browser/deletion-marker.ts';
+import { isDeletionUnfinished, watchForDeletion } from '#device/services/browser/deletion-marker.ts';
 import { clearWebStorage } from '#device/services/browser/web-storage.ts';
 import { readFirstPaint } from '#device/services/browser/first-paint.ts';
 import { skipUpdateNotes } from '#device/services/browser/skip-update-notes.ts';
@@ -29,6 +29,14 @@ export async function startApp(): Promise<void> {
   await chooseStorageNames(basePath, document.documentElement.dataset['course'] ?? '', content);
   watchForDeletion(restartAtToday);
   const { services, navigation, update } = createServices(content);
+  if (isDeletionUnfinished()) {
+    // If this fails, the app still starts, and the next page tries again.
+    await import('#device/services/deletion/delete-all-data.ts')
+      .then(({ finishInterruptedDeletion }) => finishInterruptedDeletion(services))
+      .catch(console.warn);
+    // The first paint may have shown data that's now gone.
+    if (!isDeletionUnfinished()) return location.reload();
+  }
   // `applySettings` opens the database, which is slow. On a first visit it's deferred, because downloading the database
   // code would compete with the page's own.
   //

@@ -60,8 +60,8 @@ test('Back doesn’t repeat an interrupted deletion', async ({ site, newDevice }
   await screen.back();
   // Retry, because `evaluate` throws while the page is changing.
   await expect(async () => expect(await screen.evaluate('location.search')).toBe('')).toPass();
-  // A browser that doesn't freeze the page reloads it instead, and then there's nothing to report.
-  if (await screen.evaluate('window.isWriting')) await screen.waitForText('The deletion was interrupted');
+  // The second page has called the deletion off, so a page that was frozen restarts instead of carrying on.
+  await expect(async () => expect(await screen.evaluate('window.isWriting === true')).toBe(false)).toPass();
   expect(await readEventKinds(screen)).toHaveLength(2);
 });
 

@@ -46,5 +46,6 @@ export function createMemoryImageStore(): ImageStore {
       return ok([...newImages.keys()]);
     },
     remove: async (ids) => ok(ids.forEach((id) => imagesById.delete(id))),
+    removeAll: async () => ok(imagesById.clear()),
   };
 }

@@ -39,7 +39,14 @@ export function createPrerenderServices(content: ContentService): { services: Se
   const services: Services = {
     content,
     progress,
-    images: { get: denyAccess, sizes: denyAccess, checkCapacity: denyAccess, add: denyAccess, remove: denyAccess },
+    images: {
+      get: denyAccess,
+      sizes: denyAccess,
+      checkCapacity: denyAccess,
+      add: denyAccess,
+      remove: denyAccess,
+      removeAll: denyAccess,
+    },
     journal: createJournal(openStoredRecords('journal'), throwNoStorage),
     navigation,
     clock: { now: () => ({ at: 0, offset: 0 }) },

@@ -10,10 +10,8 @@ export interface SyncControls {
     /** Present if the last sync failed. `since` is when the failures began, in UTC ms. Being offline doesn't begin them. */
     readonly failed?: { readonly since?: number | undefined };
   }>;
-  /**
-   * Forgets the token and the key, and resolves once no tab is syncing. The log and the remote storage are left intact.
-   */
-  readonly disconnect: () => Promise<void>;
+  /** Aborts this tab's sync, and runs `work` while no tab can sync. Sync then resumes, unless its code has gone. */
+  readonly pause: <Value>(work: () => Promise<Value>) => Promise<Value>;
   /**
    * Like `ProgressStore.takeBack`, which undoes a merge, but fails if any of the events may already have been uploaded.
    */

@@ -48,7 +48,7 @@ export const createLogHead = (newToken: () => string): LogHead => ({
 });
 
 /** Creates the object stores of a new database. Older databases are upgraded step by step in `migrations.ts`. */
-function createStores({ db }: UpgradeTransaction, newToken: () => string): void {
+async function createStores({ db }: UpgradeTransaction, newToken: () => string): Promise<void> {
   db.createObjectStore('log', { keyPath: ['lastTick', 'firstId'] }).createIndex('subjects', 'subjects', {
     multiEntry: true,
   });
@@ -85,7 +85,7 @@ export async function openDatabase(
   const oldSchema = Math.floor(existingVersion / PROJECTIONS_PER_SCHEMA);
   // If there was no database, the browser has just created an empty one with version 1.
   if (oldSchema === 0) {
-    return openOrUpgrade(name, dependencies, onClosed, async (upgrade) => createStores(upgrade, dependencies.newToken));
+    return openOrUpgrade(name, dependencies, onClosed, (upgrade) => createStores(upgrade, dependencies.newToken));
   }
   const { beforeUpgrade, upgradeInWorker, ...pageDependencies } = dependencies;
   await beforeUpgrade?.(oldSchema < SCHEMA_VERSION);
@@ -105,7 +105,7 @@ export async function openDatabase(
  */
 export async function openOrUpgrade(
   name: string,
-  { setTimer, onPageLeave }: DatabaseDependencies,
+  { newToken, setTimer, onPageLeave }: DatabaseDependencies,
   onClosed: OnClosed,
   upgradeStores?: (upgrade: UpgradeTransaction) => Promise<void>,
 ): Promise<Result<Connection, StorageError>> {
@@ -115,7 +115,7 @@ export async function openOrUpgrade(
   let upgradeError: unknown;
   try {
     const openPromise = openDB<ProgressSchema>(name, upgradeStores && databaseVersion, {
-      upgrade: (_database, _oldVersion, _newVersion, upgrade) => {
+      upgrade: (_database, oldVersion, _newVersion, upgrade) => {
         // Once the upgrade has started, no other tab can block it, so it can take as long as it needs.
         cancelTimeout();
         // If a page closes during an upgrade, Safari refuses to open the database until the browser restarts, so abort
@@ -124,7 +124,10 @@ export async function openOrUpgrade(
         upgrade.done.catch((error: unknown) => {
           upgradeError ??= error;
         });
-        upgradeStores?.(upgrade).catch((error: unknown) => {
+        if (upgradeStores === undefined) return;
+        // Another tab may have deleted the database since the caller looked at its version.
+        const isNew = oldVersion < PROJECTIONS_PER_SCHEMA;
+        (isNew ? createStores(upgrade, newToken) : upgradeStores(upgrade)).catch((error: unknown) => {
           upgradeError = error;
           abortTransaction(upgrade);
         });

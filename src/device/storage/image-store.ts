@@ -5,6 +5,7 @@
 import { type DBSchema, type IDBPDatabase, openDB } from 'idb';
 import { failed, ok, type Result } from '#base/result.ts';
 import { MAX_TOTAL_IMAGE_BYTES, MAX_IMAGE_COUNT } from '#content/own-cards/card-images.ts';
+import { deleteDatabase } from './delete-database.ts';
 import { toStorageError } from './errors.ts';
 import { withFreezeRetry } from './frozen-page.ts';
 import type { CardImage } from './image-file.ts';
@@ -39,6 +40,8 @@ export interface ImageStore {
     images: AsyncIterable<CardImage> | Iterable<CardImage>,
   ) => Promise<Result<readonly string[], ImageError>>;
   readonly remove: (ids: readonly string[]) => Promise<Result<void, StorageError>>;
+  /** Works even on a full disk. */
+  readonly removeAll: () => Promise<Result<void, StorageError>>;
 }
 
 interface ImageSchema extends DBSchema {
@@ -149,6 +152,7 @@ export function openImageStore(name: string): ImageStore {
       }
     },
     remove: (ids) => writeChanges([], ids),
+    removeAll: () => deleteDatabase(name),
   };
 }
 

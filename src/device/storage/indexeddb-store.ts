@@ -130,7 +130,7 @@ export function createIndexedDbStore(options: IndexedDbOptions): ProgressStore {
       }),
     deleteEverything: async () => {
       const { deleteEverything } = await import('./delete-everything.ts');
-      const result = await run(async (connection) => ok(await deleteEverything(connection, options.newToken)));
+      const result = await deleteEverything(options.name, run, options.newToken);
       if (result.ok) notifier.announce(allSubjectKinds);
       return result;
     },

@@ -2,7 +2,7 @@
  * A device can have lab configurations in a separate database. They belong in the log, so that database is only read
  * and deleted.
  */
-import { deleteDB, openDB } from 'idb';
+import { openDB } from 'idb';
 import { withFreezeRetry } from './frozen-page.ts';
 
 interface LegacyLabConfig {
@@ -24,5 +24,3 @@ export async function readLegacyLabConfigs(databaseName: string): Promise<readon
     connection.close();
   }
 }
-
-export const deleteLegacyLabDatabase = (databaseName: string): Promise<void> => deleteDB(databaseName);

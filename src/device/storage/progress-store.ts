@@ -49,6 +49,8 @@ export interface StoreSummary {
   readonly events: number;
   /** This device's ID. It changes when the log is deleted. */
   readonly device: string;
+  /** The device ID of the log that "Delete everything" replaced with this one. Only `onOpened` reports it. */
+  readonly deletedLog?: string | undefined;
 }
 
 export interface ProgressStore {
@@ -110,7 +112,7 @@ export interface ProgressStore {
    */
   readonly takeBack: (addedIds: readonly string[]) => Promise<Result<void, StorageError>>;
   readonly summary: () => Promise<Result<StoreSummary, StorageError>>;
-  /** Deletes all events and rows, and gives the device a new ID. */
+  /** Deletes all events and rows, and gives the device a new ID, even on a full disk. A failure deletes nothing. */
   readonly deleteEverything: () => Promise<Result<void, StorageError>>;
   /**
    * Calls `listener` after every change in any tab, with the kinds of subjects that have changed. Returns a function

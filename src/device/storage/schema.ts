@@ -35,6 +35,8 @@ export interface LogHead extends LogEnd {
   readonly projection: number;
   /** Absent until a merge has scanned the whole log. */
   readonly merges?: MergeMarks;
+  /** See `StoreSummary`. */
+  readonly deletedLog?: string | undefined;
 }
 
 export interface MergeMarks {

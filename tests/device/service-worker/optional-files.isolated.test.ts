@@ -15,7 +15,8 @@ const toUrl = (name: string, version: number): string => `${SCOPE}${name}-Versio
 const toKey = (request: Request | string): string => (typeof request === 'string' ? request : request.url);
 
 async function openCache(name: string) {
-  const files = cachesByName.getOrInsert(name, new Map());
+  const files = cachesByName.get(name) ?? new Map<string, Response>();
+  cachesByName.set(name, files);
   return {
     keys: async () => [...files.keys()].map((url) => new Request(url)),
     match: async (request: Request | string) => files.get(toKey(request))?.clone(),

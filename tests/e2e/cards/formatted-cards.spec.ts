@@ -120,7 +120,7 @@ test('a formula that has never been shown works offline, and until it would, Set
   await expect((await openOwnCard(page, 'Card 3?')).locator('math mfrac')).toBeVisible();
   await page.evaluate(() => caches.delete(`quorum-on-demand ${location.origin}/`));
   await open(page, 'you/settings/');
-  await expect(page.getByText('This device isn’t ready for offline use')).toBeVisible();
+  await expect(page.getByRole('region', { name: 'Offline use' })).toContainText(/couldn’t download.*formulas/);
 });
 
 test('a long answer leaves its question in view, and a card that keeps being missed can be edited', async ({

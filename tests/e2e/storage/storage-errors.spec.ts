@@ -150,7 +150,7 @@ async function downgradeDatabase(page: Page): Promise<void> {
   }).then(() => localStorage.setItem('quorum.log', 'veteran'))`);
 }
 
-test('without space to finish an update, the app says so, and still saves a backup with images', async ({
+test('without space to finish an update, the app says so, and can still save a backup and delete everything', async ({
   contextOptions,
   launchOptions,
   site,
@@ -175,6 +175,13 @@ test('without space to finish an update, the app says so, and still saves a back
     const [image, log] = Object.entries(unzipSync(await readFile(await download.path())));
     expect(image?.[0]).toMatch(/^pictures\//);
     expect(new TextDecoder().decode(log?.[1])).toContain('Which term?');
+
+    await deleteEverything(page);
+    await expect(page.locator('main')).not.toContainText(/still here|out of space/);
+    await devTools.send('Storage.overrideQuotaForOrigin', { origin: new URL(site.url).origin });
+    await open(page, '');
+    await expect(page.locator('[data-visitor=first]')).toBeVisible();
+    await expect.poll(async () => (await dumpDatabase(page)).events).toEqual([]);
     await context.close();
   } finally {
     await profile.remove();

@@ -60,8 +60,8 @@ export function detectInterruption(images: ImageStore): Promise<void> {
   });
 }
 
-/** Resolves once no tab is running an import or a restore. */
-export const waitForRunningWork = (): Promise<void> => withLock('exclusive', async () => {});
+/** Calls `run` once no tab is running an import, a restore or a deletion. None can start until it has finished. */
+export const withoutRunningWork = <Value>(run: () => Promise<Value>): Promise<Value> => withLock('exclusive', run);
 
 export async function clearInterruption(): Promise<void> {
   interruption.value = null;

@@ -11,13 +11,14 @@ import { writeWebStorage, readWebStorage } from '#device/services/browser/web-st
  */
 export function createLogLossDetector(wasStorageWiped: Signal<boolean>, hadStudied: boolean): LogLossDetector {
   let lastComparedLog: StoreSummary | undefined;
+  let hadStudiedAtStart = hadStudied;
 
   return {
     compareLog: (log) => {
       const savedDeviceId = readWebStorage('localStorage', 'knownLog');
       // On the first call, use the value from before the page was opened, because the learner may have started studying
       // while the database was opening.
-      const hasStudied = lastComparedLog === undefined ? hadStudied : readFirstPaint().isReturning === true;
+      const hasStudied = lastComparedLog === undefined ? hadStudiedAtStart : readFirstPaint().isReturning === true;
       // We don't save the device ID of an empty log. So without a saved ID, an empty log only counts as a loss if
       // someone has studied on this device before.
       wasStorageWiped.value = savedDeviceId === null ? log.events === 0 && hasStudied : savedDeviceId !== log.device;
@@ -30,6 +31,7 @@ export function createLogLossDetector(wasStorageWiped: Signal<boolean>, hadStudi
     },
     forgetLog: () => {
       saveDeviceId(null);
+      hadStudiedAtStart = false;
       wasStorageWiped.value = false;
     },
   };

@@ -4,6 +4,8 @@
  * can't write anything, and has to start again. Unlike a message, a marker also reaches a page that was frozen.
  */
 import { newToken } from '#device/storage/new-token.ts';
+import type { StoreSummary } from '#device/storage/progress-store.ts';
+import { clearRememberedDays } from './remembered-days.ts';
 import { blockWritesWhile, readWebStorage, writeWebStorage } from './web-storage.ts';
 
 /** The marker's prefix while a deletion is running. */
@@ -20,7 +22,7 @@ export function watchForDeletion(restart: () => void): void {
     if (isPageStale()) restart();
   };
   // Wait for the deletion to end, or the new page would read the old data too.
-  addEventListener('storage', () => readMarker()?.startsWith(RUNNING_PREFIX) || restartIfStale());
+  addEventListener('storage', () => isDeletionUnfinished() || restartIfStale());
   // A frozen page misses that event, and it never comes if the deleting tab is closed halfway.
   for (const type of ['pageshow', 'focus', 'visibilitychange', 'pointerdown']) addEventListener(type, restartIfStale);
 }
@@ -28,14 +30,25 @@ export function watchForDeletion(restart: () => void): void {
 /** A missing marker doesn't count, because it means that the browser has cleared its storage. */
 export const isPageStale = (): boolean => pageMarker !== undefined && (readMarker() ?? pageMarker) !== pageMarker;
 
-/** Makes every other page stale before `deleteData` runs, and has them restart afterwards. */
-export async function withOtherPagesStopped<Value>(deleteData: () => Promise<Value>): Promise<Value> {
+/** Whether a deletion is running, or its page was closed halfway. */
+export const isDeletionUnfinished = (): boolean => readMarker()?.startsWith(RUNNING_PREFIX) === true;
+
+/** Makes every other page stale. They restart once `endDeletion` has been called. */
+export function startDeletion(): void {
+  // This cache mustn't outlive the log, and removing it makes room for the marker.
+  clearRememberedDays();
   writeMarker(RUNNING_PREFIX + newToken());
-  try {
-    return await deleteData();
-  } finally {
-    writeMarker(newToken());
-  }
+}
+
+export const endDeletion = (): void => writeMarker(newToken());
+
+/**
+ * A browser saves web storage seconds late, so killing it can bring back what a deletion removed from there. It then
+ * still names the log that was deleted, and this reloads the page, which finishes the deletion as it starts.
+ */
+export function resumeDeletionIfUndone({ events, deletedLog }: StoreSummary): void {
+  const isUndone = events === 0 && deletedLog === readWebStorage('localStorage', 'knownLog') && !isDeletionUnfinished();
+  if (isUndone && writeWebStorage('localStorage', 'deletionMarker', RUNNING_PREFIX + newToken())) location.reload();
 }
 
 const readMarker = (): string | null => readWebStorage('localStorage', 'deletionMarker');

@@ -21,7 +21,7 @@ export interface LogLossDetector {
    */
   readonly acceptLog: (log?: StoreSummary) => void;
   /** Forgets the log, because the learner has deleted everything on purpose. */
-  readonly forgetLog: () => void;
+  readonly forgetLog: () => void | Promise<void>;
 }
 
 /**

@@ -64,9 +64,12 @@ export function openStoredRecords(name: StorageName): StoredRecords {
 }
 
 /** Removes whatever the learner has stored in this course, even under a name that this version doesn't know. */
-export function clearWebStorage(area: StorageArea): void {
+export function clearWebStorage(area: StorageArea, exception?: StorageName): void {
   if (area === 'localStorage') unstoredRecords.clear();
-  for (const key of listWebStorageKeys(area)?.filter(isLearnerData) ?? []) writeItem(area, key, null);
+  const keptKey = exception && storageName(exception);
+  for (const key of listWebStorageKeys(area)?.filter(isLearnerData) ?? []) {
+    if (key !== keptKey) writeItem(area, key, null);
+  }
 }
 
 /** Makes writes fail while `condition` returns true. Items can still be removed. */

@@ -8,7 +8,8 @@ import { buildWritingEdit, buildTextsWrittenEvents } from '#study/progress/writi
 import type { WritingKind } from '#study/progress/writing/writing.ts';
 import { writeWebStorage, readWebStorage } from '#device/services/browser/web-storage.ts';
 import { storageName } from '#device/services/browser/storage-names.ts';
-import { deleteLegacyLabDatabase, readLegacyLabConfigs } from '#device/storage/legacy-lab-database.ts';
+import { deleteDatabase } from '#device/storage/delete-database.ts';
+import { readLegacyLabConfigs } from '#device/storage/legacy-lab-database.ts';
 import type { Services } from '../services.ts';
 
 /** Moves the legacy texts into the log. The originals are only deleted after that succeeds, so it's safe to retry. */
@@ -22,10 +23,8 @@ export async function migrateLegacyTexts({ progress, clock }: Pick<Services, 'pr
   ];
   if (events.length === 0 || !(await progress.append(events, clock.now())).ok) return;
   writeWebStorage('localStorage', 'ownWords', null);
-  if (labConfigs.length > 0) await deleteLegacyLabConfigs();
+  if (labConfigs.length > 0) await deleteDatabase(storageName('labDatabase'));
 }
-
-export const deleteLegacyLabConfigs = (): Promise<void> => deleteLegacyLabDatabase(storageName('labDatabase'));
 
 async function migrateReminderHour({ progress, clock }: Pick<Services, 'progress' | 'clock'>): Promise<void> {
   const savedHour = readWebStorage('localStorage', 'reminderHour') ?? '';

@@ -45,8 +45,9 @@ async function checkFiles(
 ): Promise<void> {
   const registration = await navigator.serviceWorker.getRegistration(href('/'));
   // The registration may belong to another site in a parent folder.
-  if (!registration?.active || registration.scope !== location.origin + href('/'))
+  if (!registration?.active || registration.scope !== location.origin + href('/')) {
     return report({ readiness: 'no-worker' });
+  }
   const ask = (type: string): Promise<unknown> => askServiceWorker(registration.active, { type });
   const missingParts = new Set<OptionalPart>();
   if (!(await ask('HAS_ALL_FILES'))) {

@@ -269,6 +269,13 @@ export function createSync(dependencies: SyncServiceDependencies): SyncScheduler
       // It's fine if clearing this cache fails. It only holds event IDs, and it's replaced when sync is set up again.
       await withSyncLock(knownFiles.clear);
     },
+    pause: (work) => {
+      syncController.abort();
+      return withSyncLock(work).finally(() => {
+        reread();
+        void syncAutomatically();
+      });
+    },
     takeBack: (addedIds) =>
       withSyncLock(async () => {
         const isUploaded = await knownFiles.hasAnyEvent(addedIds);

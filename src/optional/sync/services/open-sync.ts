@@ -3,6 +3,7 @@ import { failed } from '#base/result.ts';
 import type { ContentService } from '#device/services/content/content-service.ts';
 import { loadCourseIdentity } from '#device/services/content/load-course-identity.ts';
 import { nullIfUnavailable } from '#device/services/content/null-if-unavailable.ts';
+import { isPageStale } from '#device/services/browser/deletion-marker.ts';
 import { writeWebStorage, readWebStorage } from '#device/services/browser/web-storage.ts';
 import { clearRememberedDays } from '#device/services/browser/remembered-days.ts';
 import { storageName } from '#device/services/browser/storage-names.ts';
@@ -26,7 +27,8 @@ export function openSync(
     ...services,
     build: import.meta.env.BUILD_ID,
     sharedStorage: {
-      read: (name) => readWebStorage('localStorage', name),
+      // Sync counts as off as soon as another tab starts to delete everything, which aborts a running sync.
+      read: (name) => (isPageStale() ? null : readWebStorage('localStorage', name)),
       write: (name, text) => writeWebStorage('localStorage', name, text),
     },
     runTask: createTaskRunner(content),

@@ -46,6 +46,10 @@ export interface SyncService extends SyncControls {
     isCodeKept: boolean,
     abortSignal?: AbortSignal,
   ) => Promise<Result<void, SyncProblem>>;
+  /**
+   * Forgets the token and the key, and resolves once no tab is syncing. The log and the remote storage are left intact.
+   */
+  readonly disconnect: () => Promise<void>;
   /** Runs a manual sync, at the learner's request. */
   readonly syncNow: () => Promise<void>;
   /** Syncs if the log has events that the remote doesn't. */

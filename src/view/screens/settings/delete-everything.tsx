@@ -36,11 +36,11 @@ export function DeleteEverything({ model, backup }: DeleteEverythingProps) {
     <>
       <div class={styles.deleting}>
         <OutcomeNotice outcome={deletionOutcome} />
-        <Button variant="quiet" onClick={ask}>
+        <Button variant="quiet" isDisabled={model.state.value.isBusy} onClick={ask}>
           Delete everything…
         </Button>
       </div>
-      {isOpen && (
+      {isOpen && deletionOutcome === null && (
         <ConfirmDialog
           title="Delete everything?"
           action="Delete everything"

@@ -28,9 +28,11 @@ export function createSettingsModel(services: Services) {
   const settings = computed<Settings | null>(
     () => savedSettings.value && Object.assign({}, savedSettings.value, ...pendingChanges.value),
   );
-  const writeQueue = createWriteQueue(services, (writeError) => {
-    error.value = writeError;
-  });
+  const createQueue = () =>
+    createWriteQueue(services, (writeError) => {
+      error.value = writeError;
+    });
+  let writeQueue = createQueue();
 
   const reader = createProgressReader(progress, {
     read: () =>
@@ -66,6 +68,13 @@ export function createSettingsModel(services: Services) {
         });
       },
     }),
+    /** Drops the changes that couldn't be saved, so that a retry can't write them back after a deletion. */
+    discardUnsaved: (): void => {
+      writeQueue = createQueue();
+      savedSettings.value = defaultSettings;
+      pendingChanges.value = [];
+      error.value = null;
+    },
     retry: async () => {
       await writeQueue.flush();
       if (error.peek() === null) await reader.reload();

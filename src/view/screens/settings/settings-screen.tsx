@@ -29,7 +29,7 @@ export const settingsScreen: Screen<null> = {
 function SettingsView() {
   const services = useServices();
   const model = useScreenModel(createSettingsModel);
-  const storageModel = useScreenModel(createStorageSettingsModel);
+  const storageModel = useScreenModel(() => createStorageSettingsModel(services, model.discardUnsaved));
   const backup = useMemo(() => createBackupModel(services), []);
   const [areSnapshotsLoaded, setSnapshotsLoaded] = useState(false);
   useLayoutEffect(() => void backup.loadSnapshots().finally(() => setSnapshotsLoaded(true)), []);

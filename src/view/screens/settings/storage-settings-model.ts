@@ -32,12 +32,19 @@ interface StorageSettingsState {
   readonly isBusy: boolean;
 }
 
+/** Longer than the wait for a blocked database, which ends in an error. */
+const SLOW_DELETION_MS = 8_000;
+const SLOW_DELETION_OUTCOME: CommandOutcome = {
+  isSuccess: false,
+  message: 'Still deleting. If Quorum is open in another tab or window, close it so that the deletion can finish.',
+};
+
 export type StorageSettingsModel = ReturnType<typeof createStorageSettingsModel>;
 
 /**
  * The model for the storage settings: storage usage and persistence, exports to other apps, and deleting everything.
  */
-export function createStorageSettingsModel(services: Services) {
+export function createStorageSettingsModel(services: Services, onDeleted: () => void) {
   const { progress, content, device } = services;
   const { state, set } = createModelState<StorageSettingsState>({
     summary: null,
@@ -116,12 +123,18 @@ export function createStorageSettingsModel(services: Services) {
     closeCardExport: (exportOutcome: CommandOutcome | null) => set({ cardsToExport: null, exportOutcome }),
     clearDeletionOutcome: () => set({ deletionOutcome: null }),
     deleteEverything: () =>
-      runExclusively(async () => ({
-        deletionOutcome: (await deleteEverything(services).catch(nullIfImportFailed)) ?? {
-          isSuccess: false,
-          message: await describeDownloadFailure(device),
-        },
-        exportOutcome: null,
-      })),
+      runExclusively(async () => {
+        const timer = setTimeout(() => set({ deletionOutcome: SLOW_DELETION_OUTCOME }), SLOW_DELETION_MS);
+        const outcome = await deleteEverything(services, onDeleted)
+          .catch(nullIfImportFailed)
+          .finally(() => clearTimeout(timer));
+        return {
+          deletionOutcome: outcome ?? {
+            isSuccess: false,
+            message: `Nothing was deleted. ${await describeDownloadFailure(device)}`,
+          },
+          exportOutcome: null,
+        };
+      }),
   };
 }

@@ -2,6 +2,7 @@
 import { fireEvent, screen, within } from '@testing-library/preact';
 import { expect, test, vi } from 'vitest';
 import { failed } from '#base/result.ts';
+import { deleteEverything } from '#view/screens/settings/deletion.ts';
 import { settingsScreen } from '#view/screens/settings/settings-screen.tsx';
 import { syncScreen } from '#optional/sync/screens/sync-screen.tsx';
 import { decodeSyncCode } from '#optional/sync/services/sync-code.ts';
@@ -40,6 +41,13 @@ async function createDeviceWithUnsent() {
   await sync.service.syncNow();
   return { services: { ...baseServices, sync }, storage, remote };
 }
+
+test('sync stays on if deleting everything fails', async () => {
+  const { services } = await createDeviceWithUnsent();
+  services.breakStorage({ kind: 'blocked' });
+  expect((await deleteEverything(services)).isSuccess).toBe(false);
+  expect(services.sync.service.state.value.pairing).toEqual(pairing);
+});
 
 test.each(['Delete everything…', 'Turn off sync…', 'Enter another code'])(
   '"%s" counts the unsent changes, and offers to sync and to save the code first',

@@ -221,6 +221,18 @@ test('the app doesn’t say that everything has been deleted if a snapshot is le
   await withinRegion('On this device').findByText(/automatic copies are still here/);
 });
 
+test('a setting that couldn’t be saved is deleted too, along with the notice about it', async () => {
+  await renderSettings();
+  services.breakStorage({ kind: 'quota' });
+  fireEvent.click(screen.getByRole('radio', { name: 'Dark' }));
+  await screen.findAllByText(/out of space/);
+  services.breakStorage(null);
+  confirmDeletion();
+  await withinRegion('On this device').findByText('Everything has been deleted from this device.');
+  expect(screen.queryByRole('button', { name: 'Try again' })).toBeNull();
+  expect(screen.queryByRole('radio', { name: 'Dark', checked: true })).toBeNull();
+});
+
 test('the message that everything has been deleted goes away once there’s progress again', async () => {
   await renderSettings();
   confirmDeletion();
