@@ -4,7 +4,7 @@
  */
 
 /** The default timeout for a file that's being cached. If a download times out, the next page load retries it. */
-export const DOWNLOAD_TIMEOUT_MS = 60_000;
+const DOWNLOAD_TIMEOUT_MS = 60_000;
 /** The timeout for a download that starts when this worker is about to be replaced. */
 const HANDOVER_DOWNLOAD_TIMEOUT_MS = 2_000;
 

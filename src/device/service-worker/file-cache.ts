@@ -4,12 +4,12 @@
  * installed, even in the middle of a deployment.
  *
  * Optional content has its own cache. It's downloaded once a page is idle, so it doesn't delay a first visit. A third
- * cache holds the files that are downloaded on demand (see `file-groups.ts`). An update's install includes whichever of
+ * cache holds the files that are downloaded on demand (see `file-groups.ts`). An update's install waits for whichever of
  * these the device already has, because the new version may never be online.
  */
 import { PrecacheController } from 'workbox-precaching/PrecacheController.js';
 import type { PrecacheEntry } from 'workbox-precaching/_types.js';
-import { makeAbortable, areDownloadsStopped, DOWNLOAD_TIMEOUT_MS } from './downloads.ts';
+import { makeAbortable, areDownloadsStopped } from './downloads.ts';
 import {
   createSuccessorFilter,
   isFallbackScript,
@@ -45,6 +45,12 @@ let lastFailedRequest: Request | undefined;
  * Generous, because a page may be waiting for a large file on a slow network. Chromium ends any event after this long.
  */
 const PAGE_REQUEST_TIMEOUT_MS = 5 * 60_000;
+
+/**
+ * An update also tries the files that the device never had, which may have been split off from ones that it did have.
+ * After this long, it goes ahead without them.
+ */
+const EXTRA_FILES_WAIT_MS = 15_000;
 
 const createDownloadPlugin = (timeoutMs?: number): WorkboxPlugin => ({
   // Bypass the HTTP cache, because a stale file in it would fail the integrity check on every attempt. The server
@@ -97,11 +103,9 @@ export async function installFiles(event: ExtendableEvent): Promise<void> {
     throw error;
   }
   await clearRefusedFile();
-  // The other files in the same groups may have been split off from ones that the device had. They're worth a try, but
-  // the update goes ahead without them.
-  const otherFiles = await Promise.all([optionalCache, onDemandCache].map(findMissingFilesInUse));
-  const timeout = new Promise((resolve) => setTimeout(resolve, DOWNLOAD_TIMEOUT_MS));
-  await Promise.race([tryToDownload(otherFiles.flat(), event), timeout]);
+  if (self.registration.active === null) return;
+  const timeout = new Promise((resolve) => setTimeout(resolve, EXTRA_FILES_WAIT_MS));
+  await Promise.race([downloadRemainingFiles(event), timeout]);
 }
 
 /** Downloads this version of each optional or on-demand file that the device has, unless the host refuses it. */

@@ -44,7 +44,7 @@ class ExtendableEvent extends Event {
 /** Starts a version's worker. Each of its files has another name in every version. */
 async function startWorker(version: number, names = optionalNames) {
   const scope = Object.assign(new EventTarget(), {
-    registration: { scope: SCOPE, active: null, installing: null, waiting: null },
+    registration: { scope: SCOPE, active: version === 1 ? null : {}, installing: null, waiting: null },
     location,
     caches,
     __WB_MANIFEST: [CORE, ...names].map((name) => ({ url: toUrl(name, version), revision: null, integrity: 'hash' })),
@@ -89,6 +89,7 @@ beforeEach(() => {
   const match = async (request: Request, { cacheName = '' }) => (await openCache(cacheName)).match(request);
   vi.stubGlobal('caches', { open: openCache, match });
   vi.stubGlobal('fetch', fetchFromHost);
+  vi.stubGlobal('indexedDB', {});
   vi.stubGlobal('location', new URL(`${SCOPE}sw.js`));
   vi.stubGlobal('ExtendableEvent', ExtendableEvent);
   vi.stubEnv('NODE_ENV', 'production');
@@ -135,6 +136,13 @@ test('an update waits for any file that may have replaced one that the device ha
   await installFirstVersion({}, ['assets/design-databases', 'assets/hash-ring']);
   failures = { 'qr-scanner': 'dropped' };
   expect(await countInstalls(2)).toBe('never');
+});
+
+test('an update also downloads the files that an earlier version had given up on', async () => {
+  await installFirstVersion({ design: 'dropped', qr: 'dropped', 'sync-worker': 'dropped' });
+  failures = { 'qr-scanner': 403 };
+  expect(await countInstalls(2)).toBe(1);
+  expect(listCachedNames(2)).toEqual(['assets/design-databases', 'assets/sync-worker']);
 });
 
 test('a refused core file still stops an update', async () => {

@@ -177,7 +177,9 @@ test('without space to finish an update, the app says so, and can still save a b
     expect(new TextDecoder().decode(log?.[1])).toContain('Which term?');
 
     await deleteEverything(page);
-    await expect(page.locator('main')).not.toContainText(/still here|out of space/);
+    await expect(page.locator('main')).not.toContainText(
+      /Your progress is still here|Saved answers and changes\s*[1-9]/,
+    );
     await devTools.send('Storage.overrideQuotaForOrigin', { origin: new URL(site.url).origin });
     await open(page, '');
     await expect(page.locator('[data-visitor=first]')).toBeVisible();

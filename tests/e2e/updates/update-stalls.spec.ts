@@ -50,7 +50,8 @@ test('a stalled download doesn’t stop an update from being installed, offered 
   await expect.poll(site.listStalledPaths).toHaveLength(1);
   const [firstStalledPath] = site.listStalledPaths();
   await publishUpdate(page, site, nextVersion);
-  expect(site.listStalledPaths()).toEqual([firstStalledPath]);
+  // The new worker's attempt at that content has stalled too.
+  expect(site.listStalledPaths()).toEqual([firstStalledPath, expect.stringMatching(OPTIONAL_CONTENT_PATTERN)]);
 
   // The browser's next update check stalls too, and a page that's starting mustn't wait for it.
   site.stall(/sw\.js/);

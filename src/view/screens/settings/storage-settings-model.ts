@@ -69,7 +69,7 @@ export function createStorageSettingsModel(services: Services, onDeleted: () => 
       ]),
     show: ([summary, storage, track, questionsContent, reviews]) => {
       const hasDesignReviews = questionsContent?.offersReviews !== false || (reviews.ok && reviews.value.length > 0);
-      set({ storage, hasDesignReviews, hasLab: !track?.isWithoutLab, ...(summary.ok && { summary: summary.value }) });
+      set({ storage, hasDesignReviews, hasLab: !track?.isWithoutLab, summary: summary.ok ? summary.value : null });
       // "Everything has been deleted" stops being true as soon as a restore or a change adds something.
       if (summary.ok && summary.value.events > 0 && state.value.deletionOutcome?.isSuccess) {
         set({ deletionOutcome: null });
