@@ -1,6 +1,4 @@
-/** Checks and compiles the last release's courses, changed only by the changelog's upgrade steps. */
-import { cpSync, globSync, mkdtempDisposableSync, readFileSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+/** Checks and compiles the last release's unmodified courses. */
 import { join } from 'node:path';
 import { expect, test, vi } from 'vitest';
 import { formatIssue } from '#authoring/issue.ts';
@@ -28,21 +26,10 @@ function findUnreachableConcepts(files: readonly { name: string; json: string }[
   return keyConcepts.filter(({ id }) => !reachableIds.includes(id));
 }
 
-/** Deletes each design's `removedRecords`. The last release's course no longer had the records that they list. */
-function applyUpgradeSteps(course: string): void {
-  for (const path of globSync(join(course, 'designs/*.json'))) {
-    const { removedRecords: _removedRecords, ...design } = JSON.parse(readFileSync(path, 'utf8'));
-    writeFileSync(path, JSON.stringify(design));
-  }
-}
-
 test.skipIf(isLastReleaseMissing()).each(['content/distributed-systems', 'examples/moon'])(
   'the last release’s %s still builds, and every key concept’s lesson and cards can be finished',
   (folder) => {
-    using course = mkdtempDisposableSync(join(tmpdir(), 'quorum-course-'));
-    cpSync(join(ensureCommitSources(LAST_RELEASE), folder), course.path, { recursive: true });
-    applyUpgradeSteps(course.path);
-    vi.stubEnv('COURSE', course.path);
+    vi.stubEnv('COURSE', join(ensureCommitSources(LAST_RELEASE), folder));
     const { files, issues } = loadCompiledContent(repositoryRoot);
     expect(issues.map(formatIssue)).toEqual([]);
     expect(findUnreachableConcepts(files)).toEqual([]);

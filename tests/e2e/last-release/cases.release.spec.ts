@@ -1,91 +1,68 @@
-/** A laptop that runs this version syncs with a phone that runs the last release, which has no cases. */
+/** A case or an exam is started on this version and finished on the last release, or the other way round. */
 import type { Page } from '@playwright/test';
 import { expectFocusOn } from '../support/announcements.ts';
 import { expect, firstMorning, open } from '../support/app-test.ts';
-import { lastRelease } from '../support/builds.ts';
+import { lastRelease, thisVersion, type SiteBuild } from '../support/builds.ts';
 import { caseStep, pickCaseAnswer, readOpenCase, submitCase } from '../support/case-taker.ts';
 import { dumpDatabase } from '../support/database.ts';
-import { test } from '../support/devices-test.ts';
+import { test as devicesTest } from '../support/devices-test.ts';
 import { fixCheckSeed } from '../support/fixed-seed.ts';
-import { gradeCard, openReview, reviewCounter } from '../support/learner.ts';
 import { buttonNamed } from '../support/own-cards.ts';
 import { planExamCases, planOpenQuiz, submitAnswer, submitButton } from '../support/quiz-taker.ts';
-import { restoreStudiedWeeks, studiedMorning } from '../support/studied-weeks.ts';
 import { joinSync, syncBothDevices } from '../support/syncing.ts';
 
+const test = devicesTest.extend<{ readonly pageOn: (build: SiteBuild) => Page }>({
+  pageOn: async ({ page: laptop, newDevice, code }, use) => {
+    const phone = await newDevice(lastRelease);
+    await phone.clock.setFixedTime(firstMorning);
+    for (const page of [laptop, phone]) {
+      await fixCheckSeed(page.context());
+      await joinSync(page, code);
+    }
+    await use((build) => (build === lastRelease ? phone : laptop));
+  },
+});
 test.use({ serviceWorkers: 'block' });
-test.beforeEach(({ context }) => fixCheckSeed(context));
 
 const WORDS = 'Nobody checks what happened to the first one.';
 
-/** Returns all that the device has worked out from its log, apart from the notes, and the size of its review. */
-async function readStudyState(page: Page) {
-  await openReview(page);
-  const { rows } = await dumpDatabase(page);
-  return {
-    rows: rows.filter(({ subject }) => !subject.startsWith('note:')),
-    reviewCount: await reviewCounter(page).textContent(),
-  };
-}
-
-test('the last release keeps a missed case and its note, and takes neither for a quiz, a mistake or a card', async ({
-  page: laptop,
-  newDevice,
-  site,
-  code,
-}) => {
-  const phone = await newDevice(lastRelease);
-  // A miss only comes back on a later day.
-  await phone.clock.setFixedTime(new Date(studiedMorning.getTime() + 86_400_000));
-  await restoreStudiedWeeks(laptop, site.url);
-  for (const page of [laptop, phone]) await joinSync(page, code);
-  const stateBefore = await readStudyState(phone);
-
-  await open(laptop, 'questions/cases/');
-  await buttonNamed(laptop, 'Start').click();
-  const item = await readOpenCase(laptop);
-  await pickCaseAnswer(laptop, { item, isCorrect: false });
-  await laptop.getByRole('textbox').fill(WORDS);
-  await submitButton(laptop).click();
-  await expectFocusOn(laptop, /^Not quite\./);
-  await syncBothDevices(laptop, phone);
-  expect(await readStudyState(phone)).toEqual(stateBefore);
-  await gradeCard(phone, 'Good');
-  await open(phone, 'you/notes/');
-  await expect(phone.getByRole('heading', { name: item.title })).toBeVisible();
-  await expect(phone.getByRole('textbox')).toHaveValue(WORDS);
-  await phone.getByRole('textbox').fill(`${WORDS} Or the second.`);
-
-  await syncBothDevices(phone, laptop);
-  const kinds = (await dumpDatabase(phone)).events.map(({ kind }) => kind);
-  expect(kinds).toEqual(expect.arrayContaining(['caseStarted', 'caseAnswered']));
-  await open(laptop, `questions/cases/#${item.id}`);
-  await expect(caseStep(laptop, 'verdict')).toContainText(`${WORDS} Or the second.`);
-});
-
+// `questionCount` and `caseCount` are how many of the exam's items are answered before the handover.
 const handovers = [
-  { when: 'this version left among its questions', startsOnPhone: false, questionCount: 17, caseCount: 0 },
-  { when: 'this version left before its cases', startsOnPhone: false, questionCount: 20, caseCount: 0 },
-  { when: 'this version left between its cases', startsOnPhone: false, questionCount: 20, caseCount: 1 },
-  { when: 'the last release left among its questions', startsOnPhone: true, questionCount: 17, caseCount: 0 },
+  { name: 'this version', from: thisVersion, to: lastRelease, questionCount: 17, caseCount: 0 },
+  { name: 'the last release', from: lastRelease, to: thisVersion, questionCount: 20, caseCount: 1 },
 ];
 
-for (const { when, startsOnPhone, questionCount, caseCount } of handovers) {
-  test(`an exam that ${when} can be finished on the other, with the same score on both`, async ({
-    page: laptop,
-    newDevice,
-    code,
-  }) => {
-    const phone = await newDevice(lastRelease);
-    await phone.clock.setFixedTime(firstMorning);
-    await fixCheckSeed(phone.context());
-    for (const page of [laptop, phone]) await joinSync(page, code);
-    const [starter, finisher] = startsOnPhone ? [phone, laptop] : [laptop, phone];
+for (const { name, from, to, questionCount, caseCount } of handovers) {
+  test(`a case that ${name} left with a note can be finished on the other`, async ({ pageOn }) => {
+    const [starter, finisher] = [pageOn(from), pageOn(to)];
+    await open(starter, 'questions/cases/');
+    await buttonNamed(starter, 'Try it anyway').click();
+    const item = await readOpenCase(starter);
+    await pickCaseAnswer(starter, { item, isCorrect: false });
+    await starter.getByRole('textbox').fill(WORDS);
+    await starter.getByRole('textbox').blur();
+    await expect.poll(async () => JSON.stringify((await dumpDatabase(starter)).events)).toContain(WORDS);
+    await syncBothDevices(starter, finisher);
+
+    await open(finisher, 'questions/cases/');
+    await buttonNamed(finisher, 'Continue').click();
+    await pickCaseAnswer(finisher, { item, isCorrect: false });
+    await expect(finisher.getByRole('textbox')).toHaveValue(WORDS);
+    await finisher.getByRole('textbox').fill(`${WORDS} Or the second.`);
+    await submitButton(finisher).click();
+    await expectFocusOn(finisher, /^Not quite\./);
+    await syncBothDevices(finisher, starter);
+    await open(starter, `questions/cases/#${item.id}`);
+    await expect(caseStep(starter, 'verdict')).toContainText(`${WORDS} Or the second.`);
+  });
+
+  test(`an exam that ${name} left can be finished on the other, with the same score on both`, async ({ pageOn }) => {
+    const [starter, finisher] = [pageOn(from), pageOn(to)];
     await open(starter, 'exam/');
     await buttonNamed(starter, 'Start').click();
-    const answers = await planOpenQuiz(starter, 2, startsOnPhone ? lastRelease.outDir : undefined);
+    const answers = await planOpenQuiz(starter, 2, from.outDir);
     const cases = await planExamCases(starter, 1);
-    expect(cases).toHaveLength(startsOnPhone ? 0 : 2);
+    expect(cases).toHaveLength(2);
     for (const answer of answers.slice(0, questionCount)) await submitAnswer(starter, answer);
     for (const answer of cases.slice(0, caseCount)) await submitCase(starter, answer);
     await starter.getByRole('img', { name: `${questionCount + caseCount} answered` }).waitFor();
@@ -93,16 +70,18 @@ for (const { when, startsOnPhone, questionCount, caseCount } of handovers) {
 
     await open(finisher, 'exam/');
     await buttonNamed(finisher, 'Continue').click();
-    for (const answer of answers.slice(questionCount)) await submitAnswer(finisher, answer);
+    // Each version may have its own wording of a question.
+    const finisherAnswers = await planOpenQuiz(finisher, 2, to.outDir);
+    for (const answer of finisherAnswers.slice(questionCount)) await submitAnswer(finisher, answer);
+    for (const answer of cases.slice(caseCount)) await submitCase(finisher, answer);
     await expectFocusOn(finisher, 'You got 18 of 20');
     await expect(finisher).toHaveURL(/#[^/]+$/);
     const { hash } = new URL(finisher.url());
     await syncBothDevices(finisher, starter);
-    await open(starter, `exam/${hash}`);
-    await expectFocusOn(starter, 'You got 18 of 20');
-    await open(laptop, `exam/${hash}`);
-    await expect(laptop.getByRole('table').getByRole('link')).toHaveCount(answers.length + caseCount);
-    for (const page of [laptop, phone]) {
+    for (const page of [starter, finisher]) {
+      await open(page, `exam/${hash}`);
+      await expectFocusOn(page, 'You got 18 of 20');
+      await expect(page.getByRole('table').getByRole('link')).toHaveCount(answers.length + cases.length);
       await open(page, 'practise/questions/');
       await expect(page.getByRole('link', { name: /Final exam/ })).toContainText('18 of 20');
     }

@@ -6,7 +6,6 @@ import { expectFocusOn } from '../support/announcements.ts';
 import { expect, open, waitForInstall } from '../support/app-test.ts';
 import { lastRelease, thisVersion } from '../support/builds.ts';
 import { caseStep, readOpenCase, submitCase } from '../support/case-taker.ts';
-import { readCheckBank, readCourseModules } from '../support/course.ts';
 import { dumpDatabase, readStoredRow, readStoredRows } from '../support/database.ts';
 import { test } from '../support/devices-test.ts';
 import { fixCheckSeed } from '../support/fixed-seed.ts';
@@ -14,7 +13,7 @@ import { takeCheck } from '../support/follow-main-button.ts';
 import { importFile } from '../support/import-file.ts';
 import { chooseMinutes, gradeCard, readSection, waitForReadingTime } from '../support/learner.ts';
 import { buttonNamed, openOwnCard } from '../support/own-cards.ts';
-import { planOpenQuiz, submitAnswer, takeQuiz } from '../support/quiz-taker.ts';
+import { takeExam, takeQuiz } from '../support/quiz-taker.ts';
 import {
   checkForNewVersion,
   expectRunningBuild,
@@ -76,17 +75,8 @@ async function readPassedModules(page: Page): Promise<readonly boolean[]> {
   return (await links.allTextContents()).map((text) => /(?<!not )passed/i.test(text));
 }
 
-const readSettings = (page: Page) => readStoredRow(page, 'settings', 'all');
-
 const listReadSections = async (page: Page): Promise<readonly string[]> =>
   (await readStoredRows(page, 'section')).filter(({ isRead }) => isRead).map(({ section }) => section);
-
-async function setReviewLimit(page: Page, minutes: number): Promise<void> {
-  await open(page, 'you/settings/');
-  await page.getByLabel('Daily review limit').fill(String(minutes));
-  await page.keyboard.press('Enter');
-  await expect.poll(() => readSettings(page)).toMatchObject({ reviewMinutesPerDay: minutes });
-}
 
 test('two synced devices keep their settings, a deck and every kind of practice through their updates', async ({
   browser,
@@ -111,11 +101,12 @@ test('two synced devices keep their settings, a deck and every kind of practice 
   };
   let casePath = '';
   try {
-    await test.step('on the last release, the phone imports a deck, and sets a review limit and a deadline', async () => {
+    await test.step('on the last release, the phone imports a deck, and sets its minutes and a deadline', async () => {
       await goToDay(0);
       await restoreStudiedWeeks(phone, '');
       await importFile(phone, 'units.md', 'Q: Seconds in a day?\nA: 86400\n\nQ: What is a WAL?\nA: A log');
-      await setReviewLimit(phone, 10);
+      await open(phone, 'minutes/');
+      await chooseMinutes(phone, 30);
       await open(phone, 'you/settings/#deadline');
       await phone.getByLabel('Ready by').fill('2026-04-08');
       await expect(phone.getByText(/8 April/).first()).toBeVisible();
@@ -139,45 +130,27 @@ test('two synced devices keep their settings, a deck and every kind of practice 
       for (const { page } of devices) expect(await readPassedModules(page)).toEqual([false, false, false]);
     });
 
-    await test.step('the phone’s minutes and the laptop’s review limit leave each other alone', async () => {
+    await test.step('the laptop gets the phone’s new minutes, and the section that it reads', async () => {
       await open(phone, 'minutes/');
-      await expect(phone.getByRole('radio', { checked: true })).toHaveAccessibleName(/^15 minutes/);
+      await expect(phone.getByRole('radio', { checked: true })).toHaveAccessibleName(/^30 minutes/);
       await chooseMinutes(phone, 5);
       await buttonNamed(phone, 'Keep 5').tap();
       await expect(phone.getByRole('link', { name: 'Change the date' })).toBeVisible();
       await readSection(phone, 'learn/5.1/when-the-network-splits/');
-      const laptopSettings = await readSettings(laptop);
       await syncAll();
-      expect(await readSettings(laptop)).toEqual(laptopSettings);
       expect(await listReadSections(laptop)).toContain('when-the-network-splits');
       expect(await listReadSections(laptop)).toEqual(await listReadSections(phone));
-      await open(laptop, 'you/settings/');
-      await expect(laptop.getByLabel('Daily review limit')).toHaveValue('10');
-
-      await setReviewLimit(laptop, 40);
-      await syncAll();
-      expect(await readSettings(phone)).toMatchObject({ reviewMinutesPerDay: 40, minutesPerDay: 5 });
+      await open(laptop, 'minutes/');
+      await expect(laptop.getByRole('radio', { checked: true })).toHaveAccessibleName(/^5 minutes/);
     });
 
-    await test.step('the phone passes the check and starts the exam, and the laptop reviews and finishes it', async () => {
+    await test.step('the phone passes the check and takes the exam, while the laptop reviews', async () => {
       await goToDay(2);
       await gradeOneCard(laptop);
       await open(phone, 'check/5.1/');
       await takeCheck(phone, '5.1', 0);
       await open(phone, 'exam/');
-      await buttonNamed(phone, 'Start').click();
-      const answers = await planOpenQuiz(phone, 3);
-      for (const answer of answers.slice(0, 17)) await submitAnswer(phone, answer);
-      await phone.getByRole('img', { name: '17 answered' }).waitFor();
-      await syncAll();
-      await open(laptop, 'exam/');
-      await buttonNamed(laptop, 'Continue').click();
-      // The last release has its own wording of some questions.
-      const oldItems = readCourseModules().flatMap(({ id }) => readCheckBank(id, lastRelease.outDir).items);
-      for (const answer of answers.slice(17)) {
-        await submitAnswer(laptop, { ...answer, item: oldItems.find(({ id }) => id === answer.item.id)! });
-      }
-      await expectFocusOn(laptop, 'You got 17 of 20');
+      await takeExam(phone, 3);
       await syncAll();
       for (const { page } of devices) expect(await readPassedModules(page)).toEqual([true, false, false]);
     });
@@ -191,7 +164,7 @@ test('two synced devices keep their settings, a deck and every kind of practice 
         await open(page, '');
         await expect(page.getByText(/8 April/).first()).toBeVisible();
         await expect(page.getByRole('link', { name: 'Change the date' })).toBeVisible();
-        expect(await readSettings(page)).toMatchObject({ minutesPerDay: 5 });
+        expect(await readStoredRow(page, 'settings', 'all')).toMatchObject({ minutesPerDay: 5 });
         await open(page, 'you/');
         await expect(page.getByText('17 of 20').first()).toBeVisible();
         await expect(await openOwnCard(page, 'What is a WAL?')).toContainText('A log');

@@ -1,54 +1,51 @@
-/** A laptop that runs this version syncs with a phone that runs the last release, which has no own-words prompts. */
+/** A laptop that runs this version finishes an explanation that was begun on a phone that runs the last release. */
 import { expectFocusOn } from '../support/announcements.ts';
-import { expect, open } from '../support/app-test.ts';
+import { expect, firstMorning, open } from '../support/app-test.ts';
 import { lastRelease } from '../support/builds.ts';
 import { dumpDatabase } from '../support/database.ts';
 import { test } from '../support/devices-test.ts';
-import { gradeCard, openReview, reviewCounter, waitForReadingTime } from '../support/learner.ts';
+import { waitForReadingTime } from '../support/learner.ts';
 import { buttonNamed } from '../support/own-cards.ts';
-import { restoreStudiedWeeks, studiedMorning } from '../support/studied-weeks.ts';
 import { joinSync, syncBothDevices } from '../support/syncing.ts';
 
 test.use({ serviceWorkers: 'block' });
 
-const WORDS = 'One leader per term, because majorities overlap.';
+const PROMPT_PATH = 'concepts/raft/explain/#follow-one-write';
+const FIRST_WORDS = 'One leader per term';
+const ALL_WORDS = `${FIRST_WORDS}, because majorities overlap.`;
 
-test('the last release keeps an explanation, its undo and its note, and takes none of them for a card', async ({
+test('an explanation that the last release left unmarked can be finished here, and both show its result and note', async ({
   page: laptop,
   newDevice,
-  site,
   code,
 }) => {
   const phone = await newDevice(lastRelease);
-  await phone.clock.setFixedTime(studiedMorning);
-  await restoreStudiedWeeks(laptop, site.url);
+  await phone.clock.setFixedTime(firstMorning);
   for (const page of [laptop, phone]) await joinSync(page, code);
-  await openReview(phone);
-  const counterBefore = await reviewCounter(phone).innerText();
+  await open(phone, PROMPT_PATH);
+  await phone.getByRole('textbox').fill(FIRST_WORDS);
+  await phone.getByRole('textbox').blur();
+  await expect.poll(async () => JSON.stringify((await dumpDatabase(phone)).events)).toContain(FIRST_WORDS);
+  await syncBothDevices(phone, laptop);
 
   const press = async (name: string) => {
     await buttonNamed(laptop, name).waitFor();
     await waitForReadingTime(laptop);
     await buttonNamed(laptop, name).click();
   };
-  await open(laptop, 'concepts/raft/explain/');
-  await laptop.getByRole('textbox').fill(WORDS);
-  await buttonNamed(laptop, 'Suspend').click();
+  await open(laptop, PROMPT_PATH);
+  await expect(laptop.getByRole('textbox')).toHaveValue(FIRST_WORDS);
+  await laptop.getByRole('textbox').fill(ALL_WORDS);
   for (const name of ['Show a model answer', 'None of these', 'Undo']) await press(name);
   await laptop.getByRole('checkbox').first().check();
   await press('Done');
   await expectFocusOn(laptop, /^You covered 1 of/);
-  const { hash } = new URL(laptop.url());
   await syncBothDevices(laptop, phone);
 
-  await openReview(phone);
-  await expect(reviewCounter(phone)).toHaveText(counterBefore);
-  await gradeCard(phone, 'Good');
-  await open(phone, 'you/notes/');
-  await expect(phone.getByRole('textbox')).toHaveValue(WORDS);
-  await syncBothDevices(phone, laptop);
-  const kinds = (await dumpDatabase(phone)).events.map(({ kind }) => kind);
-  expect(kinds).toEqual(expect.arrayContaining(['explanationGraded', 'gradeUndone', 'cardSuspended']));
-  await open(laptop, `concepts/raft/explain/${hash}`);
-  await expectFocusOn(laptop, /^You covered 1 of/);
+  for (const page of [laptop, phone]) {
+    await open(page, PROMPT_PATH);
+    await expectFocusOn(page, /^You covered 1 of/);
+    await open(page, 'you/notes/');
+    await expect(page.getByRole('textbox')).toHaveValue(ALL_WORDS);
+  }
 });

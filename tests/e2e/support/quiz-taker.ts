@@ -48,7 +48,7 @@ export async function planOpenQuiz(page: Page, missCount: number, site?: string)
   return items.map((item, index) => ({ item, number: index + 1, isCorrect: !missedItems.includes(item) }));
 }
 
-/** Plans to miss the first `missCount` cases of the open attempt. Only an exam that this version started has any. */
+/** Plans to miss the first `missCount` cases of the open attempt. Only an exam has any. */
 export async function planExamCases(page: Page, missCount: number): Promise<readonly PlannedCase[]> {
   const { cases = [] } = await readOpenAttempt(page);
   return cases.map((id, index) => ({ item: readCase(id), isCorrect: index >= missCount }));
