@@ -1,5 +1,4 @@
 /** Times the main screens of the installed app, from Today's plan to a puzzle, for a beginner and after ten years. */
-import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
 import type { TrackIndex } from '#content/compiled.ts';
@@ -70,18 +69,15 @@ async function* measureLog(bench: BenchContext, backup: string): AsyncIterable<B
     yield { what: `  the largest heap of ${name}`, measured: `${Math.round(megabytes)} MB`, budget: '' };
   }
 
-  // A version from before a feature has nothing to compare with.
-  const selectDevicesWith = (path: string): readonly BenchDevice[] =>
-    devices.filter(({ root }) => existsSync(join(root, path)));
-  const measureTap = async (tap: string, tappers: readonly BenchDevice[], time: typeof timeTodaysPlan) => {
-    const series = await measureInTurns(tappers, turns, ({ profile, url }) =>
+  const measureTap = async (tap: string, time: typeof timeTodaysPlan) => {
+    const series = await measureInTurns(devices, turns, ({ profile, url }) =>
       withProfilePage(profile, (page) => time(page, url)),
     );
     return buildComparisonRows(`${what}: ${tap}`, series, (ms) => ms);
   };
-  yield* await measureTap('Today’s plan', devices, timeTodaysPlan);
-  yield* await measureTap('the forecasts for Minutes a day', selectDevicesWith('minutes'), timeMinutesForecast);
-  yield* await measureTap('a move in a puzzle', devices, timePuzzleMove);
+  yield* await measureTap('Today’s plan', timeTodaysPlan);
+  yield* await measureTap('the forecasts for Minutes a day', timeMinutesForecast);
+  yield* await measureTap('a move in a puzzle', timePuzzleMove);
 
   // A quiz can only be taken once a day, so each turn takes another.
   const quizIds = readShippedContent<TrackIndex>('track').keyConcepts.map(({ id }) => id);
@@ -97,7 +93,7 @@ async function* measureLog(bench: BenchContext, backup: string): AsyncIterable<B
     yield* buildComparisonRows(`${what}: the result of ${name}`, quizSeries, (times) => times[kind].result);
   }
 
-  const caseSeries = await measureInTurns(selectDevicesWith('questions/cases'), turns, ({ profile, url }) =>
+  const caseSeries = await measureInTurns(devices, turns, ({ profile, url }) =>
     withProfilePage(profile, async (page) => {
       await page.context().setOffline(true);
       await fixCheckSeed(page.context());
@@ -108,10 +104,7 @@ async function* measureLog(bench: BenchContext, backup: string): AsyncIterable<B
     yield* buildComparisonRows(`${what}: ${name}`, caseSeries, (times) => times[tap]);
   }
 
-  const explainers = selectDevicesWith(`concepts/${quizIds[0]}/explain`).map((device) => ({
-    ...device,
-    conceptIdsLeft: [...quizIds],
-  }));
+  const explainers = devices.map((device) => ({ ...device, conceptIdsLeft: [...quizIds] }));
   const explainSeries = await measureInTurns(explainers, turns, ({ profile, url, conceptIdsLeft }) =>
     withProfilePage(profile, async (page) => {
       await page.context().setOffline(true);
@@ -124,7 +117,7 @@ async function* measureLog(bench: BenchContext, backup: string): AsyncIterable<B
 
   // This comes last, because a deadline changes the plan that every other screen makes.
   for (const { profile, url } of devices) await withProfilePage(profile, (page) => setDeadline(page, url));
-  yield* await measureTap('Today’s plan with a deadline’s estimate', devices, timeTodaysPlan);
+  yield* await measureTap('Today’s plan with a deadline’s estimate', timeTodaysPlan);
 }
 
 async function timePages(page: Page, url: string): Promise<PageTimes> {

@@ -20,7 +20,7 @@ export async function timePuzzleMove(page: Page, url: string): Promise<number> {
 /** Runs in the page. Makes `count` moves in the puzzle, and returns the time from each tap to the next paint. */
 export async function timeMovesInPage(count: number): Promise<readonly number[]> {
   const countTimelineEntries = () => document.querySelectorAll('[data-timeline] li').length;
-  // Versions order their buttons differently, so the moves are picked by index. None of these ends the attempt.
+  // Versions may order their buttons differently, so moves are picked by index. None of these ends the attempt.
   const moveIndexes = [4, 0, 0];
   const times: number[] = [];
   while (times.length < count) {

@@ -18,8 +18,7 @@ export async function createReturningLearnerBackup(root: string): Promise<string
   for (const section of module.module.sections) await learner.read(module, section);
   await learner.append(
     { kind: 'settingChanged', name: 'newCardsPerDay', value: 60 },
-    // The last release restores this backup too, and would ignore `minutesPerDay`.
-    { kind: 'settingChanged', name: 'reviewMinutesPerDay', value: 60 },
+    { kind: 'settingChanged', name: 'minutesPerDay', value: 60 },
   );
   for (const daysAgo of [40, 38, 35, 30]) {
     learner.goTo(daysAgo);

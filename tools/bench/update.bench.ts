@@ -33,7 +33,7 @@ export async function* benchUpdate(bench: BenchContext): AsyncIterable<BenchResu
   const turns = Math.min(bench.effort.loads, MAX_TURNS);
   const series = await measureInTurns(devices, turns, (device) => timeFirstStart(device, timeOfflineStart));
   const what = 'after a year, start after an update, 4× CPU: Today offers the review';
-  yield* buildComparisonRows(what, series, ({ today }) => today, { [LAST_RELEASE]: 0.33 });
+  yield* buildComparisonRows(what, series, ({ today }) => today, { [LAST_RELEASE]: 1 });
   yield* buildComparisonRows('  tapping at once, the first card works', series, ({ card }) => card);
   // Throttling doesn't slow a worker down, so it flatters a version that does more of its work in one.
   const unthrottledSeries = await measureInTurns(devices, turns, (device) => timeFirstStart(device, timeDailyStart));
