@@ -214,7 +214,7 @@ export type EventBody =
   | ({
       readonly kind: 'quizStarted';
       readonly items: readonly string[];
-      /** The cases that end an exam. They aren't in `items`, or a release without cases would ask substitutes for them. */
+      /** The cases that end an exam. They aren't in `items`, which only lists the scored questions. */
       readonly cases?: readonly string[];
     } & QuizAttemptFields)
   | ({
