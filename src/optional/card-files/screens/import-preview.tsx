@@ -85,8 +85,10 @@ export function ImportPreview({ model, step }: { readonly model: ImportModel; re
   const changesClozes = plan.texts.some(
     ({ mine, outcome }) => mine && outcome.edit?.texts?.['prompt']?.includes('{{c'),
   );
+  // An answer about a column may still bring cards, and the name's field mustn't push that question down when it does.
+  const mayHaveCards = plan.texts.length > 0 || tables.some(({ questions }) => questions.length > 0);
   // If no cards were found, open the sections that may help to fix that.
-  const [startsOpen] = useState(plan.texts.length === 0);
+  const [startsOpen] = useState(!mayHaveCards);
   const exportDeckName = model.updatedImportId.value ? undefined : plan.exportDeckName;
   const courseCardsChoice = preview.hasCourseCards && (
     <LabelledCheckbox
@@ -116,7 +118,7 @@ export function ImportPreview({ model, step }: { readonly model: ImportModel; re
       </div>
       <NewerVersionChoice model={model} plan={plan} />
       {exportDeckName && <ExportPartChoice model={model} deckName={exportDeckName} />}
-      {plan.texts.length > 0 && <NameField typedName={typedName} suggestedName={plan.deckName} />}
+      {mayHaveCards && <NameField typedName={typedName} suggestedName={plan.deckName} />}
       {unmatchedCount > 0 && (
         <LabelledCheckbox
           label={`Suspend ${formatCount(unmatchedCount, 'card')} no longer in this version`}

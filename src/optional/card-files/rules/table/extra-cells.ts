@@ -18,12 +18,12 @@ export function readExtraCells(
   answers: ColumnAnswers | undefined,
 ): ExtraCellsReading {
   const fullWidth = Math.max(width, names.length);
-  // A quiz's answer is an option's text, so extra cells can't be part of it.
-  if (rows.some(({ quiz }) => quiz)) return { columnCount: fullWidth };
   const longRows = rows
     .filter(({ cells }) => cells.length > width)
     .map(({ cells }) => ({ cells, extras: dropBlankCells(cells.slice(width)) }))
     .filter(({ extras }) => extras.length > 0);
+  // A quiz's answer is an option's text, so extra cells can't be part of it. In a few rows, they get a warning.
+  if (rows.some(({ quiz }) => quiz)) return { columnCount: longRows.length > rows.length / 2 ? fullWidth : width };
   const [firstRow] = longRows;
   const endsWithAnswer = width === 2 || /^(?:answer|meaning)$/.test(findColumnRole(names[width - 1] ?? '') ?? '');
   if (!firstRow || !endsWithAnswer) return { columnCount: width };

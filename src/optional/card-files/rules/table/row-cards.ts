@@ -66,7 +66,13 @@ export async function buildCardsFromRows(
 ): Promise<FileCards | null> {
   const cards: FileCard[] = [];
   const warnings: ImportWarning[] = [...table.remarks];
-  const context = { table, findImage, quizRows, fields: listFieldColumns(table), guidColumn: findGuidColumn(table) };
+  const context = {
+    table: { ...table, ...guesses.table },
+    findImage,
+    quizRows,
+    fields: listFieldColumns(table),
+    guidColumn: findGuidColumn(table),
+  };
   // This can exceed `cards.length`, because each cloze number and each direction counts as a card.
   let cardCount = 0;
   for (const [index, row] of table.rows.entries()) {
@@ -272,7 +278,7 @@ function handleExtraCells(
   const lastColumn = table.typicalColumnCount - 1;
   const isExtraColumnMapped = Object.values(columns).some((column) => column > lastColumn);
   if (extraCells.length === 0 || isExtraColumnMapped || allowsUnevenRows(table)) return { cells };
-  if (lastColumn !== columns.answer && lastColumn !== columns.tags) {
+  if ((row.quiz || lastColumn !== columns.answer) && lastColumn !== columns.tags) {
     return { cells, warning: { kind: 'cut', detail: extraCells.join(table.separator) } };
   }
   const joinedCells = [...cells.slice(0, lastColumn), [cells[lastColumn], ...extraCells].join(table.separator)];

@@ -64,10 +64,15 @@ export function interpretTable(table: CardTable, choices: ReadingChoices): Table
     columns.set(noteType, isSwapped ? { ...mapping, question: mapping.answer, answer: mapping.question } : mapping);
   }
   const spareColumns = findUnusedColumns(table, columns);
-  const moreAnswers = addMoreAnswers(table, spareColumns, choices.columnAnswers);
+  const extraColumns = [...table.names.keys()].slice(table.typicalColumnCount);
+  const moreAnswers = addMoreAnswers(table, [...new Set([...spareColumns, ...extraColumns])], choices.columnAnswers);
   const { quizRows, questions: keyQuestions } = findQuizRows(table, moreAnswers.items, samples, columns, choices);
   const questions = [table.extraCellsQuestion ?? [], keyQuestions, moreAnswers.questions].flat();
-  const { rows: _rows, remarks: _remarks, ...format } = table;
+  const typicalColumnCount = Math.max(
+    table.typicalColumnCount,
+    ...moreAnswers.addedColumns.map((column) => column + 1),
+  );
+  const { rows: _rows, remarks: _remarks, ...format } = { ...table, typicalColumnCount };
   const hasOptions = [...quizRows.values()].some((row) => row.hasOptions);
   const unused = spareColumns.filter((column) => !moreAnswers.addedColumns.includes(column));
   return { quizRows, guesses: { table: format, samples, columns, unused, questions, hasOptions, swapReason } };

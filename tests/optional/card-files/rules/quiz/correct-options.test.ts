@@ -157,6 +157,15 @@ test('a column that the learner confirms adds its options to the answer', async 
   expect(await readAnswers(text, 'yes')).toEqual([['moreAnswers Also correct'], ['Neon\nArgon', 'Oak']]);
 });
 
+test.each([
+  ['yes', 'Neon\nArgon', []],
+  ['no', 'Neon', ['cut 2']],
+])('if the answer about a letter after the last column is %j, the card teaches %j', async (answer, taught, remarks) => {
+  const text = 'Question,A,B,C,Correct\nQ?,Iron,Neon,Argon,B,C\nR?,Oak,Cat,Dog,A\nS?,Ash,Ant,Bee,A';
+  const summary = await summariseAfterAnswering(text, '', answer);
+  expect([summary.cards?.[0]?.split(' → ')[1], summary.remarks]).toEqual([taught, remarks]);
+});
+
 test('each option’s explanation says which option it’s about', async () => {
   const text = 'Question,Option,Correct,Explanation,Topic\nQ?,Iron,no,It rusts,gases\n,Neon,yes,It glows,';
   expect(await readAnswers(text)).toEqual([[], ['Neon\n\nIron: It rusts\nNeon: It glows #gases']]);
