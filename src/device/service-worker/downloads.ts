@@ -32,4 +32,15 @@ export function stopDownloads(): void {
   for (const controller of activeDownloads) controller.abort();
 }
 
+/**
+ * Waits for `downloads`, but aborts them after `timeoutMs`. It wouldn't be enough to stop waiting, because Workbox keeps
+ * the event alive until each download has ended.
+ */
+export async function stopDownloadsAfter(timeoutMs: number, downloads: Promise<void>): Promise<void> {
+  const timer = setTimeout(stopDownloads, timeoutMs);
+  await downloads;
+  clearTimeout(timer);
+  isStopping = false;
+}
+
 export const areDownloadsStopped = (): boolean => isStopping;

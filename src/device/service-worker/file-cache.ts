@@ -9,7 +9,7 @@
  */
 import { PrecacheController } from 'workbox-precaching/PrecacheController.js';
 import type { PrecacheEntry } from 'workbox-precaching/_types.js';
-import { makeAbortable, areDownloadsStopped } from './downloads.ts';
+import { makeAbortable, areDownloadsStopped, stopDownloadsAfter } from './downloads.ts';
 import {
   createSuccessorFilter,
   isFallbackScript,
@@ -103,9 +103,7 @@ export async function installFiles(event: ExtendableEvent): Promise<void> {
     throw error;
   }
   await clearRefusedFile();
-  if (self.registration.active === null) return;
-  const timeout = new Promise((resolve) => setTimeout(resolve, EXTRA_FILES_WAIT_MS));
-  await Promise.race([downloadRemainingFiles(event), timeout]);
+  if (self.registration.active !== null) await stopDownloadsAfter(EXTRA_FILES_WAIT_MS, downloadRemainingFiles(event));
 }
 
 /** Downloads this version of each optional or on-demand file that the device has, unless the host refuses it. */

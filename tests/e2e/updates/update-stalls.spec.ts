@@ -50,8 +50,7 @@ test('a stalled download doesn’t stop an update from being installed, offered 
   await expect.poll(site.listStalledPaths).toHaveLength(1);
   const [firstStalledPath] = site.listStalledPaths();
   await publishUpdate(page, site, nextVersion);
-  // The new worker's attempt at that content has stalled too.
-  expect(site.listStalledPaths()).toEqual([firstStalledPath, expect.stringMatching(OPTIONAL_CONTENT_PATTERN)]);
+  await expect.poll(site.listStalledPaths).toEqual([firstStalledPath]);
 
   // The browser's next update check stalls too, and a page that's starting mustn't wait for it.
   site.stall(/sw\.js/);
