@@ -103,5 +103,5 @@ test('if a reload would lose answers, the notice warns against it', async () => 
     <StorageNotice error={{ kind: 'newer', found: 3, known: 2 }} onRetry={() => {}} />,
   );
   expect(await screen.findByText(/Don’t reload.*space/)).toBeTruthy();
-  expect(screen.getByRole('button').textContent).toBe('Try again');
+  expect(screen.getByRole('button', { name: /Try again|Reload|backups/ }).textContent).toBe('Try again');
 });

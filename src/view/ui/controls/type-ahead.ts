@@ -13,10 +13,9 @@ export function useTypeAhead(fieldRef: RefObject<HTMLTextAreaElement | null>, is
     if (!isActive) return undefined;
     const handleKeyDown = (event: KeyboardEvent): void => {
       const field = fieldRef.current;
-      if (!field || !startsText(event) || isKeyNeededByControl(event) || document.querySelector('dialog[open]')) return;
+      if (!field || !startsText(event) || isKeyNeededByControl(event)) return;
+      if (field.closest('details:not([open])') || document.querySelector('dialog[open]')) return;
       field.focus();
-      // A field in a closed `<details>` can't take the focus.
-      if (document.activeElement !== field) return;
       field.setSelectionRange(field.value.length, field.value.length);
       // The browser now types the character into the field.
       event.stopPropagation();

@@ -105,7 +105,7 @@ test('if the log can’t be read, the page says so, and still lists the puzzles'
   services.breakStorage({ kind: 'denied' });
   await renderScreen(puzzlesScreen, {}, services);
   expect(await findPuzzleRow()).toBeTruthy();
-  expect(await screen.findByText(/storage/i)).toBeTruthy();
+  expect(await screen.findByText(/storage/i, { selector: 'main *' })).toBeTruthy();
 });
 
 test('a repair counts as a round, and the next puzzle is offered once that is solved too', async () => {
