@@ -79,6 +79,8 @@ export function createSync(dependencies: SyncServiceDependencies): SyncScheduler
   let onLogSynced = (): void => {};
   /** Notifies the running sync that another one is queued. */
   let onSyncQueued = (): void => {};
+  /** A sync that's already waiting for the lock would otherwise go ahead of the work that it's paused for. */
+  let isPaused = false;
   let consecutiveFailures = 0;
   let cancelRetry = (): void => {};
   let cancelDebounce = (): void => {};
@@ -99,7 +101,7 @@ export function createSync(dependencies: SyncServiceDependencies): SyncScheduler
   async function syncOnce(isManual: boolean): Promise<void> {
     reread();
     const { pairing, worked: lastSuccess, failed: lastFailure } = state.value;
-    if (pairing === null) return;
+    if (pairing === null || isPaused) return;
     const waitMs = getRemainingCooldownMs(lastFailure, clock.now().at, isManual);
     if (waitMs > 0) return scheduleRetry(waitMs);
     const { signal: abortSignal } = (syncController = new AbortController());
@@ -270,8 +272,10 @@ export function createSync(dependencies: SyncServiceDependencies): SyncScheduler
       await withSyncLock(knownFiles.clear);
     },
     pause: (work) => {
+      isPaused = true;
       syncController.abort();
       return withSyncLock(work).finally(() => {
+        isPaused = false;
         reread();
         void syncAutomatically();
       });

@@ -42,6 +42,16 @@ async function createDeviceWithUnsent() {
   return { services: { ...baseServices, sync }, storage, remote };
 }
 
+test('a deletion doesn’t wait for a sync that hasn’t started yet', async () => {
+  const { services, storage } = await createDeviceWithUnsent();
+  const { service } = services.sync;
+  storage.isDown = false;
+  void service.syncNow();
+  expect(await service.pause(() => unwrapValue(service.countUnsent()))).toBe(3);
+  await service.syncChanges();
+  expect(await unwrapValue(service.countUnsent())).toBe(0);
+});
+
 test('sync stays on if deleting everything fails', async () => {
   const { services } = await createDeviceWithUnsent();
   services.breakStorage({ kind: 'blocked' });
