@@ -36,6 +36,8 @@ for (const [description, otherFiles] of [
     // The responses have the same headers as those from `npm start`.
     const site = await serveReplaceable(thisVersion, { noStore: false });
     try {
+      // Before the worker is installed, this page goes through the HTTP cache.
+      await open(page, site.url);
       await restoreStudiedWeeks(page, site.url);
       await waitForInstall(page);
       const { events } = await dumpDatabase(page);
