@@ -42,9 +42,9 @@ test('if a merge gives the log a new device ID, the storage does not count as em
   expect(openPage({ device: 'renamed', events: 128 }).wasStorageWiped.value).toBe(false);
 });
 
-test('if the learner deletes everything, there is no warning', () => {
+test('if the learner deletes everything, there is no warning', async () => {
   const detector = openPage(oldLog);
-  detector.forgetLog();
+  await detector.forgetLog();
   saveFirstPaint({ isReturning: false });
   expect(openPage(freshLog).wasStorageWiped.value).toBe(false);
 });

@@ -46,6 +46,7 @@ test('the deck is exported as Basic notes with IDs and no note type column, so t
     '#separator:tab',
     '#html:true',
     '#notetype:Basic',
+    '#if matches:keep current',
     '#quorum files:Basic',
     '#guid column:1',
     '#deck column:2',
