@@ -8,19 +8,19 @@ import { listContentIds, splitContentIds, type CourseName } from '#study/progres
 import { tryParseJson } from '#device/storage/backup-header.ts';
 import { downloadAndUnseal } from './download-and-unseal.ts';
 import { downloadFile } from './download.ts';
-import { parseSyncFileName } from './file-names.ts';
+import { MARKER_EXTENSION, parseSyncFileName } from './file-names.ts';
 import type { RemoteFile, RemoteResult } from './remote.ts';
 import { seal, unseal } from './sealing.ts';
 import type { SyncDependencies, SyncError } from './sync-types.ts';
-
-const EXTENSION = '.course';
 
 /** Fails with `other-course` if another course has marked this key's files. */
 export async function checkCourseMarker(
   dependencies: SyncDependencies,
   remoteFiles: readonly RemoteFile[],
 ): Promise<Result<void, SyncError>> {
-  const marker = remoteFiles.find(({ name }) => name.startsWith(`${dependencies.key.id}-`) && name.endsWith(EXTENSION));
+  const marker = remoteFiles.find(
+    ({ name }) => name.startsWith(`${dependencies.key.id}-`) && name.endsWith(MARKER_EXTENSION),
+  );
   if (marker === undefined || hasOwnMarker(dependencies, remoteFiles)) return ok(undefined);
   const otherCourse = await readMarker(dependencies, marker);
   return otherCourse.ok ? refuse(dependencies, otherCourse.value) : otherCourse;
@@ -66,7 +66,7 @@ const refuse = ({ course }: SyncDependencies, otherCourse: CourseName | null): R
   failed({ kind: 'other-course', otherCourse, course: { id: course.id, title: course.title } });
 
 const formatMarkerName = ({ key, course }: SyncDependencies): string =>
-  `${key.id}-${computeChecksum(course.id)}${EXTENSION}`;
+  `${key.id}-${computeChecksum(course.id)}${MARKER_EXTENSION}`;
 
 const hasOwnMarker = (dependencies: SyncDependencies, remoteFiles: readonly RemoteFile[]): boolean => {
   const markerName = formatMarkerName(dependencies);

@@ -9,6 +9,9 @@ export interface SyncFileName {
   readonly number: number;
 }
 
+/** See `course-marker.ts`. */
+export const MARKER_EXTENSION = '.course';
+
 export const formatSyncFileName = ({ keyId, device, number }: SyncFileName): string =>
   `${keyId}-${device}-${number}.bin`;
 
@@ -21,7 +24,8 @@ export function parseSyncFileName(name: string): SyncFileName | null {
 
 /**
  * Splits the log files into those for this key (`ours`) and those for other keys (`others`), and ignores all other
- * files, including those of an abandoned setup. Fails with `wrong-key` if only other keys have log files.
+ * files, including those of an abandoned setup. Fails with `wrong-key` if only other keys have log files,
+ * or if only other keys have synced, which leaves a course marker even when the log is empty.
  */
 export function partitionFilesByKey(
   remoteFiles: readonly RemoteFile[],
@@ -37,7 +41,10 @@ export function partitionFilesByKey(
     remoteFiles.filter((file) => !isEmptyFirstFile(file)).map(({ name }) => name.split('-')[0]),
   );
   const others = remoteFiles.filter((file) => (getKeyId(file) ?? keyId) !== keyId && usedKeyIds.has(getKeyId(file)));
-  return ours.length === 0 && others.length > 0 ? failed({ kind: 'wrong-key' }) : ok({ ours, others });
+  const isMarkedByOthers = !usedKeyIds.has(keyId) && remoteFiles.some(({ name }) => name.endsWith(MARKER_EXTENSION));
+  return ours.length === 0 && (others.length > 0 || isMarkedByOthers)
+    ? failed({ kind: 'wrong-key' })
+    : ok({ ours, others });
 }
 
 /** An empty text is sealed into 53 bytes, or a few more with another gzip encoder. No event fits in that. */

@@ -38,7 +38,7 @@ async function testOnce(dependencies: SyncDependencies): Promise<Result<Connecti
   if (checkResult?.ok === false) return checkResult;
   const remoteFiles = await remote.list();
   if (!remoteFiles.ok) return remoteFiles;
-  // This fails if there are log files and they all belong to other keys.
+  // This fails if only other keys use the remote.
   const keyCheck = partitionFilesByKey(remoteFiles.value, key.id);
   if (!keyCheck.ok) return keyCheck;
   const summary = await log.summary();

@@ -40,6 +40,13 @@ test('the empty log file of an abandoned setup neither blocks the storage nor is
 test.each<[string, (remote: MemoryRemote) => Promise<unknown>]>([
   ['has a single event', (remote) => putFirstFile(remote, `${JSON.stringify(buildPastGrades(1)[0])}\n`, 'other')],
   ['has synced without any events', async (remote) => (await createSyncingDevice(remote, { key: otherKey })).sync()],
+  [
+    'has only its course marker',
+    async (remote) => {
+      remote.files.clear();
+      await (await createSyncingDevice(remote, { key: otherKey })).sync();
+    },
+  ],
   ['has a file without a known size', async (remote) => remote.put(`${otherKey.id}-other-1.bin`, new Uint8Array())],
 ])('storage is refused untouched if another key %s', async (_, useStorage) => {
   const remote = createMemoryRemote();
