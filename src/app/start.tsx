@@ -30,7 +30,7 @@ export async function startApp(): Promise<void> {
   watchForDeletion(restartAtToday);
   const { services, navigation, update } = createServices(content);
   if (isDeletionUnfinished()) {
-    // If this fails, the app still starts, and the next page tries again.
+    // If this fails, the app still starts, and the deletion is resumed later.
     await import('#device/services/deletion/delete-all-data.ts')
       .then(({ finishInterruptedDeletion }) => finishInterruptedDeletion(services))
       .catch(console.warn);

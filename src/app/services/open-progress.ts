@@ -1,4 +1,4 @@
-import { isDeletionUnfinished, resumeDeletionIfUndone } from '#device/services/browser/deletion-marker.ts';
+import { isDeletionUnfinished, resumeDeletionOnOpen } from '#device/services/browser/deletion-marker.ts';
 import { clearRememberedDays } from '#device/services/browser/remembered-days.ts';
 import { storageName } from '#device/services/browser/storage-names.ts';
 import { browserDependencies } from '#device/storage/browser-dependencies.ts';
@@ -19,7 +19,7 @@ export function openProgressStore(onOpened: (summary: StoreSummary) => void): Pr
     ...browserDependencies,
     name: storageName('database'),
     onOpened: (summary) => {
-      resumeDeletionIfUndone(summary);
+      resumeDeletionOnOpen(summary);
       // A log that's being deleted on purpose hasn't been lost.
       if (!isDeletionUnfinished()) onOpened(summary);
       recogniseVeteran(summary);

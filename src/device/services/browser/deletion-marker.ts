@@ -42,13 +42,25 @@ export function startDeletion(): void {
 
 export const endDeletion = (): void => writeMarker(newToken());
 
+let isResumptionPostponed = false;
+
+/** Leaves an unfinished deletion to `resumeDeletionOnOpen`, because the log can't be read yet. */
+export function postponeResumption(): void {
+  isResumptionPostponed = true;
+}
+
 /**
- * A browser saves web storage seconds late, so killing it can bring back what a deletion removed from there. It then
- * still names the log that was deleted, and this reloads the page, which finishes the deletion as it starts.
+ * Call this when the log opens. If it turns out that a deletion has removed the log but not the rest, this reloads the
+ * page, which finishes the deletion as it starts.
  */
-export function resumeDeletionIfUndone({ events, deletedLog }: StoreSummary): void {
+export function resumeDeletionOnOpen({ events, deletedLog }: StoreSummary): void {
+  const wasPostponed = isResumptionPostponed && isDeletionUnfinished();
+  isResumptionPostponed = false;
+  if (wasPostponed && events > 0) return endDeletion();
+  // A browser saves web storage seconds late, so killing it can bring back what a deletion removed from there.
   const isUndone = events === 0 && deletedLog === readWebStorage('localStorage', 'knownLog') && !isDeletionUnfinished();
-  if (isUndone && writeWebStorage('localStorage', 'deletionMarker', RUNNING_PREFIX + newToken())) location.reload();
+  if (!wasPostponed && !isUndone) return;
+  if (writeWebStorage('localStorage', 'deletionMarker', RUNNING_PREFIX + newToken())) location.reload();
 }
 
 const readMarker = (): string | null => readWebStorage('localStorage', 'deletionMarker');

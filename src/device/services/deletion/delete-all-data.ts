@@ -9,6 +9,7 @@ import {
   endDeletion,
   isDeletionUnfinished,
   isPageStale,
+  postponeResumption,
   startDeletion,
 } from '#device/services/browser/deletion-marker.ts';
 import { storageName } from '#device/services/browser/storage-names.ts';
@@ -43,8 +44,8 @@ export function finishInterruptedDeletion(services: Services): Promise<void> {
   return withWritersPaused(services, async () => {
     if (!isDeletionUnfinished()) return;
     const log = await services.progress.summary();
-    // `quota` means that there's no space for a new database. After any other error, the next page has to decide.
-    if (!log.ok && log.error.kind !== 'quota') return;
+    // `quota` means that there's no space for a new database. After any other error, the log may still open later.
+    if (!log.ok && log.error.kind !== 'quota') return postponeResumption();
     const isLogEmpty = log.ok ? log.value.events === 0 : (await services.progress.deleteEverything()).ok;
     if (isLogEmpty) await deleteDataOutsideLog(services);
     endDeletion();
@@ -68,6 +69,9 @@ async function deleteDataOutsideLog({ content, device, images, snapshots }: Serv
   const steps: readonly (() => Promise<boolean>)[] = [
     async () => {
       await device.forgetLog();
+      return true;
+    },
+    async () => {
       clearWebStorage('localStorage', 'syncCode');
       clearWebStorage('sessionStorage');
       // The settings are deleted too, so this page goes back to the defaults, and the next one is the first-visit page.

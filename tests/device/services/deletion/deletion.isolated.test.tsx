@@ -3,7 +3,8 @@ import { IDBObjectStore } from 'fake-indexeddb';
 import { openDB } from 'idb';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { openProgressStore } from '#app/services/open-progress.ts';
-import { ok } from '#base/result.ts';
+import { failed, ok } from '#base/result.ts';
+import { isDeletionUnfinished, startDeletion } from '#device/services/browser/deletion-marker.ts';
 import { createContentService } from '#device/services/content/content-service.ts';
 import { finishInterruptedDeletion } from '#device/services/deletion/delete-all-data.ts';
 import type { Services } from '#device/services/services.ts';
@@ -112,6 +113,23 @@ test('if a killed browser brings back web storage as it was before the deletion,
   expect(reload).toHaveBeenCalledOnce();
   await finishInterruptedDeletion(device);
   expect(await readData(device)).toEqual(nothing);
+});
+
+test.each([
+  ['calls it off if the log is still there', false],
+  ['reloads to finish it if the log has gone', true],
+])('a page that finds a deletion unfinished and the log blocked later %s', async (_, isLogGone) => {
+  const device = await createDevice();
+  startDeletion();
+  await finishInterruptedDeletion({
+    ...device,
+    progress: { ...device.progress, summary: async () => failed({ kind: 'blocked' }) },
+  });
+  if (isLogGone) indexedDB.deleteDatabase('quorum');
+  const reload = vi.spyOn(location, 'reload').mockImplementation(() => {});
+  const page = openProgressStore(() => {});
+  await page.summary().finally(page.close);
+  expect([reload.mock.calls.length > 0, isDeletionUnfinished()]).toEqual([isLogGone, isLogGone]);
 });
 
 test('a tab whose update was waiting while the database was deleted starts a new log', async () => {
