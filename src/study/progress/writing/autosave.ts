@@ -6,8 +6,10 @@
 const PAUSE_MS = 1000;
 /** Someone who doesn't pause gets a save after this long. */
 const MAX_UNSAVED_MS = 15_000;
-/** Autosaves add at most this much to the log, so a longer text is saved less often. */
+/** While the learner keeps typing, autosaves add at most this much to the log, so a longer text is saved less often. */
 const MAX_CHARACTERS_PER_SECOND = 50;
+/** Someone who has stopped for this long gets a save, however long the text is. */
+const LONG_PAUSE_MS = 10_000;
 /** The approximate length of a `textsWritten` event without its texts. */
 const EVENT_CHARACTERS = 350;
 
@@ -25,5 +27,5 @@ export function getAutosaveTime({ firstKeyMs, lastKeyMs, lastSave }: TypingTimes
   const wantedMs = Math.min(lastKeyMs + PAUSE_MS, firstKeyMs + MAX_UNSAVED_MS);
   if (lastSave === null) return wantedMs;
   const gapMs = (1000 * (EVENT_CHARACTERS + lastSave.textCharacters)) / MAX_CHARACTERS_PER_SECOND;
-  return Math.max(wantedMs, lastSave.atMs + gapMs);
+  return Math.min(Math.max(wantedMs, lastSave.atMs + gapMs), lastKeyMs + LONG_PAUSE_MS);
 }

@@ -1,6 +1,8 @@
 import { ok, type Result } from '#base/result.ts';
 import { chooseExplanationNote } from '#study/progress/writing/explanation-notes.ts';
 import type { WritingRow } from '#study/progress/writing/writing.ts';
+import type { JournalEntry } from '#device/services/journal/journal.ts';
+import { isOutdatedKeystroke } from '#device/services/journal/typing-runs.ts';
 import type { Services } from '#device/services/services.ts';
 import { PROMPT_REVISION } from '#device/services/study/explanation-event.ts';
 import { type GradePreview, previewGrades } from '#device/services/study/grading.ts';
@@ -19,7 +21,10 @@ export async function readPromptProgress(
   promptIds: readonly string[],
 ): Promise<Result<readonly PromptProgress[], StorageError>> {
   // The journal is read first, because an entry leaves it only after it has reached the log.
-  const entries = services.journal.entries();
+  const entries: JournalEntry[] = [];
+  for (const entry of services.journal.entries()) {
+    if (!(await isOutdatedKeystroke(services.progress, entry))) entries.push(entry);
+  }
   const [rows, previews] = await Promise.all([
     services.progress.rows('note'),
     Promise.all(promptIds.map((id) => previewGrades(services, id, PROMPT_REVISION))),

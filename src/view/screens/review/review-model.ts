@@ -226,7 +226,7 @@ export function createReviewModel(services: Services) {
     watchLog: () =>
       progress.subscribe((kinds) => {
         if (kinds.has('wording') || kinds.has('ownCard')) set({ undos: [], cardShownAtMs: answerClock.nowMs() });
-        else if (kinds.has('card')) void catchUp();
+        if (kinds.has('card')) void catchUp();
       }),
     undo: async () => {
       await saveAndReadNext(undoLastStep(state.value, answerClock.nowMs()));

@@ -13,7 +13,7 @@ export function useTypeAhead(fieldRef: RefObject<HTMLTextAreaElement | null>, is
     if (!isActive) return undefined;
     const handleKeyDown = (event: KeyboardEvent): void => {
       const field = fieldRef.current;
-      if (!field || !startsText(event) || isKeyNeededByControl(event)) return;
+      if (!field || !isTyping(event, field.value) || isKeyNeededByControl(event)) return;
       if (field.closest('details:not([open])') || document.querySelector('dialog[open]')) return;
       field.focus();
       field.setSelectionRange(field.value.length, field.value.length);
@@ -25,6 +25,6 @@ export function useTypeAhead(fieldRef: RefObject<HTMLTextAreaElement | null>, is
   }, [isActive]);
 }
 
-/** No answer starts with a space or a slash, so they still continue and search. */
-const startsText = (event: KeyboardEvent): boolean =>
-  isShortcutCandidate(event) && /^(?:[^\s/]|Dead|Process)$/u.test(event.key);
+/** No answer starts with a space or a slash, so they still continue and search while the field is empty. */
+const isTyping = (event: KeyboardEvent, text: string): boolean =>
+  isShortcutCandidate(event) && /^(?:.|Dead|Process)$/u.test(event.key) && (text !== '' || !' /'.includes(event.key));

@@ -74,6 +74,11 @@ test.each([
   expect((await readStoredNote(services)).versions).toHaveLength(1);
 });
 
+test('even a long text that was just saved is saved again ten seconds after the last key', async () => {
+  const { services } = await typeWithGaps([1000, 10_000], 'b'.repeat(30_000));
+  expect(await readEvents(services)).toHaveLength(2);
+});
+
 test.each([0, 30_000])('autosaving a text of %i characters adds at most 3,000 a minute to the log', async (length) => {
   const minutes = 20;
   const gapsMs = Array.from({ length: minutes * 20 }, () => 3000);
