@@ -42,9 +42,7 @@ for (const { puzzle, dear, cheap } of [
 ]) {
   test(`the obvious fix for ${puzzle} works, and leads on to a cheaper one`, async ({ page }) => {
     await page.emulateMedia({ reducedMotion: 'reduce' });
-    await open(page, `puzzles/${puzzle}/`);
-    await buttonNamed(page, 'Story').tap();
-    await page.getByRole('dialog').getByRole('button', { name: 'Fix', exact: true }).tap();
+    await openRoundByName(page, puzzle, 'Fix');
     await buttonNamed(page, 'Watch it fail without a fix').tap();
     await expect(brokenFacts(page).first()).toBeVisible();
     await buttonNamed(page, 'Change your fix').tap();
