@@ -35,7 +35,10 @@ const startRoundAndClick =
     await clickButtons(...names)(page);
   };
 
-const openRepair = clickButtons('Story', 'Fix');
+async function openRepair(page: Page): Promise<void> {
+  await clickButton(page, 'Story');
+  await page.getByRole('dialog').getByRole('button', { name: /^Fix/ }).click();
+}
 
 /** Returns an action that opens the repair panel, turns on these switches and tests the fix. */
 const testFixWith =
