@@ -34,7 +34,7 @@ const notReadyReasons: Readonly<Record<Exclude<OfflineReadiness, 'ready'>, strin
 
 const partNames: Readonly<Record<OptionalPart, string>> = {
   deeper: 'some “Go deeper” sections',
-  records: 'the runs recorded on real servers',
+  records: 'the recorded runs',
   outages: 'the real outages',
   design: 'the design tool',
   sync: 'sync',
