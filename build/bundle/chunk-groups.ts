@@ -133,7 +133,7 @@ const DAILY_PATH_PACKAGES = /^(preact|@preact\/signals|idb$)/;
  * The import worker is too large for one file, so its copies of these modules and their imports get separate chunks.
  */
 const IMPORT_WORKER_GROUPS = Object.entries({
-  'import-log': '/storage/log-reader.ts',
+  'import-log': '/storage/log/log-reader.ts',
   'import-rows': '/card-files/rules/json/json-table.ts',
 }).map(([name, file]) => ({ name, test: (id: string) => id.endsWith(file + WORKER_COPY_SUFFIX) }));
 

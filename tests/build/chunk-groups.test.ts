@@ -17,7 +17,7 @@ test.each([
   ['src/optional/sync/services/sync-backoff.ts', undefined],
   ['src/view/ui/controls/dialog.tsx', 'widgets'],
   ['src/app/shell/not-found.tsx', 'notices'],
-  ['src/device/storage/event-schema.ts', undefined],
+  ['src/device/storage/validation/event-schema.ts', undefined],
   ['src/simulator-like/apply.ts', undefined],
   ['src/view/screens/review/review-screen.tsx', 'review'],
   ['src/view/screens/review/review-end.tsx', undefined],

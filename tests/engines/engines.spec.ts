@@ -2,7 +2,7 @@
 import { writeFile } from 'node:fs/promises';
 import { expect } from '@playwright/test';
 import type { LogEvent } from '#study/progress/log/event.ts';
-import { shippedSchemas } from '#tests/device/storage/shipped-schemas.ts';
+import { shippedSchemas } from '#tests/device/storage/database/shipped-schemas.ts';
 import { isLastReleaseMissing } from '#tests/support/other-commits.ts';
 import {
   createHalfDeployedSite,

@@ -1,7 +1,7 @@
 import { deflateSync, crc32 } from 'node:zlib';
 import { ok } from '#base/result.ts';
-import { type CardImage, parseImageFile } from '#device/storage/image-file.ts';
-import type { ImageStore } from '#device/storage/image-store.ts';
+import { type CardImage, parseImageFile } from '#device/storage/images/image-file.ts';
+import type { ImageStore } from '#device/storage/images/image-store.ts';
 
 /** Creates a valid PNG file of grey noise, which doesn't compress. Each seed gives a different image. */
 export function createNoisePng(seed: number, width = 40, height = 30): Buffer {

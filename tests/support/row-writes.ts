@@ -1,5 +1,5 @@
 import { vi } from 'vitest';
-import type { StoredRow } from '#device/storage/schema.ts';
+import type { StoredRow } from '#device/storage/database/schema.ts';
 
 /** Spies on IndexedDB, and returns a live list of the subject of every row that's written or deleted from now on. */
 export function watchRowWrites(): readonly string[] {

@@ -20,7 +20,7 @@ import { listAskOptions } from './step-options.ts';
 import { buildSplitSectionEvents } from '#view/features/modules/split-section-events.ts';
 import type { EventBody } from '#study/progress/log/event.ts';
 import type { Grade } from '#study/scheduling/memory.ts';
-import { serialiseBackup } from '#device/storage/backup-text.ts';
+import { serialiseBackup } from '#device/storage/backup/backup-text.ts';
 import { toStudyDay, type Instant } from '#study/scheduling/study-day.ts';
 import { getDayBudget } from '#study/planner/day-budget.ts';
 import { getStepPromptKey } from '#view/screens/lesson/lesson-answers.ts';

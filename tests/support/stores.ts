@@ -2,7 +2,7 @@ import 'fake-indexeddb/auto';
 import { IDBFactory } from 'fake-indexeddb';
 import type { Result } from '#base/result.ts';
 import type { ChangeChannel } from '#device/storage/change-notifier.ts';
-import type { DatabaseDependencies } from '#device/storage/database.ts';
+import type { DatabaseDependencies } from '#device/storage/database/database.ts';
 import { createIndexedDbStore, type IndexedDbOptions } from '#device/storage/indexeddb-store.ts';
 
 /** Gives the test an empty IndexedDB, as on a first visit. */

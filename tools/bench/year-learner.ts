@@ -12,7 +12,7 @@ import { stampEvents } from '#study/progress/log/log-end.ts';
 import { buildTextsWrittenEvents } from '#study/progress/writing/writing-edits.ts';
 import type { Grade } from '#study/scheduling/memory.ts';
 import { DAY_MS } from '#study/scheduling/study-day.ts';
-import { serialiseBackup } from '#device/storage/backup-text.ts';
+import { serialiseBackup } from '#device/storage/backup/backup-text.ts';
 import { createReturningLearnerBackup } from './returning-learner.ts';
 
 export const OWN_CARD_COUNT = 1000;

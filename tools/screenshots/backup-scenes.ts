@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 import { buildWritingEdit, buildTextsWrittenEvents } from '#study/progress/writing/writing-edits.ts';
-import { serialiseBackup } from '#device/storage/backup-text.ts';
+import { serialiseBackup } from '#device/storage/backup/backup-text.ts';
 import type { ScriptedLearner } from '#tests/support/scripted-learner.ts';
 import { waitForAppStart, waitForSnapshot } from '#tests/support/browser.ts';
 import { refuseSharing } from '#tests/e2e/support/sharing.ts';

@@ -38,7 +38,9 @@ export function createServices(content: ContentService): RunningServices {
   );
   const images = createLazyService(
     async () => {
-      const store = (await import('#device/storage/image-store.ts')).openImageStore(storageName('imageDatabase'));
+      const store = (await import('#device/storage/images/image-store.ts')).openImageStore(
+        storageName('imageDatabase'),
+      );
       return { ...store, add: unlessStale(store.add) };
     },
     () => failed(IMPORT_ERROR),

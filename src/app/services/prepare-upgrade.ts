@@ -7,7 +7,7 @@ import { recogniseVeteran } from './returning-learner.ts';
 export async function prepareUpgrade(rewritesLog: boolean): Promise<void> {
   upgradeSnapshot.isOwed = !rewritesLog;
   if (!readFirstPaint().isReturning) {
-    const { readAnyVersion } = await import('#device/storage/any-version.ts');
+    const { readAnyVersion } = await import('#device/storage/database/any-version.ts');
     const head = await readAnyVersion(storageName('database'), (connection) => connection.get('meta', 'head'));
     if (head) recogniseVeteran(head);
   }

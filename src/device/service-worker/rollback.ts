@@ -2,7 +2,7 @@
  * Stops an older version from replacing the app once a newer one has upgraded the learner's database, because the older
  * version couldn't open it.
  */
-import { databaseVersion } from '#device/storage/database-version.ts';
+import { databaseVersion } from '#device/storage/database/database-version.ts';
 import { getStateUrl, openStateCache } from './state-cache.ts';
 
 declare const self: ServiceWorkerGlobalScope & {

@@ -6,7 +6,7 @@ import type { BackupService } from './backup/backup-service.ts';
 import type { Clock } from './browser/clock.ts';
 import type { ContentService } from './content/content-service.ts';
 import type { DeviceService } from './browser/device-service.ts';
-import type { ImageStore } from '#device/storage/image-store.ts';
+import type { ImageStore } from '#device/storage/images/image-store.ts';
 import type { Journal } from './journal/journal.ts';
 import type { NavigationService } from './browser/navigation-service.ts';
 import type { SearchService } from './simulation/search-service.ts';

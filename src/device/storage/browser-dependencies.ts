@@ -1,4 +1,4 @@
-import type { DatabaseDependencies } from './database.ts';
+import type { DatabaseDependencies } from './database/database.ts';
 import { newToken } from './new-token.ts';
 
 /** The database's dependencies in a browser, for both pages and workers. */

@@ -9,12 +9,12 @@ import type { EventBody } from '#study/progress/log/event.ts';
 import type { RowsByKind, SubjectKind } from '#study/progress/projections/rows.ts';
 import type { Instant, StudyDay } from '#study/scheduling/study-day.ts';
 import { createChangeNotifier, type ChangeChannel } from './change-notifier.ts';
-import { createSharedConnection } from './connection.ts';
-import type { DatabaseDependencies } from './database.ts';
-import type { Connection, StoredRow } from './schema.ts';
+import { createSharedConnection } from './database/connection.ts';
+import type { DatabaseDependencies } from './database/database.ts';
+import type { Connection, StoredRow } from './database/schema.ts';
 import type { ProgressStore, StoreSummary } from './progress-store.ts';
-import { readRowsOfKind } from './rows-of-kind.ts';
-import { allSubjectKinds } from './subject-kinds.ts';
+import { readRowsOfKind } from './rows/rows-of-kind.ts';
+import { allSubjectKinds } from './rows/subject-kinds.ts';
 
 export interface IndexedDbOptions extends DatabaseDependencies {
   /** The database's name. */
@@ -55,7 +55,7 @@ export function createIndexedDbStore(options: IndexedDbOptions): ProgressStore {
     lastDeviceId = head?.device;
     if (head?.projection === projectionVersion) return;
     // The worker that upgrades the database also rebuilds its rows, unless it fails or the browser is killed.
-    const { rebuildProjections } = await import('./rebuild.ts');
+    const { rebuildProjections } = await import('./rows/rebuild.ts');
     await rebuildProjections(connection, options).finally(() => options.onRebuild?.(1));
   });
 
@@ -63,7 +63,7 @@ export function createIndexedDbStore(options: IndexedDbOptions): ProgressStore {
   const readLog = async <Value>(read: (connection: Connection) => Promise<Value>) => {
     const result = await run(async (connection) => ok(await read(connection)));
     if (result.ok || !['newer', 'update-needs-space'].includes(result.error.kind)) return result;
-    const { readAnyVersion } = await import('./any-version.ts');
+    const { readAnyVersion } = await import('./database/any-version.ts');
     const value = await readAnyVersion(options.name, read);
     return value === undefined ? result : ok(value);
   };
@@ -73,14 +73,14 @@ export function createIndexedDbStore(options: IndexedDbOptions): ProgressStore {
       const shouldUseWorker = onProgress && options.channel && bodies.length > MAX_MAIN_THREAD_EVENTS;
       const workerResult = shouldUseWorker && (await options.appendInWorker?.(bodies, time, token, onProgress));
       if (workerResult) return workerResult;
-      const { appendEvents } = await import('./append-events.ts');
+      const { appendEvents } = await import('./log/append-events.ts');
       const result = await run((connection) => appendEvents(connection, bodies, time, token, onProgress));
       if (!result.ok) return result;
       notifier.announce(result.value.kinds);
       return ok(result.value.events);
     },
     merge: async (events, onProgress) => {
-      const { mergeEvents } = await import('./merge-events.ts');
+      const { mergeEvents } = await import('./merge/merge-events.ts');
       const result = await run((connection) =>
         mergeEvents(connection, events, { newToken: options.newToken, onProgress }),
       );
@@ -101,15 +101,15 @@ export function createIndexedDbStore(options: IndexedDbOptions): ProgressStore {
     countWritingConflicts: () => run(async (connection) => ok(await connection.countFromIndex('rows', 'due', [2]))),
     cardHistories: async (cards) => {
       if (cards.length === 0) return ok(new Map());
-      const { readCardHistories } = await import('./card-histories.ts');
+      const { readCardHistories } = await import('./log/card-histories.ts');
       return run(async (connection) => ok(await readCardHistories(connection, cards)));
     },
     subjectEvents: async (subject) => {
-      const { readSortedSubjectEvents } = await import('./card-histories.ts');
+      const { readSortedSubjectEvents } = await import('./log/card-histories.ts');
       return run(async (connection) => ok(await readSortedSubjectEvents(connection, subject)));
     },
     takeBack: async (addedIds) => {
-      const { undoMerge } = await import('./undo-merge.ts');
+      const { undoMerge } = await import('./merge/undo-merge.ts');
       const result = await run(async (connection) => ok(await undoMerge(connection, addedIds)));
       if (result.ok) notifier.announce(allSubjectKinds);
       return result;
@@ -118,7 +118,7 @@ export function createIndexedDbStore(options: IndexedDbOptions): ProgressStore {
       readLog(async (connection) => {
         const [{ sortEvents }, { readEventsAtAnyVersion }] = await Promise.all([
           import('#study/progress/log/event-order.ts'),
-          import('./any-version.ts'),
+          import('./database/any-version.ts'),
         ]);
         return sortEvents(await readEventsAtAnyVersion(connection));
       }),
@@ -129,7 +129,7 @@ export function createIndexedDbStore(options: IndexedDbOptions): ProgressStore {
         return { events: head.events, device: head.device };
       }),
     deleteEverything: async () => {
-      const { deleteEverything } = await import('./delete-everything.ts');
+      const { deleteEverything } = await import('./database/delete-everything.ts');
       const result = await deleteEverything(options.name, run, options.newToken);
       if (result.ok) notifier.announce(allSubjectKinds);
       return result;

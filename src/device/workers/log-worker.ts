@@ -11,7 +11,7 @@ import type { Instant } from '#study/scheduling/study-day.ts';
 import { browserDependencies } from '#device/storage/browser-dependencies.ts';
 import { createIndexedDbStore } from '#device/storage/indexeddb-store.ts';
 import type { ProgressStore, StorageError } from '#device/storage/progress-store.ts';
-import { restoreBackup } from '#device/storage/restore-backup.ts';
+import { restoreBackup } from '#device/storage/backup/restore-backup.ts';
 import { createProgressReporter } from './progress-reporter.ts';
 import { type Asker, askForBatches, type Reporter, serveTasks } from './serve-tasks.ts';
 

@@ -8,7 +8,7 @@ import { createBackupFile } from '#device/services/backup/backup-with-images.ts'
 import { createBackupService } from '#device/services/backup/log-backup.ts';
 import { moveJournalToLog } from '#device/services/journal/journal-to-log.ts';
 import { buildTextsWrittenEvents } from '#study/progress/writing/writing-edits.ts';
-import { createShippedDatabase, shippedSchemas } from '#tests/device/storage/shipped-schemas.ts';
+import { createShippedDatabase, shippedSchemas } from '#tests/device/storage/database/shipped-schemas.ts';
 import { fakeServices } from '#tests/support/fake-services.tsx';
 import { buildNextEvent } from '#tests/support/histories.ts';
 import { openTestStore, resetIndexedDb, unwrapError, unwrapValue } from '#tests/support/stores.ts';

@@ -4,7 +4,7 @@ import { describeBackupError } from '#view/features/backup/backup-messages.ts';
 import type { EventBody } from '#study/progress/log/event.ts';
 import { MAX_LOG_EVENTS } from '#study/progress/log/log-limits.ts';
 import { createBackupService } from '#device/services/backup/log-backup.ts';
-import { serialiseBackup } from '#device/storage/backup-text.ts';
+import { serialiseBackup } from '#device/storage/backup/backup-text.ts';
 import { createMemoryStore } from '#tests/support/memory-store.ts';
 import { historyArbitrary } from '#tests/support/histories.ts';
 import { createTokenCounter, unwrapError, resetIndexedDb, openTestStore, unwrapValue } from '#tests/support/stores.ts';

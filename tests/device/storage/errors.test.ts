@@ -1,7 +1,7 @@
 import { forceCloseDatabase, type IDBFactory, IDBObjectStore } from 'fake-indexeddb';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import type { EventBody } from '#study/progress/log/event.ts';
-import { databaseVersion } from '#device/storage/database-version.ts';
+import { databaseVersion } from '#device/storage/database/database-version.ts';
 import type { StoreSummary } from '#device/storage/progress-store.ts';
 import {
   unwrapError,

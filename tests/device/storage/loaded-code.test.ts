@@ -26,7 +26,7 @@ test('reading progress loads neither the reducers nor the scheduler nor zod', ()
 });
 
 test('appending statically imports the reducers, but not the scheduler (FSRS)', () => {
-  const loadedFiles = findLoadedFiles('src/device/storage/append-events.ts');
+  const loadedFiles = findLoadedFiles('src/device/storage/log/append-events.ts');
   expect(loadedFiles.has('src/study/progress/projections/projections.ts')).toBe(true);
   expect(loadedFiles.has('src/study/scheduling/fsrs.ts')).toBe(false);
   expect([...loadedFiles].some((file) => file.startsWith('ts-fsrs'))).toBe(false);

@@ -8,10 +8,10 @@ import type { RowsByKind, SubjectKind } from '#study/progress/projections/rows.t
 import { writingKinds } from '#study/progress/writing/writing.ts';
 import { fsrs } from '#study/scheduling/fsrs.ts';
 import { toStudyDay } from '#study/scheduling/study-day.ts';
-import { validateEvent } from '#device/storage/event-schema.ts';
+import { validateEvent } from '#device/storage/validation/event-schema.ts';
 import { createMemoryStore } from '#tests/support/memory-store.ts';
 import type { ProgressStore } from '#device/storage/progress-store.ts';
-import { allSubjectKinds } from '#device/storage/subject-kinds.ts';
+import { allSubjectKinds } from '#device/storage/rows/subject-kinds.ts';
 import { shuffledEventsArbitrary, buildGradeEvent, historyArbitrary } from '#tests/support/histories.ts';
 import { createTokenCounter, unwrapError, resetIndexedDb, openTestStore, unwrapValue } from '#tests/support/stores.ts';
 

@@ -2,7 +2,7 @@ import { beforeEach, expect, test } from 'vitest';
 import type { EventBody } from '#study/progress/log/event.ts';
 import { fsrs } from '#study/scheduling/fsrs.ts';
 import { replayLog } from '#study/progress/projections/replay.ts';
-import { allSubjectKinds } from '#device/storage/subject-kinds.ts';
+import { allSubjectKinds } from '#device/storage/rows/subject-kinds.ts';
 import { buildGradeEvent } from '#tests/support/histories.ts';
 import { resetIndexedDb, openTestStore, fakeTabChannels, unwrapValue } from '#tests/support/stores.ts';
 

@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
 import { unzipSync } from 'fflate';
-import { parseImageFile } from '#device/storage/image-file.ts';
+import { parseImageFile } from '#device/storage/images/image-file.ts';
 import { expect, open, test } from '../support/app-test.ts';
 import { buttonNamed } from '../support/own-cards.ts';
 

@@ -3,7 +3,7 @@ import { cpSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Page } from '@playwright/test';
-import { databaseVersion } from '#device/storage/database-version.ts';
+import { databaseVersion } from '#device/storage/database/database-version.ts';
 import { restoreBackup } from '#tests/support/browser.ts';
 import { createProfileFolder, removeProfiles } from '#tests/support/browser-profile.ts';
 import { repositoryRoot } from '#tests/support/built-site.ts';

@@ -2,8 +2,8 @@
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
 import { unzipSync } from 'fflate';
-import { databaseVersion } from '#device/storage/database-version.ts';
-import { shippedSchemas } from '#tests/device/storage/shipped-schemas.ts';
+import { databaseVersion } from '#device/storage/database/database-version.ts';
+import { shippedSchemas } from '#tests/device/storage/database/shipped-schemas.ts';
 import { expect, open, waitForAppStart, test } from '../support/app-test.ts';
 import {
   reviewCounter,

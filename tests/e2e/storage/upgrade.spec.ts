@@ -1,7 +1,7 @@
 /** An older database is upgraded in a worker, because WebKit can't release an upgrade that a frozen page is running. */
 import type { Page } from '@playwright/test';
-import { databaseVersion } from '#device/storage/database-version.ts';
-import { shippedSchemas } from '#tests/device/storage/shipped-schemas.ts';
+import { databaseVersion } from '#device/storage/database/database-version.ts';
+import { shippedSchemas } from '#tests/device/storage/database/shipped-schemas.ts';
 import { buildNextEvent } from '#tests/support/histories.ts';
 import { expect, open, test } from '../support/app-test.ts';
 import { dumpDatabase } from '#tests/e2e/support/database.ts';

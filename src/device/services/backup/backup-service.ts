@@ -1,6 +1,6 @@
 import type { Result } from '#base/result.ts';
-import type { BackupOverview } from '#device/storage/backup-text.ts';
-import type { RestoreError, RestoreReport } from '#device/storage/restore-backup.ts';
+import type { BackupOverview } from '#device/storage/backup/backup-text.ts';
+import type { RestoreError, RestoreReport } from '#device/storage/backup/restore-backup.ts';
 
 export interface BackupSummary extends BackupOverview {
   /** The number of completed sections, or 0 if the course isn't available. */

@@ -9,14 +9,14 @@ import {
   type StoreImagesResult,
   storeArchiveImages,
 } from '#device/services/images/image-files.ts';
-import type { ArchiveError, ImageArchive } from '#device/storage/image-archive.ts';
-import type { ImageError } from '#device/storage/image-store.ts';
+import type { ArchiveError, ImageArchive } from '#device/storage/images/image-archive.ts';
+import type { ImageError } from '#device/storage/images/image-store.ts';
 import type { StorageError } from '#device/storage/progress-store.ts';
 import type { Services } from '#device/services/services.ts';
-import { readBackupText } from '#device/storage/backup-file.ts';
+import { readBackupText } from '#device/storage/backup/backup-file.ts';
 import { withInterruptionTracking } from './interruptions.ts';
 import type { BackupError, BackupSummary } from './backup-service.ts';
-import type { RestoreReport } from '#device/storage/restore-backup.ts';
+import type { RestoreReport } from '#device/storage/backup/restore-backup.ts';
 
 type Dependencies = Pick<Services, 'backup' | 'images'>;
 type BackupResult<Value> = Promise<Result<Value, BackupError | ImageError | ArchiveError>>;
@@ -146,7 +146,7 @@ async function findMissingImages(
   const missingIds = [...idsNotInFile].filter((id) => !(sizes.ok && sizes.value.has(id)));
   if (missingIds.length === 0) return { count: 0, source };
   // Only now is it worth replaying the cards, to exclude images that no card uses any more.
-  const { readBackupWritings } = await import('#device/storage/backup-rows.ts');
+  const { readBackupWritings } = await import('#device/storage/backup/backup-rows.ts');
   const usedIds = collectCardImageIds(await readBackupWritings(text, 'ownCard'));
   return { count: missingIds.filter((id) => usedIds.has(id)).length, source };
 }

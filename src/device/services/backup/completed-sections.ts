@@ -1,7 +1,7 @@
 import type { ModuleSummary } from '#content/compiled.ts';
 import { computeModuleProgress } from '#study/progress/course/module-progress.ts';
 import { computeStanding } from '#study/progress/course/standing.ts';
-import { replayBackup } from '#device/storage/backup-rows.ts';
+import { replayBackup } from '#device/storage/backup/backup-rows.ts';
 
 /** Matches the events that decide whether a section is done, including the marker for half of a split section. */
 const COMPLETION_PATTERN = /"(?:section\w+|checkStarted|checkFinished|clockCorrected)"|"first-half:/;

@@ -4,7 +4,7 @@
 import { signal } from '@preact/signals';
 import type { Result } from '#base/result.ts';
 import { storageName } from '#device/services/browser/storage-names.ts';
-import type { ImageStore } from '#device/storage/image-store.ts';
+import type { ImageStore } from '#device/storage/images/image-store.ts';
 import { runInterruptibleAction, isInterrupted } from '#device/page-freeze/interruptible.ts';
 import type { StorageError } from '#device/storage/progress-store.ts';
 import {
@@ -12,7 +12,7 @@ import {
   saveUnfinishedWork,
   readUnfinishedWork,
   type UnfinishedWork,
-} from '#device/storage/unfinished-work.ts';
+} from '#device/storage/side-databases/unfinished-work.ts';
 
 export interface Interruption extends UnfinishedWork {
   /** How many of the images in `imageIds` aren't on this device. */

@@ -1,10 +1,10 @@
 import type { Result } from '#base/result.ts';
 import { failed, ok } from '#base/result.ts';
-import { readBackupText } from '#device/storage/backup-file.ts';
-import { summariseBackup, serialiseBackup } from '#device/storage/backup-text.ts';
+import { readBackupText } from '#device/storage/backup/backup-file.ts';
+import { summariseBackup, serialiseBackup } from '#device/storage/backup/backup-text.ts';
 import { isInterrupted } from '#device/page-freeze/interruptible.ts';
 import type { ProgressStore } from '#device/storage/progress-store.ts';
-import type { RestoreError, RestoreReport } from '#device/storage/restore-backup.ts';
+import type { RestoreError, RestoreReport } from '#device/storage/backup/restore-backup.ts';
 import type { BackupService } from './backup-service.ts';
 import type { ContentService } from '#device/services/content/content-service.ts';
 import { nullIfUnavailable } from '#device/services/content/null-if-unavailable.ts';
@@ -52,7 +52,7 @@ export function createBackupService({ progress, clock, content, restoreInWorker 
       if (workerResult) return workerResult;
       // If the page froze during the restore, storage rejects every write, so don't spend seconds parsing the backup.
       if (isInterrupted()) return failed({ kind: 'interrupted' });
-      const { restoreBackup } = await import('#device/storage/restore-backup.ts');
+      const { restoreBackup } = await import('#device/storage/backup/restore-backup.ts');
       return restoreBackup(progress, file, onProgress);
     },
   };

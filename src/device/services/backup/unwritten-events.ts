@@ -23,7 +23,7 @@ import { completePendingEvents } from '#device/services/journal/complete-event.t
 import type { JournalEntry } from '#device/services/journal/journal.ts';
 import type { Services } from '#device/services/services.ts';
 import { newToken } from '#device/storage/new-token.ts';
-import { toStoredRow } from '#device/storage/update-rows.ts';
+import { toStoredRow } from '#device/storage/rows/update-rows.ts';
 
 /** Returns the log followed by the events of the entries that it doesn't have yet. `device` is this device's ID. */
 export async function addUnwrittenEvents(

@@ -6,12 +6,12 @@
 import type { Result } from '#base/result.ts';
 import { listContentIds, splitContentIds, type CourseIdentity } from '#study/progress/log/course-identity.ts';
 import type { LogEvent } from '#study/progress/log/event.ts';
-import { readEventsAtAnyVersion } from '#device/storage/any-version.ts';
+import { readEventsAtAnyVersion } from '#device/storage/database/any-version.ts';
 import { browserDependencies } from '#device/storage/browser-dependencies.ts';
-import { openOrUpgrade } from '#device/storage/database.ts';
-import { withFreezeRetry } from '#device/storage/frozen-page.ts';
-import type { CardImage } from '#device/storage/image-file.ts';
-import { readSharedLog, saveSharedLog, type SharedLog } from '#device/storage/shared-log.ts';
+import { openOrUpgrade } from '#device/storage/database/database.ts';
+import { withFreezeRetry } from '#device/storage/database/frozen-page.ts';
+import type { CardImage } from '#device/storage/images/image-file.ts';
+import { readSharedLog, saveSharedLog, type SharedLog } from '#device/storage/side-databases/shared-log.ts';
 import { storageName, type StorageSuffixes } from './storage-names.ts';
 
 /**
@@ -70,7 +70,7 @@ async function readLog(databaseName: string): Promise<readonly LogEvent[]> {
 }
 
 async function copyImages(sourceDatabase: string, targetDatabase: string): Promise<void> {
-  const { openImageStore } = await import('#device/storage/image-store.ts');
+  const { openImageStore } = await import('#device/storage/images/image-store.ts');
   const source = openImageStore(sourceDatabase);
   async function* readImages(): AsyncIterable<CardImage> {
     for (const id of unwrap(await source.sizes()).keys()) {

@@ -16,7 +16,7 @@ import { storageName } from '#device/services/browser/storage-names.ts';
 import { clearWebStorage, writeWebStorage } from '#device/services/browser/web-storage.ts';
 import type { Services } from '#device/services/services.ts';
 import { isInterrupted, runInterruptibleAction } from '#device/page-freeze/interruptible.ts';
-import { deleteDatabase } from '#device/storage/delete-database.ts';
+import { deleteDatabase } from '#device/storage/database/delete-database.ts';
 import type { StorageError } from '#device/storage/progress-store.ts';
 import { checkSharedLogTrim, trimSharedLog } from './trim-shared-log.ts';
 

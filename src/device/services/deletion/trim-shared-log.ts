@@ -5,10 +5,10 @@ import { selectOtherCourseEvents } from '#study/progress/log/other-course-events
 import { getDeploymentSuffix, storageName } from '#device/services/browser/storage-names.ts';
 import type { ContentService } from '#device/services/content/content-service.ts';
 import { loadCourseIdentity } from '#device/services/content/load-course-identity.ts';
-import { deleteDatabase } from '#device/storage/delete-database.ts';
+import { deleteDatabase } from '#device/storage/database/delete-database.ts';
 import { toStorageError } from '#device/storage/errors.ts';
 import type { StorageError } from '#device/storage/progress-store.ts';
-import { readSharedLog, saveSharedLog } from '#device/storage/shared-log.ts';
+import { readSharedLog, saveSharedLog } from '#device/storage/side-databases/shared-log.ts';
 
 /** Finds out whether `trimSharedLog` would work, by rewriting the copy unchanged. */
 export async function checkSharedLogTrim(content: ContentService): Promise<Result<null, StorageError>> {

@@ -3,7 +3,7 @@
  * where a photo was taken, however that was recorded.
  */
 import { MAX_IMAGE_BYTES } from '#content/own-cards/card-images.ts';
-import { type CardImage, parseImageFile } from '#device/storage/image-file.ts';
+import { type CardImage, parseImageFile } from '#device/storage/images/image-file.ts';
 import { cleanSvg } from './clean-svg.ts';
 import { redrawAnimation } from './redraw-animation.ts';
 import { encodeImage, type ImageBytes, shrinkToJpeg, withDecodedImage } from './redraw-image.ts';

@@ -1,10 +1,10 @@
 /** Bundles card images with exported files as a ZIP, and unpacks them. One file without images stays plain text. */
 import { failed, ok, type Result } from '#base/result.ts';
 import { toStorageError } from '#device/storage/errors.ts';
-import type { ArchiveError, BuildTextFiles, ImageArchive } from '#device/storage/image-archive.ts';
+import type { ArchiveError, BuildTextFiles, ImageArchive } from '#device/storage/images/image-archive.ts';
 import type { StorageError } from '#device/storage/progress-store.ts';
-import type { CardImage } from '#device/storage/image-file.ts';
-import type { ImageError, ImageStore } from '#device/storage/image-store.ts';
+import type { CardImage } from '#device/storage/images/image-file.ts';
+import type { ImageError, ImageStore } from '#device/storage/images/image-store.ts';
 
 export interface FileWithImages {
   readonly name: string;
@@ -52,7 +52,7 @@ export async function buildFileWithImages(
       }
     }
   }
-  const { writeImageArchive } = await import('#device/storage/image-archive.ts');
+  const { writeImageArchive } = await import('#device/storage/images/image-archive.ts');
   try {
     const content = await writeImageArchive(readImages(), buildFiles);
     if (error) return failed(error);
@@ -75,7 +75,7 @@ export async function openArchiveIfZip(
     .text()
     .catch(() => '');
   if (signature !== 'PK\u0003\u0004') return ok(undefined);
-  return (await import('#device/storage/image-archive.ts')).openImageArchive(file, textNamePattern, maxTexts);
+  return (await import('#device/storage/images/image-archive.ts')).openImageArchive(file, textNamePattern, maxTexts);
 }
 
 export interface StoreImagesResult {

@@ -1,5 +1,5 @@
-import { toBase64 } from '#device/storage/base64.ts';
-import type { CardImage } from '#device/storage/image-file.ts';
+import { toBase64 } from '#device/storage/encoding/base64.ts';
+import type { CardImage } from '#device/storage/images/image-file.ts';
 
 /**
  * Returns a URL for an `img` element. Release it with `URL.revokeObjectURL`. An SVG can contain scripts, which would

@@ -1,6 +1,6 @@
 /** Converts an image that the learner has selected, pasted or photographed into a card image. */
 import { failed, type Result } from '#base/result.ts';
-import { type CardImage, type ImageFileError, parseImageFile } from '#device/storage/image-file.ts';
+import { type CardImage, type ImageFileError, parseImageFile } from '#device/storage/images/image-file.ts';
 import { shrinkToJpeg, withDecodedImage } from './redraw-image.ts';
 
 /** Larger than any phone photo, but small enough to fit in a phone's memory. */

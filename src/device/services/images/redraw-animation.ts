@@ -1,5 +1,5 @@
 /** Redraws an animation frame by frame as an animated PNG, which a canvas can't write by itself. */
-import type { CardImage } from '#device/storage/image-file.ts';
+import type { CardImage } from '#device/storage/images/image-file.ts';
 import { drawOnCanvas, type ImageBytes } from './redraw-image.ts';
 
 interface RedrawnAnimation {

@@ -1,5 +1,5 @@
 /** Decodes and encodes images with the browser's codecs. A canvas only holds pixels, so no metadata gets through. */
-import type { CardImage } from '#device/storage/image-file.ts';
+import type { CardImage } from '#device/storage/images/image-file.ts';
 import { createImageSrc } from './image-url.ts';
 
 export type ImageBytes = CardImage['bytes'];

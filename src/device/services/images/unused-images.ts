@@ -6,7 +6,7 @@ import { serialiseAllDrafts } from '#device/services/browser/drafts.ts';
 import type { StorageError } from '#device/storage/progress-store.ts';
 import { runInterruptibleAction } from '#device/page-freeze/interruptible.ts';
 import type { Services } from '../services.ts';
-import type { ImageError } from '#device/storage/image-store.ts';
+import type { ImageError } from '#device/storage/images/image-store.ts';
 
 /** Removes any of these images that no card or draft refers to, and returns how many were removed. */
 export async function removeUnusedImages(

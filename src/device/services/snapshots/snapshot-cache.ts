@@ -3,7 +3,7 @@
  * metadata is encoded in its URL, so snapshots can be listed without decompressing them.
  */
 import { storageName } from '#device/services/browser/storage-names.ts';
-import { gunzip, gzip } from '#device/storage/gzip.ts';
+import { gunzip, gzip } from '#device/storage/encoding/gzip.ts';
 import type { Snapshot } from './snapshot.ts';
 
 /** The subset of `Cache` that snapshots use. */

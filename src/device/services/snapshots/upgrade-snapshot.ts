@@ -1,6 +1,6 @@
 import { sortEvents } from '#study/progress/log/event-order.ts';
-import { readEventsAtAnyVersion, readAnyVersion } from '#device/storage/any-version.ts';
-import { serialiseBackup } from '#device/storage/backup-text.ts';
+import { readEventsAtAnyVersion, readAnyVersion } from '#device/storage/database/any-version.ts';
+import { serialiseBackup } from '#device/storage/backup/backup-text.ts';
 import { systemClock } from '#device/services/browser/clock.ts';
 import { storageName } from '#device/services/browser/storage-names.ts';
 import { saveSnapshot } from './save-snapshot.ts';

@@ -8,8 +8,8 @@ import { buildWritingEdit, buildTextsWrittenEvents } from '#study/progress/writi
 import type { WritingKind } from '#study/progress/writing/writing.ts';
 import { writeWebStorage, readWebStorage } from '#device/services/browser/web-storage.ts';
 import { storageName } from '#device/services/browser/storage-names.ts';
-import { deleteDatabase } from '#device/storage/delete-database.ts';
-import { readLegacyLabConfigs } from '#device/storage/legacy-lab-database.ts';
+import { deleteDatabase } from '#device/storage/database/delete-database.ts';
+import { readLegacyLabConfigs } from '#device/storage/side-databases/legacy-lab-database.ts';
 import type { Services } from '../services.ts';
 
 /** Moves the legacy texts into the log. The originals are only deleted after that succeeds, so it's safe to retry. */

@@ -2,7 +2,7 @@
  * WebKit blocks every other page from opening the database while a frozen page is upgrading it. A page can't abort an
  * upgrade that is already committing, but it can always terminate a worker, so the upgrade runs in one.
  */
-import type { UpgradeReply, UpgradeRequest } from '#device/storage/database.ts';
+import type { UpgradeReply, UpgradeRequest } from '#device/storage/database/database.ts';
 import type { UpgradeTasks } from '#device/workers/upgrade-worker.ts';
 import { callWorker, type StartWorker } from '../call-worker.ts';
 import { restartIfFrozen } from '../restart-if-frozen.ts';

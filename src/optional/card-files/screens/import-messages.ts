@@ -24,7 +24,7 @@ import { countCardsByOutcome, listPlannedSchedules } from '#optional/card-files/
 import type { ImportPlan } from '#optional/card-files/worker/import/plan-import.ts';
 import type { ImportSource, ImportSourceError } from '#optional/card-files/services/import-source.ts';
 import type { SourcePreviewError } from '#optional/card-files/services/source-preview.ts';
-import type { ImageError } from '#device/storage/image-store.ts';
+import type { ImageError } from '#device/storage/images/image-store.ts';
 import { describeBackupError } from '#view/features/backup/backup-messages.ts';
 import { describeStorageError } from '#view/features/saving/describe-storage-error.ts';
 

@@ -11,7 +11,7 @@ import {
   storeImportImages,
   withStoredOriginals,
 } from '#optional/card-files/services/import-images.ts';
-import type { NamedImage } from '#device/storage/named-images.ts';
+import type { NamedImage } from '#device/storage/images/named-images.ts';
 import { removeUnusedImages } from '#device/services/images/unused-images.ts';
 import type { ImportPlan } from '#optional/card-files/worker/import/plan-import.ts';
 import { type ImportInput, openImportSource, type ImportSource } from '#optional/card-files/services/import-source.ts';

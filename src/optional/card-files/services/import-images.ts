@@ -4,10 +4,15 @@ import { findImageIds } from '#content/own-cards/card-images.ts';
 import { storageName } from '#device/services/browser/storage-names.ts';
 import { callWorker } from '#device/services/call-worker.ts';
 import { restartIfFrozen } from '#device/services/restart-if-frozen.ts';
-import type { CardImage } from '#device/storage/image-file.ts';
-import type { ImageError, ImageStore } from '#device/storage/image-store.ts';
+import type { CardImage } from '#device/storage/images/image-file.ts';
+import type { ImageError, ImageStore } from '#device/storage/images/image-store.ts';
 import type { Services } from '#device/services/services.ts';
-import { readNamedImage, readNamedImages, type NamedImage, type ReadMediaFile } from '#device/storage/named-images.ts';
+import {
+  readNamedImage,
+  readNamedImages,
+  type NamedImage,
+  type ReadMediaFile,
+} from '#device/storage/images/named-images.ts';
 import type { ImportPlan } from '#optional/card-files/worker/import/plan-import.ts';
 import type { ImportSource } from './import-source.ts';
 import { startPackageWorker } from './import-workers.ts';

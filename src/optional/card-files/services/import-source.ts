@@ -8,8 +8,8 @@ import { hasMarkdownExtension, isMarkdown } from '#optional/card-files/rules/mar
 import type { TextFile } from '#optional/card-files/rules/text-file.ts';
 import { PASTED_IMPORT_NAME } from '#study/progress/decks/imports.ts';
 import { openArchiveIfZip } from '#device/services/images/image-files.ts';
-import type { ArchiveError } from '#device/storage/image-archive.ts';
-import type { ReadMediaFile } from '#device/storage/named-images.ts';
+import type { ArchiveError } from '#device/storage/images/image-archive.ts';
+import type { ReadMediaFile } from '#device/storage/images/named-images.ts';
 import { findFencedCards } from '#optional/card-files/rules/fenced-cards.ts';
 import { type CardFileError, readFileText } from './card-file-text.ts';
 

@@ -5,7 +5,7 @@ import { callWorker } from '#device/services/call-worker.ts';
 import { restartIfFrozen } from '#device/services/restart-if-frozen.ts';
 import type { Services } from '#device/services/services.ts';
 import { createVersionId } from '#device/services/study/version-id.ts';
-import type { NamedImage } from '#device/storage/named-images.ts';
+import type { NamedImage } from '#device/storage/images/named-images.ts';
 import type { PlanChoices, PreviewResult } from '#optional/card-files/worker/import/cards-preview.ts';
 import type { MarkdownChoices } from '#optional/card-files/rules/markdown/markdown-cards.ts';
 import type { TextImportError } from '#optional/card-files/worker/import/text-cards.ts';

@@ -4,10 +4,10 @@
  * a worker that's loaded from a file.
  */
 import { failed, type Result } from '#base/result.ts';
-import type { CardImage } from '#device/storage/image-file.ts';
-import { type ImageError, openImageStore } from '#device/storage/image-store.ts';
-import { createLogReader } from '#device/storage/log-reader.ts';
-import { readNamedImage, readNamedImages, type NamedImage } from '#device/storage/named-images.ts';
+import type { CardImage } from '#device/storage/images/image-file.ts';
+import { type ImageError, openImageStore } from '#device/storage/images/image-store.ts';
+import { createLogReader } from '#device/storage/log/log-reader.ts';
+import { readNamedImage, readNamedImages, type NamedImage } from '#device/storage/images/named-images.ts';
 import { type Reporter, serveTasks } from '#device/workers/serve-tasks.ts';
 import { previewCards, type PreviewResult } from './import/cards-preview.ts';
 import type { PreviewRequest } from './import/text-requests.ts';

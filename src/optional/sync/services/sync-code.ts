@@ -1,7 +1,7 @@
 /** The sync code lets a second device join, and recovers everything after data loss. Treat it as a password. */
 import { computeChecksum } from '#base/checksum.ts';
 import { failed, ok, type Result } from '#base/result.ts';
-import { fromBase64, toBase64 } from '#device/storage/base64.ts';
+import { fromBase64, toBase64 } from '#device/storage/encoding/base64.ts';
 import type { Pairing, RemoteAccess } from '#optional/sync/worker/pairing.ts';
 import { checkRemoteAccess } from './access-fields.ts';
 

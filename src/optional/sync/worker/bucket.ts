@@ -1,7 +1,7 @@
 /** A sync remote in an S3-compatible bucket. It needs permission to list, get and put, and never deletes anything. */
 import { AwsV4Signer } from 'aws4fetch';
 import { failed, ok } from '#base/result.ts';
-import type { Bytes } from '#device/storage/base64.ts';
+import type { Bytes } from '#device/storage/encoding/base64.ts';
 import { findXmlElementText, type SyncNetwork, type HttpResponse, sendRequest, decodeResponseText } from './http.ts';
 import { MAX_REMOTE_FILES } from './sync-limits.ts';
 import { getRemoteUrl, type RemoteAccess } from './pairing.ts';

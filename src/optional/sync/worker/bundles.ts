@@ -1,7 +1,7 @@
 /** A bundle is a file on the remote that contains images. docs/formats.md describes the format. */
 import { failed, ok, type Result } from '#base/result.ts';
-import { type CardImage, parseImageFile } from '#device/storage/image-file.ts';
-import type { Bytes } from '#device/storage/base64.ts';
+import { type CardImage, parseImageFile } from '#device/storage/images/image-file.ts';
+import type { Bytes } from '#device/storage/encoding/base64.ts';
 import { decrypt, encrypt, type SyncKey, type UnsealError } from './sealing.ts';
 
 const MAGIC = 'QIMG';

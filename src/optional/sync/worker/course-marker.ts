@@ -5,7 +5,7 @@
 import { computeChecksum } from '#base/checksum.ts';
 import { failed, ok, type Result } from '#base/result.ts';
 import { listContentIds, splitContentIds, type CourseName } from '#study/progress/log/course-identity.ts';
-import { tryParseJson } from '#device/storage/backup-header.ts';
+import { tryParseJson } from '#device/storage/backup/backup-header.ts';
 import { downloadAndUnseal } from './download-and-unseal.ts';
 import { downloadFile } from './download.ts';
 import { MARKER_EXTENSION, parseSyncFileName } from './file-names.ts';

@@ -1,5 +1,5 @@
 import { ok, type Result } from '#base/result.ts';
-import type { Bytes } from '#device/storage/base64.ts';
+import type { Bytes } from '#device/storage/encoding/base64.ts';
 import type { Remote, RemoteFile, RemoteResult } from './remote.ts';
 import type { UnsealError } from './sealing.ts';
 

@@ -1,7 +1,7 @@
 /** Downloads new and changed log files, and merges their events into the log. */
 import { failed, ok, type Result } from '#base/result.ts';
 import type { LogEvent } from '#study/progress/log/event.ts';
-import { validateEvent } from '#device/storage/event-schema.ts';
+import { validateEvent } from '#device/storage/validation/event-schema.ts';
 import { parseSyncFileName } from './file-names.ts';
 import { CHARACTERS_PER_MERGE, MAX_SYNC_DOWNLOAD_BYTES, MAX_APPENDABLE_FILE_CHARACTERS } from './sync-limits.ts';
 import { downloadAndUnseal } from './download-and-unseal.ts';

@@ -1,6 +1,6 @@
 /** Sends requests to the learner's sync remote. This is the only place in the app that contacts another host. */
 import { failed, ok } from '#base/result.ts';
-import type { Bytes } from '#device/storage/base64.ts';
+import type { Bytes } from '#device/storage/encoding/base64.ts';
 import { MAX_RESPONSE_BYTES } from './sync-limits.ts';
 import { isHttpsOrLoopback } from './pairing.ts';
 import { readAtMost } from './read-at-most.ts';

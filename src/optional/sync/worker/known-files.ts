@@ -4,7 +4,7 @@
 import { type DBSchema, type IDBPDatabase, openDB } from 'idb';
 import { failed, ok, type Result } from '#base/result.ts';
 import { toStorageError } from '#device/storage/errors.ts';
-import { withFreezeRetry } from '#device/storage/frozen-page.ts';
+import { withFreezeRetry } from '#device/storage/database/frozen-page.ts';
 import type { StorageError } from '#device/storage/progress-store.ts';
 import { getKnownFileIds, type KnownFile, type KnownFiles } from './sync-types.ts';
 

@@ -1,4 +1,4 @@
-import type { Bytes } from '#device/storage/base64.ts';
+import type { Bytes } from '#device/storage/encoding/base64.ts';
 
 /** Reads a stream to the end. Returns `null` as soon as it exceeds `maxBytes`, and rejects if the stream fails. */
 export async function readAtMost(

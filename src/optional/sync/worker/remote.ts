@@ -3,7 +3,7 @@
  * checks that every kind of remote behaves the same.
  */
 import type { Result } from '#base/result.ts';
-import type { Bytes } from '#device/storage/base64.ts';
+import type { Bytes } from '#device/storage/encoding/base64.ts';
 import type { RemoteAccess } from './pairing.ts';
 
 /** All of Quorum's files are in this folder, and nothing outside it is touched. */

@@ -4,7 +4,7 @@
  */
 import * as z from 'zod/mini';
 import { failed, ok } from '#base/result.ts';
-import { fromBase64, toBase64 } from '#device/storage/base64.ts';
+import { fromBase64, toBase64 } from '#device/storage/encoding/base64.ts';
 import { type HttpRequest, parseResponseJson, type SyncNetwork, sendRequest } from './http.ts';
 import { MAX_REMOTE_FILES } from './sync-limits.ts';
 import { getRemoteUrl, type RemoteAccess } from './pairing.ts';

@@ -3,7 +3,7 @@
  */
 import { assert } from '#base/assert.ts';
 import { failed, ok, type Result } from '#base/result.ts';
-import { type Bytes, fromBase64 } from '#device/storage/base64.ts';
+import { type Bytes, fromBase64 } from '#device/storage/encoding/base64.ts';
 import { MAX_DECOMPRESSED_FILE_BYTES } from './sync-limits.ts';
 import { readAtMost } from './read-at-most.ts';
 

@@ -3,7 +3,7 @@ import type { Result } from '#base/result.ts';
 import type { CourseIdentity, CourseName } from '#study/progress/log/course-identity.ts';
 import type { LogEvent } from '#study/progress/log/event.ts';
 import type { TooManyEventsError } from '#study/progress/log/log-limits.ts';
-import type { ImageStore } from '#device/storage/image-store.ts';
+import type { ImageStore } from '#device/storage/images/image-store.ts';
 import type { MergeError, ProgressStore, StorageError } from '#device/storage/progress-store.ts';
 import type { SyncNetwork } from './http.ts';
 import type { Remote, RemoteError } from './remote.ts';

@@ -5,7 +5,7 @@
 import type { Result } from '#base/result.ts';
 import type { CourseIdentity } from '#study/progress/log/course-identity.ts';
 import { browserDependencies } from '#device/storage/browser-dependencies.ts';
-import { openImageStore } from '#device/storage/image-store.ts';
+import { openImageStore } from '#device/storage/images/image-store.ts';
 import { type Reporter, serveTasks } from '#device/workers/serve-tasks.ts';
 import type { SyncNetwork } from './http.ts';
 import { openKnownFiles } from './known-files.ts';

@@ -1,9 +1,9 @@
 import { ok } from '#base/result.ts';
 import { createChangeNotifier } from '#device/storage/change-notifier.ts';
-import { createSharedConnection } from '#device/storage/connection.ts';
-import { findEvents } from '#device/storage/find-events.ts';
+import { createSharedConnection } from '#device/storage/database/connection.ts';
+import { findEvents } from '#device/storage/log/find-events.ts';
 import { createIndexedDbStore, type IndexedDbOptions } from '#device/storage/indexeddb-store.ts';
-import { allSubjectKinds } from '#device/storage/subject-kinds.ts';
+import { allSubjectKinds } from '#device/storage/rows/subject-kinds.ts';
 import type { SyncedLog } from './sync-types.ts';
 
 /** Up to this many events are merged in one transaction, which usually doesn't have to read the log. */
@@ -32,7 +32,7 @@ export function openSyncedLog(options: IndexedDbOptions): SyncedLog & { readonly
       // Merging in steps keeps a review responsive, but writes most rows several times, so it's skipped if the device
       // has no cards.
       if (events.length <= MAX_SINGLE_MERGE_EVENTS || !(await hasCards())) return store.merge(events, onProgress);
-      const { mergeInSteps } = await import('#device/storage/merge-in-steps.ts');
+      const { mergeInSteps } = await import('#device/storage/merge/merge-in-steps.ts');
       const mergeResult = await run((connection) => mergeInSteps(connection, events, { ...options, onProgress }));
       // Only notify the pages at the end, or they'd reload their rows after every step.
       notifier.announce(allSubjectKinds);

@@ -2,8 +2,8 @@
  * Packs images into bundles and uploads them. The remote's size limit is unknown, so we learn it from rejected uploads.
  */
 import { failed, ok, type Result } from '#base/result.ts';
-import type { CardImage } from '#device/storage/image-file.ts';
-import type { Bytes } from '#device/storage/base64.ts';
+import type { CardImage } from '#device/storage/images/image-file.ts';
+import type { Bytes } from '#device/storage/encoding/base64.ts';
 import { estimateBundleBytes, newBundleName, sealBundle } from './bundles.ts';
 import { tryStartTransfer, type ImageSyncState, recordBundle } from './image-sync-state.ts';
 import { MAX_SYNC_DOWNLOAD_BYTES, MAX_REMOTE_FILES, MAX_APPENDABLE_BUNDLE_BYTES } from './sync-limits.ts';

@@ -1,10 +1,10 @@
 import { formatList } from '#base/format-list.ts';
 import { formatCount, pluralise } from '#base/plural.ts';
 import type { BackupError, BackupSummary } from '#device/services/backup/backup-service.ts';
-import type { RestoreReport } from '#device/storage/restore-backup.ts';
+import type { RestoreReport } from '#device/storage/backup/restore-backup.ts';
 import type { DeletableKind, DeletedSince } from '#device/services/backup/deleted-since.ts';
-import type { ArchiveError } from '#device/storage/image-archive.ts';
-import type { ImageError } from '#device/storage/image-store.ts';
+import type { ArchiveError } from '#device/storage/images/image-archive.ts';
+import type { ImageError } from '#device/storage/images/image-store.ts';
 import { MAX_TOTAL_IMAGE_BYTES, MAX_IMAGE_COUNT } from '#content/own-cards/card-images.ts';
 import { MAX_BACKUP_BYTES, MAX_LOG_EVENTS } from '#study/progress/log/log-limits.ts';
 import type { SnapshotReason } from '#device/services/snapshots/snapshot.ts';

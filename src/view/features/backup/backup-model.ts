@@ -3,7 +3,7 @@ import { formatCount } from '#base/plural.ts';
 import { nullIfImportFailed } from '#device/services/null-if-import-failed.ts';
 import { recordBackupDay, recordBackupDayIfNewDevice } from '#device/services/backup/backup-day.ts';
 import type { BackupSummary } from '#device/services/backup/backup-service.ts';
-import type { RestoreReport } from '#device/storage/restore-backup.ts';
+import type { RestoreReport } from '#device/storage/backup/restore-backup.ts';
 import {
   type BackupFile,
   type MissingBackupImages,

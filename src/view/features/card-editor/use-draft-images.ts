@@ -1,7 +1,7 @@
 import { useRef, useState } from 'preact/hooks';
 import { formatCount } from '#base/plural.ts';
 import { imageMarkdown } from '#content/own-cards/card-images.ts';
-import type { ImageFileError } from '#device/storage/image-file.ts';
+import type { ImageFileError } from '#device/storage/images/image-file.ts';
 import { MAX_PICKED_IMAGE_BYTES, preparePickedImage } from '#device/services/images/picked-image.ts';
 import { removeUnusedImages } from '#device/services/images/unused-images.ts';
 import { useServices } from '#device/services/services.ts';

@@ -6,7 +6,7 @@ import { SnapshotList } from '#view/features/backup/snapshot-list.tsx';
 import { FileButton } from '#view/features/backup/file-button.tsx';
 import { OutcomeNotice } from '#view/features/backup/outcome-notice.tsx';
 import { href } from '#device/services/browser/navigation-service.ts';
-import type { ImageStore } from '#device/storage/image-store.ts';
+import type { ImageStore } from '#device/storage/images/image-store.ts';
 import { useServices } from '#device/services/services.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { Dialog } from '#view/ui/controls/dialog.tsx';

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { describeBackupError } from '#view/features/backup/backup-messages.ts';
 import type { LogEvent } from '#study/progress/log/event.ts';
 import { createBackupService } from '#device/services/backup/log-backup.ts';
-import { serialiseBackup } from '#device/storage/backup-text.ts';
+import { serialiseBackup } from '#device/storage/backup/backup-text.ts';
 import { linesOf, releases, sample } from '#tests/released/samples.ts';
 import { buildNextEvent } from '#tests/support/histories.ts';
 import { createMemoryStore } from '#tests/support/memory-store.ts';

@@ -6,8 +6,8 @@ import { defaultSettings, type SettingName } from '#study/progress/log/settings.
 import { buildWritingEdit, buildTextsWrittenEvents } from '#study/progress/writing/writing-edits.ts';
 import { writingKinds } from '#study/progress/writing/writing.ts';
 import { createBackupService } from '#device/services/backup/log-backup.ts';
-import { serialiseBackup } from '#device/storage/backup-text.ts';
-import { allSubjectKinds } from '#device/storage/subject-kinds.ts';
+import { serialiseBackup } from '#device/storage/backup/backup-text.ts';
+import { allSubjectKinds } from '#device/storage/rows/subject-kinds.ts';
 import { sampleItems } from '#tests/study/assessment/sample-items.ts';
 import { eventExamples, exampleEventBodies } from '#tests/support/event-examples.ts';
 import { buildItemResponse } from '#tests/support/responses.ts';

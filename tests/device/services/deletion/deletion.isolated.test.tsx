@@ -8,10 +8,10 @@ import { isDeletionUnfinished, startDeletion } from '#device/services/browser/de
 import { createContentService } from '#device/services/content/content-service.ts';
 import { finishInterruptedDeletion } from '#device/services/deletion/delete-all-data.ts';
 import type { Services } from '#device/services/services.ts';
-import { openImageStore } from '#device/storage/image-store.ts';
-import { saveSharedLog } from '#device/storage/shared-log.ts';
+import { openImageStore } from '#device/storage/images/image-store.ts';
+import { saveSharedLog } from '#device/storage/side-databases/shared-log.ts';
 import { deleteEverything } from '#view/screens/settings/deletion.ts';
-import { createShippedDatabase, shippedSchemas } from '#tests/device/storage/shipped-schemas.ts';
+import { createShippedDatabase, shippedSchemas } from '#tests/device/storage/database/shipped-schemas.ts';
 import { fakeServices } from '#tests/support/fake-services.tsx';
 import { fakeDatabaseDependencies, openTestStore, resetIndexedDb, unwrapValue } from '#tests/support/stores.ts';
 

@@ -7,7 +7,7 @@ import type { Lesson } from '#content/lessons/lesson.ts';
 import type { LogEvent, ProgressEvent } from '#study/progress/log/event.ts';
 import { formatEventId } from '#study/progress/log/event-order.ts';
 import { isKnownEvent } from '#study/progress/projections/subjects.ts';
-import { serialiseBackup } from '#device/storage/backup-text.ts';
+import { serialiseBackup } from '#device/storage/backup/backup-text.ts';
 import { expect, waitForInstall, waitForAppStart } from '#tests/e2e/support/app-test.ts';
 import { readStartScriptUrl, type SiteBuild } from '#tests/e2e/support/builds.ts';
 import { readModuleContent } from '#tests/e2e/support/course.ts';

@@ -16,7 +16,7 @@ import { isLeech, getCardStatus } from '#study/cards/card-status.ts';
 import { readFilteredReview } from '#device/services/cards/read-filtered-review.ts';
 import { iterateImportedDueDays } from '#study/planner/own-cards.ts';
 import { readCollection } from '#device/services/study/read-collection.ts';
-import { validateEvent } from '#device/storage/event-schema.ts';
+import { validateEvent } from '#device/storage/validation/event-schema.ts';
 import {
   buildAnkiPackage,
   clozeNoteType,

@@ -1,8 +1,8 @@
 /** Opens the files that each release's real build uploaded, together with the storage of the device that wrote them. */
 import { describe, expect, test } from 'vitest';
 import { decodeSyncCode } from '#optional/sync/services/sync-code.ts';
-import type { CardImage } from '#device/storage/image-file.ts';
-import { openImageStore } from '#device/storage/image-store.ts';
+import type { CardImage } from '#device/storage/images/image-file.ts';
+import { openImageStore } from '#device/storage/images/image-store.ts';
 import { openKnownFiles } from '#optional/sync/worker/known-files.ts';
 import { getRemoteUrl } from '#optional/sync/worker/pairing.ts';
 import { REMOTE_FOLDER } from '#optional/sync/worker/remote.ts';

@@ -1,5 +1,5 @@
 import { failed, ok } from '#base/result.ts';
-import type { Bytes } from '#device/storage/base64.ts';
+import type { Bytes } from '#device/storage/encoding/base64.ts';
 import type { Remote } from '#optional/sync/worker/remote.ts';
 
 export interface MemoryRemote extends Remote {

@@ -11,7 +11,7 @@ import { replayLog } from '#study/progress/projections/replay.ts';
 import { buildWritingEdit, buildTextsWrittenEvents } from '#study/progress/writing/writing-edits.ts';
 import { getFieldText } from '#study/progress/writing/writing.ts';
 import { fsrs } from '#study/scheduling/fsrs.ts';
-import { allSubjectKinds } from '#device/storage/subject-kinds.ts';
+import { allSubjectKinds } from '#device/storage/rows/subject-kinds.ts';
 import type { RemoteError } from '#optional/sync/worker/remote.ts';
 import type { SyncDependencies } from '#optional/sync/worker/sync-types.ts';
 import { sync } from '#optional/sync/worker/sync.ts';

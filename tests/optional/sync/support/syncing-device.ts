@@ -2,9 +2,9 @@
 import type { LogEvent } from '#study/progress/log/event.ts';
 import { imageMarkdown } from '#content/own-cards/card-images.ts';
 import { buildTextsWrittenEvents } from '#study/progress/writing/writing-edits.ts';
-import type { CardImage } from '#device/storage/image-file.ts';
+import type { CardImage } from '#device/storage/images/image-file.ts';
 import type { ProgressStore } from '#device/storage/progress-store.ts';
-import { toBase64 } from '#device/storage/base64.ts';
+import { toBase64 } from '#device/storage/encoding/base64.ts';
 import { openKnownFiles } from '#optional/sync/worker/known-files.ts';
 import type { Remote } from '#optional/sync/worker/remote.ts';
 import { importSyncKey } from '#optional/sync/worker/sealing.ts';

@@ -5,7 +5,7 @@ import { MAX_IMPORT_CARDS, type ReportProgress } from '#optional/card-files/rule
 import type { ImportWarning } from '#optional/card-files/rules/import-warning.ts';
 import type { SourceRow } from '#optional/card-files/rules/table/source-rows.ts';
 import { EDITED_TAG } from '#optional/card-files/rules/export/anki-text-export.ts';
-import type { LogReader } from '#device/storage/log-reader.ts';
+import type { LogReader } from '#device/storage/log/log-reader.ts';
 import type { StorageError } from '#device/storage/progress-store.ts';
 import type { PackageCards } from '#optional/card-files/worker/package/read-package.ts';
 import { type ImportPlan, type ImportContext, planImport } from './plan-import.ts';

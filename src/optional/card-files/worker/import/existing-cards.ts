@@ -3,7 +3,7 @@ import { ok, type Result } from '#base/result.ts';
 import { emptyImportsRow, isOwnedOrDeletedByLearner } from '#study/progress/decks/imports.ts';
 import type { ImportsRow } from '#study/progress/projections/rows.ts';
 import type { WritingRow } from '#study/progress/writing/writing.ts';
-import type { LogReader } from '#device/storage/log-reader.ts';
+import type { LogReader } from '#device/storage/log/log-reader.ts';
 import type { StorageError } from '#device/storage/progress-store.ts';
 import { buildTextHistories, type TextHistory } from './import-history.ts';
 import { collectImportedSchedules, type ExistingSchedules } from './import-schedules.ts';

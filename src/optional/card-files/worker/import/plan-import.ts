@@ -20,7 +20,7 @@ import {
   PASTED_IMPORT_NAME,
 } from '#study/progress/decks/imports.ts';
 import type { Instant } from '#study/scheduling/study-day.ts';
-import type { LogReader } from '#device/storage/log-reader.ts';
+import type { LogReader } from '#device/storage/log/log-reader.ts';
 import type { StorageError } from '#device/storage/progress-store.ts';
 import { classifyFileRows, reconcileReversedCards } from './card-keys.ts';
 import { type PreviousImportGuess, guessPreviousImport, reversesImport } from './guess-previous-import.ts';

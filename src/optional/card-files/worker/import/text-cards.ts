@@ -16,7 +16,7 @@ import type { FindImage } from '#optional/card-files/rules/sides/sides.ts';
 import { readTable, type TableError } from '#optional/card-files/rules/table/card-table.ts';
 import { interpretTable, type TableGuesses } from '#optional/card-files/rules/table/table-reading.ts';
 import type { Instant } from '#study/scheduling/study-day.ts';
-import { createImageFinder, type NamedImage, type ReadMediaFile } from '#device/storage/named-images.ts';
+import { createImageFinder, type NamedImage, type ReadMediaFile } from '#device/storage/images/named-images.ts';
 
 export interface TextReadOptions {
   readonly kind: 'table' | 'json' | 'markdown';

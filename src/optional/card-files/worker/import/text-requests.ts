@@ -1,5 +1,5 @@
-import type { LogReader } from '#device/storage/log-reader.ts';
-import type { ReadMediaFile } from '#device/storage/named-images.ts';
+import type { LogReader } from '#device/storage/log/log-reader.ts';
+import type { ReadMediaFile } from '#device/storage/images/named-images.ts';
 import type { Asker, Reporter } from '#device/workers/serve-tasks.ts';
 import { type PlanOptions, previewCards } from './cards-preview.ts';
 import { readTextCards, type TextReadOptions } from './text-cards.ts';

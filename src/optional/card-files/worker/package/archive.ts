@@ -1,7 +1,7 @@
 /** Reads individual entries of an Anki package directly from its file, so the whole package is never in memory. */
 import type { FileEntry } from '@zip.js/zip.js/lib/zip-core-native.js';
 import { Decompress } from 'fzstd';
-import { listZipFiles } from '#device/storage/zip-entries.ts';
+import { listZipFiles } from '#device/storage/encoding/zip-entries.ts';
 import { MAX_COLLECTION_BYTES } from '#optional/card-files/rules/limits.ts';
 import { getBytesFields, getNumberField, getStringField } from './protobuf.ts';
 

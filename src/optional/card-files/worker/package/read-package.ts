@@ -5,7 +5,7 @@ import { findCommonDeckName } from '#optional/card-files/rules/file-origin.ts';
 import type { FileCard } from '#optional/card-files/rules/file-card.ts';
 import { MAX_PACKAGE_BYTES, MAX_IMPORT_CARDS } from '#optional/card-files/rules/limits.ts';
 import { condenseWarnings, type ImportWarning } from '#optional/card-files/rules/import-warning.ts';
-import { createImageFinder } from '#device/storage/named-images.ts';
+import { createImageFinder } from '#device/storage/images/named-images.ts';
 import type { TextCards, TextReadOptions } from '#optional/card-files/worker/import/text-cards.ts';
 import { openArchive, type PackageError, PackageReadError } from './archive.ts';
 import { type OpenCollection, openCollection, type PackageDeck } from './anki-database.ts';

@@ -1,0 +1,14 @@
+import { deleteDB } from 'idb';
+import { failed, ok, type Result } from '#base/result.ts';
+import { toStorageError } from '../errors.ts';
+import type { StorageError } from '../progress-store.ts';
+
+/**
+ * Unlike a transaction, this needs neither free space nor an upgraded database. It waits for every connection to close,
+ * and has no timeout, because the request can't be cancelled.
+ */
+export const deleteDatabase = (name: string): Promise<Result<void, StorageError>> =>
+  deleteDB(name).then(
+    () => ok(undefined),
+    (error: unknown) => failed(toStorageError(error)),
+  );
