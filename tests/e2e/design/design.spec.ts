@@ -1,5 +1,4 @@
-/** An engineer enters a configuration, watches it go wrong, fixes it and shares it. */
-import { readFile } from 'node:fs/promises';
+/** An engineer enters a configuration, watches it go wrong and fixes it. */
 import type { Page } from '@playwright/test';
 import { measureSiteBytes } from '#tools/bench/site-bytes.ts';
 import { stepThroughFinding } from '#tools/screenshots/design-scenes.ts';
@@ -61,18 +60,6 @@ test('offline, an engineer goes from Practise to a run, tries the suggested chan
   await expect(page).toHaveURL(new RegExp(`${noIdempotencyKeyPath}$`));
 });
 
-test('no answer is shown before the guess, and guessing reveals the verdict', async ({ page }) => {
-  const searchPromise = page.waitForEvent('worker').then((worker) => worker.waitForEvent('close'));
-  await open(page, 'design/retry/');
-  await searchPromise;
-  await expect(page.locator('[data-verdict], [data-found]')).toHaveCount(0);
-  await clickButton(page, 'Two faults');
-  await expectFocusOn(page, DONE_TWICE_VERDICT);
-  await expectAnnounced(page, 'Wrong: You guessed two faults. In the model, it takes one fault');
-  await expect(page.locator('[data-right=false]')).toContainText('You guessed two faults.');
-  await expect(page.getByRole('button', { name: 'Test this configuration' })).toBeVisible();
-});
-
 test('changing the configuration cancels the old search, and shows no answer until the new search finishes', async ({
   page,
 }) => {
@@ -111,42 +98,6 @@ test('changing the configuration cancels the old search, and shows no answer unt
   await expect(doneTwiceRisk(page)).toContainText('Not found');
 });
 
-test('if the worker can’t be downloaded, the page says that the search failed', async ({ page, context }) => {
-  await context.route('**/design-search-*.js', (route) => route.abort());
-  await open(page, noIdempotencyKeyPath);
-  await expect(page.getByRole('main').getByText('The search failed on this device.')).toBeVisible();
-});
-
-test('a shared link opens the same configuration, including a fault that was excluded', async ({ page, context }) => {
-  await open(page, 'design/retry/');
-  await page.getByLabel('Retries', { exact: true }).selectOption('1');
-  await page.getByText(/^Faults: /).click();
-  await page.getByLabel('A long pause').uncheck();
-  await page.getByText('What this model leaves out').click();
-  await page.getByText('Rules and sources').click();
-  await page.locator('a[href^="#source"]').first().click();
-  await page
-    .getByRole('dialog', { name: /^Source/ })
-    .getByRole('button', { name: 'Close' })
-    .click();
-  await expect(page).toHaveURL(/#work=own&retries=1&key=none&without=pause&v=1$/);
-  await clickButton(page, 'Share');
-  const otherTab = await context.newPage();
-  await open(otherTab, await page.getByRole('dialog').getByText(/^http/).innerText());
-  await expect(doneTwiceRisk(otherTab)).toContainText('1 fault');
-  await expect(doneTwiceRisk(otherTab)).not.toContainText('long pause');
-  await expect(otherTab.getByText(/excluded a long pause/).first()).toBeVisible();
-  await clickButton(otherTab, 'Change settings');
-  await expect(otherTab.getByLabel('Retries', { exact: true })).toHaveValue('1');
-});
-
-test('a link to a run that doesn’t exist announces an error, and shows no results', async ({ page }) => {
-  await open(page, 'design/retry/run/?question=doneTwice#work=own&retries=0&key=none&v=1');
-  await expectAnnounced(page, 'no such run');
-  await expect(page.locator('main')).toContainText('no such run');
-  await expect(page.locator('[data-found]')).toHaveCount(0);
-});
-
 test('going back restores the step of the run and the scroll position in the answers', async ({ page }) => {
   await open(page, 'design/lock/');
   await clickButton(page, 'Show the answers');
@@ -166,55 +117,6 @@ test('going back restores the step of the run and the scroll position in the ans
     await expect(watchLink).toBeFocused();
     await expect.poll(async () => (await watchLink.boundingBox())?.y).toBe(top);
   }
-});
-
-const kafkaSettings = 'replicas=3&acks=all&minInSync=2&controllers=separate';
-
-test('changes that only help together are listed on the page and in the export, and fix the finding', async ({
-  page,
-}) => {
-  await open(page, `design/kafka/run/?question=writesStop&with=zone#${kafkaSettings}&zones=3&v=1`);
-  await stepThroughFinding(page);
-  await clickButton(page, 'Compare');
-  const combinedAlternative = page.getByRole('dialog').getByRole('group', { name: /zones \+ Three controllers/ });
-  await expect(combinedAlternative).toContainText(/not even a lost zone.*stop writes/);
-  await combinedAlternative.getByRole('button', { name: 'Test this configuration' }).click();
-  await expect(page.locator('#risk-writesStop')).toContainText('takes two faults');
-
-  await clickButton(page, 'Undo the change');
-  await clickButton(page, 'Add to a review');
-  await clickButton(page, 'A new review');
-  await page.getByRole('link', { name: 'Open the review' }).click();
-  const [download] = await Promise.all([page.waitForEvent('download'), clickButton(page, 'Export as Markdown')]);
-  const markdown = await readFile(await download.path(), 'utf8');
-  expect(markdown).toMatch(/question=writesStop&with=zone.* \| ([A-Z])\b[A-Z, ]*\| \*\*Open[^]*### Option \1: .* \+ /);
-});
-
-test('a textbook Kafka cluster gets a good verdict with a warning, which links to its explanation', async ({
-  page,
-}) => {
-  await open(page, `design/kafka/#${kafkaSettings}&zones=1%2B1%2B1&controllerZones=spread&offsets=3&v=1`);
-  await expect(page.locator('[data-verdict=amber]')).toHaveText(
-    /^The search found no single fault.*only as long as.*one fault can be enough.*One network partition can stop writes/,
-  );
-  await expect(page.locator('#risk-splitStops')).toContainText('The in-sync set');
-  const url = page.url();
-  await page.getByRole('link', { name: 'See how' }).click();
-  await expect(page.locator('#risk-lostWrite')).toBeFocused();
-  await expect(page.locator('#risk-lostWrite')).toContainText(/At risk.*In practice, one fault.*takes three faults/);
-  await expect(page).toHaveURL(url);
-});
-
-test('a finding can be saved as a card that names its configuration', async ({ page }) => {
-  await open(page, 'design/retry/run/?question=doneTwice#work=own&retries=3&key=none&v=1');
-  await stepThroughFinding(page);
-  await clickButton(page, 'Make a card');
-  await expect(page.getByRole('dialog').getByRole('textbox').nth(1)).toHaveValue(/^Yes, with one fault/);
-  await page.getByRole('dialog').getByRole('button', { name: 'Save' }).click();
-  await expect(page.getByRole('dialog')).toHaveCount(0);
-  await open(page, 'cards/');
-  await page.getByRole('searchbox').fill('Idempotency key: None');
-  await expect(page.getByText(/A retried call.*Retries: 3 or more/s)).toBeVisible();
 });
 
 test.describe('without the service worker', () => {

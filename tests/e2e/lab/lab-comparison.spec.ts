@@ -62,38 +62,3 @@ test('every moment of the timelines can be opened with the keyboard', async ({ p
   await expectAnnounced(page, 'Your run, at 900 ms. D is cut off.');
   await expect(labNode(page, 'D')).toHaveText(/cut off$/);
 });
-
-const registerLabPath = 'lab/#protocol=quorum-register&seed=1&loss=0&copies=0';
-
-test('an unsafe change is flagged first, shows the run that breaks it, and links back to the comparison', async ({
-  page,
-}) => {
-  await open(page, registerLabPath);
-  await buttonNamed(page, 'Compare').tap();
-  await buttonNamed(page, 'Turn off “A read writes its value back before it returns”').tap();
-  await expectFocusOn(page, 'Unsafe: Reads do not write back');
-  await expect(buttonNamed(page, 'Show the run that breaks it')).toBeInViewport({ ratio: 1 });
-  await buttonNamed(page, 'Show the run that breaks it').tap();
-  await expectAnnounced(page, 'The run that breaks it starts here.');
-  const verdict = page.getByRole('region', { name: 'Safety check' });
-  while ((await verdict.getByText(/That violates/).count()) === 0) await buttonNamed(page, 'Next step').tap();
-  await expect(verdict).toContainText(/returned nothing.*earlier read.*returned x/);
-  await buttonNamed(page, 'Comparison').tap();
-  await expectFocusOn(page, 'Unsafe: Reads do not write back');
-  await buttonNamed(page, 'Another change').tap();
-  await expect(buttonNamed(page, 'Turn off “A read writes its value back before it returns”')).toBeVisible();
-});
-
-test('breaking a rule is unsafe even if it did no harm in this run, and a search finds a run where it does', async ({
-  page,
-}) => {
-  await open(page, 'lab/#protocol=lease-lock&seed=1&loss=0&copies=0&change=without~noFencingToken');
-  await expectFocusOn(page, 'Unsafe: With the rule broken');
-  await buttonNamed(page, 'Watch it').tap();
-  const verdict = page.getByRole('region', { name: 'Safety check' });
-  await expect(verdict).toContainText('It hasn’t done any harm so far.');
-  await buttonNamed(page, 'Comparison').tap();
-  await buttonNamed(page, 'Show the run that breaks it').tap();
-  await expect(verdict).toContainText('Step through the run');
-  await expect(buttonNamed(page, 'Comparison')).toBeVisible();
-});

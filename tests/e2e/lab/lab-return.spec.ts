@@ -1,4 +1,4 @@
-/** Returning to the lab restores the run as the learner left it, but a link always opens the run that it describes. */
+/** Returning to the lab restores the run as the learner left it. */
 import type { Page } from '@playwright/test';
 import { expect, open } from '../support/app-test.ts';
 import { labNode, tapNode } from '../support/lab.ts';
@@ -43,34 +43,4 @@ test('the run survives Back and Forward, a reload and a visit to search, but ope
   await labLink(page).click();
   await expect(page.getByRole('button', { name: 'Start your own run' })).toBeVisible();
   await expect(labNode(page, 'B')).not.toContainText('down');
-});
-
-test('a link to the same configuration starts at the link’s moment', async ({ page }) => {
-  await open(page, 'lab/#protocol=raft&size=5&seed=3');
-  await crashNodeAndStep(page);
-  const link = page.url();
-  await open(page, 'practise/');
-  await page.goto(link);
-  await expect(momentLabel(page)).toHaveText(/move 0$/);
-});
-
-test('a link that changes only the fragment also starts at the link’s moment', async ({ page }) => {
-  await open(page, 'lab/#protocol=raft&size=5&seed=3');
-  await crashNodeAndStep(page);
-  const link = page.url();
-  await page.reload();
-  await expect(labNode(page, 'E')).toBeVisible();
-  await page.goto(link.replace('size=5', 'size=3'));
-  await expect(labNode(page, 'E')).toBeHidden();
-  await page.goto(link);
-  await expect(labNode(page, 'E')).toBeVisible();
-  await expect(momentLabel(page)).toHaveText(/move 0$/);
-});
-
-test('a reload keeps the moment that a link opened', async ({ page }) => {
-  await open(page, 'lab/#protocol=raft&size=5&seed=3&time=900');
-  await expect(momentLabel(page)).toHaveText(/900/);
-  const momentText = await momentLabel(page).textContent();
-  await page.reload();
-  await expect(momentLabel(page)).toHaveText(momentText ?? '');
 });

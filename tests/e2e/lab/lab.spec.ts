@@ -12,7 +12,6 @@ const readRunState = async (page: Page): Promise<readonly string[]> => [
   ...(await page.locator('[data-node]').allTextContents()),
   (await page.getByText(/^\S+ ms · move [\d,]+$/).textContent()) ?? '',
 ];
-const narration = (page: Page) => page.locator('[data-narration]');
 
 test('a learner can inject faults into a running cluster, take over, go back, and share the moment with an offline device', async ({
   page,
@@ -32,7 +31,7 @@ test('a learner can inject faults into a running cluster, take over, go back, an
   while (await buttonNamed(page, 'Messages (0)').isVisible()) await buttonNamed(page, 'Next step').tap();
   await page.getByRole('button', { name: /^Messages \(/ }).tap();
   await buttonNamed(page, 'Lose').first().tap();
-  await expect(narration(page)).toContainText('is lost on its way to');
+  await expect(page.locator('[data-narration]')).toContainText('is lost on its way to');
   await tapNode(page, 'A', 'Split the network');
   await page.getByRole('checkbox', { name: 'Client' }).check();
   await buttonNamed(page, 'Split Client and A from the rest').tap();
@@ -87,83 +86,4 @@ test('a single cut link can be set up and its effect fixed with the keyboard alo
     );
   }).toPass({ intervals: [0] });
   await expect(labNode(page, 'B')).toHaveText('B, leader, term 1, cut off from C');
-});
-
-test('the configuration dialog rejects an impossible quorum, and offers the run that breaks an unsafe one', async ({
-  page,
-}) => {
-  await open(page, 'lab/');
-  await expect(page.locator('main header').first()).toContainText('Raft');
-  await expect(page.getByRole('list', { name: 'Active faults' })).toHaveCount(0);
-  for (const name of ['Protocol: Raft', 'Quorum register', 'Start your own run', 'Configure']) {
-    await buttonNamed(page, name).tap();
-  }
-  const dialog = page.getByRole('dialog');
-  const enterValue = async (label: RegExp, value: string) => {
-    await dialog.getByRole('textbox', { name: label }).fill(value);
-    await page.keyboard.press('Enter');
-  };
-  await enterValue(/^R:/, '4');
-  await expect(dialog.getByText(/^R = 4 is more than N = 3/)).toBeVisible();
-  expect(page.url()).not.toContain('options');
-  await dialog.getByRole('combobox', { name: /^N:/ }).selectOption('5');
-  await expect(dialog.getByText(/every read sees the latest finished write/)).toBeVisible();
-  await enterValue(/^R:/, '2');
-  await dialog.getByRole('button', { name: 'Show the run that breaks it' }).tap();
-  await expect(page.locator('main header').first()).toContainText('Quorum register');
-  await expect(page.getByText(/^Unsafe: R \+ W = 5 is not more than N = 5.* Step through/)).toBeVisible();
-  const violation = page.getByRole('region', { name: 'Safety check' }).getByText(/That violates/);
-  while ((await violation.count()) === 0) await buttonNamed(page, 'Next step').tap();
-  await expect(violation).toContainText('Linearizability');
-});
-
-test('all seven servers of a busy cluster stay in view, even when some of them are cut off', async ({ page }) => {
-  await open(page, 'lab/#protocol=raft&size=7&seed=1&rounds=50&time=900');
-  await tapNode(page, 'F', 'Cut off');
-  await tapNode(page, 'G', 'Crash');
-  const elements = [labNode(page, 'A'), labNode(page, 'G'), page.getByRole('table', { name: 'Logs' }), narration(page)];
-  for (let step = 0; step < 8; step++) {
-    await buttonNamed(page, 'Next step').tap();
-    for (const element of elements) await expect(element).toBeInViewport({ ratio: 0.99 });
-  }
-});
-
-test('the nodes and the buttons stay where they are while faults come and go and an entry is overwritten', async ({
-  page,
-}) => {
-  /** Encodes the faults that cut or heal every link between node 1 (B) and the other servers. */
-  const buildLinkFaults = (timeMs: number, kind: string) =>
-    [0, 2, 3, 4].map((peer) => `${timeMs}~${kind}~1~${peer}`).join('_');
-  const faults = `${buildLinkFaults(900, 'cut')}_${buildLinkFaults(2000, 'heal')}`;
-  await open(page, `lab/#protocol=raft&size=5&seed=1&rounds=50&loss=0&copies=0&faults=${faults}&time=850`);
-  const elements = [labNode(page, 'E'), narration(page), buttonNamed(page, 'Next step')];
-  const getBoxes = () => Promise.all(elements.map((element) => element.boundingBox()));
-  await expect(labNode(page, 'E')).toBeVisible();
-  const initialBoxes = await getBoxes();
-  const overwrittenEntriesRow = page.getByRole('rowheader', { name: 'B had' });
-  for (let taps = 0; taps < 40 && !(await overwrittenEntriesRow.isVisible()); taps++) {
-    await page.keyboard.press('ArrowRight');
-    expect(await getBoxes()).toEqual(initialBoxes);
-  }
-  await expect(overwrittenEntriesRow).toBeInViewport({ ratio: 0.99 });
-});
-
-test('on a phone in landscape, the whole lab is in view', async ({ page }) => {
-  await page.setViewportSize({ width: phoneViewport.height, height: phoneViewport.width });
-  await open(page, 'lab/');
-  await buttonNamed(page, 'Start your own run').tap();
-  const logs = page.getByRole('table', { name: 'Logs' });
-  for (const element of [labNode(page, 'A'), labNode(page, 'E'), logs, narration(page), buttonNamed(page, 'Play')]) {
-    await expect(element).toBeInViewport({ ratio: 0.99 });
-  }
-  expect(await page.evaluate(() => document.documentElement.scrollHeight)).toBe(phoneViewport.width);
-});
-
-test('a log whose entries have all scrolled out of view says where it ends', async ({ page }) => {
-  await page.emulateMedia({ reducedMotion: 'reduce' });
-  await open(page, 'lab/');
-  await buttonNamed(page, 'Cut off two of five').click();
-  await buttonNamed(page, 'No').click();
-  for (let step = 0; step < 8; step++) await buttonNamed(page, 'Next step').click();
-  await expect(page.getByRole('row', { name: 'D ends at entry 4' })).toBeVisible();
 });

@@ -1,6 +1,7 @@
 import { act, cleanup, fireEvent, screen, waitFor, within } from '@testing-library/preact';
 import { afterEach, expect, test, vi } from 'vitest';
 import { getFieldText } from '#study/progress/writing/writing.ts';
+import { searchProtocol } from '#device/workers/protocol-search.ts';
 import { labScreen } from '#optional/lab/screens/lab-screen.tsx';
 import { parseLabFragment } from '#optional/lab/screens/settings-link.ts';
 import { serialiseLabSettings } from '#optional/lab/rules/settings-params.ts';
@@ -8,6 +9,7 @@ import { initialLabSettings } from '#optional/lab/rules/lab-settings.ts';
 import { pushLinkFragment } from '#tests/support/link-fragment.ts';
 import { fakeServices, renderScreen } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
+import { press } from '#tests/support/press.ts';
 import { unwrapValue } from '#tests/support/stores.ts';
 import { sampleWhatIf } from './open-lab.ts';
 
@@ -594,4 +596,74 @@ test('the Paxos table shows what each node has learned', async () => {
   const [heading, learnedValue] = rows.map((row) => row.lastElementChild?.textContent);
   expect(heading).toBe('learned');
   expect(listNodeTexts().join()).toContain(`learned ${learnedValue}`);
+});
+
+test('a reload keeps the moment that a link opened', async () => {
+  await openLab('#protocol=raft&size=5&seed=3&time=900');
+  const moment = getMomentText();
+  cleanup();
+  await openLab(null);
+  expect([moment, getMomentText()]).toEqual([expect.stringMatching(/^900 ms/), moment]);
+});
+
+test('a link that changes only the fragment starts at its own moment, even if its entry inherits a run’s ID', async () => {
+  await openLab('#protocol=raft&size=5&seed=3');
+  tapNode('B', 'Crash');
+  for (const size of [3, 5]) {
+    history.pushState(history.state, '', `#protocol=raft&size=${size}&seed=3`);
+    fireEvent(window, new Event('hashchange'));
+    expect([listNodeTexts().length, getMomentText()]).toEqual([size + 1, '0 ms · move 0']);
+  }
+});
+
+const getSafetyCheckText = () => screen.getByRole('region', { name: 'Safety check' }).textContent;
+
+function stepToViolation(): string {
+  for (let taps = 0; taps < 100 && !getSafetyCheckText().includes('That violates'); taps++) clickButton('Next step');
+  return getSafetyCheckText();
+}
+
+test('the configuration dialog rejects an impossible quorum, and offers the run that breaks an unsafe one', async () => {
+  await openLab('#protocol=quorum-register&seed=1');
+  clickButton('Configure');
+  const enterReadQuorum = (value: string) => {
+    fireEvent.input(screen.getByLabelText(/^R:/), { target: { value } });
+    fireEvent(screen.getByLabelText(/^R:/), new Event('change', { bubbles: true }));
+  };
+  enterReadQuorum('4');
+  screen.getAllByText(/^R = 4 is more than N = 3/);
+  expect(location.hash).not.toContain('options');
+  fireEvent.change(screen.getByLabelText(/^N:/), { target: { value: '5' } });
+  screen.getAllByText(/every read sees the latest finished write/);
+  enterReadQuorum('2');
+  fireEvent.click(within(screen.getByRole('dialog')).getByRole('button', { name: 'Show the run that breaks it' }));
+  screen.getByText(/^Unsafe: R \+ W = 5 is not more than N = 5.* Step through/);
+  expect(stepToViolation()).toContain('That violates “Linearizability”');
+});
+
+const expectFocusOn = (text: string) => waitFor(() => expect(document.activeElement?.textContent).toContain(text));
+
+test('an unsafe change is flagged first, shows the run that breaks it, and links back to the comparison', async () => {
+  const change = 'Turn off “A read writes its value back before it returns”';
+  await openLab('#protocol=quorum-register&seed=1&loss=0&copies=0');
+  await press('Compare', change);
+  await expectFocusOn('Unsafe: Reads do not write back');
+  await press('Show the run that breaks it');
+  await expect.poll(() => screen.getByRole('status').textContent).toContain('The run that breaks it starts here.');
+  expect(stepToViolation()).toMatch(/returned nothing.*earlier read.*returned x/);
+  await press('Comparison');
+  await expectFocusOn('Unsafe: Reads do not write back');
+  await press('Another change');
+  getButton(change);
+});
+
+test('breaking a rule is unsafe even if it did no harm in this run, and a search finds a run where it does', async () => {
+  const { searches } = await openLab('#protocol=lease-lock&seed=1&loss=0&copies=0&change=without~noFencingToken');
+  await expectFocusOn('Unsafe: With the rule broken');
+  await press('Watch it');
+  expect(getSafetyCheckText()).toContain('It hasn’t done any harm so far.');
+  await press('Comparison', 'Show the run that breaks it');
+  for (const search of searches.asked) search.end(await searchProtocol(search.question, { report: () => {} }));
+  await expect.poll(getSafetyCheckText).toContain('Step through the run');
+  getButton('Comparison');
 });

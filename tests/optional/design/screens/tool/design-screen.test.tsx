@@ -1,16 +1,20 @@
-import { cleanup, fireEvent, screen, waitFor } from '@testing-library/preact';
+import { cleanup, fireEvent, screen, waitFor, within } from '@testing-library/preact';
 import { beforeEach, expect, test } from 'vitest';
 import { loadCompiledContent } from '#build/content/compiled-content.ts';
 import type { DesignPages } from '#content/compiled.ts';
 import { markupToPlainText } from '#content/text/markup.ts';
+import { getFieldText } from '#study/progress/writing/writing.ts';
 import { analyseDesign } from '#optional/design/rules/replies.ts';
+import { designReviewScreen } from '#optional/design/screens/review/design-review-screen.tsx';
+import { designRunScreen } from '#optional/design/screens/tool/design-run-screen.tsx';
 import { designScreen } from '#optional/design/screens/tool/design-screen.tsx';
 import { designReviewMarkdown } from '#optional/design/services/review-markdown.ts';
 import { parseSavedConfigs } from '#optional/design/services/saved-config.ts';
-import { fakeServices, renderScreen } from '#tests/support/fake-services.tsx';
+import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
+import { press } from '#tests/support/press.ts';
 import { unwrapValue } from '#tests/support/stores.ts';
-import { stubWorker } from '#tests/support/stub-worker.ts';
+import { crash, stubWorker } from '#tests/support/stub-worker.ts';
 
 const pages = JSON.parse(
   loadCompiledContent(process.cwd()).files.find(({ name }) => name === 'optional/designs')?.json ?? '',
@@ -18,6 +22,7 @@ const pages = JSON.parse(
 const createServices = () => fakeServices({ ...fixtureContent(), designs: async () => pages });
 /** The settings, as a URL fragment, for retries without an idempotency key. These are the `retry` model's defaults. */
 const NO_KEY_FRAGMENT = 'work=own&retries=3&key=none&v=1';
+const KAFKA_SETTINGS = 'replicas=3&acks=all&minInSync=2&controllers=separate';
 
 beforeEach(() => void stubWorker({ analyseDesign }));
 
@@ -33,6 +38,29 @@ const getVerdictText = () => document.querySelector('[data-verdict]')?.textConte
 /** Waits for a comparison to be shown expanded, and returns its text. */
 const findOpenComparisonText = () =>
   waitFor(() => document.querySelector('details[open]')?.textContent ?? expect.fail(), { timeout: 60_000 });
+const getText = (selector: string) => document.querySelector(selector)?.textContent;
+const getAnnouncement = () => screen.getByRole('status').textContent;
+
+/** Adds the open configuration to a new design review, and returns that review's Markdown export. */
+async function exportAsNewReview({ progress }: FakeServices): Promise<string> {
+  await findOpenComparisonText();
+  await press('Add to a review', 'A new review');
+  await screen.findByRole('link', { name: 'Open the review' });
+  const [review] = await unwrapValue(progress.rows('designReview'));
+  return designReviewMarkdown(review!, [], (path) => path);
+}
+
+async function renderRun(model: string, queryAndFragment: string, services = createServices()) {
+  cleanup();
+  history.replaceState(null, '', `/design/${model}/run/?${queryAndFragment}`);
+  await renderScreen(designRunScreen, { model }, services);
+  return services;
+}
+
+async function stepThroughRun(): Promise<void> {
+  const mainButton = await screen.findByRole('button', { name: 'Next' });
+  while (mainButton.textContent === 'Next') fireEvent.click(mainButton);
+}
 
 test('a comparison shows its pitfall below the change, and lists a field that it doesn’t set as an assumption', async () => {
   await renderDesign('retry', NO_KEY_FRAGMENT);
@@ -67,13 +95,7 @@ test('a damaged link shows an explanation and no findings', async () => {
 });
 
 test('the export has each fault count with its assumption, and the advice without steps', async () => {
-  const services = await renderDesign('retry', NO_KEY_FRAGMENT);
-  await screen.findByRole('group', { name: /^An idempotency key/ });
-  await clickFirstButton('Add to a review');
-  await clickFirstButton('A new review');
-  await screen.findByRole('link', { name: 'Open the review' });
-  const [review] = await unwrapValue(services.progress.rows('designReview'));
-  const text = review ? designReviewMarkdown(review, [], (path) => path) : '';
+  const text = await exportAsNewReview(await renderDesign('retry', NO_KEY_FRAGMENT));
   expect(text).toMatch(
     /\[One fault, such as a lost message or a long pause, can .*question=doneTwice.*\) \| \w.* \| A \|/,
   );
@@ -168,4 +190,155 @@ test('a placement that only helps against a lost zone isn’t blamed for a lost 
   await renderDesign('redis', 'v=1');
   expect(await findOpenComparisonText()).toContain('All in one zone');
   expect(getVerdictText()).toMatch(/^One lost disk.*Nothing that we compare.*how you restart/);
+});
+
+test('no answer is shown before the guess, and guessing reveals the verdict', async () => {
+  // The first visit leaves the search's results in the cache.
+  await renderDesign('retry', NO_KEY_FRAGMENT);
+  await findOpenComparisonText();
+  cleanup();
+  history.replaceState(null, '');
+  await renderDesign('retry');
+  expect(document.querySelector('[data-verdict], [data-found]')).toBeNull();
+  await press('Two faults');
+  expect(document.activeElement?.textContent).toMatch(/^One lost message .* twice/);
+  expect(getAnnouncement()).toMatch(/Wrong: You guessed two faults.*one fault/);
+  expect(getText('[data-right=false]')).toContain('You guessed two faults.');
+});
+
+test('if the worker fails, the page says that the search failed', async () => {
+  stubWorker({ analyseDesign: crash });
+  // No other test has this configuration, so its results aren't cached.
+  await renderDesign('retry', 'retries=2&v=1');
+  await within(screen.getByRole('main')).findByText(/^The search failed/);
+});
+
+test('a shared link opens the same configuration, including a fault that was excluded', async () => {
+  await renderDesign('retry');
+  fireEvent.change(screen.getByLabelText('Retries'), { target: { value: '1' } });
+  fireEvent.click(screen.getByLabelText('A long pause'));
+  // Opening a source mustn't replace the settings in the URL's fragment.
+  fireEvent.click(document.querySelector('a[href^="#source"]')!);
+  await press('Close', 'Share');
+  const { hash } = new URL(within(screen.getByRole('dialog')).getByText(/^http/).textContent);
+  expect([hash, location.hash]).toEqual(['#work=own&retries=1&key=none&without=pause&v=1', hash]);
+  cleanup();
+  history.replaceState(null, '');
+  await renderDesign('retry', hash.slice(1));
+  await screen.findAllByText(/excluded a long pause/);
+  expect(getText('#risk-doneTwice')).toContain('1 fault');
+  expect(getText('#risk-doneTwice')).not.toContain('long pause');
+  expect(screen.getByLabelText('Retries')).toHaveProperty('value', '1');
+});
+
+test('Redis is compared with another zone placement, which has a diagram and a link to the docs, and can be tried', async () => {
+  await renderDesign('redis', 'v=1');
+  const group = await screen.findByRole('group', { name: /^Every server in [^+]*$/ });
+  await press('Compare');
+  expect(document.activeElement).toBe(screen.getByRole('heading', { name: 'Compare' }));
+  expect(group.textContent).toMatch(/All in one zone →.*three zones.*Before you change this.*as long as .*Cost/s);
+  within(group).getByRole('img', { name: /^The alternative: .*Zone 3/ });
+  expect(group.querySelector('a')?.href).toMatch(/^https:\/\/redis\.io\/.*#/);
+  expect(group.querySelector('ol, pre')).toBeNull();
+  fireEvent.click(within(group).getByRole('button', { name: 'Test this configuration' }));
+  expect(location.hash).toMatch(/zones=1%2B1%2B1.*restart=automatic/);
+  await press('Undo the change');
+  expect(location.hash).toContain('zones=3&');
+});
+
+test('CloudNativePG in two zones is compared with its safe settings, including where to put the standby', async () => {
+  const settings = 'standbys=1&zones=1%2B1&failover=cnpg&synchronous=any-1&durability=preferred&failoverQuorum=true';
+  await renderDesign('postgresql', `${settings}&v=1`);
+  await findOpenComparisonText();
+  expect(getText('main')).toMatch(/1 \+ 1 \+ 1 in three zones.*Two crashes can no longer lose an acknowledged write/s);
+  expect(getText('main')).not.toContain('recommend');
+});
+
+test.each([
+  ['redis', 'v=1'],
+  ['postgresql', 'standbys=2&names=any-1-BC&v=1'],
+])('neither the verdict of %s with %s nor its export says how to operate a server', async (model, fragment) => {
+  const markdown = await exportAsNewReview(await renderDesign(model, fragment));
+  expect([markdown, ...screen.getAllByRole('group').map(({ textContent }) => textContent)].join()).not.toMatch(
+    /would help first|do not recommend|only after the failover|Promote the standby|before every promotion/i,
+  );
+});
+
+test('a verdict, its review and its export all mention the data losses that the model can’t see', async () => {
+  const lossPattern = /resulting failover then lose commits/;
+  const services = await renderDesign('postgresql', 'standbys=2&failover=patroni&mode=on&strict=true&v=1');
+  expect(await exportAsNewReview(services)).toMatch(lossPattern);
+  expect(getVerdictText()).toMatch(/Outside the model|the model can’t see/);
+  screen.getByText(lossPattern);
+  history.replaceState(null, '', screen.getByRole<HTMLAnchorElement>('link', { name: 'Open the review' }).href);
+  cleanup();
+  await renderScreen(designReviewScreen, {}, services);
+  expect((await screen.findByRole('region', { name: 'Risks' })).textContent).toMatch(lossPattern);
+});
+
+test('a textbook Kafka cluster gets a good verdict with a warning, which links to its explanation', async () => {
+  await renderDesign('kafka', `${KAFKA_SETTINGS}&zones=1%2B1%2B1&controllerZones=spread&offsets=3&v=1`);
+  const link = await screen.findByRole('link', { name: 'See how' }, { timeout: 60_000 });
+  expect(getText('[data-verdict=amber]')).toMatch(
+    /^The search found no single fault.*only as long as.*one fault can be enough.*One network partition can stop writes/s,
+  );
+  expect(getText('#risk-splitStops')).toContain('The in-sync set');
+  const url = location.href;
+  fireEvent.click(link);
+  expect([document.activeElement?.id, location.href]).toEqual(['risk-lostWrite', url]);
+  expect(getText('#risk-lostWrite')).toMatch(/At risk.*In practice, one fault.*takes three faults/s);
+});
+
+test('changes that only help together are listed for a run and in the export, and fix the finding', async () => {
+  const fragment = `${KAFKA_SETTINGS}&zones=3&v=1`;
+  const services = await renderRun('kafka', `question=writesStop&with=zone#${fragment}`);
+  await stepThroughRun();
+  await press('Compare');
+  const group = await screen.findByRole('group', { name: /zones \+ Three controllers/ }, { timeout: 60_000 });
+  expect(group.textContent).toMatch(/not even a lost zone.*stop writes/s);
+  fireEvent.click(within(group).getByRole('button', { name: 'Test this configuration' }));
+  cleanup();
+  await renderDesign('kafka', fragment, services);
+  expect(await exportAsNewReview(services)).toMatch(
+    /question=writesStop&with=zone.* \| ([A-Z])\b[A-Z, ]*\| \*\*Open[^]*### Option \1: .* \+ /,
+  );
+  cleanup();
+  await renderDesign('kafka', services.visitedPaths[0]?.split('#')[1]);
+  await waitFor(() => expect(getText('#risk-writesStop')).toContain('takes two faults'), { timeout: 60_000 });
+});
+
+test('a run links to the runs with other faults, which start from their first step', async () => {
+  await renderRun('redis', 'question=lostWrite');
+  await stepThroughRun();
+  await press('Other faults');
+  screen.getByRole('link', { name: 'With a lost disk' });
+  expect(screen.queryByRole('link', { name: 'With a crash' })).toBeNull();
+  history.pushState(null, '', screen.getByRole<HTMLAnchorElement>('link', { name: 'With a lost zone' }).href);
+  fireEvent(window, new Event('hashchange'));
+  await expect.poll(getAnnouncement).toMatch(/lost zone.*The shortest run has/);
+  await stepThroughRun();
+  expect(getAnnouncement()).toContain('Zone 1 is lost');
+});
+
+test('picking a run’s last step closes the list, and announces the outcome', async () => {
+  await renderRun('retry', 'question=doneTwice');
+  await press('All steps');
+  fireEvent.click(within(screen.getByRole('dialog')).getAllByRole('button').at(-1)!);
+  expect(screen.queryByRole('dialog')).toBeNull();
+  await expect.poll(getAnnouncement).toContain('has paid twice');
+});
+
+test('a link to a run that doesn’t exist announces an error', async () => {
+  await renderRun('retry', 'question=doneTwice#work=own&retries=0&key=none&v=1');
+  await expect.poll(getAnnouncement).toContain('no such run');
+  expect(getText('main')).toContain('no such run');
+});
+
+test('a finding can be saved as a card that names its configuration', async () => {
+  const services = await renderRun('retry', `question=doneTwice#${NO_KEY_FRAGMENT}`);
+  await press('Make a card', 'Save');
+  await expect.poll(() => screen.queryByRole('dialog')).toBeNull();
+  const [card] = await unwrapValue(services.progress.rows('ownCard'));
+  expect(getFieldText(card, 'prompt')).toMatch(/A retried call.*Retries: 3 or more.*Idempotency key: None/s);
+  expect(getFieldText(card, 'answer')).toMatch(/^Yes, with one fault/);
 });
